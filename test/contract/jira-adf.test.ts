@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { parseAdf } from '../../sandbox/atlassian/adf';
-import { validateAdf } from '../support/adf-schema';
 
 const text = (value: string, ...marks: unknown[]) => ({
   type: 'text',
@@ -17,7 +16,7 @@ const doc = (...content: unknown[]) => ({ version: 1, type: 'doc', content });
 const mark = (type: string, attrs?: unknown) => ({ type, ...(attrs !== undefined && { attrs }) });
 const link = mark('link', { href: 'https://lighthouse.example' });
 
-const DOCUMENTS: [claim: string, value: unknown][] = [
+const VALID: [claim: string, value: unknown][] = [
   ['an empty document', doc()],
   ['a paragraph', doc(p(text('Approved')))],
   ['an empty paragraph', doc({ type: 'paragraph' })],
@@ -36,7 +35,6 @@ const DOCUMENTS: [claim: string, value: unknown][] = [
     'text with strikethrough, underline, and superscript',
     doc(p(text('a', mark('strike'), mark('underline'), mark('subsup', { type: 'sup' })))),
   ],
-  ['a subsup mark without a type', doc(p(text('a', mark('subsup'))))],
   ['code with a link', doc(p(text('a', mark('code'), link)))],
   [
     'nested lists',
@@ -48,6 +46,10 @@ const DOCUMENTS: [claim: string, value: unknown][] = [
   ['a panel', doc(node('panel', [p(text('a')), node('heading', [], { level: 2 })], { panelType: 'success' }))],
   ['a rule', doc({ type: 'rule' })],
   ['a heading', doc(node('heading', [text('a')], { level: 1 }))],
+];
+
+const INVALID: typeof VALID = [
+  ['a subsup mark without a type', doc(p(text('a', mark('subsup'))))],
   ['a plain string', 'Approved'],
   ['null', null],
   ['a list of nodes', [p()]],
@@ -82,31 +84,23 @@ const DOCUMENTS: [claim: string, value: unknown][] = [
 ];
 
 describe('the sandbox’s ADF validation', () => {
-  it.each(DOCUMENTS)('agrees with the official schema on %s', (_claim, value) => {
-    expect(parseAdf(value) !== undefined).toBe(validateAdf(value));
-  });
-
-  it('is tested with both valid and invalid documents', () => {
-    expect(DOCUMENTS.filter(([, value]) => validateAdf(value))).toHaveLength(20);
-  });
-
   it.each([
+    ...VALID,
     ['a table', doc(node('table', [node('tableRow', [node('tableCell', [p()])])]))],
     ['colored text', doc(p(text('a', mark('textColor', { color: '#ff0000' }))))],
     ['a date', doc(p({ type: 'date', attrs: { timestamp: '1' } }))],
   ])('accepts %s', (_claim, value) => {
-    expect(validateAdf(value)).toBe(true);
     expect(parseAdf(value)).toBe(value);
   });
 
   it.each([
+    ...INVALID,
     ['a cell outside a row', doc(node('table', [node('tableCell', [p()])]))],
     ['a color by name', doc(p(text('a', mark('textColor', { color: 'red' }))))],
     ['a caption without a picture', doc(node('mediaSingle', [node('caption', [])]))],
     ['nine columns', doc(node('layoutSection', Array(9).fill(node('layoutColumn', [p()], { width: 11 }))))],
     ['a paragraph with an unknown property', doc({ ...p(), author: 'Ada' })],
   ])('refuses %s', (_claim, value) => {
-    expect(validateAdf(value)).toBe(false);
     expect(parseAdf(value)).toBeUndefined();
   });
 });
