@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { MAX_QUESTION_CHARS } from '../src/approvals/core/commands/questions';
 import { MAX_OPTIONS, MAX_PEOPLE } from '../src/approvals/core/definition';
 import { MAX_COMMENT_CHARS, MAX_REASON_CHARS } from '../src/approvals/core/model';
+import { MAX_KEYS } from '../src/approvals/definition/check/scope';
 import { MAX_NAME_CHARS } from '../src/approvals/definition/check/step';
 import { MAX_PARTS } from '../src/approvals/definition/check/terms';
 import { MAX_COUNTED } from '../src/approvals/overview/search/visibility';
@@ -123,7 +124,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
     constant('src/base/time/check-calendar.ts', 'MAX_SPANS'),
     constant('src/base/time/check-calendar.ts', 'MAX_HOLIDAYS'),
   ],
-  'Spaces in a scope': [constant('src/approvals/definition/check/scope.ts', 'MAX_KEYS')],
+  'Spaces in a scope': [MAX_KEYS],
   Description: [constant('src/approvals/definition/check-definition.ts', 'MAX_DESCRIPTION_CHARS')],
   'Size of a definition as JSON': [constant('src/approvals/definition/check-definition.ts', 'MAX_BYTES') / KB],
   'Active definitions of one space': [constant('src/approvals/settings/editing.ts', 'MAX_IN_SPACE')],

@@ -86,6 +86,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   removeLabel: () => jira.removeLabel('10001', 'x'),
   addLabel: () => jira.addLabel('10001', 'x'),
   property: () => jira.property('10001', 'k'),
+  projectsById: () => jira.projectsById(['10000']),
   setAppProperty: () => jira.setAppProperty('k', {}),
   setProperty: () => jira.setProperty('10001', 'k', {}),
   addComment: () => jira.addComment('10001', TEXT, 'm'),

@@ -30,12 +30,6 @@ export function createServices(ports: Ports, { engines, ...given }: Deps): Servi
   const rows = createNotificationStore(ports.store);
   const people = createPeople(ports, { jira, connections, clientOf, pacing, rows });
   const { profiles, directory } = people;
-  const { subjects, vocabulary, lists, access, rights, homes } = createSubjectServices({
-    ...ports,
-    jira,
-    confluence,
-    profiles,
-  });
 
   const notifierOf = lazilyFor(
     async (type: RecordType) => type.notifier?.(services),
@@ -56,12 +50,7 @@ export function createServices(ports: Ports, { engines, ...given }: Deps): Servi
     people,
     profiles,
     directory,
-    subjects,
-    vocabulary,
-    lists,
-    access,
-    rights,
-    homes,
+    ...createSubjectServices({ ...ports, jira, confluence, profiles }),
     mail: onDemand(async () =>
       (await import('../messaging/delivery/failures/watched-mail')).createWatchedMail(
         ports,

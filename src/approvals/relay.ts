@@ -15,6 +15,7 @@ import { isListedWrongly } from './core/verdict/line';
 import { withAddressNotices } from './notify/planning/address-notices';
 import { withDelegateNotices } from './notify/planning/delegate-notices';
 import { plan } from './notify/planning/plan';
+import { withUncheckedNotices } from './notify/planning/unchecked-notices';
 import { leftOutBy } from './notify/planning/unsent';
 import { noteApprovedPage } from './notify/subject/page-properties';
 import { approvalPublication } from './notify/webhook-events';
@@ -71,7 +72,8 @@ export function createApprovalRelay(given: ApprovalServices, { store, listeners,
       return lastRead;
     };
     const present = withCause(stored.owed, snapshot(stored, read));
-    const planned = await withAddressNotices(plan(stored.state, owed), stored.state, owed, delegations);
+    const own = await withUncheckedNotices(plan(stored.state, owed), stored.state, owed, given.store);
+    const planned = await withAddressNotices(own, stored.state, owed, delegations);
     await notify(present, await withDelegateNotices(planned, stored.state, owed, delegations));
     if (owed.some(({ event }) => event.type === 'approval.shelved')) await redrawAll(given, present);
     await noteLeftOut(services, present, leftOutBy(stored.state, owed));

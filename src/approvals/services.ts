@@ -113,7 +113,7 @@ export function createApprovalServices(services: Services) {
   });
   const backlog = onDemand(async () => (await import('./events/event-backlog')).createEventBacklog(services));
   const dryRun: DryRunner = async (...about) =>
-    (await import('./process/dry-run')).createDryRun({ clock, approverLookup, access, confinement })(...about);
+    (await import('./process/dry-run')).createDryRun({ ...services, approverLookup, confinement })(...about);
 
   const remarks = onDemand(async () => (await import('./store/remarks')).createRemarks(services, approvals));
   const { inboxOf } = onDemand(async () => {

@@ -83,6 +83,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
 
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
+    markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',
     store,

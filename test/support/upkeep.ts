@@ -20,6 +20,7 @@ const noOne = async () => ({ users: [], groups: [] });
 /** The real upkeep, with fake products. By default the subject is unchanged, and everyone is active and can open it. */
 export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Partial<Deps>) =>
   createApprovalUpkeep({
+    markMissing: async (state) => state,
     correlation: 'c-1',
     definitions: { load: async () => undefined },
     subjects: { read: async () => subjectState(), areEditsMinor: async () => false },

@@ -3,10 +3,13 @@ import type { UnmatchedNamesView } from '../../features/health/contract';
 import type { ChannelUse } from '../../messaging/workspaces/channels-in-use';
 import type { Connection } from '../../messaging/workspaces/connections';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
+import type { FieldList } from '../../site/subjects/fields/field-list';
+import { fieldWarningsIn } from '../../site/subjects/fields/field-problems';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { hasExternalApprovers } from '../core/owning-space';
 import type { Definitions } from './definitions';
 import { problemsOf } from './space/problems';
+import { fieldUsageOf } from './used-fields';
 
 /** Finds the channels, mail service and names that active definitions depend on, for Health and the settings. */
 
@@ -34,7 +37,8 @@ export async function definitionsNeedingMail({ definitions }: Deps): Promise<rea
   return active.filter(hasExternalApprovers).map(({ name }) => name);
 }
 
-type HealthDeps = Deps & Parameters<typeof problemsOf>[0] & { vocabulary: Pick<Vocabulary, 'unmatchedIn'> };
+type HealthDeps = Deps &
+  Parameters<typeof problemsOf>[0] & { vocabulary: Pick<Vocabulary, 'unmatchedIn'>; fieldList: FieldList };
 
 export async function unmatchedNames(deps: HealthDeps): Promise<readonly UnmatchedNamesView[]> {
   const active = await deps.definitions.list();
@@ -42,6 +46,7 @@ export async function unmatchedNames(deps: HealthDeps): Promise<readonly Unmatch
   return inParallel(MAX_CONCURRENT, active, async (definition) => {
     const { id, name, owner } = definition;
     const unmatched = await deps.vocabulary.unmatchedIn(definition, mapDefinitionIds, owner);
-    return { kind: 'definition', id, name, unmatched, problem: problems[id] };
+    const fields = await fieldWarningsIn(deps.fieldList, fieldUsageOf(definition));
+    return { kind: 'definition', id, name, unmatched, fields, problem: problems[id] };
   });
 }

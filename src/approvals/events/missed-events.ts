@@ -10,7 +10,8 @@ import { changedFields } from '../../site/subjects/core/changelog';
 import { factsOf } from '../../site/subjects/core/condition';
 import { fieldOf } from '../../site/subjects/core/fact-fields';
 import type { KnownSubjectEvent } from '../../site/subjects/core/model';
-import { toWorkItemState, workItemHistory } from '../../site/subjects/reading/work-item';
+import { toWorkItemState } from '../../site/subjects/reading/work-item';
+import { workItemHistory } from '../../site/subjects/reading/work-item-history';
 import { isConcernedBy } from '../core/content/concern';
 import { type Jql, join, type Precision, startJql } from '../core/content/condition-jql';
 import type { Definition } from '../core/definition';
@@ -123,7 +124,7 @@ export function createMissedEventSearch({ store, clock, log, quota, jira, defini
           history.changes.some(
             ({ at, items: entries }) =>
               at >= Math.max(missedSince, approval.startedAt) &&
-              isConcernedBy(approval, { fields: changedFields(entries) }),
+              isConcernedBy(approval, { fields: changedFields(entries.map(({ logged }) => logged)) }),
           ),
       );
       const { kind, id, container, containerId } = state.subject;

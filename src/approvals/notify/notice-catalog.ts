@@ -302,4 +302,12 @@ export const NOTICE_ENTRIES = {
     body: '“{{definition}}” kept restarting after changes made by Baton itself. Edit its start condition, or the actions that trigger it.',
     example: OPEN,
   },
+  unchecked: {
+    name: 'Condition not checked',
+    reader: 'Definition owner',
+    variables: COMMON,
+    label: 'Condition not checked',
+    body: 'Baton can’t check a condition of “{{definition}}”, so it asks that step to be safe. It does the same in later approvals, without telling you again.',
+    example: OPEN,
+  },
 } satisfies CatalogEntries<typeof VARIABLES>;

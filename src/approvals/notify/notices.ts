@@ -30,6 +30,7 @@ import {
   standInNote,
   unavailable,
   unavailableIn,
+  unchecked,
   voteTurn,
   withStandInNote,
 } from './messages/notice';
@@ -304,6 +305,13 @@ const NOTICES = {
     isSettled: never,
     asks: theOwner,
     content: (source) => say(source, 'loop-stopped'),
+  },
+  unchecked: {
+    label: 'a condition that Baton can’t check',
+    isKept: false,
+    isSettled: never,
+    asks: theOwner,
+    content: unchecked,
   },
   // The reader delegated to an email address that no admin has named in this approval.
   'address-ignored': {

@@ -6,6 +6,7 @@ import { CACHED_ONLY } from '../../site/subjects/access/people-lists';
 import { fingerprintOf } from '../../site/subjects/content/fingerprint';
 import { holds } from '../../site/subjects/core/condition';
 import type { Subject, SubjectState } from '../../site/subjects/core/model';
+import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { Staffing } from '../core/command';
 import { start } from '../core/commands/start';
 import type { Definition } from '../core/definition';
@@ -30,7 +31,9 @@ export function createDryRun({
   approverLookup,
   access,
   confinement,
+  markMissing,
 }: {
+  markMissing: MarkMissing;
   clock: Clock;
   approverLookup: ApproverLookup;
   access: Pick<SubjectAccess, 'accessOf'>;
@@ -38,13 +41,17 @@ export function createDryRun({
 }) {
   return async function dryRun(
     definition: Definition,
-    state: SubjectState,
+    read: SubjectState,
     requester: AccountId,
     choices: RequesterChoices = {},
   ): Promise<DryRun> {
+    const state = await markMissing(read, definition);
     const { subject, facts, content } = state;
     const { startWhen, scope } = definition;
-    const automatic = { defined: startWhen !== undefined, applies: startWhen !== undefined && holds(startWhen, facts) };
+    const automatic = {
+      defined: startWhen !== undefined,
+      applies: startWhen !== undefined && holds(startWhen, read.facts),
+    };
     if (!inScope(scope, subject)) return { refused: 'out-of-scope', automatic, steps: [] };
     const refused = definition.space && (await confinement.refusalToStart(definition, subject));
     if (refused !== undefined) return { refused, automatic, steps: [] };

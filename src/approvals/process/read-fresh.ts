@@ -10,6 +10,7 @@ import type { AccessProof, RightsCheck } from '../../site/subjects/access/rights
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ActorRights } from '../../site/subjects/core/rights';
+import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { Subjects } from '../../site/subjects/subjects';
 import { applyFactsBeforeLookups } from '../core/apply-facts';
 import { currentContent, lastComparedVersion } from '../core/approval';
@@ -40,6 +41,7 @@ import type { Origin, Roles } from './roles';
 
 export type FreshDeps = {
   subjects: Pick<Subjects, 'read' | 'areEditsMinor'>;
+  markMissing: MarkMissing;
   definitions: Pick<Definitions, 'load'>;
   rights: Pick<RightsCheck, 'rightsOf'>;
   roles: Pick<Roles, 'roleOf'>;
@@ -128,7 +130,13 @@ export function createReadFresh(deps: FreshDeps) {
     }
   }
 
-  async function readingOf(approval: Approval, state: SubjectState): Promise<SubjectReading> {
+  async function readingOf(approval: Approval, read: SubjectState): Promise<SubjectReading> {
+    const mayGainStep = approval.status === 'pending' || !approval.settled;
+    const hasLeftOut = approval.steps.some(({ status }) => status === 'left-out');
+    const state =
+      mayGainStep && hasLeftOut
+        ? await deps.markMissing(read, { ...approval.definition, steps: approval.steps })
+        : read;
     const { changes } = approval.terms;
     const content = fingerprintWithSameScheme(approval.basis, state.content, changes);
     const { digest } = currentContent(approval);

@@ -240,6 +240,13 @@ export const change = z.object({
   after: anyText,
   extent: z.optional(z.enum(['passage', 'passages', 'structure'])),
 });
+/** A step that is asked because Baton can't check this field of its condition. */
+export const uncheckedStep = () => ({
+  step: index,
+  part: anyText,
+  name: anyText,
+  because: z.enum(['missing', 'unreadable', 'not-a-number']),
+});
 const texts = z.array(anyText);
 export const fieldValues = z.lazy(() =>
   z.array(
@@ -380,6 +387,7 @@ const terms = {
    * people from one of the subject's former spaces. Omitted if there are none.
    */
   missingSteps: z.optional(z.array(index)),
+  unchecked: optionalLazy(() => z.array(z.object(uncheckedStep()))),
   /** When the approval became outdated, because its content changed or steps are missing. */
   outdatedAt: optionalInstant,
   /** Set while Baton can't read the subject, which may be restricted or deleted. */

@@ -21,6 +21,7 @@ import {
   outcome,
   person,
   revokedBecause,
+  uncheckedStep,
   via,
 } from './approval-schema';
 import { type SlackCommand, submission } from './submission-schema';
@@ -189,6 +190,7 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('fields.changed'), changes: z.array(change) }),
     z.object({ type: z.literal('steps.left-out'), ...byConditions }),
     z.object({ type: z.literal('steps.joined'), ...byConditions }),
+    z.object({ type: z.literal('step.unchecked'), ...uncheckedStep() }),
     /**
      * These steps start over, because they had places from one of the subject's former spaces. The moderators' `turns`
      * start over too.

@@ -1,5 +1,4 @@
 import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/faults';
-import { HOLDS_NO_APPROVERS } from '../../base/shared/known-states';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { watchedParts } from '../../site/subjects/core/watched';
 import { MAX_PARTS } from '../definition/check/terms';
@@ -10,6 +9,8 @@ type Draft = Omit<DefinitionDraft, 'id'>;
 export const PEOPLE_FIELD_TYPES: ReadonlySet<string> = new Set(['user', 'user[]', 'group', 'group[]']);
 /** These hold a person on every site, so they need no call. */
 const SYSTEM_FIELDS = ['assignee', 'reporter', 'creator'];
+/** Exported files can name such a field, so an import only warns about it. */
+export const HOLDS_NO_APPROVERS = 'must hold people, groups, or one line of text with an email address';
 const NO_ROOM = `must have at most ${MAX_PARTS} parts, including each field with an approver’s address`;
 
 /** Checks the fields that steps take their approvers from, and watches those that hold an address. */
@@ -37,3 +38,11 @@ export async function readApproverFields(
     faults: [...faults, ...tooMany],
   };
 }
+
+/** Turns the faults of `readApproverFields` into warnings, each with its field's ID. */
+export const approverWarnings = ({ steps }: Draft, faults: DefinitionFaults): readonly (readonly [string, string])[] =>
+  steps.flatMap(({ name, asks }, n) =>
+    asks.type === 'field' && faults.some(({ field }) => field === `steps[${n}].asks.field`)
+      ? [[`Step ${name} will be stuck: its field ${HOLDS_NO_APPROVERS}.`, asks.field.id] as const]
+      : [],
+  );

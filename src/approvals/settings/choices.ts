@@ -9,13 +9,17 @@ import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { SlackProfileField } from '../../clients/slack/shapes';
 import { call } from '../../features/call';
 import type { Managers } from '../../messaging/workspaces/managers';
-import type { NamedChoice } from '../views/editor-contract';
+import { fieldChoices } from '../../site/subjects/fields/field-choices';
+import type { FieldList } from '../../site/subjects/fields/field-list';
+import { MAX_KEYS } from '../definition/check/scope';
+import type { FieldOption, NamedChoice } from '../views/editor-contract';
 import { PEOPLE_FIELD_TYPES } from './approver-fields';
 
 export type EditorChoiceDeps = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
-  jira: Pick<Jira, 'findGroups' | 'projectRoles' | 'fields' | 'findProjects'>;
+  jira: Pick<Jira, 'findGroups' | 'projectRoles' | 'findProjects'>;
+  fieldList: FieldList;
   confluence: Pick<Confluence, 'spaces'>;
   managers: Pick<Managers, 'fields'>;
 };
@@ -29,10 +33,13 @@ const cachedSpaces = z.object({ choices: z.array(z.object({ id: z.string(), name
 
 const text = z.string().check(z.overwrite(normalizeText), z.maxLength(255, 'must be at most 255 characters'));
 export const searchInput = z.object({ query: text });
+const fieldsInput = z.nullish(
+  z.object({ projects: z.optional(z.array(text).check(z.maxLength(MAX_KEYS))), withOthers: z.optional(z.boolean()) }),
+);
 const rolesInput = z.object({ project: text.check(z.minLength(1, 'must be the key of a Jira space')) });
 
 /** Lists the options for the definition form, as the caller. Definitions refer to projects and spaces by key. */
-export function createChoiceCalls({ store, clock, jira, confluence, managers }: EditorChoiceDeps) {
+export function createChoiceCalls({ store, clock, jira, fieldList, confluence, managers }: EditorChoiceDeps) {
   const cache = createCache({ store, clock }, cachedSpaces, SPACES_KEPT_MS);
 
   async function readSpaces(): Promise<z.output<typeof cachedSpaces>> {
@@ -53,18 +60,24 @@ export function createChoiceCalls({ store, clock, jira, confluence, managers }: 
       run: async ({ project }): Promise<Answer<readonly NamedChoice[]>> => answered(await jira.projectRoles(project)),
     }),
 
-    /** The fields of work items. `people` is set if a step can take its approvers from the field. */
+    /** The fields that work items in `projects` can have. `withOthers` adds the rest, so that saved ones have a name. */
     'choices/fields': call({
       access: 'shared',
-      run: async (): Promise<Answer<readonly (NamedChoice & { people: boolean; isOneLine?: boolean })[]>> =>
-        answered(
-          (await jira.fields()).map(({ id, name, type, isOneLine }) => ({
-            id,
-            name,
-            isOneLine,
-            people: PEOPLE_FIELD_TYPES.has(type),
-          })),
-        ),
+      input: fieldsInput,
+      async run(input): Promise<Answer<readonly FieldOption[]>> {
+        const all = await fieldChoices(fieldList, input?.projects);
+        return answered(
+          all
+            .filter(({ uses }) => input?.withOthers || uses.length > 0)
+            .map(({ id, name, type, isOneLine, uses }) => ({
+              id,
+              name,
+              isOneLine,
+              people: PEOPLE_FIELD_TYPES.has(type),
+              uses,
+            })),
+        );
+      },
     }),
 
     'choices/profile-fields': call({

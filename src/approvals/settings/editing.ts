@@ -8,9 +8,11 @@ import { err, ok, type Result } from '../../base/shared/result';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import { refuseOlderVersion } from '../../site/people/newer-version';
 import type { Profiles } from '../../site/people/profiles';
-import { checkFieldTypes, isFutileComparison } from '../../site/subjects/conditions/check-fields';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { SUBJECT_KINDS, type SubjectKey, type SubjectState } from '../../site/subjects/core/model';
+import { problemText, withoutRepeats } from '../../site/subjects/fields/check-fields';
+import type { FieldList } from '../../site/subjects/fields/field-list';
+import { newFaultsIn, problemsIn } from '../../site/subjects/fields/field-problems';
 import type { Subjects } from '../../site/subjects/subjects';
 import type { Definition, DefinitionDraft } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
@@ -19,14 +21,15 @@ import { exportDefinition, type StoredDefinition } from '../definition/definitio
 import type { Definitions, SaveRefusal } from '../definition/definitions';
 import { checkInSpace, type SpaceAdmin, type SpaceRuleDeps } from '../definition/space/rules';
 import { type Spaces, unlessRefused } from '../definition/space/spaces';
+import { fieldUsageOf } from '../definition/used-fields';
 import type { DryRunner } from '../process/dry-run';
 import { toDefinitionRow, toDefinitionView } from '../views/definition-view';
 import type { PreviewDelivery } from '../views/delivery-preview';
 import { viewDryRun } from '../views/dry-run-view';
-import type { DefinitionRow, DefinitionView, DryRunView } from '../views/editor-contract';
+import type { DefinitionRow, DefinitionView, DraftCheck, DryRunView } from '../views/editor-contract';
 import { definitionId } from '../views/inputs';
 import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
-import { readApproverFields } from './approver-fields';
+import { approverWarnings, HOLDS_NO_APPROVERS, readApproverFields } from './approver-fields';
 import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
 import { type CheckedDraft, readDraft, undefinedIfUnanswered } from './read-draft';
 
@@ -38,6 +41,7 @@ export type EditingDeps = DeliveryCheckDeps &
     subjects: Pick<Subjects, 'readIfVisible'>;
     confluence: Pick<Confluence, 'isConnected'>;
     vocabulary: Pick<Vocabulary, 'resolveDraft' | 'resolveDraftSpaces'>;
+    fieldList: FieldList;
     dryRun: DryRunner;
     previewDelivery: PreviewDelivery;
   };
@@ -65,7 +69,7 @@ export const saveInput = z.object({
   isImport: z.optional(z.boolean()),
   definition: draftInput,
 });
-export const checkInput = z.object({ ...target, definition: draftInput });
+export const checkInput = z.object({ ...target, isImport: z.optional(z.boolean()), definition: draftInput });
 export const archiveInput = z.object({ id: definitionId, archived: z.boolean() });
 export const dryRunInput = z.object({
   ...target,
@@ -125,14 +129,24 @@ export function createEditing(deps: EditingDeps) {
       return faults.length === 0 ? next(draft) : err(faults);
     });
 
-  /** Pages have no fields, and the admin of a Confluence space may have no access to Jira. */
-  const checkFields = async ({ startWhen, steps }: UnsavedDraft, { space }: Target): Promise<readonly Fault[]> =>
-    space?.product === 'confluence'
-      ? []
-      : checkFieldTypes(deps.jira, [
-          ['startWhen', startWhen],
-          ...steps.map(({ when }, n) => [`steps[${n}].when`, when] as const),
-        ]);
+  const checkFields = (draft: UnsavedDraft, { stored }: Target): Promise<readonly Fault[]> =>
+    newFaultsIn(deps.fieldList, fieldUsageOf(draft), async () => stored && fieldUsageOf(stored));
+
+  /** An import only warns about its fields. */
+  async function inspectFields(draft: UnsavedDraft, where: Target, isImport = false): Promise<DraftCheck> {
+    const asked = await readApproverFields(deps.jira, draft);
+    const faults = isImport
+      ? asked.faults.filter(({ problem }) => problem !== HOLDS_NO_APPROVERS)
+      : [...asked.faults, ...(await checkFields(draft, where))];
+    const problems = await problemsIn(deps.fieldList, fieldUsageOf(draft));
+    const warnings = new Map([
+      ...(isImport ? approverWarnings(draft, asked.faults) : []),
+      ...withoutRepeats(problems)
+        .filter(({ path }) => !faults.some(({ field }) => field === path))
+        .map((each) => [problemText(each), each.id] as const),
+    ]);
+    return { faults, warnings: warnings.size === 0 ? undefined : [...warnings].map(([text, id]) => ({ id, text })) };
+  }
 
   const withIds = async (draft: UnsavedDraft, { space, stored }: Target): Promise<UnsavedDraft> =>
     space?.product === 'confluence'
@@ -192,11 +206,11 @@ export function createEditing(deps: EditingDeps) {
     });
     if (draft === undefined) return err(unanswered(where));
     if (!draft.ok) return err(refusedFor(draft.error));
-    const found = [...(await checkName(draft.value, where)), ...(await checkFields(draft.value, where))];
     const asked = await readApproverFields(deps.jira, draft.value);
-    // A text is an exported file.
-    const unfit = asked.faults.filter(() => typeof written !== 'string');
-    const faults = isImport ? found.filter((fault) => !isFutileComparison(fault)) : [...found, ...unfit];
+    // A text is an exported file. An import only warns about its fields.
+    const isFile = isImport || typeof written === 'string';
+    const unfit = isFile ? [] : [...(await checkFields(draft.value, where)), ...asked.faults];
+    const faults = [...(await checkName(draft.value, where)), ...unfit];
     if (faults.length > 0) return err(refusedFor(faults));
     return where.stored === undefined && (await isFull(where.space)) ? err(FULL) : ok(asked.draft);
   }
@@ -249,7 +263,7 @@ export function createEditing(deps: EditingDeps) {
         : refusalFor(saved.error, resolved.name, where, author.accountId);
     },
 
-    async check(input: z.output<typeof checkInput>, author: Author): Promise<Answer<{ faults: readonly Fault[] }>> {
+    async check(input: z.output<typeof checkInput>, author: Author): Promise<Answer<DraftCheck>> {
       const found = await targetOf(input, author);
       if (!found.ok) return found.error;
       const where = found.value;
@@ -257,8 +271,8 @@ export function createEditing(deps: EditingDeps) {
       if (draft === undefined) return unanswered(where);
       if (!draft.ok) return answered({ faults: draft.error });
       const taken = where.space === undefined ? [] : await checkName(draft.value, where);
-      const asked = await readApproverFields(deps.jira, draft.value);
-      return answered({ faults: [...taken, ...asked.faults, ...(await checkFields(draft.value, where))] });
+      const { faults, warnings } = await inspectFields(draft.value, where, input.isImport);
+      return answered({ faults: [...taken, ...faults], warnings });
     },
 
     async archive({ id, archived }: z.output<typeof archiveInput>, author: Author): Promise<Answer<DefinitionRow>> {

@@ -1,13 +1,10 @@
 import * as z from 'zod/mini';
 import { answered, refused, refusedFor } from '../../base/shared/answer';
-import type { DefinitionFaults } from '../../base/shared/faults';
-import { fieldWarning, HOLDS_NO_APPROVERS } from '../../base/shared/known-states';
 import { isSameName } from '../../base/shared/names';
 import { parseOrThrow } from '../../base/shared/parse';
 import { channelNote, type References } from '../../features/site-file/references';
 import { accepted, type Section } from '../../features/site-file/section';
 import { settingSection } from '../../features/site-file/setting-section';
-import { isFutileComparison } from '../../site/subjects/conditions/check-fields';
 import { withoutIds } from '../../site/subjects/core/naming';
 import type { ApproverSource, DefinitionDraft, StepDefinition } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
@@ -16,6 +13,7 @@ import { checkDirectSettings } from '../definition/check/terms';
 import { checkReservedName } from '../definition/check-definition';
 import type { Definitions } from '../definition/definitions';
 import { EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED } from '../definition/space/check-rights';
+import { fieldUsageOf } from '../definition/used-fields';
 import { FILE_MARK, parseDraft } from '../schema/definition-draft';
 import type { DefinitionCalls } from './definitions';
 import { type DirectCalls, directInput } from './direct';
@@ -54,19 +52,21 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
     const space = parseOrThrow(spaceInFile, written, 'space');
     const draft = parseDraft({ ...FILE_MARK, ...value, name });
     if (!draft.ok) return refusedFor(draft.error);
-    const definition = await adapt(await references.peopleAndFields(draft.value), references, space);
+    const local = await references.peopleAndFields(draft.value, fieldUsageOf(draft.value).spaces);
+    const definition = await adapt(local, references, space);
     const present = (await definitions.list()).find((each) => isSameName(each.name, name));
     if (present !== undefined && placeText(present.space) !== placeText(space))
       return refused(`A definition of ${placeText(present.space)} has this name. Rename one of the two.`);
-    const checked = await calls['definitions/check'](caller, { id: present?.id, space, definition });
+    const checked = await calls['definitions/check'](caller, { id: present?.id, space, definition, isImport: true });
     if (!checked.ok) return checked;
 
+    const { warnings = [] } = checked.value;
     // The same file may be about to allow external approvers. The import itself checks again.
     const isPolicyPlanned = earlier.some(({ kind }) => kind === SPACE_POLICY);
     const faults = [
-      ...checked.value.faults
-        .filter((fault) => !isFutileComparison(fault) && fault.problem !== HOLDS_NO_APPROVERS)
-        .filter(({ problem }) => !isPolicyPlanned || ![EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED].includes(problem)),
+      ...checked.value.faults.filter(
+        ({ problem }) => !isPolicyPlanned || ![EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED].includes(problem),
+      ),
       ...checkReservedName(name, present?.name),
     ];
     if (faults.length > 0) return refusedFor(faults);
@@ -76,7 +76,7 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
       notes: [
         ...(space ? [`The admins of ${placeText(space)} can change it.`] : []),
         ...notesOn(definition),
-        ...fieldWarnings(definition, checked.value.faults),
+        ...warnings.map(({ text }) => text),
       ],
       alsoTurnsOn: await references.turnedOnBy([definition.terms, ...definition.steps].map(({ delivery }) => delivery)),
       save: () =>
@@ -124,11 +124,6 @@ export const directSection = (calls: DirectCalls): Section => ({
   },
 });
 
-const fieldWarnings = ({ steps }: DefinitionDraft, faults: DefinitionFaults): readonly string[] =>
-  steps
-    .filter((_, n) => faults.some(({ field }) => field === `steps[${n}].asks.field`))
-    .map(({ name }) => fieldWarning(name));
-
 const notesOn = ({ startWhen, terms, steps }: DefinitionDraft): readonly string[] => [
   ...(startWhen ? ['Starts automatically.'] : []),
   ...[terms, ...steps].flatMap(({ delivery }) => delivery?.channel ?? []).map(channelNote),
@@ -146,7 +141,6 @@ async function adapt(
   space: SpaceInFile | undefined,
 ): Promise<DefinitionDraft> {
   const { scope, terms } = draft;
-  await references.conditions([{ name: draft.name, when: draft.startWhen }, ...draft.steps]);
   const { projects, spaces } = scope.type === 'chosen' ? scope : { projects: [], spaces: [] };
   const absent = await references.absentSpaces(projects, spaces);
   // If the definition's own space doesn't exist, the definition is refused instead.

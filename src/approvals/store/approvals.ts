@@ -8,6 +8,7 @@ import { type AccountId, type ApprovalId, type Instant, toApprovalId } from '../
 import { describeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
 import { type Subject, type SubjectKey, type SubjectState, subjectRef } from '../../site/subjects/core/model';
+import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { ApprovalCommand, ApprovalRefusal } from '../core/command';
 import type { StartRefusal } from '../core/commands/start';
 import type { DecisionAttempt } from '../core/deadlines/silence';
@@ -22,6 +23,7 @@ import type { readTask } from './tasks';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'isLicensed' | 'correlation'> & {
   subjectIndex: Pick<SubjectIndex, 'enter'>;
+  markMissing: MarkMissing;
   confinement: Pick<Confinement, 'refusalToStart'>;
 };
 
@@ -78,7 +80,7 @@ export function createApprovals(deps: Deps) {
   ): Promise<Result<StoredApproval, StartRefusal>> {
     const { fingerprintOf } = await import('../../site/subjects/content/fingerprint');
     const { start } = await import('../core/commands/start');
-    const { subject, facts, content } = state;
+    const { subject, facts, content } = await deps.markMissing(state, definition);
     const id = approvalId(subject, definition, requestId);
     const basis = fingerprintOf(content, definition.terms.changes);
     const approval = { ...about, id, subject, facts, content, basis, automatic, isClosed: state.isClosed };

@@ -1,4 +1,5 @@
-import type { Plain } from '../../base/shared/answer';
+import type { Fault, Plain } from '../../base/shared/answer';
+import type { FieldUse } from '../../base/shared/fields';
 import type { NoticeView } from '../../features/history/contract';
 import type { DefinitionDraft, StepDefinition } from '../core/definition';
 import type { DecisionSurface } from '../core/model';
@@ -114,3 +115,9 @@ export type TrialView =
   | { state: 'none' }
   | { state: 'waiting'; key: string; url: string; notice?: NoticeView }
   | { state: 'decided'; via: DecisionSurface; isEmailChosen: boolean };
+
+/** `people` is set if a step can take its approvers from the field. A field without `uses` isn't offered. */
+export type FieldOption = NamedChoice & { people: boolean; isOneLine?: boolean; uses: readonly FieldUse[] };
+
+/** `warnings` are about Jira fields, each with the field's ID. They don't prevent saving. */
+export type DraftCheck = { faults: readonly Fault[]; warnings?: readonly { id: string; text: string }[] };

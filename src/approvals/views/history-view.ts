@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import type { PersonId } from '../../base/shared/brand';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
+import { uncheckedText } from '../core/content/unchecked';
 import type { ApprovalEvent, HistoryPage } from '../core/event';
 import type { Approval } from '../core/model';
 import { actingRequester } from '../core/steps/stand-in';
@@ -182,6 +183,8 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'steps.missing':
     case 'conditions.unknown':
       return [conditionsText(approval, event)];
+    case 'step.unchecked':
+      return [`${stepNames(approval, [event.step])} was included, because ${uncheckedText(event)}`];
     case 'subject.unreadable':
       return ['Baton lost access to the work item or page, so the approval waited'];
     case 'subject.readable':

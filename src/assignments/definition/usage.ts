@@ -5,9 +5,11 @@ import type { ChannelUse } from '../../messaging/workspaces/channels-in-use';
 import type { Connection } from '../../messaging/workspaces/connections';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import type { FoundSpace } from '../../site/subjects/core/spaces';
+import type { FieldList } from '../../site/subjects/fields/field-list';
+import { fieldWarningsIn } from '../../site/subjects/fields/field-problems';
 import { approvalsTestedBy, mapRuleIds } from '../core/choose/match';
 import type { RoutingRule } from '../schema/table-schema';
-import { canStartIn } from './check/references';
+import { canStartIn, fieldUsageOf } from './check/references';
 import type { Pools } from './pools';
 import type { Tables } from './tables';
 
@@ -17,6 +19,7 @@ type Deps = {
   pools: Pick<Pools, 'all'>;
   tables: Pick<Tables, 'spaces' | 'version'>;
   approvalFacts: Pick<ApprovalFacts, 'find'>;
+  fieldList: FieldList;
   vocabulary: Pick<Vocabulary, 'unmatchedIn'>;
 };
 
@@ -30,6 +33,7 @@ export const channelsIn = async ({ pools }: Deps, { team }: Connection): Promise
 export async function unmatchedNames({
   tables,
   vocabulary,
+  fieldList,
   approvalFacts,
 }: Deps): Promise<readonly UnmatchedNamesView[]> {
   const routed = (await tables.spaces()).filter(({ isOn }) => isOn);
@@ -41,6 +45,7 @@ export async function unmatchedNames({
       id,
       name: key,
       unmatched,
+      fields: await fieldWarningsIn(fieldList, fieldUsageOf(id, rules)),
       lostApprovals: await lostApprovalsIn(approvalFacts, { id, key }, rules),
     };
   });

@@ -6,7 +6,7 @@ import { loadWorkingTime } from '../../base/time/calendar';
 import type { FoundWorkItem, Project } from '../../clients/atlassian/jira/routing';
 import { withApprovals } from '../../site/subjects/core/approval-fact';
 import { idOf } from '../../site/subjects/reading/field-value';
-import { workItemHistory } from '../../site/subjects/reading/work-item';
+import { workItemHistory } from '../../site/subjects/reading/work-item-history';
 import { type PastItem, poolsIn, replay } from '../core/back-test';
 import { approvalsTestedBy, type ItemFacts, matcherOf, tableOf } from '../core/choose/match';
 import type { Team } from '../core/choose/team';

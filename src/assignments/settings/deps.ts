@@ -9,6 +9,7 @@ import type { Delegations } from '../../site/people/delegations';
 import type { Profiles } from '../../site/people/profiles';
 import type { RightsCheck } from '../../site/subjects/access/rights';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
+import type { FieldList } from '../../site/subjects/fields/field-list';
 import type { AssignabilityCheck } from '../definition/assignable';
 import type { RoutingWarnings } from '../definition/check/warnings';
 import type { Pools } from '../definition/pools';
@@ -39,6 +40,7 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
   connections: Pick<Connections, 'all'>;
   slack: Pick<SlackCalls, 'slack/channels' | 'slack/confirm-channel'>;
   deliveryTargets: Pick<DeliveryTargets, 'inspect' | 'enter' | 'describe'>;
+  fieldList: FieldList;
   vocabulary: Pick<Vocabulary, 'resolveDraft'>;
   rights: RoutingRights;
   actors: Pick<RightsCheck, 'accountRightsOf'>;

@@ -15,6 +15,7 @@ import { isUsableIn } from '../core/choose/usable';
 import { POSITIONS, type SwitchPosition } from '../core/codes';
 import { positionOf } from '../core/switches';
 import { readTable } from '../definition/check/drafts';
+import { fieldUsageOf } from '../definition/check/references';
 import type { Pools } from '../definition/pools';
 import { type PoolDraft, poolDraft } from '../schema/pool-schema';
 import { type TableDraft, tableDraft } from '../schema/table-schema';
@@ -171,6 +172,7 @@ export const tableSection = (
   async plan({ name: space, value }, { caller, references, earlier }) {
     const { position: given, ...named } = await references.peopleAndFields(
       parseOrThrow(exportedTable, value, 'routing'),
+      [space],
     );
     const view = await calls['routing/get'](caller, { space });
     if (!view.ok) {
@@ -196,7 +198,7 @@ export const tableSection = (
       known.pool.map(({ id }) => id),
     );
     if (!table.ok) return refusedFor(table.error);
-    await references.conditions(table.value.rules);
+    await references.fields(fieldUsageOf(space, table.value.rules));
 
     const { version } = view.value.space;
     const before = version === 0 ? undefined : positionOf(view.value.space);

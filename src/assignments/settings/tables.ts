@@ -7,11 +7,11 @@ import { err } from '../../base/shared/result';
 import type { Project } from '../../clients/atlassian/jira/routing';
 import { call, parsedLater } from '../../features/call';
 import { refuseOlderVersion } from '../../site/people/newer-version';
-import { isFutileComparison } from '../../site/subjects/conditions/check-fields';
+import { type FieldUsage, newFaultsIn } from '../../site/subjects/fields/field-problems';
 import { mapRuleIds } from '../core/choose/match';
 import { isUsableIn } from '../core/choose/usable';
 import { readTable } from '../definition/check/drafts';
-import { checkReferences } from '../definition/check/references';
+import { checkReferences, fieldUsageOf } from '../definition/check/references';
 import type { StoredSpace } from '../definition/space-row';
 import { proposeStatusMap } from '../definition/status-proposal';
 import type { TableVersion } from '../definition/tables';
@@ -74,6 +74,11 @@ export function createTableAccess(deps: SettingsDeps) {
     return found && { id: found.space.id, key: found.space.key, name: found.name, isHidden: true };
   }
 
+  async function savedUsage(id: string): Promise<FieldUsage | undefined> {
+    const space = await tables.space(id);
+    return space && fieldUsageOf(id, (await tables.version(id, space.tableVersion)).table.rules);
+  }
+
   async function read(
     { id, key }: Space,
     input: unknown,
@@ -83,8 +88,10 @@ export function createTableAccess(deps: SettingsDeps) {
     const poolIds = usable.map((pool) => pool.id).concat(newPool ?? []);
     const table = readTable(input, poolIds);
     if (!table.ok) return table;
-    const found = await checkReferences(deps, { id, key }, table.value.rules);
-    const faults = found.filter((fault) => !(isImport && isFutileComparison(fault)));
+    const faults = [
+      ...(await checkReferences(deps, { id, key }, table.value.rules)),
+      ...(isImport ? [] : await newFaultsIn(deps.fieldList, fieldUsageOf(id, table.value.rules), () => savedUsage(id))),
+    ];
     if (faults.length > 0) return err(cutIssues(faults));
     const rules = await vocabulary.resolveDraft(table.value.rules, mapRuleIds, (await tables.space(id))?.savedBy);
     const resolved = readTable({ ...table.value, rules }, poolIds);

@@ -61,7 +61,3 @@ export function failureText(error: unknown, retry: string, correlation: string):
   const { text = 'Something went wrong.', isTemporary = true } = knownStateOf(error) ?? {};
   return isTemporary ? `${text} ${retry} If it keeps happening, give an admin this reference: ${correlation}` : text;
 }
-
-/** Exported files can name such a field, so an import only warns about it. */
-export const HOLDS_NO_APPROVERS = 'must hold people, groups, or one line of text with an email address';
-export const fieldWarning = (step: string): string => `Step ${step} will be stuck: its field ${HOLDS_NO_APPROVERS}.`;

@@ -76,7 +76,8 @@ export const createHealthCalls = ({
     run: async (): Promise<Answer<readonly UnmatchedNamesView[]>> =>
       answered(
         (await unmatchedNames()).filter(
-          ({ unmatched, lostApprovals, problem }) => unmatched.length > 0 || (lostApprovals ?? problem) !== undefined,
+          ({ unmatched, lostApprovals, problem, fields }) =>
+            unmatched.length > 0 || (lostApprovals ?? problem ?? fields) !== undefined,
         ),
       ),
   }),

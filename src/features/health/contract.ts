@@ -75,6 +75,8 @@ export type UnmatchedNamesView = {
   id: string;
   name: string;
   unmatched: readonly UnmatchedName[];
+  /** A sentence about each Jira field that doesn't work where it is used. */
+  fields?: readonly string[];
   /** Why a space's definition can't start. */
   problem?: string;
   /** Approvals that routing rules test but that can't start in the rules' space. Deleted approvals have no name. */

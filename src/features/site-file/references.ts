@@ -2,7 +2,6 @@ import type { Ports } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { NotConnectedError, PermanentError } from '../../base/shared/errors';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
-import { lazily } from '../../base/shared/lazily';
 import { isSameName } from '../../base/shared/names';
 import { inParallel } from '../../base/shared/parallel';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
@@ -15,13 +14,14 @@ import type { Connection, Connections } from '../../messaging/workspaces/connect
 import { defaultOf, isUsable } from '../../messaging/workspaces/model';
 import { accountsIn } from '../../site/people/core/erasure';
 import type { Profiles } from '../../site/people/profiles';
-import { checkFieldTypes, isFutileComparison } from '../../site/subjects/conditions/check-fields';
-import type { Condition } from '../../site/subjects/core/condition';
+import type { FieldList } from '../../site/subjects/fields/field-list';
+import { type FieldUsage, fieldWarningsIn } from '../../site/subjects/fields/field-problems';
 import type { MissingReference } from './contract';
 import type { SiteItem } from './file-schema';
 
 export type ReferenceDeps = Pick<Ports, 'store' | 'clock'> & {
   jira: Pick<Jira, 'fields' | 'findGroups' | 'findProjects' | 'projectRoles' | 'project'>;
+  fieldList: FieldList;
   confluence: Pick<Confluence, 'spaces'>;
   profiles: Pick<Profiles, 'load' | 'activeOf'>;
   connections: Pick<Connections, 'all'>;
@@ -36,12 +36,12 @@ type NamedRef = { readonly id: string; readonly name: string };
 export type References = {
   readonly missing: MissingReference[];
   readonly notes: string[];
-  /** Checks every person in the value, and replaces custom field IDs with this site's IDs. */
-  peopleAndFields<T>(value: T): Promise<T>;
+  /** Checks every person in the value, and replaces custom field IDs with this site's, preferring the fields of `spaces`. */
+  peopleAndFields<T>(value: T, spaces?: readonly string[]): Promise<T>;
   /** Leaves out people who have no account on this site, and adds a note about them. */
   members<T extends { id: AccountId }>(people: readonly T[]): Promise<readonly T[]>;
-  /** Adds a note for each of these rules or steps whose condition has a comparison that never matches. */
-  conditions(owners: readonly { readonly name: string; readonly when?: Condition }[]): Promise<void>;
+  /** Adds a note for each field that doesn't work where it is used. */
+  fields(usage: FieldUsage): Promise<void>;
   groups(groups: readonly NamedRef[]): Promise<readonly NamedRef[]>;
   role(role: NamedRef, project?: string): Promise<NamedRef>;
   /** Returns the project and space keys that don't exist on this site. */
@@ -84,7 +84,6 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   const missing: MissingReference[] = [];
   const notes: string[] = [];
   const nameOf = (id: string): string => names[id] ?? id;
-  const fields = lazily(jira.fields);
 
   /** Finds a match by name. If several candidates share the name, the ID must match too. */
   function match(kind: MissingReference['kind'], wanted: NamedRef, all: readonly NamedRef[]): NamedRef {
@@ -94,6 +93,17 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
     missing.push({ kind, name: wanted.name });
     if (named.length > 1) notes.push(`This site has more than one ${kind} named “${wanted.name}”. Rename the others.`);
     return wanted;
+  }
+
+  /** The fields with this one's name: itself, or else the spaces' own, or else the site's, or else any. */
+  async function fieldsLike(id: string, spaces: readonly string[]): Promise<readonly NamedRef[]> {
+    const named = [...(await deps.fieldList.byId()).values()].filter(({ name }) => isSameName(name, nameOf(id)));
+    if (named.length < 2 || named.some((each) => each.id === id)) return named;
+    const chosen = await deps.fieldList.findSpaces(spaces);
+    const own = named.filter(({ space }) => chosen.some((each) => each !== undefined && each.id === space));
+    const shared = named.filter(({ space }) => space === undefined);
+    const usable = chosen.length === 1 && own.length > 0 ? own : [...own, ...shared];
+    return usable.length > 0 ? usable : named;
   }
 
   async function absentPeople(ids: readonly AccountId[]): Promise<readonly AccountId[]> {
@@ -121,11 +131,11 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   return {
     missing,
     notes,
-    async peopleAndFields(value) {
+    async peopleAndFields(value, spaces = []) {
       for (const id of await absentPeople(peopleIn(value))) missing.push({ kind: 'person', id, name: nameOf(id) });
       const ids = new Map<string, string>();
       for (const id of matchesIn(value, CUSTOM_FIELD))
-        ids.set(id, match('field', { id, name: nameOf(id) }, await fields()).id);
+        ids.set(id, match('field', { id, name: nameOf(id) }, await fieldsLike(id, spaces)).id);
       return JSON.parse(JSON.stringify(value).replace(CUSTOM_FIELD, (id) => ids.get(id) ?? id));
     },
     async members(people) {
@@ -133,11 +143,10 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
       if (absent.length > 0) notes.push(`Left out, with no active account here: ${absent.map(nameOf).join(', ')}.`);
       return people.filter(({ id }) => !absent.includes(id));
     },
-    async conditions(owners) {
-      for (const { name, when } of owners) {
-        const fault = (await checkFieldTypes({ fields }, [['when', when]])).find(isFutileComparison);
-        if (fault) notes.push(`A condition of “${name}” doesn’t work. Its field ${fault.problem}.`);
-      }
+    async fields(usage) {
+      // A field that wasn't found still has the other site's ID.
+      if (missing.every(({ kind }) => kind !== 'field'))
+        notes.push(...((await fieldWarningsIn(deps.fieldList, usage)) ?? []));
     },
     groups: (groups) =>
       inParallel(MAX_CONCURRENT, groups, async (each) => match('group', each, await jira.findGroups(each.name))),

@@ -24,7 +24,11 @@ export function createSubjectServices({ store, clock, globalPagePath, jira, conf
   );
   const rights = onDemand(async () => (await import('./access/rights')).createRights({ access, accounts: profiles }));
   const homes = onDemand(async () => (await import('./homes')).createHomes({ globalPagePath, jira, confluence }));
-  return { subjects, vocabulary, lists, access, rights, homes };
+  const fieldList = onDemand(async () => (await import('./fields/field-list')).createFieldList({ store, clock, jira }));
+  const { markMissing } = onDemand(async () => ({
+    markMissing: (await import('./fields/missing-fields')).createMarkMissing({ store, clock, jira }),
+  }));
+  return { subjects, fieldList, markMissing, vocabulary, lists, access, rights, homes };
 }
 
 export type SubjectServices = ReturnType<typeof createSubjectServices>;

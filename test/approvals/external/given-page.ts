@@ -29,6 +29,7 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
   const store = createMemoryStore({ clock });
   const log = fakeLog();
   const approvals = createApprovals({
+    markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',
     isLicensed: licensed,

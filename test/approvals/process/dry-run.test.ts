@@ -57,7 +57,13 @@ function given({ group = [ADA, BEN, RITA], gone = [], down = false, barred = [] 
   const access: Pick<SubjectAccess, 'accessOf'> = {
     accessOf: async (_subject, id) => (barred.includes(id) ? 'no' : 'yes'),
   };
-  const dryRun = createDryRun({ confinement: NO_CONFINEMENT, clock, approverLookup, access });
+  const dryRun = createDryRun({
+    markMissing: async (state) => state,
+    confinement: NO_CONFINEMENT,
+    clock,
+    approverLookup,
+    access,
+  });
   return (what: Partial<Definition>, state = subjectState()) => dryRun(definition(what), state, RITA);
 }
 

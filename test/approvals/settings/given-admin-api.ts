@@ -10,6 +10,12 @@ import { BEN, definition, subjectState, userStep } from '../../support/builders'
 import { fakeClock, NO_VOCABULARY } from '../../support/fake-ports';
 import { storedOf } from '../../support/running-approvals';
 
+const FIELDS = [
+  { id: 'assignee', name: 'Assignee', type: 'user', schema: { type: 'user' } },
+  { id: 'customfield_1', name: 'Approvers', type: 'group[]', schema: { type: 'array', items: 'group' } },
+  { id: 'summary', name: 'Summary', type: 'string', schema: { type: 'string' } },
+];
+
 export const RELEASE = definition({ steps: [userStep([BEN])], name: 'Release' });
 export const ADMIN = { accountId: toAccountId('amy'), siteUrl: 'https://lighthouse.example' };
 
@@ -58,6 +64,11 @@ export function givenAdmin(scenario: Scenario = {}) {
     spaces: { byId: async () => undefined, byKey: async () => undefined },
     profiles: { activeOf: async () => new Map() },
     vocabulary: NO_VOCABULARY,
+    fieldList: {
+      byId: async () => new Map(FIELDS.map((each) => [each.id, { ...each, ownIn: [] }])),
+      findSpaces: async () => [],
+      keysOf: async () => new Map(),
+    },
     subjects: {
       async readIfVisible(subject, siteUrl) {
         asked.push({ subject, siteUrl });
@@ -80,11 +91,7 @@ export function givenAdmin(scenario: Scenario = {}) {
     jira: {
       findGroups: async (text) => [{ id: 'g-1', name: `like ${text}` }],
       projectRoles: async (project) => [{ id: '7', name: `Leads of ${project}` }],
-      fields: async () => [
-        { id: 'assignee', name: 'Assignee', type: 'user' },
-        { id: 'customfield_1', name: 'Approvers', type: 'group[]' },
-        { id: 'summary', name: 'Summary', type: 'string' },
-      ],
+      fields: async () => FIELDS,
       findProjects: async () => [{ id: '10000', key: 'SHOP', name: 'Shop' }],
     },
     confluence: {

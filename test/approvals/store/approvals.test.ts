@@ -23,6 +23,7 @@ function given(around: StoreInterceptor = async (_call, effect) => effect()) {
   const queue = fakeQueue();
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
+    markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',
     isLicensed: licensed,
@@ -34,6 +35,7 @@ function given(around: StoreInterceptor = async (_call, effect) => effect()) {
   });
   const broken = brokenQueue(new TransientError('queue: 500'));
   const withoutQueue = createApprovals({
+    markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',
     isLicensed: licensed,

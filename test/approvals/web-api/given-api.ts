@@ -25,6 +25,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
   const log = fakeLog();
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
+    markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',
     isLicensed: licensed,

@@ -90,3 +90,15 @@ describe.each([
     expect([story.sandbox.jira.workItem('SHOP-3')?.assignee, story.read('cleo')]).toEqual([PEOPLE.ben.accountId, []]);
   });
 });
+
+it.each([
+  ['an app’s object', order(exists(F.risk)), 'has a type that Baton can’t read'],
+  ['Rank in a request', order(exists(F.due), { terms: { details: [F.rank.id] } }), 'has a type that Baton can’t read'],
+  ['a comparison with Development', order(is(F.development, 'merged')), 'whether it has a value'],
+  ['a start on Development alone', order(exists(F.due), { startWhen: exists(F.development) }), 'can’t start'],
+])('refuses %s', async (_what, definition, problem) => {
+  const story = await openFieldStory();
+  expect(await story.admin('definitions/save', { definition })).toMatchObject({
+    faults: [{ problem: expect.stringContaining(problem) }],
+  });
+});

@@ -3,6 +3,8 @@ import { AMOUNT } from '../../../sandbox/world/definitions';
 import { MORE_FIELDS as F } from '../../../sandbox/world/fields';
 import { defaultWorld } from '../../../sandbox/world/world';
 import { atLeast, openFieldStory, order } from '../../support/field-story';
+import { wordsOf } from '../../support/slack-reading';
+import { inJiraSpace, worldWithSpaceAdmins } from '../../support/space-admins';
 import { accepted, PEOPLE, SHOP_1, SHOP_2 } from '../../support/story';
 
 const ADA = PEOPLE.ada.accountId;
@@ -67,6 +69,7 @@ it('asks Finance despite the wrong Amount, and tells the owner once per version'
     expect(await story.reachesFinance(place)).toBe(true);
   }
   expect(story.ownerNotices()).toEqual([ABOUT_AMOUNT]);
+  expect(wordsOf(story.message('cleo'))).toContain('Amount: unknown');
 
   accepted(await story.admin('definitions/save', { id, version, definition: order(atLeast(F.teamAmount, 2_000)) }));
   accepted(await story.cancel('ada'));
@@ -111,6 +114,80 @@ it.each(['moves to another space', 'loses the deleted field'])('asks Finance if 
   await story.settle(5);
   expect(await story.reachesFinance()).toBe(true);
   expect(story.ownerNotices()).toHaveLength(1);
+});
+
+it('asks Finance if the amount is in the space’s own field, and the site’s is tested', async () => {
+  const story = await openFieldStory();
+  accepted(await story.admin('definitions/save', { definition: order(atLeast(amount), IN_BOTH) }));
+  await story.moveToProject(SHOP_1.id, ADA, 'TRIP');
+  await story.set(F.teamAmount, 50_000);
+  await story.start('Order');
+  expect([await story.reachesFinance(), story.ownerNotices()]).toEqual([true, [ABOUT_AMOUNT]]);
+  expect(accepted(await story.admin('health/names'))).toMatchObject([{ fields: [expect.stringContaining('TRIP')] }]);
+});
+
+it('leaves Finance out, without a warning, if its condition is limited to the field’s space', async () => {
+  const story = await openFieldStory();
+  const of = [{ op: 'is', fact: 'project', values: ['TRIP'] }, atLeast(F.teamAmount)];
+  accepted(await story.admin('definitions/save', { definition: order({ op: 'all', of }, IN_BOTH) }));
+  await story.start('Order');
+  expect([await story.reachesFinance(), accepted(await story.admin('health/names'))]).toEqual([false, []]);
+});
+
+it('tells an owner who can’t open the work item about the field, but not the title', async () => {
+  const story = await openFieldStory();
+  await story.importDefinition({ ...WRONG, startWhen: atLeast(amount) });
+  story.sandbox.jira.hideProject('SHOP', [ADA]);
+  await story.set(amount, 50_000);
+  expect(story.ownerNotices()).toEqual([ABOUT_AMOUNT]);
+  expect(story.ownerNotices().join()).not.toContain('checkout');
+});
+
+it('tells the contacts if the owner has left', async () => {
+  const story = await openFieldStory();
+  await story.importDefinition({ ...WRONG, startWhen: atLeast(amount) });
+  accepted(await story.admin('slack/save-contacts', { accounts: [PEOPLE.cleo.accountId] }));
+  story.sandbox.jira.setActive(ADA, false);
+  await story.hours(25);
+  await story.set(amount, 50_000);
+  expect(story.messages('cleo').map(wordsOf)).toEqual([ABOUT_AMOUNT]);
+});
+
+it('refuses a space’s admin another space’s field, and doesn’t name one that is hidden from them', async () => {
+  const bonus = { ...F.teamAmount, id: 'customfield_7', name: 'Bonus' };
+  const story = await openFieldStory({ ...worldWithSpaceAdmins, fields: [bonus] });
+  const definition = order(atLeast(bonus));
+  expect(await inJiraSpace(story)('save', { definition })).toMatchObject(REFUSED);
+
+  story.sandbox.jira.hideProject('TRIP', [PEOPLE.ben.accountId]);
+  const run = JSON.stringify(await inJiraSpace(story)('dry-run', { definition, subject: SHOP_1 }));
+  expect(run).toContain('Asked anyway');
+  expect(run).not.toContain('Bonus');
+});
+
+it('asks Finance if Jira refuses to list its fields', async () => {
+  const story = await openFieldStory();
+  await story.importDefinition(WRONG);
+  story.sandbox.faults.add([{ at: 'jira:GET /rest/api/3/field', kind: 'server-error', status: 403, times: 9 }]);
+  await story.start('Order');
+  expect(await story.reachesFinance()).toBe(true);
+});
+
+it.each([
+  ['SHOP', AMOUNT],
+  ['TRIP', F.teamAmount.id],
+])('imports another site’s Amount as the one that %s has', async (space, expected) => {
+  const story = await openFieldStory();
+  const { name, ...value } = order(atLeast({ id: 'customfield_7' }), { scope: { type: 'chosen', projects: [space] } });
+  accepted(
+    await story.admin('site/import', { item: { kind: 'definition', name, value, names: { customfield_7: 'Amount' } } }),
+  );
+  expect(
+    story
+      .stored('definition')
+      .map((each) => JSON.stringify(each))
+      .find((each) => each.includes('"Order"')),
+  ).toContain(`field:${expected}`);
 });
 
 it('picks, saves, and starts among 5,000 fields, and spends no point on an unrelated edit', async () => {

@@ -1,5 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { type Condition, outcomeOf } from '../../../site/subjects/core/condition';
 import { isNeeded } from '../../../site/subjects/core/edit';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import {
@@ -13,6 +14,7 @@ import {
   withoutOutcomeChanges,
 } from '../content/fields';
 import { withOutdated } from '../content/outdated';
+import { noteUnchecked } from '../content/unchecked';
 import type { Approval, Step } from '../model';
 import { mustStartOver, restsOnForeignPlace, withOwnPeople } from '../steps/foreign-places';
 import { endOfGroup, indexesOf, termsOf, toWaitingStep } from '../steps/steps';
@@ -30,13 +32,17 @@ export function followConditions(
   if (!isPending && approval.status !== 'approved') return err('unchanged');
 
   const source = isPending ? command : withoutOutcomeChanges(approval, command);
-  const needed = indexesOf(
-    approval.steps,
-    ({ status, when }) => status === 'left-out' && when !== undefined && isNeeded(when, source.facts),
+  // An unknown value adds a step to an open approval. A closed one stays as it is, whether it lacks the step or not.
+  const applies = (when: Condition, index: number) =>
+    isPending || outcomeOf(when, source.facts) !== undefined
+      ? isNeeded(when, source.facts)
+      : approval.missingSteps?.includes(index);
+  const needed = approval.steps.flatMap(({ status, when }, index) =>
+    status === 'left-out' && when !== undefined && applies(when, index) ? [index] : [],
   );
   const noted = noteFields(approval, source, sequence);
   const { next, events } = isPending
-    ? andThen(join(noted.next, needed, at), (current) => startOverElsewhere(current, at))
+    ? andThen(join(noted.next, needed, source, at), (current) => startOverElsewhere(current, at))
     : noteMissing(noted.next, needed, at);
   return next === approval ? err('unchanged') : ok({ next, events: [...noted.events, ...events] });
 }
@@ -68,14 +74,13 @@ function noteFields(approval: Approval, source: FieldSource, sequence: number): 
 
 const isReached = ({ status }: Step): boolean => status !== 'waiting' && status !== 'left-out';
 
-/** Adds the steps whose conditions have become true. */
-function join(approval: Approval, needed: readonly number[], at: Instant): ApprovalTransition {
+/** Adds the steps whose conditions have become true, or can't be checked any more. */
+function join(approval: Approval, needed: readonly number[], source: FieldSource, at: Instant): ApprovalTransition {
   if (needed.length === 0) return { next: approval, events: [] };
-  const { next, events } = insert(approval, needed, at);
-  return {
-    next,
-    events: [{ type: 'steps.joined', steps: needed, fields: fieldsReadBySteps(approval, needed) }, ...events],
-  };
+  const { next, events } = andThen(noteUnchecked(approval, needed, source), (noted) => insert(noted, needed, at));
+  const met = needed.filter((index) => !next.unchecked?.some(({ step }) => step === index));
+  const joined = { type: 'steps.joined', steps: met, fields: fieldsReadBySteps(approval, met) } as const;
+  return { next, events: met.length === 0 ? events : [joined, ...events] };
 }
 
 /** Restarts the steps that have places from one of the subject's former spaces. */

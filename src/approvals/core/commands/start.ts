@@ -4,6 +4,7 @@ import { isNeeded } from '../../../site/subjects/core/edit';
 import type { Fingerprint, Subject, SubjectFacts } from '../../../site/subjects/core/model';
 import { readDisplay } from '../content/display';
 import { type FieldSource, fieldsReadBySteps, readFields } from '../content/fields';
+import { noteUnchecked } from '../content/unchecked';
 import type { Definition, StepDefinition } from '../definition';
 import type { ApprovalEvent } from '../event';
 import type { Approver, PendingApproval, Step } from '../model';
@@ -86,7 +87,8 @@ export function start(
       ...leftOutEvents(approval),
     ],
   };
-  const advanced = andThen(started, (current) => advance(current, at, SYSTEM));
+  const noted = andThen(started, (current) => noteUnchecked(current, [...steps.keys()], about));
+  const advanced = andThen(noted, (current) => advance(current, at, SYSTEM));
   // Evaluate the steps now, so that an unreachable quorum is detected immediately.
   return ok(reevaluateSteps(advanced, { at, by: SYSTEM }));
 }

@@ -1,7 +1,9 @@
+import { fieldTypeOf } from '../../../base/shared/fields';
 import { isSameName } from '../../../base/shared/names';
 import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
 import { factsOf } from '../../../site/subjects/core/condition';
-import { fieldOf } from '../../../site/subjects/core/fact-fields';
+import { fieldOf, unknownFact } from '../../../site/subjects/core/fact-fields';
+import { formatSeconds } from '../../../site/subjects/core/format-value';
 import {
   type ContentChange,
   EXCERPT_CHARS,
@@ -76,17 +78,28 @@ export function fieldValues(
   // An erasure that is still under way may not have reached the record yet.
   const erased = withoutErased(before, source.content.erased);
   return readValues(onePerField([...detailFacts(approval), ...tested]), source).map((value) => {
+    const undecoded = before.find(({ part, text }) => part === value.part && text === encodedText(part, source));
+    if (undecoded !== undefined) return undecoded;
     const old = before.find((each, index) => each.part === value.part && each.text !== erased[index]?.text);
     return old !== undefined && fieldChanges(erased, [value]).length === 0 ? old : value;
   });
 }
+
+/** How older records show a value that Jira encodes. They keep that text, because a new one would count as an edit. */
+function encodedText(part: string, { facts, content }: FieldSource): string | undefined {
+  const text = content.encoded?.[part] ?? (isDuration(part) ? facts[`field:${part}`]?.[0] : undefined);
+  return text === undefined ? undefined : shorten(text);
+}
+
+const isDuration = (part: string): boolean => fieldTypeOf(part)?.format === 'seconds';
 
 export function readValues(wanted: readonly string[], { facts, content }: FieldSource): readonly FieldValue[] {
   return wanted.map((fact) => {
     const part = partOf(fact);
     // Take labels from the facts: they need no formatting, and the content would include the labels that Baton added.
     const formatted = part === 'labels' ? undefined : content.parts[part];
-    const text = shorten(formatted ?? (facts[fact] ?? []).toSorted().join('\n'));
+    const values = (facts[fact] ?? []).map((each) => (isDuration(part) ? formatSeconds(Number(each)) : each));
+    const text = shorten(formatted ?? values.toSorted().join('\n'));
     return {
       part,
       name: NAMES.get(part) ?? content.names?.[part],
@@ -111,9 +124,9 @@ function shorten(text: string): string {
 /** Lists the fields that changed. A value that was renamed but kept its ID is not a change. */
 export const fieldChanges = (before: readonly FieldValue[], after: readonly FieldValue[]): readonly ContentChange[] =>
   after.flatMap(({ part, name, text, ids }) => {
-    const old = before.find((each) => each.part === part) ?? { text: '', ids: undefined };
+    const old = before.find((each) => each.part === part) ?? { name, text: '', ids: undefined };
     const isSame = old.ids && ids ? old.ids.join() === ids.join() : withoutCodes(old.text) === withoutCodes(text);
-    return isSame ? [] : [{ part, name, before: old.text, after: text }];
+    return isSame ? [] : [{ part, name: name ?? old.name, before: old.text, after: text }];
   });
 
 /** Whether the workflow or the approval's own actions are expected to change a field once the approval is approved. */
@@ -129,7 +142,7 @@ const addsLabel = ({ onApproved }: Terms, label: string): boolean =>
  */
 const splitFacts = (approval: ApprovalParts, facts: SubjectFacts) =>
   [...factsReadBy(approval), ...detailFacts(approval)].flatMap((fact) =>
-    [fact, `id:${fact}`].map((key) => {
+    [fact, `id:${fact}`, unknownFact(fact)].map((key) => {
       const values = facts[key] ?? [];
       const follows = (value: string) =>
         followsOutcome(approval.terms, partOf(fact)) || (partOf(fact) === 'labels' && addsLabel(approval.terms, value));
@@ -168,6 +181,7 @@ export function withoutOutcomeChanges(approval: Approval, { facts, content }: Fi
     content: {
       names: content.names,
       erased: content.erased,
+      encoded: content.encoded,
       parts: { ...content.parts, ...Object.fromEntries(texts) },
     },
   };

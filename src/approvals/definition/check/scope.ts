@@ -6,7 +6,7 @@ import type { Effect, Subject } from '../../../site/subjects/core/model';
 import type { ApproverSource, DefinitionDraft, Scope } from '../../core/definition';
 import { canHold, kindsOf } from '../../core/scope';
 
-const MAX_KEYS = 100;
+export const MAX_KEYS = 100;
 
 type Kind = Subject['kind'];
 

@@ -1,9 +1,11 @@
 import { NEVER } from '../../../base/time/instant';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import type { Doubt } from '../../../site/subjects/core/condition';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { expectedEffects } from '../../core/approval';
 import { awaitsAnswer, questionAt } from '../../core/commands/questions';
+import { uncheckedText } from '../../core/content/unchecked';
 import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import { isDirect } from '../../core/direct';
@@ -166,6 +168,20 @@ export function unavailable(source: MessageSource): ApprovalMessage {
     absences.map(({ id }) => id),
   );
   return { ...say(source, 'unavailable', { waiting, isDirect: isDirect(approval.definition) }), notes: lines };
+}
+
+const REMEDIES: Record<Doubt, string> = {
+  missing: 'The field was deleted, or belongs to other spaces or work types. Choose the right one in the definition.',
+  unreadable: 'Test another field in the definition.',
+  'not-a-number': 'Test a number field in the definition.',
+};
+
+export function unchecked(source: MessageSource, { name }: Step): ApprovalMessage {
+  const found = source.approval.unchecked?.filter(({ step }) => step === source.row.step) ?? [];
+  const notes = found.map(
+    (each) => phrase`“${name}” is asked, because ${uncheckedText(each)}. ${REMEDIES[each.because]}`,
+  );
+  return { ...say(source, 'unchecked'), notes };
 }
 
 const LOST_ACCESS: Record<Subject['kind'], string> = {

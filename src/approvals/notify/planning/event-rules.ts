@@ -151,6 +151,8 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'fields.changed': { steps: (_event, approval) => (approval.status === 'pending' ? openedSteps(approval) : []) },
   'steps.left-out': {},
   'steps.joined': {},
+  // Several approvals share one notice: see unchecked-notices.ts.
+  'step.unchecked': {},
   'steps.moved': {
     steps: ({ steps }) => steps,
     startsNewRound: ({ steps }, step) => steps.includes(step),

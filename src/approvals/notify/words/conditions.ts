@@ -22,8 +22,11 @@ export function fieldEntries(
   const then = atClose === undefined ? '' : ' when approved';
   return fields.flatMap((field) => {
     const before = changes.find(({ part }) => part === field.part)?.before;
-    if (field.text === '' && before === undefined) return [];
     const was = before === undefined ? '' : ` (was ${toSingleLine(before)}${then})`;
+    // An approver who is asked because of the wrong Amount must not take the request to have none.
+    const missing = approval.unchecked?.find(({ part, because }) => part === field.part && because === 'missing');
+    if (field.text === '' && missing) return [{ name: missing.name, text: `unknown, check in Jira${was}` }];
+    if (field.text === '' && before === undefined) return [];
     return [{ name: nameOf(field), text: `${toSingleLine(field.text)}${was}` }];
   });
 }

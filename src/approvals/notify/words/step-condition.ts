@@ -1,9 +1,13 @@
+import { fieldTypeOf } from '../../../base/shared/fields';
 import { list } from '../../../base/shared/format';
 import { type Condition, type FactCondition, factsOf } from '../../../site/subjects/core/condition';
-import { formatValue } from '../../../site/subjects/core/format-value';
+import { doubtsAbout } from '../../../site/subjects/core/edit';
+import { fieldOf } from '../../../site/subjects/core/fact-fields';
+import { formatSeconds, formatValue } from '../../../site/subjects/core/format-value';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { nameOf, toSingleLine } from '../../core/content/field-text';
 import { readValues } from '../../core/content/fields';
+import { uncheckedText } from '../../core/content/unchecked';
 import type { FieldValue } from '../../core/model';
 import { isFactOf } from '../../core/scope';
 
@@ -11,6 +15,8 @@ import { isFactOf } from '../../core/scope';
 export function stepConditionText(when: Condition, state: SubjectState, isSkipped: boolean): string {
   const nameOfFact = (fact: string): string => readValues([fact], state).map(singularNameOf).join();
   const rule = `Only if ${conditionText(when, nameOfFact)}.`;
+  const [doubt] = doubtsAbout(when, state.facts);
+  if (doubt) return `${rule} Asked anyway, because ${uncheckedText({ ...doubt, name: nameOfFact(doubt.fact) })}.`;
   if (!isSkipped) return rule;
   const facts = factsOf(when).filter((fact) => isFactOf(state.subject.kind, fact));
   const values = readValues(facts, state).map((field) => `${singularNameOf(field)} is ${toSingleLine(field.text)}`);
@@ -36,6 +42,7 @@ function isCompound(condition: Condition): boolean {
 
 function testText(condition: FactCondition, isNegated: boolean): string {
   const is = isNegated ? 'isn’t' : 'is';
+  const format = fieldTypeOf(fieldOf(condition.fact) ?? '')?.format === 'seconds' ? formatSeconds : formatValue;
   switch (condition.op) {
     case 'is':
       return `${is} ${condition.values.join(' or ')}`;
@@ -44,8 +51,8 @@ function testText(condition: FactCondition, isNegated: boolean): string {
     case 'exists':
       return isNegated ? 'is empty' : 'isn’t empty';
     case 'at-least':
-      return `${is} at least ${formatValue(condition.value)}`;
+      return `${is} at least ${format(condition.value)}`;
     case 'below':
-      return `${is} below ${formatValue(condition.value)}`;
+      return `${is} below ${format(condition.value)}`;
   }
 }

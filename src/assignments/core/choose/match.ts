@@ -2,6 +2,7 @@ import type { AccountId, DefinitionId } from '../../../base/shared/brand';
 import { nameKey } from '../../../base/shared/names';
 import { type ApprovalFact, definitionsIn } from '../../../site/subjects/core/approval-fact';
 import { compile, readerOf } from '../../../site/subjects/core/condition';
+import { aliasFact } from '../../../site/subjects/core/fact-fields';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
 import { type MapIds, mapConditionIds } from '../../../site/subjects/core/naming';
 import type { Demand } from '../../schema/assignment-schema';
@@ -71,7 +72,7 @@ export function matcherOf(rules: readonly RoutingRule[]): (facts: SubjectFacts) 
   );
   return (facts) => {
     const read = readerOf(facts);
-    return tests.filter(({ holds }) => holds?.(read) ?? true).map(({ index }) => index);
+    return tests.filter(({ holds }) => holds === undefined || holds(read)).map(({ index }) => index);
   };
 }
 
@@ -102,7 +103,8 @@ export function demandOf(
   const { prefer, skills, skillsFrom = '', excludesReporter } = rule;
   const rank = priorities.indexOf(facts.priority?.[0] ?? '');
   const components = prefer.includes('component') ? (facts['field:components'] ?? []) : [];
-  const fromField = Object.hasOwn(facts, skillsFrom) ? (facts[skillsFrom] ?? []) : [];
+  const values = Object.hasOwn(facts, skillsFrom) ? (facts[skillsFrom] ?? []) : [];
+  const fromField = values.filter((each) => !facts[aliasFact(skillsFrom)]?.includes(each));
   return {
     brief,
     urgency: rank === -1 ? priorities.length : rank,

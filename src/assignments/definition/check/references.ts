@@ -1,23 +1,31 @@
 import { checkEach, type DefinitionFaults, faultIf } from '../../../base/shared/faults';
-import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { ApprovalFacts, ListedDefinition } from '../../../features/approval-facts';
 import { checkQuestions } from '../../../site/subjects/conditions/check-condition';
-import { checkFieldTypes } from '../../../site/subjects/conditions/check-fields';
 import { definitionOf } from '../../../site/subjects/core/approval-fact';
+import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import { type FoundSpace, namesSpace } from '../../../site/subjects/core/spaces';
+import { fieldsInCondition } from '../../../site/subjects/fields/check-fields';
+import type { FieldUsage } from '../../../site/subjects/fields/field-problems';
 import { approvalsTestedBy } from '../../core/choose/match';
 import type { RoutingRule } from '../../schema/table-schema';
 
-type Deps = { jira: Pick<Jira, 'fields'>; approvalFacts: Pick<ApprovalFacts, 'find'> };
+type Deps = { approvalFacts: Pick<ApprovalFacts, 'find'> };
 
 /** Whether this definition can start an approval on a work item in the space. */
 export const canStartIn = ({ id, key }: FoundSpace, { isArchived, spaces }: ListedDefinition): boolean =>
   !isArchived && (spaces === undefined || namesSpace(spaces, { kind: 'work-item', container: key, containerId: id }));
 
-/**
- * Refuses approval and field conditions that can never be true. A rule that is off may still refer to an obsolete
- * approval.
- */
+export const fieldUsageOf = (space: string, rules: readonly RoutingRule[]): FieldUsage => ({
+  spaces: [space],
+  used: rules.flatMap(({ name, when, skillsFrom = '' }, n) => {
+    const id = fieldOf(skillsFrom);
+    const skills = id === undefined ? [] : [{ path: `rules[${n}].skillsFrom`, id, use: 'test' } as const];
+    const tested = fieldsInCondition(`rules[${n}].when`, when, 'test');
+    return [...tested.map((each) => ({ ...each, conditionOf: name })), ...skills];
+  }),
+});
+
+/** Refuses conditions on approvals that can never be true. A rule that is off may still refer to an obsolete approval. */
 export async function checkReferences(
   deps: Deps,
   space: FoundSpace,
@@ -36,8 +44,7 @@ export async function checkReferences(
         );
       return faultIf(problem !== undefined, `${path}.fact`, problem ?? '');
     });
-  const conditions = rules.map(({ when }, index) => [`rules[${index}].when`, when] as const);
-  return [...checkEach('rules', rules, checkApprovals), ...(await checkFieldTypes(deps.jira, conditions))];
+  return checkEach('rules', rules, checkApprovals);
 }
 
 function problemWith(space: FoundSpace, definition: ListedDefinition | undefined): string | undefined {

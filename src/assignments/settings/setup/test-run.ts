@@ -2,7 +2,7 @@ import { type Answer, answered, refused } from '../../../base/shared/answer';
 import type { Instant } from '../../../base/shared/brand';
 import { loadZones } from '../../../base/time/zone';
 import type { FoundWorkItem, Project } from '../../../clients/atlassian/jira/routing';
-import { workItemHistory } from '../../../site/subjects/reading/work-item';
+import { workItemHistory } from '../../../site/subjects/reading/work-item-history';
 import { replay } from '../../core/back-test';
 import { tableOf } from '../../core/choose/match';
 import { emptySchedule } from '../../core/on-call/decide';

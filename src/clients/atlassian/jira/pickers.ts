@@ -1,38 +1,51 @@
 import * as z from 'zod/mini';
+import { type FieldSchema, schemaName } from '../../../base/shared/fields';
+import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls } from '../calls';
 
 const groups = z.object({ groups: z.array(z.object({ groupId: z.string(), name: z.string() })) });
 const projects = z.object({ values: z.array(z.object({ id: z.string(), key: z.string(), name: z.string() })) });
 const roles = z.record(z.string(), z.string());
+export const fieldSchema = z.object({
+  type: z.string(),
+  items: z.optional(z.string()),
+  custom: z.optional(z.string()),
+});
 const fields = z.array(
   z.object({
     id: z.string(),
     name: z.string(),
-    schema: z.optional(z.object({ type: z.string(), items: z.optional(z.string()), custom: z.optional(z.string()) })),
+    schema: z.catch(z.optional(fieldSchema), undefined),
+    scope: z.nullish(z.object({ project: z.nullish(z.object({ id: z.string() })) })),
   }),
 );
 
 const TEXT_FIELD = 'com.atlassian.jira.plugin.system.customfieldtypes:textfield';
 const MAX_RESULTS = 50;
+const MAX_CONCURRENT = 4;
 
 type Choice = { readonly id: string; readonly name: string };
 
-type Field = Choice & { readonly type: string; readonly isOneLine?: true };
+export type Field = Choice & {
+  readonly schema: FieldSchema;
+  /** The `schemaName`, such as `user[]`. */
+  readonly type: string;
+  readonly isOneLine?: true;
+  /** The ID of the team-managed space that owns the field. No other space can have it. */
+  readonly space?: string;
+};
 
+/** Jira lists some system fields, such as the parent, without a schema. */
 const toFields = (body: unknown): readonly Field[] =>
-  readOrThrow(fields, body, 'jira fields').flatMap(({ id, name, schema }) =>
-    schema === undefined
-      ? []
-      : [
-          {
-            id,
-            name,
-            type: schema.type === 'array' ? `${schema.items}[]` : schema.type,
-            isOneLine: schema.custom === TEXT_FIELD || undefined,
-          },
-        ],
-  );
+  readOrThrow(fields, body, 'jira fields').map(({ id, name, schema = { type: 'any' }, scope }) => ({
+    id,
+    name,
+    schema,
+    type: schemaName(schema),
+    isOneLine: schema.custom === TEXT_FIELD || undefined,
+    space: scope?.project?.id,
+  }));
 
 /** Choices for forms. They are read as the current person, so Jira only returns what they may see. */
 export function jiraPickers(calls: ProductCalls) {
@@ -62,7 +75,14 @@ export function jiraPickers(calls: ProductCalls) {
       });
     },
 
-    /** Array types are written as their item type with brackets, such as `user[]`. */
+    /** Reads as the app, and leaves out the spaces that are hidden from it. */
+    async projectsById(ids: readonly string[]): Promise<readonly (Choice & { readonly key: string })[]> {
+      const pages = await inParallel(MAX_CONCURRENT, inChunks(MAX_RESULTS, ids), (some) =>
+        calls.asApp({ ...getJira(['project', 'search']), query: some.map((id) => ['id', id] as const) }),
+      );
+      return pages.flatMap((body) => readOrThrow(projects, body, 'jira projects').values);
+    },
+
     fields: async (): Promise<readonly Field[]> => toFields(await calls.asUser(getJira(['field']))),
 
     fieldsAsApp: async (): Promise<readonly Field[]> => toFields(await calls.asApp(getJira(['field']))),

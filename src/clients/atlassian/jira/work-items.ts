@@ -3,6 +3,7 @@ import { type AccountId, type Instant, toAccountId } from '../../../base/shared/
 import { TransientError } from '../../../base/shared/errors';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls } from '../calls';
+import { fieldSchema } from './pickers';
 
 const values = z.record(z.string(), z.unknown());
 export const workItem = z.object({
@@ -11,6 +12,7 @@ export const workItem = z.object({
   fields: values,
   properties: z.optional(values),
   names: z.optional(z.record(z.string(), z.catch(z.string(), ''))),
+  schema: z.optional(z.record(z.string(), z.catch(z.optional(fieldSchema), undefined))),
 });
 const server = z.object({ baseUrl: z.string(), serverTitle: z.optional(z.string()) });
 
@@ -43,10 +45,13 @@ export type WorkItemHistory = {
   }[];
 };
 
-/** `from` holds ids; the text fields hold display names. */
+/** `from` and `to` hold ids; the text fields hold display names. */
 export type ChangedField = {
+  /** The field's ID, or its name if the entry has no ID. */
   readonly field: string;
+  readonly logged: Readonly<Record<'field' | 'fieldId' | 'fieldtype', string>>;
   readonly from: string;
+  readonly to: string;
   readonly fromText: string;
   readonly toText: string;
 };
@@ -63,7 +68,7 @@ export function jiraWorkItems(calls: ProductCalls) {
 
     /** Returns undefined if the work item does not exist. */
     async workItemWithHistory(id: string): Promise<(WorkItem & { readonly history: WorkItemHistory }) | undefined> {
-      const body = await calls.asAppIfFound(requestOf(id, DEFAULT_FIELDS, 'names,changelog'));
+      const body = await calls.asAppIfFound(requestOf(id, DEFAULT_FIELDS, 'names,schema,changelog'));
       if (body === undefined) return undefined;
       const found = readOrThrow(z.extend(workItem, { changelog }), body, 'jira work item with its history');
       return {
@@ -71,6 +76,7 @@ export function jiraWorkItems(calls: ProductCalls) {
         key: found.key,
         fields: found.fields,
         names: found.names,
+        schema: found.schema,
         history: toHistory(found.changelog),
       };
     },
@@ -109,13 +115,15 @@ function toChangedField(item: Readonly<Record<string, unknown>>): ChangedField {
   const text = (name: string) => (Object.hasOwn(item, name) && typeof item[name] === 'string' ? item[name] : '');
   return {
     field: text('fieldId') || text('field'),
+    logged: { field: text('field'), fieldId: text('fieldId'), fieldtype: text('fieldtype') },
     from: text('from'),
+    to: text('to'),
     fromText: text('fromString'),
     toText: text('toString'),
   };
 }
 
-const requestOf = (id: string, fields: readonly string[], expand = 'names') => ({
+const requestOf = (id: string, fields: readonly string[], expand = 'names,schema') => ({
   method: 'GET' as const,
   path: ['rest', 'api', '3', 'issue', id],
   query: [

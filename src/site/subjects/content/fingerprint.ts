@@ -75,6 +75,8 @@ function read(
   { ignoreWhitespace }: ContentPolicy,
 ): { hash: string; text: string } {
   const { shown, tree } = partOf(content, part);
+  // An encoded value also has data that changes by itself, such as the age of a cache.
+  const decoded = memberOf(content.encoded, part) === undefined ? tree : [shown];
   switch (scheme) {
     case 'text':
     case 'formatted-text': {
@@ -84,7 +86,7 @@ function read(
     }
     case 'tree-1':
     case 'tree-2': {
-      const kept = scheme === 'tree-2' ? toTree2(tree, content) : tree;
+      const kept = scheme === 'tree-2' ? toTree2(decoded, content) : tree;
       // A page's text names ignored markup, which must not be quoted in place of a real change.
       const whole = kept !== tree && part === 'body' ? treeText(kept) : shown;
       const text = ignoreWhitespace ? whole.split('\n').map(collapse).filter(Boolean).join('\n') : whole;

@@ -6,13 +6,19 @@ import { fieldTree } from './field-tree';
 import type { Tree } from './tree';
 import { treeText } from './tree-text';
 
-export function workItemContent({ fields, names }: Pick<WorkItem, 'fields' | 'names'>): SubjectContent {
+/** `decoded` has the readable text of the values that Jira encodes. */
+export function workItemContent(
+  { fields, names }: Pick<WorkItem, 'fields' | 'names'>,
+  decoded: ReadonlyMap<string, string> = new Map(),
+): SubjectContent {
   const values = new Map(Object.entries(fields).filter(([field, value]) => value !== null && isContentField(field)));
   const trees = [...values]
     .map(([field, value]) => [field, fieldTree(value)] as const)
     .filter(([, tree]) => tree.length > 0);
+  const texts = trees.map(([field, tree]) => [field, textOf(field, values.get(field), tree)] as const);
   return {
-    parts: Object.fromEntries(trees.map(([field, tree]) => [field, textOf(field, values.get(field), tree)])),
+    parts: Object.fromEntries(texts.map(([field, text]) => [field, decoded.get(field) ?? text])),
+    encoded: Object.fromEntries(texts.filter(([field]) => decoded.has(field))),
     trees: Object.fromEntries(trees),
     names,
     sources: Object.fromEntries(values),

@@ -33,7 +33,9 @@ const LOGGED_AS: Readonly<Record<string, readonly string[]>> = {
   versions: ['versions', 'version'],
   parent: ['parent', 'issueparentassociation'],
   attachment: ['attachment'],
-  issuelinks: ['issuelinks', 'link', 'remoteissuelink'],
+  issuelinks: ['issuelinks', 'link'],
+  // Links to pages and websites are in no field.
+  remotelinks: ['remoteissuelink', 'remoteworkitemlink'],
   comment: ['comment'],
   worklog: ['worklog', 'worklogid', 'worklogtimespent'],
   timespent: ['timespent'],
@@ -63,7 +65,8 @@ export function changedFields(entries: readonly LoggedField[] = []): readonly st
   return fields.length === 0 || fields.some(({ length }) => length === 0) ? undefined : [...new Set(fields.flat())];
 }
 
-function fieldsOf({ field, fieldId, fieldtype }: LoggedField): readonly string[] {
+/** Empty for an unknown entry. */
+export function fieldsOf({ field, fieldId, fieldtype }: LoggedField): readonly string[] {
   const id = fieldId || field;
   if (isCustomField(id)) return [id, CUSTOM_NAMES.get(field) ?? []].flat();
   // An admin can give a custom field any name, including that of a system field.

@@ -1,5 +1,7 @@
 import { isFormer, toAccountId } from '../../../base/shared/brand';
+import { fieldTypeOf } from '../../../base/shared/fields';
 import { nameKey } from '../../../base/shared/names';
+import { fieldOf, missingFact, unknownFact } from './fact-fields';
 import type { SubjectFacts } from './model';
 import { idOfKey, kindOfSpaceFact, type NamedSpaces, namesSpace, SPACE_FACT, type SpaceIds } from './spaces';
 
@@ -22,7 +24,13 @@ export type Condition =
 /** Returns the values of a fact, normalized with `nameKey` and without blank ones. */
 type FactReader = (fact: string) => readonly string[];
 
-export const holds = (condition: Condition, facts: SubjectFacts): boolean => compile(condition)(readerOf(facts));
+/** Undefined if the result is unknown. */
+export type Outcome = boolean | undefined;
+
+export const outcomeOf = (condition: Condition, facts: SubjectFacts): Outcome => compile(condition)(readerOf(facts));
+
+/** A condition whose result is unknown doesn't hold, and neither does its opposite. */
+export const holds = (condition: Condition, facts: SubjectFacts): boolean => outcomeOf(condition, facts) === true;
 
 /** Undefined unless the condition tests which space a subject is in. */
 export function spacesNamedBy(condition: Condition): NamedSpaces | undefined {
@@ -50,20 +58,61 @@ export function readerOf(facts: SubjectFacts): FactReader {
 }
 
 /** Compiles a condition once, so that it can be tested on many subjects. */
-export function compile(condition: Condition): (read: FactReader) => boolean {
+export const compile = (condition: Condition): ((read: FactReader) => Outcome) =>
+  combine(condition, (question) => {
+    const matches = compileQuestion(question);
+    const doubtOf = compileDoubt(question);
+    // The number in a doubtful value may be only its ID, so there even a match proves nothing.
+    if ('value' in question) return (read: FactReader) => (doubtOf(read) === undefined ? matches(read) : undefined);
+    return (read: FactReader) => matches(read) || (doubtOf(read) === undefined ? false : undefined);
+  });
+
+/** Joins the tests of a condition's questions. An unknown part matters only if the others don't decide. */
+export function combine<Input>(
+  condition: Condition,
+  testOf: (question: FactCondition) => (input: Input) => Outcome,
+): (input: Input) => Outcome {
+  if (!('of' in condition)) return testOf(condition);
+  if (condition.op === 'not') {
+    const part = combine(condition.of, testOf);
+    return (input) => {
+      const outcome = part(input);
+      return outcome === undefined ? undefined : !outcome;
+    };
+  }
+  const parts = condition.of.map((each) => combine(each, testOf));
+  const decisive = condition.op === 'any';
+  return (input) => {
+    let result: Outcome = !decisive;
+    for (const part of parts) {
+      const outcome = part(input);
+      if (outcome === decisive) return decisive;
+      if (outcome === undefined) result = undefined;
+    }
+    return result;
+  };
+}
+
+/** Why a comparison that fails proves nothing. */
+export type Doubt = 'missing' | 'unreadable' | 'not-a-number';
+
+export function compileDoubt(question: FactCondition): (read: FactReader) => Doubt | undefined {
+  const { fact } = question;
+  if (!fact.startsWith('field:')) return () => undefined;
+  const [missing, unknown] = [missingFact(fact), unknownFact(fact)];
+  // Comments and work logs aren't read, so no value says that they are unknown.
+  const isUnread = fieldTypeOf(fieldOf(fact) ?? '')?.tested === false;
+  return (read) => {
+    const [extent] = read(unknown);
+    if (extent === 'value' || (isUnread && read(SPACE_FACT['work-item']).length > 0)) return 'unreadable';
+    if (read(missing).length > 0) return 'missing';
+    if (!('value' in question) || read(fact).length === 0) return undefined;
+    return extent === 'number' || Number.isNaN(numberIn(read(fact))) ? 'not-a-number' : undefined;
+  };
+}
+
+function compileQuestion(condition: FactCondition): (read: FactReader) => boolean {
   switch (condition.op) {
-    case 'all': {
-      const parts = condition.of.map(compile);
-      return (read) => parts.every((part) => part(read));
-    }
-    case 'any': {
-      const parts = condition.of.map(compile);
-      return (read) => parts.some((part) => part(read));
-    }
-    case 'not': {
-      const part = compile(condition.of);
-      return (read) => !part(read);
-    }
     case 'is': {
       const spaces = spacesNamedBy(condition);
       if (spaces !== undefined) return inSpaces(spaces);

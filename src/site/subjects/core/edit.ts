@@ -1,5 +1,18 @@
 import { FLAG, isLogged } from './changelog';
-import { type Condition, type FactCondition, factsOf, holds, namesUnknownSpace, spacesNamedBy } from './condition';
+import {
+  type Condition,
+  combine,
+  compileDoubt,
+  type Doubt,
+  type FactCondition,
+  factsOf,
+  holds,
+  namesUnknownSpace,
+  type Outcome,
+  outcomeOf,
+  readerOf,
+  spacesNamedBy,
+} from './condition';
 import { fieldOf } from './fact-fields';
 import type { Edit, SubjectFacts } from './model';
 import { isTranslated } from './naming';
@@ -46,37 +59,25 @@ export const mayHold = (condition: Condition, known: KnownFacts): boolean =>
   resultOf(condition, (each) => resultOfFact(each, known)) !== false;
 
 /**
- * Whether a step with this condition is needed. An unmatched key could refer to the subject's space, so it never causes
- * a step to be skipped.
+ * Whether a step with this condition is needed. An unmatched key could refer to the subject's space, and a value that
+ * Baton can't understand could be any value, so neither causes a step to be skipped.
  */
 export const isNeeded = (condition: Condition, facts: SubjectFacts): boolean =>
   resultOf(condition, (each) => {
-    const isUnknown = namesUnknownSpace(each) && Object.hasOwn(facts, each.fact);
-    return holds(each, facts) || (isUnknown ? undefined : false);
+    const outcome = outcomeOf(each, facts);
+    return outcome || (namesUnknownSpace(each) && Object.hasOwn(facts, each.fact) ? undefined : outcome);
   }) !== false;
 
-/** Returns undefined if the result is unknown. */
-function resultOf(condition: Condition, test: (condition: FactCondition) => boolean | undefined): boolean | undefined {
-  switch (condition.op) {
-    case 'all':
-    case 'any': {
-      const decisive = condition.op === 'any';
-      const parts = condition.of.map((each) => resultOf(each, test));
-      if (parts.includes(decisive)) return decisive;
-      return parts.includes(undefined) ? undefined : !decisive;
-    }
-    case 'not': {
-      const part = resultOf(condition.of, test);
-      return part === undefined ? undefined : !part;
-    }
-    case 'is':
-    case 'contains':
-    case 'exists':
-    case 'at-least':
-    case 'below':
-      return test(condition);
-  }
+/** The facts that leave a condition's result unknown. Empty if the result is known. */
+export function doubtsAbout(condition: Condition, facts: SubjectFacts): readonly { fact: string; because: Doubt }[] {
+  if (outcomeOf(condition, facts) !== undefined) return [];
+  if ('of' in condition) return [condition.of].flat().flatMap((each) => doubtsAbout(each, facts));
+  const because = compileDoubt(condition)(readerOf(facts));
+  return because === undefined ? [] : [{ fact: condition.fact, because }];
 }
+
+const resultOf = (condition: Condition, test: (condition: FactCondition) => Outcome): Outcome =>
+  combine<void>(condition, (each) => () => test(each))();
 
 function resultOfFact(condition: FactCondition, known: KnownFacts): boolean | undefined {
   const { fact } = condition;

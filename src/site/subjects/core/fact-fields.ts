@@ -1,3 +1,5 @@
+import type { SubjectFacts } from './model';
+
 /** The fields that conditions can also refer to by a short name. */
 export const FACT_OF = new Map([
   ['issuetype', 'type'],
@@ -11,4 +13,17 @@ export const fieldOf = (fact: string): string | undefined =>
   fact.startsWith('field:') ? fact.slice('field:'.length) : [...FACT_OF].find(([, name]) => name === fact)?.[0];
 
 /** The names by which conditions can refer to a field. */
-export const factNamesOf = (field: string): readonly string[] => [`field:${field}`, FACT_OF.get(field) ?? []].flat();
+const factNamesOf = (field: string): readonly string[] => [`field:${field}`, FACT_OF.get(field) ?? []].flat();
+
+/** A field's values and their IDs, under each of its names. */
+export const fieldFacts = (field: string, values: readonly string[], ids?: readonly string[]): SubjectFacts =>
+  Object.fromEntries(factNamesOf(field).flatMap((fact) => [[fact, values], ...(ids ? [[`id:${fact}`, ids]] : [])]));
+
+/** Is `value` if Baton can't understand all of the fact's value, and `number` if it reads as two different numbers. */
+export const unknownFact = (fact: string): string => `unknown:${fact}`;
+
+/** Has a value if the work item can't have the fact's field. Only the steps of open approvals ask for this. */
+export const missingFact = (fact: string): string => `missing:${fact}`;
+
+/** Lists the fact's values that only repeat another one, such as a language's code or a group's ID. */
+export const aliasFact = (fact: string): string => `alias:${fact}`;

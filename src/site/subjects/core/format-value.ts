@@ -12,3 +12,9 @@ export function formatValue(value: string | number | boolean): string {
   if (year === undefined) return value;
   return `${MONTHS[Number(month) - 1]} ${Number(day)}, ${year}${time === undefined ? '' : `, ${time} UTC`}`;
 }
+
+/** Such as "21h 30m". It has no days, because each site sets the length of its working day. */
+export function formatSeconds(seconds: number): string {
+  const parts = [`${Math.trunc(seconds / 3_600)}h`, `${Math.trunc(seconds / 60) % 60}m`, `${seconds % 60}s`];
+  return parts.filter((part) => !part.startsWith('0')).join(' ') || '0m';
+}

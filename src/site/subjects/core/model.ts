@@ -89,6 +89,8 @@ export type SubjectContent = {
   readonly minor?: boolean;
   /** The readable text of each part, with one line per list entry. People appear as `personToken`s. */
   readonly parts: Readonly<Record<string, string>>;
+  /** The undecoded text of the parts that Jira encodes, such as "14,400" for "4h". Older records have this text. */
+  readonly encoded?: Readonly<Record<string, string>>;
   /** The trees that `parts` were rendered from. A part without a tree is plain text. */
   readonly trees?: Readonly<Record<string, Tree>>;
   /** Used to recognize a page's references to itself. */

@@ -11,6 +11,10 @@ export type TranslatedField = (typeof TRANSLATED_FIELDS)[number];
 export const isTranslated = (field: string | undefined): field is TranslatedField =>
   TRANSLATED_FIELDS.some((each) => each === field);
 
+/** A parent's text is its key, which changes when its space's key does. */
+export const isComparedById = (field: string): boolean =>
+  isTranslated(field) || field === 'project' || field === 'parent';
+
 /** The values of a translated field that a definition or a rule refers to by name. */
 export type NamedValues = {
   readonly field: TranslatedField;

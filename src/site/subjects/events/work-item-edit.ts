@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { changedFields } from '../core/changelog';
-import { factNamesOf } from '../core/fact-fields';
+import { fieldFacts } from '../core/fact-fields';
 import type { Edit, SubjectFacts } from '../core/model';
 import { isTranslated } from '../core/naming';
 import { spaceFacts } from '../core/spaces';
@@ -59,8 +59,8 @@ function carriedFacts({ issue: { key, fields } }: Payload): SubjectFacts {
   const { issueType, issuetype = issueType, status } = fields;
   return {
     ...(key && spaceFacts({ kind: 'work-item', container: key.replace(/-\d+$/, ''), containerId: fields.project?.id })),
-    ...(issuetype && toFacts('issuetype', [issuetype.name], [issuetype.id])),
-    ...(status && toFacts('status', [status.name], [status.id])),
+    ...(issuetype && fieldFacts('issuetype', [issuetype.name], [issuetype.id])),
+    ...(status && fieldFacts('status', [status.name], [status.id])),
   };
 }
 
@@ -70,13 +70,10 @@ function valuesOf({ field, fieldId, from, to, fromString, toString: toText }: En
   if (changed === 'labels' && fromString !== undefined && toText !== undefined) {
     const [before, after] = [labelsIn(fromString), labelsIn(toText)];
     const toggled = [...before, ...after].filter((label) => before.includes(label) !== after.includes(label));
-    return { facts: toFacts(changed, after), toggled: toFacts(changed, toggled) };
+    return { facts: fieldFacts(changed, after), toggled: fieldFacts(changed, toggled) };
   }
   if (!isTranslated(changed) || !from || !to || !fromString || !toText) return {};
-  return { facts: toFacts(changed, [toText], [to]), toggled: toFacts(changed, [fromString, toText], [from, to]) };
+  return { facts: fieldFacts(changed, [toText], [to]), toggled: fieldFacts(changed, [fromString, toText], [from, to]) };
 }
 
 const labelsIn = (logged: string | null): readonly string[] => logged?.match(/\S+/g) ?? [];
-
-const toFacts = (field: string, values: readonly string[], ids?: readonly string[]): SubjectFacts =>
-  Object.fromEntries(factNamesOf(field).flatMap((fact) => [[fact, values], ...(ids ? [[`id:${fact}`, ids]] : [])]));

@@ -1,15 +1,17 @@
 import type { Log } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
+import { fieldTypeOf, UNKNOWN_TYPE } from '../../../base/shared/fields';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
+import type { Field } from '../../../clients/atlassian/jira/pickers';
 
 /** Field names by field ID. */
 export type FieldNames = Readonly<Record<string, string>>;
 
-/**
- * The field types whose values are readable. Other values, such as people and groups, are stored as IDs, which mean
- * nothing to a reader.
- */
-const READABLE = /^(string|number|date|option|option-with-child|version|component|issuetype)(\[\])?$/;
+/** The text schemes store people and groups by ID, and encoded values as they come, which mean nothing to a reader. */
+function isReadable({ id, schema }: Field): boolean {
+  const { isShown, format, tested, logged } = fieldTypeOf(id, schema) ?? UNKNOWN_TYPE;
+  return isShown && format === undefined && tested !== 'accounts' && logged !== 'names-and-ids';
+}
 
 /**
  * Returns the fields whose values a message can quote. Returns none if Jira doesn't answer, so that the message is
@@ -17,7 +19,7 @@ const READABLE = /^(string|number|date|option|option-with-child|version|componen
  */
 export async function readableFields(jira: Pick<Jira, 'fieldsAsApp'>, log: Log): Promise<FieldNames> {
   try {
-    const readable = (await jira.fieldsAsApp()).filter(({ type }) => READABLE.test(type));
+    const readable = (await jira.fieldsAsApp()).filter(isReadable);
     return Object.fromEntries(readable.map(({ id, name }) => [id, name]));
   } catch (error) {
     log.warn('field-names-unknown', describeError(error));

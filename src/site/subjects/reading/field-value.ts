@@ -3,11 +3,13 @@ import { asRecord } from '../../../base/shared/parse';
 import { adfText, isAdf } from '../../../clients/atlassian/adf-text';
 import type { PeopleField } from '../core/model';
 
+type Members = Readonly<Record<string, unknown>>;
+
 /** Jira's account id for people whose identity is hidden. */
 const UNKNOWN = 'unknown';
 
 /** Members that can represent a value, in order of preference. */
-const LABEL_MEMBERS = ['accountId', 'value', 'name', 'key', 'filename', 'rating', 'id'] as const;
+const LABEL_MEMBERS = ['accountId', 'value', 'name', 'key', 'filename', 'rating', 'title', 'id'] as const;
 
 /** Converts a field value to strings. People are represented by their account id, and documents by their text. */
 export function textsOf(value: unknown): readonly string[] {
@@ -18,16 +20,29 @@ export function textsOf(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
   if (isAdf(value)) return [adfText(value)].filter((text) => text !== '');
 
-  const members = asRecord(value);
-  // Jira Service Management wraps the request type in an object that also holds the customer-facing status.
-  if (members.requestType !== undefined) return textsOf(members.requestType);
+  const members = unwrapped(value);
   // Return both, because conditions use a group's name and lookups use its id.
   if (typeof members.groupId === 'string') return [...textsOf(members.name), members.groupId];
-  const name = LABEL_MEMBERS.map((each) => members[each]).find(
-    (each) => typeof each === 'string' || typeof each === 'number',
-  );
-  return [...textsOf(name), ...textsOf(members.child)];
+  const label = labelMemberOf(members);
+  return [...textsOf(label && members[label]), ...textsOf(members.child)];
 }
+
+/** False if the value has an object that `textsOf` can't name, or can name only by its ID. */
+export function isUnderstood(value: unknown): boolean {
+  if (Array.isArray(value)) return value.every(isUnderstood);
+  if (typeof value !== 'object' || value === null || isAdf(value)) return true;
+  const members = unwrapped(value);
+  return Object.keys(members).length === 0 || (labelMemberOf(members) ?? 'id') !== 'id';
+}
+
+/** A request type comes inside an object with the customer-facing status, and a linked work item inside its link. */
+function unwrapped(value: object): Members {
+  const { requestType, inwardIssue, outwardIssue } = asRecord(value);
+  return asRecord(requestType ?? inwardIssue ?? outwardIssue ?? value);
+}
+
+const labelMemberOf = (members: Members) =>
+  LABEL_MEMBERS.find((each) => typeof members[each] === 'string' || typeof members[each] === 'number');
 
 /** Returns undefined if the field contains neither people nor groups. */
 export function peopleOf(value: unknown): PeopleField | undefined {

@@ -52,6 +52,7 @@ export function createPinnedJira(
   return {
     ...jira,
     pinnedLanguage,
+    fields: lazily(jira.fields),
     siteUrl: lazily(() => cached(SITE_URL.key, z.string(), jira.siteUrl)),
     ownAccount: lazily(async () => toAccountId(await cached(OWN_ACCOUNT.key, z.string(), jira.ownAccount))),
   };

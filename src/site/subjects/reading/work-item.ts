@@ -1,17 +1,20 @@
 import { PermanentError } from '../../../base/shared/errors';
+import { fieldTypeOf } from '../../../base/shared/fields';
 import { isSameName } from '../../../base/shared/names';
 import { asRecord } from '../../../base/shared/parse';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
-import type { ChangedField, WorkItem, WorkItemHistory } from '../../../clients/atlassian/jira/work-items';
+import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
 import { workItemContent } from '../content/work-item-content';
 import { CLOSED_SINCE, type Closure, isClosedAfter } from '../core/closure';
-import { factNamesOf } from '../core/fact-fields';
-import type { PastState, PeopleField, SubjectFacts, SubjectState } from '../core/model';
-import { isTranslated, TRANSLATED_FIELDS } from '../core/naming';
+import { aliasFact, fieldFacts, unknownFact } from '../core/fact-fields';
+import type { PeopleField, SubjectFacts, SubjectState } from '../core/model';
+import { isComparedById, isTranslated } from '../core/naming';
 import { spaceFacts } from '../core/spaces';
 import { toFieldValue } from '../set-field';
+import { type FieldReading, readField } from './field-formats';
 import { idOf, peopleOf, personOf, textsOf } from './field-value';
 import type { SubjectAdapter } from './subject-adapter';
+import { workItemHistory } from './work-item-history';
 
 export function createWorkItems(jira: Jira): SubjectAdapter {
   return {
@@ -78,37 +81,39 @@ export const urlOf = (key: string, siteUrl: string): string =>
   new URL(`/browse/${encodeURIComponent(key)}`, siteUrl).href;
 
 /** The result has no last editor, because Jira doesn't report who last edited a work item. */
-export function toWorkItemState({ id, key, fields, names }: WorkItem, url: string): SubjectState {
-  const texts = Object.entries(fields).flatMap(([field, value]): [string, readonly string[]][] => {
-    const found = textsOf(value);
-    return found.length === 0 ? [] : [[field, found]];
-  });
-  const values = new Map(texts);
+export function toWorkItemState({ id, key, fields, names, schema }: WorkItem, url: string): SubjectState {
+  const readings = Object.entries(fields).flatMap(([field, value]) =>
+    value === null ? [] : [{ field, ...readField(value, fieldTypeOf(field, schema?.[field])) }],
+  );
+  const encoded = readings.flatMap(({ field, shown }) => (shown === undefined ? [] : [[field, shown] as const]));
   const container = key.slice(0, key.lastIndexOf('-'));
   const space = { kind: 'work-item', container, containerId: idOf(fields.project) } as const;
   return {
-    subject: { ...space, id, key, title: values.get('summary')?.[0] ?? key, url },
-    facts: { ...factsOf(values), ...idFactsOf(fields), ...spaceFacts(space) },
+    subject: { ...space, id, key, title: textsOf(fields.summary)[0] ?? key, url },
+    facts: Object.assign({}, ...readings.map((each) => factsOf(each, fields[each.field])), spaceFacts(space)),
     involved: { assignee: personOf(fields.assignee), reporter: personOf(fields.reporter) },
     ...closureOf(fields),
     peopleFields: peopleFieldsOf(fields),
-    content: workItemContent({ fields, names }),
+    content: workItemContent({ fields, names }, new Map(encoded)),
   };
 }
 
-const factsOf = (values: ReadonlyMap<string, readonly string[]>): SubjectFacts =>
-  Object.fromEntries([...values].flatMap(([field, found]) => factNamesOf(field).map((fact) => [fact, found])));
+/** In much of the world, the text "50.000" means fifty thousand. */
+const THOUSANDS_OR_DECIMALS = /^\s*-?[1-9]\d{0,2}\.\d{3}\s*$/;
 
-/** A parent's text is its key, which changes when its space's key does. */
-function idFactsOf(fields: WorkItem['fields']): SubjectFacts {
-  const ids = [...TRANSLATED_FIELDS, 'project', 'parent'].map(
-    (field) => [field, textsOf(idOf(fields[field]))] as const,
-  );
-  return asIds(factsOf(new Map(ids.filter(([, found]) => found.length > 0))));
+function factsOf(
+  { field, texts, aliases = [], isUnknown }: FieldReading & { readonly field: string },
+  value: unknown,
+): SubjectFacts {
+  const id = isComparedById(field) ? idOf(value) : undefined;
+  return {
+    ...(texts.length > 0 && fieldFacts(field, texts, id === undefined ? undefined : [id])),
+    ...(aliases.length > 0 && { [aliasFact(`field:${field}`)]: aliases }),
+    ...(typeof value === 'string' &&
+      THOUSANDS_OR_DECIMALS.test(value) && { [unknownFact(`field:${field}`)]: ['number'] }),
+    ...(isUnknown && id === undefined && { [unknownFact(`field:${field}`)]: ['value'] }),
+  };
 }
-
-const asIds = (facts: SubjectFacts): SubjectFacts =>
-  Object.fromEntries(Object.entries(facts).map(([fact, ids]) => [`id:${fact}`, ids]));
 
 function closureOf({ status, statuscategorychangedate }: WorkItem['fields']): Closure {
   const isClosed = asRecord(asRecord(status).statusCategory).key === 'done';
@@ -123,50 +128,4 @@ function peopleFieldsOf(fields: WorkItem['fields']): Readonly<Record<string, Peo
       return people === undefined ? [] : [[field, people]];
     }),
   );
-}
-
-/** For these fields, Jira logs each added or removed value separately. */
-const LOGGED_PER_VALUE = new Set(['components', 'fixVersions', 'versions']);
-/** Matches numeric IDs, which must not be mistaken for names. */
-const NUMBERS = /^[\d\s,[\]]*$/;
-
-/**
- * Reconstructs earlier states by undoing the changes one by one, starting from the current state. Includes the work
- * item's creation if the history is complete.
- */
-export function workItemHistory(
-  { fields, history }: Pick<WorkItem, 'fields'> & { readonly history: WorkItemHistory },
-  facts: SubjectFacts,
-): readonly PastState[] {
-  const past: PastState[] = [];
-  let present = facts;
-  for (const { items, ...change } of history.changes) {
-    for (const item of items) present = { ...present, ...undoChange(item, present, fields[item.field]) };
-    past.push({ ...change, facts: present });
-  }
-  const creator = personOf(fields.creator);
-  const at = Date.parse(String(fields.created));
-  return history.isComplete && Number.isFinite(at) ? [...past, { id: 'created', at, by: creator }] : past;
-}
-
-function undoChange(item: ChangedField, after: SubjectFacts, value: unknown): SubjectFacts {
-  if (item.field === 'Key') return { project: [item.fromText.slice(0, item.fromText.lastIndexOf('-'))] };
-  const fact = `field:${item.field}`;
-  const before = LOGGED_PER_VALUE.has(item.field)
-    ? [...(after[fact] ?? []).filter((each) => each !== item.toText), item.fromText]
-    : textsBefore(item, value);
-  const texts = before.filter((text) => text !== '');
-  const factsWith = (values: readonly string[]): SubjectFacts => factsOf(new Map([[item.field, values]]));
-  return {
-    ...factsWith(texts),
-    ...(isTranslated(item.field) && asIds(factsWith(textsOf(item.from)))),
-    ...(item.field === 'project' && { 'id:project': textsOf(item.from) }),
-  };
-}
-
-/** Jira logs people by account id, labels separated by spaces, and other lists separated by commas. */
-function textsBefore({ from, fromText }: ChangedField, value: unknown): readonly string[] {
-  if (Array.isArray(value) && value.every((each) => typeof each === 'string')) return fromText.split(/\s+/);
-  const ids = NUMBERS.test(from) ? '' : from.replace(/^\[|\]$/g, '');
-  return Array.isArray(value) ? [...ids.split(/,\s*/), fromText, ...fromText.split(/,\s*/)] : [ids, fromText];
 }

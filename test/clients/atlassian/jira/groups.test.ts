@@ -85,8 +85,10 @@ describe('pickers', () => {
   it('return fields with their types', async () => {
     const fields = await jiraOverTwin().jira.fields();
 
-    expect(fields).toContainEqual({ id: 'customfield_10101', name: 'Approvers', type: 'user[]' });
-    expect(fields).toContainEqual({ id: 'customfield_10103', name: 'Amount', type: 'number' });
+    expect(fields).toContainEqual(
+      expect.objectContaining({ id: 'customfield_10101', name: 'Approvers', type: 'user[]' }),
+    );
+    expect(fields).toContainEqual(expect.objectContaining({ id: 'customfield_10103', name: 'Amount', type: 'number' }));
   });
 
   it('can check whether the current person administers a project', async () => {

@@ -75,6 +75,7 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
   ['groupsOf', 'GET /rest/api/3/user/groups', 'app', (jira) => jira.groupsOf(ben)],
   ['findPeople', 'GET /rest/api/3/user/search', 'person', (jira) => jira.findPeople('ada')],
   ['findGroups', 'GET /rest/api/3/groups/picker', 'person', (jira) => jira.findGroups('release')],
+  ['projectsById', 'GET /rest/api/3/project/search', 'app', (jira) => jira.projectsById(['10000'])],
   ['findProjects', 'GET /rest/api/3/project/search', 'person', (jira) => jira.findProjects('shop')],
   ['projectRoles', 'GET /rest/api/3/project/{projectIdOrKey}/role', 'person', (jira) => jira.projectRoles('SHOP')],
   ['fields', 'GET /rest/api/3/field', 'person', (jira) => jira.fields()],

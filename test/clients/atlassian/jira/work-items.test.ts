@@ -14,7 +14,7 @@ describe('a work item', () => {
     expect(item?.fields).not.toHaveProperty('comment');
     expect(calls[0]?.request.query).toEqual([
       ['fields', '*all,-comment,-worklog'],
-      ['expand', 'names'],
+      ['expand', 'names,schema'],
     ]);
     expect(item?.names?.customfield_10103).toBe('Amount');
   });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { ChangedField } from '../../../../src/clients/atlassian/jira/work-items';
 import { pageHistory } from '../../../../src/site/subjects/reading/confluence-page';
-import { workItemHistory } from '../../../../src/site/subjects/reading/work-item';
+import { workItemHistory } from '../../../../src/site/subjects/reading/work-item-history';
 import { ADA } from '../../../support/builders';
 
 const changed = (field: string, more: Partial<ChangedField>): ChangedField => ({
-  ...{ field, from: '', fromText: '', toText: '' },
+  ...{ field, logged: { field, fieldId: field, fieldtype: 'jira' }, from: '', to: '', fromText: '', toText: '' },
   ...more,
 });
 
@@ -36,10 +36,10 @@ describe('the history of a work item', () => {
     ],
     ['its project, taken from the key', changed('Key', { fromText: 'OPS-12' }), undefined, { project: ['OPS'] }],
     [
-      'people by name and account id',
+      'people by account id',
       changed('assignee', { from: '712020:ada', fromText: 'Ada' }),
       null,
-      { 'field:assignee': ['712020:ada', 'Ada'] },
+      { 'field:assignee': ['712020:ada'] },
     ],
     ['a number', changed('customfield_1', { fromText: '5' }), 7, { 'field:customfield_1': ['5'] }],
     ['fields that were empty', changed('customfield_1', {}), 7, { 'field:customfield_1': [] }],
@@ -47,10 +47,10 @@ describe('the history of a work item', () => {
     expect(factsBefore(item, value)).toEqual(expected);
   });
 
-  it('lists a multi-select field’s previous options both as one string and individually', () => {
+  it('lists a multi-select field’s previous options one for each ID', () => {
     const item = changed('customfield_2', { from: '[10001, 10002]', fromText: 'Red, Blue' });
 
-    expect(factsBefore(item, [{ value: 'Red' }])?.['field:customfield_2']).toEqual(['Red, Blue', 'Red', 'Blue']);
+    expect(factsBefore(item, [{ value: 'Red' }])?.['field:customfield_2']).toEqual(['Red', 'Blue']);
   });
 
   it('handles components, which change one at a time', () => {

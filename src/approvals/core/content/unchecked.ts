@@ -1,0 +1,34 @@
+import { doubtsAbout } from '../../../site/subjects/core/edit';
+import type { Approval } from '../model';
+import type { ApprovalTransition } from '../transition';
+import { nameOf } from './field-text';
+import { type FieldSource, readValues } from './fields';
+
+type Unchecked = NonNullable<Approval['unchecked']>;
+
+/** Records which of these steps are asked only because Baton can't check a field of their condition. */
+export function noteUnchecked(approval: Approval, steps: readonly number[], source: FieldSource): ApprovalTransition {
+  const found = steps.flatMap((step): Unchecked => {
+    const when = approval.steps[step]?.when;
+    const [doubt] = when ? doubtsAbout(when, source.facts) : [];
+    const [field] = doubt ? readValues([doubt.fact], source) : [];
+    return doubt && field ? [{ step, part: field.part, name: nameOf(field), because: doubt.because }] : [];
+  });
+  if (found.length === 0) return { next: approval, events: [] };
+  return {
+    next: { ...approval, unchecked: [...(approval.unchecked ?? []), ...found] },
+    events: found.map((each) => ({ type: 'step.unchecked', ...each })),
+  };
+}
+
+/** Follows "because". */
+export function uncheckedText({ name, because }: Pick<Unchecked[number], 'name' | 'because'>): string {
+  switch (because) {
+    case 'missing':
+      return `its condition tests a field “${name}” that this work item can’t have`;
+    case 'unreadable':
+      return `Baton can’t read the value of “${name}”`;
+    case 'not-a-number':
+      return `“${name}” doesn’t hold a plain number`;
+  }
+}

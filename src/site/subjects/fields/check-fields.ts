@@ -1,0 +1,64 @@
+import { allows, type FieldType, type FieldUse, SLA_TYPE } from '../../../base/shared/fields';
+import type { Condition, FactCondition } from '../core/condition';
+import { fieldOf } from '../core/fact-fields';
+
+/** A place where a definition or a rule names a field. `other` covers approvers and actions. */
+export type UsedField = {
+  readonly path: string;
+  readonly id: string;
+  readonly use: FieldUse | 'other';
+  /** The name of the step, rule, or definition whose condition names the field. */
+  readonly conditionOf?: string;
+  readonly question?: FactCondition;
+  /** The whole condition, if it belongs to a step. */
+  readonly stepCondition?: Condition;
+};
+
+/** `problem` follows the field's name in a sentence. A problem that isn't refused is only a warning. */
+export type FieldProblem = Pick<UsedField, 'path' | 'id' | 'conditionOf'> & {
+  readonly name: string;
+  readonly problem: string;
+  readonly isRefused: boolean;
+};
+
+export function fieldsInCondition(path: string, condition: Condition | undefined, use: FieldUse): readonly UsedField[] {
+  if (condition === undefined) return [];
+  if (condition.op === 'not') return fieldsInCondition(`${path}.of`, condition.of, use);
+  if ('of' in condition) return condition.of.flatMap((each, n) => fieldsInCondition(`${path}.of[${n}]`, each, use));
+  const id = fieldOf(condition.fact);
+  return id === undefined ? [] : [{ path: `${path}.fact`, id, use, question: condition }];
+}
+
+export const problemText = ({ conditionOf, name, problem }: FieldProblem): string =>
+  `${conditionOf ? `A condition of “${conditionOf}” doesn’t work. Its` : 'The'} field “${name}” ${problem}.`;
+
+/** The editor watches the fields that conditions test, so one mistake would otherwise be reported twice. */
+export const withoutRepeats = (problems: readonly FieldProblem[]): readonly FieldProblem[] =>
+  problems.filter((one) => one.conditionOf !== undefined || problems.find(({ id }) => id === one.id) === one);
+
+const HOLDS_PEOPLE =
+  'holds people, and Baton can’t match their names or email addresses. Use “is one of” with their account IDs';
+const HOLDS_DATE = 'holds a date, which Baton can’t compare with a number. Choose another comparison';
+const IS_SLA = 'is an SLA field, and Baton can’t read its time. Use the priority or the request type instead';
+const IS_ASSETS =
+  'is an Assets field, so a condition can only ask whether it has a value. To test its objects, copy them to a text field with an automation rule';
+const ONLY_PRESENCE = 'holds only a summary, so a condition can only ask whether it has a value';
+const UNREADABLE =
+  'has a type that Baton can’t read. Choose another field, or copy its value to a text field with an automation rule';
+
+/** Parts count too: the IDs of portal customers contain `qm:`. */
+const mayBeAccountId = (value: string): boolean => /^[\w:-]+$/.test(value.trim()) && /[\d:]/.test(value);
+
+/** Why a field of this type can't be used in this way. */
+export function problemWithType({ use, question }: UsedField, type: FieldType): string | undefined {
+  if (use === 'other') return undefined;
+  if (!allows(type, 'test')) return type === SLA_TYPE ? IS_SLA : UNREADABLE;
+  return question === undefined || question.op === 'exists' ? undefined : problemWithComparison(question, type);
+}
+
+function problemWithComparison(question: FactCondition, type: FieldType): string | undefined {
+  if (type.tested === 'presence') return type.format === 'assets' ? IS_ASSETS : ONLY_PRESENCE;
+  if (type.tested === 'date') return 'value' in question ? HOLDS_DATE : undefined;
+  const namesAccounts = 'values' in question && question.values.every(mayBeAccountId);
+  return type.tested === 'accounts' && !namesAccounts ? HOLDS_PEOPLE : undefined;
+}

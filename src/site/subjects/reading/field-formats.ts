@@ -1,0 +1,100 @@
+import type { FieldType } from '../../../base/shared/fields';
+import { parseJson } from '../../../base/shared/http-answer';
+import { asRecord } from '../../../base/shared/parse';
+import { formatSeconds } from '../core/format-value';
+import { isUnderstood, peopleOf, textsOf } from './field-value';
+
+export type FieldReading = {
+  /** What conditions compare. */
+  readonly texts: readonly string[];
+  /** Those of the `texts` that are only another spelling, such as a language's code. */
+  readonly aliases?: readonly string[];
+  /** What people read, for a value that Jira encodes. */
+  readonly shown?: string;
+  /** The value holds more than `texts` says, so a failed comparison proves nothing. */
+  readonly isUnknown?: boolean;
+};
+
+type Format = {
+  /** Recognizes a value whose field has no known type. */
+  readonly fits: (value: unknown) => boolean;
+  /** Undefined if the value has an unexpected form. */
+  readonly read: (value: unknown) => FieldReading | undefined;
+};
+
+const has = (member: string) => (value: unknown) => member in asRecord([value].flat()[0]);
+
+const FORMATS: Readonly<Record<NonNullable<FieldType['format']>, Format>> = {
+  seconds: {
+    fits: () => false,
+    read: (value) => (typeof value === 'number' ? { texts: textsOf(value), shown: formatSeconds(value) } : undefined),
+  },
+  language: {
+    fits: has('languageCode'),
+    read(value) {
+      const { displayName, languageCode } = asRecord(value);
+      const texts = textsOf([displayName, languageCode]);
+      return texts.length === 0 ? undefined : { texts, aliases: texts.slice(1), shown: texts[0] };
+    },
+  },
+  development: {
+    fits: (value) => typeof value === 'string' && /^\{(?:\}$|.*json=\{"cachedValue")/.test(value),
+    read: readDevelopment,
+  },
+  // Jira returns only the IDs of the objects. Their names are in Assets, which has permissions of its own.
+  assets: {
+    fits: has('objectId'),
+    read(value) {
+      const objects = [value].flat().map((each) => textsOf(asRecord(each).objectId)[0]);
+      if (objects.includes(undefined)) return undefined;
+      const shown = objects.map((id) => `Object ${id}`).sort();
+      return { texts: textsOf(value), shown: shown.join('\n'), isUnknown: objects.length > 0 };
+    },
+  },
+  // Even without a parent, the value is an object that says whether the field can be edited.
+  'parent-link': {
+    fits: has('hasEpicLinkFieldDependency'),
+    read(value) {
+      const texts = textsOf(typeof value === 'string' ? value : asRecord(asRecord(value).data).key);
+      return { texts, shown: texts.join() };
+    },
+  },
+};
+
+/** `type` is undefined for the custom fields in search results, which come without a schema. */
+export function readField(value: unknown, type: FieldType | undefined): FieldReading {
+  if (value === null || value === undefined) return { texts: [] };
+  const format = type ? type.format && FORMATS[type.format] : Object.values(FORMATS).find(({ fits }) => fits(value));
+  if (format) return format.read(value) ?? { texts: [], isUnknown: true };
+  const texts = textsOf(value);
+  const isOpaque = type?.tested === false && typeof value !== 'number' && texts.length > 0;
+  return { texts, aliases: peopleOf(value)?.groups, isUnknown: isOpaque || !isUnderstood(value) };
+}
+
+const DEVELOPMENT = new Map([
+  ['branch', ['branch', 'branches']],
+  ['repository', ['commit', 'commits']],
+  ['pullrequest', ['pull request', 'pull requests']],
+  ['review', ['review', 'reviews']],
+  ['build', ['build', 'builds']],
+  ['deployment-environment', ['deployment', 'deployments']],
+]);
+
+/** The value is a printed Java map, whose last entry is JSON. */
+function readDevelopment(value: unknown): FieldReading | undefined {
+  if (value === '{}') return { texts: [], shown: '' };
+  const [, json = ''] = /\bjson=(\{.*)\}$/s.exec(String(value)) ?? [];
+  const { summary, errors } = asRecord(asRecord(parseJson(json)).cachedValue);
+  if (summary === undefined) return undefined;
+  const counts = Object.entries(asRecord(summary)).sort(([one], [other]) => (one < other ? -1 : 1));
+  const texts = counts.flatMap(([kind, about]) => {
+    const { count, state } = asRecord(asRecord(about).overall);
+    const counted = `${count} ${DEVELOPMENT.get(kind)?.[count === 1 ? 0 : 1] ?? kind}`;
+    return count ? [typeof state === 'string' ? `${counted} (${state.toLowerCase()})` : counted] : [];
+  });
+  // Only the counts are read, and they are incomplete if a connected tool didn't answer.
+  const isUnknown = texts.length > 0 || (Array.isArray(errors) && errors.length > 0);
+  // Saved conditions may search the encoded value.
+  const aliases = texts.length === 0 ? [] : [String(value)];
+  return { texts: [...texts, ...aliases], aliases, shown: texts.join('\n'), isUnknown };
+}
