@@ -1,14 +1,15 @@
 import { AsyncSelect } from '@atlaskit/select';
-import { useQuery } from '@tanstack/react-query';
-import { type ReactElement, useState } from 'react';
-import type { Answer, NamedChoice } from '../../../../src/app/contract';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { type ReactElement, type ReactNode, useState } from 'react';
+import type { Answer, FieldOption, NamedChoice } from '../../../../src/app/contract';
+import type { FieldUse } from '../../../../src/base/shared/fields';
 import { ask, load, query } from '../api';
 import { reasonOf } from '../retries';
 import { formTexts } from '../texts/form';
 import { Field, type Option, SelectField } from '../ui/field';
 import { bind, type Labels } from './fields';
 import type { FormPart } from './part';
-import { useIsForPages, useSource } from './source';
+import { SourceContext, useIsForPages, useSource } from './source';
 
 const texts = formTexts.fields;
 
@@ -92,12 +93,33 @@ const toChoices = <C extends NamedChoice>({ data, error, isFetching, refetch }: 
 
 const CACHE_MS = 5 * 60_000;
 
-/** Empty if the definition applies only to pages. */
-export function useFields(): Choices<NamedChoice & { people: boolean; isOneLine?: boolean }> {
+/**
+ * The fields that are offered for a use. Without one, lists all fields, so that saved ones have a name. Empty if the
+ * definition applies only to pages.
+ */
+export function useFields(use?: FieldUse): Choices<FieldOption> {
   const isForPages = useIsForPages();
-  const fields = useQuery({ ...query('choices/fields'), enabled: !isForPages, staleTime: CACHE_MS });
-  return toChoices(isForPages ? { ...fields, data: undefined } : fields);
+  const { projects } = useSource();
+  const fields = useQuery({
+    ...query('choices/fields', { projects: projects && [...projects], withOthers: true }),
+    enabled: !isForPages,
+    staleTime: CACHE_MS,
+    placeholderData: keepPreviousData,
+  });
+  const choices = toChoices(isForPages ? { ...fields, data: undefined } : fields);
+  return use === undefined ? choices : { ...choices, list: choices.list.filter(({ uses }) => uses.includes(use)) };
 }
+
+/** Limits the offered fields to those that one Jira space can have. */
+export const FieldsOfSpace = ({ space, children }: { space: string; children: ReactNode }): ReactElement => (
+  <SourceContext.Provider value={{ ...useSource(), projects: [space] }}>{children}</SourceContext.Provider>
+);
+
+/** The options of a list of fields. A field that is no longer offered stays while it is `chosen`. */
+export const fieldOptions = (fields: readonly FieldOption[], use: FieldUse, chosen: readonly string[]): Option[] =>
+  fields
+    .filter(({ id, uses }) => uses.includes(use) || chosen.includes(id))
+    .map(({ id, name }) => ({ value: id, label: name }));
 
 export function useRoles(project: string): Choices<NamedChoice> {
   const roles: { queryKey: readonly unknown[]; queryFn: () => Promise<Answer<readonly NamedChoice[]>> } =

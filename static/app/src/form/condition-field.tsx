@@ -1,6 +1,7 @@
 import Button from '@atlaskit/button/new';
 import { createContext, type ReactElement, useContext } from 'react';
 import type { NamedChoice } from '../../../../src/app/contract';
+import { fieldTypeOf } from '../../../../src/base/shared/fields';
 import type { Condition } from '../../../../src/site/subjects/core/condition';
 import { formTexts } from '../texts/form';
 import { type Option, SelectField, toOption } from '../ui/field';
@@ -170,7 +171,7 @@ function Question({ node, place, onChange }: QuestionProps): ReactElement {
       {question.op === 'at-least' || question.op === 'below' ? (
         <NumberField
           part={toPart('value', question.value, (value) => onChange({ ...node, question: { ...question, value } }))}
-          label={texts.number}
+          label={fieldTypeOf(question.fact.replace('field:', ''))?.format === 'seconds' ? texts.seconds : texts.number}
           min={Number.MIN_SAFE_INTEGER}
         />
       ) : null}
@@ -183,7 +184,7 @@ function FactField({ part }: { part: FormPart<string> }): ReactElement {
   const { facts, approvals = [] } = useContext(VocabularyContext);
   const others = fieldsBesides(
     facts.map(({ value }) => value),
-    fields,
+    useFields(part.path.startsWith('startWhen') ? 'start' : 'test').list,
   );
   const { error, ...field } = bind(part);
   return (

@@ -9,6 +9,8 @@ export type EditorSource = {
   space?: SpaceOfDefinition;
   /** Set if a site definition names spaces of only one product. */
   onlyIn?: SpaceOfDefinition['product'];
+  /** The keys of the Jira spaces whose fields are offered. Undefined for all spaces. */
+  projects?: readonly string[];
   /** The saved definition that the editor shows. */
   id?: string;
   allowsExternal: boolean;

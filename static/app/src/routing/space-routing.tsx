@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactElement, ReactNode } from 'react';
 import type { TableView } from '../../../../src/assignments/settings/contract';
 import { query, useAnswer } from '../api';
+import { FieldsOfSpace } from '../form/choice-fields';
 import { routeWith } from '../frame/address';
 import { useNavigation } from '../frame/navigation';
 import { PageHeading } from '../frame/page-heading';
@@ -34,15 +35,17 @@ export function SpaceRouting({ space, chooser }: Props): ReactElement {
       {table.data?.ok && pools.data?.ok ? null : <PageHeading title={texts.title} beside={chooser} />}
       <Answered query={table} what={texts.whatRules}>
         {(view) => (
-          <Answered query={pools} what={texts.whatPools}>
-            {(list) =>
-              view.space.version === 0 ? (
-                <SetUpRouting key={address} view={view} pools={list.pools} chooser={chooser} />
-              ) : (
-                <SpaceTabs view={view} list={list} chooser={chooser} />
-              )
-            }
-          </Answered>
+          <FieldsOfSpace space={view.space.key}>
+            <Answered query={pools} what={texts.whatPools}>
+              {(list) =>
+                view.space.version === 0 ? (
+                  <SetUpRouting key={address} view={view} pools={list.pools} chooser={chooser} />
+                ) : (
+                  <SpaceTabs view={view} list={list} chooser={chooser} />
+                )
+              }
+            </Answered>
+          </FieldsOfSpace>
         )}
       </Answered>
     </>

@@ -90,10 +90,12 @@ export const healthTexts = {
     unmatchedIn: {
       definition: {
         title: (name: string): string => `Unknown names in the definition “${name}”`,
+        fieldTitle: (name: string): string => `A field doesn’t work in the definition “${name}”`,
         open: 'Open the definition',
       },
       routing: {
         title: (key: string): string => `Unknown names in the routing rules of ${key}`,
+        fieldTitle: (key: string): string => `A field doesn’t work in the routing rules of ${key}`,
         open: 'Open the rules',
       },
     },

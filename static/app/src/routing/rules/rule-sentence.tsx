@@ -4,6 +4,7 @@ import type { PoolSummary, RuleInput, TableView } from '../../../../../src/assig
 import type { Condition } from '../../../../../src/site/subjects/core/condition';
 import { useAnswer } from '../../api';
 import { useFields } from '../../form/choice-fields';
+import { factOfField } from '../../form/condition';
 import { ConditionField, VocabularyContext } from '../../form/condition-field';
 import { describeCondition } from '../../form/describe-condition';
 import { DurationField } from '../../form/duration-field';
@@ -29,7 +30,9 @@ type Props = { view: TableView; part: RulePart; pools: readonly PoolSummary[]; i
 
 export function RuleSentence({ view, part, pools, isNew, isFirst }: Props): ReactElement {
   const { notYet, needsAcceptance } = part.value;
-  const fields = useFields().list;
+  const fields = useFields().list.filter(
+    ({ id, uses }) => uses.includes('test') || factOfField(id) === part.value.skillsFrom,
+  );
   const parts = ruleSentence(
     { notYet, needsAcceptance, isFirst },
     {

@@ -109,7 +109,7 @@ function Details({ part, project, isAddress }: Props): ReactElement {
 }
 
 function WorkItemField({ part, isAddress }: { part: FormPart<NamedChoice>; isAddress: boolean }): ReactElement {
-  const fields = useFields();
+  const fields = useFields('test');
   return (
     <ChoiceField
       part={part}

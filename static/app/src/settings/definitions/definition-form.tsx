@@ -28,7 +28,8 @@ const TEXT_FIELD_STYLE = { minHeight: 40, paddingTop: 9 };
 export function DefinitionForm({ editor }: { editor: EditorState }): ReactElement {
   const { form, faults, setForm } = editor;
   const part: FormPart<Form> = { path: '', value: form, faults, people: usePeople(peopleIn(form)), onChange: setForm };
-  const source = { ...useSource(), onlyIn: onlyProductIn(form.scope) };
+  const projects = form.scope.type === 'chosen' ? form.scope.projects : undefined;
+  const source = { ...useSource(), onlyIn: onlyProductIn(form.scope), projects };
   return (
     <SourceContext.Provider value={source}>
       <VocabularyContext.Provider value={{ facts: offeredAmong(FACTS, source), values: {} }}>

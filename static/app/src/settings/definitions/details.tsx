@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
-import { isShowable, MAX_DETAILS } from '../../../../../src/base/shared/fields';
-import { useFields } from '../../form/choice-fields';
+import { MAX_DETAILS } from '../../../../../src/base/shared/fields';
+import { fieldOptions, useFields } from '../../form/choice-fields';
 import { TextsField } from '../../form/fields';
 import { type FormPart, member } from '../../form/part';
 import type { SentenceSetting } from '../../sentence/setting';
@@ -18,7 +18,7 @@ const CONTENT = ['summary', 'description'];
 /** The only detail that a page has. */
 const LABELS = { id: 'labels', name: texts.labels };
 
-export const isDetail = (id: string): boolean => isShowable(id) && !CONTENT.includes(id);
+export const isDetail = (id: string): boolean => !CONTENT.includes(id);
 
 export const namesOf = (ids: readonly string[], fields: readonly NamedChoice[]): readonly string[] =>
   [...new Set(ids)].map((id) => [...fields, LABELS].find((field) => field.id === id)?.name ?? id);
@@ -35,7 +35,9 @@ export const detailsSetting = (part: FormPart<Form>, fields: readonly NamedChoic
 function DetailsField({ part }: { part: FormPart<Form> }): ReactElement {
   const { list, failure } = useFields();
   const details = member(member(part, 'terms'), 'details');
-  const offered = hasOnlyPages(part.value) ? [LABELS] : list.filter(({ id }) => isDetail(id));
+  const offered = hasOnlyPages(part.value)
+    ? [{ value: LABELS.id, label: LABELS.name }]
+    : fieldOptions(list, 'show', details.value ?? []);
   const tested = namesOf(conditionFields(part.value), list);
   return (
     <>
@@ -48,7 +50,7 @@ function DetailsField({ part }: { part: FormPart<Form> }): ReactElement {
         label={texts.label}
         placeholder={texts.placeholder}
         hint={failure ?? texts.hint(MAX_DETAILS)}
-        options={offered.map(({ id, name }) => ({ value: id, label: name }))}
+        options={offered.filter(({ value }) => isDetail(value))}
       />
       {tested.length === 0 ? null : <p className="subtle">{texts.alwaysShown(tested)}</p>}
     </>

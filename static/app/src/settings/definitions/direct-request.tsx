@@ -3,7 +3,7 @@ import { type ReactElement, useState } from 'react';
 import type { DirectView } from '../../../../../src/app/contract';
 import { MAX_DETAILS } from '../../../../../src/base/shared/fields';
 import { useAnswer, useChange, whenAccepted } from '../../api';
-import { useFields } from '../../form/choice-fields';
+import { fieldOptions, useFields } from '../../form/choice-fields';
 import { TextsField } from '../../form/fields';
 import { type FormPart, member, remainingFaults } from '../../form/part';
 import { usePeople } from '../../people/people';
@@ -70,8 +70,6 @@ function EditFields({ saved, close }: { saved: Fields; close: () => void }): Rea
   const save = useChange('direct/save', { done: texts.saved, updates: 'direct/get' });
   const faults = remainingFaults((save.data?.ok === false && save.data.faults) || [], save.variables, value);
   const part: FormPart<Fields> = { path: '', value, onChange, faults, people: usePeople([]) };
-  const optionsWhere = (isOffered: (id: string) => boolean) =>
-    list.filter(({ id }) => isOffered(id)).map(({ id, name }) => ({ value: id, label: name }));
   const send = (): void => save.mutate(value, whenAccepted(close));
   return (
     <FormDialog
@@ -88,14 +86,14 @@ function EditFields({ saved, close }: { saved: Fields; close: () => void }): Rea
         label={texts.details}
         hint={failure ?? texts.detailsHint(MAX_DETAILS)}
         placeholder={texts.placeholder}
-        options={optionsWhere(isDetail)}
+        options={fieldOptions(list, 'show', value.details).filter((each) => isDetail(each.value))}
       />
       <TextsField
         part={member(part, 'watched')}
         label={texts.watched}
         hint={texts.watchedHint}
         placeholder={texts.placeholder}
-        options={optionsWhere(isOptionalPart)}
+        options={fieldOptions(list, 'watch', value.watched).filter((each) => isOptionalPart(each.value))}
       />
       <Outcome change={{ ...save, mutate: send }} what={texts.notSaved} inputs={['details', 'watched']} />
     </FormDialog>

@@ -3,12 +3,10 @@ import EditIcon from '@atlaskit/icon/core/edit';
 import SectionMessage from '@atlaskit/section-message';
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { DefinitionView, GalleryItem } from '../../../../../src/app/contract';
-import { fieldWarning } from '../../../../../src/base/shared/known-states';
 import { announce, useChange, whenAccepted } from '../../api';
 import type { Back } from '../../editor/back-link';
 import { useBase } from '../../editor/base';
 import { EditorFrame } from '../../editor/editor-frame';
-import { useFields } from '../../form/choice-fields';
 import { focusPath } from '../../form/fields';
 import { isBlank, isWithin, type PartFaults } from '../../form/part';
 import { useSource } from '../../form/source';
@@ -22,6 +20,7 @@ import { TextAreaField } from '../../ui/text-area-field';
 import { DefinitionForm } from './definition-form';
 import styles from './definitions.module.css';
 import { type EditorState, useEditor } from './editor-state';
+import { FieldWarnings } from './field-warnings';
 import type { Form } from './form';
 import { labelOf } from './labels';
 import { TestRun } from './test-run';
@@ -88,10 +87,10 @@ export function Editor({ saved, initial, blanks = [], isImport, back, onSaved }:
 
   const runCheck = (): void =>
     check.mutate(
-      { id: stored?.id, definition: form },
-      whenAccepted(({ faults: found }) => {
+      { id: stored?.id, definition: form, isImport },
+      whenAccepted(({ faults: found, warnings }) => {
         showFaults(found);
-        if (found.length === 0) announce(texts.noFaults);
+        if (found.length === 0 && warnings === undefined) announce(texts.noFaults);
       }),
     );
 
@@ -135,7 +134,7 @@ export function Editor({ saved, initial, blanks = [], isImport, back, onSaved }:
     >
       <Outcome change={{ ...check, mutate: runCheck }} what={texts.notChecked} />
       <FaultList faults={faults} showsPaths={isJson} goTo={goTo} />
-      {isImport && <FieldWarnings form={form} />}
+      <FieldWarnings form={form} imported={isImport ? initial : undefined} checked={check.data} />
       {open.length === 0 ? null : (
         <p className={styles.blanks}>
           <strong>{texts.blanks}</strong>
@@ -153,18 +152,6 @@ export function Editor({ saved, initial, blanks = [], isImport, back, onSaved }:
         </div>
       </div>
     </EditorFrame>
-  );
-}
-
-function FieldWarnings({ form }: { form: Form }): ReactNode {
-  const unfit = useFields().list.filter(({ people, isOneLine }) => !people && !isOneLine);
-  const stuck = form.steps.filter(({ asks }) => asks.type === 'field' && unfit.some(({ id }) => id === asks.field.id));
-  return (
-    stuck.length > 0 && (
-      <div className={styles.faults}>
-        <SectionMessage appearance="warning">{stuck.map(({ name }) => fieldWarning(name)).join(' ')}</SectionMessage>
-      </div>
-    )
   );
 }
 

@@ -91,8 +91,8 @@ function Details({ part }: { part: FormPart<EffectForm> }): ReactElement {
 
 /** Stores only the field's ID in the form. */
 function FieldToSet({ part }: { part: FormPart<string> }): ReactElement {
-  const fields = useFields();
-  const value = fields.list.find(({ id }) => id === part.value) ?? { id: part.value, name: part.value };
+  const fields = useFields('test');
+  const value = useFields().list.find(({ id }) => id === part.value) ?? { id: part.value, name: part.value };
   return (
     <ChoiceField
       part={{ ...part, value, onChange: ({ id }) => part.onChange(id) }}

@@ -1,6 +1,5 @@
 import Button from '@atlaskit/button/new';
 import { type ReactElement, useState } from 'react';
-import { HOLDS_NO_APPROVERS } from '../../../../../src/base/shared/known-states';
 import { useChange } from '../../api';
 import type { PartFaults } from '../../form/part';
 import { useSource } from '../../form/source';
@@ -42,12 +41,11 @@ export function ImportFile({ begin }: Props): ReactElement {
     if (!result.ok && result.faults.some(({ field }) => field === '')) return void setProblem(result);
     const form = result.ok ? result.value : undefined;
     check.mutate(
-      { definition: json },
+      { definition: json, isImport: true },
       {
         onSuccess: (answer) => {
           const faults = (answer.ok ? answer.value.faults : answer.faults) ?? [];
-          if (form !== undefined && answer.ok && faults.every((each) => each.problem === HOLDS_NO_APPROVERS))
-            begin(form);
+          if (form !== undefined && answer.ok && faults.length === 0) begin(form);
           else setProblem({ form, faults });
         },
       },

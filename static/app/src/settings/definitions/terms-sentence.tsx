@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
 import { CalendarFields } from '../../form/calendar';
 import { describeHours, localHours } from '../../form/calendar-hours';
-import { useFields } from '../../form/choice-fields';
+import { fieldOptions, useFields } from '../../form/choice-fields';
 import { CheckField, NumberField, OptionField, TextsField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
@@ -75,7 +75,7 @@ function WatchedFields({ part, shown }: { part: ChangesPart; shown: readonly str
   const parts = member(part, 'parts');
   // The other product's parts stay watched, in case the definition gets one of its spaces later.
   const hidden = watchedIn(part.value).filter((each) => !shown.includes(each));
-  const others = list.filter(({ id }) => isOptionalPart(id)).map(({ id, name }) => ({ value: id, label: name }));
+  const others = fieldOptions(list, 'watch', shown).filter(({ value }) => isOptionalPart(value));
   return (
     <>
       <TextsField

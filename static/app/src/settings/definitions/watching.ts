@@ -1,3 +1,4 @@
+import { isContentField } from '../../../../../src/base/shared/fields';
 import type { Form, StepForm } from './form';
 import { onlyProductIn } from './offered';
 
@@ -7,14 +8,7 @@ const DEFAULT_PARTS = ['summary', 'description', 'title', 'body'];
 export const watchedIn = ({ parts }: Form['terms']['changes']): readonly string[] =>
   parts.length === 0 ? DEFAULT_PARTS : parts;
 
-/** Fields that change automatically. Baton never treats them as content. */
-const UNWATCHABLE = [
-  ...['status', 'statuscategorychangedate', 'statusCategory', 'resolution', 'resolutiondate', 'created', 'updated'],
-  ...['lastViewed', 'creator', 'project', 'votes', 'watches', 'workratio', 'progress', 'aggregateprogress'],
-  ...['timespent', 'aggregatetimespent', 'timeestimate', 'aggregatetimeestimate', 'timetracking'],
-];
-
-export const isWatchable = (field: string): boolean => field !== '' && !UNWATCHABLE.includes(field);
+export const isWatchable = (field: string): boolean => field !== '' && isContentField(field);
 
 /** Whether a field can be watched in addition to the default parts. */
 export const isOptionalPart = (field: string): boolean => isWatchable(field) && !DEFAULT_PARTS.includes(field);

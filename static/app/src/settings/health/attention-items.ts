@@ -87,6 +87,7 @@ export const toItems = (
   ...names.flatMap(lostApprovalItems),
   ...names.filter(({ id }) => !isStoppedBy(people, id)).flatMap(definitionProblemItems),
   ...names.filter(({ unmatched }) => unmatched.length > 0).map(unmatchedNamesItem),
+  ...names.flatMap(fieldItems),
   ...dead.flatMap(wrongMarkItems),
   ...undeliveredItems(dead, now, nameOf),
   ...inactiveItems(people),
@@ -264,6 +265,15 @@ function unmatchedNamesItem({ kind, id, name, unmatched }: UnmatchedNamesView): 
     ].join(' '),
     link: { route: (kind === 'definition' ? to.definition(id) : to.routing(name)).route, label: open },
   };
+}
+
+function fieldItems({ kind, id, name, fields }: UnmatchedNamesView): AttentionItem[] {
+  if (fields === undefined) return [];
+  const { fieldTitle, open } = texts.unmatchedIn[kind];
+  const { route } = kind === 'definition' ? to.definition(id) : to.routing(name);
+  return [
+    { id: `fields ${kind} ${id}`, title: fieldTitle(name), text: fields.join(' '), link: { route, label: open } },
+  ];
 }
 
 function definitionProblemItems({ id, name, problem }: UnmatchedNamesView): AttentionItem[] {
