@@ -11,7 +11,7 @@ import type { JiraHandlers, JiraSite } from './site';
 const searchBody = z.strictObject({
   jql: z.string().optional(),
   fields: z.array(z.string()).optional(),
-  expand: z.literal('changelog').optional(),
+  expand: z.enum(['changelog', 'names,schema,changelog']).optional(),
   maxResults: z.number().int().min(1).optional(),
   nextPageToken: z.string().optional(),
   reconcileIssues: z.array(z.number().int()).max(50).optional(),
@@ -81,10 +81,15 @@ export function searchHandlers(site: JiraSite) {
         changelog: expand && beans.changelog(item),
       }));
       const isLast = end >= found.length;
+      const listed = fields.flatMap((id) => site.fields.find(id) ?? []);
+      const about = expand?.includes('schema') && {
+        names: Object.fromEntries(listed.map(({ id, name }) => [id, name])),
+        schema: Object.fromEntries(listed.map(({ id, schema }) => [id, schema])),
+      };
       // The last page has no token.
       const body = isLast
-        ? { issues, isLast }
-        : { issues, isLast, nextPageToken: Buffer.from(String(end)).toString('base64') };
+        ? { ...about, issues, isLast }
+        : { ...about, issues, isLast, nextPageToken: Buffer.from(String(end)).toString('base64') };
       return { status: 200, body, points: 1 + issues.length };
     },
     'POST /rest/api/3/search/approximate-count': (call) => {

@@ -4,12 +4,12 @@ import { dueAfterPause } from '../../base/shared/pause';
 import type { Assignment } from '../schema/assignment-schema';
 import { deferralOf, isPaused, isResting, nomineeOf, pagesIn } from './assignment';
 import { followLeads } from './choose/lead';
-import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce, type Table } from './choose/match';
+import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce } from './choose/match';
 import { rematch } from './choose/rematch';
 import { dropName, isPassedOn, type Resolution, resolve, wasNamedPersonAsked } from './choose/resolve';
 import { passOnAfterShift } from './choose/shift';
 import type { Workers } from './choose/team';
-import { markMatched, restsOnUnknown } from './jira/change';
+import { markMatched } from './jira/change';
 import { followRules, followSwitch, type Roster, review } from './review';
 import { poolPosition } from './switches';
 import { type AssignmentTransition, emit, restoreRule, set, setSearch, withdraw } from './transition';
@@ -73,7 +73,7 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
   if (rules === undefined || !isRouted(switched.next, facts)) return { transition: switched, roster: NO_ROSTER };
 
   const match = matchOf(switched.next, facts);
-  const today = { ...facts, ...roster, rules, match, notYet: notYetIn(facts, match, switched.next) };
+  const today = { ...facts, ...roster, rules, match, notYet: notYetIn(facts) };
   const transition = STEPS.reduce((t, step) => step(t, today), switched);
   if (wasNamedPersonAsked(transition.next)) return reconsider(dropName(transition), facts, roster);
   // Without a match, the search stays due, so that the router's next pass reads the work item.
@@ -121,7 +121,7 @@ export function rosterFor(t: AssignmentTransition, facts: RoutingFacts): RosterR
       rule?.fallbackPool,
       afterName?.pool,
       afterName?.fallbackPool,
-      poolToNotify(state, notYetIn(facts, match, state)),
+      poolToNotify(state, notYetIn(facts)),
     ]),
     people: uniqueDefined([holder?.id, nomineeOf(state), search?.to]),
     parent: search && match?.demand.parent,
@@ -151,25 +151,20 @@ const isRouted = ({ closed, postponed, routing, search }: Assignment, { rules }:
  * keeps its rule for the round, and is offered regardless of the switches.
  */
 function matchOf(state: Assignment, { rules, item }: RoutingFacts): Match | undefined {
-  const { search } = state;
+  const { search, routing } = state;
   if (rules === undefined) return undefined;
   const isPersonal = search !== undefined && isPassedOn(search);
   const table = isPersonal ? rules.published : rules.switched;
-  const kept = lastMatchIn(table, rules.version, state);
+  const rule = routing?.table === rules.version ? table.rules[routing.rule] : undefined;
+  const kept =
+    routing && hasPool(rule) && rule.mode !== 'off' && search?.demand
+      ? { index: routing.rule, rule, demand: search.demand }
+      : undefined;
   if (item === undefined || (isPersonal && kept !== undefined && search.phase.type !== 'waiting')) return kept;
-  if (kept !== undefined && restsOnUnknown(state, rules, item)) return kept;
   return table.match(item) ?? (overridesNotYet(state) ? table.notYet(item)?.next : undefined);
 }
 
-function lastMatchIn(table: Table, version: number, { routing, search }: Assignment): Match | undefined {
-  const rule = routing?.table === version ? table.rules[routing.rule] : undefined;
-  return routing && hasPool(rule) && rule.mode !== 'off' && search?.demand
-    ? { index: routing.rule, rule, demand: search.demand }
-    : undefined;
-}
-
-const notYetIn = ({ rules, item }: RoutingFacts, match: Match | undefined, state: Assignment): NotYet | undefined =>
-  item && rules && !(match && restsOnUnknown(state, rules, item)) ? rules.switched.notYet(item) : undefined;
+const notYetIn = ({ rules, item }: RoutingFacts): NotYet | undefined => item && rules?.switched.notYet(item);
 
 function followFacts(t: AssignmentTransition, today: RoutingContext): AssignmentTransition {
   const skillsOf = (pool: string, person: AccountId) =>

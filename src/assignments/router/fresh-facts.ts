@@ -11,6 +11,7 @@ import type { RightsCheck } from '../../site/subjects/access/rights';
 import type { ActorRights, VerifiedActor } from '../../site/subjects/core/rights';
 import { idOf } from '../../site/subjects/reading/field-value';
 import { nomineeOf, pagesIn, subjectOf } from '../core/assignment';
+import { withAppliedRule } from '../core/choose/match';
 import { rematchBeforeDecision } from '../core/choose/rematch';
 import type { AssignmentCommand } from '../core/command';
 import { type CheckedCommand, isDeclining, poolThatChose } from '../core/execute';
@@ -95,7 +96,7 @@ export function openFacts(deps: FreshFactsDeps, all: readonly StoredAssignment[]
     if (rules === undefined) return t;
 
     const approvals = space.testsApprovals ? await deps.approvalFacts.on(item.id, table.approvals) : undefined;
-    const facts = toItemFacts({ ...workItem, approvals });
+    const facts = withAppliedRule(toItemFacts({ ...workItem, approvals }), t.next);
     const updatedAt = Math.max(item.updatedAt, toItem(workItem, space).updatedAt);
     const people = (await poolOf(routing.pool))?.people;
     const skillsOf = (_pool: string, person: AccountId) =>

@@ -1,6 +1,7 @@
 import { hasSubmissions } from '../../base/ledger/stored-clicks';
 import { inParallel } from '../../base/shared/parallel';
 import { assignmentId, spaceKeyOf } from '../core/assignment';
+import { withAppliedRule } from '../core/choose/match';
 import { isUsableIn } from '../core/choose/usable';
 import { activeHolderOf } from '../core/context';
 import { NO_ROSTER, type RoutingFacts, type RoutingJob, reconsider, rosterFor } from '../core/reconsider';
@@ -41,7 +42,7 @@ async function factsOf(run: RouterRun, { transition: t, workItem }: SyncedAssign
   return {
     rules: await (await run.tableIn(item.space)).inForce(),
     isLicensed: await run.isLicensed(),
-    item: workItem && toItemFacts(workItem),
+    item: workItem && withAppliedRule(toItemFacts(workItem), t.next),
     pause: isDue ? await run.quota.lastPause() : undefined,
   };
 }

@@ -102,3 +102,25 @@ it.each([
     faults: [{ problem: expect.stringContaining(problem) }],
   });
 });
+
+it('keeps work under a "not yet" rule while its value is unknown, also after the rules are published again', async () => {
+  const story = await openWorkStory({ members: ['ben'], options: { world: withMoreFields(defaultWorld) } });
+  onTestFinished(() => story.sandbox.close());
+  const publish = async (version: number) => {
+    const other = { name: `Other ${version}`, pool: story.pool, strategy: 'round-robin' };
+    const rules = [{ name: 'Large', when: atLeast(F.quote), notYet: true }, other];
+    accepted(await story.admin('routing/save', { space: 'SHOP', version, table: { rules } }));
+    await story.settle(2);
+  };
+  await publish(1);
+  const id = await story.createItem(ADA, { summary: 'Shelves', [F.quote.id]: '50000' });
+  await story.settle(2);
+
+  await story.editItem(id, ADA, { [F.quote.id]: '50,000 EUR' });
+  await publish(2);
+  expect(story.read('ben')).toEqual([]);
+
+  await story.editItem(id, ADA, { [F.quote.id]: '50' });
+  await story.settle(2);
+  expect(story.read('ben')).toHaveLength(1);
+});

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MORE_FIELDS as F } from '../../../sandbox/world/fields';
-import { atLeast, exists, is, openFieldStory } from '../../support/field-story';
+import { atLeast, exists, is, not, openFieldStory } from '../../support/field-story';
 import { accepted, PEOPLE, step } from '../../support/story';
 
 const parent = { id: 'parent' };
@@ -44,11 +44,11 @@ describe.each<[what: string, startWhen: { fact: string }, first: unknown, second
 ])('a start condition on %s', (_what, startWhen, first, second) => {
   const field = { id: startWhen.fact.replace('field:', '') };
 
-  async function defineAfter(value: unknown) {
+  async function defineAfter(value: unknown, condition: object = startWhen) {
     const story = await openFieldStory();
     await story.createItem(PEOPLE.ada.accountId, { summary: 'Checkout', issuetype: { name: 'Epic' } });
     await story.set(field, value);
-    await story.define('Automatic', [step(['ben'])], { startWhen });
+    await story.define('Automatic', [step(['ben'])], { startWhen: condition });
     await story.settle(1);
     return story;
   }
@@ -60,6 +60,18 @@ describe.each<[what: string, startWhen: { fact: string }, first: unknown, second
     accepted(await story.decide('ben', 'reject', 'No'));
     await story.set(field, second);
     await story.settle(65);
+    expect(story.stored('approval')).toHaveLength(1);
+  });
+
+  it('starts its opposite if the field is cleared and the event is lost', async () => {
+    const story = await defineAfter(first, not(startWhen));
+    // Lets the first hourly search pass.
+    await story.settle(15);
+    expect(story.stored('approval')).toHaveLength(0);
+    story.sandbox.faults.add([{ at: 'event:avi:jira:updated:issue', kind: 'lost' }]);
+    await story.set(field, Array.isArray(first) ? [] : null);
+    expect(story.stored('approval')).toHaveLength(0);
+    await story.hours(2);
     expect(story.stored('approval')).toHaveLength(1);
   });
 

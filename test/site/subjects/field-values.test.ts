@@ -39,6 +39,9 @@ it.each<[string, unknown, FieldSchema | undefined, Condition, boolean | undefine
   ['a Parent Link without a parent', { hasEpicLinkFieldDependency: false }, undefined, EXISTS, false],
   ['a Parent Link', { hasEpicLinkFieldDependency: false, data: { key: 'A-1' } }, undefined, is('A-1'), true],
   ['a team with a title', { id: '7', title: 'Search' }, undefined, is('Search'), true],
+  ['such a team by its ID', { id: '7', title: 'Search' }, undefined, is('7'), true],
+  ['such a team as a number', { id: '7', title: 'Search' }, undefined, SMALL, undefined],
+  ['an option with a dot for thousands', { id: '1', value: '50.000' }, undefined, SMALL, undefined],
   ['an object whose only number is its ID', { id: 12, total: 50_000 }, undefined, SMALL, undefined],
   ['a list with an unknown entry', [{ value: 'A' }, { ari: 'B' }], undefined, is('B'), undefined],
   ['the known entry of such a list', [{ value: 'A' }, { ari: 'B' }], undefined, is('A'), true],
@@ -108,6 +111,23 @@ describe('the value before a change', () => {
   const options = itemWith(null, { type: 'array', items: 'option' });
   const epic = itemWith('A-2', { type: 'any', custom: 'software:gh-epic-link' });
 
+  function pastOf(item: ReturnType<typeof itemWith>, ...entries: Record<string, unknown>[]) {
+    const histories = entries.map((entry, n) => ({ id: String(n), created: `2027-01-0${n + 1}`, items: [entry] }));
+    return workItemHistory({ ...item, history: toHistory({ total: 9, histories }) }, toWorkItemState(item, '').facts);
+  }
+
+  it('keeps the other links if the added one is hidden from Baton', () => {
+    const past = pastOf(links('A-2'), { field: 'Link', to: 'A-2' }, { field: 'Link', to: 'HR-9' });
+
+    expect(past.map(({ facts }) => facts?.['field:issuelinks'])).toEqual([['A-2'], []]);
+  });
+
+  it('is unknown if it was an ambiguous number', () => {
+    const [before] = pastOf(itemWith('500', TEXT), { fieldId: ID, fromString: '50.000' });
+
+    expect(outcomeOf(SMALL, before?.facts ?? {})).toBeUndefined();
+  });
+
   it.each([
     ['an option with a comma', options, { fieldId: ID, from: '[1]', fromString: 'Legal, EU' }, ['Legal, EU']],
     ['such an option and another', options, { fieldId: ID, from: '[1, 2]', fromString: 'A, B,C' }, ['A, B', 'C']],
@@ -128,8 +148,7 @@ describe('the value before a change', () => {
     ],
     ['bold text', itemWith('x', TEXT, 'description'), { field: 'description', fromString: '*a* b' }, ['*a* b', 'a b']],
   ])('is found for %s', (_what, item, entry, expected) => {
-    const history = toHistory({ total: 1, histories: [{ id: '1', created: '2027-01-01', items: [entry] }] });
-    const [before] = workItemHistory({ ...item, history }, toWorkItemState(item, '').facts);
+    const [before] = pastOf(item, entry);
 
     expect(before?.facts?.[`field:${Object.keys(item.fields)[0]}`]).toEqual(expected);
     expect(before?.facts?.status).toBeUndefined();

@@ -5,8 +5,9 @@ import { compile, readerOf } from '../../../site/subjects/core/condition';
 import { aliasFact } from '../../../site/subjects/core/fact-fields';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
 import { type MapIds, mapConditionIds } from '../../../site/subjects/core/naming';
-import type { Demand } from '../../schema/assignment-schema';
+import type { Assignment, Demand } from '../../schema/assignment-schema';
 import type { PoolRule, RoutingRule } from '../../schema/table-schema';
+import { deferralOf } from '../assignment';
 import type { Switches } from '../switches';
 
 /** The facts about a work item that rules can use. */
@@ -65,14 +66,24 @@ export const approvalsTestedBy = (rules: readonly RoutingRule[]): readonly Defin
   ...new Set(rules.flatMap(({ mode, when }) => (mode === 'off' ? [] : definitionsIn(when)))),
 ];
 
+const APPLIED_RULE = 'applied-rule';
+
+/** A value that Baton can't understand changes no routing: the applied rule goes on matching, and no other begins to. */
+export function withAppliedRule(item: ItemFacts, assignment: Assignment): ItemFacts {
+  const applied = deferralOf(assignment) ?? assignment.routing;
+  return applied ? { ...item, facts: { ...item.facts, [APPLIED_RULE]: [applied.ruleName] } } : item;
+}
+
 /** Compiles a table once for many work items. The returned function lists the indexes of all matching rules. */
 export function matcherOf(rules: readonly RoutingRule[]): (facts: SubjectFacts) => readonly number[] {
-  const tests = rules.flatMap(({ mode, when }, index) =>
-    mode === 'off' ? [] : [{ index, holds: when && compile(when) }],
+  const tests = rules.flatMap(({ mode, name, when }, index) =>
+    mode === 'off' ? [] : [{ index, name, holds: when && compile(when) }],
   );
   return (facts) => {
     const read = readerOf(facts);
-    return tests.filter(({ holds }) => holds === undefined || holds(read)).map(({ index }) => index);
+    return tests
+      .filter(({ name, holds }) => holds === undefined || (holds(read) ?? facts[APPLIED_RULE]?.includes(name)))
+      .map(({ index }) => index);
   };
 }
 

@@ -1,5 +1,4 @@
 import { entryOf } from '../../../base/shared/parse';
-import { outcomeOf } from '../../../site/subjects/core/condition';
 import type { Assignment, AssignmentChange, Routing } from '../../schema/assignment-schema';
 import type { RoutingRule } from '../../schema/table-schema';
 import type { ItemFacts, Match, RulesInForce } from '../choose/match';
@@ -51,8 +50,7 @@ export function markMatched(t: AssignmentTransition, { rules, item }: MatchConte
   if (item === undefined) return t;
   const { search, matched } = t.next;
   // While a person's choice stands, changes aren't evaluated until the offer has been answered.
-  const isPutOff = (search && isPassedOn(search)) || restsOnUnknown(t.next, rules, item);
-  if (matched && isPutOff) return set(t, { unmatched: undefined });
+  if (matched && search && isPassedOn(search)) return set(t, { unmatched: undefined });
   const pool = rules.published.match(item)?.rule.pool ?? (rules.published.notYet(item) && matched?.pool);
   return set(t, { matched: { table: rules.version, pool, checksums: checksumsIn(rules, item) }, unmatched: undefined });
 }
@@ -65,7 +63,7 @@ function checksumsIn({ testedFields, testsApprovals }: RulesInForce, { facts }: 
  * What has changed since the last match. If there are several changes, returns one that the old or the new rule tests.
  */
 export function changeOf(t: AssignmentTransition, { rules, item, match }: MatchContext): AssignmentChange | undefined {
-  if (item === undefined || restsOnUnknown(t.next, rules, item)) return undefined;
+  if (item === undefined) return undefined;
   const { matched, unmatched, routing } = t.next;
   const changed = changedAmong(matched?.checksums, checksumsIn(rules, item));
   const involved = [match?.rule, routing && formerRuleIn(rules, routing)].filter((rule) => rule !== undefined);
@@ -75,15 +73,6 @@ export function changeOf(t: AssignmentTransition, { rules, item, match }: MatchC
   const field = decisive ?? changed[0];
   if (field !== undefined) return changeIn(field, t, item);
   return unmatched && { what: unmatched.what ?? 'other', at: unmatched.at };
-}
-
-/** Whether the applied rule has stopped matching only because Baton can't understand a value. It then stays applied. */
-export function restsOnUnknown({ routing }: Assignment, rules: RulesInForce, item: ItemFacts): boolean {
-  const { published } = rules;
-  const former = routing && formerRuleIn(rules, routing);
-  if (!former?.when || former.mode === 'off' || outcomeOf(former.when, item.facts) !== undefined) return false;
-  const first = published.match(item) ?? published.notYet(item);
-  return first === undefined || first.index > published.rules.indexOf(former);
 }
 
 function changeIn(field: string, { next, at }: AssignmentTransition, { brief }: ItemFacts): AssignmentChange {

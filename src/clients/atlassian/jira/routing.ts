@@ -11,6 +11,8 @@ import { changelog, toHistory, type WorkItem, type WorkItemHistory, workItem } f
 const fetched = z.object({ issues: z.array(workItem), issueErrors: z._default(z.array(z.unknown()), []) });
 const searchPage = z.object({
   issues: z.array(z.extend(workItem, { changelog: z.optional(changelog) })),
+  names: workItem.shape.names,
+  schema: workItem.shape.schema,
   nextPageToken: z.nullish(z.string()),
 });
 const users = z.array(z.object({ accountId: z.string() }));
@@ -58,7 +60,7 @@ export type WorkItemSearch = {
   readonly fields: readonly string[];
   readonly limit: number;
   readonly cursor?: string;
-  /** Adds `history` to each work item. */
+  /** Adds `history` to each work item, and the `names` and `schema` that it takes to read it. */
   readonly changelog?: boolean;
   /** Finds only what the current person may see. */
   readonly as?: 'asUser';
@@ -87,16 +89,21 @@ export function jiraRouting(calls: ProductCalls) {
       fields: search.fields,
       maxResults: Math.min(search.limit, PAGE_SIZE),
       nextPageToken: search.cursor,
-      expand: search.changelog ? 'changelog' : undefined,
+      expand: search.changelog ? 'names,schema,changelog' : undefined,
     });
-    const { issues, nextPageToken } = readOrThrow(
+    const { issues, names, schema, nextPageToken } = readOrThrow(
       searchPage,
       await calls[search.as ?? 'asApp'](request),
       'jira search',
     );
     if (issues.length === 0 && !nextPageToken) await throwIfInvalid(calls[search.as ?? 'asApp'], search.jql);
     return {
-      items: issues.map(({ changelog: changes, ...item }) => ({ ...item, history: changes && toHistory(changes) })),
+      items: issues.map(({ changelog: changes, ...item }) => ({
+        names,
+        schema,
+        ...item,
+        history: changes && toHistory(changes),
+      })),
       cursor: nextPageToken ?? undefined,
     };
   }

@@ -19,7 +19,7 @@ const factNamesOf = (field: string): readonly string[] => [`field:${field}`, FAC
 export const fieldFacts = (field: string, values: readonly string[], ids?: readonly string[]): SubjectFacts =>
   Object.fromEntries(factNamesOf(field).flatMap((fact) => [[fact, values], ...(ids ? [[`id:${fact}`, ids]] : [])]));
 
-/** Is `value` if Baton can't understand all of the fact's value, and `number` if it reads as two different numbers. */
+/** Is `value` if Baton can't understand all of the fact's value, and `number` if a number in it may mean something else. */
 export const unknownFact = (fact: string): string => `unknown:${fact}`;
 
 /** Has a value if the work item can't have the fact's field. Only the steps of open approvals ask for this. */

@@ -13,7 +13,8 @@ export type FieldUsage = { readonly used: readonly UsedField[]; readonly spaces:
 
 type Found = UsedField & { readonly field: ListedField | undefined };
 
-const UNLOGGED = 'changes without an entry in Jira’s history, so it can’t start an approval. Also test another field';
+const UNLOGGED =
+  'changes without an entry in Jira’s history, so its change can’t start an approval. Start on another field, such as the status';
 const GONE = 'no longer exists in Jira, or is hidden from you. Choose another field';
 
 /** Stands for the spaces that a definition for all spaces doesn't name. */
@@ -41,7 +42,8 @@ export async function problemsIn(list: FieldList, { used, spaces }: FieldUsage):
     const problem = problemWithType(one, type);
     if (problem !== undefined) return { problem, isRefused: true };
     const foreign = problemWithSpace(one, found, chosen, keys);
-    return foreign ?? (one.use === 'start' && !canStart ? { problem: UNLOGGED, isRefused: true } : undefined);
+    const isUnlogged = one.use === 'start' && !allows(type, 'start');
+    return foreign ?? (isUnlogged ? { problem: UNLOGGED, isRefused: !canStart } : undefined);
   }
 
   return found.flatMap((each) => {

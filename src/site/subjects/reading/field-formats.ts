@@ -2,7 +2,7 @@ import type { FieldType } from '../../../base/shared/fields';
 import { parseJson } from '../../../base/shared/http-answer';
 import { asRecord } from '../../../base/shared/parse';
 import { formatSeconds } from '../core/format-value';
-import { isUnderstood, peopleOf, textsOf } from './field-value';
+import { idOf, isUnderstood, peopleOf, textsOf } from './field-value';
 
 export type FieldReading = {
   /** What conditions compare. */
@@ -61,14 +61,20 @@ const FORMATS: Readonly<Record<NonNullable<FieldType['format']>, Format>> = {
   },
 };
 
-/** `type` is undefined for the custom fields in search results, which come without a schema. */
+/** `type` is undefined for the custom fields of work items that were read in bulk, which come without a schema. */
 export function readField(value: unknown, type: FieldType | undefined): FieldReading {
   if (value === null || value === undefined) return { texts: [] };
   const format = type ? type.format && FORMATS[type.format] : Object.values(FORMATS).find(({ fits }) => fits(value));
   if (format) return format.read(value) ?? { texts: [], isUnknown: true };
   const texts = textsOf(value);
   const isOpaque = type?.tested === false && typeof value !== 'number' && texts.length > 0;
-  return { texts, aliases: peopleOf(value)?.groups, isUnknown: isOpaque || !isUnderstood(value) };
+  // Saved conditions name an object with a title, such as a team, by its ID.
+  const ids = [value].flat().flatMap((each) => (has('title')(each) && !has('name')(each) ? textsOf(idOf(each)) : []));
+  return {
+    texts: [...texts, ...ids],
+    aliases: peopleOf(value)?.groups ?? ids,
+    isUnknown: isOpaque || !isUnderstood(value),
+  };
 }
 
 const DEVELOPMENT = new Map([

@@ -5,18 +5,16 @@ import { fieldsOf, isCustomField } from '../core/changelog';
 import { fieldFacts, unknownFact } from '../core/fact-fields';
 import type { PastState, SubjectFacts } from '../core/model';
 import { isComparedById } from '../core/naming';
-import { personOf, textsOf } from './field-value';
+import { isAmbiguousNumber, personOf, textsOf } from './field-value';
 
-type Fields = Pick<WorkItem, 'fields' | 'names' | 'schema'>;
+type Fields = Pick<WorkItem, 'fields' | 'names' | 'schema'> & { readonly history: WorkItemHistory };
 
 /**
  * Reconstructs earlier states by undoing the changes one by one, starting from the current state. Includes the work
  * item's creation if the history is complete.
  */
-export function workItemHistory(
-  { history, ...item }: Fields & { readonly history: WorkItemHistory },
-  facts: SubjectFacts,
-): readonly PastState[] {
+export function workItemHistory(item: Fields, facts: SubjectFacts): readonly PastState[] {
+  const { history } = item;
   const past: PastState[] = [];
   let present = facts;
   for (const { items, ...change } of history.changes) {
@@ -41,8 +39,8 @@ function fieldsChangedBy(
   { fields, names = {}, schema = {} }: Fields,
 ): readonly string[] {
   const known = fieldsOf(logged);
-  // Jira keeps Epic Link equal to the parent, but logs only the parent.
-  const mirrors = (id: string) => schema[id]?.custom?.endsWith(':gh-epic-link');
+  // Jira keeps Epic Link and Parent Link equal to the parent, but may log only the parent.
+  const mirrors = (id: string) => id !== 'parent' && fieldTypeOf(id, schema[id])?.logged === 'key';
   if (known.includes('parent')) return [...known, ...Object.keys(schema).filter(mirrors)];
   if (known.length > 0) return known;
   if (logged.fieldtype !== 'custom' && Object.hasOwn(fields, field)) return [field];
@@ -51,16 +49,26 @@ function fieldsChangedBy(
   return named.length === 1 ? named : [];
 }
 
-function undoField(field: string, entry: ChangedField, after: SubjectFacts, { fields, schema }: Fields): SubjectFacts {
+function undoField(
+  field: string,
+  entry: ChangedField,
+  after: SubjectFacts,
+  { fields, schema, history }: Fields,
+): SubjectFacts {
   const type = fieldTypeOf(field, schema?.[field]);
   // The entry of a status doesn't say what the values were that Jira derives from it.
   if (type?.logged === false && !isCustomField(field)) return {};
   const fact = `field:${field}`;
   const formats = type?.logged ? [type.logged] : likelyFormats(fields[field]);
-  const texts = formats.flatMap((format) => BEFORE[format](entry, after[fact] ?? [])).filter((text) => text !== '');
+  const texts = formats
+    .flatMap((format) => BEFORE[format](entry, after[fact] ?? [], history))
+    .filter((text) => text !== '');
   const ids = isComparedById(field) ? textsOf(entry.from) : undefined;
-  const wasEmpty = texts.length === 0 && unknownFact(fact) in after;
-  return { ...fieldFacts(field, [...new Set(texts)], ids), ...(wasEmpty && { [unknownFact(fact)]: [] }) };
+  const isText = type?.logged !== 'number' && typeof fields[field] !== 'number';
+  const unread = texts.length === 0 ? [] : (after[unknownFact(fact)] ?? []).filter((each) => each === 'value');
+  const unknown = [...unread, ...(isText && texts.some(isAmbiguousNumber) ? ['number'] : [])];
+  const isMarked = unknown.length > 0 || unknownFact(fact) in after;
+  return { ...fieldFacts(field, [...new Set(texts)], ids), ...(isMarked && { [unknownFact(fact)]: unknown }) };
 }
 
 /** For a field without a known type, goes by its present value. */
@@ -70,8 +78,10 @@ function likelyFormats(value: unknown): readonly LogFormat[] {
   return 'objectId' in asRecord(value[0]) ? ['each-id'] : ['names-and-ids'];
 }
 
-/** The value before a change. `after` is the value after it. */
-const BEFORE: Readonly<Record<LogFormat, (entry: ChangedField, after: readonly string[]) => readonly string[]>> = {
+/** Returns the value before a change. `after` is the value after it. */
+type Undo = (entry: ChangedField, after: readonly string[], history: WorkItemHistory) => readonly string[];
+
+const BEFORE: Readonly<Record<LogFormat, Undo>> = {
   text: ({ fromText }) => [fromText],
   markup: ({ fromText }) => [fromText, fromText.replace(WIKI_MARKUP, '')],
   number: ({ from, fromText }) => [(fromText || from).replace(/\.0+$/, '')],
@@ -88,12 +98,19 @@ const BEFORE: Readonly<Record<LogFormat, (entry: ChangedField, after: readonly s
   cascade: ({ fromText }) => CASCADE.exec(fromText)?.slice(1).filter(Boolean) ?? [fromText],
   // For these two, each added or removed value has an entry of its own.
   'each-name': ({ fromText, toText }, after) => [fromText, ...after.filter((_, n) => n !== after.indexOf(toText))],
-  // If the added ID isn't found, because the linked work item has a new key, the last value is taken for it.
-  'each-id': ({ from, to }, after) => [
+  'each-id': ({ from, to }, after, history) => [
     ...listIn(from),
-    ...listIn(to).reduce((left, id) => left.toSpliced(left.indexOf(id), 1), after),
+    ...listIn(to).reduce((left, id) => withoutAdded(left, id, history), after),
   ],
 };
+
+/** A linked work item may be hidden from Baton, or have a new key. In that case, it is one that no entry has added. */
+function withoutAdded(values: readonly string[], id: string, { changes }: WorkItemHistory): readonly string[] {
+  if (values.includes(id)) return values.toSpliced(values.indexOf(id), 1);
+  const added = new Set(changes.flatMap(({ items }) => items.map(({ to }) => to)));
+  const renamed = values.findLastIndex((each) => !added.has(each));
+  return values.filter((_, n) => n !== renamed);
+}
 
 /** Rich text is logged as wiki markup, whose emphasis can split the words that a condition looks for. */
 const WIKI_MARKUP = /\{color[^}]{0,20}\}|\{\{|\}\}|[*_+\\]/g;

@@ -12,7 +12,7 @@ import { isComparedById, isTranslated } from '../core/naming';
 import { spaceFacts } from '../core/spaces';
 import { toFieldValue } from '../set-field';
 import { type FieldReading, readField } from './field-formats';
-import { idOf, peopleOf, personOf, textsOf } from './field-value';
+import { idOf, isAmbiguousNumber, peopleOf, personOf, textsOf } from './field-value';
 import type { SubjectAdapter } from './subject-adapter';
 import { workItemHistory } from './work-item-history';
 
@@ -98,9 +98,6 @@ export function toWorkItemState({ id, key, fields, names, schema }: WorkItem, ur
   };
 }
 
-/** In much of the world, the text "50.000" means fifty thousand. */
-const THOUSANDS_OR_DECIMALS = /^\s*-?[1-9]\d{0,2}\.\d{3}\s*$/;
-
 function factsOf(
   { field, texts, aliases = [], isUnknown }: FieldReading & { readonly field: string },
   value: unknown,
@@ -109,8 +106,8 @@ function factsOf(
   return {
     ...(texts.length > 0 && fieldFacts(field, texts, id === undefined ? undefined : [id])),
     ...(aliases.length > 0 && { [aliasFact(`field:${field}`)]: aliases }),
-    ...(typeof value === 'string' &&
-      THOUSANDS_OR_DECIMALS.test(value) && { [unknownFact(`field:${field}`)]: ['number'] }),
+    ...(typeof value !== 'number' &&
+      (aliases.length > 0 || texts.some(isAmbiguousNumber)) && { [unknownFact(`field:${field}`)]: ['number'] }),
     ...(isUnknown && id === undefined && { [unknownFact(`field:${field}`)]: ['value'] }),
   };
 }
