@@ -8,7 +8,7 @@ import { spacesIn } from '../core/scope';
 /** Empty for a definition of pages, which have no fields. Its author may have no access to Jira. */
 export function fieldUsageOf({ name, scope, startWhen, steps, terms }: Omit<DefinitionDraft, 'id'>): FieldUsage {
   const chosen = scope.type === 'global' ? undefined : spacesOf(spacesIn(scope, 'work-item'));
-  const spaces = chosen?.map(({ container, containerId }) => containerId ?? container);
+  const spaces = chosen?.map(({ container: key, containerId: id }) => ({ key, id }));
   if (spaces?.length === 0) return { used: [], spaces };
   // System fields are in every space, and the checks of the terms know their types.
   const custom = (path: string, id: string, use: UsedField['use']) => (isCustomField(id) ? [{ path, id, use }] : []);

@@ -45,7 +45,7 @@ export async function unmatchedNames({
       id,
       name: key,
       unmatched,
-      fields: await fieldWarningsIn(fieldList, fieldUsageOf(id, rules)),
+      fields: await fieldWarningsIn(fieldList, fieldUsageOf({ id, key }, rules)),
       lostApprovals: await lostApprovalsIn(approvalFacts, { id, key }, rules),
     };
   });

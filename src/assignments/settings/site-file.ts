@@ -172,7 +172,7 @@ export const tableSection = (
   async plan({ name: space, value }, { caller, references, earlier }) {
     const { position: given, ...named } = await references.peopleAndFields(
       parseOrThrow(exportedTable, value, 'routing'),
-      [space],
+      [{ key: space }],
     );
     const view = await calls['routing/get'](caller, { space });
     if (!view.ok) {
@@ -198,7 +198,7 @@ export const tableSection = (
       known.pool.map(({ id }) => id),
     );
     if (!table.ok) return refusedFor(table.error);
-    await references.fields(fieldUsageOf(space, table.value.rules));
+    await references.fields(fieldUsageOf(view.value.space, table.value.rules));
 
     const { version } = view.value.space;
     const before = version === 0 ? undefined : positionOf(view.value.space);

@@ -76,7 +76,7 @@ export function createTableAccess(deps: SettingsDeps) {
 
   async function savedUsage(id: string): Promise<FieldUsage | undefined> {
     const space = await tables.space(id);
-    return space && fieldUsageOf(id, (await tables.version(id, space.tableVersion)).table.rules);
+    return space && fieldUsageOf(space, (await tables.version(id, space.tableVersion)).table.rules);
   }
 
   async function read(
@@ -90,7 +90,9 @@ export function createTableAccess(deps: SettingsDeps) {
     if (!table.ok) return table;
     const faults = [
       ...(await checkReferences(deps, { id, key }, table.value.rules)),
-      ...(isImport ? [] : await newFaultsIn(deps.fieldList, fieldUsageOf(id, table.value.rules), () => savedUsage(id))),
+      ...(isImport
+        ? []
+        : await newFaultsIn(deps.fieldList, fieldUsageOf({ id, key }, table.value.rules), () => savedUsage(id))),
     ];
     if (faults.length > 0) return err(cutIssues(faults));
     const rules = await vocabulary.resolveDraft(table.value.rules, mapRuleIds, (await tables.space(id))?.savedBy);

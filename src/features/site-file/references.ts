@@ -14,7 +14,7 @@ import type { Connection, Connections } from '../../messaging/workspaces/connect
 import { defaultOf, isUsable } from '../../messaging/workspaces/model';
 import { accountsIn } from '../../site/people/core/erasure';
 import type { Profiles } from '../../site/people/profiles';
-import type { FieldList } from '../../site/subjects/fields/field-list';
+import type { FieldList, SpaceName } from '../../site/subjects/fields/field-list';
 import { type FieldUsage, fieldWarningsIn } from '../../site/subjects/fields/field-problems';
 import type { MissingReference } from './contract';
 import type { SiteItem } from './file-schema';
@@ -37,7 +37,7 @@ export type References = {
   readonly missing: MissingReference[];
   readonly notes: string[];
   /** Checks every person in the value, and replaces custom field IDs with this site's, preferring the fields of `spaces`. */
-  peopleAndFields<T>(value: T, spaces?: readonly string[]): Promise<T>;
+  peopleAndFields<T>(value: T, spaces?: readonly SpaceName[]): Promise<T>;
   /** Leaves out people who have no account on this site, and adds a note about them. */
   members<T extends { id: AccountId }>(people: readonly T[]): Promise<readonly T[]>;
   /** Adds a note for each field that doesn't work where it is used. */
@@ -96,7 +96,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   }
 
   /** The fields with this one's name: itself, or else the spaces' own, or else the site's, or else any. */
-  async function fieldsLike(id: string, spaces: readonly string[]): Promise<readonly NamedRef[]> {
+  async function fieldsLike(id: string, spaces: readonly SpaceName[]): Promise<readonly NamedRef[]> {
     const named = [...(await deps.fieldList.byId()).values()].filter(({ name }) => isSameName(name, nameOf(id)));
     if (named.length < 2 || named.some((each) => each.id === id)) return named;
     const chosen = await deps.fieldList.findSpaces(spaces);

@@ -15,7 +15,7 @@ type Deps = { approvalFacts: Pick<ApprovalFacts, 'find'> };
 export const canStartIn = ({ id, key }: FoundSpace, { isArchived, spaces }: ListedDefinition): boolean =>
   !isArchived && (spaces === undefined || namesSpace(spaces, { kind: 'work-item', container: key, containerId: id }));
 
-export const fieldUsageOf = (space: string, rules: readonly RoutingRule[]): FieldUsage => ({
+export const fieldUsageOf = (space: FoundSpace, rules: readonly RoutingRule[]): FieldUsage => ({
   spaces: [space],
   used: rules.flatMap(({ name, when, skillsFrom = '' }, n) => {
     const id = fieldOf(skillsFrom);

@@ -12,7 +12,10 @@ const typeOf = ({ id, schema }: Field) => fieldTypeOf(id, schema) ?? UNKNOWN_TYP
 export async function fieldChoices(list: FieldList, spaces: readonly string[] = []): Promise<readonly FieldChoice[]> {
   const all = [...(await list.byId()).values()];
   const owners = all.flatMap(({ space }) => space ?? []);
-  const [keys, chosen] = await Promise.all([list.keysOf(owners), list.findSpaces(owners.length === 0 ? [] : spaces)]);
+  const [keys, chosen] = await Promise.all([
+    list.keysOf(owners),
+    list.findSpaces(owners.length === 0 ? [] : spaces.map((key) => ({ key }))),
+  ]);
   const isHere = ({ space }: Field) => !space || spaces.length === 0 || chosen.some((each) => each?.id === space);
   const spaceOf = ({ space }: Field) => keys.get(space ?? '');
   const choices = all.map((each) => ({

@@ -10,14 +10,17 @@ import type { FoundSpace } from '../core/spaces';
 
 type Deps = Parameters<typeof createCache>[0] & { jira: Pick<Jira, 'fields' | 'project' | 'projectsById'> };
 
+/** A draft or an imported file has only the key. */
+export type SpaceName = { readonly key: string; readonly id?: string };
+
 /** `ownIn` has the IDs of all spaces that own a field of this name. */
 export type ListedField = Field & { readonly ownIn: readonly string[] };
 
 /** The fields that the current person can see, and the spaces that own some of them. */
 export type FieldList = {
   byId(): Promise<ReadonlyMap<string, ListedField>>;
-  /** Has undefined for a space that is deleted or hidden from Baton. */
-  findSpaces(idsOrKeys: readonly string[]): Promise<readonly (FoundSpace | undefined)[]>;
+  /** Looks up the spaces that have no ID. Has undefined for one that is deleted or hidden from Baton. */
+  findSpaces(spaces: readonly SpaceName[]): Promise<readonly (FoundSpace | undefined)[]>;
   /** The keys of spaces by their IDs. They can be a day old, so they are only for display. */
   keysOf(ids: readonly string[]): Promise<ReadonlyMap<string, string>>;
 };
@@ -29,7 +32,7 @@ const spaceKeys = z.object({ keys: z.record(z.string(), z.string()) });
 
 export function createFieldList({ jira, ...ports }: Deps): FieldList {
   const cache = createCache(ports, spaceKeys, DAY_MS);
-  const findSpace = lazilyFor((idOrKey: string) => jira.project(idOrKey));
+  const findSpace = lazilyFor((key: string) => jira.project(key));
   return {
     byId: lazily(async () => {
       const fields = await jira.fields();
@@ -37,7 +40,8 @@ export function createFieldList({ jira, ...ports }: Deps): FieldList {
       for (const { name, space } of fields) if (space !== undefined) owners.get(nameKey(name))?.push(space);
       return new Map(fields.map((each) => [each.id, { ...each, ownIn: owners.get(nameKey(each.name)) ?? [] }]));
     }),
-    findSpaces: (idsOrKeys) => inParallel(MAX_CONCURRENT, idsOrKeys, (each) => findSpace(each)),
+    findSpaces: (spaces) =>
+      inParallel(MAX_CONCURRENT, spaces, async ({ id, key }) => (id ? { id, key } : findSpace(key))),
     async keysOf(ids) {
       if (ids.length === 0) return new Map();
       // Each space costs a REST point, and a site can have hundreds with their own fields.

@@ -6,10 +6,10 @@ import { isCustomField } from '../core/changelog';
 import { mayHold } from '../core/edit';
 import { type FoundSpace, spaceFacts } from '../core/spaces';
 import { type FieldProblem, problemText, problemWithType, type UsedField, withoutRepeats } from './check-fields';
-import type { FieldList, ListedField } from './field-list';
+import type { FieldList, ListedField, SpaceName } from './field-list';
 
-/** The fields that a definition or a space's rules name. `spaces` has IDs or keys, and is undefined for all spaces. */
-export type FieldUsage = { readonly used: readonly UsedField[]; readonly spaces: readonly string[] | undefined };
+/** The fields that a definition or a space's rules name. `spaces` is undefined for all spaces. */
+export type FieldUsage = { readonly used: readonly UsedField[]; readonly spaces: readonly SpaceName[] | undefined };
 
 type Found = UsedField & { readonly field: ListedField | undefined };
 
