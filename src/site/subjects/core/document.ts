@@ -1,0 +1,62 @@
+/** Content as a person reads it, and its changes. A fingerprint decides whether content changed; these only show it. */
+
+export type Run = {
+  /** A person is a `personToken`. */
+  readonly text: string;
+  /** Set if the run counts as one word, and is never split. */
+  readonly is?: 'person' | 'date' | 'status' | 'file' | 'macro' | 'strike';
+  /** As the author wrote it, so it may not be a web address. */
+  readonly href?: string;
+  /** Stands for what a placeholder doesn't show, such as a file's version or a macro's settings. */
+  readonly ref?: string;
+};
+
+export type Cell = {
+  readonly runs: readonly Run[];
+  /** The name of the cell's column. */
+  readonly column?: string;
+  readonly isHeader?: boolean;
+  readonly colspan?: number;
+  readonly rowspan?: number;
+};
+
+/** Only a row has several cells. Code has a block for each line. */
+export type Block = {
+  readonly kind: 'heading' | 'text' | 'item' | 'code' | 'row';
+  readonly cells: readonly Cell[];
+  /** The level of a heading or list item, or the number of a row's table. */
+  readonly level?: number;
+  /** A list item's bullet or number. */
+  readonly marker?: string;
+  /** "quote", or the type of a panel. */
+  readonly box?: string;
+  /** The nearest heading above. */
+  readonly under?: string;
+};
+
+export type Document = readonly Block[];
+
+export type Piece = Run & { readonly mark?: 'removed' | 'added' };
+
+/** A changed block or cell, or neighbors that were added, removed, or moved together. Its pieces are ready to draw. */
+export type Passage = {
+  /** "Daily rates › Japan › Meals". It may be empty, and may contain a `personToken`. */
+  readonly where: string;
+  /** Such as "Removed" or "Moved here". */
+  readonly label?: string;
+  readonly pieces: readonly Piece[];
+};
+
+/** One change, shortened for a message. A lower rank comes first. */
+export type ChangedLine = Passage & { readonly rank: number };
+
+export const textOfRuns = (runs: readonly Run[]): string => runs.map(({ text }) => text).join('');
+
+export const captionOf = ({ where, label }: Passage): string => [where, label].filter(Boolean).join(' · ');
+
+/** Slack refuses a longer address. */
+const MAX_LINK_CHARS = 3_000;
+
+/** Only these targets become links, on any surface. */
+export const isWebLink = (href: string): boolean =>
+  /^(?:https?:\/\/|mailto:)\S+$/i.test(href) && href.length <= MAX_LINK_CHARS && URL.canParse(href);
