@@ -1,10 +1,10 @@
 import type { PersonId } from '../../base/shared/brand';
 import { readsFromOutside } from '../../messaging/core/stored-access';
-import { phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
 import { closingContent } from '../core/content/page-versions';
 import type { Approval, Step } from '../core/model';
 import { isOwnRequest, type Seat } from '../core/steps/seat';
+import { type Remark, remarksOf } from './remarks';
 import type { OfferedActions } from './slack/buttons';
 import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
 import { fieldEntries } from './words/conditions';
@@ -21,8 +21,7 @@ type CardReader = {
 
 /** One reader's facts and actions for an approval. A surface may shorten it, but keeps the version and the change. */
 export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
-  /** `by` is undefined for the reader's own remark. */
-  readonly remarks: readonly (Review['remarks'][number] & { readonly by?: PersonId })[];
+  readonly remarks: readonly Remark[];
   /** Only a page has a space and a version. A closed approval has the version that was decided on. */
   readonly space?: string;
   readonly version?: number;
@@ -69,23 +68,6 @@ export function cardOf(approval: Approval, { id, outside, seat, comments }: Card
     isOwnRequest: isOwnRequest(approval, seat, id),
     offers: { decide: step, reassign: approver.id === id, isChanged: change?.isSinceAsked, ends: listing?.ends },
   };
-}
-
-/** The approver's comment in the last round, and the requester's reply. */
-function remarksOf(
-  { replies }: Approval,
-  { index, approver }: Seat,
-  { id, comments }: CardReader,
-): ApprovalCard['remarks'] {
-  const reply = replies?.find(({ step }) => step === index);
-  return [approver.earlier, reply].flatMap((each) => {
-    const value = each && comments?.get(each.sequence);
-    if (each === undefined || value === undefined) return [];
-    const person = each.by ?? approver.id;
-    const by = person === id ? undefined : person;
-    const author = by === undefined ? 'You' : { person };
-    return [{ by, label: each === reply ? [author] : phrase`${author}, ${{ at: each.at }}`, value }];
-  });
 }
 
 /** The original holder of the place that has since been reassigned to `id`. */
