@@ -93,6 +93,7 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
     'jira/emails': ({ refusal }) => sandbox.jira.refuseEmails(refusal),
     'confluence/create': ({ by = admin(), ...page }) => ({ id: sandbox.confluence.create({ ...page, by }) }),
     'confluence/edit': ({ id, text, by = admin() }) => sandbox.confluence.edit(id, text, by),
+    'confluence/delete-version': ({ id, version }) => sandbox.confluence.deleteVersion(id, version),
     'confluence/copy': ({ id, by = admin() }) => ({ id: sandbox.confluence.copy(id, by) }),
     'confluence/byline': ({ id, by = admin() }) => sandbox.byline(id, by),
     'confluence/export': ({ by = admin(), ...request }) => sandbox.exportMacro({ ...request, accountId: by }),

@@ -120,6 +120,13 @@ export function createConfluenceStore({ documents, clock }: { documents: Documen
       if (version.number !== next.version.number) pastVersions.put(`${id}:${version.number}`, { title, body, version });
       pages.put(id, next);
     },
+    /** Replaces a page's previous versions, and numbers all of its versions from 1. */
+    renumber(page: PageRecord, previous: readonly PastVersion[]): void {
+      for (let number = 1; number < page.version.number; number += 1) pastVersions.delete(`${page.id}:${number}`);
+      for (const [index, each] of previous.entries())
+        pastVersions.put(`${page.id}:${index + 1}`, { ...each, version: { ...each.version, number: index + 1 } });
+      pages.put(page.id, { ...page, version: { ...page.version, number: previous.length + 1 } });
+    },
     /** Permanently deletes a page with its comments, properties, and versions. */
     purge(page: PageRecord): void {
       const deleted = comments.all().filter((comment) => comment.pageId === page.id);

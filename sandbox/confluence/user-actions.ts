@@ -13,6 +13,8 @@ export type ConfluenceUserActions = {
   create(page: NewPage): string;
   /** Replaces the text. For a live doc, this is one editing session. */
   edit(id: string, text: string, by: string): void;
+  /** Deletes a previous version, without an event. All later ones, including the current one, move down by one. */
+  deleteVersion(id: string, version: number): void;
   /** Publishes a copy with the page's labels and properties, and returns its ID. */
   copy(id: string, by: string): string;
   /** Attaches a file, or uploads a new version if the name is already in use. The page's version doesn't change. */
@@ -92,6 +94,13 @@ export function createUserActions({ store, people, events, clock }: ConfluenceSi
       const next = { ...page, body: textToBody(text), version };
       store.update(next);
       events.updated(actor, next);
+    },
+    deleteVersion(id, number) {
+      const page = pageOf(id);
+      const previous = store.versionsOf(page).slice(0, -1);
+      const kept = previous.filter(({ version }) => version.number !== number);
+      if (kept.length === previous.length) throw new Error(`page ${id} has no previous version ${number}`);
+      store.renumber(page, kept);
     },
     copy(id, by) {
       const [original, actor, created] = [pageOf(id), actorOf(by), clock.now()];

@@ -34,6 +34,21 @@ it('keeps the author and text of every version', async () => {
   expect((await ask(`GET ${PAGE}?version=4`)).status).toBe(404);
 });
 
+it('renumbers the versions after a deleted one, and refuses to delete the current one', async () => {
+  const { ask, confluence } = openConfluence();
+  for (const text of ['Two', 'Three', 'Four']) confluence.edit('50001', text, BEN);
+
+  confluence.deleteVersion('50001', 2);
+
+  expect(confluence.page('50001')).toMatchObject({ version: 3, texts: [expect.any(String), 'Three', 'Four'] });
+  expect(await (await ask(`GET ${PAGE}?version=2&body-format=storage`)).json()).toMatchObject({
+    version: { number: 2 },
+    body: { storage: { value: '<p>Three</p>' } },
+  });
+  expect((await ask(`GET ${PAGE}?version=4`)).status).toBe(404);
+  expect(() => confluence.deleteVersion('50001', 3)).toThrow('no previous version 3');
+});
+
 it('creates a new version when the title changes', async () => {
   const { ask, confluence } = openConfluence();
 
