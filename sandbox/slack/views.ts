@@ -131,7 +131,7 @@ type ValidateView = (input: unknown, nextId: SlackStore['nextId']) => Validated<
 
 function readView({ args, store, workspace }: SlackCall, check: ValidateView, replaced?: SlackView): ViewContent {
   const given = structureOf(args, 'view');
-  if (JSON.stringify(given ?? null).length > MAX_VIEW_BYTES) throw new SlackRefusal('view_too_large');
+  if (Buffer.byteLength(JSON.stringify(given ?? null)) > MAX_VIEW_BYTES) throw new SlackRefusal('view_too_large');
   const checked = check(given, store.nextId);
   if (!checked.ok) throw refusalOf('invalid_arguments', checked.problems);
 

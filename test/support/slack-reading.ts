@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { type RichTextInline, richText } from '../../sandbox/slack/rich-text';
+import { unstyledText } from '../../src/messaging/blocks/passages';
 
 const text = z.looseObject({ text: z.string() });
 const button = z.looseObject({
@@ -47,9 +48,9 @@ export const choicesOf = (message: Message): string[] => actionsOf(message).filt
 function codeOf(element: RichTextInline): string {
   switch (element.type) {
     case 'text':
-      return element.text;
+      return unstyledText(element);
     case 'link':
-      return `<${element.url}|${element.text}>`;
+      return `<${element.url}|${unstyledText(element)}>`;
     case 'user':
       return `<@${element.user_id}>`;
     case 'usergroup':

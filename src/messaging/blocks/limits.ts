@@ -45,7 +45,7 @@ export function escapeMrkdwn(text: string, maxChars = Number.POSITIVE_INFINITY):
  * Replaces lone surrogates and control characters except line breaks, and removes marks that change the direction of
  * text.
  */
-const stripInvisible = (text: string): string =>
+export const stripInvisible = (text: string): string =>
   text
     .replace(/\p{Surrogate}/gu, '\uFFFD')
     .replace(/\r\n?|[\u2028\u2029]/g, '\n')

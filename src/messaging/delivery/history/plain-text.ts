@@ -1,4 +1,5 @@
 import { asRecord } from '../../../base/shared/parse';
+import { unstyledText } from '../../blocks/passages';
 
 /** The name of a mentioned Slack user or account. */
 type NameOf = (id: string) => string;
@@ -16,7 +17,7 @@ function textOf(node: Readonly<Record<string, unknown>>, nameOf: NameOf): string
     case 'text':
     case 'plain_text':
     case 'link':
-      return String(node.text ?? '');
+      return unstyledText({ text: String(node.text ?? ''), style: asRecord(node.style) });
     case 'mrkdwn':
       return withoutMarkup(String(node.text), nameOf);
     case 'user':
