@@ -113,6 +113,8 @@ export const bodies = {
   'jira/create': z.strictObject({ fields: z.record(z.string(), z.unknown()), by: name.optional() }),
   'jira/raise': z.strictObject({ by: name, project: name, fields: z.record(z.string(), z.unknown()) }),
   'jira/edit': z.strictObject({ ...onItem, ...editBody.shape }),
+  'jira/attach': z.strictObject({ ...onItem, name }),
+  'jira/detach': z.strictObject({ ...onItem, name }),
   'jira/assign': z.strictObject({ ...onItem, assignee: name.optional() }),
   'jira/flag': z.strictObject({ ...onItem, flagged: z.boolean().default(true) }),
   'jira/start': z.strictObject(onItem),

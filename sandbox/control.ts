@@ -77,6 +77,8 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
     'jira/create': ({ fields, by = admin() }) => sandbox.jira.create(fields, by),
     'jira/raise': ({ project, fields, by }) => sandbox.jira.raise(project, fields, by),
     'jira/edit': ({ key, by = admin(), ...edit }) => sandbox.jira.edit(key, edit, by),
+    'jira/attach': ({ key, name, by = admin() }) => sandbox.jira.attach(key, name, by),
+    'jira/detach': ({ key, name, by = admin() }) => sandbox.jira.detach(key, name, by),
     'jira/assign': ({ key, assignee, by = admin() }) => sandbox.jira.assign(key, assignee, by),
     'jira/flag': ({ key, flagged, by = admin() }) => sandbox.jira.flag(key, flagged, by),
     'jira/start': ({ key, by = admin() }) => sandbox.jira.start(key, by),

@@ -61,6 +61,12 @@ export async function serve({ port, sandbox, host, deps: { manifest }, changes, 
     const request = forward(c, '/jira', sandbox.world.site.url);
     return withoutPoints(await sandbox.jira.fetch(request, callerOf(c)));
   });
+  app.get('/secure/attachment/:id/*', (c) => {
+    const files = sandbox.jira.workItems().flatMap(({ attachments }) => attachments);
+    const file = files.find(({ id }) => id === c.req.param('id'));
+    if (file === undefined) return c.text('This attachment was deleted, or never existed.', 404);
+    return c.text(`${file.name}\n\nOn a real site, the file opens here. The sandbox keeps only its name.`);
+  });
   app.get('/wiki/pages/:action{(?:viewpage|diffpagesbyversion)\\.action}', (c) =>
     c.redirect(`/#${placeOfPageUrl(c.req.url)}`),
   );

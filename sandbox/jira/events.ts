@@ -2,6 +2,7 @@ import { type Actor, APP_ACCOUNT } from '../atlassian/people';
 import type { SandboxClock } from '../clock';
 import type { EventProperties, ProductEvent } from '../twin';
 import type { JiraAccess } from './access';
+import type { Attachment } from './attachments';
 import { isPublic, jiraTime } from './beans';
 import type { FieldRegistry } from './fields/fields';
 import type { Languages } from './languages';
@@ -24,6 +25,11 @@ const EVENT_FIELDS = ['summary', 'issuetype', 'project', 'status', 'created', 'u
 /** Events in Forge's format: https://developer.atlassian.com/platform/forge/events-reference/jira/ */
 export function createJiraEvents({ fields, languages, access, clock, emit }: Deps) {
   const account = (accountId: string | undefined) => (accountId === undefined ? null : { accountId });
+  const originOf = (actor: Actor) => ({
+    selfGenerated: actor.throughApp,
+    timestamp: String(clock.now()),
+    atlassianId: actor.accountId,
+  });
 
   function issue(item: WorkItemRecord) {
     const shown = Object.fromEntries(EVENT_FIELDS.map((id) => [id, fields.find(id)?.show(item)]));
@@ -57,8 +63,21 @@ export function createJiraEvents({ fields, languages, access, clock, emit }: Dep
     deleted: (actor: Actor, item: WorkItemRecord) => send('deleted:issue', actor, item),
     project(what: 'updated' | 'softdeleted', actor: Actor, { id, key, name }: ProjectRecord): void {
       if (!access.canBrowse(APP_ACCOUNT, id)) return;
-      const origin = { selfGenerated: actor.throughApp, timestamp: String(clock.now()), atlassianId: actor.accountId };
-      emit({ eventType: `avi:jira:${what}:project`, ...origin, project: { id, key, name } });
+      emit({ eventType: `avi:jira:${what}:project`, ...originOf(actor), project: { id, key, name } });
+    },
+    /** Unlike the update that Jira also sends, this event has only the IDs of the work item and its project. */
+    attachment(what: 'created' | 'deleted', actor: Actor, item: WorkItemRecord, file: Attachment): void {
+      if (!access.appCanSee(item)) return;
+      const { id, filename: fileName, created: createDate, size, mimeType } = file;
+      const details = {
+        fileName,
+        createDate,
+        size: String(size),
+        mimeType,
+        author: account(Object(file.author).accountId),
+      };
+      const attachment = { id, issueId: item.id, projectId: item.projectId, ...details };
+      emit({ eventType: `avi:jira:${what}:attachment`, ...originOf(actor), attachment });
     },
     /** An assignment sends two events: one for the assignment and one for the update. */
     updated(actor: Actor, item: WorkItemRecord, { id, items: changes }: History): void {

@@ -9,6 +9,7 @@ import type { Mailbox } from '../mail/mailbox';
 import type { EventProperties, ProductEvent, Twin } from '../twin';
 import type { FieldValue, Group, World } from '../world/world';
 import { createJiraAccess } from './access';
+import { attachmentsOf, newAttachment, withAttachments } from './attachments';
 import { type Automations, createAutomations } from './automations';
 import { createBeans } from './beans';
 import { commentHandlers } from './comments';
@@ -53,6 +54,8 @@ export type WorkItemView = {
   priority: string;
   labels: string[];
   fields: Record<string, FieldValue>;
+  /** Oldest first. `path` opens the file, on the site and in the sandbox. */
+  attachments: { id: string; name: string; path: string }[];
   /** Everyone who can see the work item. */
   readers: string[];
   /** Whether Jira shows the app's issue panel on this work item. */
@@ -160,6 +163,7 @@ export function createJiraTwin({
     priority: item.priority,
     labels: item.labels,
     fields: item.custom,
+    attachments: attachmentsOf(item).map(({ id, filename: name }) => ({ id, name, path: `/secure/attachment/${id}/` })),
     readers: people.all().flatMap((person) => (person.active && access.canSee(person, item) ? person.accountId : [])),
     hasPanel: store.hasPanel(item),
     comments: store.commentsOf(item).map(({ id, author, created, body, properties }) => {
@@ -198,6 +202,10 @@ export function createJiraTwin({
       people.seed(world.people);
       groups.seed(world.groups);
       store.seed(world);
+      for (const { id, reporter, attachments } of world.workItems) {
+        const [item, files] = [store.find(id), attachments?.map((name) => newAttachment(site, name, reporter))];
+        if (item && files) store.put(withAttachments(item, files));
+      }
       for (const { accountId, hasJira = true } of world.people) store.setLicense(accountId, hasJira);
     },
     workItem(idOrKey) {

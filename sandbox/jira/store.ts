@@ -115,6 +115,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     putComment(comment: CommentRecord): void {
       comments.put(comment.id, comment);
     },
+    nextAttachmentId: () => String(60_000 + documents.next('jira:attachment')),
     nextCommentId: () => String(30_000 + documents.next('jira:comment')),
     addHistory(history: Omit<History, 'id'>): History {
       const stored = { ...history, id: String(40_000 + documents.next('jira:changelog')) };
@@ -168,6 +169,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
       for (const {
         description,
         status,
+        attachments: _names,
         fields = {},
         labels = [],
         priority = DEFAULT_PRIORITY,

@@ -1,5 +1,6 @@
 import { type Audience, toAudience } from '../atlassian/groups';
 import type { Actor } from '../atlassian/people';
+import { attachmentsOf, newAttachment, withAttachments } from './attachments';
 import { SUBTASK } from './fields/catalog';
 import { applyEdit } from './fields/edit';
 import type { WorkItemRecord } from './records';
@@ -13,6 +14,10 @@ export type JiraUserActions = {
   /** Raises a request in the portal, which needs no license. The type is Task unless `fields` names one. */
   raise(project: string, fields: Readonly<Record<string, unknown>>, by: string): { id: string; key: string };
   delete(idOrKey: string, by: string): void;
+  /** Uploads a file. Jira has no versions of files, so an earlier one with the same name stays. */
+  attach(idOrKey: string, name: string, by: string): void;
+  /** Deletes the oldest file with this name. */
+  detach(idOrKey: string, name: string, by: string): void;
   /** Sets a security level with these members. Removes the level if no readers are given. */
   restrict(idOrKey: string, readers: Partial<Audience> | undefined, by: string): void;
   /** Moves a work item and its subtasks to another project, where they get new keys. `assignee` is set in the same edit. */
@@ -74,6 +79,20 @@ export function createUserActions(site: JiraSite): JiraUserActions {
     delete(idOrKey, by) {
       const [item, actor] = [itemOf(idOrKey), actorOf(by)];
       deleteItem(site, actor, item);
+    },
+    attach(idOrKey, name, by) {
+      const [item, actor] = [itemOf(idOrKey), actorOf(by)];
+      const file = newAttachment(site, name, by);
+      commit(site, actor, item, withAttachments(item, [...attachmentsOf(item), file]));
+      events.attachment('created', actor, item, file);
+    },
+    detach(idOrKey, name, by) {
+      const [item, actor] = [itemOf(idOrKey), actorOf(by)];
+      const file = attachmentsOf(item).find(({ filename }) => filename === name);
+      if (file === undefined) throw new Error(`${item.key} has no attachment ${name}`);
+      const rest = attachmentsOf(item).filter(({ id }) => id !== file.id);
+      commit(site, actor, item, withAttachments(item, rest));
+      events.attachment('deleted', actor, item, file);
     },
     restrict(idOrKey, readers, by) {
       const { security: before, ...open } = itemOf(idOrKey);

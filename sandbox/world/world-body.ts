@@ -71,6 +71,7 @@ export const worldBody: z.ZodType<World> = z.object({
       assignee: id.optional(),
       priority: id.optional(),
       labels: z.array(id).optional(),
+      attachments: z.array(id).optional(),
       fields: z.record(z.string(), z.json()).optional(),
     }),
   ),

@@ -71,6 +71,8 @@ export type WorkItem = {
   assignee?: string;
   priority?: string;
   labels?: readonly string[];
+  /** The names of the files that the reporter has attached. */
+  attachments?: readonly string[];
   /** Custom fields by ID: account IDs, group IDs, option IDs, or numbers. Any JSON for the world's `fields`. */
   fields?: Readonly<Record<string, FieldValue>>;
 };

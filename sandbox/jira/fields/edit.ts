@@ -7,8 +7,7 @@ import { SUBTASK } from './catalog';
 import { type Field, type FieldOperation, notSettable } from './field';
 
 /** Real Jira fields that aren't emulated unless the world lists them. */
-const NOT_EMULATED =
-  /^(duedate|environment|versions|fixVersions|security|timetracking|worklog|comment|issuelinks|attachment)$/;
+const NOT_EMULATED = /^(duedate|environment|versions|fixVersions|security|timetracking|worklog|comment|issuelinks)$/;
 
 export const editBody = z.looseObject({
   fields: z.record(z.string(), z.unknown()).optional(),

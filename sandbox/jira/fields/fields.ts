@@ -1,10 +1,11 @@
+import { MORE_FIELDS } from '../../world/fields';
 import type { ListedField, Project } from '../../world/world';
 import type { Beans } from '../beans';
 import type { Change, WorkItemRecord } from '../records';
 import { type ServiceFieldDeps, serviceFields } from '../service-desk/fields';
 import { componentsField } from './components';
 import { customFields, type FieldDeps } from './custom-fields';
-import type { Field } from './field';
+import { type Field, notSettable } from './field';
 import { isInScope, listedField } from './listed-fields';
 import { parentField } from './parent';
 import { readOnlyFields, systemFields } from './system-fields';
@@ -12,13 +13,22 @@ import { readOnlyFields, systemFields } from './system-fields';
 /** All fields of the site, in display order. */
 export type FieldRegistry = ReturnType<typeof createFieldRegistry>;
 
+/** Files are uploaded, so the field can be set only if the world lists it. */
+const ATTACHMENTS: Field = {
+  ...listedField(MORE_FIELDS.attachments),
+  operations: [],
+  apply() {
+    throw notSettable('attachment');
+  },
+};
+
 export function createFieldRegistry(deps: FieldDeps & ServiceFieldDeps) {
   const system = [...systemFields(deps), componentsField(deps.beans), parentField(deps), ...readOnlyFields(deps)];
   const [custom, service] = [customFields(deps), serviceFields(deps)];
 
   function build(listed: readonly ListedField[] | undefined) {
     const added = (listed ?? []).filter(({ id }) => !system.some((field) => field.id === id)).map(listedField);
-    const byId = new Map([...system, ...custom, ...service, ...added].map((field) => [field.id, field]));
+    const byId = new Map([...system, ATTACHMENTS, ...custom, ...service, ...added].map((field) => [field.id, field]));
     const withService = [...byId.values()];
     return { listed, byId, withService, withoutService: withService.filter((field) => !service.includes(field)) };
   }

@@ -91,6 +91,8 @@ export function toLocal(url: string): string {
   // There is no search page, so a link to a search by keys opens the first work item listed.
   const key = /(?:\/browse\/|\/issues\/\?jql=key%20in%20\()([A-Z][A-Z0-9_]*-\d+)/.exec(url)?.[1];
   if (key !== undefined) return hrefOf(key);
+  const file = /\/secure\/attachment\/\d+\//.exec(url)?.[0];
+  if (file !== undefined) return `${location.origin}${file}`;
   const page = placeOfPageUrl(url);
   return page === undefined ? url : hrefOf(page);
 }
