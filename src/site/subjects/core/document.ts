@@ -32,6 +32,8 @@ export type Block = {
   readonly box?: string;
   /** The nearest heading above. */
   readonly under?: string;
+  /** The text that has each kind of formatting that isn't drawn, such as underlining or a column of the layout. */
+  readonly formats?: Readonly<Record<string, string>>;
 };
 
 export type Document = readonly Block[];
@@ -51,6 +53,10 @@ export type Passage = {
 export type ChangedLine = Passage & { readonly rank: number };
 
 export const textOfRuns = (runs: readonly Run[]): string => runs.map(({ text }) => text).join('');
+
+export const CELL_GAP = ' · ';
+
+export const textOfBlock = ({ cells }: Block): string => cells.map(({ runs }) => textOfRuns(runs)).join(CELL_GAP);
 
 export const captionOf = ({ where, label }: Passage): string => [where, label].filter(Boolean).join(' · ');
 

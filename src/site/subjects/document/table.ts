@@ -1,0 +1,40 @@
+import type { Element } from '../content/tree';
+import { cutText } from '../core/cut-text';
+import { type Cell, type Run, textOfRuns } from '../core/document';
+
+/** Later columns have no name. */
+const MAX_COLUMNS = 100;
+const MAX_ROWSPAN = 1_000;
+/** A column's name is repeated in every row. */
+const MAX_NAME_CHARS = 100;
+
+const spanOf = (value: string | undefined, max: number): number =>
+  Math.min(Math.max(Math.trunc(Number(value)) || 1, 1), max);
+
+/** Collects the cells of a table row by row, and names their columns after a first row of headers. */
+export function createTable(number: number) {
+  const cells: Cell[] = [];
+  const names: string[] = [];
+  /** For each column, the first row that no merged cell fills. */
+  const freeFrom: number[] = [];
+  let [row, column] = [0, 0];
+
+  return {
+    number,
+    addCell({ name, attributes }: Element, runs: readonly Run[]): void {
+      const [colspan, rowspan] = [spanOf(attributes.colspan, MAX_COLUMNS), spanOf(attributes.rowspan, MAX_ROWSPAN)];
+      while ((freeFrom[column] ?? 0) > row) column += 1;
+      const cell: Cell = { runs, column: names[column] || undefined, isHeader: name === 'th' };
+      cells.push(colspan * rowspan > 1 ? { ...cell, colspan, rowspan } : cell);
+      for (const end = Math.min(column + colspan, MAX_COLUMNS); column < end; column += 1) {
+        freeFrom[column] = row + rowspan;
+        if (row === 0) names[column] = cutText(textOfRuns(runs), MAX_NAME_CHARS);
+      }
+    },
+    takeRow(): readonly Cell[] {
+      if (row === 0 && cells.some(({ isHeader, runs }) => !isHeader && runs.length > 0)) names.length = 0;
+      [row, column] = [row + 1, 0];
+      return cells.splice(0);
+    },
+  };
+}

@@ -1,0 +1,88 @@
+import { diffArrays } from 'diff';
+import { type Piece, type Run, textOfRuns } from '../core/document';
+import { withoutTypedTokens } from './runs';
+
+/** Counted in compared words, so that the same texts always give the same result. */
+export type Work = { done: number };
+
+/** After this much, the remaining blocks show whole, as removed and added. */
+export const MAX_WORK = 2_000_000;
+const WORK_PER_SPLIT_CHAR = 4;
+const MAX_WORD_EDITS = 300;
+
+export function affordsSplitting(work: Work, chars: number): boolean {
+  work.done += chars * WORK_PER_SPLIT_CHAR;
+  return work.done <= MAX_WORK;
+}
+
+const segmenter = new Intl.Segmenter('en', { granularity: 'word' });
+
+/** The segmenter is the slowest part, so it gets only short pieces, and no plain words. */
+export const splitWords = (text: string): readonly string[] =>
+  (text.match(/\s+|[。、]|[^\s。、]{1,200}/gu) ?? []).flatMap((each) =>
+    /^(?:\s+|\w+)$/.test(each) ? each : Array.from(segmenter.segment(each), ({ segment }) => segment),
+  );
+
+export const isWord = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
+
+export const marked = (runs: readonly Run[], mark: Piece['mark']): readonly Piece[] =>
+  runs.map(({ text, is, href }) => ({ text, is, href, mark }));
+
+const tokensOf = (runs: readonly Run[]): Run[] =>
+  runs.flatMap((run) => (run.is ? run : splitWords(run.text).map((text): Run => ({ text, href: run.href }))));
+
+const isSpace = ({ text }: Run): boolean => text.trim() === '';
+
+const isSame = (one: Run, other: Run): boolean =>
+  one.href === other.href && one.ref === other.ref && (one.text === other.text || (isSpace(one) && isSpace(other)));
+
+/** Edits with almost nothing between them read better as one. */
+const isBridge = (text: string): boolean => text.length < 6 && /^[^\p{L}\p{N}]*[a-z]{0,3}[^\p{L}\p{N}]*$/u.test(text);
+
+/** The new text with its edits marked, in a piece for each word. */
+export function compareWords(before: readonly Run[], after: readonly Run[], work: Work): readonly Piece[] {
+  const comparator = (one: Run, other: Run) => ++work.done < MAX_WORK && isSame(one, other);
+  const parts =
+    affordsSplitting(work, textOfRuns(before).length + textOfRuns(after).length) &&
+    diffArrays(tokensOf(before), tokensOf(after), { comparator, maxEditLength: MAX_WORD_EDITS });
+  if (!parts) return describeEdit(before, after);
+  const [old, now]: [Run[][], Run[][]] = [[], []];
+  const takeEdit = () => describeEdit(old.splice(0).flat(), now.splice(0).flat());
+  const pieces = parts.flatMap(({ value, added, removed }, index) => {
+    const isEdit = added || removed || (index > 0 && index < parts.length - 1 && isBridge(textOfRuns(value)));
+    if (!isEdit) return [...takeEdit(), ...value];
+    if (!added) old.push(value);
+    if (!removed) now.push(value);
+    return [];
+  });
+  return [...pieces, ...takeEdit()];
+}
+
+export const VISIBLE_SPACE = '␣';
+
+/** Marks the words, and says what they don't show: a link's new target, a replaced file, or other settings. */
+function describeEdit(old: readonly Run[], now: readonly Run[]): readonly Piece[] {
+  const readsSame = textOfRuns(old) === textOfRuns(now);
+  const words: readonly Piece[] = readsSame ? now : [...marked(old, 'removed'), ...marked(now, 'added')];
+  if (!readsSame && words.every(isSpace)) return words.map(({ mark }) => ({ text: VISIBLE_SPACE, mark }));
+  return [...words, ...linkNote(old, now), ...replacementNote(old, now)];
+}
+
+function linkNote(old: readonly Run[], now: readonly Run[]): readonly Piece[] {
+  const targetsOf = (runs: readonly Run[]) => [...new Set(runs.flatMap(({ href }) => href ?? []))].join(', ');
+  const [from, to, was, is] = [targetsOf(old), targetsOf(now), textOfRuns(old), textOfRuns(now)];
+  const isShownByWords = was !== is && (was === '' || is === '' || is.includes(to));
+  if (from === to || isShownByWords) return [];
+  const target = (text: string, mark: Piece['mark']) =>
+    marked(withoutTypedTokens(text ? [{ text, is: 'file' }] : []), mark);
+  return [{ text: ' (link: ' }, ...target(from, 'removed'), ...target(to, 'added'), { text: ')' }];
+}
+
+function replacementNote(old: readonly Run[], now: readonly Run[]): readonly Piece[] {
+  const earlier = old.filter(({ ref }) => ref);
+  const { is } =
+    now
+      .filter(({ ref }) => ref)
+      .find(({ text, ref }, index) => text === earlier[index]?.text && ref !== earlier[index].ref) ?? {};
+  return is ? [{ text: ' ' }, { text: is === 'file' ? '(replaced)' : '(changed)', is, mark: 'added' }] : [];
+}
