@@ -17,9 +17,13 @@ export function createApprovalServices(services: Services) {
   const confinement = onDemand(async () =>
     (await import('./definition/space/confinement')).createConfinement({ store, access, spaces }),
   );
-  const approvals: Approvals = createApprovals({ ...services, subjectIndex, confinement });
   const storedOn = async (subject: SubjectKey) => queries.byIds((await subjectIndex.load(subject)).approvals);
 
+  const baselines = onDemand(async () =>
+    (await import('./process/baselines')).createBaselines({ ...services, storedOn }),
+  );
+  const reading = onDemand(async () => (await import('./process/reading')).createReading({ baselines }));
+  const approvals: Approvals = createApprovals({ ...services, subjectIndex, confinement, baselines });
   const definitions = onDemand(async () =>
     (await import('./definition/definitions')).createDefinitions(services, vocabulary, portalSection),
   );
@@ -60,6 +64,7 @@ export function createApprovalServices(services: Services) {
       ...services,
       approvals,
       definitions,
+      baselines,
       roles,
       approverLookup,
       outsiders,
@@ -99,6 +104,7 @@ export function createApprovalServices(services: Services) {
       scopes: createScopeLists({ store, startedBy: definitions.startedBy }),
       upkeep,
       marks,
+      baselines,
       waitingStarts,
       pending: queries.pending,
       byIds: queries.byIds,
@@ -160,6 +166,7 @@ export function createApprovalServices(services: Services) {
     backlog,
     waitingStarts,
     dryRun,
+    reading,
     remarks,
     inboxOf,
     linkKey,

@@ -124,6 +124,8 @@ export interface Store {
   setMany(entries: readonly { readonly key: string; readonly value: unknown }[], ttlSeconds: number): Promise<void>;
   /** Plain keys that begin with `prefix`, a page at a time. */
   listPlain(prefix: string, cursor?: string): Promise<EntityPage>;
+  /** Succeeds even if a key doesn't exist. */
+  deletePlain(keys: readonly string[]): Promise<void>;
   getSecret(key: string): Promise<unknown>;
   setSecret(key: string, value: unknown): Promise<void>;
 

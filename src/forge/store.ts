@@ -35,6 +35,7 @@ export function createForgeStore(wait: Wait): Store {
     },
     getMany: (refs) => getMany(guarded, refs),
     listPlain: (prefix, cursor) => listPlain(guarded, prefix, cursor),
+    deletePlain: (keys) => deletePlain(guarded, keys),
     setMany: (entries, ttlSeconds) => setMany(guarded, entries, ttlSeconds),
 
     async createEntity(entity, key, value) {
@@ -83,6 +84,10 @@ async function setMany(
     const [failed] = failedKeys;
     if (failed !== undefined) throw new TransientError(`batch set: ${failed.error.code}`);
   });
+}
+
+async function deletePlain(guarded: Guard, keys: readonly string[]): Promise<void> {
+  await inParallel(MAX_CONCURRENT, keys, (key) => guarded(() => kvs.delete(key)));
 }
 
 async function commit(guarded: Guard, writes: readonly EntityWrite[]): Promise<'committed' | 'conflict'> {

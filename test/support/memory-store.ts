@@ -107,6 +107,10 @@ export function createMemoryStore({ clock, lagMs = 0 }: { clock: Clock; lagMs?: 
           const keys = [...shelfOf('plain').keys()].filter((key) => key.startsWith(prefix));
           return { rows: keys.map((key) => ({ key, value: present('plain', key) })) };
         }),
+      deletePlain: (keys) =>
+        around({ operation: 'deletePlain', keys }, () => {
+          for (const key of keys) shelfOf('plain').delete(key);
+        }),
       getSecret: (key) => around({ operation: 'getSecret', keys: [key] }, () => present('secret', key)),
       setSecret: (key, value) => around({ operation: 'setSecret', keys: [key] }, () => put('secret', key, value)),
       createEntity: (entity, key, value) =>

@@ -50,9 +50,13 @@ export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReadin
 /** An outdated approval's content may have been restored, which would unblock its steps. */
 const mayBeRestored = ({ outdatedAt }: Approval): boolean => outdatedAt !== undefined;
 
-const observationOf = (approval: Approval, { state, content, isMinor }: SubjectReading): ApprovalCommand => ({
+const observationOf = (
+  approval: Approval,
+  { state, content, baselines, isMinor }: SubjectReading,
+): ApprovalCommand => ({
   type: 'observe',
   seen: content,
+  baselines,
   minor: isMinor,
   written: writtenFields(approval, state.content),
 });

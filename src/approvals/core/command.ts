@@ -70,6 +70,7 @@ export type ApprovalCommand =
       readonly by: CommandCaller;
       readonly step: number;
       readonly seen: Fingerprint;
+      readonly baselines?: Approval['baselines'];
       readonly comment?: string;
     }
   | { readonly type: 'cancel'; readonly by: CommandCaller; readonly reason?: 'restarted' }
@@ -115,6 +116,7 @@ export type ApprovalCommand =
   | {
       readonly type: 'observe';
       readonly seen: Fingerprint;
+      readonly baselines?: Approval['baselines'];
       readonly minor: boolean;
       /** The fields whose current value was set by the approval's own actions. */
       readonly written?: readonly string[];

@@ -79,7 +79,7 @@ function withFacts(
     case 'resubmit':
       return reading === undefined
         ? err('subject-unreadable')
-        : ok({ ...command, by: withRole(command.by), seen: reading.content });
+        : ok({ ...command, by: withRole(command.by), seen: reading.content, baselines: reading.baselines });
     case 'close-vote':
     case 'remove-approver':
       return reading === undefined ? err('subject-unreadable') : ok({ ...command, by: withRole(command.by) });

@@ -6,7 +6,7 @@ import type { ApprovalCommand, ApprovalRefusal } from './command';
 import type { Workday } from './deadlines/overdue';
 import type { Readers } from './deadlines/time-to-object';
 import type { StepDefinition } from './definition';
-import type { AdminRole } from './model';
+import type { AdminRole, Approval } from './model';
 
 declare const fresh: unique symbol;
 
@@ -17,6 +17,8 @@ export type StaffCommand = Extract<ApprovalCommand, { type: 'staff' }>;
 export type SubjectReading = {
   readonly state: SubjectState;
   readonly content: Fingerprint;
+  /** The comparisons with `content`, if it is about to become the approval's. */
+  readonly baselines?: Approval['baselines'];
   /** Whether every edit since the last read was minor. */
   readonly isMinor: boolean;
   /** The current definition's steps, for an older record that doesn't store its step conditions. */

@@ -29,6 +29,7 @@ import type { Definitions } from '../definition/definitions';
 import { mayApply, type ScopeListEntry, type ScopeLists, type ScopeLocation } from '../definition/scope-lists';
 import type { CopyDeps } from '../notify/subject/copies';
 import { PROPERTY } from '../notify/subject/state-property';
+import type { Baselines } from '../process/baselines';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { Marks } from '../store/marks';
@@ -49,6 +50,7 @@ type Deps = CopyDeps & {
   definitions: Pick<Definitions, 'loadAll'>;
   scopes: Pick<ScopeLists, 'summaryRef' | 'mayConcern' | 'listedFor'>;
   upkeep: Pick<ApprovalUpkeep, 'refresh'>;
+  baselines: Pick<Baselines, 'forget'>;
   marks: Pick<Marks, 'update'>;
   /** Apps count as inactive, as do accounts missing from the result. */
   activeOf: Profiles['activeOf'];
@@ -188,6 +190,7 @@ export function createSubjectChanges(deps: Deps) {
   async function onSubjectDeleted(subject: SubjectKey, dedupeKey: string): Promise<void> {
     const { approvals: ids } = await subjectIndex.load(subject);
     await cancelAll(ids, dedupeKey);
+    await deps.baselines.forget(subject);
   }
 
   /** Looks through all pending approvals, which is slow but rare. */
@@ -200,6 +203,7 @@ export function createSubjectChanges(deps: Deps) {
         inProject.map(({ id }) => id),
         `jira:deleted:project:${project}`,
       );
+      await inParallel(1, inProject, ({ subject }) => deps.baselines.forget(subject));
     }
   }
 

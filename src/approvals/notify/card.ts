@@ -1,4 +1,5 @@
 import type { PersonId } from '../../base/shared/brand';
+import type { ChangeSection } from '../../messaging/core/change-section';
 import { readsFromOutside } from '../../messaging/core/stored-access';
 import type { Review } from '../../messaging/templates/review';
 import { closingContent } from '../core/content/page-versions';
@@ -8,6 +9,7 @@ import { type Remark, remarksOf } from './remarks';
 import type { OfferedActions } from './slack/buttons';
 import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
 import { fieldEntries } from './words/conditions';
+import { sectionsFor } from './words/sections';
 
 type CardReader = {
   /** Undefined for a channel. */
@@ -26,6 +28,8 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
   readonly space?: string;
   readonly version?: number;
   readonly change?: ShownChange;
+  /** What changed since the reader was asked, and since the last approval. */
+  readonly sections: readonly ChangeSection[];
   readonly fields: ReturnType<typeof fieldEntries>;
   /** The approver for whom the reader decides as a delegate. */
   readonly principal?: PersonId;
@@ -34,6 +38,8 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
   readonly isOwnRequest?: boolean;
   readonly offers: OfferedActions;
 };
+
+export type CardChanges = Partial<Pick<ApprovalCard, 'change' | 'sections'>>;
 
 /** `approval` is the reader's view of it. */
 export function cardOf(approval: Approval, { id, outside, seat, comments }: CardReader): ApprovalCard {
@@ -45,6 +51,7 @@ export function cardOf(approval: Approval, { id, outside, seat, comments }: Card
     version: closingContent(approval).version,
     note: note?.comment,
     noteLabel: noteLabel(approval, undefined),
+    sections: [],
     remarks: [],
     fields: fieldEntries(approval),
     offers: {},
@@ -58,6 +65,7 @@ export function cardOf(approval: Approval, { id, outside, seat, comments }: Card
   return {
     ...card,
     change,
+    sections: sectionsFor(approval, change, { id, isOutside }),
     // An approver who is asked again has read the note, and gets the newer remarks instead.
     note: approver.round > 0 && remarks.length > 0 ? undefined : card.note,
     noteLabel: noteLabel(approval, change),

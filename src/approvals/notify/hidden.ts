@@ -7,7 +7,8 @@ export const approvalView = defineView<Approval>((approval, access) => ({
   ...approval,
   subject: hiddenSubject(approval.subject, access),
   basis: { ...approval.basis, parts: {} },
-  changed: approval.changed && { ...approval.changed, changes: [] },
+  changed: approval.changed && { ...approval.changed, changes: [], content: undefined },
+  baselines: undefined,
   askedAgain: approval.askedAgain && { ...approval.askedAgain, changes: [] },
   // The revision stays, because it identifies the content that a decision is about.
   fields: approval.fields?.changed && { atStart: [], kept: {}, changed: { ...approval.fields.changed, values: [] } },

@@ -36,8 +36,8 @@ export async function cancelOverruled(
 }
 
 /**
- * Updates a subject's marks. An open approval's requests warn if a rejection would end another approval, so they are
- * rerendered when that changes. `starting` hasn't sent any requests yet.
+ * Updates a subject's marks. An open approval's requests warn if a rejection would end another approval, and name an
+ * earlier one, so they are rerendered when that changes. `starting` hasn't sent any requests yet.
  */
 export async function markLines(
   { approvals, marks, queue, correlation }: MarkDeps,
@@ -48,13 +48,17 @@ export async function markLines(
   if (first === undefined) return;
   const endsOthers = ({ listing }: Approval) => listing?.ends !== undefined;
   const after = await marks.update(first.subject);
-  const changed = after.filter((each) =>
-    before.some((was) => was.id === each.id && was.id !== starting && endsOthers(was) !== endsOthers(each)),
-  );
-  await inParallel(1, changed, async ({ id }) => {
+  const changed = after.flatMap((each) => {
+    const was = before.find(({ id }) => id === each.id && id !== starting) ?? each;
+    if (endsOthers(was) !== endsOthers(each)) return [{ id: each.id }];
+    return `${was.listing?.voidBaselines}` === `${each.listing?.voidBaselines}`
+      ? []
+      : [{ id: each.id, isBaseline: true }];
+  });
+  await inParallel(1, changed, async ({ id, isBaseline }: { id: ApprovalId; isBaseline?: boolean }) => {
     const stored = await approvals.load(id);
     if (stored?.state.status !== 'pending') return;
-    const events = [{ type: 'line.changed', endsOthers: endsOthers(stored.state) }] as const;
+    const events = [{ type: 'line.changed', endsOthers: endsOthers(stored.state), isBaseline }] as const;
     await approvals.records.change(id, { id: `line:${stored.version}`, correlation }, (next) => ok({ next, events }), {
       current: stored,
     });

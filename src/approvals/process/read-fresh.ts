@@ -12,7 +12,7 @@ import type { SubjectState } from '../../site/subjects/core/model';
 import type { ActorRights } from '../../site/subjects/core/rights';
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { Subjects } from '../../site/subjects/subjects';
-import { applyFactsBeforeLookups } from '../core/apply-facts';
+import { applyFacts, applyFactsBeforeLookups } from '../core/apply-facts';
 import { currentContent, lastComparedVersion } from '../core/approval';
 import { JIRA_ADMIN } from '../core/authority';
 import type { ApprovalRefusal } from '../core/command';
@@ -35,12 +35,14 @@ import type { Definitions } from '../definition/definitions';
 import type { StoredApproval } from '../store/store';
 import { type ApproverLookup, emptyStateOf } from './approver-lookup';
 import { arrivalsIn } from './arrivals';
+import type { Baselines } from './baselines';
 import { workdaysOf } from './deadline-times';
 import type { Outsiders } from './outsiders';
 import type { Origin, Roles } from './roles';
 
 export type FreshDeps = {
   subjects: Pick<Subjects, 'read' | 'areEditsMinor'>;
+  baselines: Pick<Baselines, 'afterEdit' | 'keepCopies'>;
   markMissing: MarkMissing;
   definitions: Pick<Definitions, 'load'>;
   rights: Pick<RightsCheck, 'rightsOf'>;
@@ -78,7 +80,7 @@ export function createReadFresh(deps: FreshDeps) {
   return async function readFresh(stored: StoredApproval, request: ReadRequest): Promise<FreshApprovalFacts> {
     const { at, commands, call } = request;
     const state = request.state ?? (await readSubject(stored.state));
-    const reading = state && (await readingOf(stored.state, state));
+    const reading = state && (await withBaselines(stored, await readingOf(stored.state, state), request));
     const approval =
       reading === undefined ? stored.state : applyFactsBeforeLookups(startRun(stored, at), reading).approval;
     const rightsOf = lazilyFor((person: PersonId) =>
@@ -146,6 +148,25 @@ export function createReadFresh(deps: FreshDeps) {
       (await subjects.areEditsMinor(state, lastComparedVersion(approval)));
     if (!lacksConditions(approval)) return { state, content, isMinor };
     return { state, content, isMinor, definedSteps: (await definitions.load(approval.definition.id))?.steps ?? [] };
+  }
+
+  /** Compares only an edit that the approval takes up. Submit again and an undo can take up one that was left alone. */
+  async function withBaselines(
+    stored: StoredApproval,
+    reading: SubjectReading,
+    { at, commands }: ReadRequest,
+  ): Promise<SubjectReading> {
+    const { state: before } = stored;
+    const { digest } = currentContent(before);
+    if (reading.content.digest === digest) {
+      if (before.baselines === undefined) await deps.baselines.keepCopies(before, reading);
+      return reading;
+    }
+    const { approval: after } = applyFacts(startRun(stored, at), reading);
+    const isTakenUp =
+      currentContent(after).digest !== digest ||
+      commands.some(({ type }) => type === 'resubmit' || type === 'withdraw');
+    return isTakenUp ? { ...reading, baselines: await deps.baselines.afterEdit(before, after, reading) } : reading;
   }
 
   /** Commands and deadlines need confirmed approvers. A routine search for new approvers can use older lists. */

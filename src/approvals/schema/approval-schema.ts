@@ -12,6 +12,7 @@ import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 import { NAMING_PROBLEMS } from '../core/steps/naming-problems';
+import { baselines, change, fieldValues } from './change-schema';
 import { exclusion as definedExclusion, definedStep, definedTerms, onExpiry, owningSpace } from './definition-contract';
 import { fingerprint } from './fingerprint-schema';
 import { namedPerson, outsidePlace, sharing } from './outsider-schema';
@@ -233,13 +234,6 @@ const step = z.discriminatedUnion('status', [
   }),
 ]);
 
-export const change = z.object({
-  part: anyText,
-  name: optionalText,
-  before: anyText,
-  after: anyText,
-  extent: z.optional(z.enum(['passage', 'passages', 'structure'])),
-});
 /** A step that is asked because Baton can't check this field of its condition. */
 export const uncheckedStep = () => ({
   step: index,
@@ -248,18 +242,6 @@ export const uncheckedStep = () => ({
   because: z.enum(['missing', 'unreadable', 'not-a-number']),
 });
 const texts = z.array(anyText);
-export const fieldValues = z.lazy(() =>
-  z.array(
-    z.object({
-      /** The ID of a field, `project` or `space`. */
-      part: anyText,
-      name: optionalText,
-      /** The value as it is displayed, with one line per entry of a list. Long values are truncated. */
-      text: anyText,
-      ids: z.optional(texts),
-    }),
-  ),
-);
 const fields = optionalLazy(() =>
   z.object({
     atStart: fieldValues,
@@ -290,6 +272,8 @@ const listing = optionalLazy(() => {
     ends: z.optional(z.object({ count: anyNumber, id: approvalId, startedAt: instant })),
     /** The newest approved approval that this one has replaced. */
     earlier: z.optional(z.object({ id: approvalId, validUntil: optionalInstant })),
+    /** The approvals among the baselines that no longer count. */
+    voidBaselines: z.optional(z.array(approvalId)),
     /** Where the subject is now, if it has moved since the approval stopped following it. */
     movedTo: optionalText,
     movedToId: optionalText,
@@ -353,12 +337,21 @@ const terms = {
   basis: fingerprint,
   /** The differences from `basis` that Baton has seen. `digest` identifies the latest content. */
   changed: optionalLazy(() =>
-    z.object({ at: instant, digest: anyText, version: optionalNumber, changes: z.array(change) }),
+    z.object({
+      at: instant,
+      digest: anyText,
+      version: optionalNumber,
+      changes: z.array(change),
+      content: z.optional(fingerprint),
+    }),
   ),
+  baselines,
   /** The latest page version that was a major edit but left the watched content unchanged. */
   unchangedIn: optionalNumber,
-  /** The changes that caused the approvers to be asked again, and the page version before them. */
-  askedAgain: z.optional(z.object({ at: instant, changes: z.array(change), fromVersion: optionalNumber })),
+  /** The changes that caused the approvers to be asked again, and the digest and page version before them. */
+  askedAgain: z.optional(
+    z.object({ at: instant, changes: z.array(change), from: optionalText, fromVersion: optionalNumber }),
+  ),
   /** The notes entered with "Submit again", at most one per step. */
   replies: optionalLazy(() => z.array(z.object({ step: index, by: account, ...written }))),
   /** The latest edits. `from` identifies the content that requests showed before the edit. */

@@ -15,6 +15,7 @@ export const fingerprint = z.object({
     }),
   ),
   files: z.optional(z.record(z.string(), z.string())),
+  bodyHash: z.optional(z.string()),
   scheme: z.optional(z.enum(SCHEMES)),
   formerDigest: z.optional(z.string()),
   formatted: z.optional(z.boolean()),

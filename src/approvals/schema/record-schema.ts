@@ -8,13 +8,11 @@ import {
   account,
   actor,
   approval,
-  change,
   closedBecause,
   closedStatus,
   deadlockReason,
   decisionKind,
   excluded,
-  fieldValues,
   index,
   instant,
   noConsent,
@@ -24,6 +22,7 @@ import {
   uncheckedStep,
   via,
 } from './approval-schema';
+import { change, fieldValues } from './change-schema';
 import { type SlackCommand, submission } from './submission-schema';
 
 /** An approval's events, and the record that stores them with the approval. */
@@ -216,7 +215,7 @@ export const approvalEvent = z.lazy(() =>
     /** The approval was not started again, because only Baton has changed the subject since the last start. */
     z.object({ type: z.literal('approval.loop-stopped') }),
     /** Another approval has changed whether rejecting this one would end any others. */
-    z.object({ type: z.literal('line.changed'), endsOthers: z.boolean() }),
+    z.object({ type: z.literal('line.changed'), endsOthers: z.boolean(), isBaseline: z.optional(z.boolean()) }),
     z.object({ type: z.literal('approval.shelved'), as: z.enum(['archived', 'deleted', 'none']), by: account }),
   ]),
 );

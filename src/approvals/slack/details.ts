@@ -14,6 +14,7 @@ import {
 } from '../../messaging/blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../../messaging/blocks/limits';
 import { title } from '../../messaging/bridge/views';
+import { changeBlocks } from '../../messaging/templates/changes';
 import type { Delegate } from '../../site/people/core/delegation';
 import type { People } from '../../site/people/core/model';
 import { changeText } from '../../site/subjects/core/change-text';
@@ -22,10 +23,13 @@ import type { View } from '../../site/subjects/core/view';
 import { currentFields } from '../core/content/fields';
 import type { Approval, Approver, Decision, OpenStep, Step } from '../core/model';
 import { DECIDED, EXCLUDED, excludedText } from '../core/words';
+import type { CardChanges } from '../notify/card';
+import { excerptOf } from '../notify/messages/excerpt';
 import { openButton } from '../notify/slack/buttons';
-import { changeBlocks, fieldBlocks, namedInFields } from '../notify/slack/fields';
-import { noteLabel, type ShownChange } from '../notify/words/changed';
+import { fieldBlocks, namedInFields } from '../notify/slack/fields';
+import { noteLabel } from '../notify/words/changed';
 import { dueDayOf } from '../notify/words/due';
+import { withVersion } from '../notify/words/sections';
 import { closingReason, OUTCOME_LABEL, progressText } from '../notify/words/status';
 
 /** Slack's limit for a modal. */
@@ -54,8 +58,10 @@ export function peopleInTimeline(approval: Approval): readonly PersonId[] {
   return [...new Set([requester, ...named, ...quoted])].slice(0, MAX_PEOPLE_NAMED);
 }
 
-/** The history and the open requests of an approval, with a link to the subject. `change` is for a reader who has yet to decide. */
-export function renderDetails(approval: View<Approval>, timeline: TimelineData, change?: ShownChange): ModalView {
+/** The history and the open requests of an approval, with a link to the subject. */
+export function renderDetails(approval: View<Approval>, timeline: TimelineData, card: CardChanges = {}): ModalView {
+  const { change, sections = [] } = card;
+  const excerpt = approval.status === 'pending' ? excerptOf(approval, timeline.at, {}, card) : '';
   const { definition, subject, requester, startedAt, note } = approval;
   const about = noteLabel(approval, change);
   const head = [
@@ -65,7 +71,7 @@ export function renderDetails(approval: View<Approval>, timeline: TimelineData, 
       mrkdwn(`Requested by ${personIn(timeline.people, requester)} ${slackDate(startedAt)}`),
       ...outcomeOf(approval),
     ]),
-    ...changeBlocks(change, timeline.people),
+    ...changeBlocks(withVersion(sections, change), timeline.people, excerpt),
     ...(note === undefined ? [] : [section(`${about === undefined ? '' : `${about}: `}“${note.comment}”`)]),
     ...fieldBlocks(approval, timeline.people, change && currentFields(approval)),
     ...(change === undefined ? changesOf(approval, timeline.people) : []),

@@ -17,6 +17,7 @@ import { clip } from '../../messaging/blocks/limits';
 import type { RefusedClick, UserAction } from '../../messaging/bridge/engine';
 import { title } from '../../messaging/bridge/views';
 import { readsFromOutside } from '../../messaging/core/stored-access';
+import { changeBlocks } from '../../messaging/templates/changes';
 import type { People } from '../../site/people/core/model';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import { withoutWaiting } from '../../site/subjects/access/prompt-access';
@@ -34,21 +35,22 @@ import { actingRequester } from '../core/steps/stand-in';
 import { canReject, isEscalatedTo, readersOf } from '../core/steps/steps';
 import { mayPassLater } from '../core/submit';
 import { DECISION_LABEL } from '../core/verdict/labels';
+import { type CardChanges, cardOf } from '../notify/card';
 import { approvalView, viewAsShownIn } from '../notify/hidden';
 import { FORMS, type FormId } from '../notify/slack/actions';
 import { type ClickContext, COMMENT, OPTIONS, PERSON, REASON, refused, SECOND_STEP } from '../notify/slack/answers';
 import { endsText } from '../notify/slack/buttons';
-import { changeBlocks, fieldBlocks, namedInChange, namedInFields } from '../notify/slack/fields';
+import { fieldBlocks, namedInChanges, namedInFields } from '../notify/slack/fields';
 import { seenIn } from '../notify/slack/seen';
 import {
   CONFIRM_TITLE,
   CONFIRM_VOTE_TITLE,
-  changeFor,
   confirmText,
   earlierFields,
   type ShownChange,
 } from '../notify/words/changed';
 import { dueDayOf } from '../notify/words/due';
+import { withVersion } from '../notify/words/sections';
 import { peopleInTimeline, renderDetails } from './details';
 
 export type FormContext = {
@@ -103,8 +105,12 @@ async function approverForm(
   const isOutside = readsFromOutside({ recipient: by, outside: message?.outside });
   // A channel message doesn't quote changes, so it doesn't prove that the person may see them.
   const mayQuote = (isAtHome || message?.recipient !== undefined) && !isOutside;
-  const change = changeFor(mayQuote ? shown : approvalView(approval, 'unknown'), seat.value, by, isOutside);
-  return ok({ ...(await decisionForm(shown, seat.value, { kind, by, change }, known)), private_metadata: seen });
+  const quoted = mayQuote ? shown : approvalView(approval, 'unknown');
+  const { change, sections } = cardOf(quoted, { id: by, seat: seat.value, outside: message?.outside });
+  return ok({
+    ...(await decisionForm(shown, seat.value, { kind, by, change, sections }, known)),
+    private_metadata: seen,
+  });
 }
 
 function confirmationBlocks({ subject }: Approval, kind: DecisionKind, change: ShownChange | undefined): KnownBlock[] {
@@ -169,10 +175,10 @@ async function detailsFor(
   const view = await viewFor(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
   const seat = seatOf(approval, by, { at });
-  const change = seat.ok && approval.outdatedAt === undefined ? changeFor(view, seat.value, by) : undefined;
-  const named = [...new Set([...peopleInTimeline(approval), ...namedInChange(change)])];
+  const card = cardOf(view, { id: by, seat: seat.ok && approval.outdatedAt === undefined ? seat.value : undefined });
+  const named = [...new Set([...peopleInTimeline(approval), ...namedInChanges(card.sections)])];
   const [people, comments] = await Promise.all([known(named), commentsOf(approval.id)]);
-  return ok(renderDetails(view, { people, comments, at }, change));
+  return ok(renderDetails(view, { people, comments, at }, card));
 }
 
 async function answerForm(
@@ -255,12 +261,12 @@ const COMMENT_LABEL: Record<DecisionKind, string> = {
 export async function decisionForm(
   approval: View<Approval>,
   seat: Seat,
-  { kind, by, change }: { kind: DecisionKind; by: PersonId; change: ShownChange | undefined },
+  { kind, by, change, sections = [] }: { kind: DecisionKind; by: PersonId } & CardChanges,
   known: FormContext['known'],
 ): Promise<ModalView> {
   const { definition, subject } = approval;
   const { step, approver } = seat;
-  const named = [...(approver.id === by ? [] : [approver.id]), ...namedInFields(approval), ...namedInChange(change)];
+  const named = [...(approver.id === by ? [] : [approver.id]), ...namedInFields(approval), ...namedInChanges(sections)];
   const people: People = named.length === 0 ? new Map() : await known(named);
   const more = approver.id === by ? [] : delegateFacts(approval, seat, by, people);
   const facts = isDirect(definition) ? [] : [plain(definition.name, 150), plain(`Step: ${step.name}`, 150)];
@@ -271,7 +277,7 @@ export async function decisionForm(
     close: label('Cancel'),
     blocks: [
       section(nameOfSubject(subject) || definition.name),
-      ...changeBlocks(change, people),
+      ...changeBlocks(withVersion(sections, change), people),
       ...(isExternal(by) ? [] : fieldBlocks(approval, people, earlierFields(approval, approver, change))),
       ...confirmationBlocks(approval, kind, change),
       ...endsBlocks(approval, step, kind),

@@ -6,6 +6,7 @@ import { clip } from '../../messaging/blocks/limits';
 import { partToken } from '../../messaging/bridge/engine';
 import { canDecideInSlack } from '../../messaging/core/delivery';
 import type { InboxEntries, OpenTask, OwnRequest, Sentence } from '../../messaging/core/inbox';
+import { changePhrases } from '../../messaging/templates/changes';
 import { phrase, toSentence } from '../../messaging/templates/phrase';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
@@ -30,11 +31,12 @@ import {
   waitingSince,
   waitingView,
 } from '../notify/inbox';
+import { excerptOf } from '../notify/messages/excerpt';
 import { WHERE_OUTSIDERS_DECIDE } from '../notify/slack/answers';
 import { messageButtons, openButton, remindButton } from '../notify/slack/buttons';
 import { blockIdOf } from '../notify/slack/seen';
-import { changeSentences, headingWithVersion } from '../notify/words/changed';
 import { dueDayOf } from '../notify/words/due';
+import { withVersion } from '../notify/words/sections';
 import { progressText } from '../notify/words/status';
 import type { Outsiders } from '../process/outsiders';
 
@@ -86,6 +88,13 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
   const turn = isUnconfirmed ? [() => unknownAccessText(subject)] : turnLines(waiting);
   const isPaused = approval.subjectClosedAt !== undefined;
   const card = cardOfTask(waiting, account);
+  const sections = withVersion(card?.sections ?? [], card?.change);
+  const excerpt = card?.offers.decide ? excerptOf(approval, Number.POSITIVE_INFINITY, {}, card) : '';
+  const lines = [
+    ...turn,
+    ...(card ? cardLines(approval, card) : []),
+    ...(isPaused ? [() => SUBJECT_CLOSED[subject.kind]] : []),
+  ];
   return {
     noun,
     subject,
@@ -99,12 +108,8 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     inPlaceOf: inPlaceOf(waiting, account),
     holdsUp: waiting.type !== 'decide',
     isPaused,
-    lines: [
-      ...turn,
-      ...(card ? cardLines(approval, card) : []),
-      ...(isPaused ? [() => SUBJECT_CLOSED[subject.kind]] : []),
-    ],
-    changesUrl: card?.change?.url,
+    lines: [...changePhrases(sections).map((each) => toSentence(each, slackDate)), ...lines],
+    styled: sections.length > 0 || excerpt !== '' ? { sections, excerpt, lines } : undefined,
     blockId: waiting.type === 'decide' ? blockIdOf(waiting.token, seenOf(approval)) : undefined,
     buttons: (behavior, timeZone) =>
       card?.offers.decide && waiting.type === 'decide'
@@ -114,14 +119,13 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
 }
 
 function cardLines(approval: Approval, card: ApprovalCard): readonly Sentence[] {
-  const { change, formerHolder, note, noteLabel = 'Note', remarks } = card;
+  const { formerHolder, note, noteLabel = 'Note', remarks } = card;
   const notes = note === undefined || isNoteTitle(approval, card) ? [] : [{ label: [noteLabel], value: note }];
   const phrases = [
     ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
     ...[...notes, ...remarks].map(({ label, value }) => phrase`${label}: ${clip(oneLine(value), REMARK_CHARS)}`),
   ];
   return [
-    ...toSentences(change ? [headingWithVersion(change), ...changeSentences(change)] : []),
     ...phrases.map((each) => toSentence(each, slackDate)),
     // All fields share one line, because a list has little room.
     ...toSentences([fieldTexts(card).join(' · ')]),

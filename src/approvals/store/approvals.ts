@@ -13,6 +13,7 @@ import type { ApprovalCommand, ApprovalRefusal } from '../core/command';
 import type { StartRefusal } from '../core/commands/start';
 import type { DecisionAttempt } from '../core/deadlines/silence';
 import type { Definition } from '../core/definition';
+import type { Approval } from '../core/model';
 import type { ApprovalClick } from '../core/person-command';
 import type { CarriedOver } from '../core/steps/chosen';
 import { refusalEvent, submit } from '../core/submit';
@@ -23,6 +24,7 @@ import type { readTask } from './tasks';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'isLicensed' | 'correlation'> & {
   subjectIndex: Pick<SubjectIndex, 'enter'>;
+  baselines: { atStart(approval: Approval, state: SubjectState): Promise<Approval['baselines']> };
   markMissing: MarkMissing;
   confinement: Pick<Confinement, 'refusalToStart'>;
 };
@@ -89,8 +91,13 @@ export function createApprovals(deps: Deps) {
     const refusal = await refusalToStart(definition, subject);
     if (refusal !== undefined && (await records.load(id)) === undefined) return err(refusal);
 
+    const next = { ...started.value.next, baselines: await deps.baselines.atStart(started.value.next, state) };
     await subjectIndex.enter(subject, id);
-    const { stored, repeated } = await records.create(id, { id: requestId, correlation, token, isBulk }, started.value);
+    const { stored, repeated } = await records.create(
+      id,
+      { id: requestId, correlation, token, isBulk },
+      { ...started.value, next },
+    );
     await queueRelay(id);
     if (repeated) noteOnReceipt({ outcome: 'duplicate' });
     if (repeated) await onRepeat?.();

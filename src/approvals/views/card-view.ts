@@ -1,10 +1,12 @@
+import { approvedBy } from '../../messaging/templates/changes';
+import { plainPassage } from '../../site/subjects/core/changed-lines';
+import { captionOf } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { isOffered, needsComment } from '../core/commands/checks';
 import { seenOf } from '../core/content/seen';
 import type { Approval, DecisionKind } from '../core/model';
 import type { Seat } from '../core/steps/seat';
 import { type ApprovalCard, fieldTexts } from '../notify/card';
-import { changeSentences, type ShownChange } from '../notify/words/changed';
 import type { AllowedActionsView, ApprovalView, ShownChangeView } from './contract';
 
 const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-changes', 'abstain'];
@@ -32,12 +34,34 @@ export function toDecideView(
     inPlaceOf: card.principal,
     wasCleared: approver.wasCleared,
     ends: card.offers.ends,
-    change: card.change && toShownChangeView(card.change),
+    change: toShownChangeView(card),
     isOwnRequest: card.isOwnRequest || undefined,
   };
 }
 
-function toShownChangeView(change: ShownChange): ShownChangeView {
-  const { heading, url, version, isSinceAsked } = change;
-  return { heading, sentences: changeSentences(change).map(splitAtPeople), url, version, isSinceAsked };
+function toShownChangeView({ change, sections, version }: ApprovalCard): ShownChangeView | undefined {
+  const [first] = sections;
+  if (first === undefined) return undefined;
+  const texts = sections.flatMap((each) => [
+    each.heading,
+    ...each.sentences,
+    ...each.passages.map(plainPassage),
+    ...each.notes,
+  ]);
+  return {
+    heading: first.heading,
+    sentences: texts.slice(1).map(splitAtPeople),
+    url: first.url,
+    version,
+    isSinceAsked: change?.isSinceAsked === true,
+    sections: sections.map(({ sentences, passages, approved, ...section }) => ({
+      ...section,
+      approved: approved && { by: approvedBy(approved), at: approved.at },
+      sentences: sentences.map(splitAtPeople),
+      passages: passages.map((each) => ({
+        caption: splitAtPeople(captionOf(each)),
+        pieces: each.pieces.map(({ text, mark }) => ({ text: splitAtPeople(text), mark })),
+      })),
+    })),
+  };
 }

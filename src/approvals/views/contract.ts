@@ -143,7 +143,18 @@ export type AllowedActionsView = {
  */
 export type ChangeView = { part: string; before: string; after: string; text?: HistoryText };
 
-/** What the viewer must be shown before they decide. */
+/** What changed since one baseline. */
+export type ChangeSectionView = {
+  heading: string;
+  approved?: { by: HistoryText; at: number };
+  url?: string;
+  sentences: readonly HistoryText[];
+  passages: readonly { caption: HistoryText; pieces: readonly { text: HistoryText; mark?: 'removed' | 'added' }[] }[];
+  notes: readonly string[];
+  isUnchanged?: boolean;
+};
+
+/** What the viewer must be shown before they decide. `heading` and `sentences` are `sections` without styles. */
 export type ShownChangeView = {
   heading: string;
   sentences: readonly HistoryText[];
@@ -152,6 +163,7 @@ export type ShownChangeView = {
   version?: number;
   /** Set if the content differs from what the viewer was asked about. Approving then needs a confirmation. */
   isSinceAsked: boolean;
+  sections: readonly ChangeSectionView[];
 };
 
 export type ApprovalView = {

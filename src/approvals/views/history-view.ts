@@ -208,8 +208,10 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
   }
 }
 
-const lineText = ({ endsOthers }: EventOf<'line.changed'>): string =>
-  `A rejection would ${endsOthers ? 'now also' : 'no longer'} end another approval`;
+const lineText = ({ endsOthers, isBaseline }: EventOf<'line.changed'>): string =>
+  isBaseline
+    ? 'An earlier approval changed, so the requests were updated'
+    : `A rejection would ${endsOthers ? 'now also' : 'no longer'} end another approval`;
 
 type ConditionEvent = EventOf<'steps.left-out' | 'steps.joined' | 'steps.missing' | 'conditions.unknown'>;
 

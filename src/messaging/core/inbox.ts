@@ -3,6 +3,7 @@ import type { Submission } from '../../base/ledger/submission';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import type { Access } from '../../site/subjects/core/access';
 import type { Subject } from '../../site/subjects/core/model';
+import type { ChangeSection } from './change-section';
 import type { SlackBehavior } from './delivery';
 import type { WaitingClick } from './notifier';
 
@@ -48,8 +49,12 @@ export type OpenTask = OpenItem & {
   readonly facts?: Sentence;
   /** Explains what to do, where the buttons don't make that clear. */
   readonly lines: readonly Sentence[];
-  /** A link to the full changes that `lines` describe. */
-  readonly changesUrl?: string;
+  /** The changes and the excerpt, for a surface that has styles. Its `lines` are those without the changes. */
+  readonly styled?: {
+    readonly sections: readonly ChangeSection[];
+    readonly excerpt: string;
+    readonly lines: readonly Sentence[];
+  };
 };
 
 /** An item that the person requested. */

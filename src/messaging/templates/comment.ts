@@ -82,7 +82,7 @@ function mergeTextNodes(nodes: readonly AdfInline[]): readonly AdfInline[] {
 /** The body in one line, for a comment that stands in for an email. */
 export const renderMention = (content: MessageContent, reading: ReaderContext): string =>
   [
-    ...(content.changed === undefined ? [] : [`${content.changed.heading}.`]),
+    ...compose(content, reading, 'comment').changed.sections.map(({ heading }) => `${heading}.`),
     ...compose(content, reading, 'comment')
       .body.filter((line) => line.length > 0)
       .map((line) => toText(line, plainFormat(reading.people, timeFor(reading)))),

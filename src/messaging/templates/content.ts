@@ -2,14 +2,16 @@ import { isExternal, type PersonId, toPersonId } from '../../base/shared/brand';
 import type { People } from '../../site/people/core/model';
 import type { Subject } from '../../site/subjects/core/model';
 import { hiddenSubject } from '../../site/subjects/core/view';
+import { headingOnly } from '../core/change-section';
 import type { Notification } from '../core/model';
 import { accessIn, readsFromOutside } from '../core/stored-access';
 import { type CustomText, customTextIn, type Wording } from '../core/wording';
 import { hasLabel, type Statement } from './catalog';
+import { changePhrases } from './changes';
 import { fillBody, fillLabel, type Line, partsOf } from './fill';
 import { listIn, partIn, replacePersonPlaceholders, UNNAMED } from './language';
 import { type Phrase, type PhrasePart, phrase } from './phrase';
-import { changedLines, type Review, reviewLines, type SubjectChangeNote } from './review';
+import { type Review, reviewLines, type SubjectChangeNote } from './review';
 import { type FieldValues, fieldEntries, SUBJECT_VARIABLES } from './subject-variables';
 import { fullNameOf, shortComment, type VariableValue } from './variables';
 
@@ -26,7 +28,7 @@ export type MessageContent = Statement & {
   readonly isKeyOmitted?: boolean;
   /** The table of facts in an email. */
   readonly labeled?: readonly LabeledFact[];
-  /** Shown before the body. Sites can't customize it. */
+  /** Sites can't customize it. */
   readonly changed?: SubjectChangeNote;
   /** Set if the default text would only repeat the details. A site's own text is still shown. */
   readonly omitsDefaultBody?: boolean;
@@ -65,8 +67,7 @@ export type ComposedMessage = {
   readonly title: Phrase;
   readonly name: string;
   readonly labeled: readonly LabeledFact[];
-  /** Shown before the body. */
-  readonly changed: readonly Line[];
+  readonly changed: SubjectChangeNote;
   readonly body: readonly Line[];
   readonly excerpt: string;
   /** Shown before the excerpt. */
@@ -124,7 +125,7 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
     title,
     name,
     labeled: visibleLabeledFacts([...fields, ...(content.labeled ?? [])], visibility),
-    changed: visibleChangeLines(content, visibility),
+    changed: visibleChanges(content, visibility),
     body: [
       ...bodyLines,
       ...notes.map((note) => shown(note).map((part) => ({ part }))),
@@ -208,8 +209,10 @@ function inLanguage(
   return new Map([...values].map(([name, value]) => [name, value?.map(translate)]));
 }
 
-const visibleChangeLines = ({ changed }: MessageContent, { quotes }: Visibility): readonly Line[] =>
-  changed === undefined ? [] : changedLines(quotes ? changed : { heading: changed.heading, sentences: [] });
+function visibleChanges({ changed }: MessageContent, { quotes }: Visibility): SubjectChangeNote {
+  const { sections = [], isFirst = false } = changed ?? {};
+  return { isFirst, sections: quotes ? sections : sections.slice(0, isFirst ? 1 : 0).map(headingOnly) };
+}
 
 const reviewOf = ({ review }: MessageContent, { quotes }: Visibility): Pick<ComposedMessage, 'review' | 'fields'> =>
   quotes && review !== undefined ? { review: reviewLines(review), fields: review.fields } : { review: [], fields: [] };
@@ -252,7 +255,7 @@ export const partsIn = ({
 }: MessageContent): Phrase =>
   [
     ...Object.values(values),
-    ...(changed?.sentences ?? []),
+    ...changePhrases(changed?.sections ?? []),
     ...notes,
     ...quotes,
     ...(review ? reviewLines(review).map(partsOf) : []),

@@ -3,8 +3,10 @@ import { html } from '../../base/shared/html';
 import { clockTime } from '../../base/time/instant';
 import type { Mail } from '../../clients/mail/mail-api';
 import { oneLine } from '../../clients/mail/text';
+import { changeLines } from './changes';
 import { companyFromUrl } from './company';
 import { compose, type MessageContent, type ReaderContext } from './content';
+import type { Line } from './fill';
 import { bodyAsHtml, bodyAsText } from './mail-body';
 import {
   button,
@@ -50,8 +52,11 @@ export function renderMail(
   );
   const format = formatFor(reading);
   const lineOf = (parts: Phrase): string => oneLine(formatPhrase(parts, format));
-  const opening = changed.length === 0 ? body : [...changed, [], ...body];
-  const text = bodyAsText(opening, format);
+  const opening = (isStyled: boolean): readonly Line[] => {
+    const changes = changeLines(changed.sections, reading.people, isStyled);
+    return changed.isFirst ? [...changes, [], ...body] : [...body, [], ...changes];
+  };
+  const text = bodyAsText(opening(false), format);
   const siteUrl = typeof content.about === 'object' ? content.about.url : (list[0]?.subject.url ?? link?.url);
   const subject = extras.subjectTitle === undefined ? lineOf(headline) : `${extras.subjectTitle}: ${name}`;
   const mail = frameMail({
@@ -61,7 +66,7 @@ export function renderMail(
     name,
     preview: text[0],
     parts: [
-      { text, html: html`${bodyAsHtml(opening, format)}` },
+      { text, html: html`${bodyAsHtml(opening(true), format)}` },
       { text: bodyAsText(review, format), html: html`${bodyAsHtml(review, format)}` },
       quote(excerpt.split('\n').map(oneLine).filter(Boolean)),
       ...labeled.flatMap(({ label, comment }) => (comment === undefined ? [] : [quote([comment], lineOf(label))])),

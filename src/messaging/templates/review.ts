@@ -1,3 +1,4 @@
+import type { ChangeSection } from '../core/change-section';
 import type { Line, TextSpan } from './fill';
 import { type Phrase, phrase } from './phrase';
 import { shortComment } from './variables';
@@ -17,10 +18,9 @@ export type Review = {
 
 /** Reports a change to the subject. Every reader sees the heading; the rest has the same restrictions as a review. */
 export type SubjectChangeNote = {
-  readonly heading: string;
-  readonly sentences: readonly Phrase[];
-  /** Where the reader can see the changes in full. */
-  readonly url?: string;
+  readonly sections: readonly ChangeSection[];
+  /** Set if the change is why the message was sent or updated. Otherwise it follows the body. */
+  readonly isFirst: boolean;
 };
 
 const toLine = (parts: Phrase, formatting: Omit<TextSpan, 'part'> = {}): Line =>
@@ -30,14 +30,6 @@ const labeledLine = (label: Phrase, text: string): Line => [
   ...toLine(phrase`${label}:`, { styles: ['bold'] }),
   ...toLine([` ${text}`]),
 ];
-
-export function changedLines({ heading, sentences, url }: SubjectChangeNote): readonly Line[] {
-  const link = url === undefined ? [] : [...toLine([' ']), ...toLine(['See changes'], { url })];
-  return [
-    toLine([heading], { styles: ['bold'] }),
-    ...sentences.map((each, index) => [...toLine(each), ...(index === sentences.length - 1 ? link : [])]),
-  ];
-}
 
 /** Leaves out the fields, which each surface lays out in its own way. */
 export function reviewLines({ note = '', noteLabel = 'Note', remarks }: Review): readonly Line[] {

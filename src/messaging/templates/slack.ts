@@ -8,6 +8,7 @@ import type { People } from '../../site/people/core/model';
 import { context, mrkdwn, nameOfSubject, personIn, plain, slackDate } from '../blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../blocks/limits';
 import { type MessageDraft, renderMessage, shareOf } from '../blocks/render';
+import { changeLines, changePhrases, MAX_CHANGE_CHARS } from './changes';
 import { type ComposedMessage, compose, type MessageContent, type ReaderContext } from './content';
 import { type Line, partsOf } from './fill';
 import { formatPhrase, joinPhrases, nameIn, type Phrase, phrase, plainFormat } from './phrase';
@@ -15,7 +16,6 @@ import { lengthOf, richTextOf, sectionOf } from './rich-text';
 
 /** Slack refuses messages of more than about 12,000 characters. A message has a list or details, not both. */
 const MAX_CHARS = {
-  changed: 3_000,
   body: 3_000,
   excerpt: 1_000,
   review: 5_000,
@@ -69,7 +69,7 @@ function spokenLines(
   const values = fields.map(({ label, value }) => phrase`${label}: ${value}`);
   return [
     headline,
-    ...[...changed, ...body].map(partsOf),
+    ...inOrder(changed, changePhrases(changed.sections), body.map(partsOf)),
     ...review.map(partsOf),
     [excerpt],
     ...values,
@@ -81,6 +81,9 @@ function spokenLines(
     .filter((each) => each !== '');
 }
 
+const inOrder = <T>({ isFirst }: ComposedMessage['changed'], changes: readonly T[], body: readonly T[]): T[] =>
+  isFirst ? [...changes, ...body] : [...body, ...changes];
+
 const unstyled = (parts: Phrase): Line => parts.map((part) => ({ part }));
 
 function bodyElements(
@@ -88,8 +91,11 @@ function bodyElements(
   { people, row }: ReaderContext,
 ): RichTextBlock['elements'] {
   const all: RichTextBlock['elements'] = [
-    ...richTextOf(changed, people, MAX_CHARS.changed),
-    ...richTextOf(body, people, MAX_CHARS.body),
+    ...inOrder(
+      changed,
+      richTextOf(changeLines(changed.sections, people), people, MAX_CHANGE_CHARS),
+      richTextOf(body, people, MAX_CHARS.body),
+    ),
     ...richTextOf(review, people, MAX_CHARS.review),
     {
       ...sectionOf(unstyled([excerpt]), people, row.outside ? MAX_QUOTE_CHARS : MAX_CHARS.excerpt),

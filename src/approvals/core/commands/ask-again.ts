@@ -34,7 +34,10 @@ export function askAgain(
   const changed = { ...changeEvent('ask-again', seen, changes), turns: turns.length === 0 ? undefined : turns };
   const rest = {
     ...withRoundFields(before),
-    askedAgain: changes.length === 0 ? before.askedAgain : { at, changes, fromVersion: approval.basis.version },
+    askedAgain:
+      changes.length === 0
+        ? before.askedAgain
+        : { at, changes, from: approval.basis.digest, fromVersion: approval.basis.version },
     // A note becomes obsolete once someone decides in its step.
     replies: before.replies?.filter(({ step }) => !approval.steps[step]?.approvers.some(({ decision }) => decision)),
   };

@@ -4,6 +4,7 @@ import { isFileReplaced } from '../../../site/subjects/core/changes';
 import type { ContentChange, Fingerprint } from '../../../site/subjects/core/model';
 import { lastComparedVersion } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { withQuotes } from '../content/baselines';
 import { withOutdated } from '../content/outdated';
 import { editsIn, withWritten } from '../content/own-writes';
 import type { Approval } from '../model';
@@ -18,7 +19,7 @@ export function observe(
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const current = withWritten(approval, command.seen, command.written ?? []);
-  const result = observeContent(current, command, at);
+  const result = observeContent({ ...current, baselines: command.baselines ?? current.baselines }, command, at);
   if (result.ok) return ok({ ...result.value, next: { ...result.value.next, changedFrom: sequence } });
   return current === approval ? (noteVersion(approval, command) ?? result) : ok({ next: current, events: [] });
 }
@@ -46,7 +47,7 @@ function observeContent(
   const isIgnored = minor && ignoreMinorEdits && !isFileReplaced(approval.basis, seen);
   if (!isWatching(approval)) return err('unchanged');
 
-  const observation = { seen, changes: editsIn(approval, seen), at };
+  const observation = { seen, changes: withQuotes(approval, seen, editsIn(approval, seen)), at };
   // An undo can reopen an approval whose content changed while it was closed.
   if (isIgnored && !(asksAgain(approval) && approval.outdatedAt !== undefined)) return err('unchanged');
   if (observation.changes.length === 0) return contentRestored(approval, seen, at);
@@ -66,9 +67,13 @@ const asksAgain = (approval: Approval): boolean =>
   approval.status === 'pending' && approval.terms.changes.onChange === 'ask-again' && !isReturned(approval);
 
 /** Baton takes its label off an outdated approval's subject, which changes the digest but is not another edit. */
-const isKnown = ({ changed, status }: Approval, { seen, changes }: ObservedContent): boolean =>
-  seen.digest === changed?.digest ||
-  (status !== 'pending' && seen.version === changed?.version && isSame(changes, changed?.changes ?? []));
+function isKnown({ changed, status, terms }: Approval, { seen, changes }: ObservedContent): boolean {
+  if (seen.digest === changed?.digest) return true;
+  if (changed === undefined || status === 'pending' || seen.version !== changed.version) return false;
+  return changed.content
+    ? editsIn({ basis: changed.content, terms }, seen).length === 0
+    : isSame(changes, changed.changes);
+}
 
 const isSame = (one: readonly ContentChange[], other: readonly ContentChange[]): boolean =>
   one.length === other.length && one.every(({ part, after }, n) => part === other[n]?.part && after === other[n].after);
@@ -103,5 +108,5 @@ function recordChange(approval: Approval, observation: ObservedContent, meaning:
 
 const withChange = <A extends Approval>(approval: A, { seen, changes, at }: ObservedContent): A => ({
   ...approval,
-  changed: { at, digest: seen.digest, version: seen.version, changes },
+  changed: { at, digest: seen.digest, version: seen.version, changes, content: seen },
 });

@@ -4,6 +4,7 @@ import type { Fingerprint } from '../../../site/subjects/core/model';
 import { currentContent, hasConsentToOtherContent } from '../approval';
 import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { withQuotes } from '../content/baselines';
 import { editsIn } from '../content/own-writes';
 import { withEdit } from '../content/seen';
 import type { ApprovalEvent } from '../event';
@@ -26,10 +27,17 @@ import { withoutExcluded } from './merge-approvers';
  * all steps start over.
  */
 export function resubmit(
-  approval: PendingApproval,
-  { by, step: index, seen, comment: typed = '' }: Extract<ApprovalCommand, { type: 'resubmit' }>,
+  stored: PendingApproval,
+  {
+    by,
+    step: index,
+    seen,
+    baselines = stored.baselines,
+    comment: typed = '',
+  }: Extract<ApprovalCommand, { type: 'resubmit' }>,
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
+  const approval = { ...stored, baselines };
   const step = approval.steps[index];
   if (!may(approval, by, 'resubmit')) return err('not-the-requester');
   if (step?.status !== 'returned') return err('unchanged');
@@ -44,8 +52,9 @@ export function resubmit(
   };
   // Edits that the policy ignored are not recorded until the step is resubmitted.
   const changedFrom = seen.digest === currentContent(approval).digest ? approval.changedFrom : sequence;
+  const changes = withQuotes(approval, seen, changesBetween(approval.basis, seen));
   if (mustStartOver(approval, index, seen)) {
-    const again = askAgain(approval, { seen, changes: changesBetween(approval.basis, seen), at }, 'now');
+    const again = askAgain(approval, { seen, changes, at }, 'now');
     const after = reevaluateSteps(again, { at, by: SYSTEM });
     return ok({
       next: { ...after.next, changedFrom, replies: withReply(after.next) },
@@ -54,8 +63,10 @@ export function resubmit(
   }
 
   const { changed: _, outdatedAt: __, ...rest } = withRoundFields(approval);
-  const changes = changesBetween(approval.basis, seen);
-  const askedAgain = changes.length === 0 ? undefined : { at, changes, fromVersion: approval.basis.version };
+  const askedAgain =
+    changes.length === 0
+      ? undefined
+      : { at, changes, from: approval.basis.digest, fromVersion: approval.basis.version };
   const asked = askNow({ ...step, approvers: withoutExcluded(approval, step, at) }, at);
   const resubmitted = { ...rest, askedAgain, changedFrom, basis: seen, replies: withReply(approval) };
   // This is where the other steps pick up edits that the policy ignored.

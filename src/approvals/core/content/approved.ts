@@ -41,11 +41,15 @@ function valuesOf(approval: Approval, watched: readonly Value[]): readonly Value
 }
 
 function watchedValues({ basis, changed }: Approval): readonly Value[] {
-  const atBasis = Object.entries(basis.parts).map(([part, { name, excerpt }]) => ({ part, name, text: excerpt }));
-  return [...(changed?.changes ?? []).map(afterEdit), ...atBasis];
+  const values = Object.entries((changed?.content ?? basis).parts).map(([part, { name, excerpt }]) => ({
+    part,
+    name,
+    text: excerpt,
+  }));
+  return [...(changed?.changes ?? []).filter(({ part }) => !changed?.content?.parts[part]).map(afterEdit), ...values];
 }
 
-/** If a long text was edited while the approval was pending, the record stores only the changed passage. */
+/** If a long text was edited while the approval was pending, an older record has only the changed passage. */
 function afterEdit({ part, name, after, extent }: ContentChange): Value {
   if (extent === undefined || extent === 'structure') return { part, name, text: after };
   return { part, name, text: after === '' ? '…' : `… ${after} …` };

@@ -133,6 +133,15 @@ export const fieldChanges = (before: readonly FieldValue[], after: readonly Fiel
 const followsOutcome = ({ onApproved }: Terms, part: string): boolean =>
   STATUS_FIELDS.includes(part) || onApproved.some((effect) => effect.type === 'set-field' && effect.field === part);
 
+/** The shown values that were approved, without those that the outcome is expected to change. */
+export function approvedFields(approval: Approval): readonly FieldValue[] {
+  const { fields, terms } = approval;
+  const hasOwnLabels = terms.onApproved.some(({ type }) => type === 'add-label');
+  return (fields?.atClose ?? currentFields(approval)).filter(
+    ({ part }) => !followsOutcome(terms, part) && !(hasOwnLabels && part === 'labels'),
+  );
+}
+
 const addsLabel = ({ onApproved }: Terms, label: string): boolean =>
   onApproved.some((effect) => effect.type === 'add-label' && isSameName(effect.label, label));
 

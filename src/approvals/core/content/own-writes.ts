@@ -41,7 +41,10 @@ export function withWritten<A extends Approval>(approval: A, seen: Fingerprint, 
  * The definition's own labels are added and removed as the verdict changes, even while another approval in the line is
  * open.
  */
-export function editsIn({ basis, terms }: Approval, seen: Fingerprint): readonly ContentChange[] {
+export function editsIn(
+  { basis, terms }: Pick<Approval, 'basis' | 'terms'>,
+  seen: Fingerprint,
+): readonly ContentChange[] {
   const own = terms.onApproved.flatMap((effect) => (effect.type === 'add-label' ? [effect.label] : []));
   return changesBetween(withoutLabels(basis, own), withoutLabels(seen, own));
 }

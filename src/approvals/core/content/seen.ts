@@ -1,10 +1,10 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
-import { combineChanges } from '../../../site/subjects/core/changes';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, DecisionSurface, Step } from '../model';
 import { currentApprovers, isUndecided } from '../steps/steps';
+import { baselineBetween, digestIn } from './baselines';
 import { detailFields, fieldsRevision } from './fields';
 
 type Edit = NonNullable<Approval['edits']>[number];
@@ -94,13 +94,22 @@ export function changesSince(approval: Approval, seen: string): readonly Content
   const { edits = [], changed } = approval;
   if (edits.length === 0 || seen === seenOf(approval)) return changed?.changes ?? [];
   const first = edits.findLastIndex(({ from }) => from === seen);
-  return mergeByPart(edits.slice(Math.max(0, first)).flatMap(({ changes }) => changes));
+  const merged = mergeByPart(edits.slice(Math.max(0, first)).flatMap(({ changes }) => changes));
+  const from = digestIn(seen);
+  const watched = from === currentContent(approval).digest ? [] : baselineBetween(approval, from)?.changes;
+  if (watched === undefined) return merged;
+  return [...watched, ...merged.filter(({ part, extent }) => !extent && !watched.some((each) => each.part === part))];
 }
 
-/** One change for each part, from its first value to its last. */
+/** One change for each part, from its first value to its last. Of a long text, it has the last quote. */
 function mergeByPart(changes: readonly ContentChange[]): readonly ContentChange[] {
   const byPart = new Map<string, ContentChange>();
-  for (const each of changes) byPart.set(each.part, combineChanges(byPart.get(each.part) ?? each, each));
+  for (const each of changes) {
+    const first = byPart.get(each.part) ?? each;
+    const isWhole = first.extent === undefined && each.extent === undefined;
+    if (isWhole || first === each) byPart.set(each.part, { ...each, before: first.before });
+    else if (each.extent !== 'structure') byPart.set(each.part, { ...each, extent: 'passages' });
+  }
   // Identical quotes mean that the part was restored, unless the change isn't visible in a quote.
   const visible = [...byPart.values()].filter(
     ({ before, after, extent }) => before !== after || extent === 'structure' || after.endsWith('…'),
@@ -111,6 +120,8 @@ function mergeByPart(changes: readonly ContentChange[]): readonly ContentChange[
 /** How the content differs from what a person was asked about. The versions are page versions. */
 export type ChangesSinceRequest = {
   readonly changes: readonly ContentChange[];
+  /** The digest of the earlier content. */
+  readonly from?: string;
   readonly fromVersion?: number;
   readonly version?: number;
 };
@@ -135,5 +146,10 @@ export function changedSinceAsked(
   const [first] = asked.sort((one, other) => position(one) - position(other));
   if (first === undefined) return undefined;
   const { fromVersion } = edits[Math.max(0, position(first))] ?? {};
-  return { changes: changesSince(approval, first), fromVersion, version: currentContent(approval).version };
+  return {
+    changes: changesSince(approval, first),
+    from: digestIn(first),
+    fromVersion,
+    version: currentContent(approval).version,
+  };
 }

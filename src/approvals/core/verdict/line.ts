@@ -2,6 +2,7 @@ import { currentContent, isDeleted, isSameContent } from '../approval';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { Approval } from '../model';
+import { voidBaselinesOf } from './earlier-approvals';
 import { newestFirst } from './order';
 import { AS_RECORDED, endedByRejecting, holdsIn, lineIn, overrulerOf, successorsOf, verdictOf } from './verdict';
 
@@ -13,7 +14,7 @@ export type Listing = NonNullable<Approval['listing']>;
  */
 export function placesInLine(
   onSubject: readonly Approval[],
-): (approval: Approval) => Pick<Listing, 'replacedBy' | 'earlier' | 'setAside' | 'ends'> {
+): (approval: Approval) => Pick<Listing, 'replacedBy' | 'earlier' | 'setAside' | 'ends' | 'voidBaselines'> {
   const present = onSubject.toSorted(newestFirst);
   const successors = new Map(present.map((each) => [each.id, listedInsteadOf(each, present)]));
 
@@ -28,6 +29,7 @@ export function placesInLine(
       replacedBy,
       setAside: setAsideReasonOf(approval, present),
       ends: rejectionImpactOf(approval, present),
+      voidBaselines: voidBaselinesOf(approval, present),
       earlier: earlier?.status === 'approved' ? { id: earlier.id, validUntil: earlier.validUntil } : undefined,
     };
   };
@@ -75,7 +77,7 @@ export function isRetracted(approval: Approval, onSubject: readonly Approval[]):
 /** Whether the stored listings of a subject's approvals are out of date. */
 export function isListedWrongly(onSubject: readonly Approval[]): boolean {
   const placeOf = placesInLine(onSubject);
-  const textOf = ({ replacedBy, earlier, setAside, ends }: Listing = {}) =>
-    [replacedBy, earlier?.id, setAside, ends?.id, ends?.count].join();
+  const textOf = ({ replacedBy, earlier, setAside, ends, voidBaselines }: Listing = {}) =>
+    [replacedBy, earlier?.id, setAside, ends?.id, ends?.count, voidBaselines].join();
   return onSubject.some((each) => textOf(placeOf(each)) !== textOf(each.listing));
 }

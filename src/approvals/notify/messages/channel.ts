@@ -1,4 +1,5 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
+import { headingOnly } from '../../../messaging/core/change-section';
 import type { Audience } from '../../../messaging/core/model';
 import type { Phrase } from '../../../messaging/templates/phrase';
 import type { Step } from '../../core/model';
@@ -9,7 +10,7 @@ import { changeForAll } from '../words/changed';
 import { type ApprovalMessage, listOf, type MessageSource, say, stepFacts } from './message';
 import { stepResult } from './outcome';
 import { closureNotes, decisionsSoFar, overdueNotes, sharedState } from './request';
-import { cardIn, toChanged } from './review';
+import { cardIn } from './review';
 
 /** The limit for delegates, and for approvers outside the channel. Those left out get a direct message. */
 const MAX_NAMED = 10;
@@ -25,7 +26,7 @@ export function channelMessage(source: MessageSource, step: Step): ApprovalMessa
   return {
     details: row.round < roundOf(step) ? [] : decisionsSoFar(source, step),
     ...message,
-    changed: change && toChanged(change),
+    changed: change && { sections: [headingOnly(change)], isFirst: true },
     page: cardIn(source),
     facts: stepFacts(source),
     offers: message.offers && { ...message.offers, isChanged: change?.isSinceAsked },

@@ -1,8 +1,9 @@
 import type { Instant } from '../../../base/shared/brand';
-import { type ContentChange, EXCERPT_CHARS, isTreeScheme } from '../../../site/subjects/core/model';
+import { EXCERPT_CHARS, isTreeScheme } from '../../../site/subjects/core/model';
 import { peopleIn, withoutNames } from '../../../site/subjects/core/person-token';
 import type { FieldNames } from '../../../site/subjects/reading/field-names';
 import type { Approval } from '../../core/model';
+import type { CardChanges } from '../card';
 
 const TEXTS = ['description', 'body'];
 const TITLES = ['summary', 'title'];
@@ -35,17 +36,17 @@ export const needsFieldNames = ({ status, basis }: Approval): boolean =>
 
 /**
  * The first lines of the content under approval, without parts that may have changed since Baton read them.
- * `quoted` are the changes that the message shows instead.
+ * A card's changes take the place of the text.
  */
 export function excerptOf(
   { basis, changed, terms, startedAt, fields: shown }: Approval,
   askedAt: Instant = startedAt,
   names: FieldNames = {},
-  quoted: readonly ContentChange[] = [],
+  { change, sections = [] }: CardChanges = {},
 ): string {
   if (terms.changes.onChange === 'ignore' && askedAt - startedAt > FRESH_MS) return '';
   const linesOf = (part: string): readonly string[] => {
-    const text = [...(changed?.changes ?? []), ...quoted].some((each) => each.part === part)
+    const text = [...(changed?.changes ?? []), ...(change?.changes ?? [])].some((each) => each.part === part)
       ? ''
       : (basis.parts[part]?.excerpt ?? '');
     const whole = [...text].length < EXCERPT_CHARS ? text : `${text.replace(/\s+\S{0,30}$|…$/, '')}…`;
@@ -60,5 +61,6 @@ export function excerptOf(
     const value = linesOf(part).join(', ');
     return value === '' || peopleIn(value).length > 0 ? [] : [`${name}: ${value}`];
   });
-  return [...TEXTS.flatMap(linesOf).map(withoutNames), ...fields.slice(0, MAX_FIELDS)].join('\n');
+  const texts = sections.some(({ passages }) => passages.length > 0) ? [] : TEXTS;
+  return [...texts.flatMap(linesOf).map(withoutNames), ...fields.slice(0, MAX_FIELDS)].join('\n');
 }

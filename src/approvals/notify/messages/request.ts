@@ -26,7 +26,7 @@ import {
   stepFacts,
 } from './message';
 import { changedSinceNotes, outcomeInRequest, stepResult } from './outcome';
-import { toChanged, toReview } from './review';
+import { toReview } from './review';
 
 /** A request or reminder to one person, showing the current state. It offers only actions that its reader may take. */
 export function requestMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
@@ -107,12 +107,12 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
   const card = cardOf(approval, { id: reader, seat, outside: source.row.outside, comments: source.remarks });
   const { change, formerHolder } = card;
   const message = question(source, seat, reader, card);
-  const excerpt = excerptOf(approval, source.row.createdAt, source.fieldNames, change?.changes);
+  const excerpt = excerptOf(approval, source.row.createdAt, source.fieldNames, card);
   const others = source.isEmail ? [] : alsoAsked(source, step);
   const isRequesterKnown = !isPersonalFor(approval, reader) || message.template.body.includes('{{requester}}');
   return {
     ...message,
-    changed: change && toChanged(change),
+    changed: { sections: card.sections, isFirst: change !== undefined },
     notes: [
       ...overdueNotes(source),
       ...(message.notes ?? []),

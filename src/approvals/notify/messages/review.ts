@@ -1,11 +1,10 @@
 import type { Notification } from '../../../messaging/core/model';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
-import type { Review, SubjectChangeNote } from '../../../messaging/templates/review';
+import type { Review } from '../../../messaging/templates/review';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import type { Approval } from '../../core/model';
 import { remarkSequences } from '../../core/steps/last-round';
 import { type ApprovalCard, cardOf } from '../card';
-import { changeSentences, type ShownChange } from '../words/changed';
 import type { MessageSource } from './message';
 
 /** Whether this reader's request may quote an earlier comment or a note, which have to be loaded first. */
@@ -20,12 +19,6 @@ export const toReview = ({ note, noteLabel, remarks, fields }: ApprovalCard): Re
   noteLabel,
   remarks,
   fields: fields.map(({ name, text }) => ({ label: [name], value: splitAtPeople(text) })),
-});
-
-export const toChanged = (change: ShownChange): SubjectChangeNote => ({
-  heading: change.heading,
-  sentences: changeSentences(change).map(splitAtPeople),
-  url: change.url,
 });
 
 /** The card for a message that asks its reader for nothing. A message that hides its subject has none. */

@@ -1,12 +1,13 @@
 import type { KnownBlock } from '@slack/types';
 import type { AccountId } from '../../../base/shared/brand';
-import { escapeUrl, mrkdwn, plain, section } from '../../../messaging/blocks/elements';
+import { plain } from '../../../messaging/blocks/elements';
 import { LIMITS } from '../../../messaging/blocks/limits';
-import { nameIn } from '../../../messaging/templates/phrase';
+import type { ChangeSection } from '../../../messaging/core/change-section';
+import { changePhrases } from '../../../messaging/templates/changes';
+import { accountsNamed, nameIn } from '../../../messaging/templates/phrase';
 import type { People } from '../../../site/people/core/model';
 import { peopleIn, withNames } from '../../../site/subjects/core/person-token';
 import type { Approval, FieldValue } from '../../core/model';
-import { changeSentences, headingWithVersion, type ShownChange } from '../words/changed';
 import { fieldLines, missingNote } from '../words/conditions';
 
 export const namedInFields = (approval: Approval): readonly AccountId[] => fieldLines(approval).flatMap(peopleIn);
@@ -18,15 +19,5 @@ export function fieldBlocks(approval: Approval, people: People, earlier?: readon
   return text === '' ? [] : [{ type: 'section', text: plain(text, LIMITS.sectionText) }];
 }
 
-export const namedInChange = (change: ShownChange | undefined): readonly AccountId[] =>
-  change === undefined ? [] : changeSentences(change).flatMap(peopleIn);
-
-export function changeBlocks(change: ShownChange | undefined, people: People): KnownBlock[] {
-  if (change === undefined) return [];
-  const link = change.url === undefined ? '' : ` · <${escapeUrl(change.url)}|See changes>`;
-  const text = withNames(changeSentences(change).join('\n'), (id) => nameIn(people, id));
-  return [
-    { type: 'section', text: mrkdwn(`*${headingWithVersion(change)}*${link}`) },
-    ...(text === '' ? [] : [section(text)]),
-  ];
-}
+export const namedInChanges = (sections: readonly ChangeSection[]): readonly AccountId[] =>
+  accountsNamed(changePhrases(sections).flat());

@@ -18,6 +18,8 @@ export type ShownChange = {
   readonly heading: string;
   /** Empty for a reader who may only learn that there was a change. */
   readonly changes: readonly ContentChange[];
+  /** The digest of the earlier content, if the watched content differs from it. */
+  readonly from?: string;
   /** Confluence's comparison of the two versions of a page. */
   readonly url?: string;
   readonly version?: number;
@@ -54,6 +56,7 @@ export function changeFor(
   return {
     heading: since ? SINCE_ASKED : otherHeading(approver),
     changes,
+    from: [since?.from, other?.from].find((each) => each !== undefined && each !== digest),
     url: isOutsider || changes.length === 0 ? undefined : changesUrl(subject, from, version),
     version,
     isSinceAsked: since !== undefined,
@@ -72,10 +75,10 @@ const isWatchedChange = ({ changed }: Approval, part: string): boolean =>
 function otherChanges(approval: Approval, { askedAbout, round }: Approver): ChangesSinceRequest | undefined {
   const { terms, basis, changed, askedAgain } = approval;
   if (askedAbout !== undefined && terms.changes.onChange !== 'ignore') return undefined;
-  if (changed !== undefined) return { changes: changed.changes, fromVersion: basis.version };
+  if (changed !== undefined) return { changes: changed.changes, from: basis.digest, fromVersion: basis.version };
   if (round === 0) return undefined;
   const changes = askedAbout === undefined ? changesSinceLastRound(approval) : (askedAgain?.changes ?? []);
-  return { changes, fromVersion: askedAgain?.fromVersion };
+  return { changes, from: askedAgain?.from, fromVersion: askedAgain?.fromVersion };
 }
 
 /** For a message that many people read. It says only that there was a change. */
@@ -88,7 +91,7 @@ export function changeForAll(approval: Approval, index: number): ShownChange | u
 const MAX_QUOTED = 3;
 
 /** One sentence for each change. People appear as tokens. */
-export function changeSentences({ changes }: ShownChange): readonly string[] {
+export function changeSentences({ changes }: Pick<ShownChange, 'changes'>): readonly string[] {
   const others = changes.slice(MAX_QUOTED).map(partName);
   return [
     ...changes.slice(0, MAX_QUOTED).map(briefChangeText),

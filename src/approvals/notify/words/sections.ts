@@ -1,17 +1,184 @@
-import type { Instant, PersonId } from '../../../base/shared/brand';
-import type { Passage } from '../../../site/subjects/core/document';
+import type { PersonId } from '../../../base/shared/brand';
+import { list } from '../../../base/shared/format';
+import { type ChangeSection, headingOnly } from '../../../messaging/core/change-section';
+import { briefChangeText, partName } from '../../../site/subjects/core/change-text';
+import { plainPassage, topLines } from '../../../site/subjects/core/changed-lines';
+import type { ChangedLine, Passage } from '../../../site/subjects/core/document';
+import type { ContentChange } from '../../../site/subjects/core/model';
+import { watchedParts } from '../../../site/subjects/core/watched';
+import { currentContent } from '../../core/approval';
+import { approvedBaselineFor, type Baseline, baselineBetween } from '../../core/content/baselines';
+import { currentFields, fieldChanges } from '../../core/content/fields';
+import { changesUrl } from '../../core/content/page-versions';
+import type { Approval } from '../../core/model';
+import { changeSentences, headingWithVersion, type ShownChange } from './changed';
 
-/** What changed since one baseline, in the order in which surfaces show it. People appear as tokens. */
-export type ChangeSection = {
-  readonly heading: string;
-  /** For "Approved by Cleo Dale on Mar 3". `by` is empty if a deadline approved. */
-  readonly approved?: { readonly by: readonly PersonId[]; readonly at: Instant };
-  /** Confluence's comparison of the two versions. */
-  readonly url?: string;
-  /** One for each short field. */
-  readonly sentences: readonly string[];
-  readonly passages: readonly Passage[];
-  /** Such as "and 3 more changes", or that Baton can't show what changed. */
-  readonly notes: readonly string[];
-  readonly isUnchanged?: boolean;
+export type { ChangeSection };
+
+const GAPS = {
+  unknown: 'Baton can’t show what changed. Read the whole text.',
+  'too-much': 'Too much changed to list. Read the whole text.',
 };
+
+/** The changes since one baseline, before two baselines share their room. */
+export type Comparison = Pick<ChangeSection, 'heading' | 'approved' | 'url' | 'isUnchanged' | 'passages' | 'notes'> & {
+  /** Of the short fields. */
+  readonly changes: readonly ContentChange[];
+  readonly lines: readonly ChangedLine[];
+  /** The number of lines that the record doesn't have. */
+  readonly unlisted: number;
+};
+
+/** `passages` is set if the baseline was just compared, and has all of its lines. */
+type Compared = {
+  readonly baseline?: Baseline;
+  readonly passages?: readonly Passage[];
+  readonly version?: number;
+  readonly isOutside?: boolean;
+};
+
+/** A file may belong to an internal comment. */
+export const isShownOutside = ({ terms }: Approval, part: string): boolean =>
+  part !== 'attachment' && watchedParts(terms.changes.parts).includes(part);
+
+/** The sections of a card, from what the record stores. `approval` is the reader's view of it. */
+export function sectionsFor(
+  approval: Approval,
+  change: ShownChange | undefined,
+  { id, isOutside }: { readonly id: PersonId; readonly isOutside?: boolean },
+): readonly ChangeSection[] {
+  if (isOutside) return change?.isSinceAsked ? [headingOnly(change)] : [];
+  const { digest, version } = currentContent(approval);
+  const baseline = approvedBaselineFor(approval, id);
+  const both = withoutRepeats(
+    change && sinceAsked(approval, change, { baseline: baselineBetween(approval, change.from), version }),
+    baseline?.to === digest ? sinceApproved(approval, { baseline, version }) : undefined,
+  );
+  const shown = topLines(both.flatMap(({ lines }) => lines));
+  return both.map(({ changes, lines, unlisted, notes, ...section }) => {
+    const passages = shown.filter((each) => lines.includes(each));
+    const more = unlisted + lines.length - passages.length;
+    const rest = `${passages.length > 0 ? 'and ' : ''}${more} more ${more === 1 ? 'change' : 'changes'}`;
+    return {
+      ...section,
+      sentences: changeSentences({ changes }),
+      passages,
+      notes: more > 0 ? [rest, ...notes] : notes,
+    };
+  });
+}
+
+/** For places that have no small print for the version. */
+export const withVersion = (
+  sections: readonly ChangeSection[],
+  change: ShownChange | undefined,
+): readonly ChangeSection[] =>
+  sections.map((each) => (each.heading === change?.heading ? { ...each, heading: headingWithVersion(change) } : each));
+
+/** Every change, for the dialog and the external page. */
+export function wholeSections(
+  asked: Comparison | undefined,
+  approved: Comparison | undefined,
+): { readonly sections: readonly ChangeSection[]; readonly count: number } {
+  const both = withoutRepeats(asked, approved);
+  return {
+    sections: both.map(({ changes, lines: _, unlisted: __, ...rest }) => ({
+      ...rest,
+      sentences: changes.map(briefChangeText),
+    })),
+    count: both.reduce((sum, { changes, lines }) => sum + changes.length + lines.length, 0),
+  };
+}
+
+export function sinceAsked(approval: Approval, change: ShownChange, compared: Compared): Comparison {
+  const { heading, from } = change;
+  const { baseline, isOutside } = compared;
+  const stored = isOutside ? [] : change.changes;
+  if (baseline !== undefined) {
+    const fields = stored.filter(({ extent }) => extent === undefined);
+    return { heading, ...listed(approval, { ...compared, baseline }, fields) };
+  }
+  // A record without baselines has only its stored sentences.
+  const isLost = approval.baselines !== undefined && from !== undefined && !isOutside;
+  const notes = isLost ? [GAPS.unknown] : [];
+  return {
+    heading,
+    url: isLost ? undefined : change.url,
+    changes: stored,
+    lines: [],
+    passages: [],
+    unlisted: 0,
+    notes,
+  };
+}
+
+export function sinceApproved(approval: Approval, compared: Compared & { baseline: Baseline }): Comparison | undefined {
+  const { baseline, isOutside } = compared;
+  const { approved, content } = baseline;
+  if (approved === undefined) return undefined;
+  const shown = currentFields(approval).filter(({ part }) => approved.fields.some((each) => each.part === part));
+  const fields = fieldChanges(approved.fields, shown);
+  const { notes, ...rest } = listed(approval, compared, isOutside ? [] : fields);
+  const unwatched = unwatchedParts(approval, approved);
+  const isChanged = baseline.changes.length + fields.length > 0;
+  // An approval that ignores edits doesn't notice when "Unchanged" stops being true.
+  if (!isChanged && approval.terms.changes.onChange === 'ignore') return undefined;
+  const isUnchanged = !isChanged && unwatched.length === 0;
+  const since = `since ${content.version === undefined ? 'it' : `version ${content.version}`} was approved`;
+  return {
+    ...rest,
+    heading: isChanged ? `Changed ${since}` : isUnchanged ? `Unchanged ${since}` : 'Approved in part before',
+    approved: isOutside ? undefined : { by: approved.by, others: approved.others, at: approved.at },
+    notes: unwatched.length === 0 ? notes : [...notes, `That approval didn’t cover the ${list(unwatched)}.`],
+    isUnchanged: !isChanged,
+  };
+}
+
+/** The names of the parts that are watched now, and weren't then. */
+function unwatchedParts({ subject, basis, terms }: Approval, { policy }: NonNullable<Baseline['approved']>): string[] {
+  return watchedParts(terms.changes.parts)
+    .filter((part) => (part === 'title' || part === 'body') === (subject.kind === 'page'))
+    .filter((part) => !watchedParts(policy.parts).includes(part))
+    .map((part) => partName({ part, name: basis.parts[part]?.name }));
+}
+
+/** `fields` are changes to the fields that requests show, which need not be watched. */
+function listed(
+  approval: Approval,
+  { baseline, passages, version, isOutside }: Compared & { baseline: Baseline },
+  fields: readonly ContentChange[],
+): Omit<Comparison, 'heading'> {
+  const { content, changes, texts, lines, count, gap, isVerified } = baseline;
+  const short = changes.filter(({ part }) => !texts.includes(part) && (!isOutside || isShownOutside(approval, part)));
+  return {
+    url: isVerified && !isOutside ? changesUrl(approval.subject, content.version, version) : undefined,
+    changes: [...short, ...fields.filter(({ part }) => !changes.some((each) => each.part === part))],
+    lines,
+    passages: passages ?? [],
+    unlisted: passages ? 0 : count - lines.length,
+    notes: gap ? [GAPS[gap]] : [],
+  };
+}
+
+/** A change since the reader was asked isn't listed again under the approval. */
+function withoutRepeats(asked: Comparison | undefined, approved: Comparison | undefined): readonly Comparison[] {
+  if (asked === undefined || approved === undefined) return [asked ?? approved ?? []].flat();
+  const lines = without(approved.lines, asked.lines, plainPassage);
+  const changes = without(approved.changes, asked.changes, briefChangeText);
+  const isSame = lines.length + changes.length === 0 && approved.unlisted === asked.unlisted;
+  const hasChanges = approved.lines.length + approved.changes.length > 0;
+  const rest = isSame && hasChanges ? { unlisted: 0, notes: ['See the changes above.', ...approved.notes] } : {};
+  const passages = isSame ? [] : without(approved.passages, asked.passages, plainPassage);
+  return [asked, { ...approved, lines, changes, passages, ...rest }];
+}
+
+/** Each shown change stands for one repeat, because the same edit can be made in several places. */
+function without<T>(all: readonly T[], shown: readonly T[], textOf: (each: T) => string): readonly T[] {
+  const counts = new Map<string, number>();
+  for (const text of shown.map(textOf)) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return all.filter((each) => {
+    const left = counts.get(textOf(each)) ?? 0;
+    counts.set(textOf(each), left - 1);
+    return left <= 0;
+  });
+}

@@ -9,7 +9,6 @@ import { delayText, progressBlock } from '../../blocks/click-progress';
 import {
   actions,
   context,
-  escapeUrl,
   header,
   label,
   mrkdwn,
@@ -24,6 +23,7 @@ import { clip, escapeMrkdwn, LIMITS } from '../../blocks/limits';
 import type { SlackBehavior } from '../../core/delivery';
 import { EMPTY_INBOX_TEXT, type Inbox, type OpenItem, type OpenTask, type Overview } from '../../core/inbox';
 import type { Preferences } from '../../core/quiet';
+import { changeBlocks } from '../../templates/changes';
 import type { RequiredTrust } from '../clicks/senders';
 import { availabilityText, ruleText } from './away-words';
 import { digestText } from './digest';
@@ -79,7 +79,7 @@ function personBlocks(content: LinkedContent): KnownBlock[] {
     ...(content.paused === undefined ? [] : [text(content.paused)]),
     header('Waiting for you'),
     ...(tasks.length === 0 ? [section(EMPTY_INBOX_TEXT)] : []),
-    ...tasks.slice(0, SHOWN_TASKS).flatMap((task) => taskBlocks(task, content)),
+    ...withinRoom(tasks.slice(0, SHOWN_TASKS)).flatMap((task) => taskBlocks(task, content)),
     ...overflowBlocks(SHOWN_TASKS, tasks),
     ...requestBlocks(content),
     ...context([
@@ -90,6 +90,15 @@ function personBlocks(content: LinkedContent): KnownBlock[] {
     ...awayBlocks(content),
     ...settingsBlocks(content),
   ];
+}
+
+/** App Home has room for three blocks per task, and styled text takes a fourth. Changes get it before excerpts. */
+function withinRoom(tasks: readonly OpenTask[]): readonly OpenTask[] {
+  const styled = tasks
+    .flatMap((task) => task.styled ?? [])
+    .sort((one, other) => other.sections.length - one.sections.length)
+    .slice(0, 3 * (SHOWN_TASKS - tasks.length));
+  return tasks.map((task) => ({ ...task, styled: styled.find((each) => each === task.styled) }));
 }
 
 const overflowBlocks = (shown: number, all: readonly unknown[]): KnownBlock[] =>
@@ -103,14 +112,15 @@ const dueFacts = ({ dueAt, dueDay, isOverdue }: OpenTask): ReturnType<typeof mrk
 function taskBlocks(task: OpenTask, content: LinkedContent): KnownBlock[] {
   const { account, people, preferences, behavior, pausedUntil } = content;
   const timeZone = preferences?.timeZone ?? people.get(account)?.timeZone;
-  const { title, requester, progress, inPlaceOf, lines, buttons } = task;
+  const { title, requester, progress, inPlaceOf, styled, buttons } = task;
+  const { lines } = styled ?? task;
   const name = nameOf(task);
   return [
     lines.length === 0
       ? section(name)
       : text([escapeMrkdwn(name, 255), ...lines.map((line) => sentenceIn(people, line))].join('\n')),
+    ...changeBlocks(styled?.sections ?? [], people, styled?.excerpt),
     ...context([
-      ...(task.changesUrl === undefined ? [] : [mrkdwn(`<${escapeUrl(task.changesUrl)}|See changes>`)]),
       plain(title, 150),
       ...(requester === undefined
         ? []

@@ -10,11 +10,11 @@ import {
   type Scheme,
   type SubjectContent,
 } from '../core/model';
-import { PERSON_TOKEN, withoutCutToken } from '../core/person-token';
+import { withoutCutToken } from '../core/person-token';
 import { watchedParts } from '../core/watched';
 import { frozenText } from './frozen-text';
 import { toTree2 } from './ignored-2';
-import { serialize, type Tree, withSingleSpaces } from './tree';
+import { type Element, serialize, type Tree, tagOf, withSingleSpaces } from './tree';
 import { treeText } from './tree-text';
 
 /**
@@ -42,8 +42,6 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
   const digest = digestOf(readings.map(({ part, hash }) => [part, hash]));
   const formerHashOf = (part: string) => hashOfPart(partOf(content, part), policy.ignoreWhitespace);
   const formerDigest = scheme === 'tree-2' ? digestOf(watched.map((part) => [part, formerHashOf(part)])) : digest;
-  // Only long texts count toward the shared size limit.
-  const longParts = Math.max(1, readings.filter(({ text }) => text.length > EXCERPT_CHARS).length);
   const parts = readings.map(({ part, hash, text }): [string, PartFingerprint] => [
     part,
     {
@@ -51,15 +49,17 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
       name: memberOf(content.names, part) || undefined,
       textHash: shortHashOf(text),
       excerpt: excerptOf(text),
-      passages: passagesOf(text, longParts),
+      passages: part === 'labels' ? passagesOf(text) : undefined,
     },
   ]);
+  const body = readings.find(({ part }) => part === 'body');
   return {
     scheme,
     digest,
     formerDigest: formerDigest === digest ? undefined : formerDigest,
     parts: withoutErased(Object.fromEntries(parts), content.erased),
     version: content.version,
+    bodyHash: scheme === 'tree-2' && body ? bodyHashOf(body, content, policy) : undefined,
     files: isTreeScheme(scheme) && watched.includes('body') ? filesOf(content) : undefined,
   };
 }
@@ -73,7 +73,7 @@ function read(
   content: SubjectContent,
   part: string,
   { ignoreWhitespace }: ContentPolicy,
-): { hash: string; text: string } {
+): { hash: string; text: string; kept?: Tree } {
   const { shown, tree } = partOf(content, part);
   // An encoded value also has data that changes by itself, such as the age of a cache.
   const decoded = memberOf(content.encoded, part) === undefined ? tree : [shown];
@@ -90,7 +90,8 @@ function read(
       // A page's text names ignored markup, which must not be quoted in place of a real change.
       const whole = kept !== tree && part === 'body' ? treeText(kept) : shown;
       const text = ignoreWhitespace ? whole.split('\n').map(collapse).filter(Boolean).join('\n') : whole;
-      return { hash: hashOfPart({ shown, tree: kept }, ignoreWhitespace), text };
+      const hash = hashOfPart({ shown, tree: kept }, ignoreWhitespace);
+      return { hash, text, kept };
     }
   }
 }
@@ -116,13 +117,24 @@ const hashOf = (text: string) => createHash('sha256').update(text).digest('base6
 
 const EMPTY_HASH = hashOf('');
 
-function hashOfTree(tree: Tree, ignoreWhitespace: boolean): string {
+function hashOfTree(tree: Tree, ignoreWhitespace: boolean, tag = tagOf): string {
   const hash = createHash('sha256');
-  serialize(tree, ignoreWhitespace, (piece) => hash.update(piece));
+  serialize(tree, ignoreWhitespace, (piece) => hash.update(piece), tag);
   return hash.digest('base64url');
 }
 
-const shortHashOf = (text: string) => hashOf(text).slice(0, PASSAGE_HASH_CHARS);
+const bodyHashOf = (
+  { hash, kept = [] }: ReturnType<typeof read>,
+  { files = {} }: SubjectContent,
+  { ignoreWhitespace }: ContentPolicy,
+): string => (Object.keys(files).length === 0 ? hash : hashOfTree(kept, ignoreWhitespace, tagWithoutVersion));
+
+function tagWithoutVersion(element: Omit<Element, 'children'>): string {
+  const { name, attributes, label = '' } = element;
+  return tagOf(name === 'ri:attachment' ? { name, attributes: { file: attributes['ri:filename'] ?? label } } : element);
+}
+
+export const shortHashOf = (text: string): string => hashOf(text).slice(0, PASSAGE_HASH_CHARS);
 
 const MAX_FILES = 500;
 
@@ -137,23 +149,17 @@ const excerptOf = (text: string) => truncate(text.slice(0, 2 * EXCERPT_CHARS + 1
 
 const MAX_PASSAGES = 1_000;
 const MAX_PASSAGE_CHARS = 200;
-/** The size limit that all long parts share. It is small because every decision rewrites the whole record. */
+/** Small, because every decision rewrites the whole record. */
 const MAX_TOTAL_CHARS = 8_000;
 
-/** Splits a text into sentences, each stored as a short hash and as much text as fits. */
-function passagesOf(text: string, longParts: number): readonly string[] {
-  const sentences = text
-    .split(/(?<=[.!?])\s+|\n+/, 2 * MAX_PASSAGES)
-    .flatMap(splitLongText)
-    .slice(0, Math.floor(MAX_PASSAGES / longParts));
-  const maxChars = Math.floor(MAX_TOTAL_CHARS / longParts / Math.max(1, sentences.length));
-  return sentences.map((each) => `${shortHashOf(each)}${truncate(each, Math.min(maxChars, MAX_PASSAGE_CHARS))}`);
+/** Stores each label, or each piece of a very long one, as a short hash and as much text as fits. */
+function passagesOf(text: string): readonly string[] {
+  const labels = (text.match(PIECE) ?? []).slice(0, MAX_PASSAGES);
+  const maxChars = Math.floor(MAX_TOTAL_CHARS / Math.max(1, labels.length));
+  return labels.map((each) => `${shortHashOf(each)}${truncate(each, maxChars)}`);
 }
 
-const PIECE = new RegExp(`(?:${PERSON_TOKEN.source}|.){1,${MAX_PASSAGE_CHARS}}`, 'gsu');
-
-/** Splits text that has no periods, such as a table, but never inside a person token. */
-const splitLongText = (sentence: string): readonly string[] => sentence.match(PIECE) ?? [];
+const PIECE = new RegExp(`.{1,${MAX_PASSAGE_CHARS}}`, 'gu');
 
 /** Splits by code point, so that no character is cut in half. */
 function truncate(text: string, maxChars: number): string {

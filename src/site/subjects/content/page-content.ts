@@ -8,13 +8,16 @@ import { type Attributes, type Element, walk } from './tree';
 import { createTreeBuilder } from './tree-builder';
 import { treeText } from './tree-text';
 
-export function pageContent(page: ConfluencePage): SubjectContent {
+type FindFile = (name: string) => Attachment | undefined;
+
+/** `findFile` stands in for the page's attachments. */
+export function pageContent(page: ConfluencePage, findFile?: FindFile): SubjectContent {
   const { title, body, version } = page;
   // A minor edit must not excuse an upload, and the checksum can't tell them apart.
   if (page.attachments.length > MAX_ATTACHMENTS)
     return { ...oversizedContent(page, `${MAX_ATTACHMENTS} attachments`), minor: false };
   if (Buffer.byteLength(body) > MAX_PAGE_MB * 1_000_000) return oversizedContent(page, `${MAX_PAGE_MB} MB`);
-  const { tree, files } = withCurrentFiles(page);
+  const { tree, files } = withCurrentFiles(page, findFile);
   return {
     version: version.number,
     minor: version.minor,
@@ -43,14 +46,14 @@ const withoutOwnMacro = (body: string): string =>
  * Adds each embedded file's current version to the tree, because an upload changes what a page shows without changing
  * the page's body or version.
  */
-function withCurrentFiles(page: ConfluencePage) {
+function withCurrentFiles(page: ConfluencePage, findFile?: FindFile) {
   const attachments = new Map(page.attachments.map((each) => [normalizeUnicode(each.name), each]));
   const files = new Map<string, string>();
 
   function attributesOf(element: Element): Attributes {
     if (!isOwnFile(element, page)) return element.attributes;
     const name = normalizeUnicode(element.attributes['ri:filename'] ?? '');
-    const found = attachments.get(name);
+    const found = findFile?.(name) ?? attachments.get(name);
     files.set(name, found === undefined ? '' : `${found.id}:${found.version}`);
     return found === undefined ? element.attributes : withVersion(element.attributes, found);
   }

@@ -66,7 +66,12 @@ export const tagOf = ({ name, attributes }: Pick<Element, 'name' | 'attributes'>
  * Writes the string that is hashed, piece by piece. Texts and tags are encoded as JSON, so that a text can't be mistaken
  * for a tag.
  */
-export function serialize(tree: Tree, ignoreWhitespace: boolean, write: (piece: string) => void): void {
+export function serialize(
+  tree: Tree,
+  ignoreWhitespace: boolean,
+  write: (piece: string) => void,
+  tag: (element: Element) => string = tagOf,
+): void {
   let [text, startsBlock] = ['', true];
   const endText = (endsBlock: boolean) => {
     const kept = ignoreWhitespace ? collapse(text, startsBlock, endsBlock) : text;
@@ -78,7 +83,7 @@ export function serialize(tree: Tree, ignoreWhitespace: boolean, write: (piece: 
     else if (ignoreWhitespace && isLineBreak(visit.element)) text += ' ';
     else {
       endText(!isInline(visit.element.name));
-      write(visit.isEnd ? '/' : tagOf(visit.element));
+      write(visit.isEnd ? '/' : tag(visit.element));
     }
   }
   endText(true);

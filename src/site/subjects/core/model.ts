@@ -126,13 +126,13 @@ export type SubjectWithHistory = {
   readonly owners: readonly AccountId[];
 };
 
-/** `passages` are sentences, each stored as a four-character hash followed by as much text as fits. */
 export type PartFingerprint = {
   readonly hash: string;
   readonly name?: string;
   /** Used to tell whether a change affects the visible text. */
   readonly textHash?: string;
   readonly excerpt: string;
+  /** Only for labels: each is a four-character hash, followed by as much of the label as fits. */
   readonly passages?: readonly string[];
 };
 
@@ -150,6 +150,8 @@ export type Fingerprint = {
   readonly parts: Readonly<Record<string, PartFingerprint>>;
   /** Short hashes of `Content.files`. */
   readonly files?: Readonly<Record<string, string>>;
+  /** The hash of a page's body without the versions of its files, which verifies a read of an earlier version. */
+  readonly bodyHash?: string;
   readonly scheme?: Scheme;
   /** The digest in the scheme `tree-1`, if it differs, for comparing with the subject's older approvals. */
   readonly formerDigest?: string;
@@ -167,7 +169,7 @@ export type ContentChange = {
   readonly after: string;
   /**
    * How much `before` and `after` quote. Undefined: the whole part. `passage`: the only changed passage. `passages`:
-   * the first of several changed passages. `structure`: the change is not visible in the text.
+   * the most important of several. `structure`: the change is not visible in the text.
    */
   readonly extent?: 'passage' | 'passages' | 'structure';
 };

@@ -27,6 +27,8 @@ export const approvalTexts = {
   final: (when: string) => `Can be undone until ${when}`,
   version: (version: number) => `Version ${version}`,
   readVersion: (version: number) => `Read version ${version}`,
+  compare: 'Compare in Confluence',
+  approvedOn: (by: string, time: string) => `${by} on ${time}`,
   seeChanges: 'See changes',
   validUntil: (when: string) => `Valid until ${when}`,
   wasValidUntil: (when: string) => `Was valid until ${when}`,

@@ -1,0 +1,117 @@
+import type { Store } from '../../base/ports';
+import { inParallel } from '../../base/shared/parallel';
+import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
+import { shortLine, topLines } from '../../site/subjects/core/changed-lines';
+import type { Fingerprint, SubjectKey, SubjectState } from '../../site/subjects/core/model';
+import { deleteCopies, storeCopies } from '../../site/subjects/earlier/copies';
+import type { ChangedText, EarlierDeps } from '../../site/subjects/earlier/earlier-content';
+import { currentContent } from '../core/approval';
+import { type Baseline, type BaselineSource, baselinesAfterEdit, knownContents } from '../core/content/baselines';
+import { editsIn } from '../core/content/own-writes';
+import { closingContent } from '../core/content/page-versions';
+import type { Approval } from '../core/model';
+import { earlierApprovals } from '../core/verdict/earlier-approvals';
+import type { StoredApproval } from '../store/store';
+
+type Deps = EarlierDeps & {
+  store: Pick<Store, 'setMany' | 'listPlain' | 'deletePlain'>;
+  storedOn(subject: SubjectKey): Promise<readonly StoredApproval[]>;
+};
+
+/** The subject as it was just read, and its fingerprint in the approval's scheme. */
+export type ReadContent = { readonly state: SubjectState; readonly content: Fingerprint };
+
+/** Most reads find no change, and need no comparison. */
+const loadEarlierContent = () => import('../../site/subjects/earlier/earlier-content');
+
+/** Compares an approval's content with earlier content, so that drawing a request needs no read. */
+export function createBaselines(deps: Deps) {
+  async function atStart(approval: Approval, state: SubjectState): Promise<readonly Baseline[]> {
+    const read = { state, content: approval.basis };
+    const [onSubject] = await Promise.all([deps.storedOn(approval.subject), keepCopies(approval, read)]);
+    const others = onSubject.map((each) => each.state).filter(({ id }) => id !== approval.id);
+    const found = await inParallel(1, earlierApprovals(approval, others), async ({ approval: earlier, approved }) => {
+      const source = await sourceOf(earlier, closingContent(earlier).digest, state);
+      return source ? [(await compare(approval, { ...source, approved }, read)).baseline] : [];
+    });
+    return fitted(found.flat());
+  }
+
+  /** `after` is the approval with the edit applied. One comparison at a time, because each takes much memory. */
+  async function afterEdit(before: Approval, after: Approval, read: ReadContent): Promise<readonly Baseline[]> {
+    await keepCopies(before, read);
+    const found = await inParallel(1, baselinesAfterEdit(before, after), async (wanted) => {
+      const source = typeof wanted === 'string' ? await sourceOf(before, wanted, read.state) : wanted;
+      return source ? [(await compare(before, source, read)).baseline] : [];
+    });
+    return fitted(found.flat());
+  }
+
+  async function keepCopies({ subject }: Approval, { state, content: fingerprint }: ReadContent): Promise<void> {
+    if (subject.kind === 'work-item')
+      await storeCopies(deps.store, subject.id, { content: state.content, fingerprint });
+  }
+
+  /** Finds content that the approval once had. Of some, the record has only the digest and the page's version. */
+  async function sourceOf(
+    approval: Approval,
+    digest: string,
+    state: SubjectState,
+  ): Promise<BaselineSource | undefined> {
+    const known = knownContents(approval).find((each) => each.digest === digest);
+    if (known !== undefined) return { content: known };
+    const version =
+      [currentContent(approval), closingContent(approval)].find((each) => each.digest === digest)?.version ??
+      approval.edits?.find(({ from }) => from.startsWith(digest))?.fromVersion;
+    if (version === undefined) return undefined;
+    const { scheme, formatted } = approval.basis;
+    const earlier = { from: { scheme, formatted, digest, version, parts: {} }, policy: approval.terms.changes };
+    const content = await (await loadEarlierContent()).recoverFingerprint(deps, state, earlier);
+    return content && { content };
+  }
+
+  /** `texts` has every change, of which the baseline keeps five. */
+  async function compare(
+    { terms }: Approval,
+    { content: from, approved }: BaselineSource,
+    { state, content }: ReadContent,
+  ): Promise<{ readonly baseline: Baseline; readonly texts: readonly ChangedText[] }> {
+    const policy = approved?.policy ?? terms.changes;
+    const seen = approved ? fingerprintWithSameScheme(from, state.content, policy) : content;
+    const changes = editsIn({ basis: from, terms }, seen);
+    const { texts, isVerified } =
+      changes.length === 0
+        ? { texts: [], isVerified: false }
+        : await (await loadEarlierContent()).compareWithEarlier(deps, state, { from, policy, changes });
+    const lines = texts.flatMap((each) => (each.gap ? [] : each.lines));
+    const baseline = {
+      content: from,
+      approved,
+      to: content.digest,
+      changes: changes.map((each) => texts.find(({ change }) => change.part === each.part)?.change ?? each),
+      texts: texts.map(({ change }) => change.part),
+      lines: topLines(lines).map(shortLine),
+      count: lines.length,
+      gap: texts.find(({ gap }) => gap)?.gap,
+      isVerified,
+    };
+    return { baseline, texts };
+  }
+
+  /** Deletes the copies of a deleted work item. */
+  async function forget(subject: SubjectKey): Promise<void> {
+    if (subject.kind !== 'work-item') return;
+    const known = (await deps.storedOn(subject)).flatMap(({ state }) => knownContents(state));
+    await deleteCopies(deps.store, subject.id, known);
+  }
+
+  return { atStart, afterEdit, keepCopies, sourceOf, compare, forget };
+}
+
+/** Four baselines of 50 long fields would leave a record too little room for its decisions. */
+const MAX_BYTES = 50_000;
+
+const fitted = (all: readonly Baseline[]): readonly Baseline[] =>
+  all.filter((_, index) => Buffer.byteLength(JSON.stringify(all.slice(0, index + 1))) <= MAX_BYTES);
+
+export type Baselines = ReturnType<typeof createBaselines>;

@@ -1,0 +1,137 @@
+import type { PersonId } from '../../base/shared/brand';
+import { inParallel } from '../../base/shared/parallel';
+import type { ChangeSection } from '../../messaging/core/change-section';
+import { withoutErased } from '../../site/people/core/erasure';
+import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
+import { partName } from '../../site/subjects/core/change-text';
+import type { Block, Document } from '../../site/subjects/core/document';
+import type { SubjectContent, SubjectState } from '../../site/subjects/core/model';
+import { personToken, splitAtPeople } from '../../site/subjects/core/person-token';
+import { watchedParts } from '../../site/subjects/core/watched';
+import { documentOf } from '../../site/subjects/document/document';
+import { isRichText, shownTreeOf } from '../../site/subjects/earlier/copies';
+import { currentContent } from '../core/approval';
+import { approvedBaselineFor, type BaselineSource, knownContents } from '../core/content/baselines';
+import { toSingleLine } from '../core/content/field-text';
+import type { Approval } from '../core/model';
+import type { Seat } from '../core/steps/seat';
+import { changeFor, type ShownChange, SINCE_ASKED } from '../notify/words/changed';
+import { type Comparison, isShownOutside, sinceApproved, sinceAsked, wholeSections } from '../notify/words/sections';
+import type { Baselines, ReadContent } from './baselines';
+
+export type Reader = {
+  readonly id: PersonId;
+  readonly seat?: Seat;
+  /** Set for a reader who can't open the subject. They see changes only from content that they were shown. */
+  readonly outside?: { wasShown(digest: string): Promise<boolean> };
+};
+
+/** Everything that one person reads before deciding. People appear as tokens. */
+export type Reading = {
+  /** Identifies what was read, in the approval's scheme. */
+  readonly digest: string;
+  /** The watched parts, without the title. */
+  readonly text: Document;
+  readonly sections: readonly ChangeSection[];
+  /** The number of changes. */
+  readonly count: number;
+};
+
+/** Compares anew, because a record keeps only five lines of each baseline. The caller checks the reader's access. */
+export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourceOf' | 'compare'> }) {
+  async function read(approval: Approval, state: SubjectState, reader: Reader): Promise<Reading> {
+    const content = fingerprintWithSameScheme(approval.basis, state.content, approval.terms.changes);
+    const asked = await compareAsked(approval, { state, content }, reader);
+    const approved = await compareApproved(approval, { state, content }, reader);
+    return { digest: content.digest, text: textOf(approval, state.content, reader), ...wholeSections(asked, approved) };
+  }
+
+  async function compareAsked(approval: Approval, read: ReadContent, reader: Reader): Promise<Comparison | undefined> {
+    const { outside } = reader;
+    const change = changeIn(approval, read, reader);
+    if (change === undefined) return undefined;
+    const from = outside ? await firstShown(approval, change, read, outside) : change.from;
+    const source = from === undefined ? undefined : await baselines.sourceOf(approval, from, read.state);
+    if (source === undefined && outside && !change.isSinceAsked) return undefined;
+    const compared = source && (await compare(approval, source, read, reader));
+    return sinceAsked(approval, change, { ...compared, version: read.content.version, isOutside: Boolean(outside) });
+  }
+
+  async function compareApproved(
+    approval: Approval,
+    read: ReadContent,
+    reader: Reader,
+  ): Promise<Comparison | undefined> {
+    const { id, outside } = reader;
+    const source = approvedBaselineFor(approval, id);
+    if (source === undefined || (outside && !(await outside.wasShown(source.content.digest)))) return undefined;
+    const compared = await compare(approval, source, read, reader);
+    return sinceApproved(approval, { ...compared, version: read.content.version, isOutside: Boolean(outside) });
+  }
+
+  async function compare(approval: Approval, source: BaselineSource, read: ReadContent, { outside }: Reader) {
+    const { baseline, texts } = await baselines.compare(approval, source, read);
+    const shown = texts.filter(({ change }) => !outside || isShownOutside(approval, change.part));
+    const gap = shown.find((each) => each.gap === 'unknown')?.gap;
+    return {
+      baseline: { ...baseline, gap, lines: shown.flatMap(({ lines }) => lines) },
+      passages: shown.flatMap(({ passages }) => passages),
+    };
+  }
+
+  return { read };
+}
+
+/** Includes an edit that the record doesn't have, such as a minor one. */
+function changeIn(
+  approval: Approval,
+  { content }: ReadContent,
+  { id, seat, outside }: Reader,
+): ShownChange | undefined {
+  const recorded = seat && changeFor(approval, seat, id, outside !== undefined);
+  const { digest } = currentContent(approval);
+  if (seat === undefined || content.digest === digest || approval.terms.changes.onChange === 'ignore') return recorded;
+  return { heading: SINCE_ASKED, changes: [], ...recorded, isSinceAsked: true, from: recorded?.from ?? digest };
+}
+
+/** An outside reader may have first opened their link after some of the edits. */
+async function firstShown(
+  approval: Approval,
+  { from }: ShownChange,
+  { content }: ReadContent,
+  outside: NonNullable<Reader['outside']>,
+): Promise<string | undefined> {
+  const all = new Set([from ?? [], knownContents(approval).map(({ digest }) => digest)].flat());
+  const earlier = [...all].filter((digest) => digest !== content.digest);
+  const shown = await inParallel(earlier.length || 1, earlier, (digest) => outside.wasShown(digest));
+  return earlier[shown.indexOf(true)];
+}
+
+function textOf(approval: Approval, content: SubjectContent, { outside }: Reader): Document {
+  const parts = [...new Set(watchedParts(approval.terms.changes.parts))]
+    .filter((part) => part !== 'title' && part !== 'summary' && Object.hasOwn(content.parts, part))
+    .filter((part) => !outside || isShownOutside(approval, part));
+  const nameOf = (part: string) => content.names?.[part] ?? partName({ part });
+  const short = parts.filter((part) => !isRichText(content, part) && content.parts[part] !== '');
+  const long = parts.filter((part) => isRichText(content, part));
+  const text = [
+    ...short.map((part) => toBlock('text', `${nameOf(part)}: ${toSingleLine(content.parts[part] ?? '')}`)),
+    ...long.flatMap((part) => {
+      const blocks = documentOf(shownTreeOf(content, part));
+      const isNamed = blocks.length > 0 && (long.length > 1 || (part !== 'body' && part !== 'description'));
+      return isNamed ? [{ ...toBlock('heading', nameOf(part)), level: 1 }, ...blocks] : blocks;
+    }),
+  ];
+  return withoutErased(text, content.erased);
+}
+
+function toBlock(kind: Block['kind'], text: string): Block {
+  const runs = splitAtPeople(text)
+    .filter((each) => each !== '')
+    .map((each) =>
+      typeof each === 'string' ? { text: each } : { text: personToken(each.person), is: 'person' as const },
+    );
+  return { kind, cells: [{ runs }] };
+}
+
+export type ReadingService = ReturnType<typeof createReading>;

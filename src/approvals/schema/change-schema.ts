@@ -1,0 +1,61 @@
+import * as z from 'zod/mini';
+import { anyNumber, anyText, optionalLazy, optionalText } from '../../base/ledger/schema-parts';
+import { toApprovalId, toPersonId } from '../../base/shared/brand';
+import { definedTerms } from './definition-contract';
+import { fingerprint } from './fingerprint-schema';
+
+export const change = z.object({
+  part: anyText,
+  name: optionalText,
+  before: anyText,
+  after: anyText,
+  extent: z.optional(z.enum(['passage', 'passages', 'structure'])),
+});
+
+export const fieldValues = z.lazy(() =>
+  z.array(
+    z.object({
+      /** The ID of a field, `project` or `space`. */
+      part: anyText,
+      name: optionalText,
+      /** The value as it is displayed, with one line per entry of a list. Long values are truncated. */
+      text: anyText,
+      ids: z.optional(z.array(anyText)),
+    }),
+  ),
+);
+
+/** Missing in older records, until their content changes. */
+export const baselines = optionalLazy(() => z.array(z.lazy(baseline)));
+
+function baseline() {
+  const people = z.array(z.pipe(anyText, z.transform(toPersonId)));
+  const piece = z.object({ text: anyText, mark: z.optional(z.enum(['removed', 'added'])) });
+  const approved = z.object({
+    id: z.pipe(anyText, z.transform(toApprovalId)),
+    at: anyNumber,
+    /** The first few who approved, and the number of the rest. */
+    by: people,
+    others: anyNumber,
+    /** The approvers of a direct request for whom this is the last content that they approved. */
+    readers: people,
+    policy: definedTerms.shape.changes,
+    fields: fieldValues,
+  });
+  return z.object({
+    content: fingerprint,
+    /** Set if the content is that of an earlier approval. */
+    approved: z.optional(approved),
+    /** The digest of the content that it was compared with. */
+    to: anyText,
+    changes: z.array(change),
+    /** The changed parts that are long texts. `lines` has the five most important of their `count` changes. */
+    texts: z.array(anyText),
+    lines: z.array(z.object({ where: anyText, label: optionalText, pieces: z.array(piece), rank: anyNumber })),
+    count: anyNumber,
+    /** Why the changes of a long text aren't among the lines. */
+    gap: z.optional(z.enum(['unknown', 'too-much'])),
+    /** Whether the page's version still had this content. */
+    isVerified: z.boolean(),
+  });
+}

@@ -1,0 +1,25 @@
+import type { Instant, PersonId } from '../../base/shared/brand';
+import type { Passage } from '../../site/subjects/core/document';
+
+/** What changed since one baseline, in the order in which surfaces show it. People appear as tokens. */
+export type ChangeSection = {
+  readonly heading: string;
+  /** For "Approved by Cleo Dale on Mar 3". `by` is empty if a deadline or a vote approved. */
+  readonly approved?: { readonly by: readonly PersonId[]; readonly others?: number; readonly at: Instant };
+  /** Confluence's comparison of the two versions. */
+  readonly url?: string;
+  /** One for each short field. */
+  readonly sentences: readonly string[];
+  readonly passages: readonly Passage[];
+  /** Such as "and 3 more changes", or that Baton can't show what changed. */
+  readonly notes: readonly string[];
+  readonly isUnchanged?: boolean;
+};
+
+/** For a reader who may only learn that there was a change. */
+export const headingOnly = ({ heading }: Pick<ChangeSection, 'heading'>): ChangeSection => ({
+  heading,
+  sentences: [],
+  passages: [],
+  notes: [],
+});

@@ -1,0 +1,73 @@
+import type { KnownBlock } from '@slack/types';
+import { toPersonId } from '../../base/shared/brand';
+import type { People } from '../../site/people/core/model';
+import { plainPassage } from '../../site/subjects/core/changed-lines';
+import { captionOf, type Passage } from '../../site/subjects/core/document';
+import { splitAtPeople } from '../../site/subjects/core/person-token';
+import type { ChangeSection } from '../core/change-section';
+import type { Line, TextSpan } from './fill';
+import { nameIn, type Phrase, phrase } from './phrase';
+import { richTextOf } from './rich-text';
+
+export const COMPARE_LABEL = 'Compare in Confluence';
+
+export const MAX_CHANGE_CHARS = 5_000;
+
+const STYLES = { removed: 'strike', added: 'bold' } as const;
+
+type Approved = NonNullable<ChangeSection['approved']>;
+
+/** "Approved by Ben, Cleo and 2 others" */
+export function approvedBy({ by, others = 0 }: Approved): readonly (string | { readonly person: string })[] {
+  const rest = others === 0 ? [] : [others === 1 ? '1 other' : `${others} others`];
+  const names = [...by.map((person) => ({ person })), ...rest];
+  const before = (index: number) => (index === 0 ? ' by ' : index === names.length - 1 ? ' and ' : ', ');
+  return ['Approved', ...names.flatMap((name, index) => [before(index), name])];
+}
+
+export const approvedPhrase = (approved: Approved): Phrase =>
+  phrase`${approvedBy(approved)} on ${{ at: approved.at, slackFormat: '{date_short}' }}`;
+
+/** For places without styles or links. */
+export const changePhrases = (sections: readonly ChangeSection[]): readonly Phrase[] =>
+  sections.flatMap(({ heading, approved, sentences, passages, notes }) => [
+    [heading],
+    ...(approved ? [approvedPhrase(approved)] : []),
+    ...[...sentences, ...passages.map(plainPassage), ...notes].map(splitAtPeople),
+  ]);
+
+/** People are named rather than mentioned, because a mention can't be struck out. */
+export function changeLines(sections: readonly ChangeSection[], people: People, isStyled = true): readonly Line[] {
+  const toLine = (text: string | Phrase, formatting: Omit<TextSpan, 'part'> = {}): Line =>
+    (typeof text === 'string' ? splitAtPeople(text) : text).map((part) => ({
+      ...formatting,
+      part: typeof part === 'object' && 'person' in part ? nameIn(people, toPersonId(part.person)) : part,
+    }));
+
+  function quote(passage: Passage): readonly Line[] {
+    if (!isStyled) return [toLine(plainPassage(passage))];
+    const caption = captionOf(passage);
+    return [
+      ...(caption === '' ? [] : [toLine(caption, { block: 'quote', styles: ['italic'] })]),
+      passage.pieces.flatMap(({ text, mark }) => toLine(text, { block: 'quote', styles: mark && [STYLES[mark]] })),
+      [],
+    ];
+  }
+
+  return sections.flatMap(({ heading, approved, url, sentences, passages, notes }, index) => [
+    ...(index === 0 ? [] : [[]]),
+    toLine(heading, { styles: ['bold'] }),
+    ...(approved ? [toLine(approvedPhrase(approved))] : []),
+    ...(url ? [toLine(COMPARE_LABEL, { url })] : []),
+    ...sentences.map((each) => splitAtPeople(each).map((part) => ({ part }))),
+    ...passages.flatMap(quote),
+    ...notes.map((each) => toLine(each)),
+  ]);
+}
+
+/** The changes and the excerpt as one block of a view, or none. */
+export function changeBlocks(sections: readonly ChangeSection[], people: People, excerpt = ''): KnownBlock[] {
+  const lines: Line[] = [...changeLines(sections, people), [], [{ part: excerpt, block: 'quote' }]];
+  const elements = richTextOf(lines, people, MAX_CHANGE_CHARS);
+  return elements.length === 0 ? [] : [{ type: 'rich_text', elements }];
+}

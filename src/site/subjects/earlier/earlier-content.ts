@@ -1,0 +1,112 @@
+import type { Log, Store } from '../../../base/ports';
+import { describeError, PermanentError, TransientError } from '../../../base/shared/errors';
+import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
+import { withoutErased } from '../../people/core/erasure';
+import { ERASED, erasedIn } from '../../people/erased';
+import { fingerprintWithSameScheme, shortHashOf } from '../content/fingerprint';
+import type { Tree } from '../content/tree';
+import type { ChangedLine, Passage } from '../core/document';
+import type { ContentChange, ContentPolicy, Fingerprint, SubjectState } from '../core/model';
+import { compare } from '../document/compare';
+import { documentOf } from '../document/document';
+import { isRichText, loadCopies, shownTreeOf } from './copies';
+
+export type EarlierDeps = {
+  store: Pick<Store, 'getMany'>;
+  log: Log;
+  confluence: Pick<Confluence, 'shownPage' | 'pageAttachments'>;
+};
+
+/** `policy` is the one that `from` was taken with. */
+type Earlier = { readonly from: Fingerprint; readonly policy: ContentPolicy };
+
+/** The words that changed in one long text. */
+export type ChangedText = {
+  /** Quotes the most important change. */
+  readonly change: ContentChange;
+  readonly passages: readonly Passage[];
+  readonly lines: readonly ChangedLine[];
+  /** Why a message can't list the changes. */
+  readonly gap?: 'unknown' | 'too-much';
+};
+
+/** Compares those of the changed parts that are long texts. `isVerified` says that a page's version may be linked. */
+export async function compareWithEarlier(
+  deps: EarlierDeps,
+  state: SubjectState,
+  { changes, ...earlier }: Earlier & { readonly changes: readonly ContentChange[] },
+): Promise<{ readonly texts: readonly ChangedText[]; readonly isVerified: boolean }> {
+  const { subject, content } = state;
+  const parts = changes.map(({ part }) => part);
+  const trees = await unlessFailed(deps, () => earlierTrees(deps, state, earlier, parts));
+  const texts = changes.flatMap((change): ChangedText[] => {
+    const { part } = change;
+    if (!trees?.has(part) && !isRichText(content, part)) return [];
+    const wasEmpty = subject.kind === 'work-item' && earlier.from.parts[part] === undefined;
+    const before = wasEmpty ? [] : trees?.get(part);
+    if (before === undefined)
+      return [{ change: withoutPartialQuote(change, earlier.from, state), passages: [], lines: [], gap: 'unknown' }];
+    return [changedText(change, before, shownTreeOf(content, part))];
+  });
+  return { texts: await masked(deps, texts), isVerified: subject.kind === 'page' && trees !== undefined };
+}
+
+function changedText(change: ContentChange, before: Tree, after: Tree): ChangedText {
+  const { part, name } = change;
+  const { passages, lines, quote = change, isTooMuch } = compare(documentOf(before), documentOf(after), name);
+  return {
+    change: quote.extent === 'structure' ? { ...change, extent: 'structure' } : { part, name, ...quote },
+    passages,
+    lines,
+    gap: isTooMuch ? 'too-much' : undefined,
+  };
+}
+
+/** The whole fingerprint of a page's version, of which `from` has only the digest. */
+export async function recoverFingerprint(
+  deps: EarlierDeps,
+  state: SubjectState,
+  earlier: Earlier,
+): Promise<Fingerprint | undefined> {
+  const { readVersion } = await import('./page-version');
+  const content = await unlessFailed(deps, () => readVersion(deps.confluence, state, earlier));
+  return content && masked(deps, fingerprintWithSameScheme(earlier.from, content, earlier.policy));
+}
+
+async function earlierTrees(
+  { store, confluence }: EarlierDeps,
+  state: SubjectState,
+  earlier: Earlier,
+  parts: readonly string[],
+): Promise<ReadonlyMap<string, Tree> | undefined> {
+  const { subject, content } = state;
+  if (subject.kind === 'work-item') return loadCopies(store, subject.id, { content, from: earlier.from, parts });
+  const version = await (await import('./page-version')).readVersion(confluence, state, earlier);
+  return version && new Map([['body', shownTreeOf(version, 'body')]]);
+}
+
+/** No decision depends on earlier content, so nothing waits for it. */
+async function unlessFailed<T>({ log }: EarlierDeps, read: () => Promise<T>): Promise<T | undefined> {
+  try {
+    return await read();
+  } catch (error) {
+    if (!(error instanceof TransientError || error instanceof PermanentError)) throw error;
+    log.warn('earlier-content-unread', describeError(error));
+    return undefined;
+  }
+}
+
+/** Two excerpts show the change only if they are the whole texts. */
+function withoutPartialQuote(change: ContentChange, from: Fingerprint, { content }: SubjectState): ContentChange {
+  const { part, before, after } = change;
+  const textHash = from.parts[part]?.textHash;
+  const wasWhole = textHash === undefined ? !before.endsWith('…') : textHash === shortHashOf(before);
+  const isWhole = wasWhole && after === (content.parts[part] ?? '');
+  return isWhole ? change : { ...change, before: '', after: '', extent: 'passages' };
+}
+
+/** An earlier version can mention an erased person whom the current one doesn't. */
+async function masked<T extends object>({ store }: EarlierDeps, found: T): Promise<T> {
+  if (!JSON.stringify(found).includes('~accountid:')) return found;
+  return withoutErased(found, erasedIn(found, await store.getMany([ERASED.ref])));
+}
