@@ -21,6 +21,8 @@ export const fieldValues = z.lazy(() =>
       /** The value as it is displayed, with one line per entry of a list. Long values are truncated. */
       text: anyText,
       ids: z.optional(z.array(anyText)),
+      /** Not set in older records, which spell a rich text in another way. */
+      isRichText: z.optional(z.boolean()),
     }),
   ),
 );

@@ -23,6 +23,7 @@ import type {
   SubjectWithHistory,
 } from './core/model';
 import { withoutNames } from './core/person-token';
+import { openingOf } from './document/plain-text';
 import { createPages } from './reading/confluence-page';
 import type { SubjectAdapter, SubjectLocation } from './reading/subject-adapter';
 import { createWorkItems } from './reading/work-item';
@@ -56,11 +57,12 @@ export function createSubjects({ store, jira, confluence }: Deps) {
   /** Reads as the current person; undefined if they can't see the subject. Don't use the result for fingerprints. */
   async function load({ kind, id }: SubjectKey, siteUrl?: string): Promise<ShownSubject | undefined> {
     const shown = await adapters[kind].load(id, siteUrl);
-    const { description, body } = shown?.content.parts ?? {};
+    const { parts = {}, trees = {} } = shown?.content ?? {};
+    const part = kind === 'page' ? 'body' : 'description';
     return (
       shown && {
         subject: shown.subject,
-        text: withoutNames(description ?? body ?? '').trim(),
+        text: withoutNames(openingOf(trees[part] ?? [parts[part] ?? ''])),
         version: shown.content.version,
       }
     );
@@ -70,7 +72,9 @@ export function createSubjects({ store, jira, confluence }: Deps) {
   async function masked<T extends { readonly state: SubjectState }>(found: T, options: ReadOptions = {}): Promise<T> {
     if (!mayNameErased(found.state, options)) return found;
     const { content, ...state } = found.state;
-    const erased = erasedIn([state, content.parts], await store.getMany([ERASED.ref]));
+    // The plain text of a field has the names of mentioned people, but its document has their IDs.
+    const fields = state.subject.kind === 'page' ? undefined : content.sources;
+    const erased = erasedIn([state, content.parts, fields], await store.getMany([ERASED.ref]));
     if (erased.length === 0) return found;
     const rest = withoutErased({ ...found, state }, erased);
     return { ...rest, state: { ...rest.state, content: { ...content, erased } } };

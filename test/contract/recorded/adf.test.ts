@@ -23,15 +23,15 @@ describe.skipIf(lacksRecordings)('a recorded document', () => {
   it.each([
     ['mark_strike', '[struck out: strike]'],
     ['mark_link', 'link [https://'],
-    ['node_caption', '[file: python-logo.png]'],
+    ['node_caption', '[Picture: python-logo.png]'],
     ['node_date', 'Jan 1, 2026'],
     ['node_emoji', '⚙️'],
     ['node_expand', 'level 2 expand title'],
     ['node_mention', '@Person 28'],
     ['node_ordered_list', '2. item 2\n– 1. item 2.1'],
-    ['node_status', '[status: TODO]'],
-    ['node_table', '| id | name |'],
-    ['node_task_list', '[to do] item 2\n[done] item 2.1'],
+    ['node_status', '[TODO]'],
+    ['node_table', 'id · name'],
+    ['node_task_list', '– ☐ item 2\n– – ☑ item 2.1'],
   ])('shows %s as %j', (kind, expected) => {
     expect(fieldWith(DOCUMENTS.find(({ name }) => name === `${kind}.json`)?.body).parts.field).toContain(expected);
   });

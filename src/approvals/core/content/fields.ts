@@ -4,16 +4,18 @@ import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
 import { factsOf } from '../../../site/subjects/core/condition';
 import { fieldOf, unknownFact } from '../../../site/subjects/core/fact-fields';
 import { formatSeconds } from '../../../site/subjects/core/format-value';
+import { isDocument } from '../../../site/subjects/core/has-value';
 import {
   type ContentChange,
   EXCERPT_CHARS,
   type SubjectFacts,
   type SubjectState,
 } from '../../../site/subjects/core/model';
-import { withoutCutToken } from '../../../site/subjects/core/person-token';
+import { withoutCutToken, withoutTokenGuards } from '../../../site/subjects/core/person-token';
 import type { Terms } from '../definition';
 import type { Approval, FieldValue } from '../model';
 import { isFactOf } from '../scope';
+import { isSameInEitherSpelling } from './former-text';
 import { writtenFields } from './own-writes';
 
 /** The parts of an approval needed to find the fields that its requests show. */
@@ -105,6 +107,7 @@ export function readValues(wanted: readonly string[], { facts, content }: FieldS
       name: NAMES.get(part) ?? content.names?.[part],
       text: withoutErased(text, content.erased),
       ids: facts[`id:${fact}`],
+      isRichText: isDocument(content.sources?.[part]) || undefined,
     };
   });
 }
@@ -123,11 +126,18 @@ function shorten(text: string): string {
 
 /** Lists the fields that changed. A value that was renamed but kept its ID is not a change. */
 export const fieldChanges = (before: readonly FieldValue[], after: readonly FieldValue[]): readonly ContentChange[] =>
-  after.flatMap(({ part, name, text, ids }) => {
-    const old = before.find((each) => each.part === part) ?? { name, text: '', ids: undefined };
-    const isSame = old.ids && ids ? old.ids.join() === ids.join() : withoutCodes(old.text) === withoutCodes(text);
-    return isSame ? [] : [{ part, name: name ?? old.name, before: old.text, after: text }];
+  after.flatMap((value) => {
+    const { part, name, text } = value;
+    const old = before.find((each) => each.part === part) ?? { part, name, text: '' };
+    return isSameValue(old, value) ? [] : [{ part, name: name ?? old.name, before: old.text, after: text }];
   });
+
+function isSameValue(old: FieldValue, now: FieldValue): boolean {
+  if (old.ids && now.ids) return old.ids.join() === now.ids.join();
+  const [before = '', after = ''] = [old, now].map(({ text }) => withoutTokenGuards(withoutCodes(text)));
+  const isRespelled = old.isRichText !== now.isRichText && before !== '' && after !== '';
+  return isRespelled ? isSameInEitherSpelling(before, after) : before === after;
+}
 
 /** Whether the workflow or the approval's own actions are expected to change a field once the approval is approved. */
 const followsOutcome = ({ onApproved }: Terms, part: string): boolean =>
@@ -191,6 +201,7 @@ export function withoutOutcomeChanges(approval: Approval, { facts, content }: Fi
       names: content.names,
       erased: content.erased,
       encoded: content.encoded,
+      sources: content.sources,
       parts: { ...content.parts, ...Object.fromEntries(texts) },
     },
   };

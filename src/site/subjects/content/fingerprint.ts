@@ -12,10 +12,10 @@ import {
 } from '../core/model';
 import { withoutCutToken } from '../core/person-token';
 import { watchedParts } from '../core/watched';
+import { excerptOfRichText } from '../document/plain-text';
 import { frozenText } from './frozen-text';
 import { toTree2 } from './ignored-2';
 import { type Element, serialize, type Tree, tagOf, withSingleSpaces } from './tree';
-import { treeText } from './tree-text';
 
 /**
  * Creates the fingerprint for a new approval. It covers the parts that the policy names; an empty part counts as
@@ -48,7 +48,7 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
       hash,
       name: memberOf(content.names, part) || undefined,
       textHash: shortHashOf(text),
-      excerpt: excerptOf(text),
+      excerpt: excerptOfRichText(partOf(content, part).tree) ?? excerptOf(text),
       passages: part === 'labels' ? passagesOf(text) : undefined,
     },
   ]);
@@ -87,9 +87,7 @@ function read(
     case 'tree-1':
     case 'tree-2': {
       const kept = scheme === 'tree-2' ? toTree2(decoded, content) : tree;
-      // A page's text names ignored markup, which must not be quoted in place of a real change.
-      const whole = kept !== tree && part === 'body' ? treeText(kept) : shown;
-      const text = ignoreWhitespace ? whole.split('\n').map(collapse).filter(Boolean).join('\n') : whole;
+      const text = ignoreWhitespace ? shown.split('\n').map(collapse).filter(Boolean).join('\n') : shown;
       const hash = hashOfPart({ shown, tree: kept }, ignoreWhitespace);
       return { hash, text, kept };
     }

@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 import { normalizeUnicode } from '../../../base/shared/names';
 import type { Attachment, ConfluencePage } from '../../../clients/atlassian/confluence/pages';
 import { MAX_ATTACHMENTS, MAX_PAGE_MB, type SubjectContent } from '../core/model';
+import { plainTextOf } from '../document/plain-text';
 import { isOwnFile } from './ignored-2';
 import { storageTree } from './storage-tree';
 import { type Attributes, type Element, walk } from './tree';
 import { createTreeBuilder } from './tree-builder';
-import { treeText } from './tree-text';
 
 type FindFile = (name: string) => Attachment | undefined;
 
@@ -21,7 +21,7 @@ export function pageContent(page: ConfluencePage, findFile?: FindFile): SubjectC
   return {
     version: version.number,
     minor: version.minor,
-    parts: { title, body: treeText(tree) },
+    parts: { title, body: plainTextOf(tree) },
     trees: { body: tree },
     page: { id: page.id, title, spaceKey: page.spaceKey },
     files,

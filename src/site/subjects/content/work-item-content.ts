@@ -2,9 +2,9 @@ import { isContentField } from '../../../base/shared/fields';
 import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
 import { formatValue } from '../core/format-value';
 import type { SubjectContent } from '../core/model';
+import { plainTextOf } from '../document/plain-text';
 import { fieldTree } from './field-tree';
 import type { Tree } from './tree';
-import { treeText } from './tree-text';
 
 /** `decoded` has the readable text of the values that Jira encodes. */
 export function workItemContent(
@@ -27,5 +27,5 @@ export function workItemContent(
 
 function textOf(field: string, value: unknown, tree: Tree): string {
   if (typeof value === 'number' || typeof value === 'boolean') return formatValue(value);
-  return typeof value === 'string' && field !== 'summary' ? formatValue(treeText(tree)) : treeText(tree);
+  return typeof value === 'string' && field !== 'summary' ? formatValue(plainTextOf(tree)) : plainTextOf(tree);
 }

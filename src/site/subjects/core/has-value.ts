@@ -1,5 +1,6 @@
 import { isSameName } from '../../../base/shared/names';
 import type { Effect, SubjectContent } from './model';
+import { withoutTokenGuards } from './person-token';
 
 type SetFieldEffect = Extract<Effect, { type: 'set-field' }>;
 
@@ -13,9 +14,10 @@ export function hasValue({ sources = {}, parts }: SubjectContent, effect: SetFie
   return isDocument(first) ? collapse(parts[effect.field] ?? '') === collapse(value) : isChoice(first, effect);
 }
 
-const isDocument = (value: object): boolean => 'type' in value && value.type === 'doc';
+export const isDocument = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && 'type' in value && value.type === 'doc';
 
-const collapse = (text: string): string => text.replace(/\s+/g, ' ').trim();
+const collapse = (text: string): string => withoutTokenGuards(text.replace(/\s+/g, ' ')).trim();
 
 /** Jira returns a time in the reader's zone. */
 const isSameTime = (one: string, other: string): boolean =>

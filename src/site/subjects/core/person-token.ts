@@ -12,6 +12,9 @@ const CUT_TOKEN = /\[~[\w:-]{0,140}$/;
 
 export const withoutCutToken = (text: string): string => text.replace(CUT_TOKEN, '');
 
+/** For comparing: a document puts a space into text that was typed to look like a token. */
+export const withoutTokenGuards = (text: string): string => text.replace(/ +~/g, '~');
+
 /** Splits the text into strings and people. The result can be used as a `Phrase` in messages. */
 export const splitAtPeople = (text: string): readonly (string | { readonly person: AccountId })[] =>
   text.split(PERSON_TOKEN).map((piece, index) => (index % 2 === 0 ? piece : { person: toAccountId(piece) }));

@@ -161,13 +161,12 @@ const person = (id = ''): Element =>
   peopleIn(personToken(id))[0] === id ? run(personToken(id), 'person') : run('@someone', 'person', id || undefined);
 
 function reference({ label = '', attributes: { id = '' }, children }: Element): Tree {
-  const isPerson = label === personToken(id) || id.startsWith('#');
-  const shown = isPerson ? person(id) : run(label.replace(/ +/g, ' ').trim(), 'file', id);
+  const shown = label === personToken(id) ? person(id) : run(label.replace(/ +/g, ' ').trim(), 'file', id);
   return children.length === 0 ? [shown] : [shown, ' – ', ...children];
 }
 
 function emoji({ attributes }: Element): Tree {
-  const id = attributes.id ?? attributes['ac:emoji-id'] ?? '';
+  const id = attributes['ac:emoji-id'] ?? '';
   const codes = /^[\da-f]{2,5}(?:-[\da-f]{2,5}){0,12}$/.test(id) ? id.split('-') : [];
   const drawn = String.fromCodePoint(...codes.map((each) => Number.parseInt(each, 16)));
   const name = attributes.shortName ?? attributes['ac:emoji-shortname'] ?? `:${attributes['ac:name'] ?? 'emoji'}:`;
@@ -206,7 +205,7 @@ const RULES = byNames<Rule>({
   'ac:adf-extension': withoutFallback,
   'ac:adf-node': adfNode,
   // Only the editor shows a placeholder.
-  'ac:placeholder placeholder ac:task-status': () => [],
+  'ac:placeholder ac:task-status': () => [],
   'ac:link': link,
   'mark:link a': ({ attributes: { href }, children }) => [node('span', children, { href })],
   inlineCard: card,

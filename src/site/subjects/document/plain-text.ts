@@ -1,7 +1,8 @@
 import type { Element, Tree } from '../content/tree';
 import { cutText } from '../core/cut-text';
-import { type Block, CELL_GAP, type Run, textOfBlock, textOfRuns } from '../core/document';
+import { type Block, CELL_GAP, type Document, type Run, textOfBlock, textOfRuns } from '../core/document';
 import { EXCERPT_CHARS } from '../core/model';
+import { withoutNames } from '../core/person-token';
 import { blocksOf, isRichText } from './document';
 import { shownIn } from './markup';
 import { withoutTypedTokens } from './runs';
@@ -10,45 +11,56 @@ import { withoutTypedTokens } from './runs';
 const withNames = (element: Element): Tree =>
   element.name === 'mention' && element.label ? [element.label] : shownIn(element);
 
-const withTarget = (run: Run): readonly Run[] =>
-  run.href === undefined || run.href === run.text ? [run] : [run, { text: ` [${run.href}]` }];
+const withTarget = (run: Run, index: number, all: readonly Run[]): readonly Run[] =>
+  [undefined, run.text, all[index + 1]?.href].includes(run.href) ? [run] : [run, { text: ` [${run.href}]` }];
+
+const markerOf = ({ marker, level = 1 }: Block): string =>
+  marker ? `${'– '.repeat(level - 1)}${marker.replace('•', '–')} ` : '';
 
 /** The whole content, with a line for each block, and the target after each link. */
 export function plainTextOf(tree: Tree): string {
   const hasMarkers = isRichText(tree);
-  const lines = Array.from(blocksOf(tree, withNames), ({ cells, marker, level = 1 }) => {
-    const texts = cells.map(({ runs }) => textOfRuns(withoutTypedTokens(runs.flatMap(withTarget))));
-    const start = hasMarkers && marker ? `${'– '.repeat(level - 1)}${marker.replace('•', '–')} ` : '';
-    return start + texts.join(CELL_GAP);
+  const lines = Array.from(blocksOf(tree, withNames), (block) => {
+    const texts = block.cells.map(({ runs }) => textOfRuns(withoutTypedTokens(runs.flatMap(withTarget))));
+    return (hasMarkers ? markerOf(block) : '') + texts.join(CELL_GAP);
   });
   return lines.join('\n');
 }
 
-export const excerptOfTree = (tree: Tree): string => excerptOfBlocks(blocksOf(tree, withNames));
+/** The text from the first sentence on, for a caller that cuts it to length. */
+export const openingOf = (tree: Tree): string => textOfBlocks(fromFirstSentence(blocksOf(tree, withNames)));
 
-const MAX_SEARCHED_BLOCKS = 200;
+/** Undefined for any other value. */
+export const excerptOfRichText = (tree: Tree): string | undefined =>
+  isRichText(tree) ? excerptOfBlocks(blocksOf(tree, withNames)) : undefined;
 
-const isPlaceholder = ({ is }: Run): boolean => is === 'macro' || is === 'file';
+/** The prose from the first sentence up to the next heading, table, or code. */
+export function excerptOfBlocks(blocks: Iterable<Block>): string {
+  const opening = fromFirstSentence(blocks);
+  const end = opening.some(isSentence) ? opening.findIndex((block) => !isProse(block)) : -1;
+  return cutText(textOfBlocks(end === -1 ? opening : opening.slice(0, end)), EXCERPT_CHARS);
+}
+
+const textOfBlocks = (blocks: Document): string =>
+  blocks.map((block) => markerOf(block) + textOfBlock(block)).join('\n');
+
+const MAX_OPENING_BLOCKS = 200;
+
+/** Without a sentence, this starts at the first words. Pictures and macros are named only if there is nothing else. */
+function fromFirstSentence(blocks: Iterable<Block>): Document {
+  const all: Block[] = [];
+  for (const block of blocks) if (all.push(block) === MAX_OPENING_BLOCKS) break;
+  const worded = all.filter((block) => wordsOf(block) !== '');
+  return worded.length === 0 ? all : worded.slice(Math.max(0, worded.findIndex(isSentence)));
+}
 
 const wordsOf = ({ cells }: Block): string =>
-  textOfRuns(cells.flatMap(({ runs }) => runs.filter((run) => !isPlaceholder(run) && run.text !== run.href))).trim();
+  textOfRuns(cells.flatMap(({ runs }) => runs.filter(({ is }) => is !== 'macro' && is !== 'file'))).trim();
 
 const isProse = ({ kind }: Block): boolean => kind === 'text' || kind === 'item';
 
-const isSentence = (block: Block): boolean => isProse(block) && /[.!?。！？](?:\s|$)|.{40}/.test(wordsOf(block));
+/** Ends like a sentence, is long, or starts with three words. A line such as "Owner: Hana Ito" is none of these. */
+const SENTENCE = /[.!?](?:\s|$)|[。！？]|.{40}|^(?:[^\s:]+ ){2}[^\s:]/;
 
-/** The first prose that has a sentence, up to the next heading, table, or code. Without any, the first words. */
-export function excerptOfBlocks(blocks: Iterable<Block>): string {
-  const all: Block[] = [];
-  for (const block of blocks) if (all.push(block) === MAX_SEARCHED_BLOCKS) break;
-  const worded = all.filter(({ cells }) =>
-    cells.some(({ runs }) => runs.some((run) => !isPlaceholder(run) && run.text.trim())),
-  );
-  const start = worded.findIndex(isSentence);
-  const end = worded.findIndex((block, index) => index > start && !isProse(block));
-  const shown = start === -1 ? worded : worded.slice(start, end === -1 ? undefined : end);
-  const lines = (shown.length === 0 ? all : shown).map((block) =>
-    [block.marker?.replace('•', '–'), textOfBlock(block)].filter(Boolean).join(' '),
-  );
-  return cutText(lines.join('\n'), EXCERPT_CHARS);
-}
+const isSentence = (block: Block): boolean =>
+  isProse(block) && SENTENCE.test(withoutNames(wordsOf(block)).replace(/https?:\S+/g, ''));

@@ -45,7 +45,7 @@ describe('the content of a field', () => {
     ['Europe – Spain', option('1', 'Europe', option('2', 'Spain'))],
     ['[~accountid:ben]', { accountId: 'ben', displayName: 'Ben Castle' }],
     ['currency: EUR, sum: 5', { sum: 5, currency: 'EUR' }],
-    ['[done] Test it', task('DONE')],
+    ['– ☑ Test it', task('DONE')],
     [
       '3. Sign\n4. Pay',
       doc({ ...node('orderedList', node('listItem', p('Sign')), node('listItem', p('Pay'))), attrs: { order: 3 } }),

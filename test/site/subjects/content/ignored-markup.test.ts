@@ -87,7 +87,8 @@ it.each<[string, Given, Given]>([
 });
 
 it('quotes an edit, and not the ignored markup before it', () => {
-  const read = (owner: string, words: string) => fingerprintOf(pageWith(image(file('a', owner)) + words), policyOf());
+  const read = (owner: string, words: string) =>
+    fingerprintOf(pageWith(`${image(file('a', owner))}<p>${words}</p>`), policyOf());
 
   expect(changesBetween(read('', 'Pay 5'), read(SELF, 'Pay 9'))).toMatchObject([{ before: 'Pay 5', after: 'Pay 9' }]);
 });

@@ -144,13 +144,13 @@ describe('the content of a page', () => {
   it.each([
     ['£5,000, información', '<p>&pound;5,000, informaci&oacute;n</p>'],
     ['≤ ½ Ω &lt; &nope;', '<p>&le; &frac12; &Omega; &amp;lt; &nope;</p>'],
-    ['[macro: code]\na &lt; b', macro('code', '<ac:plain-text-body><![CDATA[a &lt; b]]></ac:plain-text-body>')],
-    ['| Fee | | x |', row('<th><p>Fee</p></th><td /><td>x</td>')],
-    ['[to do] Sign\n[done] Sign', task('incomplete') + task('complete')],
+    ['a &lt; b', macro('code', '<ac:plain-text-body><![CDATA[a &lt; b]]></ac:plain-text-body>')],
+    ['Fee ·  · x', row('<th><p>Fee</p></th><td /><td>x</td>')],
+    ['– ☐ Sign\n– ☑ Sign', task('incomplete') + task('complete')],
     ['– a\n– 1. b\nc', '<ul><li><p>a</p><ol><li>b</li></ol></li><li /></ul>c'],
     ['10⁶ [struck out: a]', '<p>10<sup>6</sup> <span style="text-decoration: line-through;">a</span></p>'],
     ['here [/?a=1&copy=2]', '<a href="/?a=1&copy=2">here</a>'],
-    ['[file: plan.png, version 3]', image(1)],
+    ['[Picture: plan.png]', image(1)],
   ])('is rendered as %j', (expected, body) => {
     expect(pageWith(body, plan(3)).parts.body).toBe(expected);
   });
