@@ -28,7 +28,7 @@ import { ADA, BEN, decision, definition, notification, RITA, receipt, subjectSta
 import { fakeClock, fakeLog, fakeQueue, NO_CONFINEMENT, noWait } from '../support/fake-ports';
 import { createMemoryStore, type StoreInterceptor } from '../support/memory-store';
 import { sweptKeys } from '../support/swept';
-import { arrange, upkeepWith } from '../support/upkeep';
+import { arrange, NO_BASELINES, upkeepWith } from '../support/upkeep';
 
 /** The state of the products and settings, which a test can change at any time. */
 export type World = {
@@ -83,6 +83,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
 
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
+    baselines: NO_BASELINES,
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',
@@ -148,6 +149,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   };
   const changes = () =>
     createSubjectChanges({
+      baselines: NO_BASELINES,
       quota: { roomFor: async () => ({ free: 1, shared: 0 }), spend: async () => {} },
       waitingStarts: { add: async () => {}, has: async () => false },
       scopes: createScopeLists({ store, startedBy: automatic }),

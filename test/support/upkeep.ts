@@ -17,9 +17,18 @@ const accounts = {
 };
 const noOne = async () => ({ users: [], groups: [] });
 
+/** For tests that don't look at changed words. */
+export const NO_BASELINES = {
+  atStart: async () => [],
+  afterEdit: async () => [],
+  keepCopies: async () => {},
+  forget: async () => {},
+};
+
 /** The real upkeep, with fake products. By default the subject is unchanged, and everyone is active and can open it. */
 export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Partial<Deps>) =>
   createApprovalUpkeep({
+    baselines: NO_BASELINES,
     markMissing: async (state) => state,
     correlation: 'c-1',
     definitions: { load: async () => undefined },

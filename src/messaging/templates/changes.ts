@@ -21,8 +21,8 @@ type Approved = NonNullable<ChangeSection['approved']>;
 export function approvedBy({ by, others = 0 }: Approved): readonly (string | { readonly person: string })[] {
   const rest = others === 0 ? [] : [others === 1 ? '1 other' : `${others} others`];
   const names = [...by.map((person) => ({ person })), ...rest];
-  const before = (index: number) => (index === 0 ? ' by ' : index === names.length - 1 ? ' and ' : ', ');
-  return ['Approved', ...names.flatMap((name, index) => [before(index), name])];
+  const before = (index: number) => (index === names.length - 1 ? ' and ' : ', ');
+  return ['Approved', ...names.flatMap((name, index) => [index === 0 ? ' by ' : before(index), name])];
 }
 
 export const approvedPhrase = (approved: Approved): Phrase =>

@@ -9,7 +9,7 @@ import type { ApprovalId } from '../../../src/base/shared/brand';
 import { definition, EVE, externalStep, notification, RITA, subjectState, terms } from '../../support/builders';
 import { fakeClock, fakeLog, fakeQueue, licensed, NO_CONFINEMENT, noWait } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
-import { arrange, upkeepWith } from '../../support/upkeep';
+import { arrange, NO_BASELINES, upkeepWith } from '../../support/upkeep';
 
 export const KEY = 'k'.repeat(43);
 export const OTHER = 'zoe@partner.example';
@@ -29,6 +29,7 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
   const store = createMemoryStore({ clock });
   const log = fakeLog();
   const approvals = createApprovals({
+    baselines: NO_BASELINES,
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',

@@ -10,6 +10,7 @@ import type { Subject } from '../../../src/site/subjects/core/model';
 import { ADA, BEN, definition, page, RITA, step, subjectState, userStep, workItem } from '../../support/builders';
 import { brokenQueue, fakeClock, fakeLog, fakeQueue, licensed, NO_CONFINEMENT, noWait } from '../../support/fake-ports';
 import { createMemoryStore, type StoreInterceptor } from '../../support/memory-store';
+import { NO_BASELINES } from '../../support/upkeep';
 
 const about = { state: subjectState(), requester: RITA, requestId: 'request-1' };
 const on = (subject: Subject) => ({ ...about, state: subjectState({ subject }) });
@@ -23,6 +24,7 @@ function given(around: StoreInterceptor = async (_call, effect) => effect()) {
   const queue = fakeQueue();
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
+    baselines: NO_BASELINES,
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',
@@ -35,6 +37,7 @@ function given(around: StoreInterceptor = async (_call, effect) => effect()) {
   });
   const broken = brokenQueue(new TransientError('queue: 500'));
   const withoutQueue = createApprovals({
+    baselines: NO_BASELINES,
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',

@@ -14,7 +14,7 @@ import type { SubjectKey, SubjectState } from '../../../src/site/subjects/core/m
 import { ADA, CLEO, definition, OLGA, page, RITA, subjectState, userStep } from '../../support/builders';
 import { fakeClock, fakeIds, fakeLog, fakeQueue, licensed, NO_CONFINEMENT, noWait } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
-import { upkeepWith } from '../../support/upkeep';
+import { NO_BASELINES, upkeepWith } from '../../support/upkeep';
 
 const RELEASE = definition({ name: 'Release', steps: [userStep([ADA])] });
 
@@ -25,6 +25,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
   const log = fakeLog();
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
+    baselines: NO_BASELINES,
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',

@@ -123,11 +123,11 @@ export function sinceApproved(approval: Approval, compared: Compared & { baselin
   const isChanged = baseline.changes.length + fields.length > 0;
   // An approval that ignores edits doesn't notice when "Unchanged" stops being true.
   if (!isChanged && approval.terms.changes.onChange === 'ignore') return undefined;
-  const isUnchanged = !isChanged && unwatched.length === 0;
   const since = `since ${content.version === undefined ? 'it' : `version ${content.version}`} was approved`;
+  const withoutChange = unwatched.length === 0 ? `Unchanged ${since}` : 'Approved in part before';
   return {
     ...rest,
-    heading: isChanged ? `Changed ${since}` : isUnchanged ? `Unchanged ${since}` : 'Approved in part before',
+    heading: isChanged ? `Changed ${since}` : withoutChange,
     approved: isOutside ? undefined : { by: approved.by, others: approved.others, at: approved.at },
     notes: unwatched.length === 0 ? notes : [...notes, `That approval didn’t cover the ${list(unwatched)}.`],
     isUnchanged: !isChanged,

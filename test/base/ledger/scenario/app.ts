@@ -19,7 +19,7 @@ import { inDelivery } from '../../../messaging/delivery/messenger';
 import { delegations } from '../../../site/people/given-delegations';
 import { EVERYONE_SEES, licensed, NO_CONFINEMENT, noWait } from '../../../support/fake-ports';
 import { NO_STALLS } from '../../../support/no-stalls';
-import { upkeepWith } from '../../../support/upkeep';
+import { NO_BASELINES, upkeepWith } from '../../../support/upkeep';
 import { DELEGATIONS, MEMBERS } from './outside';
 
 type Ports = {
@@ -38,6 +38,7 @@ type Ports = {
 export function createParts({ clock, log, store, queue, surfaces, personOf, ask, subject }: Ports) {
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
+    baselines: NO_BASELINES,
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',
