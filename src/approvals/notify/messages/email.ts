@@ -14,6 +14,7 @@ import { decidedText } from '../../core/words';
 import { cardOf } from '../card';
 import { isForwarded } from '../notices';
 import { duePhrase } from '../words/due';
+import { itemOf } from '../words/status';
 import { type ApprovalMessage, decisionsIn, type MessageSource, nameFor, overdueIn, stepFacts } from './message';
 import { alsoAsked, isPersonalFor } from './request';
 import { toReview } from './review';
@@ -97,13 +98,15 @@ export function renderColleagueMail(approval: Approval, message: ApprovalMessage
   const asks = message.offers?.decide !== undefined;
   const text = `${asks ? 'Decide' : 'Open'} in ${productOf(subject)}`;
   const where = subject.kind === 'page' ? 'under Approvals, below the title' : 'in the Approvals panel';
+  const senderName = senderNameOf(approval, message, reading, 'via Baton');
+  const replies = senderName ? aboutReplies(approval, `add a comment to the ${itemOf(subject)}`) : [];
   return renderMail(
     message,
     reading,
     { text, url: subject.url, isPrimary: asks },
     {
-      senderName: senderNameOf(approval, message, reading, 'via Baton'),
-      hint: asks ? [`You decide ${where}.`] : undefined,
+      senderName,
+      hint: asks ? phrase`You decide ${where}.${replies}` : undefined,
       why: `Baton sent this email because ${roleOf(approval, reading)}.`,
     },
   );
@@ -120,6 +123,10 @@ function senderNameOf(
   const name = isRequest && isPersonalFor(approval, row.recipient) ? spokenName(people, approval.requester) : undefined;
   return name && `${name} ${suffix}`;
 }
+
+/** There is no Reply-To header, because Atlassian may hide the requester's address. */
+const aboutReplies = ({ requester }: Approval, how: string): Phrase =>
+  phrase` Replies to this email don’t reach ${{ person: requester }}. To ask a question, ${how}.`;
 
 function roleOf(approval: Approval, { row }: RenderContext): string {
   const { requester, definition, ownerStandsIn } = approval;
@@ -154,6 +161,8 @@ export function renderExternalMail(
   const asks = offers?.decide !== undefined;
   const life = link.until === undefined ? ['as long as that decision is needed'] : phrase`until ${{ at: link.until }}`;
   const isFirst = template.id === 'approval.request-external' && wording?.[template.id] === undefined;
+  const senderName = senderNameOf(approval, message, reading, `at ${company}`);
+  const replies = senderName ? aboutReplies(approval, 'select Review and decide') : [];
   return renderMail(
     message,
     outside,
@@ -161,10 +170,10 @@ export function renderExternalMail(
     {
       company,
       why,
-      senderName: senderNameOf(approval, message, reading, `at ${company}`),
+      senderName,
       subjectTitle: isFirst ? `${company} requests your ${offers?.decide?.vote ? 'vote' : 'approval'}` : undefined,
       parts: asks ? [paragraph('You can read the details and ask a question before you decide.')] : [],
-      hint: phrase`This link is for ${{ person: row.recipient }} and works for one decision, ${life}. Don’t forward this email: anyone with the link can decide in your name.`,
+      hint: phrase`This link is for ${{ person: row.recipient }} and works for one decision, ${life}. Don’t forward this email: anyone with the link can decide in your name.${replies}`,
     },
   );
 }
