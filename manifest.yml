@@ -557,6 +557,11 @@ modules:
           type: string
           required: true
           description: The id that starting or reading the approval answered.
+        reason:
+          title: Reason
+          type: string
+          required: false
+          description: Why it is cancelled. The approvers and the requester read it.
     - key: read-approval
       name: Read an approval
       function: action-read

@@ -243,6 +243,19 @@ paths:
           required: true
           schema: { type: string, pattern: "^[A-Za-z0-9-]{1,80}$" }
         - { $ref: "#/components/parameters/IdempotencyKey" }
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                reason:
+                  description: The approvers and the requester read it, and the history keeps it.
+                  type: string
+                  maxLength: 500
+              required: []
+              additionalProperties: false
       responses:
         "200": { $ref: "#/components/responses/ApprovalResult" }
         "202": { $ref: "#/components/responses/ApprovalResult" }
@@ -423,6 +436,19 @@ paths:
           required: true
           schema: { type: string, pattern: "^[A-Za-z0-9-]{1,80}$" }
         - { $ref: "#/components/parameters/IdempotencyKey" }
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                reason:
+                  description: The approvers and the requester read it, and the history keeps it.
+                  type: string
+                  maxLength: 500
+              required: []
+              additionalProperties: false
       responses:
         "200": { $ref: "#/components/responses/ApprovalResult" }
         "202": { $ref: "#/components/responses/ApprovalResult" }

@@ -162,8 +162,10 @@ it('reassigns and cancels an approval, and shows the reassignment in the history
   await press(dialog, 'Reassign');
   await page.getByText('Dev Ellis', { exact: true }).waitFor();
   await chooseAction('Cancel approval');
-  await focusOn(dialog.getByRole('button', { name: 'Keep approval' }));
-  await pressKeys(page, 'Tab', 'Enter');
+  await focusOn(dialog.getByLabel('Reason (optional)'));
+  await page.keyboard.type('The release is postponed');
+  await pressKeys(page, 'Tab', 'Tab', 'Enter');
+  await page.getByText('You cancelled this approval: The release is postponed').waitFor();
   await page.getByText('Cancelled', { exact: true }).waitFor();
   await chooseAction('History');
 

@@ -7,7 +7,7 @@ import type { Stage } from './stage';
 
 /** A text that appears nowhere else, and that only people who can open the subject may read. */
 export type Confidential = {
-  readonly kind: 'detail' | 'note' | 'start-note';
+  readonly kind: 'detail' | 'note' | 'start-note' | 'reason';
   readonly text: string;
   readonly place: Place;
   readonly at: number;

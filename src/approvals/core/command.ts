@@ -73,8 +73,13 @@ export type ApprovalCommand =
       readonly baselines?: Approval['baselines'];
       readonly comment?: string;
     }
-  | { readonly type: 'cancel'; readonly by: CommandCaller; readonly reason?: 'restarted' }
-  | { readonly type: 'cancel'; readonly by: { readonly type: 'system' }; readonly reason: CancelReason }
+  | { readonly type: 'cancel'; readonly by: CommandCaller; readonly reason?: 'restarted'; readonly comment?: string }
+  | {
+      readonly type: 'cancel';
+      readonly by: { readonly type: 'system' };
+      readonly reason: CancelReason;
+      readonly comment?: never;
+    }
   | {
       readonly type: 'reassign';
       readonly by: CommandCaller;

@@ -68,7 +68,7 @@ export function closeApproval(
   { outcome, by, cancelled }: { outcome: ApprovalOutcome; by: ApprovalActor; cancelled?: CancelReason },
   at: Instant,
 ): ApprovalTransition {
-  const { terms } = approval;
+  const { terms, cancellation } = approval;
   const decided = (outcome === 'approved' || outcome === 'rejected') && isDecidedAt(approval, at);
   const validity = outcome === 'approved' ? terms.validity : undefined;
   const finalAt = decided ? at + terms.undoMinutes * 60_000 : at;
@@ -83,7 +83,13 @@ export function closeApproval(
     validUntil: validity && at + validity.days * 86_400_000,
     validity: validity && 'valid',
   };
-  const closed: ApprovalEvent = { type: 'approval.closed', outcome, by };
+  const closed: ApprovalEvent = {
+    type: 'approval.closed',
+    outcome,
+    by,
+    reason: cancellation?.reason,
+    writtenBy: cancellation?.by,
+  };
   return { next, events: next.settled ? [closed, { type: 'approval.settled', outcome }] : [closed] };
 }
 

@@ -19,6 +19,7 @@ type CardReader = {
   readonly seat?: Seat;
   /** Comment texts, keyed by sequence number. Without them, the card has no remarks. */
   readonly comments?: ReadonlyMap<number, string>;
+  readonly maxComments?: number;
 };
 
 /** One reader's facts and actions for an approval. A surface may shorten it, but keeps the version and the change. */
@@ -42,7 +43,7 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
 export type CardChanges = Partial<Pick<ApprovalCard, 'change' | 'sections'>>;
 
 /** `approval` is the reader's view of it. */
-export function cardOf(approval: Approval, { id, outside, seat, comments }: CardReader): ApprovalCard {
+export function cardOf(approval: Approval, { id, outside, seat, comments, maxComments }: CardReader): ApprovalCard {
   const { subject, note, listing } = approval;
   const isOutside = readsFromOutside({ recipient: id, outside });
   const showsSpace = subject.kind === 'page' && !isOutside;
@@ -60,14 +61,14 @@ export function cardOf(approval: Approval, { id, outside, seat, comments }: Card
 
   const { step, approver } = seat;
   const change = changeFor(approval, seat, id, isOutside);
-  const remarks = remarksOf(approval, seat, { id, comments });
+  const remarks = isOutside ? [] : remarksOf(approval, seat, { id, comments, maxComments });
   const formerHolder = formerHolderOf(step, id);
   return {
     ...card,
     change,
     sections: sectionsFor(approval, change, { id, isOutside }),
     // An approver who is asked again has read the note, and gets the newer remarks instead.
-    note: approver.round > 0 && remarks.length > 0 ? undefined : card.note,
+    note: approver.round > 0 && remarks.some(({ isOwnExchange }) => isOwnExchange) ? undefined : card.note,
     noteLabel: noteLabel(approval, change),
     remarks,
     fields: fieldEntries(approval, earlierFields(approval, approver, change)),

@@ -15,6 +15,8 @@ export const approvalView = defineView<Approval>((approval, access) => ({
   display: undefined,
   edits: undefined,
   note: undefined,
+  restart: undefined,
+  cancellation: undefined,
   requestedTitle: undefined,
 }));
 

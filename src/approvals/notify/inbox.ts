@@ -7,7 +7,7 @@ import type { WaitingClick } from '../../messaging/core/notifier';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import { defineView, type View } from '../../site/subjects/core/view';
 import type { Approval, Approver, OpenStep, ReturnedStep, Step } from '../core/model';
-import { remarkSequences } from '../core/steps/last-round';
+import { hasRemarks } from '../core/steps/remarks';
 import { type Seat, seatOf, stepRefusal } from '../core/steps/seat';
 import { changeRequestIn } from '../core/steps/steps';
 import { awaitsModerator, lastAnswerAt } from '../core/steps/vote';
@@ -62,7 +62,7 @@ export function createInbox({ clock, rows, byIds, openOf, changesAsked, comments
       return { ...task, click: clickAtHome(account, inStep) };
     });
     return inParallel(MAX_CONCURRENT, tasks, async (each) =>
-      each.type === 'decide' && remarkSequences(each.approval).length > 0
+      each.type === 'decide' && hasRemarks(each.approval, each.index)
         ? { ...each, comments: await commentsIn(each.approval.id) }
         : each,
     );
@@ -97,12 +97,16 @@ export const waitingView = defineView<WaitingApproval>((waiting, access) => ({
   comments: undefined,
 }));
 
+const COMMENTS_IN_LIST = 3;
+
 /** Undefined for a reader without access. */
 export function cardOfTask(waiting: View<WaitingApproval>, id: AccountId): ApprovalCard | undefined {
   if (waiting.access !== 'yes') return undefined;
   return cardOf(
     waiting.approval,
-    waiting.type === 'decide' ? { id, seat: waiting, comments: waiting.comments } : { id },
+    waiting.type === 'decide'
+      ? { id, seat: waiting, comments: waiting.comments, maxComments: COMMENTS_IN_LIST }
+      : { id },
   );
 }
 

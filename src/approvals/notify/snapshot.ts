@@ -8,7 +8,7 @@ import type { Approval } from '../core/model';
 import { principalsOf } from '../core/steps/seat';
 import { readersOf, roundOf } from '../core/steps/steps';
 import { approvalView, hasUnshownContent } from './hidden';
-import { showsRemarks } from './messages/review';
+import { mayGainRemarks } from './messages/review';
 import { noticeTypeOf } from './notices';
 import { accessNoticeFor } from './planning/access-notices';
 import { isOverFor } from './planning/closing';
@@ -41,7 +41,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   isAccessInDoubt: ({ kind, step, recipient, shown }) =>
     hasUnshownContent(approval, { shown, recipient }) ||
     shown < (approval.lastDenial ?? 0) ||
-    showsRemarks(approval, { recipient }) ||
+    mayGainRemarks(approval, { recipient, step, shown }) ||
     hasComments(approval, { kind, step, recipient }),
   // People with an account always get notices as themselves (as the requester, for example), never as a delegate.
   principalsOf: ({ kind, step, recipient }) =>

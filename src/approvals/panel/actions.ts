@@ -17,7 +17,7 @@ import { dueOf } from '../process/request';
 import type { RefusedCall } from '../process/upkeep';
 import { DECISION_KINDS } from '../schema/submission-schema';
 import type { ApprovalView } from '../views/contract';
-import { approvalId, person, requestId, shownPerson, step } from '../views/inputs';
+import { approvalId, optionalReason, person, requestId, shownPerson, step } from '../views/inputs';
 import { excludedRefusal, NOT_VISIBLE, refusedText } from '../views/words';
 import { mayRetry } from './failed-actions';
 import type { PanelContext } from './present';
@@ -41,8 +41,9 @@ const withdrawInput = z.object({ approvalId, step: z.optional(step), requestId }
 
 const reason = z.string().check(z.trim());
 export const approvalAction = z.discriminatedUnion('type', [
-  z.object({ type: z.enum(['cancel', 'archive', 'unarchive', 'delete']) }),
-  z.object({ type: z.literal('restart') }),
+  z.object({ type: z.enum(['archive', 'unarchive', 'delete']) }),
+  z.object({ type: z.literal('cancel'), reason: optionalReason }),
+  z.object({ type: z.literal('restart'), reason: optionalReason }),
   z.object({ type: z.literal('resubmit'), step, comment: z.optional(reason) }),
   z.object({ type: z.literal('remind'), step }),
   z.object({
@@ -123,7 +124,7 @@ export function createActionCalls(deps: PanelContext) {
     const kindsIn = (step: number): AccountKinds => ({ withCustomers: approval.steps[step]?.outsiders !== undefined });
     switch (what.type) {
       case 'cancel':
-        return { type: 'cancel', by };
+        return { type: 'cancel', by, comment: what.reason };
       case 'archive':
       case 'unarchive':
       case 'delete':
@@ -220,7 +221,11 @@ export function createActionCalls(deps: PanelContext) {
         const state = await deps.subjects.readIfVisible(subject, viewer.siteUrl);
         if (state === undefined) return refused(NOT_VISIBLE[subject.kind]);
         const cause = causeOf(viewer, visible.value.state, input);
-        const result = await restart(deps, { stored, state, by, request: input.requestId }, cause);
+        const result = await restart(
+          deps,
+          { stored, state, by, request: input.requestId, reason: action.reason },
+          cause,
+        );
         return result.ok ? showOne(result.value, viewer) : refused(result.error.message);
       },
     }),

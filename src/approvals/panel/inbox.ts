@@ -8,8 +8,7 @@ import type { View } from '../../site/subjects/core/view';
 import type { Viewer } from '../../site/subjects/viewer';
 import { seenOf } from '../core/content/seen';
 import { isDirect } from '../core/direct';
-import type { Approval } from '../core/model';
-import { remarkSequences } from '../core/steps/last-round';
+import { remarksBefore } from '../core/steps/remarks';
 import type { ApprovalCard } from '../notify/card';
 import {
   type ApprovalInbox,
@@ -23,7 +22,7 @@ import {
 } from '../notify/inbox';
 import { dueDateOf } from '../notify/words/due';
 import { toVoteView } from '../views/approval-view';
-import { toCardView, toDecideView } from '../views/card-view';
+import { toCardView, toDecideView, toRemarkViews } from '../views/card-view';
 import type { InboxEntry, InboxTask } from '../views/contract';
 import { tiedOptions } from '../views/may-view';
 import type { PanelContext } from './present';
@@ -51,7 +50,7 @@ export function createInboxCalls({
         const { waiting } = await inboxOf(accountId);
         const shown = waiting.map((each) => ({
           subject: each.approval.subject,
-          text: each.type === 'resubmit' ? each.remark : textOf(each.approval),
+          text: each.type === 'resubmit' ? each.remark : textOf(each),
         }));
         const isVisible = await polledAccess(accountId, shown, askAsViewer);
         const views = await inParallel(MAX_CONCURRENT, [...waiting.entries()], async ([index, each]) =>
@@ -64,8 +63,13 @@ export function createInboxCalls({
 }
 
 /** A row quotes the note, any edit, and the remarks, so a new one needs a new check of the viewer's access. */
-const textOf = (approval: Approval): string | undefined =>
-  [approval.edits && seenOf(approval), approval.note?.comment, ...remarkSequences(approval)]
+const textOf = ({ approval, index }: WaitingApproval): string | undefined =>
+  [
+    approval.edits && seenOf(approval),
+    approval.note?.comment,
+    approval.restart?.reason,
+    ...remarksBefore(approval, index).map(({ sequence }) => sequence),
+  ]
     .filter(Boolean)
     .join(' ') || undefined;
 
@@ -91,7 +95,7 @@ function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {
     dueAt,
     ...(card && toCardView(approval, card)),
     version: card?.version,
-    remarks: card?.remarks.length ? card.remarks.map(({ by, value }) => ({ by, text: value })) : undefined,
+    remarks: card && toRemarkViews(card.remarks),
     formerHolder: card?.formerHolder,
     task: toTask(waiting, viewer.accountId, card),
     dueOn: dueDateOf(approval, dueAt),

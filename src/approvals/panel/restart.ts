@@ -31,6 +31,7 @@ type Restart = {
   readonly state: SubjectState;
   readonly by: AccountId;
   readonly request: string;
+  readonly reason?: string;
 };
 
 export const ALREADY_RESTARTED: RestartRefusal = {
@@ -51,14 +52,15 @@ export const successorId = (former: Approval, request: string): Approval['id'] =
  */
 export async function restart(
   deps: RestartDeps,
-  { stored, state, by, request }: Restart,
+  { stored, state, by, request, reason }: Restart,
   command: RestartCause,
 ): Promise<Result<StoredApproval, RestartRefusal>> {
   const { approvals, clock } = deps;
   const approval = stored.state;
   const { id: follows, requester, basis } = approval;
   const refuse = (code: RefusalReason) => err({ code, message: refusedText(code, state.subject.kind) });
-  const role = await roleFor(deps.roles, approval, { ...command, command: cancellationBy(by) });
+  const cancellation = { type: 'cancel', by: { id: by }, reason: 'restarted', comment: reason } as const;
+  const role = await roleFor(deps.roles, approval, { ...command, command: cancellation });
   if (!may(approval, { id: by, role }, 'restart')) return refuse('not-the-requester');
 
   const successor = restartsOnce(approval) && (await approvals.load(successorId(approval, request)));
@@ -77,8 +79,7 @@ export async function restart(
   if (!tried.ok) return refuse(tried.error);
   const refusal = await approvals.refusalToStart(definition, state.subject);
   if (refusal !== undefined) return refuse(refusal);
-  const closed =
-    approval.status === 'pending' ? await deps.upkeep.handle(stored, cancellationBy(by), command) : ok(stored);
+  const closed = approval.status === 'pending' ? await deps.upkeep.handle(stored, cancellation, command) : ok(stored);
   if (!closed.ok) return refuse(closed.error.code);
   // Cancelling applies any waiting clicks first, and one of them may be an objection.
   const { objectors } = carriedOver(closed.value.state, definition, clock.now());
@@ -87,10 +88,8 @@ export async function restart(
   const requestId = requestIdOf(approval, request);
   const begun = await approvals.begin(
     definition,
-    { ...carried, objectors, state, requester, requestId, token },
+    { ...carried, objectors, restart: { by, reason: reason || undefined }, state, requester, requestId, token },
     correlation,
   );
   return begun.ok ? begun : refuse(begun.error);
 }
-
-const cancellationBy = (id: AccountId) => ({ type: 'cancel', by: { id }, reason: 'restarted' }) as const;

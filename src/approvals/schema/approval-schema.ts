@@ -325,6 +325,10 @@ const terms = {
   due: optionalLazy(() => z.object({ at: instant, timeZone: anyText })),
   /** The approval that this one renews or restarts. */
   follows: z.optional(z.pipe(anyText, z.transform(toApprovalId))),
+  /** Who restarted the approval that this one follows, and why. */
+  restart: optionalLazy(() => z.object({ by: account, reason: optionalText })),
+  /** Set if the person who cancelled or restarted this approval gave a reason. */
+  cancellation: optionalLazy(() => z.object({ by: account, reason: anyText })),
   /** For a restarted direct request, the ID of the first request in its line. */
   line: optionalText,
   /** The people chosen by the requester, for each step that needs them. */

@@ -47,6 +47,8 @@ export const approvalEvent = z.lazy(() =>
       /** The requester's note. */
       comment: z.optional(z.string()),
     }),
+    /** Follows the start of an approval that restarts another. */
+    z.object({ type: z.literal('approval.restarted'), by: account, reason: z.optional(z.string()) }),
     /** The step opens once its approvers are looked up. */
     z.object({ type: z.literal('step.reached'), ...onStep }),
     z.object({ type: z.literal('step.opened'), ...onStep }),
@@ -201,7 +203,14 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('conditions.unknown'), steps: z.array(index) }),
     z.object({ type: z.literal('subject.unreadable') }),
     z.object({ type: z.literal('subject.readable') }),
-    z.object({ type: z.literal('approval.closed'), outcome, by: actor }),
+    z.object({
+      type: z.literal('approval.closed'),
+      outcome,
+      by: actor,
+      /** The reason for a cancellation, and its author, by whom erasure finds it. */
+      reason: z.optional(z.string()),
+      writtenBy: z.optional(account),
+    }),
     /** A decision was taken back after the approval had closed. */
     z.object({
       type: z.literal('approval.reopened'),

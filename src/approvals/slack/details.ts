@@ -62,7 +62,7 @@ export function peopleInTimeline(approval: Approval): readonly PersonId[] {
 export function renderDetails(approval: View<Approval>, timeline: TimelineData, card: CardChanges = {}): ModalView {
   const { change, sections = [] } = card;
   const excerpt = approval.status === 'pending' ? excerptOf(approval, timeline.at, {}, card) : '';
-  const { definition, subject, requester, startedAt, note } = approval;
+  const { definition, subject, requester, startedAt, note, restart, cancellation } = approval;
   const about = noteLabel(approval, change);
   const head = [
     header(`${stateOf(approval)}: ${definition.name}`),
@@ -73,6 +73,8 @@ export function renderDetails(approval: View<Approval>, timeline: TimelineData, 
     ]),
     ...changeBlocks(withVersion(sections, change), timeline.people, excerpt),
     ...(note === undefined ? [] : [section(`${about === undefined ? '' : `${about}: `}“${note.comment}”`)]),
+    ...(restart?.reason ? [section(`Reason for restarting: “${restart.reason}”`)] : []),
+    ...(cancellation ? [section(`Reason for cancelling: “${cancellation.reason}”`)] : []),
     ...fieldBlocks(approval, timeline.people, change && currentFields(approval)),
     ...(change === undefined ? changesOf(approval, timeline.people) : []),
   ];

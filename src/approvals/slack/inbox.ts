@@ -123,7 +123,9 @@ function cardLines(approval: Approval, card: ApprovalCard): readonly Sentence[] 
   const notes = note === undefined || isNoteTitle(approval, card) ? [] : [{ label: [noteLabel], value: note }];
   const phrases = [
     ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
-    ...[...notes, ...remarks].map(({ label, value }) => phrase`${label}: ${clip(oneLine(value), REMARK_CHARS)}`),
+    ...[...notes, ...remarks].map(({ label, value }) =>
+      value === undefined ? label : phrase`${label}: ${clip(oneLine(value), REMARK_CHARS)}`,
+    ),
   ];
   return [
     ...phrases.map((each) => toSentence(each, slackDate)),

@@ -2,7 +2,7 @@ import { type AuditEntry, toEntry } from '../../base/ledger/audit';
 import type { OwedEvent } from '../../base/ledger/record';
 import { readOrThrow } from '../../base/shared/parse';
 import type { ApprovalEvent, HistoryEntry, HistoryPage } from '../core/event';
-import { remarkSequences } from '../core/steps/last-round';
+import { remarksOfPastRounds } from '../core/steps/remarks';
 import { approvalEvent } from '../schema/record-schema';
 import { parseApprovedContent } from './approved';
 import type { StoredApproval } from './store';
@@ -59,7 +59,7 @@ export async function readComments(
   const questions = (stored.state.questions ?? []).flatMap(({ sequence, answer }) =>
     answer ? [sequence, answer.sequence] : [sequence],
   );
-  const sequences = [...decisions, ...questions, ...remarkSequences(stored.state)];
+  const sequences = [...decisions, ...questions, ...remarksOfPastRounds(stored.state).map(({ sequence }) => sequence)];
   if (sequences.length === 0) return new Map();
 
   const audit = await readAudit(stored.id, sequences);

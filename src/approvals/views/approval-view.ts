@@ -17,10 +17,11 @@ import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
 import { excludedText, requesterGoneText, SUBJECT_CLOSED, stuckText, UNREADABLE } from '../core/words';
 import { cardOf } from '../notify/card';
+import { type Remark, reasonsOf, remarksOf } from '../notify/remarks';
 import { missingNote } from '../notify/words/conditions';
 import { dueDateOf } from '../notify/words/due';
 import { basisText, closingReason, pendingEffectsText } from '../notify/words/status';
-import { toCardView } from './card-view';
+import { toCardView, toRemarkViews } from './card-view';
 import type { AllowedActionsView, ApprovalView, ApproverView, ChangeView, DecisionView, StepView } from './contract';
 import { asksText, barredText, extraApproversText, leftText, quorumText, tieText, toAwayView } from './words';
 
@@ -60,6 +61,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     missing: missingNote(approval),
     changes: (changed?.changes ?? []).map(toChangeView),
     askedAgain: askedAgain && { at: askedAgain.at, changes: askedAgain.changes.map(toChangeView) },
+    remarks: toRemarkViews(remarksFor(approval, seat, context)),
     replies: toReplyViews(approval, context),
     version: basis.version,
     ...linksView(approval),
@@ -84,6 +86,15 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     may,
   };
 }
+
+const remarksFor = (
+  approval: Approval,
+  seat: ReturnType<typeof seatOf> | undefined,
+  { viewer, commentOf }: ApprovalContext,
+): readonly Remark[] =>
+  viewer && seat?.ok
+    ? remarksOf(approval, seat.value, { id: viewer, comments: { get: commentOf } })
+    : reasonsOf(approval, viewer);
 
 function linksView(approval: Approval): Pick<ApprovalView, 'approvedVersion' | 'changesUrl'> {
   const { subject, basis, changed, askedAgain } = approval;

@@ -7,6 +7,7 @@ import { seenOf } from '../core/content/seen';
 import type { Approval, DecisionKind } from '../core/model';
 import type { Seat } from '../core/steps/seat';
 import { type ApprovalCard, fieldTexts } from '../notify/card';
+import type { Remark } from '../notify/remarks';
 import type { AllowedActionsView, ApprovalView, ShownChangeView } from './contract';
 
 const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-changes', 'abstain'];
@@ -19,6 +20,16 @@ export const toCardView = (
   noteLabel: card.noteLabel,
   fields: approval.fields && fieldTexts(card).map(splitAtPeople),
 });
+
+/** A page's texts hold no times, so a label says "earlier" instead. */
+export const toRemarkViews = (remarks: readonly Remark[]): ApprovalView['remarks'] =>
+  remarks.length === 0
+    ? undefined
+    : remarks.map(({ by, label, value = '' }) => ({
+        by,
+        label: label.map((part) => (typeof part === 'string' || 'person' in part ? part : 'earlier')),
+        text: value,
+      }));
 
 /** What the panel, the byline and My work need for the viewer's decision. */
 export function toDecideView(

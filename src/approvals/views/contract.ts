@@ -191,6 +191,11 @@ export type ApprovalView = {
   changes: readonly ChangeView[];
   /** The changes that caused people to be asked again. */
   askedAgain?: { at: number; changes: readonly ChangeView[] };
+  /**
+   * Why the approval was restarted or cancelled and, for a viewer who is asked, the comments of earlier steps and rounds.
+   * `by` is omitted for the viewer's own. If `text` is empty, `label` is a sentence.
+   */
+  remarks?: readonly { by?: string; label: HistoryText; text: string }[];
   /** The notes entered with "Submit again", for the open steps. */
   replies?: readonly { step: number; by: string; text: string }[];
   /** The version of the page that is up for approval. */
@@ -260,8 +265,7 @@ export type InboxEntry = {
   noteLabel?: string;
   /** The version of the page. */
   version?: number;
-  /** The comments since the viewer's last round. `by` is omitted for the viewer's own. */
-  remarks?: readonly { by?: string; text: string }[];
+  remarks?: ApprovalView['remarks'];
   /** The approver whose place was reassigned to the viewer. */
   formerHolder?: string;
   task: InboxTask;
@@ -307,8 +311,8 @@ export type TiedOption = { option: number; name: string };
 
 /** An action on an approval other than a decision. */
 export type ApprovalAction =
-  | { type: 'cancel' }
-  | { type: 'restart' }
+  | { type: 'cancel'; reason?: string }
+  | { type: 'restart'; reason?: string }
   | { type: 'resubmit'; step: number; comment?: string }
   /** With `asksFirst`, giving someone a say in a second step is refused with an error on that field. */
   | { type: 'reassign'; step: number; from: string; to: string; reason: string; asksFirst?: boolean }

@@ -89,6 +89,8 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
   switch (event.type) {
     case 'approval.started':
       return startedText(event);
+    case 'approval.restarted':
+      return [person(event.by), ' restarted the earlier approval with this one'];
     case 'step.reached':
       return [`The approval reached ${step}`];
     case 'step.opened':

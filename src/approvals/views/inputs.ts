@@ -10,6 +10,7 @@ import {
 import { normalizeText } from '../../base/shared/names';
 import { checkAccount, checkEmail } from '../../base/shared/shapes';
 import { MUST_APPROVE } from '../core/direct';
+import { MAX_REASON_CHARS } from '../core/model';
 
 const MAX_ID_CHARS = 255;
 const EXTERNAL = 'mailto:';
@@ -56,3 +57,8 @@ function isPerson(text: string): boolean {
 const toPerson = (text: string): PersonId => (text.includes('@') ? toExternalId(addressIn(text)) : toAccountId(text));
 
 const addressIn = (text: string) => (text.startsWith(EXTERNAL) ? text.slice(EXTERNAL.length) : text);
+
+/** The reason for cancelling or restarting. */
+export const optionalReason = z.optional(
+  z.string().check(z.trim(), z.maxLength(MAX_REASON_CHARS, `must be at most ${MAX_REASON_CHARS} characters`)),
+);

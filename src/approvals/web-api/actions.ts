@@ -42,6 +42,7 @@ const inputs = z.object({
   requester: optional,
   requestId: optional,
   note: optional,
+  reason: optional,
 });
 type Inputs = z.infer<typeof inputs>;
 
@@ -81,8 +82,8 @@ export function createActions({ operations, read, isAdmin, correlation }: Deps) 
     return !started.ok && started.error.code === 'approvers-missing' ? errors(NEEDS_PEOPLE) : toAnswer(started);
   }
 
-  const cancel = async ({ approvalId }: Inputs, caller: ScriptCaller): Promise<ActionAnswer> =>
-    toAnswer(await operations.cancelFrom({ approval: approvalId }, caller));
+  const cancel = async ({ approvalId, reason }: Inputs, caller: ScriptCaller): Promise<ActionAnswer> =>
+    toAnswer(await operations.cancelFrom({ approval: approvalId, reason }, caller));
 
   /** Returns the newest running approval or, if none is running, the newest one overall. */
   async function readNewest(given: Inputs, caller: ScriptCaller): Promise<ActionAnswer> {

@@ -98,8 +98,8 @@ export function createApprovalsApi(deps: Deps): { routes: readonly ApiRoute[]; u
     route(endpoints.reassignApproval, async (input, { token, commandId }) =>
       toWriteOutcome(await management.reassign(input, { caller: writer(token), commandId })),
     ),
-    route(endpoints.restartApproval, async ({ approval }, { token, commandId }) =>
-      toWriteOutcome(await management.restart(approval, { caller: writer(token), commandId })),
+    route(endpoints.restartApproval, async (input, { token, commandId }) =>
+      toWriteOutcome(await management.restart(input, { caller: writer(token), commandId })),
     ),
     route(endpoints.listDefinitions, async ({ cursor }) => ok(pageOfDefinitions(await definitions.list(), cursor))),
   ];

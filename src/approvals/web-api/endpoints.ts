@@ -7,6 +7,7 @@ import { definitionAnswer } from './definitions';
 import {
   approvalInput,
   directInput,
+  endInput,
   filterInput,
   PAGE_SIZE,
   pageId,
@@ -93,7 +94,7 @@ export const approvalEndpoints = {
     summary: 'Cancel an approval',
     description: 'Cancelling it again succeeds too.',
     scope: 'approvals:write',
-    input: approvalInput,
+    input: endInput,
     output: writeAnswer,
     errors: { 404: ['no-approval'], 409: ['approval-closed'] },
   },
@@ -154,7 +155,7 @@ export const approvalEndpoints = {
     summary: 'Start an approval over, with today’s definition and content',
     description: 'Cancels it if it is open, and returns the new approval, which has the same requester.',
     scope: 'approvals:manage',
-    input: approvalInput,
+    input: endInput,
     output: writeAnswer,
     errors: {
       400: ['requester-without-access'],

@@ -15,6 +15,7 @@ import { MUST_APPROVE } from '../core/direct';
 import { MAX_REASON_CHARS } from '../core/model';
 import { LIST_STATES } from '../overview/search/filter';
 import { MAX_STEPS } from '../schema/definition-contract';
+import { optionalReason } from '../views/inputs';
 
 export const pageId = text(z.regex(/^\d+$/, 'must be the id of a page: digits'));
 const subject = z.discriminatedUnion('kind', [
@@ -60,6 +61,12 @@ export const startInput = z.strictObject({
   ),
 });
 export const approvalInput = z.strictObject({ approval });
+/** For cancelling and restarting. */
+export const endInput = z.strictObject({
+  approval,
+  reason: withDescription(optionalReason, 'The approvers and the requester read it, and the history keeps it.'),
+});
+export type EndInput = z.output<typeof endInput>;
 export const subjectInput = z.strictObject({ subject });
 
 export const directInput = z.strictObject({

@@ -1,5 +1,5 @@
 import type * as z from 'zod/mini';
-import { type AccountId, type ApprovalId, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
+import { type AccountId, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
 import { ok } from '../../base/shared/result';
 import { checkEmail } from '../../base/shared/shapes';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -21,7 +21,7 @@ import type { Outsiders } from '../process/outsiders';
 import type { StoredApproval } from '../store/store';
 import type { ApprovalAnswer } from './answers';
 import { approvalEndpoints as endpoints } from './endpoints';
-import type { reassignInput, remindInput } from './inputs';
+import type { EndInput, reassignInput, remindInput } from './inputs';
 import { NO_APPROVAL, type Operations, REQUESTER_SHUT_OUT, type ScriptCaller } from './operations';
 
 type Deps = RestartDeps & {
@@ -151,7 +151,7 @@ export function createManagement(deps: Deps) {
   const lacksAccess = async (approval: Approval, subject: Approval['subject'], { caller }: Write): Promise<boolean> =>
     !isPortalRequest(approval) && operations.isShutOut(approval.requester, subject, caller);
 
-  async function restartOne(id: ApprovalId, write: Write): Promise<ApiOutcome<ApprovalAnswer>> {
+  async function restartOne({ approval: id, reason }: EndInput, write: Write): Promise<ApiOutcome<ApprovalAnswer>> {
     const stored = await operations.findVisible(id, write.caller);
     const state = stored && (await write.caller.read(stored.state.subject));
     if (stored === undefined || state === undefined) return NO_APPROVAL;
@@ -167,7 +167,7 @@ export function createManagement(deps: Deps) {
 
     const result = await restart(
       deps,
-      { stored, state, by: write.caller.accountId, request: write.commandId },
+      { stored, state, by: write.caller.accountId, request: write.commandId, reason },
       causeOf(write),
     );
     if (result.ok) return ok(await operations.answerOf(result.value.state));

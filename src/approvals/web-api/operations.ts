@@ -26,7 +26,7 @@ import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { type ApprovalAnswer, type Comments, toApprovalAnswer } from './answers';
-import { approvalInput, type DirectInput, type SubjectInput, startInput, subjectInput } from './inputs';
+import { approvalInput, type DirectInput, endInput, type SubjectInput, startInput, subjectInput } from './inputs';
 
 /**
  * Parses a request for one approval or for all approvals of a subject. It picks the schema first, so that errors refer
@@ -164,16 +164,16 @@ export function createOperations(deps: Deps) {
   }
 
   async function cancelFrom(given: unknown, caller: ScriptCaller): Promise<ApiOutcome<ApprovalAnswer>> {
-    const input = approvalInput.safeParse(given);
+    const input = endInput.safeParse(given);
     if (!input.success) return invalid(input.error);
 
-    const { approval: id } = input.data;
+    const { approval: id, reason } = input.data;
     const stored = await findVisible(id, caller);
     if (stored === undefined) return NO_APPROVAL;
     const { accountId, token, proof } = caller;
     const present = await presentFor(caller, stored.state);
     const cause = { id: `api:cancel:${id}`, correlation, token, proof, present };
-    const result = await upkeep.handle(stored, { type: 'cancel', by: { id: accountId } }, cause);
+    const result = await upkeep.handle(stored, { type: 'cancel', by: { id: accountId }, comment: reason }, cause);
     if (result.ok) return { ok: true, value: await answerOf(result.value.state) };
     const { code, approval } = result.error;
     if (code === 'not-the-requester') return NOT_YOURS;

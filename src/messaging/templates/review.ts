@@ -1,3 +1,4 @@
+import { oneLine } from '../../clients/mail/text';
 import type { ChangeSection } from '../core/change-section';
 import type { Line, TextSpan } from './fill';
 import { type Phrase, phrase } from './phrase';
@@ -11,8 +12,8 @@ export type Review = {
   readonly note?: string;
   /** Set if the note is about earlier content. */
   readonly noteLabel?: string;
-  /** Comments from the previous round. */
-  readonly remarks: readonly Labeled<string>[];
+  /** Comments of earlier steps and rounds, shortened unless `isWhole`. Without a value, the label is a sentence. */
+  readonly remarks: readonly { readonly label: Phrase; readonly value?: string; readonly isWhole?: boolean }[];
   readonly fields: readonly Labeled<Phrase>[];
 };
 
@@ -37,5 +38,8 @@ export function reviewLines({ note = '', noteLabel = 'Note', remarks }: Review):
     .split(/\r\n?|\n/)
     .filter((line) => line.trim() !== '')
     .map((line, index) => (index === 0 ? labeledLine([noteLabel], line) : toLine([line])));
-  return [...noted, ...remarks.map(({ label, value }) => labeledLine(label, shortComment(value)))];
+  const quoted = remarks.map(({ label, value, isWhole }) =>
+    value === undefined ? toLine(label) : labeledLine(label, isWhole ? oneLine(value) : shortComment(value)),
+  );
+  return [...noted, ...quoted];
 }

@@ -112,7 +112,12 @@ export const act: Action = {
         ? [moderator]
         : [plan.requester, ...PEOPLE.filter(isAdmin)];
     const handle = random.pick(random.chance(0.75) ? likely : PEOPLE);
-    const payload = { approvalId, action, requestId: requestIdOf(day) };
+    const { confidential } = day.messages;
+    const reason = ['cancel', 'restart'].includes(action.type)
+      ? `Budget ${100 + confidential.length} is frozen`
+      : undefined;
+    if (reason) confidential.push({ kind: 'reason', text: reason, place: plan.place, at: stage.now() });
+    const payload = { approvalId, action: { reason, ...action }, requestId: requestIdOf(day) };
     const question = { words: `${action.type} on ${plan.name}`, handle, where: plan.place, payload };
     asked.push(await ask(stage, { ...question, functionKey: 'approvals/act' }));
   },

@@ -10,8 +10,8 @@ type Reading = { readonly reader: string; readonly versions: readonly Version[] 
 const AMOUNT_VALUE = new RegExp(`${AMOUNT.name}(:| changed from)`);
 
 /**
- * The details to show and a requester's note reach no channel, no external approver, and no one who can't open the
- * subject.
+ * The details to show, a requester's note, and the reason for cancelling or restarting reach no channel, no external
+ * approver, and no one who can't open the subject.
  */
 export function detailPromises(evidence: Evidence): string[] {
   const { confidential } = evidence.day.messages;
@@ -23,6 +23,9 @@ export function detailPromises(evidence: Evidence): string[] {
     // An external approver's page may show the amount as watched content.
     ...sent.flatMap(({ reader, versions }) =>
       versions.some(({ text }) => AMOUNT_VALUE.test(text)) ? [`${reader} gets the amount`] : [],
+    ),
+    ...emailsTo(OUTSIDERS, evidence).flatMap(({ reader, versions }) =>
+      versions.some(({ text }) => COMMENT.test(text)) ? [`${reader} gets a comment`] : [],
     ),
     ...toColleagues(evidence).flatMap((reading) => confidential.flatMap((each) => leakOf(each, reading, evidence))),
   ].map((text) => `details: ${text}`);

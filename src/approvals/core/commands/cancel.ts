@@ -7,7 +7,7 @@ import { type ApprovalTransition, andThen, closeApproval, SYSTEM } from '../tran
 
 export function cancel(
   approval: Approval,
-  { by, reason }: Extract<ApprovalCommand, { type: 'cancel' }>,
+  { by, reason, comment }: Extract<ApprovalCommand, { type: 'cancel' }>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if ('id' in by && !may(approval, by, reason === 'restarted' ? 'restart' : 'cancel')) return err('not-the-requester');
@@ -15,8 +15,13 @@ export function cancel(
     return reason === 'subject-deleted' ? noteDeletion(approval) : err('approval-closed');
   if (!('id' in by)) return ok(closeApproval(approval, { outcome: 'cancelled', by, cancelled: reason }, at));
   const cancelled = reason ?? (by.id === approval.requester ? 'by-requester' : 'by-admin');
+  const cancellation = comment ? { by: by.id, reason: comment } : undefined;
   return ok(
-    closeApproval(approval, { outcome: 'cancelled', by: { type: 'account', accountId: by.id }, cancelled }, at),
+    closeApproval(
+      { ...approval, cancellation },
+      { outcome: 'cancelled', by: { type: 'account', accountId: by.id }, cancelled },
+      at,
+    ),
   );
 }
 

@@ -75,6 +75,7 @@ export function start(
     automatic: automatic || undefined,
     runBy: about.runBy,
     follows,
+    restart: about.restart,
     line,
     chosen,
     note,
@@ -84,6 +85,7 @@ export function start(
     next: approval,
     events: [
       { type: 'approval.started', by: requester, automatic, changedBy, comment: note?.comment },
+      ...(about.restart ? [{ type: 'approval.restarted', ...about.restart } as const] : []),
       ...leftOutEvents(approval),
     ],
   };

@@ -12,7 +12,7 @@ import { latestOf } from './succession';
 export type RequesterChoices = Pick<Approval, 'chosen' | 'note' | 'due'>;
 
 export type CarriedOver = RequesterChoices &
-  Pick<Approval, 'follows' | 'line' | 'formerRequesters' | 'ownerStandsIn' | 'objectors'>;
+  Pick<Approval, 'follows' | 'restart' | 'line' | 'formerRequesters' | 'ownerStandsIn' | 'objectors'>;
 
 export const chosenFor = ({ chosen = [] }: Pick<Approval, 'chosen'>, index: number): readonly AccountId[] =>
   chosen.find(({ step }) => step === index)?.people ?? [];

@@ -17,9 +17,3 @@ export function changesSinceLastRound({ fields, askedAgain }: Approval): readonl
   const watched = (askedAgain?.changes ?? []).filter(({ part }) => !shown.some((each) => each.part === part));
   return [...shown, ...watched];
 }
-
-/** The sequences of the audit entries that hold the earlier comments and the replies to them. */
-export const remarkSequences = ({ steps, replies = [] }: Approval): readonly number[] =>
-  [...steps.flatMap(({ approvers }) => approvers.flatMap(({ earlier }) => earlier ?? [])), ...replies].map(
-    ({ sequence }) => sequence,
-  );

@@ -6,6 +6,7 @@ import type { Step } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
 import { isUndecided, roundOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
+import { restartNotes } from '../remarks';
 import { changeForAll } from '../words/changed';
 import { type ApprovalMessage, listOf, type MessageSource, say, stepFacts } from './message';
 import { stepResult } from './outcome';
@@ -58,7 +59,7 @@ function stepState(source: MessageSource, step: Step): ApprovalMessage {
   const decide = [...waiting, ...delegates].every(isExternal) ? undefined : step;
   return {
     ...message,
-    notes: [...overdueNotes(source), ...closureNotes(approval)],
+    notes: [...overdueNotes(source), ...restartNotes(approval), ...closureNotes(approval)],
     offers: { decide },
   };
 }

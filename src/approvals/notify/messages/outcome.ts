@@ -1,4 +1,5 @@
 import type { PersonId } from '../../../base/shared/brand';
+import { oneLine } from '../../../clients/mail/text';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { hasChangedSinceDecision } from '../../core/approval';
 import type { Vote } from '../../core/definition';
@@ -43,6 +44,7 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     ...message,
     page: cardIn(source),
     notes: [...(missing === undefined ? [] : [[missing]]), ...changedSinceNotes(approval), ...overruledNotes(approval)],
+    quotes: approval.cancellation && [[`Reason: ${oneLine(approval.cancellation.reason)}`]],
     details: only === undefined ? decisionLines(source, all) : [],
   };
 }

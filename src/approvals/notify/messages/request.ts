@@ -10,6 +10,7 @@ import { changeRequestIn, currentApprovers, isEscalatedTo, isUndecided, readersO
 import { awaitsModerator } from '../../core/steps/vote';
 import { DECIDED, SUBJECT_CLOSED } from '../../core/words';
 import { type ApprovalCard, cardOf } from '../card';
+import { restartNotes } from '../remarks';
 import { excerptOf } from './excerpt';
 import {
   type ApprovalMessage,
@@ -116,6 +117,7 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
     notes: [
       ...overdueNotes(source),
       ...(message.notes ?? []),
+      ...(isOutside ? restartNotes(approval) : []),
       ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
       ...(card.isOwnRequest ? [['This is your own request.']] : []),
       // External approvers get no quotes, so a note names the parts that changed.

@@ -37,6 +37,7 @@ const always = () => true;
 
 const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<ApprovalEvent, { type: T }>> } = {
   'approval.started': {},
+  'approval.restarted': {},
   'step.reached': {},
   'step.opened': { steps: ownStep },
   'step.staffed': {

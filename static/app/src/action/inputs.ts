@@ -10,7 +10,7 @@ const describeInputs = (...names: readonly Name[]): readonly Input[] =>
 /** The inputs of each action, by its key in the manifest. */
 export const INPUTS: Readonly<Record<string, readonly Input[]>> = {
   'start-approval': describeInputs('definition', 'workItemKey', 'pageId', 'requester', 'requestId', 'note'),
-  'cancel-approval': describeInputs('approvalId'),
+  'cancel-approval': describeInputs('approvalId', 'reason'),
   'read-approval': describeInputs('approvalId', 'workItemKey', 'pageId', 'definition'),
   'route-work-item': describeInputs('workItemKey'),
 };

@@ -17,6 +17,7 @@ import { failureOf, showChange } from './change';
 import { Changes } from './changes';
 import { Conditions } from './conditions';
 import { isButton, useControls } from './controls';
+import { Remarks } from './remarks';
 import { useSeenContent } from './seen';
 import { ShownChange } from './shown-change';
 import { ownDecisionBadge } from './steps';
@@ -68,6 +69,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
       {approval.note && (
         <blockquote className={styles.note}>{texts.note(approval.note, approval.noteLabel)}</blockquote>
       )}
+      <Remarks approval={approval} nameOf={people.nameOf} />
       <Conditions approval={approval} people={people} />
       <Changes approval={approval} />
       <PageLinks links={linksOf(approval)} />

@@ -37,8 +37,8 @@ export function headingOf({ definitionName, isDirect, steps }: ApprovalView, nam
 
 /** Returns the IDs of everyone shown in the panel. An entry is undefined if its role is unfilled. */
 export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefined)[] =>
-  approvals.flatMap(({ requester, standIn, steps, may, fields = [], replies = [] }) => [
-    ...replies.map(({ by }) => by),
+  approvals.flatMap(({ requester, standIn, steps, may, fields = [], replies = [], remarks = [] }) => [
+    ...[...replies, ...remarks].map(({ by }) => by),
     ...fields.flatMap((text) => namedIn({ text })),
     requester,
     standIn,

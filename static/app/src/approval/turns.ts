@@ -83,3 +83,8 @@ export const canApproveAtOnce = (task: InboxTask): boolean =>
 export const decisionBy = ({ steps }: ApprovalView, viewer: string | undefined): DecisionView | undefined =>
   steps.flatMap(({ approvers }) => approvers).findLast(({ id, decision }) => decision && (decision.by ?? id) === viewer)
     ?.decision;
+
+export const remarkTexts = (
+  remarks: NonNullable<ApprovalView['remarks']>,
+  nameOf: (id: string) => string,
+): readonly string[] => remarks.map(({ label, text }) => texts.remark(text, textOf({ text: label }, { nameOf })));

@@ -1,16 +1,22 @@
-import type { ReactElement } from 'react';
+import { type ReactElement, useState } from 'react';
 import { failureOf, useApprovalMutation } from '../approval/change';
 import { approvalTexts } from '../texts/approval';
 import { dialogTexts as texts } from '../texts/dialog';
 import { Outcome } from '../ui/feedback';
+import { TextAreaField } from '../ui/text-area-field';
 import { DialogForm } from './dialog-form';
 import type { DialogProps } from './dialogs';
 
 const APPEARANCES = { remind: 'primary', restart: 'primary', cancel: 'warning', delete: 'danger' } as const;
+const MAX_REASON_CHARS = 500;
 
 export function ConfirmDialog({ approvalId, definitionName, action, close }: DialogProps<'confirm'>): ReactElement {
   const mutation = useApprovalMutation(close);
   const { title, effect } = texts.confirm[action.type];
+  const [reason, setReason] = useState('');
+  const takesReason = action.type === 'cancel' || action.type === 'restart';
+  const send = (): void =>
+    mutation.mutate({ call: 'approvals/act', approvalId, action: takesReason ? { ...action, reason } : action });
   return (
     <DialogForm
       title={title(definitionName)}
@@ -18,11 +24,21 @@ export function ConfirmDialog({ approvalId, definitionName, action, close }: Dia
       cancel={action.type === 'cancel' ? texts.keep : undefined}
       appearance={APPEARANCES[action.type]}
       isSending={mutation.isPending}
-      send={() => mutation.mutate({ call: 'approvals/act', approvalId, action })}
+      send={send}
       close={close}
     >
       <p>{effect}</p>
-      <Outcome change={mutation} what={failureOf(mutation)} />
+      {takesReason && (
+        <TextAreaField
+          label={texts.optionalReason}
+          hint={texts.reasonReaders}
+          minimumRows={2}
+          maxLength={MAX_REASON_CHARS}
+          value={reason}
+          onChange={setReason}
+        />
+      )}
+      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} />
     </DialogForm>
   );
 }

@@ -6,6 +6,7 @@ import { failureOf, showChange } from '../approval/change';
 import { Changes } from '../approval/changes';
 import { Conditions } from '../approval/conditions';
 import { useControls } from '../approval/controls';
+import { Remarks } from '../approval/remarks';
 import { Timeline } from '../approval/timeline';
 import { UndoButton } from '../approval/undo-button';
 import { usePeople } from '../people/people';
@@ -41,6 +42,7 @@ function Content({ approval, text, hasUndo }: CallValue<'approvals/get'> & { has
     <>
       {text && <p className={styles.text}>{text}</p>}
       {approval.paused && <p className="secondary">{approval.paused}</p>}
+      {approval.may.decide ? null : <Remarks approval={approval} nameOf={people.nameOf} />}
       <Conditions approval={approval} people={people} />
       <Changes approval={approval} />
       <Timeline steps={approval.steps} people={people} />

@@ -8,6 +8,7 @@ export type MyWorkItem = {
   facts: readonly (string | false | undefined)[];
   /** The requester's note. */
   note?: string;
+  remarks?: readonly string[];
 };
 
 export type InboxFilter = { kind: MyWorkItem['kind'] | 'all'; text: string };
@@ -17,9 +18,9 @@ export const NO_FILTER: InboxFilter = { kind: 'all', text: '' };
 const normalize = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** A row matches if it contains every word of the search text, ignoring case and accents. */
-export function matches({ kind, subject, facts, note }: MyWorkItem, filter: InboxFilter): boolean {
+export function matches({ kind, subject, facts, note, remarks = [] }: MyWorkItem, filter: InboxFilter): boolean {
   if (filter.kind !== 'all' && filter.kind !== kind) return false;
-  const shown = normalize([subject.key, subject.title, note, ...facts.filter(Boolean)].join(' '));
+  const shown = normalize([subject.key, subject.title, note, ...remarks, ...facts.filter(Boolean)].join(' '));
   return normalize(filter.text)
     .split(/\s+/)
     .every((word) => shown.includes(word));

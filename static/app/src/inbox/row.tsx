@@ -23,7 +23,7 @@ type Props = {
 };
 
 export function Row({
-  item: { subject, facts, note },
+  item: { subject, facts, note, remarks = [] },
   checkbox,
   when,
   actions,
@@ -61,7 +61,14 @@ export function Row({
       <div className={styles.end}>{end}</div>
       <div className={styles.below}>
         {notice}
-        {note && <blockquote className={styles.note}>{note}</blockquote>}
+        {[note, ...remarks].map(
+          (text) =>
+            text && (
+              <blockquote key={text} className={styles.note}>
+                {text}
+              </blockquote>
+            ),
+        )}
         {children}
         {isOpen ? details : null}
         <button type="button" className="link" hidden={!(isOpen && hasLink)} aria-keyshortcuts="o" onClick={open}>

@@ -1,7 +1,7 @@
 import type { ApprovalView, InboxEntry, InboxView, OfferView } from '../../../../src/app/contract';
 import { peopleIn as namedIn } from '../approval/history-text';
 import { ownDecisionBadge } from '../approval/steps';
-import { canApproveAtOnce, fieldsOf, type ShownDecisionKind, taskNotes } from '../approval/turns';
+import { canApproveAtOnce, fieldsOf, remarkTexts, type ShownDecisionKind, taskNotes } from '../approval/turns';
 import { approvalTexts } from '../texts/approval';
 import { inboxTexts as texts } from '../texts/inbox';
 import type { Badge } from '../ui/tone';
@@ -23,7 +23,7 @@ export function tasksIn({ approvals, offers }: InboxView, nameOf: (id: string) =
 function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): ApprovalTask {
   const { approvalId, definitionName, subject, requester, step, stepName, dueAt, task } = entry;
   const inPlaceOf = task.type === 'decide' ? task.inPlaceOf : undefined;
-  const { version, formerHolder } = entry;
+  const { version, formerHolder, note, noteLabel, remarks = [] } = entry;
   return {
     key: [approvalId, step, task.type, inPlaceOf].join(' '),
     kind: 'approval',
@@ -38,17 +38,11 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
       ...taskNotes(task, nameOf),
       entry.isAccessUnknown ? texts.unknownAccess : isHidden(entry) && texts.noAccess(nameOf(requester)),
     ],
-    note: task.type === 'resubmit' ? undefined : noteOf(entry, nameOf),
+    note: task.type === 'resubmit' ? undefined : note && approvalTexts.note(note, noteLabel),
+    remarks: remarkTexts(remarks, nameOf),
     dueAt,
     entry,
   };
-}
-
-/** A row has room for one quote, so the latest remark takes the note's place. */
-function noteOf({ note, noteLabel, remarks }: InboxEntry, nameOf: (id: string) => string): string | undefined {
-  const latest = remarks?.at(-1);
-  if (latest === undefined) return note && approvalTexts.note(note, noteLabel);
-  return approvalTexts.remark(latest.text, latest.by && nameOf(latest.by));
 }
 
 const toWorkTask = (offer: OfferView): WorkTask => ({
@@ -61,8 +55,8 @@ const toWorkTask = (offer: OfferView): WorkTask => ({
 });
 
 export const peopleIn = ({ approvals }: InboxView): readonly (string | undefined)[] =>
-  approvals.flatMap(({ requester, task, fields = [], remarks, formerHolder }) => [
-    remarks?.at(-1)?.by,
+  approvals.flatMap(({ requester, task, fields = [], remarks = [], formerHolder }) => [
+    ...remarks.map(({ by }) => by),
     formerHolder,
     ...fields.flatMap((text) => namedIn({ text })),
     requester,

@@ -8,5 +8,6 @@ export const actionTexts = {
     requester: { label: 'Requester', hint: 'An account ID. By default, the owner of the connection.' },
     requestId: { label: 'Request ID', hint: 'Runs with the same ID start only one approval.' },
     note: { label: 'Note', hint: 'What the approvers should know.' },
+    reason: { label: 'Reason', hint: 'The approvers and the requester read it. At most 500 characters.' },
   },
 };

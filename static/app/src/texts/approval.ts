@@ -35,7 +35,7 @@ export const approvalTexts = {
 
   changed: (parts: string) => `Changed since: ${parts}`,
   note: (note: string, label?: string) => (label === undefined ? note : `${label}: ${note}`),
-  remark: (text: string, name = 'You') => `${name}: ${text}`,
+  remark: (text: string, label: string) => (text === '' ? label : `${label}: ${text}`),
   inPlaceOf: (name: string) => `In place of ${name}`,
   actionFailed: 'Action failed',
   tryAgain: 'Try again',

@@ -67,6 +67,7 @@ export const dialogTexts = {
       effect: 'This can’t be undone. Admins can still see its history.',
     },
   },
+  reasonReaders: 'The approvers and the requester read it. Channels, customers, and external approvers don’t.',
   keep: 'Keep approval',
 
   approver: {
