@@ -14,7 +14,7 @@ import { EXCERPT_CHARS, type Fingerprint, type SubjectContent } from '../core/mo
 const MAX_COPY_KB = 200;
 /** The store's limit for a value, which also counts the escapes in a string. */
 const MAX_VALUE_BYTES = 240_000;
-const YEAR_SECONDS = 366 * 86_400;
+const YEAR_SECONDS = 365 * 86_400;
 
 const keyOf = (workItem: string, hash = ''): string => `text:${workItem}:${hash}`;
 
