@@ -696,6 +696,11 @@ modules:
       payload:
         include:
           propertyPaths: ["issue.properties['baton-approval'].approval"]
+    - key: work-item-file-events
+      function: product-events
+      events:
+        - avi:jira:created:attachment
+        - avi:jira:deleted:attachment
     - key: project-events
       function: product-events
       events:

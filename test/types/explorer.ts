@@ -100,6 +100,7 @@ expectTypeOf({
   parts: FINGERPRINTS,
   ignoreMinorEdits: FINGERPRINTS,
   ignoreWhitespace: FINGERPRINTS,
+  files: FINGERPRINTS,
 } satisfies Defined<keyof ChangePolicy | ChangePolicy['onChange']>);
 
 expectTypeOf({

@@ -1,4 +1,5 @@
 import type { ApprovalCommand } from './command';
+import { contentIn, followFiles, listedMark, watchFiles } from './content/attachments';
 import { withDisplay } from './content/display';
 import { writtenFields } from './content/own-writes';
 import { withEdit } from './content/seen';
@@ -24,7 +25,13 @@ export function applyFacts(
   ]);
   const events = eventsOf(after).slice(eventsOf(run).length);
   const edited = withEdit(run.approval, after.approval, events);
-  return append(after, { next: withDisplay(edited, reading.state, run.now.sequence), events: [] });
+  const shown = withDisplay(edited, reading.state, run.now.sequence);
+  const listed = followFiles(shown, reading.state.content, after.now.sequence);
+  const isNewRound = events.some((each) => each.type === 'content.changed' && each.meaning === 'ask-again');
+  return append(
+    after,
+    isNewRound ? { ...listed, next: watchFiles(listed.next, listedMark(listed.next), reading) } : listed,
+  );
 }
 
 /** Applies the facts that determine which steps are open, and therefore which need an approver lookup. */
@@ -50,13 +57,10 @@ export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReadin
 /** An outdated approval's content may have been restored, which would unblock its steps. */
 const mayBeRestored = ({ outdatedAt }: Approval): boolean => outdatedAt !== undefined;
 
-const observationOf = (
-  approval: Approval,
-  { state, content, baselines, isMinor }: SubjectReading,
-): ApprovalCommand => ({
+const observationOf = (approval: Approval, reading: SubjectReading): ApprovalCommand => ({
   type: 'observe',
-  seen: content,
-  baselines,
-  minor: isMinor,
-  written: writtenFields(approval, state.content),
+  seen: contentIn(approval, reading),
+  minor: reading.isMinor,
+  written: writtenFields(approval, reading.state.content),
+  baselines: reading.baselines,
 });

@@ -1,4 +1,5 @@
 import { type Instant, toDefinitionId } from '../../base/shared/brand';
+import { withoutFiles } from '../../site/subjects/core/attachments';
 import type { Effect } from '../../site/subjects/core/model';
 import type { Approval, Decision, Step } from './model';
 
@@ -22,9 +23,11 @@ type Content = { readonly digest: string; readonly formerDigest?: string; readon
 /** The latest content that Baton has seen. New decisions apply to this content. */
 export const currentContent = ({ basis, changed }: Pick<Approval, 'basis' | 'changed'>): Content => changed ?? basis;
 
-/** Compares the content of two approvals, which may have different schemes. */
-export const isSameContent = (one: Content, other: Content): boolean =>
-  one.digest === other.digest || one.formerDigest === other.digest || one.digest === other.formerDigest;
+/** Compares the content of two approvals, which may have different schemes, without a work item's files. */
+export function isSameContent(one: Content, other: Content): boolean {
+  const [own, others] = [withoutFiles(one.digest), withoutFiles(other.digest)];
+  return own === others || one.formerDigest === others || own === other.formerDigest;
+}
 
 /**
  * The content a decision was based on, if that content has since changed and the policy is `tell`. Other policies drop

@@ -50,6 +50,7 @@ export const directDefinition = (
       parts: watched.length === 0 ? [] : [...new Set([...watchedParts([]), ...watched])],
       ignoreMinorEdits: false,
       ignoreWhitespace: true,
+      files: true,
     },
     details: details.length === 0 ? undefined : details,
     undoMinutes: 5,

@@ -3,7 +3,8 @@ import { err, ok, type Result } from '../../base/shared/result';
 import type { VerifiedActor } from '../../site/subjects/core/rights';
 import type { ApprovalCommand, ApprovalRefusal } from './command';
 import { giverRoleOf } from './commands/manage-approvers';
-import { hasSeen } from './content/seen';
+import { areFilesIntact, contentIn, listedMark, watchFiles } from './content/attachments';
+import { hasSeen, seenFiles } from './content/seen';
 import { decide } from './decide';
 import type { ApprovalEvent } from './event';
 import type { FreshApprovalFacts } from './fresh';
@@ -11,7 +12,7 @@ import type { Approval, CommandCaller } from './model';
 import { type ApprovalPersonCommand, actorIdOf, asksFirst, type DirectCall } from './person-command';
 import type { ApprovalRun } from './run';
 import { hasSayIn } from './steps/replaceable';
-import { areHidden, isEscalatedTo } from './steps/steps';
+import { areHidden, isConsent, isEscalatedTo } from './steps/steps';
 import type { ApprovalTransition } from './transition';
 
 /** Applies a person's command. The approval must already be up to date with `fresh`. */
@@ -21,7 +22,7 @@ export function execute(
   actor: VerifiedActor,
   fresh: FreshApprovalFacts,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  const complete = withFacts(command, fresh);
+  const complete = withFacts(approval, command, fresh);
   if (!complete.ok) return complete;
   const decided = decide(approval, complete.value, { ...now, receivedAt });
   if (!decided.ok) return decided;
@@ -31,8 +32,22 @@ export function execute(
   const refusal = place && placeRefusal(approval, place, actor, fresh);
   if (refusal !== undefined) return err(refusal);
   if (asksFirst(command) && givesPlaceInSecondStep(approval, complete.value, fresh)) return err('second-step');
-  return isStale(approval, command) ? err('content-changed') : decided;
+  const files = filesInView(approval, command);
+  if (isStale(approval, command) || !areFilesIntact(approval, files, fresh.reading)) return err('content-changed');
+  const { next } = decided.value;
+  const isWatched = command.type === 'resubmit' || hasConsentAt(next, now.sequence);
+  return isWatched ? ok({ ...decided.value, next: watchFiles(next, files, fresh.reading) }) : decided;
 }
+
+function filesInView(approval: Approval, command: ApprovalPersonCommand): string {
+  if (command.type === 'resubmit') return listedMark(approval);
+  return command.type === 'decide' ? seenFiles(approval, command) : '';
+}
+
+const hasConsentAt = ({ steps }: Approval, sequence: number): boolean =>
+  steps.some((step) =>
+    step.approvers.some(({ decision }) => decision?.sequence === sequence && isConsent(step, decision)),
+  );
 
 function actsFromPlace(approval: Approval, command: ApprovalCommand): boolean {
   if (command.type !== 'reassign' && command.type !== 'add-approver') return command.type !== 'replace';
@@ -70,6 +85,7 @@ function withSuccessorChecked(
 }
 
 function withFacts(
+  approval: Approval,
   command: ApprovalPersonCommand,
   fresh: FreshApprovalFacts,
 ): Result<ApprovalCommand, ApprovalRefusal> {
@@ -79,7 +95,7 @@ function withFacts(
     case 'resubmit':
       return reading === undefined
         ? err('subject-unreadable')
-        : ok({ ...command, by: withRole(command.by), seen: reading.content, baselines: reading.baselines });
+        : ok({ ...command, by: withRole(command.by), seen: contentIn(approval, reading), baselines: reading.baselines });
     case 'close-vote':
     case 'remove-approver':
       return reading === undefined ? err('subject-unreadable') : ok({ ...command, by: withRole(command.by) });

@@ -5,6 +5,7 @@ import { isDenial } from '../../site/subjects/core/rights';
 import type { Approval } from '../schema/approval-schema';
 import { applyFacts, applyFactsBeforeLookups } from './apply-facts';
 import type { ApprovalCommand, ApprovalRefusal } from './command';
+import { withAddedFiles } from './content/attachments';
 import { checksSeen, isFromQuote, seenOf } from './content/seen';
 import { isExpired } from './deadlines/due';
 import { noteObjection } from './deadlines/silence';
@@ -55,7 +56,9 @@ export function processApproval(
   // Close an expired step before applying the edit. Otherwise, asking again would give the step a new deadline.
   const hasExpired = hasChanged && run === current && steps.some((step) => isExpired(step, fresh.at));
   if (hasExpired) return { run: applyFacts(applyAll(start, [tick], fresh.at), fresh.reading), refusal };
-  return { run: applyAll(run, [tick], fresh.at), refusal };
+  const done = applyAll(run, [tick], fresh.at);
+  const files = fresh.reading?.state.content.attachments;
+  return { run: files ? append(done, { next: withAddedFiles(done.approval, files), events: [] }) : done, refusal };
 }
 
 function handleClick(before: ApprovalRun, click: ApprovalClick, fresh: FreshApprovalFacts): ApprovalRun {

@@ -2,7 +2,7 @@ import { err, ok, type Result } from '../../base/shared/result';
 import type { ApprovalRefusal } from './command';
 import { checkDecision, checkReminder, checkWithdrawal } from './commands/checks';
 import { answerQuestion } from './commands/questions';
-import { seenOf } from './content/seen';
+import { seenInRequest } from './content/seen';
 import { isExpired } from './deadlines/due';
 import type { ApprovalEvent } from './event';
 import type { Approval } from './model';
@@ -68,7 +68,7 @@ function undoesOnlyWaitingClick(
 
 /** The same decision on an outdated copy of the message must not replace one that was made on the current content. */
 function isRepetition(approval: Approval, { command: waiting }: ApprovalClick, { command }: ApprovalClick): boolean {
-  const isCurrent = waiting.type === 'decide' && waiting.seen === seenOf(approval);
+  const isCurrent = waiting.type === 'decide' && waiting.seen === seenInRequest(approval);
   const members = Object.keys({ ...waiting, ...command }).filter((name) => !isCurrent || name !== 'seen');
   return JSON.stringify(waiting, members) === JSON.stringify(command, members);
 }

@@ -49,7 +49,7 @@ const workingDays = (days: number, more: Partial<Deadline> = {}): Deadline =>
   due(days * DAY, { inWorkingDays: true, ...more });
 
 const terms = (onChange: Terms['changes']['onChange'], more: Partial<Terms> = {}): Terms => ({
-  changes: { onChange, parts: [], ignoreMinorEdits: true, ignoreWhitespace: true },
+  changes: { onChange, parts: [], ignoreMinorEdits: true, ignoreWhitespace: true, files: true },
   undoMinutes: 5,
   onApproved: [],
   onRejected: [],

@@ -95,7 +95,7 @@ export function createSubjectChanges(deps: Deps) {
     const { subject } = event;
     if (event.type === 'subject-changed' && approvalIn(event.properties) !== undefined) return true;
     if (entriesOf(event).some(({ key }) => parseEntry(values.get(key)).approvals.length > 0)) return true;
-    if (event.type === 'subject-deleted') return false;
+    if (event.type === 'subject-deleted' || event.startsNothing) return false;
     const place = { kind: subject.kind, container: event.container, containerId: event.containerId };
     return scopes.mayConcern(place, event.edit ?? {}, values);
   }
@@ -110,7 +110,7 @@ export function createSubjectChanges(deps: Deps) {
    * whether Jira or Confluence had to be asked.
    */
   async function onSubjectChanged(
-    { subject, container, containerId, copyOf, properties, told, edit = {}, missedSince }: SubjectChange,
+    { subject, container, containerId, copyOf, properties, told, edit = {}, missedSince, startsNothing }: SubjectChange,
     until = Number.POSITIVE_INFINITY,
   ): Promise<boolean> {
     const refuseLate = () => refuseAfter(until);
@@ -124,7 +124,7 @@ export function createSubjectChanges(deps: Deps) {
     await notePageChange(subject, told, known);
     const affected = known.filter(({ state }) => isConcernedBy(state, edit));
     const possible = listed.filter((each) => isCandidate(each, { kind: subject.kind, container, containerId }, edit));
-    const candidates = await admit(possible, { subject, told, missedSince }, known);
+    const candidates = startsNothing ? [] : await admit(possible, { subject, told, missedSince }, known);
     const isMoved = known.some(({ state }) => isListedElsewhere(state, { container, containerId }));
     const trashed = known.filter(({ state }) => awaitsRestore(state));
     if (affected.length + candidates.length + trashed.length === 0 && !isMoved) return false;

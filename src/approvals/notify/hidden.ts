@@ -13,6 +13,8 @@ export const approvalView = defineView<Approval>((approval, access) => ({
   // The revision stays, because it identifies the content that a decision is about.
   fields: approval.fields?.changed && { atStart: [], kept: {}, changed: { ...approval.fields.changed, values: [] } },
   display: undefined,
+  attachments: undefined,
+  addedFiles: undefined,
   edits: undefined,
   note: undefined,
   restart: undefined,

@@ -12,7 +12,7 @@ import type { SubjectKey } from '../../site/subjects/core/model';
 import type { View } from '../../site/subjects/core/view';
 import type { FieldNames } from '../../site/subjects/reading/field-names';
 import { effectsOf } from '../core/approval';
-import { seenInQuote, seenOf } from '../core/content/seen';
+import { seenInQuote, seenInRequest } from '../core/content/seen';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
@@ -103,7 +103,7 @@ export const createTexts =
         return renderMessage({ ...message, excerpt: quote ?? message.excerpt }, reading, {
           subject: shownTo(context.row).subject,
           sequence,
-          seen: quote === undefined ? seenOf(approval) : seenInQuote(approval),
+          seen: quote === undefined ? seenInRequest(approval) : seenInQuote(approval),
           behavior: isDistrusted ? { ...behavior, actWithoutLogin: false } : behavior,
           ends: approval.listing?.ends,
           page: link?.url,

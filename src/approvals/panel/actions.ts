@@ -7,7 +7,7 @@ import { call } from '../../features/call';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { ShownSubject } from '../../site/subjects/core/model';
 import type { Viewer } from '../../site/subjects/viewer';
-import { seenOf } from '../core/content/seen';
+import { seenInRequest, seenOf } from '../core/content/seen';
 import { MAX_OPTIONS } from '../core/definition';
 import type { Approval, ExcludedPerson } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
@@ -172,7 +172,7 @@ export function createActionCalls(deps: PanelContext) {
           return await apply(viewer, input, (approval) => ({
             type: 'decide',
             ...decided,
-            seen: seen ?? seenOf(approval),
+            seen: seen ?? seenInRequest(approval),
           }));
         } catch (error) {
           // A rejection that fails because of an outage or a pause must not count as consent at the deadline.

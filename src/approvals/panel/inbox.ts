@@ -66,6 +66,7 @@ export function createInboxCalls({
 const textOf = ({ approval, index }: WaitingApproval): string | undefined =>
   [
     approval.edits && seenOf(approval),
+    approval.attachments?.mark,
     approval.note?.comment,
     approval.restart?.reason,
     ...remarksBefore(approval, index).map(({ sequence }) => sequence),

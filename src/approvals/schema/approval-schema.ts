@@ -14,7 +14,7 @@ import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 import { NAMING_PROBLEMS } from '../core/steps/naming-problems';
 import { baselines, change, fieldValues } from './change-schema';
 import { exclusion as definedExclusion, definedStep, definedTerms, onExpiry, owningSpace } from './definition-contract';
-import { fingerprint } from './fingerprint-schema';
+import { fileList, fingerprint } from './fingerprint-schema';
 import { namedPerson, outsidePlace, sharing } from './outsider-schema';
 import { DECISION_KINDS } from './submission-schema';
 
@@ -350,6 +350,9 @@ const terms = {
     }),
   ),
   baselines,
+  /** The files at the last read while pending, and those that an approved approval doesn't cover. */
+  attachments: fileList,
+  addedFiles: fileList,
   /** The latest page version that was a major edit but left the watched content unchanged. */
   unchangedIn: optionalNumber,
   /** The changes that caused the approvers to be asked again, and the digest and page version before them. */

@@ -133,6 +133,7 @@ const changes = z.strictObject({
   parts: z._default(z.array(text), []),
   ignoreMinorEdits: z._default(z.boolean(), false),
   ignoreWhitespace: z._default(z.boolean(), true),
+  files: z.optional(z.boolean()),
 });
 /** Settings for the whole approval. A running approval keeps the settings it started with. */
 export const definedTerms = z.strictObject({

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { optionalLazy } from '../../base/ledger/schema-parts';
 import { SCHEMES } from '../../site/subjects/core/model';
 
 export const fingerprint = z.object({
@@ -16,7 +17,13 @@ export const fingerprint = z.object({
   ),
   files: z.optional(z.record(z.string(), z.string())),
   bodyHash: z.optional(z.string()),
+  laterFiles: z.optional(z.object({ mark: z.string(), suffix: z.string() })),
   scheme: z.optional(z.enum(SCHEMES)),
   formerDigest: z.optional(z.string()),
   formatted: z.optional(z.boolean()),
 });
+
+/** A work item's files. `mark` stands for all of them, and only the newest are named. */
+export const fileList = optionalLazy(() =>
+  z.object({ mark: z.string(), count: z.number(), named: z.array(z.object({ id: z.number(), name: z.string() })) }),
+);

@@ -10,7 +10,7 @@ import { changePhrases } from '../../messaging/templates/changes';
 import { phrase, toSentence } from '../../messaging/templates/phrase';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
-import { seenOf } from '../core/content/seen';
+import { seenInRequest } from '../core/content/seen';
 import { overdueSince, stepOverdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { Approval, OpenStep } from '../core/model';
@@ -110,7 +110,7 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     isPaused,
     lines: [...changePhrases(sections).map((each) => toSentence(each, slackDate)), ...lines],
     styled: sections.length > 0 || excerpt !== '' ? { sections, excerpt, lines } : undefined,
-    blockId: waiting.type === 'decide' ? blockIdOf(waiting.token, seenOf(approval)) : undefined,
+    blockId: waiting.type === 'decide' ? blockIdOf(waiting.token, seenInRequest(approval)) : undefined,
     buttons: (behavior, timeZone) =>
       card?.offers.decide && waiting.type === 'decide'
         ? messageButtons(subject, waiting.token, { ...card.offers, timeZone }, behavior)

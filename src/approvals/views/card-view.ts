@@ -3,7 +3,7 @@ import { plainPassage } from '../../site/subjects/core/changed-lines';
 import { captionOf } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { isOffered, needsComment } from '../core/commands/checks';
-import { seenOf } from '../core/content/seen';
+import { seenInRequest } from '../core/content/seen';
 import type { Approval, DecisionKind } from '../core/model';
 import type { Seat } from '../core/steps/seat';
 import { type ApprovalCard, fieldTexts } from '../notify/card';
@@ -39,7 +39,7 @@ export function toDecideView(
 ): Omit<NonNullable<AllowedActionsView['decide']>, 'step'> {
   const kinds = KINDS.filter((kind) => isOffered(step, kind));
   return {
-    content: seenOf(approval),
+    content: seenInRequest(approval),
     kinds,
     explain: kinds.filter((kind) => needsComment(step, kind)),
     inPlaceOf: card.principal,

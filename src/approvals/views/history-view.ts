@@ -178,6 +178,8 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
       return ['Approvers who can’t open the work item can take part again'];
     case 'subject.reopened':
       return ['The work item or page was reopened'];
+    case 'attachments.listed':
+      return ['The request’s list of attachments was updated'];
     case 'fields.changed':
       return [approval.terms.details?.length ? 'The details were edited' : 'The conditions were checked after an edit'];
     case 'steps.left-out':

@@ -13,6 +13,7 @@ import { watchedParts } from '../../../site/subjects/core/watched';
 import { lacksConditions } from '../commands/adopt-conditions';
 import type { Approval, Step } from '../model';
 import { isFactOf } from '../scope';
+import { isWatchingFiles } from './attachments';
 import { detailFields } from './fields';
 
 /** Whether the approval has to read its subject after this edit. Archived approvals still count at the gate. */
@@ -29,6 +30,7 @@ const fieldsOf = (approval: Approval): readonly string[] => [
   'security',
   ...watchedFields(approval),
   ...detailFields(approval),
+  ...(approval.status === 'pending' || isWatchingFiles(approval) ? ['attachment'] : []),
   ...approval.steps.flatMap(({ when }) => (when === undefined ? [] : fieldsReadBy(when))),
   ...(approval.status === 'pending' ? approval.steps.flatMap(lookupFields) : []),
 ];

@@ -1,10 +1,13 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
+import { splitSeen, withSeenFiles } from '../../../base/shared/seen-files';
+import { watchedMark } from '../../../site/subjects/core/attachments';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, DecisionSurface, Step } from '../model';
 import { currentApprovers, isUndecided } from '../steps/steps';
 import { baselineBetween, digestIn } from './baselines';
+import { isWatchingFiles, listedMark } from './attachments';
 import { detailFields, fieldsRevision } from './fields';
 
 type Edit = NonNullable<Approval['edits']>[number];
@@ -22,6 +25,12 @@ export function seenOf(approval: Approval): string {
   return revision === 0 ? digest : `${digest}.${revision}`;
 }
 
+/** What the buttons of a request carry. Approving it makes the files that it lists watched. */
+export function seenInRequest(approval: Approval): string {
+  const hasLateFiles = isWatchingFiles(approval) && listedMark(approval) !== watchedMark(approval.basis);
+  return withSeenFiles(seenOf(approval), hasLateFiles ? listedMark(approval) : '');
+}
+
 /** Whether a decision must be made on current values. Detail fields require this even if changes are ignored. */
 export const checksSeen = (approval: Approval): boolean =>
   approval.terms.changes.onChange !== 'ignore' || detailFields(approval).length > 0;
@@ -33,9 +42,16 @@ export const isFromQuote = (seen: string): boolean => seen.endsWith(QUOTED);
 
 type Sighting = { readonly by: PersonId; readonly seen: string; readonly via?: DecisionSurface };
 
+const isFromOutside = ({ by, seen, via }: Sighting): boolean => isExternal(by) || via === 'email' || isFromQuote(seen);
+
+/** The mark of the files that the person had in view. A reader from outside is told the number of all files. */
+export const seenFiles = (approval: Approval, sighting: Sighting): string =>
+  isFromOutside(sighting) ? listedMark(approval) : splitSeen(sighting.seen).files;
+
 /** Whether the person was shown the current content. External approvers and outsiders aren't shown the fields. */
-export function hasSeen(approval: Approval, { by, seen, via }: Sighting): boolean {
-  if (isExternal(by) || via === 'email' || isFromQuote(seen))
+export function hasSeen(approval: Approval, sighting: Sighting): boolean {
+  const seen = splitSeen(sighting.seen).content;
+  if (isFromOutside(sighting))
     return (
       approval.terms.changes.onChange === 'ignore' ||
       seen === currentContent(approval).digest ||

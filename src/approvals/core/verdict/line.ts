@@ -1,4 +1,5 @@
 import { currentContent, isDeleted, isSameContent } from '../approval';
+import { rejectsFilesOf } from '../content/attachments';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { Approval } from '../model';
@@ -71,7 +72,7 @@ function isOvertaken(approval: Approval, other: Approval, present: readonly Appr
 export function isRetracted(approval: Approval, onSubject: readonly Approval[]): boolean {
   const rejection = overrulerOf(approval, onSubject);
   if (rejection === undefined || approval.status === 'pending') return false;
-  return isSameContent(closingContent(rejection), closingContent(approval));
+  return isSameContent(closingContent(rejection), closingContent(approval)) && rejectsFilesOf(rejection, approval);
 }
 
 /** Whether the stored listings of a subject's approvals are out of date. */

@@ -1,5 +1,6 @@
 import type { ApprovalId, DefinitionId, Instant } from '../../../base/shared/brand';
 import { currentContent, isDeleted, isSameContent, isTrial } from '../approval';
+import { rejectsFilesOf } from '../content/attachments';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval, Step } from '../model';
 import { isConsent, isObjection } from '../steps/steps';
@@ -228,5 +229,5 @@ export function overallVerdictOf(
 function contradicts({ approval: other, state }: DecidingApproval, approved: Approval): boolean {
   if (!isDirect(other.definition)) return state !== 'approved';
   const isSame = isSameContent(currentContent(other), currentContent(approved));
-  return isDirect(approved.definition) && state === 'rejected' && isSame;
+  return isDirect(approved.definition) && state === 'rejected' && isSame && rejectsFilesOf(other, approved);
 }

@@ -20,7 +20,7 @@ const MAX_FIELDS = 6;
 const FRESH_MS = 60_000;
 
 const fieldsIn = ({ parts }: Approval['basis']): readonly string[] =>
-  Object.keys(parts).filter((part) => !TEXTS.includes(part) && !TITLES.includes(part));
+  Object.keys(parts).filter((part) => !TEXTS.includes(part) && !TITLES.includes(part) && part !== 'attachment');
 
 /**
  * Uses stored field names only for the tree schemes. The text schemes store people and groups by ID, so Jira must be

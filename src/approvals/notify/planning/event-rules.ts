@@ -149,6 +149,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'sharing.resumed': { steps: allOpened },
   'subject.closed': { steps: allOpened },
   'subject.reopened': { steps: allOpened },
+  'attachments.listed': { steps: allOpened },
   'fields.changed': { steps: (_event, approval) => (approval.status === 'pending' ? openedSteps(approval) : []) },
   'steps.left-out': {},
   'steps.joined': {},

@@ -1,8 +1,9 @@
-import { plainChangeText } from '../../../site/subjects/core/change-text';
+import { splitSeen } from '../../../base/shared/seen-files';
+import { FILE_CHANGED, plainChangeText } from '../../../site/subjects/core/change-text';
 import { OVER_PAGE_LIMITS } from '../../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../../core/command';
 import type { StartRefusal } from '../../core/commands/start';
-import { changesSince } from '../../core/content/seen';
+import { changesSince, seenOf } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
 
 /** Why a person's action was refused. */
@@ -112,7 +113,9 @@ const MAX_CHANGES = 3;
 
 /** Describes the changes since the person last saw the content. Only for people who can open the subject. */
 export function changesText(approval: Approval, seen: string): string {
-  const changes = changesSince(approval, seen);
+  const { content, files } = splitSeen(seen);
+  if (files !== '' && content === seenOf(approval)) return FILE_CHANGED;
+  const changes = changesSince(approval, content);
   return [
     ...changes.slice(0, MAX_CHANGES).map(plainChangeText),
     ...(changes.length > MAX_CHANGES ? ['There are more changes.'] : []),

@@ -1,3 +1,4 @@
+import { checksum } from '../../../base/shared/checksum';
 import { factsOf } from '../../../site/subjects/core/condition';
 import { mayAffect, mayChange } from '../../../site/subjects/core/edit';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';
@@ -50,11 +51,3 @@ export function approvalChecksumOf(facts: SubjectFacts): Checksums {
 /** Fields that are present on only one side count as unchanged. */
 export const changedAmong = (before: Checksums | undefined, after: Checksums): readonly string[] =>
   Object.keys(after).filter((field) => (before?.[field] ?? after[field]) !== after[field]);
-
-/** FNV-1a. An empty field gets an empty checksum. */
-function checksum(values: readonly string[]): string {
-  if (values.length === 0) return '';
-  let hash = 0x811c9dc5;
-  for (const char of values.toSorted().join('\n')) hash = Math.imul(hash ^ (char.codePointAt(0) ?? 0), 0x01000193);
-  return (hash >>> 0).toString(36);
-}

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { withoutErased } from '../../people/core/erasure';
+import { watchesFiles, withFiles } from '../core/attachments';
 import {
   type ContentPolicy,
   EXCERPT_CHARS,
@@ -22,17 +23,26 @@ import { type Element, serialize, type Tree, tagOf, withSingleSpaces } from './t
  * missing.
  */
 export const fingerprintOf = (content: SubjectContent, policy: ContentPolicy): Fingerprint =>
-  fingerprintBy('tree-2', content, policy);
+  withWatchedFiles(fingerprintBy('tree-2', content, policy), content, policy);
 
 /**
  * Creates a fingerprint with the same scheme as `basis`. An approval keeps its scheme, so adding a new scheme never
  * makes an existing approval outdated.
  */
 export const fingerprintWithSameScheme = (
-  { scheme, formatted }: Fingerprint,
+  basis: Fingerprint,
   content: SubjectContent,
   policy: ContentPolicy,
-): Fingerprint => fingerprintBy(scheme ?? (formatted ? 'formatted-text' : 'text'), content, policy);
+): Fingerprint => withWatchedFiles(fingerprintBy(schemeOf(basis), content, policy), content, policy, basis);
+
+const schemeOf = ({ scheme, formatted }: Fingerprint): Scheme => scheme ?? (formatted ? 'formatted-text' : 'text');
+
+const withWatchedFiles = (
+  text: Fingerprint,
+  { attachments }: SubjectContent,
+  policy: ContentPolicy,
+  basis?: Fingerprint,
+): Fingerprint => (attachments && watchesFiles(policy) ? withFiles(text, attachments, basis) : text);
 
 function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentPolicy): Fingerprint {
   const watched = [...new Set(watchedParts(policy.parts))].sort();

@@ -3,6 +3,7 @@ import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
 import { formatValue } from '../core/format-value';
 import type { SubjectContent } from '../core/model';
 import { plainTextOf } from '../document/plain-text';
+import { attachedFiles } from './attached-files';
 import { fieldTree } from './field-tree';
 import type { Tree } from './tree';
 
@@ -21,6 +22,7 @@ export function workItemContent(
     encoded: Object.fromEntries(texts.filter(([field]) => decoded.has(field))),
     trees: Object.fromEntries(trees),
     names,
+    attachments: attachedFiles(fields.attachment),
     sources: Object.fromEntries(values),
   };
 }

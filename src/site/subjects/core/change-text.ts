@@ -1,3 +1,4 @@
+import { ATTACHMENT, ATTACHMENTS } from './attachments';
 import type { ContentChange } from './model';
 import { peopleIn } from './person-token';
 
@@ -9,6 +10,8 @@ const PROSE = new Map([
   ['body', 'text of the page'],
 ]);
 
+export const FILE_CHANGED = 'An attachment was removed or replaced.';
+
 /** Returns a name that can follow "the" in a sentence. Older records store only the field's ID. */
 export const partName = ({ part, name }: Pick<ContentChange, 'part' | 'name'>): string =>
   PROSE.get(part) ?? name ?? part.replace(/^customfield_/, 'custom field ');
@@ -19,6 +22,8 @@ export const partName = ({ part, name }: Pick<ContentChange, 'part' | 'name'>): 
  */
 export function changeText(change: ContentChange): string {
   const { part, extent } = change;
+  // The watched files don't include a replacement that was uploaded after a removal.
+  if (part === ATTACHMENT && change.name === ATTACHMENTS && extent === undefined) return FILE_CHANGED;
   const isProse = PROSE.has(part);
   const changed = openingOf(change);
   if (extent === 'structure') return `${changed}, but reads the same. Check its layout, links, and embedded items.`;

@@ -78,6 +78,8 @@ export const MAX_PAGE_MB = 2;
 export const MAX_ATTACHMENTS = 4_999;
 export const OVER_PAGE_LIMITS = `over ${MAX_PAGE_MB} MB of text and formatting or over ${MAX_ATTACHMENTS} attachments`;
 
+export type AttachedFile = { readonly id: number; readonly name: string };
+
 export type PageIdentity = { readonly id: string; readonly title: string; readonly spaceKey: string };
 
 /**
@@ -101,6 +103,8 @@ export type SubjectContent = {
   readonly names?: Readonly<Record<string, string>>;
   /** The version of each attachment that a page embeds, by file name. */
   readonly files?: Readonly<Record<string, string>>;
+  /** A work item's files, oldest first. */
+  readonly attachments?: readonly AttachedFile[];
   /** The parts as the product returned them, for the text schemes. */
   readonly sources?: Readonly<Record<string, unknown>>;
   /**
@@ -152,6 +156,8 @@ export type Fingerprint = {
   readonly files?: Readonly<Record<string, string>>;
   /** The hash of a page's body without the versions of its files, which verifies a read of an earlier version. */
   readonly bodyHash?: string;
+  /** The files that are watched in place of the part `attachment`, because someone approved after it had changed. */
+  readonly laterFiles?: { readonly mark: string; readonly suffix: string };
   readonly scheme?: Scheme;
   /** The digest in the scheme `tree-1`, if it differs, for comparing with the subject's older approvals. */
   readonly formerDigest?: string;
@@ -179,6 +185,8 @@ export type ContentPolicy = {
   /** Field ids of a work item, or `title` and `body` of a page. Empty means summary, description, title and body. */
   readonly parts: readonly string[];
   readonly ignoreWhitespace: boolean;
+  /** Also watches the files of a work item that were there to be approved. */
+  readonly files?: boolean;
 };
 
 /** A change that Baton makes to a subject. */
@@ -215,6 +223,8 @@ export type KnownSubjectEvent =
       /** Set only for pages. For work items, Baton reads the history instead. */
       readonly told?: ReportedChange;
       readonly edit?: Edit | undefined;
+      /** Jira also reports a file as an update, with the facts that rule out most automatic starts. */
+      readonly startsNothing?: boolean;
       /** Set if a search stands in for an event that may have been lost. It covers the changes since this time. */
       readonly missedSince?: Instant | undefined;
     }

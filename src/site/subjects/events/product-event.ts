@@ -41,6 +41,7 @@ export const subjectTask = defineTask(
       properties: z.optional(properties),
       told: z.optional(reportedChange),
       edit: z.optional(edit),
+      startsNothing: z.optional(z.boolean()),
       missedSince: z.optional(z.number()),
     }),
     z.object({ type: z.literal('subject-deleted'), subject, dedupeKey: z.string() }),
@@ -52,6 +53,7 @@ export function parseSubjectEvent(event: unknown): SubjectEvent {
   const eventType = anyEvent.safeParse(event).data?.eventType ?? 'unreadable';
   return (
     parseWorkItemEvent(event) ??
+    parseFileEvent(event) ??
     parseProjectEvent(event) ??
     parsePageEvent(event) ??
     parseAttachmentEvent(event) ?? { type: 'unsupported', eventType }
@@ -225,6 +227,18 @@ function parseWorkItemEvent(event: unknown): KnownSubjectEvent | undefined {
         properties: parsed.data.payloadIncludeProperties ?? undefined,
         edit: toWorkItemEdit(event),
       };
+}
+
+const fileEvent = z.looseObject({
+  eventType: z.enum(['avi:jira:created:attachment', 'avi:jira:deleted:attachment']),
+  attachment: z.looseObject({ issueId: z.union([z.string(), z.number()]) }),
+});
+
+function parseFileEvent(event: unknown): KnownSubjectEvent | undefined {
+  const file = fileEvent.safeParse(event).data?.attachment;
+  if (file === undefined) return undefined;
+  const subject = { kind: 'work-item', id: String(file.issueId) } as const;
+  return { type: 'subject-changed', subject, edit: { fields: ['attachment'] }, startsNothing: true };
 }
 
 const projectEvent = z.looseObject({

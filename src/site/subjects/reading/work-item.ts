@@ -4,6 +4,7 @@ import { isSameName } from '../../../base/shared/names';
 import { asRecord } from '../../../base/shared/parse';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
+import { withUploads } from '../content/attached-files';
 import { workItemContent } from '../content/work-item-content';
 import { CLOSED_SINCE, type Closure, isClosedAfter } from '../core/closure';
 import { aliasFact, fieldFacts, unknownFact } from '../core/fact-fields';
@@ -31,7 +32,8 @@ export function createWorkItems(jira: Jira): SubjectAdapter {
       const changed = Object.entries(edits).filter(
         ([field, value]) => !isTranslated(field) || idOf(value) !== idOf(stored.fields[field]),
       );
-      const item = { ...stored, fields: { ...stored.fields, ...Object.fromEntries(changed) } };
+      const uploads = 'attachment' in edits && { attachment: withUploads(stored.fields.attachment, edits.attachment) };
+      const item = { ...stored, fields: { ...stored.fields, ...Object.fromEntries(changed), ...uploads } };
       return toWorkItemState(item, urlOf(item.key, url ?? (await jira.siteUrl())));
     },
 

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { Answer } from '../../../../src/app/contract';
+import { splitSeen } from '../../../../src/base/shared/seen-files';
 import { type ApproverTurn, isChangedSinceAsked } from './turns';
 
 export type SeenContent = {
@@ -33,7 +34,9 @@ export function useSeenContent(turns: readonly ApproverTurn[]): SeenContent {
     of(turn) {
       const kept = first.current.get(keyOf(turn));
       const isKept = kept?.isChanged === isChangedSinceAsked(turn.task) && !kept.isRefused;
-      return isKept ? kept.content : contentOf(turn);
+      // A new file is no edit, and is listed at once.
+      const isSame = splitSeen(kept?.content).content === splitSeen(contentOf(turn)).content;
+      return isKept && !isSame ? kept.content : contentOf(turn);
     },
     renew: (turn) => first.current.set(keyOf(turn), { ...first.current.get(keyOf(turn)), isRefused: true }),
   };

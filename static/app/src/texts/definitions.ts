@@ -319,6 +319,7 @@ export const definitionTexts = {
     parts: 'Content to watch',
     noParts: 'watched content (none yet)',
     partsHint: 'External approvers can read this content. If you remove everything, the defaults return.',
+    files: { label: 'Count a removed or replaced attachment as a change', words: 'Attachments' },
     ignoreMinorEdits: 'Ignore minor edits of a page',
     ignoreWhitespace: 'Ignore white space',
   },

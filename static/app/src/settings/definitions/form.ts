@@ -31,7 +31,7 @@ export const newForm = (): Form => ({
   scope: { type: 'global' },
   steps: [newStep()],
   terms: {
-    changes: { onChange: 'ask-again', parts: [], ignoreMinorEdits: false, ignoreWhitespace: true },
+    changes: { onChange: 'ask-again', parts: [], ignoreMinorEdits: false, ignoreWhitespace: true, files: true },
     undoMinutes: 5,
     onApproved: [],
     onRejected: [],

@@ -61,18 +61,24 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
 function watchedSetting(part: ChangesPart, fields: readonly NamedChoice[], source: EditorSource): SentenceSetting {
   const shown = watchedIn(part.value).filter((each) => isOffered(each, source));
   const names = namesOf(shown, [...DEFAULT_PARTS.map(({ value, label }) => ({ id: value, name: label })), ...fields]);
+  const files = part.value.files && offersFiles(shown, source) ? [texts.files.words] : [];
   return {
     path: part.path,
     label: texts.parts,
-    words: shortList(names, 'or') || texts.noParts,
+    words: shortList([...names, ...files], 'or') || texts.noParts,
     form: <WatchedFields part={part} shown={shown} />,
   };
 }
+
+/** If the field itself is watched, every new file counts. */
+const offersFiles = (shown: readonly string[], source: EditorSource): boolean =>
+  isOffered('files', source) && !shown.includes('attachment');
 
 function WatchedFields({ part, shown }: { part: ChangesPart; shown: readonly string[] }): ReactElement {
   const { list, failure } = useFields();
   const source = useSource();
   const parts = member(part, 'parts');
+  const files = member(part, 'files');
   // The other product's parts stay watched, in case the definition gets one of its spaces later.
   const hidden = watchedIn(part.value).filter((each) => !shown.includes(each));
   const others = fieldOptions(list, 'watch', shown).filter(({ value }) => isOptionalPart(value));
@@ -89,6 +95,12 @@ function WatchedFields({ part, shown }: { part: ChangesPart; shown: readonly str
         options={[...offeredAmong(DEFAULT_PARTS, source), ...others]}
       />
       <fieldset className="field">
+        {offersFiles(shown, source) ? (
+          <CheckField
+            part={{ ...files, value: files.value === true, onChange: (isOn) => files.onChange(isOn || undefined) }}
+            label={texts.files.label}
+          />
+        ) : null}
         {isOffered('ignoreMinorEdits', source) ? (
           <CheckField part={member(part, 'ignoreMinorEdits')} label={texts.ignoreMinorEdits} />
         ) : null}

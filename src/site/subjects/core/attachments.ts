@@ -1,0 +1,78 @@
+import { checksum } from '../../../base/shared/checksum';
+import { type AttachedFile, type ContentPolicy, EXCERPT_CHARS, type Fingerprint } from './model';
+
+/**
+ * Watches the files of a work item that were there to be approved. Jira numbers uploads in ascending order, so a *mark*
+ * of the last ID and a checksum stands for any number of files. An upload that breaks the order counts as a change.
+ */
+
+type Files = readonly AttachedFile[];
+
+export const ATTACHMENT = 'attachment';
+export const ATTACHMENTS = 'Attachments';
+
+/** A policy that lists the field counts every addition instead. */
+export const watchesFiles = ({ files, parts }: ContentPolicy): boolean => files === true && !parts.includes(ATTACHMENT);
+
+/** Empty for no files. */
+export const markOf = (files: Files): string =>
+  files.length === 0 ? '' : `${Math.max(...files.map(({ id }) => id))}-${checksum(files.map(({ id }) => String(id)))}`;
+
+const lastIdIn = (mark: string): number => Number.parseInt(mark, 10) || 0;
+
+/** If a name is taken, Jira's pages add a UUID to it. */
+export const uploadedName = ({ name }: AttachedFile): string =>
+  name
+    .replace(/ \([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\)/g, '')
+    .normalize()
+    .toLowerCase();
+
+/** What is left of the mark's files, and later uploads under their names. */
+export function coveredBy(mark: string, files: Files): Files {
+  const names = new Set(files.filter(({ id }) => id <= lastIdIn(mark)).map(uploadedName));
+  return files.filter((file) => names.has(uploadedName(file)));
+}
+
+export const isIntact = (mark: string, files: Files): boolean => markOf(coveredBy(mark, files)) === mark;
+
+export const markIn = ({ parts }: Fingerprint): string => parts[ATTACHMENT]?.hash ?? '';
+
+export const watchedMark = (basis: Fingerprint): string => basis.laterFiles?.mark ?? markIn(basis);
+
+/** A digest ends in a suffix that changes with the watched files, but not when more files come to be watched. */
+const suffixOf = (digest: string): string => digest.split('~')[1] ?? '';
+
+export const withoutFiles = (digest: string): string => digest.replace(/~.*/, '');
+
+/** Adds the files that `basis` watches to a fingerprint, or all files for a new approval. */
+export function withFiles(text: Fingerprint, files: Files, basis?: Fingerprint): Fingerprint {
+  const watched = basis ? coveredBy(watchedMark(basis), files) : files;
+  const mark = markOf(watched);
+  const suffix = basis ? suffixFor(mark, basis) : mark && checksum([mark]);
+  const digest = withoutFiles(text.digest) + (suffix && `~${suffix}`);
+  return { ...withPart(text, mark, watched), digest };
+}
+
+function suffixFor(mark: string, basis: Fingerprint): string {
+  if (mark === markIn(basis)) return suffixOf(basis.digest);
+  if (mark === basis.laterFiles?.mark) return basis.laterFiles.suffix;
+  return checksum([`${suffixOf(basis.digest)} ${watchedMark(basis)} ${mark}`]);
+}
+
+export function withPart(fingerprint: Fingerprint, hash: string, files: Files): Fingerprint {
+  const { [ATTACHMENT]: _, ...parts } = fingerprint.parts;
+  const names = [...files.map(({ name }) => name).join('\n')];
+  const excerpt = (names.length > EXCERPT_CHARS ? [...names.slice(0, EXCERPT_CHARS - 1), '…'] : names).join('');
+  return {
+    ...fingerprint,
+    parts: hash === '' ? parts : { ...parts, [ATTACHMENT]: { hash, name: ATTACHMENTS, excerpt } },
+  };
+}
+
+/** Makes `basis` watch the files of a later mark, in such a way that the current content keeps its `digest`. */
+export function alsoWatching(basis: Fingerprint, digest: string, mark: string, files: Files): Fingerprint {
+  if (lastIdIn(mark) <= lastIdIn(markIn(basis))) return basis;
+  const suffix = suffixOf(digest);
+  if (suffix === suffixOf(basis.digest)) return { ...withPart(basis, mark, files), laterFiles: undefined };
+  return lastIdIn(mark) > lastIdIn(watchedMark(basis)) ? { ...basis, laterFiles: { mark, suffix } } : basis;
+}

@@ -1,0 +1,169 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { wordsOf } from '../../support/slack-reading';
+import { accepted, openStory, PEOPLE, type PersonName, SHOP_1, step } from '../../support/story';
+
+const ADA = PEOPLE.ada.accountId;
+const FINISH = '21';
+
+/** Ben and Cleo are asked about SHOP-1, which has these files. */
+async function ask(names: readonly string[], changes: object = {}, more: object = {}) {
+  const story = await openStory();
+  const { sandbox } = story;
+  onTestFinished(() => sandbox.close());
+  /** "+name" uploads a file, and "-name" deletes one. Baton reads the work item after the last edit. */
+  async function edit(...edits: readonly string[]): Promise<void> {
+    sandbox.clock.advance(1_000);
+    for (const each of edits) sandbox.jira[each.startsWith('+') ? 'attach' : 'detach']('SHOP-1', each.slice(1), ADA);
+    await sandbox.drain();
+  }
+  await edit(...names.map((name) => `+${name}`));
+  const terms = { changes: { onChange: 'ask-again', files: true, ...changes } };
+  const definitionId = await story.define('Order', [step(['ben', 'cleo'], more)], { terms });
+  const gate = { module: 'approval-gate', configuration: { definitionId } };
+  sandbox.jira.setValidators({ project: 'SHOP', transition: FINISH }, [gate]);
+  await story.start('Order');
+  return {
+    ...story,
+    edit,
+    request: (to: PersonName = 'cleo') => wordsOf(story.requests(to).at(-1) ?? { blocks: [] }),
+    changes: () => story.audited().filter((each) => JSON.stringify(each).includes('"content.changed"')).length,
+    loseEvents: () =>
+      sandbox.faults.add(
+        ['updated:issue', 'created:attachment', 'deleted:attachment'].map((name) => ({
+          at: `event:avi:jira:${name}`,
+          kind: 'lost',
+          times: 9,
+        })),
+      ),
+    async approveAll() {
+      await story.press('ben', 'approve');
+      await story.press('cleo', 'approve');
+      await story.settle(6);
+    },
+  };
+}
+
+describe('the watched files', () => {
+  it.each<[policy: object, edit: string, changes: number]>([
+    [{}, '-quote.pdf', 1],
+    [{}, '+quote.pdf', 1],
+    [{}, '+invoice.pdf', 0],
+    [{ files: undefined }, '-quote.pdf', 0],
+    [{ parts: ['attachment'] }, '+invoice.pdf', 1],
+    [{ onChange: 'ignore' }, '-quote.pdf', 0],
+  ])('with the policy %j, count %s as %i changes', async (policy, edit, changes) => {
+    const story = await ask(['quote.pdf'], policy);
+    await story.edit(edit);
+    expect(story.changes()).toBe(changes);
+  });
+
+  it('include a late file once someone has approved with it in view', async () => {
+    const story = await ask([]);
+    await story.edit('+draft.pdf');
+    await story.edit('-draft.pdf', '+quote.pdf');
+    await story.approveAll();
+    expect([story.changes(), (await story.approval()).state]).toEqual([0, 'approved']);
+
+    await story.edit('-quote.pdf');
+    expect(await story.move('SHOP-1', ADA, FINISH)).toContain('is outdated');
+  });
+
+  it('leave out a file that the approved request did not list', async () => {
+    const story = await ask(['quote.pdf']);
+    await story.press('ben', 'approve');
+    story.loseEvents();
+    await story.edit('+invoice.pdf');
+    await story.press('cleo', 'approve');
+    await story.settle(6);
+    await story.edit('-invoice.pdf');
+    expect(await story.move('SHOP-1', ADA, FINISH)).toBeUndefined();
+  });
+
+  it.each([
+    ['from the start', ['quote.pdf'], []],
+    ['that came late', [], ['+quote.pdf']],
+  ])('refuse a decision if a listed file %s was swapped without an event', async (_when, names, late) => {
+    const story = await ask(names);
+    await story.edit(...late);
+    story.loseEvents();
+    await story.edit('-quote.pdf', '+quote.pdf');
+    expect((await story.press('ben', 'approve')).told).toContain('removed or replaced');
+    await story.approveAll();
+    expect((await story.approval()).state).toBe('approved');
+  });
+
+  it('close the gate while a second upload is there, even without an event', async () => {
+    const story = await ask(['quote.pdf']);
+    await story.approveAll();
+    story.loseEvents();
+    await story.edit('+quote.pdf');
+    expect(await story.move('SHOP-1', ADA, FINISH)).toContain('is outdated');
+  });
+
+  it('include every file once a new round starts', async () => {
+    const story = await ask([], {}, { allow: { requestChanges: true } });
+    await story.edit('+plan.png');
+    await story.sandbox.jira.edit('SHOP-1', { fields: { summary: 'Printers' } }, ADA);
+    await story.settle(6);
+    await story.edit('-plan.png');
+    expect(story.changes()).toBe(2);
+
+    accepted(await story.decide('ben', 'request-changes', 'Attach the quote'));
+    await story.edit('+quote.pdf');
+    accepted(await story.act('ada', { type: 'resubmit', step: 0 }));
+    expect(story.changes()).toBe(2);
+    await story.edit('-quote.pdf');
+    expect(story.changes()).toBe(3);
+  });
+
+  it('include a replacement that was approved while changes are only reported', async () => {
+    const story = await ask(['quote.pdf'], { onChange: 'tell' });
+    await story.edit('-quote.pdf', '+quote.pdf');
+    accepted(await story.decide('ben', 'approve'));
+    await story.edit('+screenshot.png');
+    expect(story.changes()).toBe(1);
+    await story.edit('-quote.pdf', '+quote.pdf');
+    expect(story.changes()).toBe(2);
+  });
+
+  it.each([
+    [[], 'rejected'],
+    [['-quote.pdf', '+quote.pdf'], 'approved'],
+  ])('after a rejection and the edits %j, leave a second direct request %s', async (edits, state) => {
+    const story = await ask([]);
+    await story.cancel('ada');
+    const request = async (to: PersonName) => {
+      const chosen = [{ step: 0, people: [PEOPLE[to].accountId] }];
+      story.sandbox.clock.advance(1_000);
+      accepted(
+        await story.at(SHOP_1, 'approvals/start', 'ada', {
+          definitionId: 'def-direct',
+          chosen,
+          requestId: `direct-${to}`,
+        }),
+      );
+      await story.sandbox.drain();
+    };
+    await request('ben');
+    await story.edit('+quote.pdf');
+    accepted(await story.decide('ben', 'reject', 'Too much'));
+    await story.edit(...edits);
+    await request('cleo');
+    accepted(await story.decide('cleo', 'approve'));
+    await story.settle(10);
+    expect(story.property()).toMatchObject({ state });
+  });
+
+  it('cost no REST point on a work item that nothing concerns', async () => {
+    const story = await ask([]);
+    const startWhen = { op: 'exists', fact: 'field:attachment' };
+    await story.define('Bugs', [step(['ben'])], {
+      startWhen: { op: 'all', of: [startWhen, { op: 'is', fact: 'project', values: ['OTHER'] }] },
+    });
+    await story.sandbox.drain();
+    const before = story.sandbox.quota.state();
+    story.sandbox.jira.attach('SHOP-2', 'log.txt', ADA);
+    await story.sandbox.drain();
+    expect(story.sandbox.quota.state()).toEqual(before);
+  });
+});
