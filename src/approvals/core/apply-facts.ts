@@ -26,7 +26,7 @@ export function applyFacts(
   const events = eventsOf(after).slice(eventsOf(run).length);
   const edited = withEdit(run.approval, after.approval, events);
   const shown = withDisplay(edited, reading.state, run.now.sequence);
-  const listed = followFiles(shown, reading.state.content, after.now.sequence);
+  const listed = followFiles(shown, reading, after.now.sequence);
   const isNewRound = events.some((each) => each.type === 'content.changed' && each.meaning === 'ask-again');
   return append(
     after,

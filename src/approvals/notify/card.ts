@@ -1,4 +1,5 @@
 import type { PersonId } from '../../base/shared/brand';
+import type { ShownFiles } from '../../base/shared/shown-files';
 import type { ChangeSection } from '../../messaging/core/change-section';
 import { readsFromOutside } from '../../messaging/core/stored-access';
 import type { Review } from '../../messaging/templates/review';
@@ -9,6 +10,7 @@ import { type Remark, remarksOf } from './remarks';
 import type { OfferedActions } from './slack/buttons';
 import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
 import { fieldEntries } from './words/conditions';
+import { shownFiles } from './words/files';
 import { sectionsFor } from './words/sections';
 
 type CardReader = {
@@ -32,6 +34,7 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
   /** What changed since the reader was asked, and since the last approval. */
   readonly sections: readonly ChangeSection[];
   readonly fields: ReturnType<typeof fieldEntries>;
+  readonly attachments?: ShownFiles;
   /** The approver for whom the reader decides as a delegate. */
   readonly principal?: PersonId;
   /** The approver whose place was reassigned to the reader. */
@@ -66,6 +69,7 @@ export function cardOf(approval: Approval, { id, outside, seat, comments, maxCom
   return {
     ...card,
     change,
+    attachments: shownFiles(approval, isOutside),
     sections: sectionsFor(approval, change, { id, isOutside }),
     // An approver who is asked again has read the note, and gets the newer remarks instead.
     note: approver.round > 0 && remarks.some(({ isOwnExchange }) => isOwnExchange) ? undefined : card.note,

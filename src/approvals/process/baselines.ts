@@ -1,6 +1,7 @@
 import type { Store } from '../../base/ports';
 import { inParallel } from '../../base/shared/parallel';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
+import { withAllFiles, withApprovedFiles } from '../../site/subjects/core/attachments';
 import { shortLine, topLines } from '../../site/subjects/core/changed-lines';
 import type { Fingerprint, SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { deleteCopies, storeCopies } from '../../site/subjects/earlier/copies';
@@ -47,7 +48,18 @@ export function createBaselines(deps: Deps) {
     return fitted(found.flat());
   }
 
-  async function keepCopies({ subject }: Approval, { state, content: fingerprint }: ReadContent): Promise<void> {
+  /** A file that is no change still shows in the comparisons. */
+  async function afterUpload(approval: Approval, read: ReadContent): Promise<readonly Baseline[] | undefined> {
+    await keepCopies(approval, read);
+    const { baselines } = approval;
+    return (
+      baselines &&
+      fitted(await inParallel(1, baselines, async (each) => (await compare(approval, each, read)).baseline))
+    );
+  }
+
+  async function keepCopies({ subject, terms }: Approval, { state, content }: ReadContent): Promise<void> {
+    const fingerprint = withAllFiles(content, terms.changes, state.content.attachments);
     if (subject.kind === 'work-item')
       await storeCopies(deps.store, subject.id, { content: state.content, fingerprint });
   }
@@ -59,7 +71,13 @@ export function createBaselines(deps: Deps) {
     state: SubjectState,
   ): Promise<BaselineSource | undefined> {
     const known = knownContents(approval).find((each) => each.digest === digest);
-    if (known !== undefined) return { content: known };
+    if (known !== undefined)
+      return {
+        content:
+          approval.changed?.content === known
+            ? withApprovedFiles(known, approval.basis, approval.terms.changes)
+            : known,
+      };
     const version =
       [currentContent(approval), closingContent(approval)].find((each) => each.digest === digest)?.version ??
       approval.edits?.find(({ from }) => from.startsWith(digest))?.fromVersion;
@@ -78,7 +96,7 @@ export function createBaselines(deps: Deps) {
   ): Promise<{ readonly baseline: Baseline; readonly texts: readonly ChangedText[] }> {
     const policy = approved?.policy ?? terms.changes;
     const seen = approved ? fingerprintWithSameScheme(from, state.content, policy) : content;
-    const changes = editsIn({ basis: from, terms }, seen);
+    const changes = editsIn({ basis: from, terms }, withAllFiles(seen, policy, state.content.attachments));
     const { texts, isVerified } =
       changes.length === 0
         ? { texts: [], isVerified: false }
@@ -105,7 +123,7 @@ export function createBaselines(deps: Deps) {
     await deleteCopies(deps.store, subject.id, known);
   }
 
-  return { atStart, afterEdit, keepCopies, sourceOf, compare, forget };
+  return { atStart, afterEdit, afterUpload, keepCopies, sourceOf, compare, forget };
 }
 
 /** Four baselines of 50 long fields would leave a record too little room for its decisions. */

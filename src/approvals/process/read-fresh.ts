@@ -17,6 +17,7 @@ import { currentContent, lastComparedVersion } from '../core/approval';
 import { JIRA_ADMIN } from '../core/authority';
 import type { ApprovalRefusal } from '../core/command';
 import { lacksConditions } from '../core/commands/adopt-conditions';
+import { isListBehind } from '../core/content/attachments';
 import { isExpired, isLookupDue, needsSubject } from '../core/deadlines/due';
 import type { FreshApprovalFacts, StaffCommand, SubjectReading } from '../core/fresh';
 import type { AdminRole, Approval, Step } from '../core/model';
@@ -42,7 +43,7 @@ import type { Origin, Roles } from './roles';
 
 export type FreshDeps = {
   subjects: Pick<Subjects, 'read' | 'areEditsMinor'>;
-  baselines: Pick<Baselines, 'afterEdit' | 'keepCopies'>;
+  baselines: Pick<Baselines, 'afterEdit' | 'afterUpload' | 'keepCopies'>;
   markMissing: MarkMissing;
   definitions: Pick<Definitions, 'load'>;
   rights: Pick<RightsCheck, 'rightsOf'>;
@@ -159,6 +160,8 @@ export function createReadFresh(deps: FreshDeps) {
     const { state: before } = stored;
     const { digest } = currentContent(before);
     if (reading.content.digest === digest) {
+      if (isListBehind(before, reading.state.content))
+        return { ...reading, baselines: await deps.baselines.afterUpload(before, reading) };
       if (before.baselines === undefined) await deps.baselines.keepCopies(before, reading);
       return reading;
     }

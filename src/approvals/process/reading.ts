@@ -1,8 +1,10 @@
 import type { PersonId } from '../../base/shared/brand';
+import { plural } from '../../base/shared/format';
 import { inParallel } from '../../base/shared/parallel';
 import type { ChangeSection } from '../../messaging/core/change-section';
 import { withoutErased } from '../../site/people/core/erasure';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
+import { ATTACHMENT } from '../../site/subjects/core/attachments';
 import { partName } from '../../site/subjects/core/change-text';
 import type { Block, Document } from '../../site/subjects/core/document';
 import type { SubjectContent, SubjectState } from '../../site/subjects/core/model';
@@ -10,6 +12,7 @@ import { personToken, splitAtPeople } from '../../site/subjects/core/person-toke
 import { watchedParts } from '../../site/subjects/core/watched';
 import { documentOf } from '../../site/subjects/document/document';
 import { isRichText, shownTreeOf } from '../../site/subjects/earlier/copies';
+import type { ChangedText } from '../../site/subjects/earlier/earlier-content';
 import { currentContent } from '../core/approval';
 import { approvedBaselineFor, type BaselineSource, knownContents } from '../core/content/baselines';
 import { toSingleLine } from '../core/content/field-text';
@@ -71,7 +74,7 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourc
 
   async function compare(approval: Approval, source: BaselineSource, read: ReadContent, { outside }: Reader) {
     const { baseline, texts } = await baselines.compare(approval, source, read);
-    const shown = texts.filter(({ change }) => !outside || isShownOutside(approval, change.part));
+    const shown = outside ? texts.flatMap((each) => forOutside(approval, each)) : texts;
     const gap = shown.find((each) => each.gap === 'unknown')?.gap;
     return {
       baseline: { ...baseline, gap, lines: shown.flatMap(({ lines }) => lines) },
@@ -80,6 +83,14 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourc
   }
 
   return { read };
+}
+
+/** Of changed files, an outside reader learns only the number. */
+function forOutside(approval: Approval, text: ChangedText): readonly ChangedText[] {
+  if (text.change.part !== ATTACHMENT) return isShownOutside(approval, text.change.part) ? [text] : [];
+  const pieces = [{ text: plural(text.lines.length, '# file changed', '# files changed') }];
+  const lines = text.lines.slice(0, 1).map(({ where, rank }) => ({ where, rank, pieces }));
+  return [{ ...text, lines, passages: lines }];
 }
 
 /** Includes an edit that the record doesn't have, such as a minor one. */

@@ -1,5 +1,6 @@
 import type { AccountId } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
+import { filesText } from '../../base/shared/shown-files';
 import { oneLine } from '../../clients/mail/text';
 import { slackDate } from '../../messaging/blocks/elements';
 import { clip } from '../../messaging/blocks/limits';
@@ -88,6 +89,7 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
   const turn = isUnconfirmed ? [() => unknownAccessText(subject)] : turnLines(waiting);
   const isPaused = approval.subjectClosedAt !== undefined;
   const card = cardOfTask(waiting, account);
+  const attachments = card?.attachments;
   const sections = withVersion(card?.sections ?? [], card?.change);
   const excerpt = card?.offers.decide ? excerptOf(approval, Number.POSITIVE_INFINITY, {}, card) : '';
   const lines = [
@@ -108,8 +110,13 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     inPlaceOf: inPlaceOf(waiting, account),
     holdsUp: waiting.type !== 'decide',
     isPaused,
-    lines: [...changePhrases(sections).map((each) => toSentence(each, slackDate)), ...lines],
-    styled: sections.length > 0 || excerpt !== '' ? { sections, excerpt, lines } : undefined,
+    lines: [
+      ...changePhrases(sections).map((each) => toSentence(each, slackDate)),
+      ...lines,
+      ...toSentences(attachments ? [filesText(attachments)] : []),
+    ],
+    styled:
+      sections.length > 0 || excerpt !== '' || attachments ? { sections, excerpt, attachments, lines } : undefined,
     blockId: waiting.type === 'decide' ? blockIdOf(waiting.token, seenInRequest(approval)) : undefined,
     buttons: (behavior, timeZone) =>
       card?.offers.decide && waiting.type === 'decide'

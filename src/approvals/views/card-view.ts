@@ -8,6 +8,7 @@ import type { Approval, DecisionKind } from '../core/model';
 import type { Seat } from '../core/steps/seat';
 import { type ApprovalCard, fieldTexts } from '../notify/card';
 import type { Remark } from '../notify/remarks';
+import { addedFiles } from '../notify/words/files';
 import type { AllowedActionsView, ApprovalView, ShownChangeView } from './contract';
 
 const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-changes', 'abstain'];
@@ -15,9 +16,10 @@ const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-ch
 export const toCardView = (
   approval: Approval,
   card: ApprovalCard,
-): Pick<ApprovalView, 'note' | 'noteLabel' | 'fields'> => ({
+): Pick<ApprovalView, 'note' | 'noteLabel' | 'fields' | 'attachments'> => ({
   note: card.note,
   noteLabel: card.noteLabel,
+  attachments: card.attachments ?? addedFiles(approval),
   fields: approval.fields && fieldTexts(card).map(splitAtPeople),
 });
 

@@ -1,3 +1,4 @@
+import type { ShownFiles } from '../../base/shared/shown-files';
 import type { NoticeView } from '../../features/history/contract';
 import type { DelegationView } from '../../site/people/core/delegation-view';
 import type { UnknownAccessReason } from '../../site/subjects/core/access';
@@ -175,6 +176,8 @@ export type ApprovalView = {
   note?: string;
   /** Set if the note is about earlier content. */
   noteLabel?: string;
+  /** The files for a viewer who has to decide, or those that an approved approval doesn't cover. */
+  attachments?: ShownFiles;
   /** The due date that the requester chose, as `YYYY-MM-DD`. */
   dueOn?: string;
   state: 'pending' | ApprovalOutcome;
@@ -263,6 +266,7 @@ export type InboxEntry = {
   /** The requester's note. */
   note?: string;
   noteLabel?: string;
+  attachments?: ShownFiles;
   /** The version of the page. */
   version?: number;
   remarks?: ApprovalView['remarks'];

@@ -1,6 +1,7 @@
 import type { ActionsBlock } from '@slack/types';
 import type { Submission } from '../../base/ledger/submission';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
+import type { ShownFiles } from '../../base/shared/shown-files';
 import type { Access } from '../../site/subjects/core/access';
 import type { Subject } from '../../site/subjects/core/model';
 import type { ChangeSection } from './change-section';
@@ -53,6 +54,7 @@ export type OpenTask = OpenItem & {
   readonly styled?: {
     readonly sections: readonly ChangeSection[];
     readonly excerpt: string;
+    readonly attachments?: ShownFiles;
     readonly lines: readonly Sentence[];
   };
 };

@@ -1,10 +1,12 @@
 import type { KnownBlock } from '@slack/types';
 import { toPersonId } from '../../base/shared/brand';
+import type { ShownFiles } from '../../base/shared/shown-files';
 import type { People } from '../../site/people/core/model';
 import { plainPassage } from '../../site/subjects/core/changed-lines';
 import { captionOf, type Passage } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import type { ChangeSection } from '../core/change-section';
+import { fileLines } from './attachments';
 import type { Line, TextSpan } from './fill';
 import { nameIn, type Phrase, phrase } from './phrase';
 import { richTextOf } from './rich-text';
@@ -65,9 +67,20 @@ export function changeLines(sections: readonly ChangeSection[], people: People, 
   ]);
 }
 
-/** The changes and the excerpt as one block of a view, or none. */
-export function changeBlocks(sections: readonly ChangeSection[], people: People, excerpt = ''): KnownBlock[] {
-  const lines: Line[] = [...changeLines(sections, people), [], [{ part: excerpt, block: 'quote' }]];
+/** The changes, the excerpt, and the files as one block of a view, or none. */
+export function changeBlocks(
+  sections: readonly ChangeSection[],
+  people: People,
+  excerpt = '',
+  files?: ShownFiles,
+): KnownBlock[] {
+  const lines: Line[] = [
+    ...changeLines(sections, people),
+    [],
+    [{ part: excerpt, block: 'quote' }],
+    [],
+    ...fileLines(files),
+  ];
   const elements = richTextOf(lines, people, MAX_CHANGE_CHARS);
   return elements.length === 0 ? [] : [{ type: 'rich_text', elements }];
 }

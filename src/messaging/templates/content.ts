@@ -1,4 +1,5 @@
 import { isExternal, type PersonId, toPersonId } from '../../base/shared/brand';
+import type { ShownFiles } from '../../base/shared/shown-files';
 import type { People } from '../../site/people/core/model';
 import type { Subject } from '../../site/subjects/core/model';
 import { hiddenSubject } from '../../site/subjects/core/view';
@@ -6,6 +7,7 @@ import { headingOnly } from '../core/change-section';
 import type { Notification } from '../core/model';
 import { accessIn, readsFromOutside } from '../core/stored-access';
 import { type CustomText, customTextIn, type Wording } from '../core/wording';
+import { fileLines } from './attachments';
 import { hasLabel, type Statement } from './catalog';
 import { changePhrases } from './changes';
 import { fillBody, fillLabel, type Line, partsOf } from './fill';
@@ -38,6 +40,7 @@ export type MessageContent = Statement & {
   readonly quotes?: readonly Phrase[];
   /** The first lines of the subject. */
   readonly excerpt?: string;
+  readonly attachments?: ShownFiles;
   readonly review?: Review;
   readonly list?: readonly { readonly subject: Subject; readonly note: Phrase }[];
   /** Shown as small print in Slack, as separate lines in email, and as bullets in a comment. */
@@ -70,6 +73,7 @@ export type ComposedMessage = {
   readonly changed: SubjectChangeNote;
   readonly body: readonly Line[];
   readonly excerpt: string;
+  readonly files: readonly Line[];
   /** Shown before the excerpt. */
   readonly review: readonly Line[];
   /** The subject's details. An email has them in `labeled` too. */
@@ -132,6 +136,7 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
       ...(visibility.quotes ? quotes : []).map((quote): Line => shown(quote).map((part) => ({ part, block: 'quote' }))),
     ],
     excerpt: visibility.content ? excerpt.trim() : '',
+    files: visibility.content ? fileLines(content.attachments) : [],
     review,
     fields,
     list,

@@ -45,7 +45,7 @@ export function renderMail(
   link?: MailButton,
   extras: Extras = {},
 ): Mail {
-  const { headline, title, name, changed, body, excerpt, review, list, labeled, facts, details } = compose(
+  const { headline, title, name, changed, body, excerpt, files, review, list, labeled, facts, details } = compose(
     content,
     reading,
     'email',
@@ -69,6 +69,7 @@ export function renderMail(
       { text, html: html`${bodyAsHtml(opening(true), format)}` },
       { text: bodyAsText(review, format), html: html`${bodyAsHtml(review, format)}` },
       quote(excerpt.split('\n').map(oneLine).filter(Boolean)),
+      { text: bodyAsText(files, format), html: html`${bodyAsHtml(files, format)}` },
       ...labeled.flatMap(({ label, comment }) => (comment === undefined ? [] : [quote([comment], lineOf(label))])),
       linkList(
         list.map(({ subject: item, note }) => ({ text: oneLine(fullNameOf(item)), url: item.url, note: lineOf(note) })),

@@ -8,6 +8,7 @@ import type { People } from '../../site/people/core/model';
 import { context, mrkdwn, nameOfSubject, personIn, plain, slackDate } from '../blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../blocks/limits';
 import { type MessageDraft, renderMessage, shareOf } from '../blocks/render';
+import { MAX_FILES_CHARS } from './attachments';
 import { changeLines, changePhrases, MAX_CHANGE_CHARS } from './changes';
 import { type ComposedMessage, compose, type MessageContent, type ReaderContext } from './content';
 import { type Line, partsOf } from './fill';
@@ -62,7 +63,7 @@ export function draftSlackMessage(
 }
 
 function spokenLines(
-  { headline, changed, body, excerpt, review, fields, list, facts, details }: ComposedMessage,
+  { headline, changed, body, excerpt, files, review, fields, list, facts, details }: ComposedMessage,
   people: People,
 ): readonly string[] {
   const items = list.map(({ subject }) => [clip(`${subject.key} ${subject.title}`, MAX_CHARS.item)]);
@@ -72,6 +73,7 @@ function spokenLines(
     ...inOrder(changed, changePhrases(changed.sections), body.map(partsOf)),
     ...review.map(partsOf),
     [excerpt],
+    ...files.map(partsOf),
     ...values,
     ...items,
     ...facts,
@@ -87,7 +89,7 @@ const inOrder = <T>({ isFirst }: ComposedMessage['changed'], changes: readonly T
 const unstyled = (parts: Phrase): Line => parts.map((part) => ({ part }));
 
 function bodyElements(
-  { changed, body, excerpt, review }: ComposedMessage,
+  { changed, body, excerpt, files, review }: ComposedMessage,
   { people, row }: ReaderContext,
 ): RichTextBlock['elements'] {
   const all: RichTextBlock['elements'] = [
@@ -101,6 +103,7 @@ function bodyElements(
       ...sectionOf(unstyled([excerpt]), people, row.outside ? MAX_QUOTE_CHARS : MAX_CHARS.excerpt),
       type: 'rich_text_quote',
     },
+    ...richTextOf(files, people, MAX_FILES_CHARS),
   ];
   return all.filter(({ elements }) => elements.length > 0);
 }

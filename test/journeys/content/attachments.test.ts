@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { askOutsider } from '../../support/outsiders';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, type PersonName, SHOP_1, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, type PersonName, RELEASES, SHOP_1, step, TEAM } from '../../support/story';
 
 const ADA = PEOPLE.ada.accountId;
 const FINISH = '21';
@@ -87,7 +88,7 @@ describe('the watched files', () => {
     await story.edit(...late);
     story.loseEvents();
     await story.edit('-quote.pdf', '+quote.pdf');
-    expect((await story.press('ben', 'approve')).told).toContain('removed or replaced');
+    expect((await story.press('ben', 'approve')).told).toContain('replaced.');
     await story.approveAll();
     expect((await story.approval()).state).toBe('approved');
   });
@@ -166,4 +167,126 @@ describe('the watched files', () => {
     await story.sandbox.drain();
     expect(story.sandbox.quota.state()).toEqual(before);
   });
+});
+
+describe('a request', () => {
+  it('links the files in Slack, App Home, and My work, and adds a late one in place', async () => {
+    const story = await ask(['quote.pdf']);
+    await story.edit('+plan.png');
+    const url = `${story.sandbox.world.site.url}${story.sandbox.jira.workItem('SHOP-1')?.attachments[0]?.path}`;
+    expect(story.messages('cleo')).toHaveLength(1);
+    for (const view of [story.message('cleo'), await story.openHome('cleo')]) {
+      expect(wordsOf(view)).toContain('Attachments: quote.pdf, plan.png');
+      expect(JSON.stringify(view)).toContain(url);
+    }
+    expect((await story.inbox('cleo'))[0]?.attachments?.links[0]).toEqual({ name: 'quote.pdf', url });
+  });
+
+  it('keeps a name as text in Slack and email', async () => {
+    const story = await ask([`<!here> <b>[~accountid:${PEOPLE.ben.accountId}]\n.pdf`], {}, step(['cleo', 'dev']));
+    expect(story.message('cleo').text).toContain('&lt;!here&gt;');
+    expect(story.mailsTo('dev')[0]?.html).toMatch(/secure\/attachment[^>]+>&lt;!here&gt; &lt;b&gt;/);
+    await story.edit(`-${story.sandbox.jira.workItem('SHOP-1')?.attachments[0]?.name}`);
+    expect(story.request()).not.toContain('Ben');
+  });
+
+  it('names the newest five of 300 files, and watches them all in a small record', async () => {
+    const story = await ask(Array.from({ length: 300 }, (_, n) => `scan-${n}.pdf`));
+    expect(story.request()).toContain('scan-298.pdf, scan-299.pdf, and 295 more');
+    await story.edit('-scan-150.pdf');
+    expect(story.request()).toMatch(/Attachments · Removed\W+scan-150.pdf/);
+    expect(JSON.stringify(story.stored('approval')).length).toBeLessThan(6_000);
+  });
+
+  it.each([[['+quote.pdf']], [['-quote.pdf', '+quote.pdf']], [['+quote.pdf', '-quote.pdf']]])(
+    'shows %j as a replacement',
+    async (edits) => {
+      const story = await ask(['quote.pdf', 'plan.png']);
+      for (const each of edits) await story.edit(each);
+      expect(story.request()).toMatch(/Changed since you were asked\W+Attachments\W+quote.pdf \(replaced\)/);
+      expect(story.request()).not.toMatch(/Removed|Added/);
+    },
+  );
+
+  it('says "Unchanged" only while the earlier approval covered every file', async () => {
+    const story = await ask([]);
+    await story.edit('+quote.pdf');
+    await story.approveAll();
+    await story.start('Order');
+    expect(story.request()).toContain('Unchanged since it was approved');
+    await story.edit('+invoice.pdf');
+    expect(story.request()).toMatch(/Changed since it was approved.*Attachments · Added\W+invoice.pdf/s);
+  });
+
+  it('says so if the earlier approval watched no files', async () => {
+    const story = await ask(['quote.pdf'], { files: undefined });
+    await story.approveAll();
+    await story.start('Order');
+    expect(story.request()).toContain('That approval didn’t cover the attachments.');
+    expect(story.request()).not.toContain('Unchanged');
+  });
+
+  it('shows the swap after a restart', async () => {
+    const story = await ask(['quote.pdf']);
+    await story.approveAll();
+    await story.edit('-quote.pdf', '+quote.pdf');
+    accepted(await story.act('ada', { type: 'restart' }));
+    expect(story.request()).toMatch(/Changed since it was approved.*Attachments\W+quote.pdf \(replaced\)/s);
+  });
+
+  it('lists a file that was added before an undo', async () => {
+    const story = await ask([], {}, step(['cleo']));
+    await story.press('cleo', 'approve');
+    await story.edit('+plan.png');
+    accepted(await story.withdraw('cleo'));
+    expect(story.request()).toContain('Attachments: plan.png');
+  });
+
+  it('names no file to a reader who has lost access', async () => {
+    const story = await ask([]);
+    story.sandbox.jira.hideProject('SHOP', [PEOPLE.cleo.accountId]);
+    await story.edit('+salaries.pdf');
+    expect(
+      JSON.stringify([story.messages('cleo'), await story.openHome('cleo'), await story.inbox('cleo')]),
+    ).not.toContain('salaries');
+  });
+
+  it('names no file in a channel', async () => {
+    const story = await ask(
+      ['salaries.pdf', 'salaries.png'],
+      {},
+      { delivery: { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } } },
+    );
+    await story.edit('-salaries.png');
+    const posts = story.messages('ada').filter(({ channel }) => channel === RELEASES);
+    expect(posts).not.toEqual([]);
+    expect(JSON.stringify(posts)).not.toContain('salaries');
+  });
+
+  it.each([{ files: true }, { parts: ['description', 'attachment'] }])(
+    'tells an outsider only the number, with the policy %j',
+    async (policy) => {
+      const desk = await askOutsider('olga', { terms: { changes: { onChange: 'ask-again', ...policy } } });
+      onTestFinished(() => desk.sandbox.close());
+      for (const name of ['salaries.pdf', 'salaries.png']) desk.sandbox.jira.attach(desk.id, name, ADA);
+      await desk.edit({ description: null });
+      await desk.visit();
+      desk.sandbox.jira.attach(desk.id, 'salaries.pdf', ADA);
+      await desk.story.settle(6);
+      expect(wordsOf(desk.message())).toContain('Attachments: 3');
+      expect((await desk.visit()).html).toMatch(/files? changed.*Attachments: 3/s);
+      expect(await desk.everything()).not.toMatch(/salaries|secure\/attachment/);
+    },
+  );
+});
+
+it('names a later file in the panel, and leaves the gate open', async () => {
+  const story = await ask(['quote.pdf']);
+  await story.approveAll();
+  await story.edit('+invoice.pdf');
+  expect((await story.approval()).attachments).toMatchObject({
+    label: 'Added after the approval',
+    links: [{ name: 'invoice.pdf' }],
+  });
+  expect(await story.move('SHOP-1', ADA, FINISH)).toBeUndefined();
 });

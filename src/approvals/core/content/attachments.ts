@@ -31,16 +31,21 @@ export const isWatchingFiles = ({ subject, terms: { changes } }: Approval): bool
 export const contentIn = (approval: Approval, { state, content }: SubjectReading): Fingerprint =>
   isWatchingFiles(approval) ? withFiles(content, state.content.attachments ?? [], approval.basis) : content;
 
+/** Until the outcome is final, an undo can bring the requests back. */
+export const isListBehind = (approval: Approval, { attachments = [] }: SubjectContent): boolean =>
+  (approval.status === 'pending' || !approval.settled) && markOf(attachments) !== listedMark(approval);
+
 /** Updates the files that requests list, or those that an approved approval doesn't cover. Neither is a change. */
 export function followFiles(
   approval: Approval,
-  { attachments: files = [] }: SubjectContent,
+  { state, baselines = approval.baselines }: SubjectReading,
   sequence: number,
 ): ApprovalTransition {
+  const { attachments: files = [] } = state.content;
   if (approval.status !== 'pending') return { next: withAddedFiles(approval, files), events: [] };
-  if (markOf(files) === listedMark(approval)) return { next: approval, events: [] };
+  if (!isListBehind(approval, state.content)) return { next: approval, events: [] };
   return {
-    next: { ...approval, attachments: listOf(files), changedFrom: sequence },
+    next: { ...approval, attachments: listOf(files), baselines, changedFrom: sequence },
     events: [{ type: 'attachments.listed' }],
   };
 }

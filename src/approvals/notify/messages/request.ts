@@ -125,6 +125,7 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
       ...closureNotes(approval),
     ],
     review: toReview(card),
+    attachments: card.attachments,
     page: card,
     // External approvers see the content only through their link, because a link expires and a message doesn't.
     excerpt: isOutside ? undefined : excerpt,

@@ -3,6 +3,7 @@ import { list } from '../../../base/shared/format';
 import { briefChangeText, partName } from '../../../site/subjects/core/change-text';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { currentContent } from '../../core/approval';
+import { digestIn } from '../../core/content/baselines';
 import { currentFields } from '../../core/content/fields';
 import { changesUrl } from '../../core/content/page-versions';
 import { type ChangesSinceRequest, changedSinceAsked } from '../../core/content/seen';
@@ -46,7 +47,9 @@ export function changeFor(
   const isShown = ({ part }: ContentChange) =>
     !isOutsider || Object.hasOwn(basis.parts, part) || isWatchedChange(approval, part);
   const since =
-    isOutsider && approver.askedAbout?.startsWith(digest) ? undefined : changedSinceAsked(approval, index, reader);
+    isOutsider && digestIn(approver.askedAbout ?? '') === digest
+      ? undefined
+      : changedSinceAsked(approval, index, reader);
   const other = otherChanges(approval, approver);
   const first = since?.changes ?? [];
   const rest = (other?.changes ?? []).filter(({ part }) => !first.some((each) => each.part === part));

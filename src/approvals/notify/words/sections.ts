@@ -119,7 +119,7 @@ export function sinceApproved(approval: Approval, compared: Compared & { baselin
   const shown = currentFields(approval).filter(({ part }) => approved.fields.some((each) => each.part === part));
   const fields = fieldChanges(approved.fields, shown);
   const { notes, ...rest } = listed(approval, compared, isOutside ? [] : fields);
-  const unwatched = unwatchedParts(approval, approved);
+  const unwatched = [...unwatchedParts(approval, approved), ...unwatchedFiles(approval, approved)];
   const isChanged = baseline.changes.length + fields.length > 0;
   // An approval that ignores edits doesn't notice when "Unchanged" stops being true.
   if (!isChanged && approval.terms.changes.onChange === 'ignore') return undefined;
@@ -138,9 +138,12 @@ export function sinceApproved(approval: Approval, compared: Compared & { baselin
 function unwatchedParts({ subject, basis, terms }: Approval, { policy }: NonNullable<Baseline['approved']>): string[] {
   return watchedParts(terms.changes.parts)
     .filter((part) => (part === 'title' || part === 'body') === (subject.kind === 'page'))
-    .filter((part) => !watchedParts(policy.parts).includes(part))
+    .filter((part) => part !== 'attachment' && !watchedParts(policy.parts).includes(part))
     .map((part) => partName({ part, name: basis.parts[part]?.name }));
 }
+
+const unwatchedFiles = ({ attachments }: Approval, { policy }: NonNullable<Baseline['approved']>): string[] =>
+  attachments && !policy.files && !policy.parts.includes('attachment') ? ['attachments'] : [];
 
 /** `fields` are changes to the fields that requests show, which need not be watched. */
 function listed(

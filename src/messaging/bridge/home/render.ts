@@ -119,7 +119,7 @@ function taskBlocks(task: OpenTask, content: LinkedContent): KnownBlock[] {
     lines.length === 0
       ? section(name)
       : text([escapeMrkdwn(name, 255), ...lines.map((line) => sentenceIn(people, line))].join('\n')),
-    ...changeBlocks(styled?.sections ?? [], people, styled?.excerpt),
+    ...changeBlocks(styled?.sections ?? [], people, styled?.excerpt, styled?.attachments),
     ...context([
       plain(title, 150),
       ...(requester === undefined

@@ -35,7 +35,7 @@ export function coveredBy(mark: string, files: Files): Files {
 
 export const isIntact = (mark: string, files: Files): boolean => markOf(coveredBy(mark, files)) === mark;
 
-export const markIn = ({ parts }: Fingerprint): string => parts[ATTACHMENT]?.hash ?? '';
+const markIn = ({ parts }: Fingerprint): string => parts[ATTACHMENT]?.hash ?? '';
 
 export const watchedMark = (basis: Fingerprint): string => basis.laterFiles?.mark ?? markIn(basis);
 
@@ -59,7 +59,7 @@ function suffixFor(mark: string, basis: Fingerprint): string {
   return checksum([`${suffixOf(basis.digest)} ${watchedMark(basis)} ${mark}`]);
 }
 
-export function withPart(fingerprint: Fingerprint, hash: string, files: Files): Fingerprint {
+function withPart(fingerprint: Fingerprint, hash: string, files: Files): Fingerprint {
   const { [ATTACHMENT]: _, ...parts } = fingerprint.parts;
   const names = [...files.map(({ name }) => name).join('\n')];
   const excerpt = (names.length > EXCERPT_CHARS ? [...names.slice(0, EXCERPT_CHARS - 1), '…'] : names).join('');
@@ -71,8 +71,20 @@ export function withPart(fingerprint: Fingerprint, hash: string, files: Files): 
 
 /** Makes `basis` watch the files of a later mark, in such a way that the current content keeps its `digest`. */
 export function alsoWatching(basis: Fingerprint, digest: string, mark: string, files: Files): Fingerprint {
-  if (lastIdIn(mark) <= lastIdIn(markIn(basis))) return basis;
+  if (mark === watchedMark(basis) || lastIdIn(mark) < lastIdIn(markIn(basis))) return basis;
   const suffix = suffixOf(digest);
   if (suffix === suffixOf(basis.digest)) return { ...withPart(basis, mark, files), laterFiles: undefined };
-  return lastIdIn(mark) > lastIdIn(watchedMark(basis)) ? { ...basis, laterFiles: { mark, suffix } } : basis;
+  return lastIdIn(mark) >= lastIdIn(watchedMark(basis)) ? { ...basis, laterFiles: { mark, suffix } } : basis;
+}
+
+/** For comparisons, which also show the files that came too late to be a change. */
+export const withAllFiles = (fingerprint: Fingerprint, policy: ContentPolicy, files: Files | undefined): Fingerprint =>
+  files && watchesFiles(policy) ? withPart(fingerprint, markOf(files), files) : fingerprint;
+
+/** Brings changed content up to date with the files that someone has since approved along with it. */
+export function withApprovedFiles(content: Fingerprint, basis: Fingerprint, policy: ContentPolicy): Fingerprint {
+  if (!watchesFiles(policy)) return content;
+  const suffix = suffixOf(content.digest);
+  if (suffix === basis.laterFiles?.suffix) return withPart(content, basis.laterFiles.mark, []);
+  return suffix === suffixOf(basis.digest) ? withPart(content, markIn(basis), []) : content;
 }

@@ -30,6 +30,7 @@ export function changeText(change: ContentChange): string {
 
   const isQuoted = isProse || extent !== undefined || !isShortValue(change.before) || !isShortValue(change.after);
   const [before, after] = [shown(change.before, isQuoted), shown(change.after, isQuoted)];
+  if (before === after && part === ATTACHMENT && extent && before !== '') return `${changed}: ${after} was replaced.`;
   if (before === after) return `${changed}. Its history shows the difference.`;
   if (!isQuoted) return `${changed} from ${before || 'empty'} to ${after || 'empty'}.`;
 

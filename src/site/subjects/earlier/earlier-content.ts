@@ -3,8 +3,11 @@ import { describeError, PermanentError, TransientError } from '../../../base/sha
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import { withoutErased } from '../../people/core/erasure';
 import { ERASED, erasedIn } from '../../people/erased';
+import { filesInTree } from '../content/attached-files';
 import { fingerprintWithSameScheme, shortHashOf } from '../content/fingerprint';
 import type { Tree } from '../content/tree';
+import { ATTACHMENT } from '../core/attachments';
+import { changedFiles } from '../core/changed-files';
 import type { ChangedLine, Passage } from '../core/document';
 import type { ContentChange, ContentPolicy, Fingerprint, SubjectState } from '../core/model';
 import { compare } from '../document/compare';
@@ -46,6 +49,10 @@ export async function compareWithEarlier(
     const before = wasEmpty ? [] : trees?.get(part);
     if (before === undefined)
       return [{ change: withoutPartialQuote(change, earlier.from, state), passages: [], lines: [], gap: 'unknown' }];
+    if (part === ATTACHMENT) {
+      const files = changedFiles(filesInTree(before), content.attachments ?? []);
+      return [{ ...files, passages: files.lines }];
+    }
     return [changedText(change, before, shownTreeOf(content, part))];
   });
   return { texts: await masked(deps, texts), isVerified: subject.kind === 'page' && trees !== undefined };

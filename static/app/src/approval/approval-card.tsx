@@ -17,6 +17,7 @@ import { failureOf, showChange } from './change';
 import { Changes } from './changes';
 import { Conditions } from './conditions';
 import { isButton, useControls } from './controls';
+import { Files } from './files';
 import { Remarks } from './remarks';
 import { useSeenContent } from './seen';
 import { ShownChange } from './shown-change';
@@ -72,6 +73,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
       <Remarks approval={approval} nameOf={people.nameOf} />
       <Conditions approval={approval} people={people} />
       <Changes approval={approval} />
+      <Files files={approval.attachments} />
       <PageLinks links={linksOf(approval)} />
       {notes.map((note) => (
         <p key={note} className={styles.note}>

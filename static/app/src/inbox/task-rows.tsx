@@ -2,6 +2,7 @@ import type { ReactElement } from 'react';
 import { openTab, outdate } from '../api';
 import { failureOf } from '../approval/change';
 import { type Control, isButton, useControls } from '../approval/controls';
+import { Files } from '../approval/files';
 import type { SeenContent } from '../approval/seen';
 import { ShownChange } from '../approval/shown-change';
 import { dueText } from '../approval/steps';
@@ -63,7 +64,12 @@ export function ApprovalRow(
         shortcut="x"
       />
     ),
-    notice: <ShownChange change={changeIn(entry.task)} />,
+    notice: (
+      <>
+        <ShownChange change={changeIn(entry.task)} />
+        <Files files={entry.attachments} />
+      </>
+    ),
     when: entry.dueAt === undefined ? texts.since(formatInstant(entry.since)) : dueText(entry.dueAt, entry.dueOn),
     actions: controls
       .filter(isButton)

@@ -1,0 +1,32 @@
+import type { ShownFiles } from '../../../base/shared/shown-files';
+import { ATTACHMENTS } from '../../../site/subjects/core/attachments';
+import type { FileList } from '../../core/content/attachments';
+import type { Approval } from '../../core/model';
+
+/** A reader from outside gets only the number, because a file may belong to an internal comment. */
+export const shownFiles = ({ subject, attachments }: Approval, isOutside = false): ShownFiles | undefined =>
+  attachments && withLinks(ATTACHMENTS, isOutside ? { ...attachments, named: [] } : attachments, subject.url);
+
+/** The files that an approved approval doesn't cover. Silence approves none that came after the start of its round. */
+export function addedFiles({ status, subject, steps, addedFiles: files }: Approval): ShownFiles | undefined {
+  if (status !== 'approved' || files === undefined) return undefined;
+  const isBySilence = steps.some((step) => step.status === 'approved' && step.because === 'expiry');
+  return withLinks(isBySilence ? 'Not part of the approval' : 'Added after the approval', files, subject.url);
+}
+
+const MAX_NAME_CHARS = 80;
+const ENDING_CHARS = 20;
+
+/** Keeps the end, which has the file's type. */
+function shortName(name: string): string {
+  const chars = [...name];
+  if (chars.length <= MAX_NAME_CHARS) return name;
+  return [...chars.slice(0, MAX_NAME_CHARS - ENDING_CHARS - 1), '…', ...chars.slice(-ENDING_CHARS)].join('');
+}
+
+/** The address that Jira gives an app works only for the app. This one asks a person to log in. */
+const withLinks = (label: string, { named, count }: FileList, site: string): ShownFiles => ({
+  label,
+  links: named.map(({ id, name }) => ({ name: shortName(name), url: new URL(`/secure/attachment/${id}/`, site).href })),
+  more: count - named.length,
+});

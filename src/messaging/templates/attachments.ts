@@ -1,0 +1,19 @@
+import type { KnownBlock } from '@slack/types';
+import { filesEnding, type ShownFiles } from '../../base/shared/shown-files';
+import type { Line } from './fill';
+import { richTextOf } from './rich-text';
+
+export const MAX_FILES_CHARS = 600;
+
+/** "Attachments: quote.pdf, plan.png", or no line. */
+export function fileLines(files: ShownFiles | undefined): readonly Line[] {
+  if (files === undefined) return [];
+  const links = files.links.flatMap(({ name, url }, index) => [
+    { part: index === 0 ? ' ' : ', ' },
+    { part: name, url },
+  ]);
+  return [[{ part: `${files.label}:`, styles: ['bold'] }, ...links, { part: filesEnding(files) }]];
+}
+
+export const fileBlocks = (files: ShownFiles | undefined): KnownBlock[] =>
+  files ? [{ type: 'rich_text', elements: richTextOf(fileLines(files), new Map(), MAX_FILES_CHARS) }] : [];

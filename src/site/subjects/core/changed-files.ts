@@ -1,0 +1,37 @@
+import { ATTACHMENT, ATTACHMENTS, uploadedName } from './attachments';
+import { RANKS } from './changed-lines';
+import type { ChangedLine } from './document';
+import type { AttachedFile, ContentChange } from './model';
+
+type Files = readonly AttachedFile[];
+
+function onlyIn(files: Files, others: Files): Files {
+  const ids = new Set(others.map(({ id }) => id));
+  return files.filter(({ id }) => !ids.has(id));
+}
+
+/** An upload replaces a file with its name, even if that one is still attached. `change` quotes the first line. */
+export function changedFiles(before: Files, after: Files): { change: ContentChange; lines: readonly ChangedLine[] } {
+  const uploads = onlyIn(after, before);
+  const [oldNames, newNames] = [new Set(before.map(uploadedName)), new Set(uploads.map(uploadedName))];
+  const replaced = uploads.filter((file) => oldNames.has(uploadedName(file)));
+  const removed = onlyIn(before, after).filter((file) => !newNames.has(uploadedName(file)));
+  const all = [
+    ...replaced.map(({ name }) => ({ before: name, after: name })),
+    ...removed.map(({ name }) => ({ before: name, after: '' })),
+    ...onlyIn(uploads, replaced).map(({ name }) => ({ before: '', after: name })),
+  ];
+  const extent = all.length > 1 ? 'passages' : 'passage';
+  return {
+    change: { part: ATTACHMENT, name: ATTACHMENTS, before: '', after: '', ...all[0], extent },
+    lines: all.map(toLine),
+  };
+}
+
+function toLine({ before, after }: Pick<ContentChange, 'before' | 'after'>): ChangedLine {
+  const where = ATTACHMENTS;
+  if (before === '') return { where, label: 'Added', rank: RANKS.words, pieces: [{ text: after, mark: 'added' }] };
+  if (after === '')
+    return { where, label: 'Removed', rank: RANKS.removal, pieces: [{ text: before, mark: 'removed' }] };
+  return { where, rank: RANKS.removal, pieces: [{ text: `${after} ` }, { text: '(replaced)', mark: 'added' }] };
+}
