@@ -12,6 +12,8 @@ const PROSE = new Map([
 
 export const FILE_CHANGED = 'An attachment was removed or replaced.';
 
+export const isProse = (part: string): boolean => PROSE.has(part);
+
 /** Returns a name that can follow "the" in a sentence. Older records store only the field's ID. */
 export const partName = ({ part, name }: Pick<ContentChange, 'part' | 'name'>): string =>
   PROSE.get(part) ?? name ?? part.replace(/^customfield_/, 'custom field ');
@@ -24,11 +26,10 @@ export function changeText(change: ContentChange): string {
   const { part, extent } = change;
   // The watched files don't include a replacement that was uploaded after a removal.
   if (part === ATTACHMENT && change.name === ATTACHMENTS && extent === undefined) return FILE_CHANGED;
-  const isProse = PROSE.has(part);
   const changed = openingOf(change);
   if (extent === 'structure') return `${changed}, but reads the same. Check its layout, links, and embedded items.`;
 
-  const isQuoted = isProse || extent !== undefined || !isShortValue(change.before) || !isShortValue(change.after);
+  const isQuoted = isProse(part) || extent !== undefined || !isShortValue(change.before) || !isShortValue(change.after);
   const [before, after] = [shown(change.before, isQuoted), shown(change.after, isQuoted)];
   if (before === after && part === ATTACHMENT && extent && before !== '') return `${changed}: ${after} was replaced.`;
   if (before === after) return `${changed}. Its history shows the difference.`;

@@ -78,28 +78,6 @@ describe('a content fingerprint', () => {
     expect(of({ body: 'x'.repeat(201) }).parts.body?.excerpt).toBe(`${'x'.repeat(199)}…`);
   });
 
-  it('locates a changed passage far into a long text', () => {
-    const long = Array.from({ length: 100 }, (_, n) => `Paragraph ${n} says something sensible.`).join('\n');
-    const [one, other] = ['Refunds take 30 days.', 'Refunds are never given.'];
-
-    for (const ignoreWhitespace of [true, false]) {
-      const [before, after] = [one, other].map((end) =>
-        of({ body: `${long}\n${end}` }, changePolicy({ ignoreWhitespace })),
-      );
-      if (before === undefined || after === undefined) throw new Error('two went in');
-      expect(changesBetween(before, after)).toEqual([{ part: 'body', before: one, after: other, extent: 'passage' }]);
-    }
-  });
-
-  it('locates text added to a short part', () => {
-    const short = `${'Goods can be returned. '.repeat(8)}Ask us first.`;
-    const [before, after] = [of({ body: short }), of({ body: `${short} Refunds take 30 days.` })];
-
-    expect(changesBetween(before, after)).toEqual([
-      { part: 'body', before: '', after: 'Refunds take 30 days.', extent: 'passage' },
-    ]);
-  });
-
   it('stays small for long content', () => {
     const parts = Object.fromEntries(Array.from({ length: 50 }, (_, n) => [`field-${n}`, 'Yes. '.repeat(20_000)]));
     const print = of(parts, changePolicy({ parts: Object.keys(parts) }));

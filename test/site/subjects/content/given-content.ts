@@ -4,13 +4,15 @@ import { pageContent } from '../../../../src/site/subjects/content/page-content'
 import { workItemContent } from '../../../../src/site/subjects/content/work-item-content';
 import type { SubjectContent } from '../../../../src/site/subjects/core/model';
 
+export const rawPage = (body: string, attachments: readonly Attachment[] = []) => ({
+  ...{ id: '1', title: 'Terms', spaceKey: 'POL', spaceId: '7', url: '', createdAt: 0, labels: [], isArchived: false },
+  version: { number: 1, createdAt: '', author: undefined, minor: false },
+  body,
+  attachments,
+});
+
 export const pageWith = (body: string, attachments: readonly Attachment[] = []): SubjectContent =>
-  pageContent({
-    ...{ id: '1', title: 'Terms', spaceKey: 'POL', spaceId: '7', url: '', createdAt: 0, labels: [], isArchived: false },
-    version: { number: 1, createdAt: '', author: undefined, minor: false },
-    body,
-    attachments,
-  });
+  pageContent(rawPage(body, attachments));
 
 export const fieldWith = (value: unknown, name = 'Amount'): SubjectContent =>
   workItemContent({ fields: { field: value }, names: { field: name } });

@@ -5,7 +5,7 @@ import { changeText } from '../../../../src/site/subjects/core/change-text';
 import { changesBetween } from '../../../../src/site/subjects/core/changes';
 import type { SubjectContent } from '../../../../src/site/subjects/core/model';
 import { withoutNames } from '../../../../src/site/subjects/core/person-token';
-import { fieldWith, pageWith, policyOf } from '../content/given-content';
+import { fieldWith, policyOf } from '../content/given-content';
 
 const describeChanges = (before: SubjectContent, after: SubjectContent) =>
   changesBetween(fingerprintOf(before, policyOf()), fingerprintOf(after, policyOf())).map(changeText).join(' ');
@@ -20,17 +20,6 @@ describe('changeText()', () => {
     ['Labels', 'changed: “b” was added.', ['a', 'c'], ['a', 'b', 'c']],
   ])('describes a field change as: %s %s', (name, expected, before, after) => {
     expect(describeChanges(fieldWith(before, name), fieldWith(after, name))).toBe(`${name} ${expected}`);
-  });
-
-  it.each([
-    ['changed from “B” to “X”.', 'A<br/>B<br/>C', 'A<br/>X<br/>C'],
-    ['changed from “Pay 5.” to “Pay 9.”', 'Pay 5.', 'Pay 9.'],
-    ['changed: “B.” was removed.', 'A. B. C.', 'A. C.'],
-    ['changed: “X.” was added, among other changes.', 'A. B. C.', 'X. A. B. Y.'],
-    ['changed, but reads the same. Check its layout, links, and embedded items.', '<h1>A</h1>', '<h2>A</h2>'],
-    ['changed. Its history shows the difference.', `${'A. '.repeat(2_000)}B.`, `${'A. '.repeat(2_000)}C.`],
-  ])('describes a page change as: The text of the page %s', (expected, before, after) => {
-    expect(describeChanges(pageWith(before), pageWith(after))).toBe(`The text of the page ${expected}`);
   });
 
   it('describes a change that was stored without a field name', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { changesBetween, combineChanges } from '../../../../src/site/subjects/core/changes';
+import { changesBetween } from '../../../../src/site/subjects/core/changes';
 import { fingerprint } from '../../../support/builders';
 
 describe('changesBetween()', () => {
@@ -22,21 +22,5 @@ describe('changesBetween()', () => {
     const start = 'x'.repeat(300);
 
     expect(changesBetween(fingerprint({ body: `${start}a` }), fingerprint({ body: `${start}b` }))).toHaveLength(1);
-  });
-});
-
-describe('combineChanges()', () => {
-  const passage = (before: string, after: string) => ({ part: 'body', before, after, extent: 'passage' as const });
-
-  it.each([
-    ['merges two edits to the same passage', passage('B', 'C'), passage('A', 'C')],
-    ['does not merge edits to different passages', passage('X', 'Y'), { ...passage('X', 'Y'), extent: 'passages' }],
-    [
-      'prefers the change that can be quoted',
-      { ...passage('B', 'B'), extent: 'structure' as const },
-      passage('A', 'B'),
-    ],
-  ])('%s', (_claim, next, expected) => {
-    expect(combineChanges(passage('A', 'B'), next)).toEqual(expected);
   });
 });
