@@ -38,7 +38,10 @@ function elementOf({ ts, blocks }: SlackMessage, named: ElementRef): PlacedEleme
 const menu = z.object({ options: z.array(z.object({ value: z.string() })) });
 
 /** Finds an action in the overflow menu, so that scripts can use the same ID for a button and a menu item. */
-function inMenu(blocks: SlackMessage['blocks'], named: ElementRef): (PlacedElement & { value: string }) | undefined {
+export function inMenu(
+  blocks: SlackMessage['blocks'],
+  named: ElementRef,
+): (PlacedElement & { value: string }) | undefined {
   const placed = findElement(blocks, { ...named, actionId: 'more' });
   const option = menu
     .safeParse(placed?.element)

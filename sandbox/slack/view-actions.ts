@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { parseJson } from '../json';
 import type { App } from './app-settings';
 import { actionIdsIn, type ElementRef, findElement, type PlacedElement } from './blocks';
+import { inMenu } from './clicks';
 import { actionOf, keyOf } from './inputs';
 import type { InteractionOutcome, Json, SignedRequest, SlackView } from './model';
 import { type Payloads, stateAfter } from './payloads';
@@ -30,7 +31,7 @@ export function createViewActions({ store, app, sender, payloads }: Deps) {
     if (placed.block.type === 'input' && placed.block.dispatch_action !== true) {
       throw new Error(`${named.actionId} is an input without dispatch_action`);
     }
-    const action = actionOf(placed, value, view.offered[keyOf(placed)]);
+    const action = actionOf(placed, placed.value ?? value, view.offered[keyOf(placed)]);
     const filled = storeAction(view, placed, action);
     return sender.request(payloads.ofViewAction(workspace, person, { view: filled, action }));
   }
@@ -51,7 +52,7 @@ export function createViewActions({ store, app, sender, payloads }: Deps) {
     const { options } = app.now().urls;
     if (options === undefined) throw new Error('the app has no options URL');
 
-    const payload = payloads.ofSuggestion(workspace, person, { view, value, ...placed });
+    const payload = payloads.ofSuggestion(workspace, person, { ...placed, view, value });
     const outcome = await sender.send(sender.request(payload, options));
     if (outcome.error !== undefined) return outcome;
     const answer = suggestions.safeParse(parseJson(outcome.body));
@@ -68,8 +69,8 @@ export function createViewActions({ store, app, sender, payloads }: Deps) {
   };
 }
 
-function elementOf({ id, blocks }: SlackView, named: ElementRef): PlacedElement {
-  const found = findElement(blocks, named);
+function elementOf({ id, blocks }: SlackView, named: ElementRef): PlacedElement & { value?: string } {
+  const found = findElement(blocks, named) ?? inMenu(blocks, named);
   if (found !== undefined) return found;
   throw new Error(`view ${id} has no ${named.actionId}; it has: ${actionIdsIn(blocks)}`);
 }

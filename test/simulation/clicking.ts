@@ -29,7 +29,7 @@ export type Click = {
 export type SentClick = { readonly click: Click } & Attempt<number>;
 
 type Payload = {
-  response_url: string;
+  response_url?: string;
   user: { id: string; team_id?: string };
   actions: [{ value: string; action_ts: string }];
 };
@@ -48,6 +48,14 @@ export function clickBy(
   const request = stage.sandbox.slack.requestOfClick({ team, channel, ts, user, actionId: action });
   return toClick(kind, { on, action, request, madeAt: stage.now() });
 }
+
+/** `on` is the message that opened the dialog. */
+export function clickInDialog(stage: Stage, on: SeenMessage, viewId: string, action: string): Click {
+  const request = stage.sandbox.slack.requestOfClick({ viewId, user: slackOf(on.handle, on.team), actionId: action });
+  return toClick('genuine', { on, action, request, madeAt: stage.now() });
+}
+
+export const isInDialog = ({ request }: Click): boolean => payloadOf(request).response_url === undefined;
 
 /** Returns the same click with a changed payload and a valid signature. */
 export function withChangedPayload(stage: Stage, click: Click, kind: Kind, changePayload: PayloadChange): Click {
@@ -109,7 +117,9 @@ const toClick = (kind: Kind, about: Pick<Click, 'on' | 'action' | 'request' | 'm
   handle: handleOfSlack(payloadOf(about.request).user.id),
 });
 
-export const responseUrlOf = ({ request }: Click): string => payloadOf(request).response_url;
+/** A dialog has no response URL, so the answer goes to the user. */
+export const answerAddressOf = ({ request }: Click): string =>
+  payloadOf(request).response_url ?? payloadOf(request).user.id;
 
 /** Whether the button acts at once, without a form. */
 export const isCommand = ({ action }: Click): boolean =>

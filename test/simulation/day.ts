@@ -10,6 +10,7 @@ import * as outcomes from './actions/outcomes';
 import * as outsiders from './actions/outsiders';
 import * as panel from './actions/panel';
 import * as products from './actions/products';
+import * as reading from './actions/reading';
 import * as replay from './actions/replay';
 import * as requests from './actions/requests';
 import * as scripts from './actions/scripts';
@@ -55,6 +56,7 @@ const ACTIONS = [
   delegations,
   outsiders,
   products,
+  reading,
   replay,
   scripts,
   slack,

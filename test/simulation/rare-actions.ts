@@ -2,6 +2,7 @@ import type { Action } from './actions/action';
 import { closeOrReopen } from './actions/facts';
 import { start } from './actions/panel';
 import { remove } from './actions/products';
+import { readAndDecide } from './actions/reading';
 import { changeDirectRequest } from './actions/requests';
 import { runRule } from './actions/scripts';
 import { answerConsent, beginConsent } from './actions/slack-app';
@@ -9,6 +10,7 @@ import { answerConsent, beginConsent } from './actions/slack-app';
 /** The actions behind lines of the tally that random days are slow to reach. */
 const RARE_ACTIONS: Readonly<Record<string, readonly Action[]>> = {
   'start by an automation rule': [runRule],
+  'decision in the dialog': [start, readAndDecide],
   'deleted subject': [start, remove],
   'workspace connected by consent': [beginConsent, answerConsent],
   'due date that the requester moved': [start, changeDirectRequest],

@@ -1,5 +1,5 @@
 import { CHANNELS, ITEMS, OTHER_TEAM, PAGES, PEOPLE, type Place } from './cast';
-import type { SentClick } from './clicking';
+import { isInDialog, type SentClick } from './clicking';
 import type { Day } from './day-log';
 import { acceptedTexts, isApplied, storedClicks } from './invariants/answered';
 import { passedInSilence } from './invariants/asked';
@@ -75,6 +75,11 @@ const APPROVAL_KINDS: readonly Kind[] = [
   ['pause because of an empty quota', 8, ({ day }) => day.stage.pauses.length],
   ['request in a channel', 30, ({ channels }) => channels.requests.length],
   ['approver notified in a channel', 20, ({ records }) => records.rows.filter(isInChannel).length],
+  [
+    'decision in the dialog',
+    5,
+    ({ day }) => day.clicks.filter(({ click }) => isInDialog(click)).filter(isDecidedOn(day)).length,
+  ],
   ['decision in a channel', 3, ({ day }) => clicksInChannels(day).filter(isDecidedOn(day)).length],
   [
     'click in a channel without a decision',

@@ -1,6 +1,6 @@
 import type { PersonId } from '../../base/shared/brand';
 import type { ShownFiles } from '../../base/shared/shown-files';
-import type { ChangeSection } from '../../messaging/core/change-section';
+import { type ChangeSection, listsChanges } from '../../messaging/core/change-section';
 import { readsFromOutside } from '../../messaging/core/stored-access';
 import type { Review } from '../../messaging/templates/review';
 import { closingContent } from '../core/content/page-versions';
@@ -65,12 +65,13 @@ export function cardOf(approval: Approval, { id, outside, seat, comments, maxCom
   const { step, approver } = seat;
   const change = changeFor(approval, seat, id, isOutside);
   const remarks = isOutside ? [] : remarksOf(approval, seat, { id, comments, maxComments });
+  const sections = sectionsFor(approval, change, { id, isOutside });
   const formerHolder = formerHolderOf(step, id);
   return {
     ...card,
     change,
     attachments: shownFiles(approval, isOutside),
-    sections: sectionsFor(approval, change, { id, isOutside }),
+    sections,
     // An approver who is asked again has read the note, and gets the newer remarks instead.
     note: approver.round > 0 && remarks.some(({ isOwnExchange }) => isOwnExchange) ? undefined : card.note,
     noteLabel: noteLabel(approval, change),
@@ -79,7 +80,13 @@ export function cardOf(approval: Approval, { id, outside, seat, comments, maxCom
     principal: approver.id === id ? undefined : approver.id,
     formerHolder: approver.id === id && formerHolder !== id ? formerHolder : undefined,
     isOwnRequest: isOwnRequest(approval, seat, id),
-    offers: { decide: step, reassign: approver.id === id, isChanged: change?.isSinceAsked, ends: listing?.ends },
+    offers: {
+      decide: step,
+      reassign: approver.id === id,
+      isChanged: change?.isSinceAsked,
+      hasChanges: listsChanges(sections),
+      ends: listing?.ends,
+    },
   };
 }
 

@@ -193,6 +193,9 @@ export function createApprovalUpkeep(deps: Deps) {
     await processAndRelay(stored, { reads: true, state, looksUp: needsLookup });
   }
 
+  /** Reads the subject, and returns it with an approval that is up to date with exactly that read. */
+  const readCurrent = (stored: StoredApproval): ReturnType<Process> => processAndRelay(stored, { reads: true });
+
   /** Called when accounts or delegations have changed. */
   async function refreshApprovers(
     ids: readonly ApprovalId[],
@@ -224,7 +227,7 @@ export function createApprovalUpkeep(deps: Deps) {
     }
   }
 
-  return { handle, run, processWaiting, refresh, refreshApprovers, visit, catchUp };
+  return { handle, run, processWaiting, refresh, readCurrent, refreshApprovers, visit, catchUp };
 }
 
 /** The end of the wait that a product asked for, if any. A pause ends before `againAt`, which is spread out. */

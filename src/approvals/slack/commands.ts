@@ -1,15 +1,17 @@
 import { isExternal } from '../../base/shared/brand';
 import { entryOf, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
+import { splitSeen } from '../../base/shared/seen-files';
 import type { CommandSource, RefusedClick, UserAction } from '../../messaging/bridge/engine';
 import { refusedBy } from '../../messaging/bridge/words';
 import { requestRoundOf } from '../../messaging/core/replaced';
+import { seenOf } from '../core/content/seen';
 import type { DecisionAttempt } from '../core/deadlines/silence';
 import type { Approval, DecisionKind } from '../core/model';
 import { readersOf, roundOf } from '../core/steps/steps';
 import type { BUTTONS, FORMS } from '../notify/slack/actions';
 import { COMMENT, OPTIONS, PERSON, REASON, refused, SECOND_STEP } from '../notify/slack/answers';
-import { seenIn } from '../notify/slack/seen';
+import { bookmarkIn, seenIn } from '../notify/slack/seen';
 import { DECISION_KINDS, type SlackCommand, slackCommand } from '../schema/submission-schema';
 
 /**
@@ -53,10 +55,15 @@ const HANDLERS: Record<Exclude<CommandSource<typeof BUTTONS, typeof FORMS>, 'ret
 export const commandFor = (approval: Approval, action: UserAction): Result<SlackCommand, RefusedClick> =>
   entryOf(HANDLERS, action.action)?.(action, approval) ?? unknown;
 
-/** A decision can come only from a request or a reminder. */
+/** A decision can come only from a request, a reminder, or the dialog. */
 function decisionHandler(kind: DecisionKind): Handler {
   return (action, approval) => {
     const { message } = action;
+    // A new request may go out while the person is already reading its content.
+    if (splitSeen(bookmarkIn(action)?.seen ?? '').content === seenOf(approval))
+      return ok(
+        decision(approval, action, kind, readersOf(approval.steps[action.step] ?? { approvers: [] }).get(action.by)),
+      );
     if (message?.kind === 'channel-request') return channelDecision(approval, action, kind);
     const round = message?.kind === 'request' || message?.kind === 'reminder' ? requestRoundOf(message) : undefined;
     return round === undefined ? unknown : ok(decision(approval, action, kind, round));

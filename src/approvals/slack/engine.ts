@@ -8,14 +8,15 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Approval } from '../core/model';
 import { actorIdOf, textIn } from '../core/person-command';
 import { readersOf } from '../core/steps/steps';
+import { READING_FORMS } from '../notify/slack/actions';
 import { refused, undoneText } from '../notify/slack/answers';
+import { bookmarkIn } from '../notify/slack/seen';
 import type { SlackCommand } from '../schema/submission-schema';
-import type { Approvals } from '../store/approvals';
 import { approvalCodec, type StoredApproval } from '../store/store';
 import { attemptIn, commandFor, queuedCommand } from './commands';
+import type { DialogServices } from './reading/load';
 
-type Deps = {
-  approvals: Pick<Approvals, 'load' | 'submit' | 'queueCheck' | 'noteRefused'>;
+type Deps = DialogServices & {
   clock: Clock;
   access: Pick<SubjectAccess, 'accessOf'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
@@ -74,8 +75,10 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
         if (attempt !== undefined) await approvals.noteRefused(stored, attempt, readAt);
       },
       async formFor(action, known) {
-        const { formFor } = await import('./forms');
-        return formFor(approval, action, { at: clock.now(), known, commentsOf, access });
+        const context = { at: clock.now(), known, commentsOf, access };
+        if (Object.hasOwn(READING_FORMS, action.action) || bookmarkIn(action))
+          return (await import('./reading/load')).loadDialog({ ...deps, ...context }, stored, action);
+        return (await import('./forms')).formFor(approval, action, context);
       },
     };
   }

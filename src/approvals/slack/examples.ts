@@ -5,15 +5,18 @@ import { listContent, renderListMessage } from '../../messaging/digest/list-mess
 import { renderDigest } from '../../messaging/digest/slack';
 import { DEFAULT_SETTINGS } from '../../messaging/workspaces/settings';
 import type { People } from '../../site/people/core/model';
+import type { Block, Piece } from '../../site/subjects/core/document';
 import { directDefinition } from '../core/direct';
 import type { Approval, Approver, OpenStep } from '../core/model';
 import { DECISION_LABEL } from '../core/verdict/labels';
+import { cardOf } from '../notify/card';
 import { approvalView } from '../notify/hidden';
 import { waitingView } from '../notify/inbox';
 import { DECISION_KINDS } from '../schema/submission-schema';
 import { renderDetails } from './details';
 import { answerView, decisionForm, reassignForm } from './forms';
 import { toRequest, toTask } from './inbox';
+import { type DialogContent, dialogPart, renderDialog } from './reading/render';
 import { type FormContent, formBlocks, formView } from './request/view';
 
 const account = toAccountId('example');
@@ -70,10 +73,32 @@ export async function approvalExamples(at: Instant): Promise<readonly SlackExamp
     { name: 'Reassign', view: reassignForm(approval) },
     { name: 'Answer a question', view: answerView('Why?') },
     { name: 'View details', view: renderDetails(approval, { people, comments: new Map(), at }) },
+    ...dialogs(approval, step),
     requestForm(undefined),
     requestForm({ id: 'example', name: 'Example', steps: [{ name: 'Review', isChosen: false, text: 'Ada Brook' }] }),
     ...lists(approval, step, at),
   ];
+}
+
+function dialogs(approval: Approval, step: OpenStep): readonly SlackExample[] {
+  const pieces: readonly Piece[] = [
+    { text: '150', mark: 'removed' },
+    { text: '450', mark: 'added', href: LINK },
+  ];
+  const cells = [{ runs: [{ text: 'Example' }], column: 'Name' }];
+  const text = (['heading', 'text', 'code', 'row'] as const).map((kind): Block => ({ kind, cells }));
+  const sections = [{ heading: 'Changed', sentences: [], passages: [{ where: 'Hotels', pieces }], notes: [] }];
+  const content: DialogContent = {
+    subject: approval.subject,
+    reading: { digest: 'example', text, sections, count: 1 },
+    card: cardOf(approval, { id: account, seat: { index: 0, step, approver } }),
+    token: approval.id,
+    seen: 'example',
+  };
+  return (['changes', 'text'] as const).map((side) => ({
+    name: 'Read and decide',
+    view: renderDialog(content, dialogPart(content, { side, part: 0 }), people),
+  }));
 }
 
 function requestForm(selected: FormContent['selected']): SlackExample {

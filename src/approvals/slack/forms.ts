@@ -165,15 +165,26 @@ const accessRefusal = ({ access, subject }: View<Approval>): RefusedClick =>
     ? refused('details-hidden')
     : { code: 'access-unknown', text: () => unknownAccessText(subject), forEveryone: false };
 
+/** Checks whether the person may see the details and the content. */
+export async function detailsView(
+  approval: Approval,
+  { by, message }: Pick<UserAction, 'by' | 'message'>,
+  access: FormContext['access'],
+): Promise<Result<View<Approval>, RefusedClick>> {
+  if (isDeleted(approval)) return err(refused('not-found'));
+  if (message?.recipient === undefined && !isParticipant(approval, by)) return err(refused('not-involved'));
+  const view = await viewFor(approval, by, access);
+  return view.access === 'yes' ? ok(view) : err(accessRefusal(view));
+}
+
 async function detailsFor(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
   { at, known, commentsOf, access }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
-  if (isDeleted(approval)) return err(refused('not-found'));
-  if (message?.recipient === undefined && !isParticipant(approval, by)) return err(refused('not-involved'));
-  const view = await viewFor(approval, by, access);
-  if (view.access !== 'yes') return err(accessRefusal(view));
+  const allowed = await detailsView(approval, { by, message }, access);
+  if (!allowed.ok) return allowed;
+  const view = allowed.value;
   const seat = seatOf(approval, by, { at });
   const card = cardOf(view, { id: by, seat: seat.ok && approval.outdatedAt === undefined ? seat.value : undefined });
   const named = [...new Set([...peopleInTimeline(approval), ...namedInChanges(card.sections)])];

@@ -34,7 +34,7 @@ import {
 } from '../notify/inbox';
 import { excerptOf } from '../notify/messages/excerpt';
 import { WHERE_OUTSIDERS_DECIDE } from '../notify/slack/answers';
-import { messageButtons, openButton, remindButton } from '../notify/slack/buttons';
+import { messageButtons, openButton, readButtons, remindButton } from '../notify/slack/buttons';
 import { blockIdOf } from '../notify/slack/seen';
 import { dueDayOf } from '../notify/words/due';
 import { withVersion } from '../notify/words/sections';
@@ -118,9 +118,13 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     styled:
       sections.length > 0 || excerpt !== '' || attachments ? { sections, excerpt, attachments, lines } : undefined,
     blockId: waiting.type === 'decide' ? blockIdOf(waiting.token, seenInRequest(approval)) : undefined,
+    // A full App Home has no blocks left for a second row.
     buttons: (behavior, timeZone) =>
       card?.offers.decide && waiting.type === 'decide'
-        ? messageButtons(subject, waiting.token, { ...card.offers, timeZone }, behavior)
+        ? [
+            ...readButtons(subject, waiting.token, card.offers, behavior),
+            ...messageButtons(subject, waiting.token, { ...card.offers, timeZone }, behavior),
+          ]
         : [openButton(subject)],
   };
 }

@@ -1,6 +1,9 @@
 import * as z from 'zod/mini';
 import { type Instant, type PersonId, toPersonId, toSlackTeamId, toSlackUserId } from '../shared/brand';
 
+/** The hash keeps a late update from overwriting a newer view. It is missing if Slack's response was lost. */
+export const waitingModal = z.object({ id: z.string(), hash: z.optional(z.string()) });
+
 export const answerTo = z.object({
   team: z.pipe(z.string(), z.transform(toSlackTeamId)),
   user: z.pipe(z.string(), z.transform(toSlackUserId)),
@@ -14,6 +17,16 @@ export const answerTo = z.object({
   channel: z.optional(z.string()),
   /** The key of the clicked message's notification, if that message can show the click's progress. */
   row: z.optional(z.string()),
+  /** The dialog that had the button, and also shows the reply. */
+  dialog: z.optional(
+    z.object({
+      view: waitingModal,
+      form: z.string(),
+      token: z.string(),
+      block: z.optional(z.string()),
+      enterprise: z.optional(z.string()),
+    }),
+  ),
 });
 
 /** Where to reply to a person in Slack. Never log it, because anyone with the response URL can post. */

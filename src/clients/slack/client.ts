@@ -199,8 +199,11 @@ function viewsOf(call: SlackApiCall) {
   return {
     openView: (trigger: string, view: ModalView): Promise<OpenedView> =>
       show('views.open', { trigger_id: trigger, view }, 'once-only'),
-    updateView: ({ id, hash }: { id: string; hash?: string }, view: ModalView): Promise<OpenedView> =>
-      show('views.update', { view_id: id, hash, view }, 'repeatable'),
+    updateView: (
+      { id, hash }: { id: string; hash?: string },
+      view: ModalView,
+      timeoutMs?: number,
+    ): Promise<OpenedView> => show('views.update', { view_id: id, hash, view }, 'repeatable', timeoutMs),
     publishHome: (user: SlackUserId, view: HomeView, hash?: string, timeoutMs?: number): Promise<OpenedView> =>
       show('views.publish', { user_id: user, hash, view }, 'repeatable', timeoutMs),
   };

@@ -16,6 +16,7 @@ import type { ClickProgressDeps } from './clicks/progress';
 import { createSenders, type LinkedAccount, type RequiredTrust } from './clicks/senders';
 import type { Targets } from './clicks/target';
 import type { LinkCode } from './commands';
+import type { Dialogs } from './dialogs';
 import type { RequestForm, SlackEngine } from './engine';
 import { createForms } from './forms';
 import type { AppHomeDeps } from './home/home';
@@ -107,7 +108,7 @@ export function createBridge(deps: BridgeDeps) {
     const { createLateAnswers } = await import('./clicks/late-answers');
     const foundIn: typeof knownIn = async (team, ids) => peopleInWorkspace(team, await deps.lookUp(ids));
     const inWords: typeof actionRunner.inWords = (sentence, to) => actionRunner.inWords(sentence, to, foundIn);
-    return createLateAnswers({ ...deps, inWords, tell, post, followUp, progress });
+    return createLateAnswers({ ...deps, inWords, tell, post, followUp, progress, dialogs });
   });
   const ownForms = onDemand(async () => {
     const { createOwnForms } = await import('./home/forms');
@@ -118,6 +119,9 @@ export function createBridge(deps: BridgeDeps) {
     return createAwayCommands({ ...deps, senders, knownIn, followUp, ownForms });
   });
   const forms = createForms({ ...deps, actionRunner, ownForms, followUp });
+  const dialogs: Dialogs = onDemand(async () =>
+    (await import('./dialogs')).createDialogs({ ...deps, actionRunner, forms, followUp }),
+  );
   const home = onDemand(async () => {
     const { createHome } = await import('./home/home');
     return createHome({ ...deps, senders, knownIn, followUp, forms, ownForms, away });
@@ -161,6 +165,7 @@ export function createBridge(deps: BridgeDeps) {
         senders,
         actionRunner,
         forms,
+        dialogs,
         home,
         tell,
         find: deps.find,

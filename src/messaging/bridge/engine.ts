@@ -86,6 +86,8 @@ export type FormDeclaration = {
   readonly isReadOnly?: true;
   /** Set if loading the form's content takes longer than Slack allows for a click. */
   readonly isSlow?: true;
+  /** Set for a read-only view with buttons that decide. It doesn't open if decisions require a login. */
+  readonly isDialog?: true;
 };
 
 /** A button click, or the opening or submission of a form. */
@@ -95,7 +97,7 @@ export type UserAction = {
   readonly by: PersonId;
   /** Undefined for an App Home button that isn't tied to a message. */
   readonly message?: Notification;
-  /** Set if the form opens in App Home. Such forms are always filled by a queued task. */
+  /** Set if the form opens in App Home or in a dialog. Such forms are always filled by a queued task. */
   readonly isAtHome?: boolean;
   /** Set if the form is filled while Slack waits, which leaves no time to call Jira or Confluence. */
   readonly isUrgent?: boolean;
@@ -162,6 +164,8 @@ export type RefusedClick = {
   readonly input?: string;
   /** Set if the same request may succeed shortly. The form then stays open, or is filled by a queued task. */
   readonly isTemporary?: boolean;
+  /** Set if the person acted on older content. A dialog is then filled again. */
+  readonly isStale?: boolean;
   /** The text that the person entered, which was not recorded. */
   readonly written?: string;
 };

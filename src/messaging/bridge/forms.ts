@@ -31,10 +31,12 @@ export type LoadingForm = {
   /** The callback id. */
   readonly form: string;
   readonly token: string;
-  readonly view: OpenedView;
+  readonly view: Pick<OpenedView, 'id'> & Partial<OpenedView>;
   /** The message that was clicked. */
   readonly message?: SlackMessageRef;
   readonly block?: string;
+  /** An answer in mrkdwn, which is shown instead of the form. */
+  readonly said?: string;
 };
 
 type Deps = {
@@ -51,7 +53,11 @@ type Deps = {
 };
 
 /** Marks the callback id of an engine's form that was opened in App Home, so that the answer is shown there. */
-const AT_HOME = '@home';
+export const AT_HOME = '@home';
+
+/** Passes the mark of App Home on to the view that follows in the same modal. */
+export const callbackAfter = (before: string, form: string): string =>
+  before.endsWith(AT_HOME) ? form + AT_HOME : form;
 
 /**
  * Handles all modals. Slack allows three seconds to open one after a click, so a modal opens first and is filled
@@ -74,8 +80,19 @@ export function createForms(deps: Deps) {
     const message = click.kind === 'button' ? click.message : undefined;
     const loading = { sender: { team, user, userTeam, enterprise }, form, token, view, message, block };
     const isSlow = engineForm(form, token)?.isSlow === true || form.endsWith(AT_HOME) || clock.now() >= deadline;
-    if (isSlow || !(await tryToFillNow(loading, connection))) await enqueue({ type: 'fill', ...loading });
+    if (isSlow || !(await tryToFillNow(loading, connection))) await fillLater(loading, connection);
     return undefined;
+  }
+
+  /** Ends the loading message at once if the task can't be queued. */
+  async function fillLater(loading: LoadingForm, connection: Connection): Promise<void> {
+    try {
+      await enqueue({ type: 'fill', ...loading });
+    } catch (error) {
+      const log = await logOf(loading.token);
+      log.warn('modal-not-filled', describeError(error));
+      await fill({ ...loading, said: loading.said ?? NO_FORM }, connection);
+    }
   }
 
   /** Opens a form that is ready to show without loading any data. */
@@ -131,18 +148,17 @@ export function createForms(deps: Deps) {
   }
 
   async function contentOf(
-    { sender, form, token, message, block }: LoadingForm,
+    { sender, form, token, message, block, said }: LoadingForm,
     isUrgent: boolean,
   ): Promise<ModalView | undefined> {
     const title = titleOf(form, token);
+    if (said !== undefined) return textView(title, said);
     try {
       if (isOwnForm(form)) return await ownForms.load(sender, form);
-      const isReadOnly = engineForm(form, token)?.isReadOnly === true;
       const action = form.replace(AT_HOME, '');
-      const view = await actionRunner.formFor({ sender, action, title, isReadOnly, isUrgent, token, message, block });
-      if (view?.submit === undefined) return view;
-      const metadata = view.private_metadata === undefined ? token : `${token} ${view.private_metadata}`;
-      return { ...view, callback_id: form, private_metadata: metadata };
+      const request = { ...engineForm(form, token), sender, action, title, isUrgent, token, message, block };
+      const view = await actionRunner.formFor(request);
+      return view && withCallback(view, form, token);
     } catch (error) {
       const log = await logOf(token);
       log.error('modal-not-filled', { ...describeError(error) });
@@ -174,7 +190,15 @@ export function createForms(deps: Deps) {
     return text === undefined ? answer(200) : formWithError(submission, text, refused?.input);
   }
 
-  return { openForm, openFilled, fill, submitted };
+  return { openForm, openFilled, fill, fillLater, titleOf, submitted };
+}
+
+/** Adds what the bridge needs to handle a form's submission, or a click in a dialog. */
+function withCallback(view: ModalView, form: string, token: string): ModalView {
+  if (view.submit === undefined)
+    return { ...view, callback_id: view.callback_id && callbackAfter(form, view.callback_id) };
+  const metadata = view.private_metadata === undefined ? token : `${token} ${view.private_metadata}`;
+  return { ...view, callback_id: form, private_metadata: metadata };
 }
 
 export type Forms = ReturnType<typeof createForms>;

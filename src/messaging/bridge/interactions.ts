@@ -8,11 +8,18 @@ import type { Connection } from '../workspaces/model';
 import type { ActionRunner } from './clicks/action-runner';
 import type { Senders } from './clicks/senders';
 import type { Targets } from './clicks/target';
+import type { Dialogs } from './dialogs';
 import { type Action, actionOf, type SlackEngine } from './engine';
 import type { Forms, ModalRequest } from './forms';
 import type { AppHome } from './home/home';
 import type { PauseTexts } from './pause';
-import { type FormSubmission, type HomeClick, type MessageClick, parseInteraction } from './requests/parse';
+import {
+  type DialogClick,
+  type FormSubmission,
+  type HomeClick,
+  type MessageClick,
+  parseInteraction,
+} from './requests/parse';
 import { addressOf, type SendAnswer } from './requests/reply';
 import { answer, type RequestContext, type SlackAnswer, type SlackRoute } from './requests/requests';
 import { formWithError } from './views';
@@ -26,6 +33,7 @@ type Deps = {
   senders: Pick<Senders, 'check'>;
   actionRunner: Pick<ActionRunner, 'act'>;
   forms: Pick<Forms, 'openForm' | 'submitted'>;
+  dialogs: Pick<Dialogs, 'clicked'>;
   home: Pick<AppHome, 'openDelegation' | 'clicked'>;
   tell: SendAnswer;
   find: Targets['find'];
@@ -51,6 +59,7 @@ export function createInteractions({
   senders,
   actionRunner,
   forms,
+  dialogs,
   home,
   tell,
   find,
@@ -63,6 +72,8 @@ export function createInteractions({
         return clicked(interaction, context);
       case 'home-button':
         return clickedAtHome(interaction, context);
+      case 'dialog-button':
+        return clickedInDialog(interaction, context);
       case 'submission':
       case 'form-change':
         return submitted(interaction, context);
@@ -108,6 +119,16 @@ export function createInteractions({
     return answer(200);
   }
 
+  async function clickedInDialog(click: DialogClick, context: RequestContext): Promise<SlackAnswer> {
+    const action = actionOf(engines, click.action, click.token);
+    if (action === undefined) return answer(200);
+    const text = await checked(click, context, (connection, deadline) =>
+      dialogs.clicked(action, { click, connection, deadline }),
+    );
+    if (text !== undefined) await tell(addressOf(click), text);
+    return answer(200);
+  }
+
   /** Performs the action and returns the reply to show to the person who clicked. */
   async function perform(action: Action, opening: ModalRequest, to: ReplyTarget): Promise<string | undefined> {
     const { click, deadline } = opening;
@@ -127,7 +148,7 @@ export function createInteractions({
 
   /** Continues only for members of a connected workspace. Anyone else is told why they were refused. */
   async function checked<T>(
-    sender: MessageClick | HomeClick | FormSubmission,
+    sender: MessageClick | HomeClick | DialogClick | FormSubmission,
     { connections, sentAt }: RequestContext,
     work: (connection: Connection, deadline: Instant) => Promise<T | string | undefined>,
   ): Promise<T | string | undefined> {

@@ -39,6 +39,9 @@ export const UNREADABLE =
 export const FAILED = 'Something went wrong. Try again in a minute. Your decision can’t count twice.';
 export const REPLACED = 'Your earlier decision wasn’t recorded, because you changed it.';
 export const CLICK_AGAIN = 'Slack did not open the form in time, so nothing was changed. Try again.';
+export const SAVING = 'Saving your decision… You can close this. The request will show the result.';
+export const SAVING_LATER =
+  'Baton can’t check your decision yet, and keeps trying. You can close this. The request will show the result.';
 export const NO_FORM = 'Couldn’t load the form. Close it and try again.';
 
 export const refusedText = (refusal: SlackRefusal): string => REFUSED[refusal];

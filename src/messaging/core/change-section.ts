@@ -23,3 +23,6 @@ export const headingOnly = ({ heading }: Pick<ChangeSection, 'heading'>): Change
   passages: [],
   notes: [],
 });
+
+export const listsChanges = (sections: readonly ChangeSection[]): boolean =>
+  sections.some(({ isUnchanged }) => !isUnchanged);

@@ -30,17 +30,19 @@ const MAX_CHARS = {
 /** An outsider's excerpt is the whole content, and their message has no changes or review. */
 export const MAX_QUOTE_CHARS = 2_500;
 
-/** `controls` are the blocks with the engine's buttons. */
+/** `controls` are the blocks with the engine's buttons. `textControls` come before the small print. */
 export const renderSlackMessage = (
   content: MessageContent,
   reading: ReaderContext,
   controls: readonly KnownBlock[] = [],
-): Message => renderMessage(draftSlackMessage(content, reading, controls));
+  textControls: readonly KnownBlock[] = [],
+): Message => renderMessage(draftSlackMessage(content, reading, controls, textControls));
 
 export function draftSlackMessage(
   content: MessageContent,
   reading: ReaderContext,
   controls: readonly KnownBlock[] = [],
+  textControls: readonly KnownBlock[] = [],
 ): MessageDraft {
   const { people } = reading;
   const composed = compose(content, reading, 'slack');
@@ -57,7 +59,13 @@ export function draftSlackMessage(
   return {
     title: clip(headline || (body.length === 0 ? content.template.name : ''), LIMITS.headerText),
     body,
-    blocks: [...fields, ...below, ...smallPrint(joinPhrases(composed.facts, ' · '), people), ...controls],
+    blocks: [
+      ...fields,
+      ...below,
+      ...textControls,
+      ...smallPrint(joinPhrases(composed.facts, ' · '), people),
+      ...controls,
+    ],
     spoken: spoken.length === 0 ? [content.template.name] : spoken,
   };
 }

@@ -133,6 +133,7 @@ async function readApproval(place: Place, lose: Loss): Promise<Record<string, bo
   const titles = await surfacesShowing(/Merger/, {
     ...listsOf(story),
     message: () => story.messages('ben')[0],
+    dialog: () => formOf(story, 'ben', 'read'),
     'decision form': () => formOf(story, 'ben', 'reject-form'),
     'requester’s App Home': () => story.openHome('ada'),
     'requester’s list': () => story.own('approvals/requested', 'ada'),

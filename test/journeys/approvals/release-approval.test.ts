@@ -26,7 +26,7 @@ describe('an approval by two people in Slack', () => {
     await story.press('cleo', 'approve');
   });
 
-  it('sends each approver the subject, the requester, an excerpt, a link and two buttons', () => {
+  it('sends each approver the subject, the requester, an excerpt, a link and three buttons', () => {
     for (const message of requests) {
       for (const words of [
         'Release approval',
@@ -38,8 +38,9 @@ describe('an approval by two people in Slack', () => {
         expect(wordsOf(message)).toContain(words);
       }
       const buttons = buttonsOf(message);
-      expect(buttons[0]).toMatchObject({ action_id: 'approve', text: { text: 'Approve' } });
-      expect(buttons[1]).toMatchObject({ action_id: 'reject', confirm: { title: { text: 'Reject?' } } });
+      expect(buttons[0]).toMatchObject({ action_id: 'read', text: { text: 'Read work item' } });
+      expect(buttons[1]).toMatchObject({ action_id: 'approve', text: { text: 'Approve' } });
+      expect(buttons[2]).toMatchObject({ action_id: 'reject', confirm: { title: { text: 'Reject?' } } });
       expect(buttons.map(({ url }) => url)).toContain('https://lighthouse.atlassian.net/browse/SHOP-1');
     }
   });

@@ -33,7 +33,7 @@ describe('a receipt', () => {
 
   function clickOnRequest(story: Story): string {
     const { channel, ts, blocks } = story.message('ben');
-    const block = blocks.find(({ type }) => type === 'actions');
+    const block = blocks.findLast(({ type }) => type === 'actions');
     const value = /"value":"([^"]+)"/.exec(JSON.stringify(block))?.[1];
     const container = { type: 'message', message_ts: ts, channel_id: channel };
     return formOf(

@@ -1,6 +1,6 @@
 import { slackOf, TEAMS } from '../cast';
 import type { ClickResponse } from '../click-responses';
-import { isCommand, responseUrlOf, type SentClick } from '../clicking';
+import { answerAddressOf, isCommand, type SentClick } from '../clicking';
 import type { Day, SentForm } from '../day-log';
 import { isUnreachable } from '../invariants/answered';
 import { brokenOf } from '../routing/evidence';
@@ -55,6 +55,10 @@ export const formsOwedAnswer = (day: Day): readonly SentForm[] =>
 const answersAt = ({ stage }: Day, address: string): readonly ClickResponse[] =>
   stage.responses.filter(({ to, kind }) => to === address && kind === 'answer');
 
+const requestsFrom = (day: Day, address: string): number =>
+  clicksOf(day).filter(({ click }) => answerAddressOf(click) === address).length +
+  day.forms.filter(({ handle, team }) => slackOf(handle, team) === address).length;
+
 /** A refusal is repeated if its run can't note that it has arrived. */
 const isConfirmed = ({ by }: ClickResponse): boolean => by === undefined || !mayHaveHitFault(by);
 
@@ -63,13 +67,12 @@ const answersSince = ({ stage }: Day, team: string, handle: string, since: numbe
 
 function clickPromise(day: Day, sent: SentClick): string[] {
   const { click, sentAt, operation } = sent;
-  const url = responseUrlOf(click);
-  const answers = answersAt(day, url);
-  const requests = clicksOf(day).filter((each) => responseUrlOf(each.click) === url);
+  const address = answerAddressOf(click);
+  const answers = answersAt(day, address);
   const hasMessage = () =>
     answersSince(day, click.on.team, click.handle, sentAt).some(({ ephemeralTo }) => !ephemeralTo);
   return brokenOf({
-    'gets several answers': answers.filter(isConfirmed).length > requests.length,
+    'gets several answers': answers.filter(isConfirmed).length > requestsFrom(day, address),
     'gets no answer': answers.length === 0 && clicksOwedAnswer(day).includes(sent) && !hasMessage(),
     'shows progress although it is forged':
       click.kind !== 'genuine' &&
@@ -79,9 +82,9 @@ function clickPromise(day: Day, sent: SentClick): string[] {
 
 function formPromise(day: Day, form: SentForm): string[] {
   const { team, handle, sentAt, operation } = form;
-  const own = day.forms.filter((each) => each.handle === handle);
+  const address = slackOf(handle, team);
   return brokenOf({
-    'gets several answers': answersAt(day, slackOf(handle, team)).filter(isConfirmed).length > own.length,
+    'gets several answers': answersAt(day, address).filter(isConfirmed).length > requestsFrom(day, address),
     'gets no answer': formsOwedAnswer(day).includes(form) && answersSince(day, team, handle, sentAt).length === 0,
   }).map((text) => `${operation.name}, which ${text}`);
 }

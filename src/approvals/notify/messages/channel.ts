@@ -1,5 +1,5 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
-import { headingOnly } from '../../../messaging/core/change-section';
+import { headingOnly, listsChanges } from '../../../messaging/core/change-section';
 import type { Audience } from '../../../messaging/core/model';
 import type { Phrase } from '../../../messaging/templates/phrase';
 import type { Step } from '../../core/model';
@@ -8,6 +8,7 @@ import { isUndecided, roundOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
 import { restartNotes } from '../remarks';
 import { changeForAll } from '../words/changed';
+import { sectionsFor } from '../words/sections';
 import { type ApprovalMessage, listOf, type MessageSource, say, stepFacts } from './message';
 import { stepResult } from './outcome';
 import { closureNotes, decisionsSoFar, overdueNotes, sharedState } from './request';
@@ -24,13 +25,14 @@ export function channelMessage(source: MessageSource, step: Step): ApprovalMessa
   const message = sharedState(source, step) ?? stepState(source, step);
   const { approval, row } = source;
   const change = message.offers === undefined ? undefined : changeForAll(approval, row.step);
+  const hasChanges = listsChanges(sectionsFor(approval, change, { id: approval.requester }));
   return {
     details: row.round < roundOf(step) ? [] : decisionsSoFar(source, step),
     ...message,
     changed: change && { sections: [headingOnly(change)], isFirst: true },
     page: cardIn(source),
     facts: stepFacts(source),
-    offers: message.offers && { ...message.offers, isChanged: change?.isSinceAsked },
+    offers: message.offers && { ...message.offers, isChanged: change?.isSinceAsked, hasChanges },
   };
 }
 

@@ -9,6 +9,17 @@ import { DECISION_LABEL } from '../../core/verdict/labels';
 
 // Every request from Slack loads this file, so it imports no schema and no handler.
 
+const READING = { title: 'Read and decide', isReadOnly: true, isSlow: true, isDialog: true } as const;
+
+/** The ways to a part of the dialog, which `reading/` renders. */
+export const READING_FORMS = {
+  read: READING,
+  'read-text': READING,
+  'read-changes': READING,
+  'read-previous': READING,
+  'read-next': READING,
+} satisfies Record<string, FormDeclaration>;
+
 /** Keyed by callback ID. `forms.ts` renders each form, and `commands.ts` reads the submitted ones. */
 export const FORMS = {
   'decide-approve': { title: DECISION_LABEL.approve },
@@ -44,7 +55,12 @@ export const BUTTONS = {
   withdraw: { label: 'Undo', action: COMMAND },
   'retry-action': { label: 'Try again', style: 'primary', action: COMMAND },
   remind: { label: 'Remind', action: COMMAND },
-} satisfies ButtonTable<FormId>;
+  read: { label: 'Read', action: opensForm('read') },
+  'read-text': { label: 'Whole text', action: opensForm('read-text') },
+  'read-changes': { label: 'Changes', action: opensForm('read-changes') },
+  'read-previous': { label: 'Previous', action: opensForm('read-previous') },
+  'read-next': { label: 'Next', action: opensForm('read-next') },
+} satisfies ButtonTable<FormId | keyof typeof READING_FORMS>;
 export type ButtonId = keyof typeof BUTTONS;
 
-export const approvalButtons = slackButtons('apr-', BUTTONS, FORMS);
+export const approvalButtons = slackButtons('apr-', BUTTONS, { ...FORMS, ...READING_FORMS });

@@ -80,6 +80,9 @@ const FOR_EVERYONE: ReadonlySet<ClickRefusal> = new Set([
   'step-returned',
 ]);
 
+/** Refusals that an edit can cause. */
+const STALE: ReadonlySet<ClickRefusal> = new Set(['asked-anew', 'content-changed', 'outdated', 'step-not-open']);
+
 /** Maps refusals that can be corrected in the form to the block ID of their input. */
 const INPUT_BY_REFUSAL: Partial<Record<ClickRefusal, string>> = {
   'comment-required': COMMENT,
@@ -94,6 +97,7 @@ export const refused = (code: ClickRefusal, about?: ClickContext, written?: stri
   forEveryone: FOR_EVERYONE.has(code),
   input: INPUT_BY_REFUSAL[code],
   isTemporary: code === 'too-many-clicks' || undefined,
+  isStale: STALE.has(code) || undefined,
   written,
 });
 

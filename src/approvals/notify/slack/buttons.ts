@@ -12,6 +12,7 @@ import type { DecisionKind, Step } from '../../core/model';
 import { DECISION_LABEL } from '../../core/verdict/labels';
 import type { Listing } from '../../core/verdict/line';
 import { CONFIRM_TITLE, confirmText } from '../words/changed';
+import { itemOf } from '../words/status';
 import { BUTTONS, type ButtonId } from './actions';
 
 /** In display order. */
@@ -28,6 +29,8 @@ export type OfferedActions = {
   readonly decide?: Step;
   /** Set if the content has changed since the reader was asked. */
   readonly isChanged?: boolean;
+  /** Set if the dialog opens on changes. */
+  readonly hasChanges?: boolean;
   readonly ends?: Listing['ends'];
   /** The reader's time zone, because Slack doesn't format times in a confirmation. */
   readonly timeZone?: string;
@@ -97,12 +100,28 @@ export function messageButtons(
   ];
 }
 
+/** Only the ways to decide, which is all that an outsider's request has. */
+export const decisionButtons = (subject: Subject, token: string, offers: OfferedActions): ActionsBlock['elements'] =>
+  messageButtons(subject, token, { ...offers, outside: true });
+
+/** The button that opens the dialog, if the reader could decide there. */
+export function readButtons(
+  subject: Subject,
+  token: string,
+  { decide, hasChanges }: OfferedActions,
+  behavior: SlackBehavior,
+): Button[] {
+  if (decide === undefined || !canDecideInSlack(behavior)) return [];
+  const text = `${BUTTONS.read.label} ${hasChanges ? 'changes' : itemOf(subject)}`;
+  return [{ ...button('read', token, `${text}: ${shortNameOf(subject)}`), text: label(text) }];
+}
+
 /** If a comment is required, Approve itself opens the form. */
 const commentButtons = (step: Step | undefined, token: string): readonly Button[] =>
   step && isOffered(step, 'approve') && !needsForm(step, 'approve') ? [button('approve-with-comment', token)] : [];
 
 /** Renders a button handled by the approval engine. Screen readers announce `description`. */
-function button(id: ButtonId, token: string, description?: string): Button {
+export function button(id: ButtonId, token: string, description?: string): Button {
   const { label: text, style }: ButtonType = BUTTONS[id];
   return {
     type: 'button',

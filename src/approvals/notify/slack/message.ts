@@ -5,6 +5,7 @@ import { NOT_IN_CHANNEL } from '../../../messaging/core/channel';
 import { canDecideInSlack, type SlackBehavior } from '../../../messaging/core/delivery';
 import type { Notification } from '../../../messaging/core/model';
 import type { RenderContext } from '../../../messaging/core/notifier';
+import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { renderSlackMessage } from '../../../messaging/templates/slack';
 import type { People } from '../../../site/people/core/model';
 import type { Subject } from '../../../site/subjects/core/model';
@@ -18,6 +19,7 @@ import {
   messageButtons,
   type OfferedActions,
   openButton,
+  readButtons,
 } from './buttons';
 import { blockIdOf } from './seen';
 
@@ -39,7 +41,13 @@ export function renderMessage(message: ApprovalMessage, rendering: RenderContext
     { ...message, facts: [...pageFactsOf(message.page ?? {}), ...(message.facts ?? [])] },
     { ...rendering, people, commentsInChannels },
     controlsOf(rendering.row, { ...message.offers, ends: options.ends, timeZone: rendering.timeZone }, options),
+    readControls(rendering.row, message.offers ?? {}, options),
   );
+}
+
+function readControls(row: Notification, offers: OfferedActions, { subject, behavior }: MessageOptions): KnownBlock[] {
+  const buttons = readsFromOutside(row) ? [] : readButtons(subject, row.key, offers, behavior);
+  return buttons.length === 0 ? [] : [actions(buttons)];
 }
 
 /**

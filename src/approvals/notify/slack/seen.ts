@@ -11,8 +11,26 @@ export const blockIdOf = (name: string, seen: string): string => `${name}|${seen
  */
 export function seenIn(approval: Approval, action: Pick<UserAction, 'seen' | 'block' | 'message'>): string {
   const [name = '', inBlock] = (action.block ?? '').split('|');
-  const said = action.seen ?? inBlock;
+  const said = action.seen?.split('|').at(-1) ?? inBlock;
   if (said !== undefined) return said;
   const drawnAt = Number(/^(?:actions|reminder)-(\d+)$/.exec(name)?.[1] ?? action.message?.shown ?? 0);
   return drawnAt >= (approval.changedFrom ?? 0) ? seenOf(approval) : SEEN_EARLIER;
+}
+
+/** A part of the dialog, counted from 0. `digest` is of the text shown, which differs from `seen` after ignored edits. */
+export type Bookmark = {
+  readonly side: 'changes' | 'text';
+  readonly part: number;
+  readonly digest: string;
+  readonly seen: string;
+};
+
+export const dialogBlockId = (row: string, { side, part, digest, seen }: Bookmark): string =>
+  blockIdOf(`dialog:${row}:${side}:${part}:${digest}`, seen);
+
+/** Undefined outside the dialog. A form that was opened there has its button's block ID as `seen`. */
+export function bookmarkIn(action: Pick<UserAction, 'seen' | 'block'>): Bookmark | undefined {
+  const [, side, part, digest = '', seen = ''] =
+    /^dialog:\w+:(\w+):(\d+):(.*)\|(.*)$/.exec(action.seen ?? action.block ?? '') ?? [];
+  return side === 'changes' || side === 'text' ? { side, part: Number(part), digest, seen } : undefined;
 }

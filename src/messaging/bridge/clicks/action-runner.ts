@@ -38,21 +38,22 @@ export type ActionRequest = {
   /** The message that was clicked; undefined for a form or App Home. */
   readonly message?: SlackMessageRef;
   readonly to: ReplyTarget;
-  /** Undefined for a form. */
+  /** Undefined for a form or dialog. */
   readonly button?: ClickedButton;
 };
 
 type ReceivedRequest = ActionRequest & { readonly receivedAt: Instant };
 
 /** `text` says in mrkdwn why the request was refused or has failed. An accepted request is answered separately. */
-export type ClickAnswer = { readonly refused?: RefusedClick; readonly text?: string };
+export type ClickAnswer = Pick<ReplyTarget, 'channel'> & { readonly refused?: RefusedClick; readonly text?: string };
 
 /** A request for the content of a form. */
 export type FormRequest = {
   readonly sender: SlackOrigin;
   readonly action: string;
   readonly title: string;
-  readonly isReadOnly: boolean;
+  readonly isReadOnly?: boolean;
+  readonly isDialog?: boolean;
   readonly isUrgent: boolean;
   readonly token: string;
   readonly block?: string;
@@ -107,7 +108,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     if (actor.heal !== undefined) await found.heal(actor.heal);
     const answer = await answerTo(attempt, found, actor, request);
     if (answer.refused !== undefined) await record.noteRefused?.(attempt);
-    return answer;
+    return { ...answer, channel: message?.slack?.posted?.channel };
   }
 
   async function answerTo(
@@ -182,16 +183,19 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const { sender, action, title, isReadOnly, isUrgent, block } = request;
     const { message, step, record } = found;
     const { by } = actor;
-    const barred = await (isReadOnly ? distrustReason : refusalToDecide)(identifiedAs(sender, actor), by);
+    const barred = await checkFor(request)(identifiedAs(sender, actor), by);
     const attempt = { action, by, message, step, block, isUrgent, isAtHome: request.message === undefined };
     const view =
       barred === undefined ? await record.formFor(attempt, (ids) => knownIn(sender.team, ids)) : err(refusedBy(barred));
     if (view.ok) return view.value;
     await record.noteRefused?.(attempt);
     if (isUrgent && view.error.isTemporary) return undefined;
-    if (!isReadOnly) await found.refresh(view.error);
+    if (!isReadOnly || barred === 'log-in-to-decide') await found.refresh(view.error);
     return textView(title, await reasonOf(view.error, sender));
   }
+
+  const checkFor = ({ isReadOnly, isDialog }: FormRequest): typeof distrustReason =>
+    isReadOnly && !isDialog ? distrustReason : refusalToDecide;
 
   /** Checks the setting on each click, because older messages keep their buttons after an admin turns them off. */
   async function refusalToDecide(sender: SlackOrigin, by: PersonId): Promise<SlackRefusal | undefined> {

@@ -11,10 +11,12 @@ import { createOutages } from '../../delivery/failures/outages';
 import { isSharedRefusal } from '../../delivery/failures/slack-refusals';
 import type { Connections } from '../../workspaces/connections';
 import type { Connection } from '../../workspaces/model';
+import type { Dialogs } from '../dialogs';
 import type { RefusedClick } from '../engine';
 import type { Enqueue, FollowUp } from '../requests/enqueue';
 import { addressOf, type ReplyOptions, reportRefusal, type SendAnswer, type SlackReply } from '../requests/reply';
 import type { SlackTask } from '../requests/tasks';
+import { SAVING_LATER } from '../words';
 import type { ActionRunner } from './action-runner';
 import type { ClickProgress } from './progress';
 
@@ -32,6 +34,7 @@ type Deps = {
   enqueue: Enqueue;
   followUp: FollowUp;
   progress: Pick<ClickProgress, 'redraw'>;
+  dialogs: Pick<Dialogs, 'answer'>;
 };
 
 type StoredClick = Pick<Submission<unknown>, 'id' | 'answerTo'>;
@@ -60,6 +63,7 @@ export function createLateAnswers(deps: Deps) {
     if (to === undefined) return;
     await redraw(to);
     const text = await inWords(sentence, to);
+    if (to.dialog) await deps.dialogs.answer(to, text);
     if (!(await showInPlace(to, text, { isUrgent }))) await tell(addressOf(to), text);
   }
 
@@ -67,17 +71,19 @@ export function createLateAnswers(deps: Deps) {
   async function delayed({ answerTo: to }: StoredClick): Promise<void> {
     if (to === undefined) return;
     await redraw(to);
+    if (to.dialog) await deps.dialogs.answer(to, SAVING_LATER);
     if (to.atHome === true) await followUp({ type: 'home', team: to.team, user: to.user, showsDelay: true });
   }
 
   /** Returns once the person has been told or a task to tell them is queued. Calling it again sends no duplicate. */
   async function refuse(
     { id, answerTo: to }: StoredClick,
-    refused: Pick<RefusedClick, 'text' | 'written'>,
+    refused: Pick<RefusedClick, 'text' | 'written' | 'isStale'>,
   ): Promise<void> {
     if (to === undefined) return;
     const written = refused.written?.trim() ? refused.written : undefined;
-    const task: RefusalTask = { type: 'refusal', id, to, text: await inWords(refused.text, to), written };
+    const text = await inWords(refused.text, to);
+    const task: RefusalTask = { type: 'refusal', id, to, text, written, isStale: refused.isStale };
     try {
       await sendRefusal(task);
     } catch (error) {
@@ -89,6 +95,7 @@ export function createLateAnswers(deps: Deps) {
   const sendRefusal = (task: RefusalTask): Promise<void> =>
     sendOnce(task.id, task, async () => {
       await redraw(task.to);
+      if (task.to.dialog) await deps.dialogs.answer(task.to, task.isStale ? undefined : task.text);
       await showRefusal(task);
     });
 

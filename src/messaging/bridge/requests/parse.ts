@@ -44,6 +44,13 @@ export type HomeClick = ButtonClick & {
   readonly shown?: { readonly hash: string; readonly blocks: readonly KnownBlock[] };
 };
 
+/** A click on a button in a modal. `form` is the modal's callback id. */
+export type DialogClick = ButtonClick & {
+  readonly kind: 'dialog-button';
+  readonly form: string;
+  readonly view: { readonly id: string; readonly hash: string };
+};
+
 export type FormEntry = {
   readonly text: string | undefined;
   /** The values of the selected options, or the IDs of several selected users. */
@@ -67,7 +74,12 @@ export type FormSubmission = SlackOrigin & {
   readonly entries: ReadonlyMap<string, FormEntry>;
 };
 
-type Interaction = MessageClick | HomeClick | FormSubmission | { readonly kind: 'unsupported'; readonly type: string };
+type Interaction =
+  | MessageClick
+  | HomeClick
+  | DialogClick
+  | FormSubmission
+  | { readonly kind: 'unsupported'; readonly type: string };
 
 const named = z.object({ id: anyText });
 const teamOrNone = z.nullish(anyText);
@@ -130,6 +142,15 @@ const homeActions = z.lazy(() =>
   }),
 );
 
+const dialogActions = z.lazy(() =>
+  z.object({
+    ...sent,
+    type: z.literal('block_actions'),
+    view: z.object({ ...tenantOfView, type: z.literal('modal'), id: anyText, hash: anyText, callback_id: anyText }),
+    actions: z.tuple([action]),
+  }),
+);
+
 const option = z.object({ value: anyText });
 const entry = z.lazy(() =>
   z.pipe(
@@ -180,7 +201,12 @@ const anyPayload = z.object({ type: anyText });
 export function parseInteraction(body: string): Interaction {
   const payload = parseJson(new URLSearchParams(body).get('payload') ?? '');
   const type = anyPayload.safeParse(payload).data?.type ?? 'unreadable';
-  return toClick(payload) ?? toHomeClick(payload) ?? toSubmission(payload) ?? { kind: 'unsupported', type };
+  return (
+    toClick(payload) ??
+    toHomeClick(payload) ??
+    toSubmission(payload) ??
+    toDialogClick(payload) ?? { kind: 'unsupported', type }
+  );
 }
 
 function toClick(payload: unknown): MessageClick | undefined {
@@ -210,6 +236,14 @@ function toHomeClick(payload: unknown): HomeClick | undefined {
       shown: shownHome.safeParse(payload).data?.view,
     }
   );
+}
+
+function toDialogClick(payload: unknown): DialogClick | undefined {
+  const { data } = dialogActions.safeParse(payload);
+  const sender = data && senderOf(data);
+  if (data === undefined || sender === undefined) return undefined;
+  const { id, hash, callback_id: form } = data.view;
+  return { kind: 'dialog-button', ...buttonClick(data, sender, id), form, view: { id, hash } };
 }
 
 function toSubmission(payload: unknown): FormSubmission | undefined {

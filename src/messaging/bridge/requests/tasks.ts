@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { answerTo } from '../../../base/ledger/submission';
+import { answerTo, waitingModal } from '../../../base/ledger/submission';
 import { defineTask } from '../../../base/ledger/task';
 import { toAccountId, toSlackTeamId, toSlackUserId } from '../../../base/shared/brand';
 import { connectionEvent } from '../../workspaces/events';
@@ -10,7 +10,6 @@ const team = z.pipe(z.string(), z.transform(toSlackTeamId));
 const user = z.pipe(z.string(), z.transform(toSlackUserId));
 const account = z.pipe(z.string(), z.transform(toAccountId));
 const sender = z.object({ team, user, userTeam: z.optional(team), enterprise: z.optional(z.string()) });
-const view = z.object({ id: z.string(), hash: z.string() });
 const message = z.object({ channel: z.string(), ts: z.string() });
 /** A `reply` goes to a response URL. */
 const answerSurface = z.enum(['reply', 'ephemeral']);
@@ -42,15 +41,17 @@ const task = z.discriminatedUnion('type', [
     to: answerTo,
     text: z.string(),
     written: z.optional(z.string()),
+    isStale: z.optional(z.boolean()),
   }),
   z.object({
     type: z.literal('fill'),
     sender,
     form: z.string(),
     token: z.string(),
-    view,
+    view: waitingModal,
     message: z.optional(message),
     block: z.optional(z.string()),
+    said: z.optional(z.string()),
   }),
   z.object({
     type: z.literal('home'),

@@ -36,6 +36,7 @@ describe('a request in a channel', () => {
     expect(wordsOf(message)).toContain('<@U-cleo> approved');
     expect(wordsOf(message)).toContain('1 of 2 approvals');
     expect(actionsOf(message)).toEqual([
+      'read',
       'approve',
       'request-changes-form',
       'reject',

@@ -95,6 +95,7 @@ it('shows no buttons for a closed step even if a later step asks the same person
 
 it('puts only the token in its buttons, and names the work item for screen readers', () => {
   expect(buttonsOf(inSlack(approvalOf()))).toMatchObject([
+    { value: 'apr-1:token', accessibility_label: 'Read work item: OPS-1' },
     { value: 'apr-1:token', accessibility_label: 'Approve OPS-1' },
     { value: 'apr-1:token', accessibility_label: 'Request changes OPS-1' },
     { value: 'apr-1:token', accessibility_label: 'Reject OPS-1' },

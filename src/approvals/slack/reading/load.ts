@@ -1,0 +1,105 @@
+import type { ModalView } from '@slack/types';
+import { isExternal, type PersonId } from '../../../base/shared/brand';
+import { TransientError } from '../../../base/shared/errors';
+import { entryOf } from '../../../base/shared/parse';
+import { err, ok, type Result } from '../../../base/shared/result';
+import { firstKnownZone } from '../../../base/time/instant';
+import { productOf } from '../../../messaging/blocks/elements';
+import { partToken, type RefusedClick, type UserAction } from '../../../messaging/bridge/engine';
+import type { People } from '../../../site/people/core/model';
+import type { SubjectState } from '../../../site/subjects/core/model';
+import { hasSeen, seenInRequest } from '../../core/content/seen';
+import type { Approval } from '../../core/model';
+import { seatOf } from '../../core/steps/seat';
+import { cardOf } from '../../notify/card';
+import { showsRemarks } from '../../notify/messages/review';
+import { refused } from '../../notify/slack/answers';
+import { type Bookmark, bookmarkIn, seenIn } from '../../notify/slack/seen';
+import { itemOf } from '../../notify/words/status';
+import type { ApprovalServices } from '../../services';
+import type { StoredApproval } from '../../store/store';
+import { attemptIn } from '../commands';
+import { detailsView, type FormContext, formFor } from '../forms';
+import { type DialogContent, type DialogPosition, dialogPart, namedInDialog, renderDialog } from './render';
+
+export type DialogServices = Pick<ApprovalServices, 'approvals' | 'upkeep' | 'reading' | 'directory'>;
+type Deps = DialogServices & FormContext;
+
+/** Returns what follows a click that opens the dialog, or a click in it. Never call it while Slack waits. */
+export async function loadDialog(
+  deps: Deps,
+  stored: StoredApproval,
+  click: UserAction,
+): Promise<Result<ModalView, RefusedClick>> {
+  const allowed = await detailsView(stored.state, click, deps.access);
+  if (!allowed.ok) return allowed;
+  const current = await deps.upkeep.readCurrent(stored).catch((error: unknown) => {
+    if (!(error instanceof TransientError)) throw error;
+  });
+  if (current?.state === undefined) return err(unreadable(stored.state));
+
+  const { state: approval } = current.stored;
+  const attempt = attemptIn(click);
+  if (attempt !== undefined) {
+    if (hasSeen(approval, { by: click.by, seen: seenIn(approval, click) })) {
+      const form = await formFor(approval, click, deps);
+      return form.ok ? ok({ ...form.value, private_metadata: click.block }) : form;
+    }
+    await deps.approvals.noteRefused(current.stored, attempt, deps.at);
+  }
+  const content = await contentOf(deps, approval, current.state, click);
+  const part = dialogPart(content, positionAfter(click, content));
+  return ok(renderDialog(content, part, await lookUp(deps, namedInDialog(content, part))));
+}
+
+/** The bridge replaces the text if a pause is the cause. */
+const unreadable = ({ subject }: Approval): RefusedClick => ({
+  ...refused('access-unknown'),
+  text: () => `Baton can’t read this ${itemOf(subject)} right now. Try again, or open it in ${productOf(subject)}.`,
+});
+
+const lookUp = ({ directory }: Deps, ids: readonly PersonId[]): Promise<People> =>
+  directory.find([...new Set(ids)].flatMap((id) => (isExternal(id) ? [] : [id])));
+
+async function contentOf(
+  deps: Deps,
+  approval: Approval,
+  state: SubjectState,
+  { by, step, message }: UserAction,
+): Promise<DialogContent> {
+  const found = seatOf(approval, by, { at: deps.at, only: step });
+  const seat = found.ok ? found.value : undefined;
+  const outdated = approval.outdatedAt === undefined ? undefined : 'outdated';
+  const refusal = found.ok ? outdated : found.error;
+  const [reading, comments, [reader]] = await Promise.all([
+    deps.reading.read(approval, state, { id: by, seat }),
+    showsRemarks(approval, { recipient: by, step }) ? deps.commentsOf(approval.id) : undefined,
+    lookUp(deps, [by]).then((people) => people.values()),
+  ]);
+  return {
+    subject: state.subject,
+    version: state.content.version,
+    isTooLarge: state.content.isTooLarge,
+    reading,
+    card: cardOf(approval, { id: by, seat, comments, maxComments: Number.POSITIVE_INFINITY }),
+    token: message?.key ?? partToken(approval.id, step),
+    seen: seenInRequest(approval),
+    timeZone: firstKnownZone(reader?.timeZone),
+    refusal: refusal && refused(refusal, { approval, step, by }).text,
+  };
+}
+
+const MOVES: Readonly<Record<string, (from: Bookmark) => DialogPosition>> = {
+  'read-text': () => ({ side: 'text', part: 0 }),
+  'read-changes': () => ({ side: 'changes', part: 0 }),
+  'read-previous': ({ side, part }) => ({ side, part: part - 1 }),
+  'read-next': ({ side, part }) => ({ side, part: part + 1 }),
+};
+
+/** Even an edit that the approval ignores shifts the parts, so the reader starts over. */
+function positionAfter(click: UserAction, { seen, reading }: DialogContent): DialogPosition {
+  const [from, move] = [bookmarkIn(click), entryOf(MOVES, click.action)];
+  if (from === undefined) return { side: 'changes', part: 0 };
+  const hasChanged = from.seen !== seen || from.digest !== reading.digest;
+  return move && !hasChanged ? move(from) : { side: 'changes', part: 0, hasChanged, isUnsaved: move === undefined };
+}

@@ -1,0 +1,59 @@
+import { emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
+import { filesEnding, type ShownFiles } from '../../../base/shared/shown-files';
+import { calendarDay, dayAndTime } from '../../../base/time/instant';
+import type { Paragraph } from '../../../messaging/blocks/parts';
+import { passageSpans, type Span } from '../../../messaging/blocks/passages';
+import type { ChangeSection } from '../../../messaging/core/change-section';
+import { approvedBy } from '../../../messaging/templates/changes';
+import { formatPhrase, type Phrase } from '../../../messaging/templates/phrase';
+import { personToken } from '../../../site/subjects/core/person-token';
+import type { ApprovalCard } from '../../notify/card';
+
+/** The card and the changes as paragraphs of the dialog. People stay tokens until their part is shown. */
+
+export const paragraph = (...spans: readonly Span[]): Paragraph => ({ type: 'section', spans });
+export const bold = (text: string): Span => ({ text, mark: 'heading' });
+
+const inOneBlock = (lines: readonly Paragraph[]): readonly Paragraph[] =>
+  lines.map((line, index) => ({ ...line, isTight: index > 0 }));
+
+const person = (id: PersonId): string => (isExternal(id) ? emailOf(id) : personToken(id));
+
+const textOf = (parts: Phrase, timeZone: string | undefined): string =>
+  formatPhrase(parts, { text: String, person, time: (at) => dayAndTime(at, timeZone) });
+
+export function cardParagraphs(card: ApprovalCard, timeZone: string | undefined): readonly Paragraph[] {
+  const { principal, formerHolder, isOwnRequest, note, noteLabel = 'Note', remarks, fields, attachments } = card;
+  const labeled = (name: string, text: string | undefined): Paragraph =>
+    text === undefined ? paragraph({ text: name }) : paragraph(bold(`${name}: `), { text });
+  const roles = [
+    principal && `You decide for ${person(principal)}.`,
+    formerHolder && `You decide in place of ${person(formerHolder)}.`,
+    isOwnRequest && 'This is your own request.',
+  ];
+  return inOneBlock([
+    ...roles.flatMap((text) => (text ? [paragraph({ text })] : [])),
+    ...fields.map(({ name, text }) => labeled(name, text)),
+    ...(attachments ? [filesParagraph(attachments)] : []),
+    ...(note ? [labeled(noteLabel, note)] : []),
+    ...remarks.map(({ label, value }) => labeled(textOf(label, timeZone), value)),
+  ]);
+}
+
+const filesParagraph = (files: ShownFiles): Paragraph =>
+  paragraph(
+    bold(`${files.label}:`),
+    ...files.links.flatMap(({ name, url }, index) => [{ text: index === 0 ? ' ' : ', ' }, { text: name, href: url }]),
+    { text: filesEnding(files) },
+  );
+
+export function* sectionParagraphs(section: ChangeSection, timeZone: string | undefined): Generator<Paragraph> {
+  const { heading, approved, sentences, passages, notes } = section;
+  const lines = [
+    ...(approved ? [`${textOf(approvedBy(approved), timeZone)} on ${calendarDay(approved.at, timeZone)}`] : []),
+    ...sentences,
+  ];
+  yield* inOneBlock([paragraph(bold(heading)), ...lines.map((text) => paragraph({ text }))]);
+  for (const passage of passages) yield { type: 'quote', spans: passageSpans(passage) };
+  yield* notes.map((text) => paragraph({ text }));
+}

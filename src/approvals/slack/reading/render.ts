@@ -1,0 +1,130 @@
+import type { ActionsBlock, KnownBlock, ModalView } from '@slack/types';
+import type { PersonId } from '../../../base/shared/brand';
+import {
+  actions,
+  header,
+  label,
+  mrkdwn,
+  nameOfSubject,
+  peopleInWorkspace,
+  productOf,
+  sentenceIn,
+} from '../../../messaging/blocks/elements';
+import {
+  documentParagraphs,
+  type Paragraph,
+  type Part,
+  paragraphBlocks,
+  partAt,
+} from '../../../messaging/blocks/parts';
+import { title } from '../../../messaging/bridge/views';
+import { listsChanges } from '../../../messaging/core/change-section';
+import { namedIn, type Sentence } from '../../../messaging/core/inbox';
+import { nameIn } from '../../../messaging/templates/phrase';
+import type { People } from '../../../site/people/core/model';
+import type { Subject } from '../../../site/subjects/core/model';
+import { peopleIn } from '../../../site/subjects/core/person-token';
+import { type ApprovalCard, pageFactsOf } from '../../notify/card';
+import { READING_FORMS } from '../../notify/slack/actions';
+import { button, decisionButtons } from '../../notify/slack/buttons';
+import { type Bookmark, dialogBlockId } from '../../notify/slack/seen';
+import { itemOf } from '../../notify/words/status';
+import type { Reading } from '../../process/reading';
+import { bold, cardParagraphs, paragraph, sectionParagraphs } from './paragraphs';
+
+/** What one reader, whose access is confirmed, can read about one approval. */
+export type DialogContent = {
+  readonly subject: Subject;
+  readonly version?: number;
+  readonly isTooLarge?: boolean;
+  readonly reading: Reading;
+  readonly card: ApprovalCard;
+  readonly token: string;
+  readonly seen: string;
+  readonly timeZone?: string;
+  /** Why the reader can't decide. */
+  readonly refusal?: Sentence;
+};
+
+export type DialogPosition = Pick<Bookmark, 'side' | 'part'> & {
+  readonly hasChanged?: boolean;
+  readonly isUnsaved?: boolean;
+};
+
+type DialogPart = Part & Omit<DialogPosition, 'part'>;
+
+/** Falls back to the start of the text if there are no changes. */
+export function dialogPart(content: DialogContent, { part, ...wanted }: DialogPosition): DialogPart {
+  const side = listsChanges(content.reading.sections) ? wanted.side : 'text';
+  return { ...wanted, side, ...partAt(paragraphsOf(content, side), side === wanted.side ? part : 0) };
+}
+
+/** The card comes first, because a decision also counts for its fields. */
+function* paragraphsOf(
+  { subject, card, reading, timeZone, isTooLarge }: DialogContent,
+  side: Bookmark['side'],
+): Generator<Paragraph> {
+  yield* cardParagraphs(card, timeZone);
+  if (side === 'changes' || !listsChanges(reading.sections))
+    for (const section of reading.sections) yield* sectionParagraphs(section, timeZone);
+  if (side === 'changes') return;
+  if (isTooLarge) yield paragraph({ text: 'This page is too large to show here. Read it in Confluence.' });
+  else if (reading.text.length === 0)
+    yield paragraph({ text: `This ${itemOf(subject)} has no text to approve.`, mark: 'caption' });
+  else yield* documentParagraphs(reading.text);
+}
+
+export const namedInDialog = ({ refusal }: DialogContent, { paragraphs }: DialogPart): readonly PersonId[] => [
+  ...namedIn(refusal ? [refusal] : []),
+  ...paragraphs.flatMap(({ spans }) => spans.flatMap(({ text }) => peopleIn(text))),
+];
+
+export function renderDialog(content: DialogContent, part: DialogPart, people: People): ModalView {
+  const { subject, reading, card, token, seen, timeZone, refusal } = content;
+  const { side, index, count } = part;
+  const bookmark = { side, part: index, digest: reading.digest, seen };
+  const row = (name: string, elements: ActionsBlock['elements']): KnownBlock[] =>
+    elements.length === 0 ? [] : [{ ...actions(elements), block_id: dialogBlockId(name, bookmark) }];
+  const draw = (paragraphs: readonly Paragraph[]): KnownBlock[] =>
+    paragraphBlocks(paragraphs, (id) => nameIn(people, id));
+  return {
+    type: 'modal',
+    callback_id: 'read',
+    title: title(READING_FORMS.read.title),
+    close: label('Close'),
+    blocks: [
+      header(nameOfSubject(subject) || 'Untitled'),
+      ...draw([factsOf(content, part)]),
+      ...row('sides', sideButtons(content, side)),
+      ...draw([noticeOf(subject, part), ...part.paragraphs]),
+      ...row('parts', [
+        ...(index > 0 ? [button('read-previous', token)] : []),
+        ...(index + 1 < count ? [button('read-next', token)] : []),
+      ]),
+      { type: 'divider' },
+      ...(refusal === undefined
+        ? row('decisions', decisionButtons(subject, token, { ...card.offers, timeZone }))
+        : [{ type: 'section', text: mrkdwn(sentenceIn(peopleInWorkspace(undefined, people), refusal)) } as const]),
+    ],
+  };
+}
+
+function factsOf({ subject, version }: DialogContent, { index, count }: Part): Paragraph {
+  const facts = [...pageFactsOf({ version }), ...(count > 1 ? [`Part ${index + 1} of ${count}`] : [])];
+  return paragraph(...facts.map((fact) => ({ text: `${fact} · ` })), {
+    text: `Open in ${productOf(subject)}`,
+    href: subject.url,
+  });
+}
+
+function sideButtons({ reading, token }: DialogContent, side: Bookmark['side']): ActionsBlock['elements'] {
+  if (side === 'changes') return [button('read-text', token)];
+  if (!listsChanges(reading.sections)) return [];
+  const changes = button('read-changes', token);
+  return [reading.count === 0 ? changes : { ...changes, text: label(`${changes.text.text} (${reading.count})`) }];
+}
+
+const noticeOf = (subject: Subject, { hasChanged, isUnsaved }: DialogPart): Paragraph =>
+  paragraph(bold(hasChanged ? `This ${itemOf(subject)} changed while you were reading.` : ''), {
+    text: isUnsaved ? `${hasChanged ? ' ' : ''}Your decision wasn’t saved.` : '',
+  });

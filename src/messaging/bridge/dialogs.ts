@@ -1,0 +1,88 @@
+import type { ModalView } from '@slack/types';
+import type { ReplyTarget } from '../../base/ledger/submission';
+import { describeError } from '../../base/shared/errors';
+import type { SlackClient } from '../../clients/slack/client';
+import type { Connections } from '../workspaces/connections';
+import type { Connection } from '../workspaces/model';
+import type { ActionRunner } from './clicks/action-runner';
+import type { Targets } from './clicks/target';
+import type { Action } from './engine';
+import { AT_HOME, callbackAfter, type Forms, type LoadingForm, type ModalRequest } from './forms';
+import type { FollowUp } from './requests/enqueue';
+import type { DialogClick } from './requests/parse';
+import { addressOf, REPLY_TIMEOUT_MS } from './requests/reply';
+import { isGone, loadingView, textView } from './views';
+import { SAVING } from './words';
+
+type Deps = {
+  logOf: Targets['logOf'];
+  connections: Pick<Connections, 'byTeam'>;
+  clientOf: (connection: Connection) => Pick<SlackClient, 'updateView'>;
+  actionRunner: Pick<ActionRunner, 'act'>;
+  forms: Pick<Forms, 'fillLater' | 'titleOf'>;
+  followUp: FollowUp;
+};
+
+type DialogRequest = Omit<ModalRequest, 'click'> & { readonly click: DialogClick };
+
+/** A dialog is a modal with buttons. A click takes them away, and a queued task shows what follows. */
+export type Dialogs = {
+  clicked(action: Action, request: DialogRequest): Promise<void>;
+  /** Shows the answer to a command or, without one, the dialog's current content. Never throws. */
+  answer(to: ReplyTarget, said: string | undefined): Promise<void>;
+};
+
+export function createDialogs({ logOf, connections, clientOf, actionRunner, forms, followUp }: Deps): Dialogs {
+  async function showForm(name: string, request: DialogRequest): Promise<void> {
+    const { team, user, userTeam, enterprise, token, block } = request.click;
+    const sender = { team, user, userTeam, enterprise };
+    const form = callbackAfter(request.click.form, name);
+    const view = await replace(request, loadingView(forms.titleOf(form, token)));
+    if (view !== undefined) await forms.fillLater({ sender, form, token, view, block }, request.connection);
+  }
+
+  /** The dialog may be closed at any time, so the command runs without it, and is also answered as a form would be. */
+  async function runCommand(request: DialogRequest): Promise<void> {
+    const { click, deadline } = request;
+    const { form, token, block, enterprise, action, clickId: commandId } = click;
+    const view = await replace(request, textView(forms.titleOf(form, token), SAVING));
+    const dialog = view && { view, form, token, block, enterprise };
+    const to = { ...addressOf(click), atHome: form.endsWith(AT_HOME), dialog };
+    const command = { sender: click, token, block, action, commandId, deadline, to };
+    const { refused, text, channel } = await actionRunner.act(command);
+    if (text === undefined) return;
+    const id = `${commandId}:answer`;
+    await followUp({ type: 'refusal', id, to: { ...to, channel }, text, isStale: refused?.isStale });
+  }
+
+  /** Returns undefined if the dialog is closed, or another click came first. */
+  async function replace(
+    { click, connection }: DialogRequest,
+    view: ModalView,
+  ): Promise<LoadingForm['view'] | undefined> {
+    try {
+      const { id, hash } = await clientOf(connection).updateView(click.view, view, REPLY_TIMEOUT_MS);
+      return { id, hash };
+    } catch (error) {
+      const log = await logOf(click.token);
+      log.info('progress-not-shown', describeError(error));
+      return isGone(error) ? undefined : { id: click.view.id };
+    }
+  }
+
+  return {
+    clicked: (action, request) => (action.type === 'form' ? showForm(action.form, request) : runCommand(request)),
+    async answer({ team, user, userTeam, dialog }, said) {
+      if (dialog === undefined) return;
+      const { enterprise, ...form } = dialog;
+      try {
+        const connection = await connections.byTeam(team);
+        if (connection)
+          await forms.fillLater({ ...form, sender: { team, user, userTeam, enterprise }, said }, connection);
+      } catch (error) {
+        const log = await logOf(form.token);
+        log.warn('modal-not-filled', describeError(error));
+      }
+    },
+  };
+}
