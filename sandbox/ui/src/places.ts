@@ -97,6 +97,10 @@ export function toLocal(url: string): string {
   return page === undefined ? url : hrefOf(page);
 }
 
+/** For a link that a person wrote. Returns undefined unless it leads to the web or to an email address. */
+export const toSafeHref = (url: string): string | undefined =>
+  /^(https?:|mailto:)/i.test(url) ? toLocal(url) : undefined;
+
 /** The reverse of `toLocal`, for an address that the visitor has copied from the browser. */
 export const withSiteLinks = (text: string, siteUrl: string): string =>
   text

@@ -20,7 +20,7 @@ export function Ring({ path }: { path: readonly RingTarget[] }): ReactElement {
   useEffect(() => {
     function wanted(): NextControl | undefined {
       const next = nextControl(path);
-      const sendsForm = next?.isLast && next.control.matches('[type="submit"]');
+      const sendsForm = next?.isLast && next.control.matches('[type="submit"], dialog .slack-button');
       if (sendsForm) restsUntil.current = performance.now() + REST_MS;
       return sendsForm || performance.now() > restsUntil.current ? next : undefined;
     }

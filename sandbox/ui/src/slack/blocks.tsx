@@ -1,13 +1,12 @@
 import { useRef } from 'react';
 import { Message, type Block as RenderedBlock } from 'slack-blocks-to-jsx';
 import { z } from 'zod';
-import { useSandboxState } from '../api';
 import { COLOR_MODE, numbered } from '../parts';
 import { toLocal } from '../places';
 import type { ActionRef } from './calls';
-import { toSlackDate } from './dates';
 import { type Directory, elementsIn, type Input, type SlackButton, toButton, toInput, toOptions } from './elements';
 import { InputBlock, InputField } from './inputs';
+import { RichText, type RichTextBlock, SlackDate } from './rich-text';
 import type { ShownBlock, View } from './schema';
 
 type Props = {
@@ -97,23 +96,25 @@ function ActionButton({ button: { confirm, style, text, url }, isBusy, press }: 
         {text.text}
       </button>
       {confirm === undefined ? null : (
-        <dialog
-          ref={dialog}
-          aria-label={confirm.title?.text}
-          onClose={() => (dialog.current?.returnValue === 'confirm' ? press() : undefined)}
-        >
-          <form method="dialog">
-            <h2>{confirm.title?.text ?? 'Are you sure?'}</h2>
-            <p>{confirm.text?.text}</p>
-            <div className="buttons">
-              <button type="submit" value="deny" className="slack-button plain">
-                {confirm.deny?.text ?? 'Cancel'}
-              </button>
-              <button type="submit" value="confirm" className={`slack-button ${style ?? 'plain'}`}>
-                {confirm.confirm?.text ?? 'Yes'}
-              </button>
-            </div>
-          </form>
+        // Not a form, because a modal is one. Escape must not close that modal too.
+        <dialog ref={dialog} aria-label={confirm.title?.text} onKeyDown={(event) => event.stopPropagation()}>
+          <h2>{confirm.title?.text ?? 'Are you sure?'}</h2>
+          <p>{confirm.text?.text}</p>
+          <div className="buttons">
+            <button type="button" className="slack-button plain" onClick={() => dialog.current?.close()}>
+              {confirm.deny?.text ?? 'Cancel'}
+            </button>
+            <button
+              type="button"
+              className={`slack-button ${style ?? 'plain'}`}
+              onClick={() => {
+                dialog.current?.close();
+                press();
+              }}
+            >
+              {confirm.confirm?.text ?? 'Yes'}
+            </button>
+          </div>
         </dialog>
       )}
     </>
@@ -145,13 +146,14 @@ const OverflowMenu = ({ input, isBusy, choose }: MenuProps) => (
   </details>
 );
 
+/** The sandbox has already validated the block against the Block Kit schema. */
 function StaticBlock({ block, nameOf }: { block: ShownBlock; nameOf: (userId: string) => string }) {
+  if (block.type === 'rich_text') return <RichText block={block as RichTextBlock} nameOf={nameOf} />;
   const plain = plainTextOf(block);
   if (plain !== undefined) return <div className={`plain-${block.type}`}>{plain}</div>;
   const { accessory: _, ...rest } = withoutVerbatim(block);
   return (
     <Message
-      // The sandbox has already validated the block against the Block Kit schema.
       blocks={[rest as RenderedBlock]}
       name="Baton"
       logo=""
@@ -185,11 +187,4 @@ function plainTextOf({ type, text, elements, fields }: ShownBlock): string | und
 function withoutVerbatim(block: ShownBlock): ShownBlock {
   const drop = (key: string, value: unknown) => (key === 'verbatim' ? undefined : value);
   return JSON.parse(JSON.stringify(block, drop)) as ShownBlock;
-}
-
-/** Renders a date using the sandbox's clock. The library would use the browser's clock to decide what “today” is. */
-function SlackDate({ timestamp, format }: { timestamp: string; format: string }) {
-  const state = useSandboxState();
-  const at = Number(timestamp) * 1_000;
-  return <span>{toSlackDate(at, format, state.data?.now ?? at)}</span>;
 }

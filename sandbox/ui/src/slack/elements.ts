@@ -21,7 +21,7 @@ export const toButton = (element: unknown): SlackButton | undefined => button.sa
 export const elementsIn = (block: ShownBlock): unknown[] =>
   [block.elements, block.accessory].flat().filter((each) => each !== undefined);
 
-const NOT_DECISIONS = ['view', 'withdraw', 'remind', 'reassign', 'take-over'];
+const NOT_DECISIONS = ['view', 'read', 'withdraw', 'remind', 'reassign', 'take-over'];
 
 /** Buttons for decisions that are still open. */
 export const openDecisions = (blocks: readonly ShownBlock[]): SlackButton[] =>

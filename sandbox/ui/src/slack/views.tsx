@@ -60,8 +60,9 @@ export function Modal({ view, member, ...props }: Props) {
     if (event.key === 'Escape') close.mutate(target);
   }
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: an updated view may have its first input.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an updated view starts at its top, and may have its first input.
   useEffect(() => {
+    if (view.submit === undefined) form.current?.querySelector('.blocks')?.scrollTo(0, 0);
     if (form.current?.contains(document.activeElement) === true) return;
     (form.current?.querySelector<HTMLElement>('textarea, input, select') ?? form.current)?.focus();
   }, [view.hash]);
