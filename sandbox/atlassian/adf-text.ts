@@ -22,6 +22,6 @@ function toText(node: AdfNode, nameOf: NameOf): string {
   if (typeof label === 'string') return label;
   const name = node.type === 'mention' ? nameOf(String(node.attrs?.id)) : undefined;
   if (name !== undefined) return `@${name}`;
-  const separator = node.type.endsWith('List') || node.type === 'panel' || node.type === 'blockquote' ? '\n' : '';
+  const separator = /^(.*List|panel|blockquote|table|tableRow)$/.test(node.type) ? '\n' : '';
   return (node.content ?? []).map((each) => toText(each, nameOf)).join(separator);
 }

@@ -4,9 +4,9 @@ import { adfToText } from '../atlassian/adf-text';
 import { mentionedIn } from '../atlassian/mentions';
 import { parseJson } from '../json';
 import { NotEmulatedError } from '../twin';
-import { adfToStorage, fromEntities, storageToAdf, toEntities } from './conversion';
+import { adfToStorage, fromEntities, storageToAdf } from './conversion';
 import { refuse } from './errors';
-import { MACRO_LINE, MACRO_STORAGE, withMacroLines } from './macro';
+import { textToStorage, withMacroLines } from './macro';
 
 export type Body = { representation: 'storage' | 'atlas_doc_format'; value: string };
 
@@ -27,14 +27,16 @@ export function parseBody(input: unknown): Body {
   return { representation: 'atlas_doc_format', value: body.value };
 }
 
-export const textToBody = (text: string): Body => ({ representation: 'storage', value: toStorage(text) });
+export const toBody = (text: string | Body): Body =>
+  typeof text === 'string' ? { representation: 'storage', value: textToStorage(text) } : text;
 
 /** The visible text. */
 export function bodyToText(body: Body, nameOf?: (accountId: string) => string | undefined): string {
   if (body.representation === 'atlas_doc_format') return adfToText(documentOf(body), nameOf);
   return fromEntities(
     withMacroLines(body.value)
-      .replace(/<\/p>(?=.)/g, '\n')
+      .replace(/<ac:parameter [^>]*>[^<]*/g, '')
+      .replace(/<\/(?:p|h\d)>(?=.)/g, '\n')
       .replace(/<[^>]*>/g, ''),
   );
 }
@@ -71,9 +73,3 @@ const flatten = (body: z.infer<typeof bodyInput>): z.infer<typeof bodyValue> => 
   if ('storage' in body) return body.storage;
   return 'atlas_doc_format' in body ? body.atlas_doc_format : body;
 };
-
-const toStorage = (text: string): string =>
-  text
-    .split('\n')
-    .map((line) => (line === MACRO_LINE ? MACRO_STORAGE : `<p>${toEntities(line)}</p>`))
-    .join('');

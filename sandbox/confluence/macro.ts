@@ -1,3 +1,5 @@
+import { toEntities } from './conversion';
+
 /** In the sandbox's plain text, this line stands for Baton's macro. People type the same in Confluence's editor. */
 export const MACRO_LINE = '/approvals';
 
@@ -25,6 +27,13 @@ const NODE = `<ac:adf-node type="extension">${[
 
 /** A Forge macro as Confluence's editor saves it. The fallback repeats the node. */
 export const MACRO_STORAGE = `<ac:adf-extension>${NODE}<ac:adf-fallback>${NODE}</ac:adf-fallback></ac:adf-extension>`;
+
+/** Each line becomes a paragraph, or Baton's macro. */
+export const textToStorage = (text: string): string =>
+  text
+    .split('\n')
+    .map((line) => (line === MACRO_LINE ? MACRO_STORAGE : `<p>${toEntities(line)}</p>`))
+    .join('');
 
 export const withMacroLines = (storage: string): string =>
   storage.replace(/<ac:adf-extension>.*?<\/ac:adf-extension>/gs, (extension) =>

@@ -1,4 +1,4 @@
-import { bodyToText } from './body';
+import { type Body, bodyToText } from './body';
 import type { ConfluenceSite } from './site';
 import type { ContentKind, PageRecord, Version } from './store';
 import { isVisible } from './visibility';
@@ -18,6 +18,10 @@ export type PageView = {
   history: Version[];
   /** The text of each version, oldest first. */
   texts: string[];
+  body: Body;
+  /** The body of each version, oldest first. */
+  bodies: Body[];
+  attachments: string[];
   /** Everyone who can see the page. */
   readers: string[];
   comments: { id: string; author: string; created: number; text: string; properties: Record<string, unknown> }[];
@@ -44,6 +48,9 @@ export function toPageView({ store, people }: ConfluenceSite, page: PageRecord):
       .map(({ version }) => version)
       .reverse(),
     texts: store.versionsOf(page).map(({ body }) => bodyToText(body)),
+    body: page.body,
+    bodies: store.versionsOf(page).map(({ body }) => body),
+    attachments: (page.attachments ?? []).map(({ name }) => name),
     readers: people
       .all()
       .flatMap((person) => (person.active && isVisible(store, person, page) ? person.accountId : [])),

@@ -3,7 +3,7 @@ import { type Audience, createGroups } from '../atlassian/groups';
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
 import type { World } from '../world/world';
-import { type Body, textToBody } from './body';
+import { type Body, toBody } from './body';
 import { type Assignment, type ConfluenceLicense, type ConfluenceReader, seedPermissions } from './permissions';
 
 export type Version = { number: number; at: number; by: string; message: string; minorEdit: boolean };
@@ -142,7 +142,7 @@ export function createConfluenceStore({ documents, clock }: { documents: Documen
       for (const { id, key, name } of world.spaces) {
         spaces.put(id, { id, key, name, created, permissions: seedPermissions(world, id) });
       }
-      for (const { text, labels = [], ...page } of world.pages) {
+      for (const { text, labels = [], attachments = [], ...page } of world.pages) {
         const version = { number: 1, at: created, by: page.author, message: '', minorEdit: false };
         const pageLabels = labels.map((name) => labelOf({ prefix: 'global', name }));
         pages.put(page.id, {
@@ -150,8 +150,9 @@ export function createConfluenceStore({ documents, clock }: { documents: Documen
           status: 'current',
           created,
           version,
-          body: textToBody(text),
+          body: toBody(text),
           labels: pageLabels,
+          attachments: attachments.map((name, index) => ({ id: `att${page.id}${index}`, name, version })),
         });
       }
     },

@@ -1,18 +1,25 @@
 import { type Audience, toAudience } from '../atlassian/groups';
 import type { Actor } from '../atlassian/people';
-import { textToBody } from './body';
+import { type Body, toBody } from './body';
 import { type ConfluenceLicense, readPermissions, type SpaceReaders } from './permissions';
 import type { ConfluenceSite } from './site';
 import { type ContentKind, keysOf, type PageRecord, type SpaceRecord } from './store';
 
-type NewPage = { spaceId: string; title: string; text: string; by: string; parentId?: string; kind?: ContentKind };
+type NewPage = {
+  spaceId: string;
+  title: string;
+  text: string | Body;
+  by: string;
+  parentId?: string;
+  kind?: ContentKind;
+};
 
 /** Actions that people perform in Confluence. `by` is the person's account ID. */
 export type ConfluenceUserActions = {
   /** Publishes a page, live doc, or blog post, and returns its ID. */
   create(page: NewPage): string;
   /** Replaces the text. For a live doc, this is one editing session. */
-  edit(id: string, text: string, by: string): void;
+  edit(id: string, text: string | Body, by: string): void;
   /** Deletes a previous version, without an event. All later ones, including the current one, move down by one. */
   deleteVersion(id: string, version: number): void;
   /** Publishes a copy with the page's labels and properties, and returns its ID. */
@@ -79,7 +86,7 @@ export function createUserActions({ store, people, events, clock }: ConfluenceSi
       const actor = actorOf(by);
       const created = clock.now();
       const version = { number: 1, at: created, by, message: '', minorEdit: false };
-      const body = textToBody(text);
+      const body = toBody(text);
       const id = store.nextId();
       const place = { id, spaceId: spaceOf(spaceId).id, parentId, kind, status: 'current' as const };
       const page: PageRecord = { ...place, title, author: by, created, version, body, labels: [] };
@@ -91,7 +98,7 @@ export function createUserActions({ store, people, events, clock }: ConfluenceSi
       const actor = actorOf(by);
       const page = pageOf(id);
       const version = { number: page.version.number + 1, at: clock.now(), by, message: '', minorEdit: false };
-      const next = { ...page, body: textToBody(text), version };
+      const next = { ...page, body: toBody(text), version };
       store.update(next);
       events.updated(actor, next);
     },

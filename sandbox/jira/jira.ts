@@ -44,6 +44,7 @@ export type WorkItemView = {
   key: string;
   summary: string;
   description: string;
+  descriptionAdf: unknown;
   status: string;
   statusCategory: Status['category'];
   flagged: boolean;
@@ -153,6 +154,7 @@ export function createJiraTwin({
     key: item.key,
     summary: item.summary,
     description: adfToText(item.description),
+    descriptionAdf: item.description,
     status: item.status,
     statusCategory: statusNamed(item.status).category,
     flagged: FLAGGED in item.custom,

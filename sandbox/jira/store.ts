@@ -178,7 +178,8 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
         const at = { created: clock.now(), updated: clock.now() };
         const more = { priority, labels: [...labels], custom: { ...fields } };
         const rest = { creator: item.reporter, properties: [], comments: [], ...more, ...at };
-        items.put(item.id, { ...item, status: statusNamed(status).name, description: textToAdf(description), ...rest });
+        const adf = typeof description === 'string' ? textToAdf(description) : description;
+        items.put(item.id, { ...item, status: statusNamed(status).name, description: adf, ...rest });
         ids.put(item.key, item.id);
       }
     },

@@ -1,5 +1,10 @@
+import type { Adf } from '../atlassian/adf';
 import { textToAdf } from '../atlassian/adf-text';
-import { MACRO_LINE } from '../confluence/macro';
+import type { Body } from '../confluence/body';
+import { MACRO_STORAGE } from '../confluence/macro';
+import { describeBudget, describeRelease } from '../world/content/descriptions';
+import { HANDBOOK_BLOCKS } from '../world/content/pages';
+import { body } from '../world/content/storage';
 import { AMOUNT } from '../world/definitions';
 import { accountId } from '../world/world';
 import { type Colleague, FINANCE, HANDBOOK, STUCK_REQUEST } from './company';
@@ -107,8 +112,8 @@ function momentsOf(stage: Stage, request: Request, definitionId: string): Moment
       }
       case 'edit':
         return subject.kind === 'page'
-          ? stage.confluence.edit(subject.id, withMacro(turn.text), requester)
-          : stage.jira.edit(subject.id, { fields: { description: textToAdf(turn.text) } }, requester);
+          ? stage.confluence.edit(subject.id, bodyOf(request, turn.text), requester)
+          : stage.jira.edit(subject.id, { fields: { description: descriptionOf(request, turn.text) } }, requester);
     }
   }
 
@@ -116,19 +121,29 @@ function momentsOf(stage: Stage, request: Request, definitionId: string): Moment
   return sequence({ ago: request.ago, act: start }, sequels);
 }
 
-const withMacro = (text: string): string => `${text}\n${MACRO_LINE}`;
+const bodyOf = ({ title }: Request, text: string): Body => body(text, ...(HANDBOOK_BLOCKS[title] ?? []), MACRO_STORAGE);
+
+function descriptionOf(request: Request, text: string): Adf {
+  if (request.type === 'budget') return describeBudget(text, request.amount);
+  return request.type === 'goLive' ? describeRelease(text) : textToAdf(text);
+}
 
 async function createSubject({ jira, confluence }: Stage, request: Request): Promise<Subject> {
   const { title, text } = request;
   const by = accountId(request.by);
   async function workItem(key: string, more: object = {}): Promise<Subject> {
-    const fields = { project: { key }, issuetype: { name: 'Task' }, summary: title, description: textToAdf(text) };
+    const fields = {
+      project: { key },
+      issuetype: { name: 'Task' },
+      summary: title,
+      description: descriptionOf(request, text),
+    };
     return { kind: 'work-item', id: (await jira.create({ ...fields, ...more }, by)).id };
   }
 
   switch (request.type) {
     case 'handbook':
-      return { kind: 'page', id: confluence.create({ spaceId: HANDBOOK.id, title, text: withMacro(text), by }) };
+      return { kind: 'page', id: confluence.create({ spaceId: HANDBOOK.id, title, text: bodyOf(request, text), by }) };
     case 'budget':
       return workItem(FINANCE.key, { [AMOUNT]: request.amount });
     case 'goLive':

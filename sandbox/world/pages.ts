@@ -1,10 +1,12 @@
+import type { Body } from '../confluence/body';
+
 export const POLICIES = '40001';
 export const ENGINEERING = '40002';
 
 /** `admins` are the account IDs of those who administer the space, besides the site's administrators. */
 export type Space = { id: string; key: string; name: string; admins?: readonly string[] };
 
-/** A Confluence page. Each line of text is a paragraph. */
+/** A Confluence page. Each line of plain text is a paragraph. */
 export type WikiPage = {
   id: string;
   spaceId: string;
@@ -13,7 +15,8 @@ export type WikiPage = {
   kind?: 'live' | 'blogpost';
   title: string;
   author: string;
-  text: string;
+  text: string | Body;
+  attachments?: readonly string[];
   labels?: readonly string[];
 };
 

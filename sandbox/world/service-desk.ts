@@ -3,6 +3,7 @@ import { REQUEST_TYPE, REQUEST_TYPES } from '../jira/service-desk/catalog';
 import { SERVICE_STATUSES } from '../jira/workflow';
 import { withAuthor } from './author';
 import { routingWorld } from './checkout';
+import { withContent } from './content/content';
 import { withMoreFields } from './fields';
 import { type SetupTime, weeklyLayer } from './rotation';
 import { accountId, type Person, type Project, slackUserId, type World, withColleagues } from './world';
@@ -53,8 +54,7 @@ export const MANAGER_EMAIL = { id: 'customfield_10106', name: 'Manager email' };
 
 const staffed = withAuthor(withColleagues(routingWorld, [...SHIFT_AGENTS, ...INCIDENT_TEAM]));
 
-/** The world of `npm start`, without its past: the Checkout team's company, with a service desk and an author without Jira. */
-export const companyWorld: World = withMoreFields({
+const withDesk: World = {
   ...withCustomer(staffed),
   workspaces: staffed.workspaces.map((each, index) =>
     index === 0 ? { ...each, members: [...each.members, MANAGER] } : each,
@@ -76,7 +76,10 @@ export const companyWorld: World = withMoreFields({
       fields: { [REQUEST_TYPE]: REQUEST_TYPES.help.id },
     },
   ],
-});
+};
+
+/** The world of `npm start`, without its past: the Checkout team's company, with a service desk and an author without Jira. */
+export const companyWorld: World = withContent(withMoreFields(withDesk));
 
 const TIME_ZONE = 'UTC';
 const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { type Adf, parseAdf } from '../atlassian/adf';
 import type { World } from './world';
 
 const id = z.string().min(1);
@@ -66,7 +67,7 @@ export const worldBody: z.ZodType<World> = z.object({
       type: z.string(),
       status: z.string(),
       summary: z.string(),
-      description: z.string(),
+      description: z.string().or(z.custom<Adf>(parseAdf)),
       reporter: id,
       assignee: id.optional(),
       priority: id.optional(),
@@ -84,7 +85,8 @@ export const worldBody: z.ZodType<World> = z.object({
       kind: z.enum(['live', 'blogpost']).optional(),
       title: z.string(),
       author: id,
-      text: z.string(),
+      text: z.string().or(z.object({ representation: z.literal('storage'), value: z.string() })),
+      attachments: z.array(id).optional(),
       labels: z.array(id).optional(),
     }),
   ),

@@ -1,3 +1,4 @@
+import type { Adf } from '../atlassian/adf';
 import { defaultPages, defaultSpaces, type Space, type WikiPage } from './pages';
 import { defaultWorkspaces, type Workspace } from './workspaces';
 
@@ -66,7 +67,7 @@ export type WorkItem = {
   type: string;
   status: string;
   summary: string;
-  description: string;
+  description: string | Adf;
   reporter: string;
   assignee?: string;
   priority?: string;

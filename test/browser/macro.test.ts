@@ -42,7 +42,7 @@ it('inserts the macro, accepts a decision in it, shows it as outdated after an e
   await page.goto(
     `${sandbox.url}/wiki/pages/diffpagesbyversion.action?pageId=50001&selectedPageVersions=2&selectedPageVersions=3`,
   );
-  await page.locator('ins', { hasText: 'Sixty days.' }).waitFor();
+  await page.locator('ins', { hasText: /^Sixty$/ }).waitFor();
 });
 
 it.each(SCREENS.filter(({ name }) => name === 'sign-offs'))(

@@ -66,7 +66,8 @@ const workItem = z.object({
   id: z.string(),
   key: z.string(),
   summary: text,
-  description: text,
+  descriptionAdf: z.unknown(),
+  attachments: z.array(z.object({ name: z.string() })),
   status: text,
   type: text,
   statusCategory: text,
@@ -117,6 +118,8 @@ const state = z.object({
   costUsd: z.number().default(0),
 });
 
+const body = z.object({ representation: z.enum(['storage', 'atlas_doc_format']), value: z.string() });
+
 const page = z.object({
   id: z.string(),
   spaceId: text,
@@ -126,7 +129,9 @@ const page = z.object({
   status: z.enum(['current', 'trashed']),
   kind: z.enum(['page', 'live', 'blogpost']).default('page'),
   version: z.number(),
-  texts: z.array(z.string()).default([]),
+  body,
+  bodies: z.array(body),
+  attachments: z.array(z.string()),
   labels: z.array(z.string()).default([]),
   readers: z.array(z.string()).default([]),
   history: z

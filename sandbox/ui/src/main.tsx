@@ -5,6 +5,7 @@ import './story/story.css';
 import './ring/ring.css';
 import './jira/jira.css';
 import './confluence/confluence.css';
+import './document/document.css';
 import './slack/slack.css';
 import './backstage/backstage.css';
 import { setGlobalTheme } from '@atlaskit/tokens/set-global-theme';

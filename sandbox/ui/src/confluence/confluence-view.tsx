@@ -88,13 +88,13 @@ function Trash({ pages, viewerId }: { pages: readonly ConfluencePage[]; viewerId
     <section>
       <h3>Trash</h3>
       <ul>
-        {pages.map(({ id, title, text, version }) => (
+        {pages.map(({ id, title, body, version }) => (
           <li key={id}>
             {title}{' '}
             <button
               type="button"
               disabled={restore.isPending}
-              onClick={() => restore.mutate({ viewerId, pageId: id, title, text, version })}
+              onClick={() => restore.mutate({ viewerId, pageId: id, title, body, version })}
             >
               Restore
             </button>

@@ -1,22 +1,21 @@
 import { type ReactElement, type ReactNode, useEffect, useState } from 'react';
 import { z } from 'zod';
-import { MACRO_LINE } from '../../../confluence/macro';
+import type { AdfNode } from '../../../atlassian/adf';
+import type { Body } from '../../../confluence/body';
 import { type ConfluencePage, call } from '../api';
+import { parseAdf } from '../document/adf';
+import { AdfDocument, Document } from '../document/document';
+import { parseStorage } from '../document/storage';
+import { compare, type Tree } from '../document/tree';
 import { Frame } from '../jira/frame';
-import { numbered } from '../parts';
-import { hrefOfPage, toLocal } from '../places';
+import { hrefOfPage } from '../places';
 
 type Props = { page: ConfluencePage; viewerId: string };
 export type ExportType = 'pdf' | 'word' | 'other';
 
-/** Shows `macro` wherever the text holds Baton's macro. */
-export const Paragraphs = ({ text, macro }: { text: string; macro?: ReactNode }): ReactElement => (
-  <div className="page-text">
-    {numbered(text.split('\n')).map(({ number, item }) =>
-      item === MACRO_LINE && macro ? <div key={number}>{macro}</div> : <p key={number}>{item}</p>,
-    )}
-  </div>
-);
+export const PARSERS = { storage: parseStorage, atlas_doc_format: parseAdf };
+
+export const treeOf = ({ representation, value }: Body): Tree => PARSERS[representation](value).tree;
 
 /** Confluence loads the frame again with each version of the page that it shows. */
 export function Macro({ page, viewerId, isEditing = false }: Props & { isEditing?: boolean }): ReactElement {
@@ -24,10 +23,10 @@ export function Macro({ page, viewerId, isEditing = false }: Props & { isEditing
   return <Frame key={page.version} title="Approvals macro" surface="sign-offs" query={query} minHeightPx={0} />;
 }
 
-/** One version of the page as its history shows it, or the lines that differ between two versions. */
+/** One version of the page as its history shows it, or the differences between two versions. */
 export function PageHistory({ page, viewerId, versions }: Props & { versions: readonly number[] }): ReactElement {
-  const [from, to] = versions;
-  const [before, after] = versions.map((number) => page.texts[number - 1]);
+  const [from = 0, to] = versions;
+  const [before, after] = [from, to ?? from].map((number) => page.bodies[number - 1]);
   return (
     <>
       <header>
@@ -35,36 +34,28 @@ export function PageHistory({ page, viewerId, versions }: Props & { versions: re
         <a href={hrefOfPage(page.id)}>Current version</a>
       </header>
       <p className="quiet">{to === undefined ? `Version ${from}` : `Changes from version ${from} to version ${to}`}</p>
-      {after === undefined ? (
-        <Paragraphs
-          text={(to === undefined && before) || 'There is no such version.'}
-          macro={<ExportedMacro page={page} viewerId={viewerId} exportType="other" />}
-        />
+      {before === undefined || after === undefined ? (
+        <p>There is no such version.</p>
       ) : (
-        <Comparison before={(before ?? '').split('\n')} after={after.split('\n')} />
+        <Document
+          tree={compare(treeOf(before), treeOf(after))}
+          macro={to === undefined && <ExportedMacro page={page} viewerId={viewerId} exportType="other" />}
+        />
       )}
     </>
   );
 }
 
-const Comparison = ({ before, after }: Record<'before' | 'after', readonly string[]>): ReactElement => (
-  <div className="page-text">
-    {numbered(before).map(({ number, item }) => (after.includes(item) ? null : <del key={number}>{item}</del>))}
-    {numbered(after).map(({ number, item }) =>
-      before.includes(item) ? <p key={number}>{item}</p> : <ins key={number}>{item}</ins>,
-    )}
-  </div>
-);
-
 /** The page as a PDF or Word file would show it. */
 export const PageExport = ({ page, viewerId, exportType }: Props & { exportType: ExportType }): ReactElement => (
   <section className="exported" aria-label="Exported file">
     <h3>{page.title}</h3>
-    <Paragraphs text={page.text} macro={<ExportedMacro page={page} viewerId={viewerId} exportType={exportType} />} />
+    <Document
+      tree={treeOf(page.body)}
+      macro={<ExportedMacro page={page} viewerId={viewerId} exportType={exportType} />}
+    />
   </section>
 );
-
-type AdfNode = { type: string; text?: string; marks?: { attrs?: { href: string } }[]; content?: AdfNode[] };
 
 function ExportedMacro({ page: { id }, viewerId, exportType }: Props & { exportType: ExportType }): ReactNode {
   const [node, setNode] = useState<AdfNode>();
@@ -74,26 +65,5 @@ function ExportedMacro({ page: { id }, viewerId, exportType }: Props & { exportT
       setNode({ type: 'text', text: String(error) }),
     );
   }, [id, viewerId, exportType]);
-  return node && <Adf node={node} />;
-}
-
-const ELEMENTS: Record<string, 'p' | 'tr' | 'th' | 'td' | undefined> = {
-  paragraph: 'p',
-  tableRow: 'tr',
-  tableHeader: 'th',
-  tableCell: 'td',
-};
-
-function Adf({ node: { type, text, marks: [mark] = [], content = [] } }: { node: AdfNode }): ReactNode {
-  if (mark?.attrs !== undefined) return <a href={toLocal(mark.attrs.href)}>{text}</a>;
-  if (text !== undefined) return mark === undefined ? text : <strong>{text}</strong>;
-  const children = numbered(content).map(({ number, item }) => <Adf key={number} node={item} />);
-  if (type === 'table')
-    return (
-      <table>
-        <tbody>{children}</tbody>
-      </table>
-    );
-  const Element = ELEMENTS[type];
-  return Element === undefined ? <div className="page-text">{children}</div> : <Element>{children}</Element>;
+  return node && <AdfDocument adf={node} />;
 }

@@ -1,12 +1,15 @@
 import { type FormEvent, useId, useState } from 'react';
 import { z } from 'zod';
-import { MACRO_LINE } from '../../../confluence/macro';
+import { MACRO_LINE, MACRO_STORAGE, textToStorage } from '../../../confluence/macro';
 import { type ConfluencePage, call, type ShownWorld, useAction, useByline } from '../api';
+import { Attachments } from '../attachments';
 import { TestControls } from '../controls';
+import { Document, DocumentEditor } from '../document/document';
+import { part } from '../document/tree';
 import { Frame } from '../jira/frame';
 import { Comments, Failure, Properties, toDay } from '../parts';
 import { hrefOfPage, pageVersionsOf, usePlace } from '../places';
-import { type ExportType, Macro, PageExport, PageHistory, Paragraphs } from './page-text';
+import { type ExportType, Macro, PARSERS, PageExport, PageHistory, treeOf } from './page-text';
 import { addLabel, removeLabel, savePage, trashPage } from './requests';
 import { Restrictions } from './restrictions';
 
@@ -59,12 +62,13 @@ export function PageView({ page, surfaces, viewerId, nameOf }: Props) {
             <Byline page={page} surfaces={surfaces} viewerId={viewerId} />
           </div>
           <Failure errors={[trash.error]} />
-          <Paragraphs text={page.text} macro={<Macro page={page} viewerId={viewerId} />} />
+          <Document tree={treeOf(page.body)} macro={<Macro page={page} viewerId={viewerId} />} />
         </>
       )}
+      <Attachments product="confluence" names={page.attachments} owner={{ id: page.id, by: viewerId }} />
       <Labels page={page} viewerId={viewerId} />
       <Comments comments={page.comments} nameOf={nameOf}>
-        {({ text }) => <Paragraphs text={text} />}
+        {({ text }) => <Document tree={[part('p', [{ text }])]} />}
       </Comments>
       <TestControls>
         <Restrictions page={page} />
@@ -149,32 +153,48 @@ type EditProps = Pick<Props, 'page' | 'viewerId'>;
 
 function EditPage({ page, viewerId, onClose }: EditProps & { onClose: () => void }) {
   // Keep the version that editing started from, because someone else may publish a newer one in the meantime.
-  const [version] = useState(page.version);
+  const [{ version, body, text }] = useState(page);
   const [title, setTitle] = useState(page.title);
-  const [text, setText] = useState(page.text);
+  const isPlain = textToStorage(text) === body.value;
+  const [draft, setDraft] = useState(isPlain ? text : body.value);
+  const value = isPlain ? textToStorage(draft) : draft;
+  const hasMacro = value.includes(MACRO_STORAGE);
+  const [insertions, setInsertions] = useState(0);
   const [minorEdit, setMinorEdit] = useState(false);
   const save = useAction(savePage);
 
+  function insertMacro(): void {
+    setDraft(isPlain ? `${MACRO_LINE}\n${draft}` : MACRO_STORAGE + draft);
+    setInsertions(insertions + 1);
+  }
+
   function publish(event: FormEvent) {
     event.preventDefault();
-    save.mutate({ viewerId, pageId: page.id, title, text, version, minorEdit }, { onSuccess: onClose });
+    save.mutate(
+      { viewerId, pageId: page.id, title, body: { ...body, value }, version, minorEdit },
+      { onSuccess: onClose },
+    );
   }
 
   return (
-    <form className="edit-page" aria-label="Edit page" onSubmit={publish}>
+    <form className="edit-page" aria-label="Edit page" data-edited={value !== body.value} onSubmit={publish}>
       <label>
         Title
         <input value={title} required onChange={(event) => setTitle(event.target.value)} />
       </label>
-      <label>
-        Text
-        <textarea rows={8} value={text} onChange={(event) => setText(event.target.value)} />
-      </label>
-      {text.split('\n').includes(MACRO_LINE) ? (
+      {isPlain ? (
+        <label>
+          Text
+          <textarea rows={8} value={draft} onChange={(event) => setDraft(event.target.value)} />
+        </label>
+      ) : (
+        <DocumentEditor key={insertions} source={draft} parse={PARSERS[body.representation]} onChange={setDraft} />
+      )}
+      {hasMacro ? (
         <Macro page={page} viewerId={viewerId} isEditing />
       ) : (
         <div>
-          <button type="button" onClick={() => setText(`${MACRO_LINE}\n${text}`)}>
+          <button type="button" disabled={body.representation !== 'storage'} onClick={insertMacro}>
             Insert Baton’s macro
           </button>
         </div>
@@ -183,15 +203,15 @@ function EditPage({ page, viewerId, onClose }: EditProps & { onClose: () => void
         <input type="checkbox" checked={minorEdit} onChange={(event) => setMinorEdit(event.target.checked)} />
         Minor edit: nobody is notified
       </label>
-      <Failure errors={[save.error]} />
-      <div>
+      <footer>
+        <Failure errors={[save.error]} />
         <button type="submit" disabled={save.isPending}>
           Publish
         </button>{' '}
         <button type="button" onClick={onClose}>
           Cancel
         </button>
-      </div>
+      </footer>
     </form>
   );
 }
@@ -209,6 +229,7 @@ function Labels({ page: { id: pageId, labels }, viewerId }: EditProps) {
   return (
     <>
       <form className="labels" aria-label="Labels" onSubmit={submit}>
+        {labels.length > 0 && <span className="quiet">Labels</span>}
         {labels.map((each) => (
           <span key={each} className="label">
             {each}

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { toEntities } from '../../../confluence/conversion';
-import { MACRO_LINE, MACRO_STORAGE } from '../../../confluence/macro';
+import type { Body } from '../../../confluence/body';
 
 const refusal = z.union([
   z.object({ errors: z.array(z.object({ title: z.string() })).min(1) }).transform(({ errors }) => errors[0]?.title),
@@ -8,15 +7,15 @@ const refusal = z.union([
 ]);
 
 type PageRef = { viewerId: string; pageId: string };
-type Edit = PageRef & { title: string; text: string; version: number; minorEdit: boolean };
+type Edit = PageRef & { title: string; body: Body; version: number; minorEdit: boolean };
 
 /** Uses the same REST API as apps do. */
-export const savePage = ({ viewerId, pageId, title, text, version, minorEdit }: Edit) =>
+export const savePage = ({ viewerId, pageId, title, body, version, minorEdit }: Edit) =>
   call(viewerId, 'PUT', `/wiki/api/v2/pages/${pageId}`, {
     id: pageId,
     status: 'current',
     title,
-    body: { representation: 'storage', value: toStorage(text) },
+    body,
     version: { number: version + 1, minorEdit },
   });
 
@@ -38,9 +37,3 @@ async function call(viewerId: string, method: string, path: string, body?: unkno
   const refused = refusal.safeParse(await response.json());
   throw new Error(refused.data ?? `Confluence answered ${response.status}`);
 }
-
-const toStorage = (text: string): string =>
-  text
-    .split('\n')
-    .map((line) => (line === MACRO_LINE ? MACRO_STORAGE : `<p>${toEntities(line)}</p>`))
-    .join('');

@@ -3,8 +3,10 @@ import { z } from 'zod';
 import { findRequestType, REQUEST_TYPE } from '../../../jira/service-desk/catalog';
 import { call, type ShownWorkItem, useAction, useWorld } from '../api';
 import { TestControls } from '../controls';
-import { Comments, numbered, Properties } from '../parts';
+import { AdfDocument } from '../document/document';
+import { Comments, Properties } from '../parts';
 import { hrefOf } from '../places';
+import { Description } from './description';
 import { WorkItemFrame } from './frame';
 import { ReportForm } from './report-form';
 import { projectOf, WorkItemControls } from './work-item-controls';
@@ -76,13 +78,12 @@ function WorkItemLinks({ item, items }: Pick<Props, 'item' | 'items'>) {
 
 const Content = ({ item, viewerId, nameOf }: Omit<Props, 'items'>) => (
   <>
-    <p className="work-item-key">{item.key}</p>
-    <h2>{item.summary}</h2>
-    <p className="description">
-      <span className="status">{item.status}</span>
+    <p className="work-item-key">
+      {item.key} <span className="status">{item.status}</span>
       {item.flagged ? <span className="status flagged">Flagged</span> : null}
-      {item.description}
     </p>
+    <h2>{item.summary}</h2>
+    <Description item={item} viewerId={viewerId} />
     <TestControls name="priority">
       <p className="facts">
         {findRequestType(item.fields[REQUEST_TYPE])?.name ?? item.type} · {item.priority} priority · reported by{' '}
@@ -101,7 +102,7 @@ const Content = ({ item, viewerId, nameOf }: Omit<Props, 'items'>) => (
       <AddPanel itemKey={item.key} />
     )}
     <Comments comments={item.comments} nameOf={nameOf}>
-      {({ body }) => <Adf node={body} nameOf={nameOf} />}
+      {({ body }) => <AdfDocument adf={body} />}
     </Comments>
     <TestControls>
       <Properties title="Entity properties" properties={item.properties} />
@@ -117,62 +118,4 @@ function AddPanel({ itemKey }: { itemKey: string }) {
       Add approvals
     </button>
   );
-}
-
-const mark = z.looseObject({ type: z.string(), attrs: z.record(z.string(), z.unknown()).optional() });
-const node = z.object({
-  type: z.string(),
-  text: z.string().optional(),
-  attrs: z.record(z.string(), z.unknown()).optional(),
-  marks: z.array(mark).default([]),
-  content: z.array(z.unknown()).default([]),
-});
-
-type AdfProps = { node: unknown; nameOf: (accountId: string) => string };
-
-/** The part of the Atlassian Document Format that comments use. An unknown node shows its content. */
-function Adf({ node: raw, nameOf }: AdfProps) {
-  const parsed = node.safeParse(raw);
-  if (!parsed.success) return null;
-  const { type, text = '', attrs = {}, marks, content } = parsed.data;
-  if (type === 'text') return marks.reduce<ReactNode>(applyMark, text);
-  if (type === 'hardBreak') return <br />;
-  if (type === 'rule') return <hr />;
-  if (type === 'emoji') return String(attrs.text ?? '');
-  if (type === 'mention') return <span className="mention">@{nameOf(String(attrs.id))}</span>;
-  const children = numbered(content).map(({ number, item }) => <Adf key={number} node={item} nameOf={nameOf} />);
-  const Tag = TAGS[type];
-  return Tag === undefined ? children : <Tag>{children}</Tag>;
-}
-
-const TAGS: Record<string, 'p' | 'ul' | 'ol' | 'li' | 'blockquote' | 'pre' | 'h4' | undefined> = {
-  paragraph: 'p',
-  bulletList: 'ul',
-  orderedList: 'ol',
-  listItem: 'li',
-  blockquote: 'blockquote',
-  panel: 'blockquote',
-  codeBlock: 'pre',
-  heading: 'h4',
-};
-
-function applyMark(content: ReactNode, { type, attrs }: z.infer<typeof mark>): ReactNode {
-  switch (type) {
-    case 'strong':
-      return <strong>{content}</strong>;
-    case 'em':
-      return <em>{content}</em>;
-    case 'code':
-      return <code>{content}</code>;
-    case 'strike':
-      return <del>{content}</del>;
-    case 'underline':
-      return <u>{content}</u>;
-    case 'subsup':
-      return attrs?.type === 'sub' ? <sub>{content}</sub> : <sup>{content}</sup>;
-    case 'link':
-      return <a href={String(attrs?.href ?? '')}>{content}</a>;
-    default:
-      return content;
-  }
 }

@@ -3,7 +3,11 @@ const SHORT = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short
 
 /** Formats the date codes that Baton uses. Like Slack, writes "yesterday", "today" and "tomorrow" in lowercase. */
 export const toSlackDate = (at: number, format: string, now: number): string =>
-  format.replaceAll('{date_short_pretty}', nearName(at, now) ?? SHORT.format(at)).replaceAll('{time}', TIME.format(at));
+  format
+    .replaceAll('{date_short_pretty}', nearName(at, now) ?? SHORT.format(at))
+    .replaceAll('{date_short}', SHORT.format(at))
+    .replaceAll('{date_num}', new Date(at).toLocaleDateString('sv'))
+    .replaceAll('{time}', TIME.format(at));
 
 const NAMES = ['yesterday', 'today', 'tomorrow'];
 

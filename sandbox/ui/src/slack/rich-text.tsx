@@ -18,7 +18,7 @@ export function RichText({ block, nameOf }: { block: RichTextBlock; nameOf: Name
     numbered(inlines).map(({ number, item }) => (
       <Fragment key={number}>
         {STYLES.reduce(
-          (inner, [name, Tag]) => (Object(item).style?.[name] ? <Tag>{inner}</Tag> : inner),
+          (inner, [name, Tag]) => (Object(item).style?.[name] ? <Tag key={name}>{inner}</Tag> : inner),
           contentOf(item, nameOf),
         )}
       </Fragment>
