@@ -783,6 +783,8 @@ modules:
       handler: index.slackOauth
     - key: external-page
       handler: index.externalPage
+      runtime:
+        memoryMB: 512
     - key: serve-api
       handler: index.approvalsApi
     - key: approval-status

@@ -3,7 +3,6 @@ import { saveHealthSample } from '../base/ledger/samples';
 import type { AccountId } from '../base/shared/brand';
 import { createPersonFinder } from '../features/web-api/people';
 import { createVisibility } from '../features/web-api/visibility';
-import { readContent } from './external/content';
 import { createExternalPage } from './external/handle';
 import type { ApprovalServices } from './services';
 import { readComments } from './store/entries';
@@ -49,7 +48,9 @@ export function createIntegrations(services: ApprovalServices) {
       key: linkKey.load,
       approvals,
       upkeep,
-      contentOf: (approval) => readContent(subjects.read, approval),
+      subjects,
+      reading: services.reading,
+      shown: services.shown,
       names: namesOf,
       siteTitle: jira.siteTitle,
       mayOpen: async ({ subject }, person) => (await rights.rightsOf(subject, person)).ok,

@@ -1,4 +1,4 @@
-import { type Instant, toApprovalId } from '../base/shared/brand';
+import { type Instant, type PersonId, toApprovalId } from '../base/shared/brand';
 import { TransientError } from '../base/shared/errors';
 import { lazily } from '../base/shared/lazily';
 import { NEVER } from '../base/time/instant';
@@ -18,7 +18,7 @@ import { createLinks } from './notify/link';
 import { forwardingOf } from './notify/planning/forwarding';
 import { snapshotOf } from './notify/snapshot';
 import { withLabels } from './notify/subject/labels';
-import { createTexts } from './notify/texts';
+import { createTexts, type Quote } from './notify/texts';
 import { unlessOverruled } from './process/overruling';
 import { createApprovalRelay } from './relay';
 import type { ApprovalServices } from './services';
@@ -54,8 +54,8 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
   const contacts = lazily(async () => (await services.workspaceMaintenance.contacts()).accounts);
 
   function snapshot({ state, sequence, submitted }: StoredApproval, read = storedOn): Snapshot {
-    const quoteOf = async (approval: Approval): Promise<string | undefined> =>
-      (await import('./external/quote')).readQuote(services, approval).catch((error: unknown) => {
+    const quoteOf = async (approval: Approval, reader: PersonId): Promise<Quote | undefined> =>
+      (await import('./external/quote')).readQuote(services, approval, reader).catch((error: unknown) => {
         // A message has to say that its click is delayed while Jira is down.
         if (error instanceof TransientError && submitted?.length) return undefined;
         throw error;

@@ -139,6 +139,7 @@ export function createApprovalServices(services: Services) {
   const personReferences = onDemand(async () =>
     (await import('./store/person-references')).createApprovalReferences({ store, queries, definitions }),
   );
+  const shown = onDemand(async () => (await import('./external/shown')).createShownContent({ ...services, storedOn }));
   const linkKey = onDemand(async () => (await import('./notify/link')).createLinkKey(services));
 
   return {
@@ -170,6 +171,7 @@ export function createApprovalServices(services: Services) {
     remarks,
     inboxOf,
     linkKey,
+    shown,
     personReferences,
   };
 }

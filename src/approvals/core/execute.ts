@@ -33,7 +33,8 @@ export function execute(
   if (refusal !== undefined) return err(refusal);
   if (asksFirst(command) && givesPlaceInSecondStep(approval, complete.value, fresh)) return err('second-step');
   const files = filesInView(approval, command);
-  if (isStale(approval, command) || !areFilesIntact(approval, files, fresh.reading)) return err('content-changed');
+  if (isStale(approval, command, fresh) || !areFilesIntact(approval, files, fresh.reading))
+    return err('content-changed');
   const { next } = decided.value;
   const isWatched = command.type === 'resubmit' || hasConsentAt(next, now.sequence);
   return isWatched ? ok({ ...decided.value, next: watchFiles(next, files, fresh.reading) }) : decided;
@@ -65,9 +66,11 @@ function givesPlaceInSecondStep(
   return isAskedLater || steps.some((step, index) => index !== command.step && hasSayIn(step, command.to));
 }
 
-const isStale = (approval: Approval, command: ApprovalPersonCommand): boolean =>
-  (command.type === 'decide' || command.type === 'close-vote') &&
-  !hasSeen(approval, { ...command, by: actorIdOf(command) });
+function isStale(approval: Approval, command: ApprovalPersonCommand, { reading }: FreshApprovalFacts): boolean {
+  if (command.type !== 'decide' && command.type !== 'close-vote') return false;
+  if (command.isServed && reading) return command.seen !== contentIn(approval, reading).digest;
+  return !hasSeen(approval, { ...command, by: actorIdOf(command) });
+}
 
 const UNFIT = {
   inactive: 'person-inactive',
@@ -95,7 +98,12 @@ function withFacts(
     case 'resubmit':
       return reading === undefined
         ? err('subject-unreadable')
-        : ok({ ...command, by: withRole(command.by), seen: contentIn(approval, reading), baselines: reading.baselines });
+        : ok({
+            ...command,
+            by: withRole(command.by),
+            seen: contentIn(approval, reading),
+            baselines: reading.baselines,
+          });
     case 'close-vote':
     case 'remove-approver':
       return reading === undefined ? err('subject-unreadable') : ok({ ...command, by: withRole(command.by) });
@@ -108,7 +116,11 @@ function withFacts(
     case 'replace':
       return withSuccessorChecked({ ...command, by: withRole(command.by) }, { reading, rights });
     case 'decide':
-      return ok({ ...command, verified: [...rights].flatMap(([id, found]) => (found.ok ? [id] : [])) });
+      return ok({
+        ...command,
+        served: command.isServed ? reading?.content : undefined,
+        verified: [...rights].flatMap(([id, found]) => (found.ok ? [id] : [])),
+      });
     case 'reassign':
     case 'add-approver':
     case 'move-due-date':

@@ -1,45 +1,64 @@
-import { withoutErased } from '../../site/people/core/erasure';
-import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
+import type { AccountId, PersonId } from '../../base/shared/brand';
+import { type Html, html, NOTHING } from '../../base/shared/html';
+import type { ChangeSection } from '../../messaging/core/change-section';
+import { ATTACHMENTS } from '../../site/subjects/core/attachments';
+import { captionOf, type Passage, textOfRuns } from '../../site/subjects/core/document';
 import type { SubjectState } from '../../site/subjects/core/model';
-import { watchedParts } from '../../site/subjects/core/watched';
-import type { Subjects } from '../../site/subjects/subjects';
-import { currentContent } from '../core/approval';
-import type { Approval } from '../core/model';
+import { peopleIn } from '../../site/subjects/core/person-token';
+import type { Reading } from '../process/reading';
+import { createHtmlWriter, isPlaceholder } from './document-html';
 
-/** The content to decide on, as text. */
+/** The changes and the text on the page behind a link. */
 export type ExternalContent = {
   readonly title: string;
-  /** Set only for work items, which have no versions and may have changed before Baton is notified. */
-  readonly digest?: string;
-  readonly paragraphs: readonly string[];
+  readonly digest: string;
+  readonly version?: number;
+  readonly markup: Html;
+  /** Whether the markup has all of the text. */
+  readonly isWhole: boolean;
 };
 
-export const shownDigest = (approval: Approval, content: ExternalContent | undefined): string =>
-  content?.digest ?? currentContent(approval).digest;
+/** A web trigger's response holds 5 MB. */
+const MAX_BYTES = { text: 3_500_000, changes: 800_000 };
 
-/** Reads the content that a new decision applies to: the page version that Baton last saw, or the current work item. */
-export async function readContent(read: Subjects['read'], approval: Approval): Promise<ExternalContent | undefined> {
-  const { subject, basis, terms } = approval;
-  const { version } = currentContent(approval);
-  const state = await read({ ...subject, version });
-  if (state === undefined) return undefined;
-  const parts = watchedParts(terms.changes.parts).filter((part) => part !== 'title' && part !== 'summary');
-  return {
-    title: state.subject.title,
-    digest:
-      subject.kind === 'work-item' ? fingerprintWithSameScheme(basis, state.content, terms.changes).digest : undefined,
-    paragraphs: withoutErased(
-      parts.flatMap((part) => paragraphsOf(state, part)),
-      state.content.erased,
-    ),
-  };
+export function renderContent(
+  { subject, content }: SubjectState,
+  { digest, text, sections }: Reading,
+  { nameOf, contact }: { nameOf: (id: PersonId) => string; contact: PersonId },
+): ExternalContent {
+  const writer = createHtmlWriter(nameOf, MAX_BYTES.text);
+  const body = content.isTooLarge ? NOTHING : writer.text(text);
+  const isWhole = !content.isTooLarge && !writer.isCut();
+  const ask = html`Ask <bdi>${nameOf(contact)}</bdi>`;
+  const cut = isWhole
+    ? NOTHING
+    : html`<p class="fault">The text is too long to show in full. ${ask} for all of it before you decide.</p>`;
+  const files = content.attachments?.length ?? 0;
+  const hasPlaceholders = files > 0 || text.some(({ cells }) => cells.some(({ runs }) => runs.some(isPlaceholder)));
+  const markup = html`${renderChanges(sections, nameOf)}
+${cut}
+${body.markup === '' ? NOTHING : html`<h2>Content</h2><section class="content" aria-label="Content">${body}</section>${cut}`}
+${files > 0 ? html`<p>${ATTACHMENTS}: ${files}</p>` : NOTHING}
+${hasPlaceholders ? html`<p class="hint">Pictures, files, and embedded items can’t be shown here. ${ask} if you need them.</p>` : NOTHING}`;
+  return { title: subject.title, digest, version: content.version, markup, isWhole };
 }
 
-/** Prefixes the value with its field name, because the value alone would be meaningless. */
-function paragraphsOf({ content: { parts, names } }: SubjectState, part: string): readonly string[] {
-  const text = Object.hasOwn(parts, part) ? (parts[part] ?? '') : '';
-  const lines = text.split('\n').filter((line) => line.trim() !== '');
-  const name = part === 'description' ? undefined : names?.[part];
-  if (!name || lines.length === 0) return lines;
-  return lines.length === 1 ? [`${name}: ${lines[0]}`] : [`${name}:`, ...lines];
+function renderChanges(sections: readonly ChangeSection[], nameOf: (id: PersonId) => string): readonly Html[] {
+  return sections.map((section) => {
+    const writer = createHtmlWriter(nameOf, MAX_BYTES.changes / sections.length);
+    const passages = writer.passages(passagesOf(section));
+    const notes = writer.isCut() ? ['Too much changed to list. Read the whole text.'] : section.notes;
+    return html`<section><h2>${section.heading}</h2>${passages}${notes.map((note) => html`<p>${note}</p>`)}</section>`;
+  });
 }
+
+const passagesOf = ({ sentences, passages }: ChangeSection): readonly Passage[] => [
+  ...sentences.map((text) => ({ where: '', pieces: [{ text }] })),
+  ...passages,
+];
+
+/** Those in the changes come first. */
+export const mentionedIn = ({ text, sections }: Reading): readonly AccountId[] => [
+  ...sections.flatMap(passagesOf).flatMap((each) => peopleIn(captionOf(each) + textOfRuns(each.pieces))),
+  ...text.flatMap(({ cells }) => cells.flatMap(({ runs }) => peopleIn(textOfRuns(runs)))),
+];

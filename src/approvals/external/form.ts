@@ -1,6 +1,6 @@
 import { type Html, html, NOTHING } from '../../base/shared/html';
+import { currentContent } from '../core/approval';
 import { DECISION_KINDS } from '../schema/submission-schema';
-import { shownDigest } from './content';
 import type { ExternalPageContext } from './layout';
 import type { ExternalFormFault } from './words';
 
@@ -51,7 +51,7 @@ const textIn = (fields: URLSearchParams, name: string): string =>
 export type RejectedForm = { readonly fault: ExternalFormFault; readonly sent: FormInput };
 
 export const hidden = ({ approval, sequence, content }: ExternalPageContext): Html =>
-  html`<input type="hidden" name="seen" value="${sequence}"><input type="hidden" name="basis" value="${shownDigest(approval, content)}">`;
+  html`<input type="hidden" name="seen" value="${sequence}"><input type="hidden" name="basis" value="${(content ?? currentContent(approval)).digest}">`;
 
 /** Shows the text that the person typed, on a page that no longer has their form. */
 export function renderTypedText(sent: FormInput | undefined): Html {

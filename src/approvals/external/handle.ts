@@ -6,23 +6,26 @@ import { ConflictError, describeError, PausedError, TransientError } from '../..
 import { NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
 import { clockTime } from '../../base/time/instant';
+import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
+import type { SubjectState } from '../../site/subjects/core/model';
+import type { Subjects } from '../../site/subjects/subjects';
 import { currentContent } from '../core/approval';
 import type { ApprovalRefusal } from '../core/command';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { hasOutsidePlace } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
-import { type DecisionLink, readToken, toPersonMark } from '../notify/link';
+import { unlessRefused } from '../definition/space/spaces';
+import { readToken, toPersonMark } from '../notify/link';
 import { deadlineZoneOf } from '../notify/words/due';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
-import { shownDigest } from './content';
 import { type FormInput, parseForm, renderTypedText, retryForm } from './form';
 import { toNoticePage } from './layout';
 import { holderOf, type LinkState, linkStateOf } from './link-state';
 import { createRenderer, type ExternalVisit, type FormResult, type RendererDeps } from './page';
-import { CONTENT_CHANGED, FAULT, NO_BUTTON, NOTICE, QUESTION_FAULT, TOO_LATE_TO_WITHDRAW } from './words';
+import { type ExternalNotice, FAULT, NO_BUTTON, NOTICE, QUESTION_FAULT, TOO_LATE_TO_WITHDRAW } from './words';
 
 /** The only parts of a request that are read. */
 type PageRequest = {
@@ -34,7 +37,8 @@ type PageRequest = {
 type Deps = RendererDeps & {
   key: () => Promise<string>;
   approvals: Pick<Approvals, 'load' | 'noteRefused'>;
-  upkeep: Pick<ApprovalUpkeep, 'handle'>;
+  upkeep: Pick<ApprovalUpkeep, 'handle' | 'refresh'>;
+  subjects: Pick<Subjects, 'read'>;
   now: () => Instant;
   correlation: string;
   log: Log;
@@ -46,10 +50,10 @@ type Deps = RendererDeps & {
 const MAX_BODY_CHARS = 64 * 1_024;
 const METHODS = ['GET', 'HEAD', 'POST'];
 
-/** The decision page for external approvers. GET changes nothing, because mail scanners follow links too. */
+/** The decision page for external approvers. GET decides nothing, because mail scanners follow links too. */
 export function createExternalPage(deps: Deps) {
   const { key, approvals, now, correlation, log } = deps;
-  const show = createRenderer(deps);
+  const render = createRenderer(deps);
 
   async function answer(request: PageRequest): Promise<PageAnswer> {
     try {
@@ -80,7 +84,7 @@ export function createExternalPage(deps: Deps) {
       return toNoticePage(NOTICE.forged, NOTHING);
     }
     if (body.length > MAX_BODY_CHARS) return toNoticePage(TOO_LARGE, NOTHING);
-    const visit = await visitOf(link, token);
+    const visit = await visitOf({ link, token, isHead: method === 'HEAD' });
     return respondTo(visit, request).catch(async (error: unknown) => {
       if (!(error instanceof PausedError) || visit === undefined) throw error;
       // The deadline may pass during the pause, and a person who tried to object wasn't silent.
@@ -94,11 +98,31 @@ export function createExternalPage(deps: Deps) {
   async function respondTo(visit: ExternalVisit | undefined, request: PageRequest): Promise<PageAnswer> {
     const input = inputOf(request);
     if (visit === undefined) return toNoticePage(NOTICE['not-found'], renderTypedText(input));
-    const isWithheld = await deps.isWithheld(visit.stored.state, await outsiderIn(visit));
-    if (!isWithheld && !(await hasNoPrincipalWithAccess(visit)))
-      return request.method === 'POST' ? submit(visit, input) : show(visit, {});
+    const denial = await denialOf(visit);
+    if (denial === undefined) return request.method === 'POST' ? submit(visit, input) : show(visit, {});
     await noteRefused(visit, input);
-    return toNoticePage(isWithheld ? WITHHELD : NO_PRINCIPAL, renderTypedText(input));
+    return toNoticePage(denial, renderTypedText(input));
+  }
+
+  async function denialOf(visit: ExternalVisit): Promise<ExternalNotice | undefined> {
+    if (await deps.isWithheld(visit.stored.state, await outsiderIn(visit))) return WITHHELD;
+    return (await hasNoPrincipalWithAccess(visit)) ? NO_PRINCIPAL : undefined;
+  }
+
+  /** Always the current content: an older version may have another number by now, or text that was removed since. */
+  const readSubject = ({ subject }: Approval): Promise<SubjectState | undefined> =>
+    unlessRefused(deps.subjects.read(subject));
+
+  /** Processes the approval first if an event is late or lost, because that can change what the link may do. */
+  async function show(visit: ExternalVisit, result: FormResult): Promise<PageAnswer> {
+    const { stored, linkState } = visit;
+    const state = linkState.type === 'open' ? await readSubject(stored.state) : undefined;
+    if (state === undefined || isRecorded(stored.state, state)) return render(visit, result, state);
+    await deps.upkeep.refresh(stored, state);
+    const after = await visitOf(visit);
+    if (after === undefined) return toNoticePage(NOTICE['not-found'], NOTHING);
+    const denial = await denialOf(after);
+    return denial ? toNoticePage(denial, renderTypedText(result.sent)) : render(after, result, state);
   }
 
   async function outsiderIn(visit: ExternalVisit): Promise<PersonId | undefined> {
@@ -130,8 +154,7 @@ export function createExternalPage(deps: Deps) {
   }
 
   async function visitOf(
-    link: DecisionLink,
-    token: string,
+    { link, token, isHead }: Omit<ExternalVisit, 'stored' | 'linkState'>,
     known?: StoredApproval,
   ): Promise<ExternalVisit | undefined> {
     const stored = known ?? (await approvals.load(link.approval));
@@ -139,43 +162,37 @@ export function createExternalPage(deps: Deps) {
     const secret = await key();
     const markOf = (person: PersonId) => toPersonMark(secret, person);
     const linkState = linkStateOf(stored.state, link, { markOf, at: now(), sequence: stored.sequence });
-    return { link, token, stored, linkState };
+    return { link, token, isHead, stored, linkState };
   }
 
   async function submit(visit: ExternalVisit, input: FormInput): Promise<PageAnswer> {
     const command = toCommand(visit, input);
-    if (!('type' in command)) return refuse(visit, input, command);
-    const isStale = command.type === 'decide' && (await hasIgnoredEdit(visit.stored, input));
-    return isStale ? refuse(visit, input, { status: 409, fault: CONTENT_CHANGED }) : apply(visit, input, command);
+    if ('type' in command) return apply(visit, input, command);
+    if (visit.linkState.type !== 'used') await noteRefused(visit, input);
+    return show(visit, { ...command, sent: input });
   }
-
-  async function refuse(visit: ExternalVisit, sent: FormInput, result: FormResult): Promise<PageAnswer> {
-    if (visit.linkState.type !== 'used') await noteRefused(visit, sent);
-    return show(visit, { ...result, sent });
-  }
-
-  /**
-   * Whether the content changed after this page showed it, for a definition that ignores edits. The record doesn't
-   * track such edits, so the content is read again.
-   */
-  const hasIgnoredEdit = async ({ state }: StoredApproval, { basis }: FormInput): Promise<boolean> =>
-    state.terms.changes.onChange === 'ignore' &&
-    basis !== undefined &&
-    basis !== shownDigest(state, await deps.contentOf(state));
 
   async function apply(visit: ExternalVisit, input: FormInput, command: ApprovalPersonCommand): Promise<PageAnswer> {
-    const { link, token, stored } = visit;
+    const { token, stored } = visit;
     const seen = input.seen === '' ? String(stored.sequence) : input.seen;
     const isAsked = command.type === 'ask';
     const id = toCommandId(token, command.type, isAsked ? `${seen} ${input.question}` : seen);
     const result = await deps.upkeep.handle(stored, command, { id, correlation });
-    const after = await visitOf(link, token, result.ok ? result.value : undefined);
+    const after = await visitOf(visit, result.ok ? result.value : undefined);
     if (after === undefined) return toNoticePage(NOTICE['not-found'], NOTHING);
     return show(after, result.ok ? { justNow: !isAsked, isAsked } : resultOfRefusal(command, result.error.code, input));
   }
 
   return answer;
 }
+
+const digestOf = ({ basis, terms }: Approval, { content }: SubjectState): string =>
+  fingerprintWithSameScheme(basis, content, terms.changes).digest;
+
+const isRecorded = (approval: Approval, state: SubjectState): boolean =>
+  state.subject.container === approval.subject.container &&
+  state.subject.title === approval.subject.title &&
+  (approval.terms.changes.onChange === 'ignore' || digestOf(approval, state) === currentContent(approval).digest);
 
 const inputOf = ({ method, body }: PageRequest): FormInput =>
   parseForm(method === 'POST' ? body.slice(0, MAX_BODY_CHARS) : '');
@@ -259,6 +276,7 @@ function toDecision(
     via: 'email',
     step: link.step,
     seen: input.basis ?? currentContent(stored.state).digest,
+    isServed: input.basis !== undefined,
     comment: comment || undefined,
     options: kind === 'vote' ? (options ?? []) : undefined,
   };

@@ -12,8 +12,8 @@ export type ExternalPageContext = {
   readonly sequence: number;
   readonly company: Company;
   readonly nameOf: (id: PersonId) => string;
-  /** Undefined if the product did not return the content. The approval still holds an excerpt of each part. */
-  readonly content: ExternalContent | undefined;
+  /** Undefined unless the reader can decide, and the product returned the content. */
+  readonly content?: ExternalContent;
   /** Questions and answers, by sequence. */
   readonly comments: ReadonlyMap<number, string>;
 };
@@ -28,19 +28,49 @@ header{display:flex;flex-wrap:wrap;align-items:baseline;justify-content:space-be
 header strong{font-size:1.25rem}
 h1{font-size:1.5rem;line-height:1.25;margin:0 0 1rem}
 h2{font-size:1.125rem;margin:2rem 0 .5rem}
-h1,h2,p,dd,li,label{overflow-wrap:anywhere}
+h1,h2,h3,h4,h5,h6,p,pre,dd,li,label{overflow-wrap:anywhere}
 dl{display:grid;grid-template-columns:minmax(6rem,max-content) 1fr;gap:.25rem 1rem;margin:0}
 dt{font-weight:600}
 dd{margin:0}
-.content{border:1px solid GrayText;border-radius:.5rem;padding:.25rem 1rem}
-.content p{white-space:pre-wrap;margin:.75rem 0}
+.facts{display:block;margin-top:-.75rem;font-size:.9375rem;opacity:.8}
+.facts *{display:inline;font-weight:400}
+.facts dt:first-child{position:absolute;clip-path:inset(50%)}
+.facts dd+dt::before{content:" · "}
+.facts dd+dt::after{content:" "}
+.content{border:1px solid GrayText;border-radius:.5rem;padding:.25rem .75rem;font-size:1rem}
+.content :is(p,li,pre,td,th),.change p{white-space:pre-wrap}
+.content :where(p,ul,ol,pre,blockquote,.panel,.table){margin:.75rem 0}
+.content :is(ul,ol){padding-inline-start:1.6rem}
+.content li :is(ul,ol){margin:0;padding-inline-start:1.25rem}
+h3,h4,h5,h6{font-size:1rem;line-height:1.3;margin:1.25rem 0 .5rem}
+h3{font-size:1.1875rem}
+h4{font-size:1.0938rem}
+pre{font-size:.8125rem;tab-size:2;padding:.5rem .75rem;border-radius:.25rem;background:#8882}
+blockquote{border-inline-start:.2rem solid #8888;padding-inline-start:.75rem}
+blockquote:has(>:first-child:dir(rtl)){direction:rtl}
+.indent{list-style:none}
+.panel{padding:0 .75rem;border:1px solid transparent;border-radius:.25rem}
+.blue{background:#1d7afc22}
+.yellow{background:#e2b20330}
+.red,del{background:#e2483d26}
+.green,ins{background:#22a06b2b}
+del,ins{unicode-bidi:isolate}
+del{color:light-dark(#ae2e24,#fd9891)}
+ins{color:light-dark(#1a6343,#7ee2b8);font-weight:700;text-decoration:none}
+.absent{opacity:.75}
+.table{overflow-x:auto;background:linear-gradient(Canvas,Canvas) left/1rem 100% local,linear-gradient(Canvas,Canvas) right/1rem 100% local,linear-gradient(90deg,#8888,#8880) left/1rem 100%,linear-gradient(90deg,#8880,#8888) right/1rem 100%;background-repeat:no-repeat}
+table{min-width:100%;border-collapse:collapse;font-size:.9375rem;line-height:1.4}
+td,th{border:1px solid #8886;padding:.35rem .5rem;text-align:start;vertical-align:top;unicode-bidi:plaintext}
+th{background:#8882}
+.long{min-width:9.5rem;overflow-wrap:anywhere}
+.change{border-top:1px solid #8886;padding:.5rem 0}
+.change p{margin:0}
 .content .hint+p{margin-top:-.75rem}
 .content+.content,details,details form{margin-top:1rem}
 summary{color:LinkText;cursor:pointer;width:fit-content}
 .fault,.done{border-inline-start:.3rem solid #c9372c;padding:.25rem .75rem;margin:0 0 1rem;font-weight:600}
 .done{border-color:#22a06b}
-.changed{border-inline-start:.3rem solid #b38600;padding:0 .75rem;margin:0 0 1rem}
-.changed h2,[popover] h2{margin-top:0}
+[popover] h2{margin-top:0}
 [popover]{max-width:min(28rem,90vw);padding:1.25rem;border:1px solid GrayText;border-radius:.5rem}
 [popover]::backdrop{background:#0008}
 .hint{margin:.25rem 0;font-size:.9375rem;opacity:.8}

@@ -6,10 +6,10 @@ import { decide } from '../core/decide';
 import type { Approval, ApprovalOutcome, Decision, DecisionKind, OpenStep, Step } from '../core/model';
 import { isUnnamedAddress } from '../core/steps/eligibility';
 import { hasOutsidePlace } from '../core/steps/outsiders';
-import { seatOf } from '../core/steps/seat';
+import { type Seat, seatOf } from '../core/steps/seat';
 import { deciderOf, isEscalatedTo, readersOf } from '../core/steps/steps';
+import { cardOf } from '../notify/card';
 import type { DecisionLink } from '../notify/link';
-import { changeFor, type ShownChange } from '../notify/words/changed';
 
 /** What the holder of a valid link can do right now. */
 export type LinkState =
@@ -20,7 +20,9 @@ export type LinkState =
       readonly kinds: readonly DecisionKind[];
       /** Whether only one option of a vote can be chosen. */
       readonly oneOption: boolean;
-      readonly change?: ShownChange;
+      readonly seat: Seat;
+      /** Whether the content differs from what the person was asked about. */
+      readonly isChanged?: boolean;
       readonly inPlaceOf?: PersonId;
     }
   | {
@@ -103,7 +105,8 @@ function undecidedState(
     step,
     kinds: KINDS.filter((kind) => isOffered(step, kind)),
     oneOption: step.vote?.choice === 'single' || isEscalatedTo(step, approver),
-    change: changeFor(approval, seat.value, person, true),
+    seat: seat.value,
+    isChanged: cardOf(approval, { id: person, seat: seat.value, outside: true }).offers.isChanged,
     inPlaceOf: approver.id === person ? undefined : approver.id,
   };
 }

@@ -3,9 +3,8 @@ import { type Html, html, NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
 import { companyFromUrl } from '../../messaging/templates/company';
 import { mailTime } from '../../messaging/templates/mail';
-import { partName } from '../../site/subjects/core/change-text';
-import { peopleIn, withNames } from '../../site/subjects/core/person-token';
-import { currentContent, hasChangedSinceDecision } from '../core/approval';
+import type { SubjectName, SubjectState } from '../../site/subjects/core/model';
+import { hasChangedSinceDecision } from '../core/approval';
 import { needsComment } from '../core/commands/checks';
 import { MAX_QUESTION_CHARS, type Question, questionsLeft } from '../core/commands/questions';
 import { stepOverdueSince } from '../core/deadlines/overdue';
@@ -17,20 +16,15 @@ import { CHANGED_SINCE, decidedText } from '../core/words';
 import type { DecisionLink } from '../notify/link';
 import { decisionsIn } from '../notify/messages/message';
 import { endsText } from '../notify/slack/buttons';
-import {
-  CONFIRM_TITLE,
-  CONFIRM_VOTE_TITLE,
-  changeSentences,
-  confirmText,
-  type ShownChange,
-  SINCE_ASKED,
-} from '../notify/words/changed';
+import { CONFIRM_TITLE, CONFIRM_VOTE_TITLE, confirmText } from '../notify/words/changed';
 import { deadlineZoneOf, dueDayOf } from '../notify/words/due';
+import type { Reading, ReadingService } from '../process/reading';
 import type { StoredApproval } from '../store/store';
-import { type ExternalContent, shownDigest } from './content';
+import { mentionedIn, renderContent } from './content';
 import { faultAt, hidden, type RejectedForm, renderTypedText } from './form';
 import { type ExternalPageContext, letterhead, toNoticePage, toPage } from './layout';
 import type { LinkState } from './link-state';
+import type { ShownContent } from './shown';
 import { AFTER, commentHint, type ExternalNotice, NOTICE, OUTCOME } from './words';
 
 type OpenLinkState = Extract<LinkState, { type: 'open' }>;
@@ -40,11 +34,10 @@ function renderForm(
   context: ExternalPageContext,
   { status = 200, fault, sent, isAsked }: FormResult,
 ): PageAnswer {
-  const { approval, nameOf, company } = context;
-  const change = changeShown(open, context);
+  const { approval, nameOf, company, content } = context;
   const rejected = fault && sent && { fault, sent };
   const kind = open.step.vote === undefined ? 'Approval' : 'Vote';
-  const title = `${kind} requested: ${subjectName(approval)}`;
+  const title = `${kind} requested: ${subjectName({ ...approval.subject, title: (content ?? approval.subject).title })}`;
   const requester = html`<bdi>${nameOf(approval.requester)}</bdi>`;
   const place = open.inPlaceOf === undefined ? NOTHING : html` You decide for <bdi>${nameOf(open.inPlaceOf)}</bdi>.`;
   return toPage(
@@ -53,24 +46,28 @@ function renderForm(
     html`${letterhead(company)}<h1 dir="auto">${title}</h1>
 ${fault?.at === 'form' ? html`<p class="fault" role="alert">${fault.text}</p>` : NOTHING}
 ${isAsked ? html`<p class="done" role="status">Your question is on its way to <bdi>${nameOf(actingRequester(approval))}</bdi>. You get the answer by email.</p>` : NOTHING}
-${changeSection(change, context)}
 <p>${requester} from <bdi>${company.name}</bdi> needs your ${kind.toLowerCase()}${dueText(approval, open.step)}.${place}</p>
-${facts(context, open.step, versionText(currentContent(approval).version, shownDigest(approval, context.content)))}
-${contentOf(context)}
+${facts(context, open.step, content && versionText(content.version, content.digest))}
+${content?.markup ?? html`<p class="fault">Baton can’t show the content right now, so you can’t decide yet. Try again later, or ask <bdi>${nameOf(actingRequester(approval))}</bdi>.</p>`}
 ${ownQuestions(context, open.person)}
 ${questionForm(context, open.person, rejected)}
-${fault === undefined ? renderTypedText(sent) : NOTHING}
+${fault === undefined || content === undefined ? renderTypedText(sent) : NOTHING}
 ${decisionsOf(context, open.person)}
-<h2 id="answer">Your decision</h2>
+${content === undefined ? NOTHING : decisionForm(open, context, rejected)}`,
+  );
+}
+
+function decisionForm(open: OpenLinkState, context: ExternalPageContext, rejected: RejectedForm | undefined): Html {
+  const { approval } = context;
+  return html`<h2 id="answer">Your decision</h2>
 <form method="post" aria-labelledby="answer">
 ${hidden(context)}
 ${optionsOf(open, rejected)}
 ${commentField(open, rejected)}
 ${rejectionWarning(open, approval)}
 <p class="hint">Your decision is saved with your email address.</p>
-${change?.isSinceAsked ? confirmedButtons(open, approval) : html`<div class="buttons">${open.kinds.map(button)}</div>`}
-</form>`,
-  );
+${open.isChanged ? confirmedButtons(open, approval) : html`<div class="buttons">${open.kinds.map(button)}</div>`}
+</form>`;
 }
 
 const rejectionWarning = ({ step, kinds }: OpenLinkState, approval: Approval): Html =>
@@ -84,7 +81,7 @@ function dueText(approval: Approval, step: OpenLinkState['step']): string {
   return stepOverdueSince(step) === undefined ? ` by ${due}` : `. It was due ${due}, and you can still decide`;
 }
 
-const subjectName = ({ subject }: Approval): string => `${subject.key} ${subject.title}`.trim();
+const subjectName = ({ key, title }: SubjectName): string => `${key} ${title}`.trim();
 
 const versionText = (version: number | undefined, digest: string): string =>
   version === undefined ? `${digest.slice(0, 8)} (this code changes with the content)` : String(version);
@@ -95,34 +92,7 @@ function facts({ approval }: ExternalPageContext, step: Step, version: string | 
     ['Approval', steps.length > 1 ? `${definition.name}, step ${step.name}` : definition.name],
     ...(version === undefined ? [] : [['Version', version] as const]),
   ] as const;
-  return html`<dl>${rows.map(([label, value]) => html`<dt>${label}</dt><dd dir="auto">${value}</dd>`)}</dl>`;
-}
-
-function contentOf({ approval, content, nameOf }: ExternalPageContext): Html {
-  if (content !== undefined) {
-    return html`<h2>Content</h2>
-<section class="content" aria-label="Content"><p dir="auto"><strong>${content.title}</strong></p>${content.paragraphs.map((each) => toParagraph(withNames(each, nameOf)))}</section>`;
-  }
-  const parts = Object.entries(approval.basis.parts);
-  return html`<h2>Content</h2>
-<p>The whole content cannot be shown at the moment. This is how it begins; ask for the rest before you decide.</p>
-<section class="content" aria-label="Content">${parts.map(([part, { name, excerpt }]) => html`<p dir="auto"><strong>${partName({ part, name })}</strong>: ${withNames(excerpt, nameOf)}</p>`)}</section>`;
-}
-
-const toParagraph = (text: string): Html => html`<p dir="auto">${text}</p>`;
-
-/** The page reads a work item itself, so it can show an edit before Baton has recorded it. */
-function changeShown({ change }: OpenLinkState, { approval, content }: ExternalPageContext): ShownChange | undefined {
-  const isAhead = shownDigest(approval, content) !== currentContent(approval).digest;
-  return isAhead && approval.terms.changes.onChange !== 'ignore'
-    ? { heading: SINCE_ASKED, changes: [], isSinceAsked: true }
-    : change;
-}
-
-function changeSection(change: ShownChange | undefined, { nameOf }: ExternalPageContext): Html {
-  if (change === undefined) return NOTHING;
-  const sentences = changeSentences(change).map((each) => toParagraph(withNames(each, nameOf)));
-  return html`<section class="changed"><h2>${change.heading}</h2>${sentences}</section>`;
+  return html`<dl class="facts">${rows.map(([label, value]) => html`<dt>${label}</dt><dd dir="auto">${value}</dd>`)}</dl>`;
 }
 
 /** The decisions of all steps, without their comments. */
@@ -193,7 +163,7 @@ function renderUsed(
     200,
     title,
     html`${letterhead(context.company)}<h1>${title}</h1>
-<p dir="auto"><strong>${subjectName(approval)}</strong></p>
+<p dir="auto"><strong>${subjectName(approval.subject)}</strong></p>
 ${fault === undefined ? NOTHING : html`<p class="fault" role="alert">${fault.text}</p>`}
 <p dir="auto">You ${decidedText(step.vote, decision)}${place} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}. ${AFTER[approval.status]}</p>
 ${changedSince(approval)}
@@ -221,6 +191,8 @@ export type ExternalVisit = {
   readonly token: string;
   readonly stored: StoredApproval;
   readonly linkState: LinkState;
+  /** A HEAD request shows nothing to anyone. */
+  readonly isHead: boolean;
 };
 
 /** The result of a submitted form. Empty if the page was only opened. */
@@ -231,15 +203,17 @@ export type FormResult = {
 } & Partial<RejectedForm>;
 
 export type RendererDeps = {
-  /** The content to decide on. Undefined if it cannot be read. */
-  contentOf: (approval: Approval) => Promise<ExternalContent | undefined>;
+  reading: Pick<ReadingService, 'read'>;
+  shown: ShownContent;
   siteTitle: () => Promise<string | undefined>;
   commentsOf: (stored: StoredApproval) => Promise<ReadonlyMap<number, string>>;
   names: (ids: readonly AccountId[]) => Promise<ReadonlyMap<AccountId, string>>;
 };
 
-export function createRenderer({ contentOf, names, siteTitle, commentsOf }: RendererDeps) {
-  async function show({ stored, linkState }: ExternalVisit, result: FormResult): Promise<PageAnswer> {
+export function createRenderer({ reading, shown, names, siteTitle, commentsOf }: RendererDeps) {
+  /** `state` is the subject, if it could be read. */
+  async function show(visit: ExternalVisit, result: FormResult, state?: SubjectState): Promise<PageAnswer> {
+    const { stored, linkState } = visit;
     const about = async (notice: ExternalNotice): Promise<PageAnswer> =>
       toNoticePage(
         notice,
@@ -248,7 +222,7 @@ export function createRenderer({ contentOf, names, siteTitle, commentsOf }: Rend
       );
     switch (linkState.type) {
       case 'open':
-        return renderForm(linkState, await contextOf(stored, linkState), result);
+        return renderForm(linkState, await (state ? withContent(visit, linkState, state) : contextOf(stored)), result);
       case 'used':
         return renderUsed(linkState, await contextOf(stored), result);
       case 'closed':
@@ -268,14 +242,27 @@ export function createRenderer({ contentOf, names, siteTitle, commentsOf }: Rend
     }
   }
 
-  async function contextOf(stored: StoredApproval, open?: OpenLinkState): Promise<ExternalPageContext> {
+  async function withContent(
+    { stored, isHead }: ExternalVisit,
+    { person: reader, seat }: OpenLinkState,
+    state: SubjectState,
+  ): Promise<ExternalPageContext> {
+    const { subject } = state;
+    const outside = { wasShown: (digest: string) => shown.wasShown({ reader, subject, digest }) };
+    const read = await reading.read(stored.state, state, { id: reader, seat, outside });
+    const context = await contextOf(stored, read);
+    const content = renderContent(state, read, { nameOf: context.nameOf, contact: actingRequester(stored.state) });
+    if (content.isWhole && !isHead) await shown.remember({ reader, subject, digest: content.digest });
+    return { ...context, content };
+  }
+
+  async function contextOf(stored: StoredApproval, read?: Reading): Promise<ExternalPageContext> {
     const { state, sequence } = stored;
-    const [content, title, comments] = await Promise.all([open && contentOf(state), siteTitle(), commentsOf(stored)]);
-    const quoted = [...(content?.paragraphs ?? []), ...(open?.change ? changeSentences(open.change) : [])];
-    const mentioned = [...new Set(quoted.flatMap(peopleIn))].slice(0, MAX_MENTIONED);
+    const [title, comments] = await Promise.all([siteTitle(), commentsOf(stored)]);
+    const mentioned = [...new Set(read && mentionedIn(read))].slice(0, MAX_MENTIONED);
     const known = await names([...new Set([...accountsIn(state), ...mentioned])]);
     const nameOf = (id: PersonId) => (isExternal(id) ? emailOf(id) : (known.get(id) ?? 'a colleague'));
-    return { approval: state, sequence, nameOf, content, comments, company: companyFromUrl(state.subject.url, title) };
+    return { approval: state, sequence, nameOf, comments, company: companyFromUrl(state.subject.url, title) };
   }
 
   return show;
@@ -298,7 +285,7 @@ function accountsIn(approval: Approval): readonly AccountId[] {
 }
 
 const renderSummary = (approval: Approval): Html =>
-  html`<dl><dt>Approval</dt><dd dir="auto">${approval.definition.name}</dd><dt>About</dt><dd dir="auto">${subjectName(approval)}</dd></dl>`;
+  html`<dl><dt>Approval</dt><dd dir="auto">${approval.definition.name}</dd><dt>About</dt><dd dir="auto">${subjectName(approval.subject)}</dd></dl>`;
 
 /** A person sees only their own questions: other external approvers may be from other companies. */
 function ownQuestions(context: ExternalPageContext, person: PersonId): Html {

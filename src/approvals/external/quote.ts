@@ -1,26 +1,46 @@
+import type { PersonId } from '../../base/shared/brand';
 import { MAX_QUOTE_CHARS } from '../../messaging/templates/slack';
 import type { Profiles } from '../../site/people/profiles';
 import { peopleIn, withNames } from '../../site/subjects/core/person-token';
+import { plainTextOfBlocks } from '../../site/subjects/document/plain-text';
 import { currentContent } from '../core/approval';
 import type { Approval } from '../core/model';
+import type { Quote } from '../notify/texts';
 import type { Outsiders } from '../process/outsiders';
-import { readContent } from './content';
+import type { ReadingService } from '../process/reading';
+import type { ShownContent } from './shown';
 
-type Deps = { outsiders: Pick<Outsiders, 'readShared'>; profiles: Pick<Profiles, 'load'> };
+type Deps = {
+  outsiders: Pick<Outsiders, 'readShared'>;
+  profiles: Pick<Profiles, 'load'>;
+  reading: Pick<ReadingService, 'read'>;
+  shown: Pick<ShownContent, 'remember'>;
+};
 
 /** A message's header may cut a longer title. */
 const MAX_TITLE_CHARS = 80;
 
+/** Changes are only behind the link. */
+const WITHOUT_CHANGES = { wasShown: async () => false };
+
 /** All of the watched content as one text. Undefined if it doesn't fit into a message. */
-export async function readQuote({ outsiders, profiles }: Deps, approval: Approval): Promise<string | undefined> {
-  const content = await readContent(() => outsiders.readShared(approval), approval);
-  if (content === undefined) return undefined;
+export async function readQuote(
+  { outsiders, profiles, reading, shown }: Deps,
+  approval: Approval,
+  reader: PersonId,
+): Promise<Quote | undefined> {
+  const state = await outsiders.readShared(approval);
+  if (state === undefined) return undefined;
+  const { digest, text: document } = await reading.read(approval, state, { id: reader, outside: WITHOUT_CHANGES });
   // A message can't point out an edit that Baton hasn't recorded yet, but the link's page can.
-  if (approval.terms.changes.onChange !== 'ignore' && content.digest !== currentContent(approval).digest)
-    return undefined;
-  const text = [...(content.title.length > MAX_TITLE_CHARS ? [content.title] : []), ...content.paragraphs].join('\n');
-  if (text.length > MAX_QUOTE_CHARS) return undefined;
-  const known = await profiles.load(peopleIn(text));
-  const quote = withNames(text, (id) => known.get(id)?.name ?? 'a colleague');
-  return quote.length > MAX_QUOTE_CHARS ? undefined : quote;
+  if (approval.terms.changes.onChange !== 'ignore' && digest !== currentContent(approval).digest) return undefined;
+  const { subject } = state;
+  const isInHeader = subject.title.length <= MAX_TITLE_CHARS && subject.title === approval.subject.title;
+  const whole = `${isInHeader ? '' : `${subject.title}\n`}${plainTextOfBlocks(document)}`;
+  if (whole.length > MAX_QUOTE_CHARS) return undefined;
+  const known = await profiles.load(peopleIn(whole));
+  const text = withNames(whole, (id) => known.get(id)?.name ?? 'a colleague');
+  return text.length > MAX_QUOTE_CHARS
+    ? undefined
+    : { text, remember: () => shown.remember({ reader, subject, digest }) };
 }

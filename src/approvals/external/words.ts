@@ -120,7 +120,7 @@ export const AFTER: Record<Approval['status'], string> = {
 /** `at` is the field where the error is shown. */
 export type ExternalFormFault = { readonly at: 'comment' | 'options' | 'question' | 'form'; readonly text: string };
 
-export const CONTENT_CHANGED: ExternalFormFault = {
+const CONTENT_CHANGED: ExternalFormFault = {
   at: 'form',
   text: 'The content changed while this page was open. Read the new version, then decide.',
 };

@@ -22,6 +22,16 @@ export const approvalView = defineView<Approval>((approval, access) => ({
   requestedTitle: undefined,
 }));
 
+/**
+ * All that a message or form may know if its reader is outside: the subject's name, and the number of its files.
+ * Their quote and their page read the subject itself, so only `reading.read` can show them old text.
+ */
+export function forReaderOf(approval: Approval, row: Pick<Notification, 'recipient' | 'outside'>): Approval {
+  if (!readsFromOutside(row)) return approval;
+  const { subject, attachments } = approval;
+  return { ...approvalView(approval, 'unknown'), subject, attachments: attachments && { ...attachments, named: [] } };
+}
+
 /** Whether the title, the content or a field has changed since the message was rendered. */
 export const hasChangedSinceShown = ({ changedFrom = 1 }: Approval, { shown }: Pick<Notification, 'shown'>): boolean =>
   shown < changedFrom;
@@ -46,7 +56,7 @@ export const hasUnshownContent = (approval: Approval, row: Pick<Notification, 's
 export const viewAsShownIn = (approval: Approval, message: Notification | undefined): View<Approval> =>
   approvalView(
     message && (message.recipient === undefined || readsFromOutside(message) || lacksFields(approval, message))
-      ? { ...approval, fields: undefined }
+      ? { ...forReaderOf(approval, message), fields: undefined }
       : approval,
     message === undefined || message.hidden || hasChangedSinceShown(approval, message) ? 'unknown' : 'yes',
   );

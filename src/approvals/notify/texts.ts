@@ -18,7 +18,7 @@ import type { Approval } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
 import type { Definitions } from '../definition/definitions';
 import { archivedAmong } from './archived';
-import { approvalView } from './hidden';
+import { approvalView, forReaderOf } from './hidden';
 import { channelMessage } from './messages/channel';
 import { type PersonalLink, renderColleagueMail, renderExternalMail, withLabeledFacts } from './messages/email';
 import { needsFieldNames } from './messages/excerpt';
@@ -34,6 +34,9 @@ import { toSubjectProperties } from './subject/state-property';
 
 type ExternalMailOptions = { readonly link?: PersonalLink; readonly company?: string };
 
+/** Call `remember` once the text has reached its reader. */
+export type Quote = { readonly text: string; remember(): Promise<void> };
+
 type Deps = {
   siteTitle: () => Promise<string | undefined>;
   loadFieldNames: () => Promise<FieldNames>;
@@ -44,7 +47,7 @@ type Deps = {
   linkFor: (about: { approval: Approval; row: Notification }, recipient: PersonId) => Promise<PersonalLink>;
   definitions: Pick<Definitions, 'find'>;
   /** The watched content for an outsider's direct message. Undefined if they have to read it through their link. */
-  quoteOf: (approval: Approval) => Promise<string | undefined>;
+  quoteOf: (approval: Approval, reader: PersonId) => Promise<Quote | undefined>;
   /** Whether the Slack user of an outsider's message may decide. If not, it must not carry their link. */
   isTrusted: (row: Notification) => Promise<boolean>;
   approvalsOf: (subject: SubjectKey) => Promise<readonly Approval[]>;
@@ -57,7 +60,7 @@ export const createTexts =
     const { subject } = approval;
     const loadComments = lazily(() => commentsOf(approval.id));
     const remarksFor = async (row: Notification) => (showsRemarks(approval, row) ? loadComments() : undefined);
-    const shownTo = (row: Notification): View<Approval> => approvalView(approval, accessIn(row));
+    const shownTo = (row: Notification): View<Approval> => approvalView(forReaderOf(approval, row), accessIn(row));
     const commentsFor = async (row: Notification, inChannels = false) =>
       (row.recipient !== undefined || inChannels) && hasComments(approval, row) ? loadComments() : undefined;
 
@@ -94,11 +97,17 @@ export const createTexts =
       return { link, company: companyFromUrl(subject.url, await siteTitle()).name };
     }
 
+    async function quoteFor({ row, afterArrival }: RenderContext): Promise<string | undefined> {
+      const quote = row.outside && row.recipient && (await quoteOf(approval, row.recipient));
+      if (quote) afterArrival?.(quote.remember);
+      return quote?.text;
+    }
+
     return {
       async slack(context, behavior) {
         const { message, reading, link } = await prepare(context, false, behavior.commentsInChannels);
         const { row } = context;
-        const quote = row.outside && message.offers?.decide ? await quoteOf(approval) : undefined;
+        const quote = message.offers?.decide && (await quoteFor(context));
         const isDistrusted = row.outside && !(await isTrusted(row));
         return renderMessage({ ...message, excerpt: quote ?? message.excerpt }, reading, {
           subject: shownTo(context.row).subject,

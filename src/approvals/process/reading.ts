@@ -50,12 +50,14 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourc
   }
 
   async function compareAsked(approval: Approval, read: ReadContent, reader: Reader): Promise<Comparison | undefined> {
-    const { outside } = reader;
+    const { id, seat, outside } = reader;
     const change = changeIn(approval, read, reader);
     if (change === undefined) return undefined;
     const from = outside ? await firstShown(approval, change, read, outside) : change.from;
     const source = from === undefined ? undefined : await baselines.sourceOf(approval, from, read.state);
-    if (source === undefined && outside && !change.isSinceAsked) return undefined;
+    // An edit that the record ignores may be older than the reader's request.
+    if (source === undefined && outside && !(seat && changeFor(approval, seat, id, true)?.isSinceAsked))
+      return undefined;
     const compared = source && (await compare(approval, source, read, reader));
     return sinceAsked(approval, change, { ...compared, version: read.content.version, isOutside: Boolean(outside) });
   }
@@ -125,15 +127,14 @@ function textOf(approval: Approval, content: SubjectContent, { outside }: Reader
   const nameOf = (part: string) => content.names?.[part] ?? partName({ part });
   const short = parts.filter((part) => !isRichText(content, part) && content.parts[part] !== '');
   const long = parts.filter((part) => isRichText(content, part));
-  const text = [
-    ...short.map((part) => toBlock('text', `${nameOf(part)}: ${toSingleLine(content.parts[part] ?? '')}`)),
-    ...long.flatMap((part) => {
-      const blocks = documentOf(shownTreeOf(content, part));
-      const isNamed = blocks.length > 0 && (long.length > 1 || (part !== 'body' && part !== 'description'));
-      return isNamed ? [{ ...toBlock('heading', nameOf(part)), level: 1 }, ...blocks] : blocks;
-    }),
-  ];
-  return withoutErased(text, content.erased);
+  const fields = short.map((part) => toBlock('text', `${nameOf(part)}: ${toSingleLine(content.parts[part] ?? '')}`));
+  const texts = long.flatMap((part) => {
+    const blocks = documentOf(shownTreeOf(content, part));
+    const isNamed = blocks.length > 0 && (long.length > 1 || (part !== 'body' && part !== 'description'));
+    return isNamed ? [{ ...toBlock('heading', nameOf(part)), level: 1 }, ...blocks] : blocks;
+  });
+  // An outside reader has seen no excerpt, so the text comes first.
+  return withoutErased(outside ? [...texts, ...fields] : [...fields, ...texts], content.erased);
 }
 
 function toBlock(kind: Block['kind'], text: string): Block {

@@ -131,6 +131,8 @@ export type RenderContext = {
   readonly pagePath?: string;
   /** Must be called with any additional people named in the text, so that they can be erased from the stored copy. */
   readonly onNamed?: (people: People) => void;
+  /** Takes work to do only if this very text reaches its reader. The work must not throw. */
+  readonly afterArrival?: (work: () => Promise<void>) => void;
 };
 
 /**

@@ -1,11 +1,11 @@
 import type { ApprovalCommand } from '../../../src/approvals/core/command';
 import type { Definition, StepDefinition } from '../../../src/approvals/core/definition';
-import type { ExternalContent } from '../../../src/approvals/external/content';
 import { createExternalPage } from '../../../src/approvals/external/handle';
 import { createLinks } from '../../../src/approvals/notify/link';
 import { createApprovals } from '../../../src/approvals/store/approvals';
 import { createSubjectIndex } from '../../../src/approvals/store/subject-index';
 import type { ApprovalId } from '../../../src/base/shared/brand';
+import { fingerprintWithSameScheme } from '../../../src/site/subjects/content/fingerprint';
 import { definition, EVE, externalStep, notification, RITA, subjectState, terms } from '../../support/builders';
 import { fakeClock, fakeLog, fakeQueue, licensed, NO_CONFINEMENT, noWait } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
@@ -21,7 +21,7 @@ export const forBoth = (more: Partial<StepDefinition> = {}): Definition =>
     terms: terms({ undoMinutes: 10 }),
   });
 
-type Given = { readonly content?: ExternalContent | undefined; readonly title?: string };
+type Given = { readonly text?: string; readonly title?: string };
 
 /** A stored approval with Eve's link to it, and the page behind that link. */
 export async function givenPage(what: Definition = forBoth(), given: Given = {}) {
@@ -47,8 +47,6 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
   if (!begun.ok) throw new Error(begun.error);
   const id: ApprovalId = begun.value.state.id;
 
-  const content: ExternalContent | undefined =
-    'content' in given ? given.content : { title: 'Open the new bridge', paragraphs: ['On Monday.'] };
   const outage: { error?: Error } = {};
   const unlessDown = async <T>(answer: T) => (outage.error ? Promise.reject(outage.error) : answer);
   const page = createExternalPage({
@@ -63,7 +61,16 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
       approvals,
       subjects: { read: () => unlessDown(product.state), areEditsMinor: async () => false },
     }),
-    contentOf: () => unlessDown(content),
+    subjects: { read: () => unlessDown(product.state) },
+    reading: {
+      read: async ({ basis, terms }, { content }) => ({
+        digest: fingerprintWithSameScheme(basis, content, terms.changes).digest,
+        text: [{ kind: 'text', cells: [{ runs: [{ text: given.text ?? 'On Monday.' }] }] }],
+        sections: [],
+        count: 0,
+      }),
+    },
+    shown: { remember: async () => {}, wasShown: async () => false },
     names: async (ids) => new Map(ids.map((each) => [each, `Name of ${each}`])),
     mayOpen: async () => true,
     now: clock.now,

@@ -132,12 +132,6 @@ describe('opening the page', () => {
     expect(body).not.toMatch(/<script|<img|<link|style="| on\w+=/);
     expect(body).toContain('<html lang="en">');
   });
-
-  it('shows an excerpt if the product does not return the content', async () => {
-    const { open } = await givenPage(forBoth(), { content: undefined });
-
-    expect((await open()).body).toContain('The whole content cannot be shown at the moment.');
-  });
 });
 
 describe('submitting a decision', () => {
@@ -423,8 +417,10 @@ describe('the decision page', () => {
       mayOpen: async () => true,
       key: async () => KEY,
       approvals: { noteRefused: async () => {}, load: broken },
-      upkeep: { handle: broken },
-      contentOf: broken,
+      upkeep: { handle: broken, refresh: broken },
+      subjects: { read: broken },
+      reading: { read: broken },
+      shown: { remember: broken, wasShown: broken },
       names: broken,
       siteTitle: broken,
       commentsOf: broken,
@@ -455,8 +451,7 @@ describe('the decision page', () => {
         ...forBoth({ name: `n${text}`, vote: vote({ options: [{ name: `o${text}`, rejects: false }] }) }),
         name: `d${text}`,
       };
-      const content = { title: `c${text}`, paragraphs: [`p${text}`] };
-      const { post } = await givenPage(definition, { title: `t${text}`, content });
+      const { post } = await givenPage(definition, { title: `t${text}`, text: `p${text}` });
       return (await post({ decision: 'vote', comment: `x${text}`, option: '9' })).body;
     };
     const expected = tagsOf(await rendered(''));

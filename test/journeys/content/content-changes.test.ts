@@ -165,6 +165,7 @@ describe('an external approver', () => {
     await story.editItem('SHOP-1', ADA, { [AMOUNT]: null });
     await story.define('Order', [step([], { asks })], { terms: { changes: { parts: ['description', AMOUNT] } } });
     await story.start('Order');
+    await pageFor(story);
 
     await story.editItem('SHOP-1', ADA, { [AMOUNT]: 50_000 });
 

@@ -24,14 +24,15 @@ export function castDecision(
   const options = kind === 'vote' ? command.options : undefined;
 
   const isDelegate = approver.id !== by;
-  const { digest: basis, version } = currentContent(approval);
+  const { digest: basis, version } = command.served ?? currentContent(approval);
   const decision: Decision = {
     kind,
     at,
     via,
     sequence,
     commented: comment !== undefined,
-    basis,
+    // An ignored edit must not make this look like a decision on other content.
+    basis: currentContent(approval).digest,
     version,
     by: isDelegate ? by : undefined,
     options,

@@ -120,8 +120,6 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
       ...(isOutside ? restartNotes(approval) : []),
       ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
       ...(card.isOwnRequest ? [['This is your own request.']] : []),
-      // External approvers get no quotes, so a note names the parts that changed.
-      ...(isOutside && change?.changes.length ? [phrase`The ${changedParts(change.changes)} changed.`] : []),
       ...closureNotes(approval),
     ],
     review: toReview(card),

@@ -220,16 +220,22 @@ export function createRowDelivery({
   ): Promise<Notification | undefined> {
     let { unanswered } = row;
     for (let attempts = row.attempts; ; attempts += 1) {
+      const followUps: (() => Promise<void>)[] = [];
       const { context, stamp } = recordTranscript({
         row: { ...row, attempts },
         snapshot,
         people,
         wording: reader.wording,
         timeZone: reader.timeZone,
+        afterArrival: (work) => followUps.push(work),
       });
       const tried = await causedBy(latestCorrelation(row), () => tryDelivering(context));
       const repeats = attempts - row.attempts;
-      if (tried.type !== 'failed') return finish(row, snapshot, tried, { repeats, stamp });
+      if (tried.type !== 'failed') {
+        const finished = await finish(row, snapshot, tried, { repeats, stamp });
+        await Promise.all(followUps.map((work) => work()));
+        return finished;
+      }
       const { verdict, at, storedAccess, waitsFor, explanation } = tried;
       unanswered ??= tried.unanswered;
       if (verdict.type === 'again') continue;

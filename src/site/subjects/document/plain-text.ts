@@ -18,9 +18,10 @@ const markerOf = ({ marker, level = 1 }: Block): string =>
   marker ? `${'– '.repeat(level - 1)}${marker.replace('•', '–')} ` : '';
 
 /** The whole content, with a line for each block, and the target after each link. */
-export function plainTextOf(tree: Tree): string {
-  const hasMarkers = isRichText(tree);
-  const lines = Array.from(blocksOf(tree, withNames), (block) => {
+export const plainTextOf = (tree: Tree): string => plainTextOfBlocks(blocksOf(tree, withNames), isRichText(tree));
+
+export function plainTextOfBlocks(blocks: Iterable<Block>, hasMarkers = true): string {
+  const lines = Array.from(blocks, (block) => {
     const texts = block.cells.map(({ runs }) => textOfRuns(withoutTypedTokens(runs.flatMap(withTarget))));
     return (hasMarkers ? markerOf(block) : '') + texts.join(CELL_GAP);
   });
