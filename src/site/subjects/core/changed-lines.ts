@@ -23,7 +23,8 @@ export function joinPieces(pieces: readonly Piece[]): readonly Piece[] {
     const start = last && last.mark === mark && last.href === href ? joined.pop()?.text : '';
     joined.push({ text: start + text, mark, href });
   }
-  return joined;
+  // An array that grew keeps spare room, which adds up over thousands of changes.
+  return joined.slice();
 }
 
 const withoutLinks = (pieces: readonly Piece[]): readonly Piece[] =>

@@ -15,7 +15,7 @@ import {
 import { editsIn, linesOf } from './lines';
 import { blockKey, cellKey, MAX_MATCHING_WORK, type Match, matchBlocks, type Pair } from './match';
 import { type Quote, quoteOf } from './quote';
-import { compareWords, marked, type Work } from './words';
+import { compareWords, MAX_WORK, marked, type Work } from './words';
 
 export type Comparison = {
   /** Every change in its whole paragraph or cell, in the order of the page, even if `isTooMuch`. */
@@ -61,8 +61,11 @@ const MAX_NAME_CHARS = 40;
 const placeOf = (...names: readonly (string | undefined)[]): string =>
   names.flatMap((name) => (name ? cutText(name, MAX_NAME_CHARS).replaceAll('\n', ' ') : [])).join(PLACE_GAP);
 
-const runsOf = ({ cells }: Block): readonly Run[] =>
-  cells.flatMap(({ runs }, index) => (index === 0 ? runs : [{ text: CELL_GAP }, ...runs]));
+function runsOf(block: Block): readonly Run[] {
+  const all = block.cells.flatMap(({ runs }, index) => (index === 0 ? runs : [{ text: CELL_GAP }, ...runs]));
+  // One run for a plain row saves much memory in a large table.
+  return all.some(({ is, href }) => is || href) ? all : [{ text: textOfBlock(block) }];
+}
 
 const shapeOf = ({ kind, level, box, marker }: Block): string =>
   [kind, kind !== 'row' && level, box, marker === '•'].join();
@@ -103,7 +106,8 @@ function editsOf(pair: Pair, work: Work): readonly Draft[] {
   const { old, now, isMoved } = pair;
   if (blockKey(old) === blockKey(now)) return [];
   const label = isMoved ? 'Moved here' : undefined;
-  const cells = matchCells(pair)?.flatMap(([was, is], index): readonly Draft[] => {
+  const matched = work.done < MAX_WORK ? matchCells(pair) : undefined;
+  const cells = matched?.flatMap(([was, is], index): readonly Draft[] => {
     if (cellKey(was) === cellKey(is)) return [];
     const pieces = compareWords(was?.runs ?? [], is?.runs ?? [], work);
     return [{ where: placeOfCell(now, is ?? was, index), label, pieces, row: pair }];

@@ -20,6 +20,8 @@ const MAX_CANDIDATES = 50;
 /** The other half is kept for the words. */
 export const MAX_MATCHING_WORK = MAX_WORK / 2;
 const MIN_LIKENESS = { edited: 0.45, moved: 0.7 };
+/** Among blocks that resemble each other, the one in the same place is the likeliest source. */
+const IN_PLACE_FACTOR = 1.15;
 
 export const cellKey = (cell: Cell | undefined): string =>
   cell?.runs.map(({ text, href, ref }) => (href || ref ? `\0${text}\0${href}\0${ref}\0` : text)).join('') ?? '';
@@ -150,8 +152,9 @@ function similarPairs({ removed, added }: Blocks, minLikeness: number, work: Wor
   const candidates = added.flatMap((now, index) => {
     const from = Math.max(0, Math.min(index - MAX_CANDIDATES / 2, removed.length - MAX_CANDIDATES));
     const near = work.done < MAX_MATCHING_WORK ? removed.slice(from, from + MAX_CANDIDATES) : [];
+    const inPlace = removed.length === added.length ? removed[index] : undefined;
     return near
-      .map((old) => ({ old, now, likeness: likenessOf(old, now) }))
+      .map((old) => ({ old, now, likeness: likenessOf(old, now) * (old === inPlace ? IN_PLACE_FACTOR : 1) }))
       .filter((each) => each.likeness >= minLikeness);
   });
   return candidates.sort((one, other) => other.likeness - one.likeness);
@@ -160,6 +163,12 @@ function similarPairs({ removed, added }: Blocks, minLikeness: number, work: Wor
 /** Only the start of each word counts, so that another ending still matches. Any two numbers are half alike. */
 function stemsOf(text: string, work: Work): ReadonlySet<string> {
   const words = affordsSplitting(work, text.length) ? splitWords(text.toLowerCase()).filter(isWord) : [];
-  const stems = new Set(words.map((word) => word.slice(0, 5)));
+  const counts = new Map<string, number>();
+  const stems = new Set<string>();
+  for (const stem of words.map((word) => word.slice(0, 5))) {
+    const count = counts.get(stem) ?? 0;
+    counts.set(stem, count + 1);
+    stems.add(count === 0 ? stem : `${stem} ${count}`);
+  }
   return words.length < 4 && /\d/.test(words.join()) ? stems.add('#') : stems;
 }

@@ -1,4 +1,4 @@
-import { diffArrays } from 'diff';
+import { type ChangeObject, diffArrays } from 'diff';
 import { type Piece, type Run, textOfRuns } from '../core/document';
 import { withoutTypedTokens } from './runs';
 
@@ -8,6 +8,8 @@ export type Work = { done: number };
 /** After this much, the remaining blocks show whole, as removed and added. */
 export const MAX_WORK = 2_000_000;
 const WORK_PER_SPLIT_CHAR = 4;
+/** Stands for the memory that each passage takes, however short it is. */
+const WORK_PER_PASSAGE = 400;
 const MAX_WORD_EDITS = 300;
 
 export function affordsSplitting(work: Work, chars: number): boolean {
@@ -17,11 +19,22 @@ export function affordsSplitting(work: Work, chars: number): boolean {
 
 const segmenter = new Intl.Segmenter('en', { granularity: 'word' });
 
-/** The segmenter is the slowest part, so it gets only short pieces, and no plain words. */
+const SEGMENTED_CHARS = 200;
+
+/** The segmenter is the slowest part, so it gets no plain words. */
 export const splitWords = (text: string): readonly string[] =>
-  (text.match(/\s+|[。、]|[^\s。、]{1,200}/gu) ?? []).flatMap((each) =>
-    /^(?:\s+|\w+)$/.test(each) ? each : Array.from(segmenter.segment(each), ({ segment }) => segment),
-  );
+  (text.match(/\s+|\S+/g) ?? []).flatMap((each) => (/^(?:\s+|\w+)$/.test(each) ? each : [...segmentsOf(each)]));
+
+/** A long text is slow to segment at once. The last words of each piece may be cut, so they also start the next one. */
+function* segmentsOf(text: string): Generator<string> {
+  for (let start = 0; start < text.length; ) {
+    const piece = text.slice(start, start + SEGMENTED_CHARS).replace(/(?<=.)[\ud800-\udbff]$/, '');
+    const all = Array.from(segmenter.segment(piece), ({ segment }) => segment);
+    const words = start + piece.length === text.length ? all : all.slice(0, Math.max(1, all.length - 3));
+    start += words.join('').length;
+    yield* words;
+  }
+}
 
 export const isWord = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
 
@@ -41,11 +54,13 @@ const isBridge = (text: string): boolean => text.length < 6 && /^[^\p{L}\p{N}]*[
 
 /** The new text with its edits marked, in a piece for each word. */
 export function compareWords(before: readonly Run[], after: readonly Run[], work: Work): readonly Piece[] {
+  work.done += WORK_PER_PASSAGE;
   const comparator = (one: Run, other: Run) => ++work.done < MAX_WORK && isSame(one, other);
   const parts =
     affordsSplitting(work, textOfRuns(before).length + textOfRuns(after).length) &&
     diffArrays(tokensOf(before), tokensOf(after), { comparator, maxEditLength: MAX_WORD_EDITS });
   if (!parts) return describeEdit(before, after);
+  alignWithSentences(parts);
   const [old, now]: [Run[][], Run[][]] = [[], []];
   const takeEdit = () => describeEdit(old.splice(0).flat(), now.splice(0).flat());
   const pieces = parts.flatMap(({ value, added, removed }, index) => {
@@ -56,6 +71,20 @@ export function compareWords(before: readonly Run[], after: readonly Run[], work
     return [];
   });
   return [...pieces, ...takeEdit()];
+}
+
+/** Where two sentences start alike, turns "Every [bill counts. Every ]trip" into "[Every bill counts. ]Every trip". */
+function alignWithSentences(parts: readonly ChangeObject<Run[]>[]): void {
+  const kept = parts.map(({ value, added, removed }) => (added || removed ? undefined : value));
+  for (const [index, edit] of parts.entries()) {
+    const [before, after, words] = [kept[index - 1], kept[index + 1], edit.value];
+    const end = words.findLastIndex((each, n) => isSpace(each) && /^[.!?]$/.test(words[n - 1]?.text ?? '')) + 1;
+    const start = words.slice(end);
+    if (!before || !after || end === 0 || JSON.stringify(before.slice(-start.length)) !== JSON.stringify(start))
+      continue;
+    edit.value = [...before.splice(-start.length), ...words.slice(0, end)];
+    after.unshift(...start);
+  }
 }
 
 export const VISIBLE_SPACE = '␣';

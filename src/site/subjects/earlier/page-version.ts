@@ -5,7 +5,7 @@ import { pageContent } from '../content/page-content';
 import type { ContentPolicy, Fingerprint, SubjectContent, SubjectState } from '../core/model';
 
 /** Two versions of a larger page don't fit into a function's memory. */
-const MAX_COMPARED_KB = 500;
+export const MAX_COMPARED_KB = 500;
 
 const isTooLarge = (body: unknown): boolean =>
   typeof body !== 'string' || Buffer.byteLength(body) > MAX_COMPARED_KB * 1_000;

@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+import { shortLine, topLines } from '../../../../src/site/subjects/core/changed-lines';
+import { withoutNames } from '../../../../src/site/subjects/core/person-token';
+import { compared, macro, mention, messageOf, p, table } from './given-document';
+
+const EDIT = '[removed: 150] → [added: 450]';
+const edited = (page: string) => compared(page.replaceAll('#', '150'), page.replaceAll('#', '450'));
+const many = (count: number, text: (n: number) => string) => Array.from({ length: count }, (_, n) => text(n));
+
+describe('a message', () => {
+  it.each([
+    [`Hotels: …a room of up to ${EDIT} euros.`, '<h2>Hotels</h2><p>You may book a room of up to # euros.</p>'],
+    [`Rates › Japan › Meals: ${EDIT}`, `<h2>Rates</h2>${table('Country,Meals', 'Japan,#')}`],
+    [`上限は${EDIT}円です。`, p('上限は#円です。')],
+    [`desk (link: ${EDIT})`, '<a href="#">desk</a>'],
+    ['[Table of contents] [added: (changed)]', macro('toc', '#')],
+    [`${EDIT}\n${EDIT}`, p('#', '#')],
+  ])('shows an edit as %j', (expected, page) => {
+    expect(messageOf(edited(page))).toBe(expected);
+  });
+
+  it.each([
+    ['Removed: b / c\nAdded: e', p('a', 'b', 'c', 'd'), p('a', 'd', 'e')],
+    ['[removed: Every bill counts.] Every trip ends.', 'Every bill counts. Every trip ends.', 'Every trip ends.'],
+    ['Moved here: a', p('a', 'b', 'c'), p('b', 'c', 'a')],
+    ['Formatting changed: a', p('a'), '<h1>a</h1>'],
+    [
+      'Japan › Taxi: [added: 9]\nTo · [added: Taxi ·] Meals',
+      table('To,Meals', 'Japan,5'),
+      table('To,Taxi,Meals', 'Japan,9,5'),
+    ],
+    ['The layout or formatting changed, but no words.', p('a'), p('<u>a</u>')],
+    [`${EDIT}\nThe layout or formatting also changed.`, p('a', '150'), p('<u>a</u>', '450')],
+    [EDIT, p('<u>150</u>'), p('<u>450</u>')],
+  ])('shows other changes as %j', (expected, before, after) => {
+    expect(messageOf(compared(before, after))).toBe(expected);
+  });
+
+  it('splits no number in a long text without spaces', () => {
+    expect(messageOf(edited(`${'上限'.repeat(99)}は#円`))).toContain(EDIT);
+  });
+
+  it('matches attachments only by name', () => {
+    const file = (id: number, filename: string) => ({ id, filename, self: 'url' });
+    const before = [file(1, 'quote.pdf'), file(2, 'plan.png'), file(3, 'offer a.pdf')];
+    const after = [file(2, 'plan.png'), file(4, 'offer b.pdf'), file(5, 'quote.pdf')];
+
+    expect(messageOf(compared(before, after, 'Files'))).toBe(
+      'Files · Removed: offer a.pdf\nFiles · Added: offer b.pdf\nFiles: quote.pdf [added: (replaced)]',
+    );
+  });
+
+  it('keeps a line for a removal among many numbers', () => {
+    const lines = [4, 1, 0, 0, 0, 0, 0].map((rank) => ({ rank, where: '', pieces: [] }));
+
+    expect(topLines(lines).map((line) => lines.indexOf(line))).toEqual([2, 3, 4, 5, 1]);
+  });
+
+  it.each(['word ', 'x', '😀', mention('a'.repeat(60))])('cuts %j, but not the change', (filler) => {
+    const long = filler.repeat(150);
+    const comparison = edited(`<h1>${long}</h1><p>${long} <a href="${'a/'.repeat(300)}#">desk</a> ${long}</p>`);
+
+    expect(messageOf(comparison)).toMatch(/150\] → .*450\]/);
+    expect(withoutNames(messageOf(comparison))).not.toMatch(/~|a\]|\p{Surrogate}/u);
+    expect(JSON.stringify(comparison.lines.map(shortLine)).length).toBeLessThan(500);
+  });
+});
+
+it.each([
+  ['rewritten', many(9, (n) => `old${n}`), many(9, (n) => `some other words ${n}`)],
+  ['reversed', many(900, (n) => `rule${n}`), many(900, (n) => `rule${899 - n}`)],
+])('finds too much in a %s page, but has all its passages', (_, before, after) => {
+  const { isTooMuch, passages } = compared(p(...before), p(...after));
+
+  expect(isTooMuch).toBe(true);
+  expect(passages.at(-1)?.pieces).toMatchObject([{ text: after.join('\n') }]);
+});
+
+describe('a quote', () => {
+  it.each([
+    ['Pay 5.', 'Pay 9.', undefined, 'Pay 5.', 'Pay 9.'],
+    ['', 'Pay 9.', undefined, '', 'Pay 9.'],
+    ['Pay 5 now.', 'Pay 9 now.', 'passage', 'Hi. Pay 5 now. Bye.', 'Hi. Pay 9 now. Bye.'],
+    ['Pay 5.', 'Pay 9.', 'passages', p('Helo there', 'Pay 5.'), p('Hello there', 'Pay 9.')],
+    ['', 'Pay now.', 'passage', 'Hi. Bye.', 'Hi. Pay now. Bye.'],
+    ['Pay now.', '', 'passage', 'Hi. Pay now.', 'Hi.'],
+    ['Japan · 5 · 1', 'Japan · 9 · 2', 'passage', table('A,B,C', 'Japan,5,1'), table('A,B,C', 'Japan,9,2')],
+    ['Pay', 'Pay', 'structure', 'Pay', '<h1>Pay</h1>'],
+  ])('goes from %j to %j, with the extent %s', (before, after, extent, old, now) => {
+    expect(compared(old, now).quote).toEqual({ before, after, extent });
+  });
+
+  it('is cut around the change', () => {
+    const { quote } = edited(`${'word '.repeat(99)}# ${'word '.repeat(99)}`);
+
+    expect(quote?.after).toMatch(/^(?=.{0,200}$)…word .* 450 .* word…$/);
+  });
+});

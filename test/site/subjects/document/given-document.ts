@@ -1,0 +1,29 @@
+import { plainPassage, shortLine, topLines } from '../../../../src/site/subjects/core/changed-lines';
+import type { Document } from '../../../../src/site/subjects/core/document';
+import { type Comparison, compare } from '../../../../src/site/subjects/document/compare';
+import { documentOf } from '../../../../src/site/subjects/document/document';
+import { shownTreeOf } from '../../../../src/site/subjects/earlier/copies';
+import { fieldWith, pageWith } from '../content/given-content';
+
+/** A string is a page, and anything else the value of a field. */
+export const read = (value: unknown): Document =>
+  documentOf(typeof value === 'string' ? shownTreeOf(pageWith(value), 'body') : shownTreeOf(fieldWith(value), 'field'));
+
+export const compared = (before: unknown, after: unknown, field?: string): Comparison =>
+  compare(read(before), read(after), field);
+
+export const messageOf = ({ lines }: Comparison): string => topLines(lines).map(shortLine).map(plainPassage).join('\n');
+
+export const tags = (name: string, ...contents: readonly string[]): string =>
+  contents.map((each) => `<${name}>${each}</${name}>`).join('');
+
+export const p = (...texts: readonly string[]): string => tags('p', ...texts);
+
+/** Commas separate the cells. */
+export const table = (header: string, ...rows: readonly string[]): string =>
+  tags('table', tags('tr', tags('th', ...header.split(',')), ...rows.map((row) => tags('td', ...row.split(',')))));
+
+export const macro = (name: string, setting = '', body = ''): string =>
+  `<ac:structured-macro ac:name="${name}"><ac:parameter ac:name="x">${setting}</ac:parameter>${body}</ac:structured-macro>`;
+
+export const mention = (id: string): string => `<ac:link><ri:user ri:account-id="${id}" /></ac:link>`;
