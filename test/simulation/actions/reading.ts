@@ -3,7 +3,7 @@ import { actionsOf, choicesOf } from '../../support/slack-reading';
 import { slackOf } from '../cast';
 import { catchUp } from '../catch-up';
 import { clickInDialog, makeClick, send } from '../clicking';
-import type { Day } from '../day-log';
+import { type Day, latestPolls } from '../day-log';
 import { editText, here } from '../happening';
 import { messagesIn, type SeenMessage } from '../slack-message';
 import type { Action } from './action';
@@ -12,11 +12,13 @@ const readable = ({ stage }: Day) => messagesIn(stage.sandbox).filter(({ buttons
 
 /** Reads the changes and the text in the dialog, and decides there. Now and then, someone edits meanwhile. */
 export const readAndDecide: Action = {
-  weight: 4,
-  isPossible: (day) => readable(day).length > 0,
+  weight: 3,
+  isPossible: (day) => latestPolls(day).some(({ poll }) => poll.state === 'pending'),
   async run(day) {
     const { stage } = day;
     const { random } = stage;
+    if (readable(day).length === 0) await catchUp(day);
+    if (readable(day).length === 0) return;
     const on = random.pick(readable(day));
     const screens = await read(day, on);
     const view = screens.at(-1);

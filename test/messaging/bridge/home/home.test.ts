@@ -69,7 +69,8 @@ describe('App Home', () => {
     const view = renderHome(content({ waiting: [item(), item(approvalOf({ subject: page() }))] }));
 
     expect(textsOf(view)).toEqual(expect.arrayContaining(['OPS-1 · Open the new bridge', 'Travel policy']));
-    expect(actionsIn(view).slice(0, 6)).toEqual([
+    expect(actionsIn(view).slice(0, 7)).toEqual([
+      'read',
       'approve',
       'request-changes-form',
       'reject',
