@@ -6,6 +6,8 @@ import { accepted, openStory, PEOPLE, type PersonName, RELEASES, SHOP_1, step, T
 const ADA = PEOPLE.ada.accountId;
 const FINISH = '21';
 
+const textOf = (view: Parameters<typeof wordsOf>[0]): string => wordsOf(view).replace(/<https:[^|]+\|([^>]+)>/g, '$1');
+
 /** Ben and Cleo are asked about SHOP-1, which has these files. */
 async function ask(names: readonly string[], changes: object = {}, more: object = {}) {
   const story = await openStory();
@@ -18,7 +20,7 @@ async function ask(names: readonly string[], changes: object = {}, more: object 
     await sandbox.drain();
   }
   await edit(...names.map((name) => `+${name}`));
-  const terms = { changes: { onChange: 'ask-again', files: true, ...changes } };
+  const terms = { undoMinutes: 5, changes: { onChange: 'ask-again', files: true, ...changes } };
   const definitionId = await story.define('Order', [step(['ben', 'cleo'], more)], { terms });
   const gate = { module: 'approval-gate', configuration: { definitionId } };
   sandbox.jira.setValidators({ project: 'SHOP', transition: FINISH }, [gate]);
@@ -26,7 +28,7 @@ async function ask(names: readonly string[], changes: object = {}, more: object 
   return {
     ...story,
     edit,
-    request: (to: PersonName = 'cleo') => wordsOf(story.requests(to).at(-1) ?? { blocks: [] }),
+    request: (to: PersonName = 'cleo') => textOf(story.requests(to).at(-1) ?? { blocks: [] }),
     changes: () => story.audited().filter((each) => JSON.stringify(each).includes('"content.changed"')).length,
     loseEvents: () =>
       sandbox.faults.add(
@@ -77,7 +79,7 @@ describe('the watched files', () => {
     await story.press('cleo', 'approve');
     await story.settle(6);
     await story.edit('-invoice.pdf');
-    expect(await story.move('SHOP-1', ADA, FINISH)).toBeUndefined();
+    expect(await story.move('SHOP-1', ADA, FINISH)).toBe('Done');
   });
 
   it.each([
@@ -176,7 +178,7 @@ describe('a request', () => {
     const url = `${story.sandbox.world.site.url}${story.sandbox.jira.workItem('SHOP-1')?.attachments[0]?.path}`;
     expect(story.messages('cleo')).toHaveLength(1);
     for (const view of [story.message('cleo'), await story.openHome('cleo')]) {
-      expect(wordsOf(view)).toContain('Attachments: quote.pdf, plan.png');
+      expect(textOf(view)).toContain('Attachments: quote.pdf, plan.png');
       expect(JSON.stringify(view)).toContain(url);
     }
     expect((await story.inbox('cleo'))[0]?.attachments?.links[0]).toEqual({ name: 'quote.pdf', url });
@@ -288,5 +290,5 @@ it('names a later file in the panel, and leaves the gate open', async () => {
     label: 'Added after the approval',
     links: [{ name: 'invoice.pdf' }],
   });
-  expect(await story.move('SHOP-1', ADA, FINISH)).toBeUndefined();
+  expect(await story.move('SHOP-1', ADA, FINISH)).toBe('Done');
 });

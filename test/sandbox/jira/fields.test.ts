@@ -175,6 +175,7 @@ it('lists every field with the id that edits use', async () => {
     'statuscategorychangedate',
     'created',
     'updated',
+    'attachment',
   ]);
   expect(meta.labels.operations).toEqual(['set', 'add', 'remove']);
   expect(meta.customfield_10104.allowedValues).toMatchObject([{ value: 'Engineering' }, {}, {}]);
