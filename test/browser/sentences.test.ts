@@ -104,7 +104,7 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
 
   await page.getByText('Then ask Cleo Dale and Dev Ellis. One of them must approve.').waitFor();
   await page
-    .getByText('Requests show Amount. If Summary, Description, Approvers, or Amount changes, ask again.')
+    .getByText('Requests show Amount. If Summary, Description, Approvers, Amount, or Attachments changes, ask again.')
     .waitFor();
   expect(await wordsOn(page)).toBeLessThanOrEqual(200);
   expect(await countOn(page, FIELDS)).toBeLessThanOrEqual(30);

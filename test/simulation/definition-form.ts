@@ -16,7 +16,12 @@ export function toForm(plan: Plan): Record<string, unknown> {
     terms: {
       undoMinutes,
       details: terms.details,
-      changes: { onChange, ignoreMinorEdits, parts: terms.watchesAmount ? ['summary', AMOUNT.id] : [] },
+      changes: {
+        onChange,
+        ignoreMinorEdits,
+        files: terms.watchesAmount,
+        parts: terms.watchesAmount ? ['summary', AMOUNT.id] : [],
+      },
       ...(validity === undefined ? {} : { validity }),
       ...(delivery === undefined ? {} : { delivery }),
       ...(officeHours ? { calendar: { timeZone: 'Etc/UTC', hours: OFFICE, holidays: [] } } : {}),

@@ -1,7 +1,7 @@
 import type { Action } from './actions/action';
 import { closeOrReopen } from './actions/facts';
 import { start } from './actions/panel';
-import { remove } from './actions/products';
+import { attachOrDetach, remove } from './actions/products';
 import { readAndDecide } from './actions/reading';
 import { changeDirectRequest } from './actions/requests';
 import { runRule } from './actions/scripts';
@@ -11,6 +11,7 @@ import { answerConsent, beginConsent } from './actions/slack-app';
 const RARE_ACTIONS: Readonly<Record<string, readonly Action[]>> = {
   'start by an automation rule': [runRule],
   'decision in the dialog': [start, readAndDecide],
+  'new list of attachments': [start, attachOrDetach],
   'deleted subject': [start, remove],
   'workspace connected by consent': [beginConsent, answerConsent],
   'due date that the requester moved': [start, changeDirectRequest],

@@ -47,6 +47,7 @@ const APPROVAL_KINDS: readonly Kind[] = [
   ['refused automation rule', 10, ({ day }) => day.calls.filter(isRefusedRule).length],
   ['start by a label', 8, ({ cases }) => cases.filter((each) => isAutomatic(each) && !isRepeated(each)).length],
   ['changed content', 15, (evidence) => eventsOf(evidence, 'content.changed').length],
+  ['new list of attachments', 4, (evidence) => eventsOf(evidence, 'attachments.listed').length],
   ['deleted subject', 2, ({ cases }) => cases.filter(isGone).length],
   ['approval that waits for access', 6, (evidence) => eventsOf(evidence, 'subject.unreadable').length],
   ['approval that goes on after it', 1, (evidence) => eventsOf(evidence, 'subject.readable').length],

@@ -1,7 +1,5 @@
-import type { KnownBlock } from '@slack/types';
 import { filesEnding, type ShownFiles } from '../../base/shared/shown-files';
 import type { Line } from './fill';
-import { richTextOf } from './rich-text';
 
 export const MAX_FILES_CHARS = 600;
 
@@ -14,6 +12,3 @@ export function fileLines(files: ShownFiles | undefined): readonly Line[] {
   ]);
   return [[{ part: `${files.label}:`, styles: ['bold'] }, ...links, { part: filesEnding(files) }]];
 }
-
-export const fileBlocks = (files: ShownFiles | undefined): KnownBlock[] =>
-  files ? [{ type: 'rich_text', elements: richTextOf(fileLines(files), new Map(), MAX_FILES_CHARS) }] : [];

@@ -71,6 +71,34 @@ describe('the watched files', () => {
     expect(await story.move('SHOP-1', ADA, FINISH)).toContain('is outdated');
   });
 
+  it('include a file that follows an automatic start, once it is approved in the dialog', async () => {
+    const story = await ask([]);
+    await story.cancel('ada');
+    const startWhen = { op: 'is', fact: 'label', values: ['order'] };
+    await story.define('Automatic', [step(['ben'])], {
+      startWhen,
+      terms: { changes: { onChange: 'mark', files: true } },
+    });
+    await story.settle(1);
+    await story.sandbox.jira.edit('SHOP-1', { fields: { labels: ['order'] } }, ADA);
+    await story.settle(1);
+    await story.edit('+quote.pdf');
+    await story.press('ben', 'read');
+    expect(textOf(story.modal('ben'))).toContain('Attachments: quote.pdf');
+    await story.sandbox.slack.click({ viewId: story.modal('ben').id, user: PEOPLE.ben.slack, actionId: 'approve' });
+    await story.settle(1);
+    expect([story.changes(), (await story.approval()).state]).toEqual([0, 'approved']);
+    await story.edit('+quote.pdf');
+    expect(story.changes()).toBe(1);
+  });
+
+  it.each(['+quote.pdf', '-quote.pdf'])('notice %s from the event of the file alone', async (edit) => {
+    const story = await ask(['quote.pdf']);
+    story.sandbox.faults.add([{ at: 'event:avi:jira:updated:issue', kind: 'lost' }]);
+    await story.edit(edit);
+    expect(story.changes()).toBe(1);
+  });
+
   it('leave out a file that the approved request did not list', async () => {
     const story = await ask(['quote.pdf']);
     await story.press('ben', 'approve');

@@ -41,6 +41,21 @@ export const changeField: Action = {
   },
 };
 
+/** Never a change: where a plan watches files, each upload has a new name and none is deleted. */
+export const attachOrDetach: Action = {
+  weight: 1.5,
+  isPossible: (day) => here(day, ITEMS).length > 0,
+  async run(day) {
+    const { sandbox, plans, random } = day.stage;
+    const { id, key } = likelyOf(day, ITEMS);
+    const files = sandbox.jira.workItem(id)?.attachments ?? [];
+    const isWatched = plans.some(({ place, direct, terms }) => place.id === id && (direct || terms.watchesAmount));
+    const action = !isWatched && files.length > 0 && random.chance(0.5) ? 'detach' : 'attach';
+    const name = action === 'detach' ? random.pick(files).name : `scan-${files.length}.pdf`;
+    await happens(day, `ada ${action}es ${name} on ${key}`, () => sandbox.jira[action](id, name, accountOf('ada')));
+  },
+};
+
 export const label: Action = {
   weight: 2.5,
   isPossible: (day) => day.stage.plans.some((plan) => plan.label !== undefined) && here(day, PLACES).length > 0,
