@@ -1,6 +1,7 @@
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
+import { shortDigest } from '../../base/shared/seen-files';
 import { companyFromUrl } from '../../messaging/templates/company';
 import { mailTime } from '../../messaging/templates/mail';
 import type { SubjectName, SubjectState } from '../../site/subjects/core/model';
@@ -84,7 +85,7 @@ function dueText(approval: Approval, step: OpenLinkState['step']): string {
 const subjectName = ({ key, title }: SubjectName): string => `${key} ${title}`.trim();
 
 const versionText = (version: number | undefined, digest: string): string =>
-  version === undefined ? `${digest.slice(0, 8)} (this code changes with the content)` : String(version);
+  version === undefined ? `${shortDigest(digest, 8)} (this code changes with the content)` : String(version);
 
 function facts({ approval }: ExternalPageContext, step: Step, version: string | undefined): Html {
   const { definition, steps } = approval;

@@ -7,3 +7,7 @@ export function splitSeen(seen = ''): { readonly content: string; readonly files
   const [content = '', files = ''] = seen.split(FILES);
   return { content, files };
 }
+
+/** The start of a digest, and its suffix for a work item's files. */
+export const shortDigest = (digest: string, chars: number): string =>
+  digest.replace(/^[^~]+/, (text) => text.slice(0, chars));

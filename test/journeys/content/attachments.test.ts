@@ -41,7 +41,7 @@ async function ask(names: readonly string[], changes: object = {}, more: object 
     async approveAll() {
       await story.press('ben', 'approve');
       await story.press('cleo', 'approve');
-      await story.settle(6);
+      await story.settle(11);
     },
   };
 }
@@ -105,7 +105,7 @@ describe('the watched files', () => {
     story.loseEvents();
     await story.edit('+invoice.pdf');
     await story.press('cleo', 'approve');
-    await story.settle(6);
+    await story.settle(11);
     await story.edit('-invoice.pdf');
     expect(await story.move('SHOP-1', ADA, FINISH)).toBe('Done');
   });
@@ -135,7 +135,7 @@ describe('the watched files', () => {
     const story = await ask([], {}, { allow: { requestChanges: true } });
     await story.edit('+plan.png');
     await story.sandbox.jira.edit('SHOP-1', { fields: { summary: 'Printers' } }, ADA);
-    await story.settle(6);
+    await story.settle(11);
     await story.edit('-plan.png');
     expect(story.changes()).toBe(2);
 
@@ -302,7 +302,7 @@ describe('a request', () => {
       await desk.edit({ description: null });
       await desk.visit();
       desk.sandbox.jira.attach(desk.id, 'salaries.pdf', ADA);
-      await desk.story.settle(6);
+      await desk.story.settle(11);
       expect(wordsOf(desk.message())).toContain('Attachments: 3');
       expect((await desk.visit()).html).toMatch(/files? changed.*Attachments: 3/s);
       expect(await desk.everything()).not.toMatch(/salaries|secure\/attachment/);

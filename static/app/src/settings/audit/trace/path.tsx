@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import type { AuditLine, NotificationRow } from '../../../../../../src/app/contract';
+import { shortDigest } from '../../../../../../src/base/shared/seen-files';
 import { ApprovedValues } from '../../../approval/approved-values';
 import { peopleIn, textOf } from '../../../approval/history-text';
 import { to } from '../../../frame/destinations';
@@ -109,7 +110,7 @@ function factsOf(line: AuditLine, { nameOf }: PeopleNames, showsIds: boolean): r
 }
 
 const contentText = ({ version, fingerprint }: NonNullable<AuditLine['content']>): string =>
-  version === undefined ? texts.fingerprint(fingerprint.slice(0, 12)) : texts.pageVersion(version);
+  version === undefined ? texts.fingerprint(shortDigest(fingerprint, 12)) : texts.pageVersion(version);
 
 function Message({ row, people }: { row: NotificationRow; people: PeopleNames }): ReactElement {
   const [isOpen, setOpen] = useState(false);
