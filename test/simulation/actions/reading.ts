@@ -7,6 +7,7 @@ import { type Day, latestPolls } from '../day-log';
 import { editText, here } from '../happening';
 import { messagesIn, type SeenMessage } from '../slack-message';
 import type { Action } from './action';
+import { sendForm } from './slack';
 
 const readable = ({ stage }: Day) => messagesIn(stage.sandbox).filter(({ buttons }) => buttons.includes('read'));
 
@@ -34,6 +35,9 @@ export const readAndDecide: Action = {
     );
     if (place !== undefined && random.chance(0.3)) await editText(day, place);
     day.clicks.push(await send(stage, click));
+    if (!action.endsWith('-form')) return;
+    await catchUp(day);
+    if (sendForm.isPossible(day)) await sendForm.run(day);
   },
 };
 
