@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { type RichTextInline, richText } from '../../sandbox/slack/rich-text';
-import { unstyledText } from '../../src/messaging/blocks/passages';
 
 const text = z.looseObject({ text: z.string() });
 const button = z.looseObject({
@@ -48,9 +47,9 @@ export const choicesOf = (message: Message): string[] => actionsOf(message).filt
 function codeOf(element: RichTextInline): string {
   switch (element.type) {
     case 'text':
-      return unstyledText(element);
+      return element.text;
     case 'link':
-      return `<${element.url}|${unstyledText(element)}>`;
+      return `<${element.url}|${element.text}>`;
     case 'user':
       return `<@${element.user_id}>`;
     case 'usergroup':

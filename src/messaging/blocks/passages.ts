@@ -1,4 +1,4 @@
-import type { KnownBlock, RichTextLink, RichTextText } from '@slack/types';
+import type { RichTextLink, RichTextText } from '@slack/types';
 import type { AccountId } from '../../base/shared/brand';
 import { captionOf, isWebLink, type Passage, type Run } from '../../site/subjects/core/document';
 import { withNames } from '../../site/subjects/core/person-token';
@@ -7,14 +7,14 @@ import { stripInvisible } from './limits';
 /** Slack never parses rich text, so content can't mention anyone or imitate a mark. */
 
 /** Only a change turns the other style off, which tells it apart from a template's emphasis. */
-const STYLES = {
+export const MARK_STYLES = {
   removed: { strike: true, bold: false },
   added: { bold: true, strike: false },
   caption: { italic: true },
   heading: { bold: true },
 } as const;
 
-export type Span = Pick<Run, 'text' | 'href'> & { readonly mark?: keyof typeof STYLES };
+export type Span = Pick<Run, 'text' | 'href'> & { readonly mark?: keyof typeof MARK_STYLES };
 export type NameOf = (id: AccountId) => string;
 
 /** A rich text element in words, for places without styles. */
@@ -28,7 +28,7 @@ export function spanElements(spans: readonly Span[], nameOf: NameOf): (RichTextT
   const all: { text: string; url?: string; style?: RichTextText['style'] }[] = [];
   for (const { text: given, href = '', mark } of spans) {
     const text = stripInvisible(withNames(given, nameOf));
-    const [url, style, last] = [isWebLink(href) ? href : undefined, mark && STYLES[mark], all.at(-1)];
+    const [url, style, last] = [isWebLink(href) ? href : undefined, mark && MARK_STYLES[mark], all.at(-1)];
     if (last !== undefined && last.url === url && last.style === style) last.text += text;
     else if (text !== '') all.push({ text, url, style });
   }
@@ -41,10 +41,3 @@ export function passageSpans(passage: Passage): readonly Span[] {
   const caption = captionOf(passage);
   return caption === '' ? passage.pieces : [{ text: `${caption}\n`, mark: 'caption' }, ...passage.pieces];
 }
-
-/** A block for each passage, because Slack leaves no gap between the quotes of one block. */
-export const passageBlocks = (passages: readonly Passage[], nameOf: NameOf): KnownBlock[] =>
-  passages
-    .map((each) => spanElements(passageSpans(each), nameOf))
-    .filter((elements) => elements.length > 0)
-    .map((elements) => ({ type: 'rich_text', elements: [{ type: 'rich_text_quote', elements }] }));

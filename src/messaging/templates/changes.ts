@@ -51,7 +51,9 @@ export function changeLines(sections: readonly ChangeSection[], people: People, 
     const caption = captionOf(passage);
     return [
       ...(caption === '' ? [] : [toLine(caption, { block: 'quote', styles: ['italic'] })]),
-      passage.pieces.flatMap(({ text, mark }) => toLine(text, { block: 'quote', styles: mark && [STYLES[mark]] })),
+      passage.pieces.flatMap(({ text, mark }) =>
+        toLine(text, { block: 'quote', mark, styles: mark && [STYLES[mark]] }),
+      ),
       [],
     ];
   }

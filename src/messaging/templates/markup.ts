@@ -7,6 +7,8 @@ export type MarkupFormatting = {
   readonly url?: string;
   /** Slack shows this element instead of the text. */
   readonly slack?: SlackCode;
+  /** Set if the style stands for a change. */
+  readonly mark?: 'removed' | 'added';
   /** The same for all runs of a line. */
   readonly block?: 'quote' | 'code';
 };

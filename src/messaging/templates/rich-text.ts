@@ -3,6 +3,7 @@ import { isExternal } from '../../base/shared/brand';
 import type { People } from '../../site/people/core/model';
 import { dateElement } from '../blocks/elements';
 import { clip } from '../blocks/limits';
+import { MARK_STYLES } from '../blocks/passages';
 import { type Line, paragraphsOf, type TextSpan } from './fill';
 import { plainTime } from './language';
 import { formatPart, nameIn, plainFormat } from './phrase';
@@ -68,7 +69,8 @@ const styleKeyOf = (element: RichTextElement): string => JSON.stringify({ ...ele
 function elementOf(span: TextSpan, people: People): RichTextElement {
   const { part, styles = [], url } = span;
   if (span.slack !== undefined) return span.slack;
-  const style = styles.length === 0 ? undefined : Object.fromEntries(styles.map((each) => [each, true]));
+  const emphasis = styles.length === 0 ? undefined : Object.fromEntries(styles.map((each) => [each, true]));
+  const style = span.mark ? MARK_STYLES[span.mark] : emphasis;
   if (url !== undefined) return { type: 'link', url, text: wordsOf(span, people), style };
   return formatPart<RichTextElement>(part, {
     text: (text) => ({ type: 'text', text, style }),

@@ -19,7 +19,7 @@ import {
 const { ada, ben, cleo } = PEOPLE;
 const CHANGED = 'This page changed while you were reading.';
 const UNSAVED = `${CHANGED} Your decision wasn’t saved.`;
-const RAISED = 'up to [removed: 150] → [added: 450] euros';
+const RAISED = 'up to 150 → 450 euros';
 const LOST_EVENTS: Fault = { at: 'event:*', kind: 'lost', times: 99 };
 const CONFLUENCE_DOWN: Fault = { at: 'confluence:*', kind: 'server-error', times: 999 };
 const IN_CHANNEL = { delivery: { mode: 'channel', channel: { id: RELEASES, name: 'releases' } } };
@@ -202,6 +202,15 @@ describe('deciding', () => {
 
     expect(shown('cleo')).toContain('You decide for Ben Castle.');
     expect(await press('approve', 'cleo')).toMatch(/^You approved/);
+  });
+
+  it('doesn’t count a rejection that an edit interrupted as silence', async () => {
+    await reading({ more: { deadline: { dueInMinutes: 240, onExpiry: 'approve' } } });
+    await edit();
+    await press('reject-form');
+    await story.hours(8);
+
+    expect(await status()).not.toBe('approved');
   });
 
   it('decides again after an undo', async () => {
