@@ -17,7 +17,7 @@ export const approvalView = defineView<Approval>((approval, access) => ({
   addedFiles: undefined,
   edits: undefined,
   note: undefined,
-  restart: undefined,
+  restart: approval.restart && { by: approval.restart.by },
   cancellation: undefined,
   requestedTitle: undefined,
 }));

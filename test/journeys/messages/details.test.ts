@@ -94,7 +94,7 @@ describe('a second round', () => {
     return story;
   }
 
-  it('shows the change and the note to everyone, and the earlier comment only to its author', async () => {
+  it('shows the change, the earlier comment, and the note to everyone', async () => {
     const story = await returnedOrder();
 
     accepted(await story.act('ada', { type: 'resubmit', step: 0, comment: NOTE }));
@@ -105,7 +105,7 @@ describe('a second round', () => {
       expect(words).toContain('What changed\nAmount changed from 4,800 to 4,200.');
       expect(words).toContain('Amount: 4,200\n');
     }
-    expect([toBen, toCleo].map((words) => words.includes(ASKED))).toEqual([true, false]);
+    expect([toBen, toCleo].map((words) => words.includes(ASKED))).toEqual([true, true]);
     expect((await story.approval()).replies).toEqual([{ step: 0, by: ada.accountId, text: NOTE }]);
   });
 
