@@ -1,7 +1,7 @@
 import type { Click, SentClick } from './clicking';
 import type { MechanismLog } from './mechanism-log';
 import type { MessageLog } from './message-log';
-import type { LinkUse } from './outsiders';
+import type { LinkUse, ServedPage } from './outsiders';
 import type { OversightLog } from './oversight/log';
 import { type Asked, approvalsIn } from './panel';
 import type { Plan } from './plan';
@@ -41,6 +41,7 @@ export type Day = {
   readonly polls: Polls;
   readonly gates: GateTry[];
   readonly links: LinkUse[];
+  readonly pages: ServedPage[];
   readonly world: WorldLog;
   readonly routing: RoutingLog;
   readonly oversight: OversightLog;

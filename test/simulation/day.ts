@@ -112,6 +112,7 @@ export async function playDay(
     kept: [],
     forms: [],
     links: [],
+    pages: [],
     calls: [],
     connectionChanges: [],
     consents: [],

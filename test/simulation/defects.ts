@@ -103,6 +103,13 @@ export const delegatingTo =
     });
   };
 
+/** Fakes the store's responses so that every outside reader was shown every content. */
+export const shownEverything: Tamper = async (call) => {
+  const [key] = /shown:\w+/.exec(call.body) ?? [];
+  if (key === undefined || !call.where.endsWith('/batch/get')) return call.send();
+  return Response.json({ successfulKeys: [{ key, value: { v: 1, expiresAt: Date.UTC(2100, 0) } }], failedKeys: [] });
+};
+
 /** Replaces text in the request body of outgoing calls. */
 export const rewritten =
   (before: string, after: string): Tamper =>

@@ -1,8 +1,10 @@
 import { chooseOwn } from './actions/mechanism';
-import { answerOnPanel, askQuestion } from './actions/outsiders';
+import { answerOnPanel, askQuestion, readAfterEdits } from './actions/outsiders';
 import { start } from './actions/panel';
+import { edit } from './actions/products';
 import { replay } from './actions/replay';
-import { forgetting, pretended, tampered } from './defects';
+import { OUTSIDERS } from './cast';
+import { forgetting, pretended, shownEverything, tampered } from './defects';
 import { testDefects } from './guarding';
 
 testDefects([
@@ -42,6 +44,21 @@ testDefects([
     name: 'keeps notifications forever',
     sign: /of a closed record is still there/,
     change: { calls: forgetting('"days":30', '"days":300') },
+  },
+  {
+    name: 'shows removed text to every external approver',
+    often: [start, edit, readAfterEdits],
+    replan: (plan) => ({
+      ...plan,
+      terms: { ...plan.terms, onChange: 'tell' },
+      steps: plan.steps.map((step) => ({
+        ...step,
+        quorum: { type: 'all' },
+        asks: { type: 'external', people: OUTSIDERS },
+      })),
+    }),
+    sign: /and was never shown it/,
+    change: { calls: shownEverything },
   },
   {
     name: 'leaves the button on an answered question',

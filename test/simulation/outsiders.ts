@@ -8,6 +8,10 @@ export type SeenLink = { readonly who: string; readonly url: string; readonly ab
 type Input = { readonly decision?: string; readonly question?: string; readonly shown?: Version };
 export type LinkUse = { readonly link: SeenLink } & Input & Attempt<{ readonly status: number; readonly page: string }>;
 
+/** `html` is undefined if the request got no answer from Baton. */
+export type ServedPage = { readonly who: string; readonly from: number; readonly to: number; readonly html?: string };
+type Visiting = { readonly stage: Stage; readonly pages: ServedPage[] };
+
 /** The button in the message that tells the requester about a question. */
 export const ANSWER_BUTTON = 'answer-question';
 
@@ -18,31 +22,31 @@ export const linksIn = ({ sandbox }: Stage): readonly SeenLink[] =>
     return url === undefined || who === undefined ? [] : [{ who, url, about: subject }];
   });
 
-/** Opens the link without submitting, as a mail scanner does. A GET must change nothing. */
-export const look = (stage: Stage, link: SeenLink): Promise<LinkUse> => use(stage, link, { method: 'GET' }, {});
+/** Opens the link without submitting, as a mail scanner does. A GET must decide nothing. */
+export const look = (day: Visiting, link: SeenLink): Promise<LinkUse> => use(day, link, { method: 'GET' }, {});
 
 /** Opens the page and submits its form with one of the buttons, as a browser does. */
-export async function answer(stage: Stage, link: SeenLink, wish: { comment: string; option: number; button: number }) {
-  const page = await read(stage, link);
+export async function answer(day: Visiting, link: SeenLink, wish: { comment: string; option: number; button: number }) {
+  const page = await read(day, link);
   const buttons = [...page.matchAll(/name="decision" value="(?!ask")([a-z-]+)"/g)].flatMap(([, value]) => value ?? []);
   const decision = buttons[wish.button % Math.max(1, buttons.length)];
   if (decision === undefined) return undefined;
   const fields = { decision, comment: wish.comment };
   const form = toPost(page, page.includes('name="option"') ? { ...fields, option: String(wish.option) } : fields);
-  return use(stage, link, form, { decision, shown: { from: stage.now(), text: page } });
+  return use(day, link, form, { decision, shown: { from: day.stage.now(), text: page } });
 }
 
 /** Submits the form for questions, if the page has it. */
 export async function sendQuestion(
-  stage: Stage,
+  day: Visiting,
   link: SeenLink,
   { text: question, times }: { text: string; times: number },
 ): Promise<readonly LinkUse[]> {
-  const page = await read(stage, link);
+  const page = await read(day, link);
   if (!page.includes('name="question"')) return [];
   const sent: LinkUse[] = [];
   while (sent.length < times)
-    sent.push(await use(stage, link, toPost(page, { decision: 'ask', question }), { question }));
+    sent.push(await use(day, link, toPost(page, { decision: 'ask', question }), { question }));
   return sent;
 }
 
@@ -55,18 +59,23 @@ export function toPost(page: string, fields: Record<string, string>): PageReques
   return { method: 'POST', headers: { 'Content-Type': 'application/x-www-form-urlencoded' }, body: body.toString() };
 }
 
-const read = ({ scheduler, sandbox }: Stage, { url }: SeenLink): Promise<string> =>
-  scheduler.aside(async () => (await sandbox.webTrigger(url, { method: 'GET' })).text());
+async function load({ stage, pages }: Visiting, { who, url }: SeenLink, request: PageRequest) {
+  const from = stage.now();
+  const response = await stage.sandbox.webTrigger(url, request);
+  const page = await response.text();
+  pages.push({ who, from, to: stage.now(), html: page.includes('<main>') ? page : undefined });
+  return { status: response.status, page };
+}
 
-const use = (stage: Stage, link: SeenLink, request: PageRequest, input: Input): Promise<LinkUse> =>
-  stage.attempt(
+const read = (day: Visiting, link: SeenLink): Promise<string> =>
+  day.stage.scheduler.aside(async () => (await load(day, link, { method: 'GET' })).page);
+
+const use = (day: Visiting, link: SeenLink, request: PageRequest, input: Input): Promise<LinkUse> =>
+  day.stage.attempt(
     { link, ...input },
     `${link.who}: ${input.decision ?? input.question ?? 'opens the link'} (${link.about})`,
     {
-      async call() {
-        const response = await stage.sandbox.webTrigger(link.url, request);
-        return { status: response.status, page: await response.text() };
-      },
+      call: () => load(day, link, request),
       words: ({ status }) => String(status),
     },
   );

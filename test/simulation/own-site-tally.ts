@@ -16,6 +16,7 @@ export const DESK_KINDS = [
   ['decision of an outsider by link', 1],
   ['decision of a person who isn’t entitled', 1],
   ['click of an outsider on a stale message', 1],
+  ['removed text that an outsider had read', 1],
   ['undo by an outsider', 1],
   ['changed manager', 2],
   ['edited address', 2],

@@ -1,5 +1,6 @@
 import type { Action } from './actions/action';
 import { closeOrReopen } from './actions/facts';
+import { readAfterEdits } from './actions/outsiders';
 import { start } from './actions/panel';
 import { attachOrDetach, remove } from './actions/products';
 import { readAndDecide } from './actions/reading';
@@ -12,6 +13,8 @@ const RARE_ACTIONS: Readonly<Record<string, readonly Action[]>> = {
   'start by an automation rule': [runRule],
   'decision in the dialog': [start, readAndDecide],
   'new list of attachments': [start, attachOrDetach],
+  'removed text that an external approver had read': [start, readAfterEdits],
+  'change that an external approver may not read': [start, readAfterEdits],
   'deleted subject': [start, remove],
   'workspace connected by consent': [beginConsent, answerConsent],
   'due date that the requester moved': [start, changeDirectRequest],

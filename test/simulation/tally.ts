@@ -19,6 +19,7 @@ import { type Case, type Evidence, isGone, isMailed, isResentToSlack, type Kind,
 import { summariesIn } from './promises/failures';
 import { clicksOwedAnswer } from './promises/one-answer';
 import { refusedClicks } from './promises/refusals';
+import { changesWithheld, removedTextsShown } from './promises/removed-text';
 import { isAutomatic } from './promises/starts';
 import { isPropertyOwed, type StoredEntry, type StoredRow } from './records';
 import { REQUEST_KINDS } from './request-tally';
@@ -66,6 +67,8 @@ const APPROVAL_KINDS: readonly Kind[] = [
   ['notice of a place that was taken', 3, rows(({ topic }) => topic === 'place-taken')],
   ['decision by a delegate', 1, (evidence) => eventsOf(evidence, 'decision.made').filter(isInPlace).length],
   ['decision by a link in an email', 8, ({ day }) => day.links.filter(isDecision).length],
+  ['removed text that an external approver had read', 1, removedTextsShown],
+  ['change that an external approver may not read', 1, changesWithheld],
   ['question of an external approver', 5, (evidence) => eventsOf(evidence, 'question.asked').length],
   ['answer to it', 2, (evidence) => eventsOf(evidence, 'question.answered').length],
   ['refused click', 10, (evidence) => refusedClicks(evidence).length],

@@ -28,6 +28,7 @@ import { productPromises } from './promises/products';
 import { questionPromises } from './promises/questions';
 import { quotaPromises } from './promises/quota';
 import { refusalPromises } from './promises/refusals';
+import { removedTextPromises } from './promises/removed-text';
 import { failedIn, replayAll } from './promises/replay';
 import { passRetention } from './promises/retention';
 import { startPromises } from './promises/starts';
@@ -168,6 +169,7 @@ async function playAndCheck(
     ...messagePromises(evidence),
     ...accessPromises(evidence),
     ...detailPromises(evidence),
+    ...removedTextPromises(evidence),
     ...commentPromises(evidence),
     ...afterOutagePromises(evidence),
     ...channelPromises(evidence),

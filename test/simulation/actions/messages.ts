@@ -131,7 +131,7 @@ async function returnByLink(day: Day, { plan, who: outsider }: Seat): Promise<vo
   await catchUp(day);
   const link = linksIn(day.stage).findLast(({ who, about }) => who === outsider && about.includes(plan.place.title));
   const wish = { comment: CHANGE_REQUEST, option: 0, button: REQUEST_CHANGES_BUTTON };
-  const used = link && (await answer(day.stage, link, wish));
+  const used = link && (await answer(day, link, wish));
   if (used !== undefined) day.links.push(used);
   await finishOperations(day);
 }

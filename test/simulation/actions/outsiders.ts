@@ -1,7 +1,8 @@
-import { handleOf, OUTSIDERS, PEOPLE } from '../cast';
+import { handleOf, OUTSIDERS, PEOPLE, PLACES } from '../cast';
 import { catchUp } from '../catch-up';
 import { makeClick, send } from '../clicking';
 import { type Day, requestIdOf } from '../day-log';
+import { editText, here } from '../happening';
 import { ANSWER_BUTTON, answer, linksIn, look, sendQuestion } from '../outsiders';
 import { ask } from '../panel';
 import { recordsIn } from '../records';
@@ -14,8 +15,28 @@ const hasLinks = ({ stage }: Day): boolean => linksIn(stage).length > 0;
 export const scan: Action = {
   weight: 1.5,
   isPossible: hasLinks,
-  async run({ stage, links }) {
-    links.push(await look(stage, stage.random.pick(linksIn(stage))));
+  async run(day) {
+    const { stage, links } = day;
+    links.push(await look(day, stage.random.pick(linksIn(stage))));
+  },
+};
+
+/** The text changes twice while an external approver is asked, who may have read it in between. */
+export const readAfterEdits: Action = {
+  weight: 8,
+  isPossible: hasLinks,
+  async run(day) {
+    const { stage, links } = day;
+    const link = stage.random.pick(linksIn(stage).slice(-3));
+    const place = here(day, PLACES).find(({ title }) => link.about.includes(title));
+    if (place === undefined) return;
+    for (const reads of [stage.random.chance(0.5), true]) {
+      stage.sandbox.clock.advance(1);
+      await editText(day, place);
+      await catchUp(day);
+      if (reads) links.push(await look(day, link));
+      await catchUp(day);
+    }
   },
 };
 
@@ -23,7 +44,8 @@ export const decide: Action = {
   weight: 14,
   isFree: true,
   isPossible: hasLinks,
-  async run({ stage, links }) {
+  async run(day) {
+    const { stage, links } = day;
     const { random } = stage;
     const link = random.pick(linksIn(stage));
     const wish = {
@@ -31,7 +53,7 @@ export const decide: Action = {
       option: random.int(0, 1),
       button: random.pick([0, 0, 0, 1, 2]),
     };
-    const used = await answer(stage, link, wish);
+    const used = await answer(day, link, wish);
     if (used !== undefined) links.push(used);
   },
 };
@@ -45,7 +67,7 @@ export const askQuestion: Action = {
     const { stage, links } = day;
     const { random } = stage;
     const text = `What about clause ${links.length}?`;
-    const sent = await sendQuestion(stage, random.pick(linksIn(stage)), { text, times: random.pick([1, 1, 2]) });
+    const sent = await sendQuestion(day, random.pick(linksIn(stage)), { text, times: random.pick([1, 1, 2]) });
     links.push(...sent);
     if (sent.length > 0 && random.chance(0.5)) await catchUp(day);
   },

@@ -43,7 +43,16 @@ function allowedNow(day: DeskDay, request: DeskRequest, name: Visitor): readonly
 
 /** Returns the check of all that this person has been shown since its last call. Call it after each action. */
 export function watchReader(day: DeskDay, name: Visitor): () => void {
-  const [checked, allowed] = [new Set<string>(), new Set<string>()];
+  const [checked, allowed, shown] = [new Set<string>(), new Set<string>(), new Set<string>()];
+
+  /** Removed text is only for those who were shown it, or can read it in Jira. */
+  function checkRemoved({ id, text }: Reading, request: DeskRequest): void {
+    for (const marker of request.versions.filter((each) => each !== request.title && text.includes(each))) {
+      if (marker === request.text || canOpen(day, request, name)) shown.add(marker);
+      else if (shown.has(marker)) day.count('removed text that an outsider had read');
+      else day.broken.add(`${name} gets the removed ${marker}, and was never shown it, in ${id}: ${text}`);
+    }
+  }
 
   function check({ id, text, isSent, isList }: Reading): void {
     const closed = day.requests.filter((request) => !canOpen(day, request, name));
@@ -59,7 +68,9 @@ export function watchReader(day: DeskDay, name: Visitor): () => void {
   return () => {
     for (const marker of day.requests.flatMap((request) => allowedNow(day, request, name))) allowed.add(marker);
     for (const reading of readingsOf(day, name)) {
-      if (!checked.has(reading.id + reading.text)) check(reading);
+      if (checked.has(reading.id + reading.text)) continue;
+      check(reading);
+      for (const request of day.requests) checkRemoved(reading, request);
       checked.add(reading.id + reading.text);
     }
   };
