@@ -15,7 +15,7 @@ import {
   openOutsiders,
 } from '../../support/outsiders';
 import { ofType } from '../../support/service-desk';
-import { actionsOf, choicesOf, wordsOf } from '../../support/slack-reading';
+import { actionsOf, buttonsOf, choicesOf, wordsOf } from '../../support/slack-reading';
 import { accepted, PEOPLE, RELEASES, step, TEAM, users } from '../../support/story';
 
 const ADA = PEOPLE.ada.accountId;
@@ -41,7 +41,8 @@ describe.each(['olga', 'uma', 'pat'] as const)('the outsider %s', (name) => {
   it('decides below a quote of the watched content, which goes when the step closes', async () => {
     const asked = await askOutsider(name, { terms: { undoMinutes: 10 } });
     expect(wordsOf(asked.message())).toContain(`${CONTENT}\nManager email: ${email}`);
-    expect(actionsOf(asked.message())).toEqual(['approve', 'reject', 'approve-with-comment']);
+    expect(actionsOf(asked.message())).toEqual(['open', 'approve', 'reject', 'approve-with-comment']);
+    expect(buttonsOf(asked.message())[0]).toMatchObject({ text: { text: 'Read work item' }, url: asked.link() });
     expect(asked.mails()).toHaveLength(1);
     expect(JSON.stringify(asked.mails())).not.toContain(CONTENT);
     expect(asked.story.messages('ben')).toEqual([]);
@@ -354,7 +355,7 @@ it('offers an agent the work once a customer’s manager has approved in Slack',
     ),
   );
   expect(desk.messages('pat').map(wordsOf)).toEqual([
-    `Approval requested: HELP-1 A laptop\n<@${slackUser('uma')}> needs your approval.\n${CONTENT}\nHardware order · 1 approval needed · You’re asked as Uma Vale’s manager`,
+    `Approval requested: HELP-1 A laptop\n<@${slackUser('uma')}> needs your approval.\n${CONTENT}\nDon’t forward this message: anyone with the link can decide as you.\nHardware order · 1 approval needed · You’re asked as Uma Vale’s manager`,
   ]);
   expect(desk.asked(id)).toBeUndefined();
 

@@ -45,9 +45,14 @@ export function renderMessage(message: ApprovalMessage, rendering: RenderContext
   );
 }
 
-function readControls(row: Notification, offers: OfferedActions, { subject, behavior }: MessageOptions): KnownBlock[] {
-  const buttons = readsFromOutside(row) ? [] : readButtons(subject, row.key, offers, behavior);
-  return buttons.length === 0 ? [] : [actions(buttons)];
+/** Below their quote, an outsider has their link in place of the dialog. */
+function readControls(row: Notification, offers: OfferedActions, options: MessageOptions): KnownBlock[] {
+  const { subject, behavior, page, seen } = options;
+  const [read] = readButtons(subject, row.key, offers, behavior);
+  if (read === undefined) return [];
+  if (!readsFromOutside(row)) return [actions([read])];
+  if (page === undefined || !isFromQuote(seen)) return [];
+  return [actions([{ ...approvalPageButton(page), text: read.text }]), ...forwardingWarning('decide')];
 }
 
 /**
@@ -90,6 +95,9 @@ const accessControls = (
   { key, isAccessUnknown }: Pick<Notification, 'key' | 'isAccessUnknown'>,
 ): KnownBlock => actions([...(isAccessUnknown ? [openButton(subject)] : []), checkAccessButton(key)]);
 
+const forwardingWarning = (verb: string): KnownBlock[] =>
+  context([mrkdwn(`Don’t forward this message: anyone with the link can ${verb} as you.`)]);
+
 /** The link stays personal after a decision, because its page can undo the decision. */
 function decisionPageBlocks(url: string, { decide }: OfferedActions, behavior: SlackBehavior): KnownBlock[] {
   const asks = decide !== undefined;
@@ -98,6 +106,6 @@ function decisionPageBlocks(url: string, { decide }: OfferedActions, behavior: S
   }
   return [
     actions([asks ? decisionPageButton(url) : approvalPageButton(url)]),
-    ...context([mrkdwn(`Don’t forward this message: anyone with the link can ${asks ? 'decide' : 'act'} as you.`)]),
+    ...forwardingWarning(asks ? 'decide' : 'act'),
   ];
 }
