@@ -38,8 +38,8 @@ it('stays within its budget, and leads through the first chapter by the ring alo
   await expect.poll(() => page.getByRole('button', { name: /^(Approve|Reject)/ }).count()).toBe(0);
   await panel.getByText('Approved', { exact: true }).first().waitFor();
   await page.getByText('Release approval: approved', { exact: true }).waitFor();
-  await followRing(page, page.getByRole('tab', { name: 'Route a bug', selected: true }));
-  await expect.poll(() => slackOf('Cleo Dale').count()).toBe(0);
+  await followRing(page, page.getByRole('tab', { name: 'A policy page', selected: true }));
+  await expect.poll(() => slackOf('Ben Castle').count()).toBe(0);
 });
 
 it('leads back from another work item and to the ringed control by keyboard, in the dark at 400 px', async () => {

@@ -1,15 +1,13 @@
 import { expect, it } from 'vitest';
 import { PEOPLE } from '../support/story';
-import { dialogOn, openChapter, pageForEach, startApproval } from './page';
-import { stepOn } from './ring';
+import { dialogOn, pageForEach, startApproval } from './page';
 
 const opened = pageForEach({ testControls: true, path: '/#page-50001' });
 
-it('plays the policy story: changes requested, page edited, submitted again and approved by both', async () => {
-  const { page, sandbox } = opened;
+it('submits a page again from its byline, after changes were requested in Slack', async () => {
+  const { page } = opened;
   const byline = page.frameLocator('iframe[title="Approvals"]');
   const slackOf = (name: string) => page.getByRole('region', { name: `Slack of ${name}` });
-  await openChapter(page, 'A policy page');
   await page.getByRole('button', { name: 'Approvals' }).click();
   await startApproval(byline, 'Policy page');
   await page.getByRole('button', { name: /^Waiting for \d approver/ }).waitFor();
@@ -33,16 +31,6 @@ it('plays the policy story: changes requested, page edited, submitted again and 
   await dialogOn(page).getByRole('button', { name: 'Submit again' }).click();
   await slackOf('Ben Castle').getByText('Changed to sixty days.').first().waitFor();
   await byline.getByText('Requested again because the page changed').waitFor();
-
-  for (const name of ['Ben Castle', 'Cleo Dale']) {
-    await slackOf(name).getByRole('button', { name: 'Approve', exact: true }).click();
-    await slackOf(name).getByText('You approved').first().waitFor();
-  }
-  await stepOn(page, 'Cleo can undo').waitFor();
-  await page.getByRole('button', { name: '+1 h' }).click();
-  await page.getByRole('button', { name: 'Remove label approved' }).waitFor();
-  await page.getByText('Policy page: approved. Requested by Ada Brook.', { exact: false }).waitFor();
-  expect(sandbox.confluence.page('50001')).toMatchObject({ version: 2, labels: ['policy', 'customers', 'approved'] });
 });
 
 it('lets people edit, label, restrict, delete and restore pages', async () => {

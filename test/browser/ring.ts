@@ -42,6 +42,11 @@ async function use(page: Page, { x, y, tip }: Spot): Promise<void> {
     await page.keyboard.press('ControlOrMeta+Home');
     await page.keyboard.insertText(text);
   }
+  const [, from, to = ''] = /^Change (.*) to (.*)/.exec(tip) ?? [];
+  if (from !== undefined) {
+    const field = page.locator(':focus');
+    await field.fill(String(await field.textContent()).replace(from, to));
+  }
   // The browser draws the options of its own lists, where no ring can go.
   if (choice !== undefined && (await page.locator('select:focus').isVisible())) {
     await page.keyboard.type(choice);

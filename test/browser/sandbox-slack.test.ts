@@ -51,6 +51,7 @@ const input = (name: string, element: object) => ({
   label: plain(name),
   element: { action_id: 'it', ...element },
 });
+const confirm = { title: plain('Sure?'), text: plain('It counts.'), confirm: plain('Yes'), deny: plain('No') };
 const form = {
   type: 'modal',
   title: plain('Delegate'),
@@ -64,10 +65,11 @@ const form = {
     input('Day', { type: 'datepicker' }),
     input('Time', { type: 'timepicker' }),
     input('Item', { type: 'external_select' }),
+    { ...row, elements: [{ ...button, confirm }] },
   ],
 };
 
-it('submits a modal with every kind of input, once all of them are filled in', async () => {
+it('confirms a button in a modal, and submits every kind of input once all are filled in', async () => {
   const { page, sandbox } = opened;
   const { channel, ts } = await callSlack('chat.postMessage', { channel: BEN, text: 'Vote?', blocks: [row] });
   const { body } = sandbox.slack.requestOfClick({ team: TEAM, channel, ts, user: BEN, actionId: 'vote' });
@@ -79,6 +81,11 @@ it('submits a modal with every kind of input, once all of them are filled in', a
   await dialog.getByRole('button', { name: 'Save' }).click();
   await dialog.getByText('Please complete this required field.').first().waitFor();
   expect(bodies).toEqual([]);
+  await dialog.getByRole('button', { name: 'Vote' }).click();
+  await page.keyboard.press('Escape');
+  await dialog.getByRole('button', { name: 'Vote' }).click();
+  await dialog.getByRole('button', { name: 'Yes' }).click();
+  await expect.poll(() => payloads('block_actions')).toHaveLength(1);
   await dialog.getByLabel('Why').fill('On holiday');
   await dialog.getByLabel('thorough').check();
   await dialog.getByLabel('a', { exact: true }).check();

@@ -26,7 +26,7 @@ import { TopBar } from './top/top-bar';
 function App() {
   const world = useWorld();
   const items = useWorkItems();
-  const pages = usePages().data ?? [];
+  const { data: pages = [], isFetched: hasPages } = usePages();
   // Used as a key to remount the frames after a reset. Otherwise they would keep showing the old world.
   const [generation, setGeneration] = useState(1);
   const faults = useSandboxState().data?.faults ?? [];
@@ -45,7 +45,8 @@ function App() {
   );
   const screens = useScreens(members);
 
-  if (world.data === undefined || items.data === undefined) {
+  // Some chapters need a page, and their tabs must not push the others aside later.
+  if (world.data === undefined || items.data === undefined || !hasPages) {
     return <p className="waiting">{world.isError || items.isError ? 'The sandbox does not answer.' : 'Loading…'}</p>;
   }
   const first = items.data[0]?.key ?? '';

@@ -24,6 +24,10 @@ export function PageView({ page, surfaces, viewerId, nameOf }: Props) {
   const [isEditing, setEditing] = useState(false);
   const trash = useAction(trashPage);
   const versions = pageVersionsOf(usePlace());
+  function closeEditor(): void {
+    setEditing(false);
+    scrollTo(0, 0);
+  }
   if (versions.length > 0)
     return (
       <div className="page-content">
@@ -33,7 +37,7 @@ export function PageView({ page, surfaces, viewerId, nameOf }: Props) {
   return (
     <div className="page-content">
       {isEditing ? (
-        <EditPage page={page} viewerId={viewerId} onClose={() => setEditing(false)} />
+        <EditPage page={page} viewerId={viewerId} onClose={closeEditor} />
       ) : (
         <>
           <header>

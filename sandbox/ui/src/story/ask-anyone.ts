@@ -47,7 +47,7 @@ export function askAnyoneChapter(sandbox: SandboxView): Chapter | undefined {
       {
         title: 'The list links to the approved version.',
         hint: `Go back to “${page.title}”, select “Edit”, change the text, and publish it.`,
-        path: [...toPage, ...editingPage(page.text)],
+        path: [...toPage, ...editingPage()],
         done: isEdited,
       },
       {

@@ -1,18 +1,17 @@
-import { travel } from '../api';
-import { hrefOf, hrefOfPage } from '../places';
+import { hrefOf } from '../places';
 import { amountChapter } from './amount';
 import { askAnyoneChapter } from './ask-anyone';
 import { bugChapter } from './bug';
 import { handbookChapter } from './handbook';
 import { outageChapter } from './outage';
-import { choosing, editingPage, inJira, inSlack, requesting, tab, typing, viewingAs } from './paths';
+import { choosing, inJira, inSlack, tab, viewingAs } from './paths';
+import { policyChapter } from './policy';
 import {
   approveStep,
   type Chapter,
   hasDecided,
   isApproved,
   isReported,
-  isStarted,
   messagesTo,
   only,
   outcome,
@@ -25,9 +24,6 @@ import { faultsChapter, timeoutChapter } from './setbacks';
 import { setupChapter } from './setup';
 import { wholePictureChapter } from './whole-picture';
 
-const POLICY = { definition: 'Policy page', subject: 'Return policy' };
-const HOUR_MS = 3_600_000;
-
 /** Stories to try, the main ones first, with the progress of each. */
 export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
   const askAnyone = askAnyoneChapter(sandbox) ?? [];
@@ -39,11 +35,9 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
     steps: release(sandbox),
     involves: only('Ben', 'Cleo'),
   };
-  const page = sandbox.pages.find(({ title }) => title === POLICY.subject);
   const involves = only('Ada', 'Ben', 'Cleo');
   const more: readonly Chapter[] = [
     amountChapter(sandbox),
-    { id: 'policy', title: 'A policy page', href: page && hrefOfPage(page.id), steps: policy(sandbox), involves },
     { id: 'vote', title: 'A vote', steps: vote(sandbox), involves },
     {
       id: 'supplier',
@@ -60,7 +54,7 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
   const desk = serviceDeskChapters(sandbox);
   // Only the whole company has a past.
   const owner = desk.length === 0 ? [] : wholePictureChapter(sandbox);
-  const main = [approver, setupChapter(sandbox), bug ?? [], askAnyone, owner];
+  const main = [approver, policyChapter(sandbox) ?? [], setupChapter(sandbox), bug ?? [], askAnyone, owner];
   return [...main, desk, outageChapter(sandbox), more, handbookChapter(sandbox) ?? [], setbacks].flat();
 }
 
@@ -75,54 +69,6 @@ function release(sandbox: SandboxView): Step[] {
       'It’s in the panel, in a comment, and in both messages.',
       isReported(sandbox, approval),
     ),
-  ];
-}
-
-function policy(sandbox: SandboxView): Step[] {
-  const approval = POLICY;
-  const page = sandbox.pages.find(({ title }) => title === approval.subject);
-  const requests = messagesTo(sandbox, 'Ben', approval);
-  const isAskedAgain = requests.length > 1;
-  const toPage = [tab('Confluence'), inJira(approval.subject)];
-  const toByline = [...toPage, { ...inJira(/./), kind: '.byline > button' }];
-  return [
-    {
-      title: 'The return policy needs a review.',
-      hint: 'Select “Approvals” under its title, and request approval with the definition “Policy page”.',
-      path: [...toByline, ...requesting(approval.definition)],
-      done: isStarted(sandbox, approval),
-    },
-    {
-      title: 'Ben isn’t happy with it yet.',
-      hint: 'Select “Request changes…” in his Slack, and say what is missing.',
-      path: [
-        { ...typing(inSlack('Ben', /./), 'Type what is missing'), kind: 'textarea' },
-        inSlack('Ben', /^Request changes/),
-      ],
-      done:
-        isAskedAgain || messagesTo(sandbox, 'Ada', approval).some(({ text }) => text.startsWith('Changes requested')),
-    },
-    {
-      title: 'Ada hears what is missing.',
-      hint: 'Select “Edit”, change the text, and publish it.',
-      path: [...toPage, ...editingPage(page?.text)],
-      done: isAskedAgain || (page?.version ?? 1) > 1,
-    },
-    {
-      title: 'The new version is ready.',
-      hint: 'Open “Changes requested” under the title, and select “Submit again”.',
-      path: [...toByline, inJira(/^Submit again/)],
-      done: isAskedAgain,
-    },
-    approveStep(sandbox, approval, 'Ben', 'Ben gets a new message.'),
-    approveStep(sandbox, approval, 'Cleo', 'Now it’s Cleo’s turn.'),
-    {
-      title: 'Cleo can undo for five minutes.',
-      hint: 'After that, the approval is final.',
-      action: { label: 'Wait an hour', act: () => travel(HOUR_MS) },
-      done: page?.labels.includes('approved') === true,
-    },
-    outcome('The policy is approved.', 'Baton gave the page a label and a comment.'),
   ];
 }
 

@@ -39,11 +39,13 @@ export const requesting = (definition: string, tip?: string): RingTarget[] => [
   inJira('Request approval'),
 ];
 
-export const editingPage = (before: string | undefined): RingTarget[] => [
-  inJira('Edit'),
-  typing(inJira(/^Text/), 'Type in the first line', (text) => text !== before),
-  inJira('Publish'),
-];
+/** Leads to the first line, unless the page has one of these `spots`. Any edit will do. */
+export function editingPage(...spots: readonly RingTarget[]): RingTarget[] {
+  const kind = '.edit-page textarea, .document > p:first-of-type > [contenteditable]';
+  const isDone = (control: HTMLElement): boolean => control.closest('[data-edited="true"]') !== null;
+  const texts = [...spots, { ...inJira(/./), kind, tip: 'Type in the first line' }];
+  return [inJira('Edit'), ...texts.map((text) => ({ ...text, isDone })), inJira('Publish')];
+}
 
 /** Also confirms, if Slack asks. */
 export const approving = (who: string, subject?: string): RingTarget => inSlack(who, /^Approve/, subject);

@@ -11,7 +11,7 @@ import { StepButton } from './step-button';
 /** `children` renders the windows for the open chapter. */
 type Props = { sandbox: SandboxView; onReset: () => void; children: (chapter: Chapter) => ReactNode };
 
-const MAIN_CHAPTERS = 5;
+const MAIN_CHAPTERS = 6;
 const STEP_BUTTON: readonly RingTarget[] = [{ within: '.step', name: /./ }];
 
 /** Opens the first chapter, and stays there until the visitor chooses another. */
