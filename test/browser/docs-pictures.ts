@@ -3,7 +3,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
 import { accountId } from '../../sandbox/world/world';
-import { storyOf } from '../support/story';
+import { accepted, storyOf } from '../support/story';
 import { pick } from './keys';
 
 const VIEWPORT = { width: 1090, height: 900 };
@@ -25,7 +25,7 @@ const CONTENT_BOX = `(() => {
 
 /** Lifts a message out of the sandbox's frames. */
 const MESSAGE_ALONE = `.message {
-  position: fixed; inset: 0 auto auto 0; z-index: 9999; width: 600px; padding: 20px;
+  position: fixed; inset: 0 auto auto 0; z-index: 9999; width: 640px; padding: 20px;
   background: white; outline: 2px solid white;
 }`;
 
@@ -94,7 +94,7 @@ async function savePast(stage: Stage): Promise<void> {
 async function saveRequest(stage: Stage): Promise<void> {
   const story = storyOf(stage.sandbox);
   await story.start('Release approval');
-  const page = await open(stage, '/#SHOP-1', { width: 1500, height: 930 }, 2);
+  const page = await open(stage, '/#SHOP-1', { width: 1500, height: 1105 }, 2);
   const message = page.getByRole('region', { name: 'Slack of Cleo Dale' }).locator('.message');
   await page.frameLocator('.work-item iframe').getByText('Cleo Dale').first().waitFor();
   await message.waitFor();
@@ -111,6 +111,32 @@ async function saveRequest(stage: Stage): Promise<void> {
     prepare: (panel) => panel.evaluate(`document.body.style.padding = '${MARGIN_PX}px'`),
     text: 'Cleo Dale',
   });
+}
+
+/** Cleo is asked about a page that has changed since she approved it. */
+async function saveSecondRequest(stage: Stage): Promise<void> {
+  const story = storyOf(stage.sandbox);
+  const place = { kind: 'page', id: '50003' } as const;
+  async function ask(requestId: string): Promise<void> {
+    const chosen = [{ step: 0, people: [accountId('cleo')] }];
+    accepted(await story.at(place, 'approvals/start', 'ada', { definitionId: 'def-direct', chosen, requestId }));
+    await story.settle(2);
+  }
+  await ask('first-request');
+  await story.decide('cleo', 'approve', { place });
+  await story.settle(10);
+  const storage = String(stage.sandbox.confluence.page(place.id)?.body.value)
+    .replace('>150', '>450')
+    .replace('>66<', '>80<')
+    .replace('<p>Every expense needs a receipt.</p>', '');
+  await story.editPage(place.id, accountId('ada'), { storage });
+  await ask('second-request');
+
+  const page = await open(stage, '/', VIEWPORT, 2);
+  const message = page.getByRole('region', { name: 'Slack of Cleo Dale' }).locator('.message').last();
+  await message.getByRole('button', { name: 'Read changes' }).waitFor();
+  await message.screenshot({ path: fileOf('slack-changes'), style: MESSAGE_ALONE });
+  await page.close();
 }
 
 async function saveRouting(stage: Stage): Promise<void> {
@@ -143,6 +169,7 @@ export async function saveDocsPictures(browser: Browser): Promise<void> {
     // After the request, Health has messages of today to count.
     await saveView(stage, 'health', { module: 'administration', route: 'health', text: 'Lena Vogt is deactivated' });
     await saveRouting(stage);
+    await saveSecondRequest(stage);
     await sandbox.reinstall();
     await saveView(stage, 'get-started', { module: 'administration', route: 'get-started', text: '0 of 3 done' });
   } finally {

@@ -40,11 +40,13 @@ export function Flags() {
   return (
     <ul className="flags" aria-label="Told in passing">
       {flags.map(({ id, title, description, type }) => (
-        <li key={id} role={type === 'error' || type === 'warning' ? 'alert' : 'status'}>
-          <span>{[title, description].filter(Boolean).join(' – ')}</span>
-          <button type="button" aria-label="Dismiss" onClick={() => close(id)}>
-            ×
-          </button>
+        <li key={id}>
+          <div role={type === 'error' || type === 'warning' ? 'alert' : 'status'}>
+            <span>{[title, description].filter(Boolean).join(' – ')}</span>
+            <button type="button" aria-label="Dismiss" onClick={() => close(id)}>
+              ×
+            </button>
+          </div>
         </li>
       ))}
     </ul>

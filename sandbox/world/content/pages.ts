@@ -79,7 +79,7 @@ export const PAGE_BODIES: Readonly<Record<string, Body>> = {
     TOC,
     'This policy says what employes may spend on business trips, and how they get it back.',
     '<h2>Hotels</h2>',
-    'When you stay overnight, the company pays for a room of up to <strong>150&nbsp;euros</strong> a night. Breakfast counts as a meal.',
+    'When you stay overnight, the company pays for a room of up to <strong>150&nbsp;euros</strong> a night.',
     panel('info', `During trade fairs, rooms cost more. Ask ${at('dev')} <em>before</em> you book.`),
     '<h2>Trains and flights</h2>',
     bullets(
