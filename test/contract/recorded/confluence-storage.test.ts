@@ -3,6 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { fingerprintOf } from '../../../src/site/subjects/content/fingerprint';
 import { pageContent } from '../../../src/site/subjects/content/page-content';
 import { changesBetween } from '../../../src/site/subjects/core/changes';
+import { compare } from '../../../src/site/subjects/document/compare';
+import { documentOf } from '../../../src/site/subjects/document/document';
+import { shownTreeOf } from '../../../src/site/subjects/earlier/copies';
 import { emulatedConfluence, PAGE_ID } from '../../clients/atlassian/confluence/given-confluence';
 import { digestOf, pageWith, policyOf } from '../../site/subjects/content/given-content';
 import { ADA, person } from '../../support/atlassian-twins';
@@ -56,9 +59,13 @@ describe.skipIf(lacksRecordings)('a recorded page', () => {
     ['544178405', 1, 'before', 'Discovery'],
     ['544375741', 1, 'before', 'External API'],
     ['544379140', 1, 'after', '11.2.0'],
-    ['692355151', 1, 'after', '11.2.0'],
+    ['692355151', 1, 'before', '(link: https://site-41'],
     ['793608206', 1, 'after', '11.2.0'],
-  ])('quotes the first real edit of page %s in copy %i', async (id, copy, side, words) => {
-    expect(await changesIn(id, copy)).toMatchObject([{ [side]: expect.stringContaining(words) }]);
+  ])('quotes the top-ranked edit of page %s in copy %i', async (id, copy, side, words) => {
+    const read = async (n: number) => documentOf(shownTreeOf(await served(recordedPage(id, n)), 'body'));
+
+    const { quote } = compare(await read(copy - 1), await read(copy));
+
+    expect(quote).toMatchObject({ [side]: expect.stringContaining(words) });
   });
 });

@@ -49,9 +49,7 @@ describe('an approved page', () => {
 
     await upload(story, 'terms.pdf');
 
-    expect(wordsOf(story.message('ada'))).toContain(
-      'from “[file: terms.pdf, version 1]” to “[file: terms.pdf, version 2]”',
-    );
+    expect(wordsOf(story.message('ada'))).toContain('from “[File: terms.pdf]” to “[File: terms.pdf] (replaced)”');
     expect(await isOutdated(story)).toBe(true);
     accepted(await story.act('ada', { type: 'restart' }, place));
     expect(accepted(await story.decide('ben', 'approve', { place }))).toMatchObject({
@@ -102,9 +100,7 @@ it('outdates an approved work item when a task in its description is checked off
 
   await setTask('DONE');
 
-  expect(wordsOf(story.message('ada'))).toContain(
-    'The description changed from “[to do] Load test” to “[done] Load test”.',
-  );
+  expect(wordsOf(story.message('ada'))).toContain('The description changed from “☐ Load test” to “☑ Load test”.');
 });
 
 it.each(['tell', 'mark', 'ask-again'])(

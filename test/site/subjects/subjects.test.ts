@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { PermanentError } from '../../../src/base/shared/errors';
+import { noteErased } from '../../../src/site/people/erased';
 import type { Effect, Subject } from '../../../src/site/subjects/core/model';
 import { createSubjects } from '../../../src/site/subjects/subjects';
 import { emulatedConfluence, PAGE_ID, SPACE } from '../../clients/atlassian/confluence/given-confluence';
@@ -7,6 +8,7 @@ import { ADA, CLEO, DEV, person } from '../../support/atlassian-twins';
 import { fakeClock } from '../../support/fake-ports';
 import { jiraOverTwin } from '../../support/jira-twin';
 import { createMemoryStore } from '../../support/memory-store';
+import { doc, node, text } from './content/given-content';
 
 const SITE = 'https://lighthouse.atlassian.net';
 const ITEM: Subject = {
@@ -34,7 +36,7 @@ function given({ viewer = ADA } = {}) {
   const confluence = emulatedConfluence(viewer);
   const store = createMemoryStore({ clock: fakeClock() });
   const subjects = createSubjects({ store, jira: jira.jira, confluence: confluence.confluence });
-  return { jira, confluence, subjects };
+  return { jira, confluence, subjects, store };
 }
 
 const once = { marker: 'marker-1', mayExist: false };
@@ -211,4 +213,17 @@ it('returns the new title of a renamed work item', async () => {
   await jira.ask('PUT /rest/api/3/issue/10001', { fields: { summary: 'Release on Friday' } }, person(ADA));
 
   expect((await subjects.read(ITEM))?.subject.title).toBe('Release on Friday');
+});
+
+it('shows a description from its first sentence, and notices an erased person in it', async () => {
+  const { jira, subjects, store } = given();
+  const id = 'a'.repeat(24);
+  const heading = { ...node('heading', text('Goal')), attrs: { level: 1 } };
+  const sentence = node('paragraph', { type: 'mention', attrs: { id, text: '@Lena' } }, text(' pays.'));
+  await jira.twin.edit(ITEM.key, { fields: { description: doc(heading, sentence) } }, ADA);
+  expect((await subjects.load(ITEM))?.text).toBe('@Lena pays.');
+
+  await noteErased(store, [id]);
+
+  expect((await subjects.read(ITEM))?.content.erased).toEqual([id]);
 });

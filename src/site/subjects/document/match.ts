@@ -17,6 +17,8 @@ type Gap = Blocks & { readonly kept?: Pair };
 
 const MAX_BLOCK_EDITS = 1_000;
 const MAX_CANDIDATES = 50;
+/** Stands for the memory that a possible pair takes. */
+const WORK_PER_CANDIDATE = 8;
 /** The other half is kept for the words. */
 export const MAX_MATCHING_WORK = MAX_WORK / 2;
 const MIN_LIKENESS = { edited: 0.45, moved: 0.7 };
@@ -153,9 +155,11 @@ function similarPairs({ removed, added }: Blocks, minLikeness: number, work: Wor
     const from = Math.max(0, Math.min(index - MAX_CANDIDATES / 2, removed.length - MAX_CANDIDATES));
     const near = work.done < MAX_MATCHING_WORK ? removed.slice(from, from + MAX_CANDIDATES) : [];
     const inPlace = removed.length === added.length ? removed[index] : undefined;
-    return near
+    const alike = near
       .map((old) => ({ old, now, likeness: likenessOf(old, now) * (old === inPlace ? IN_PLACE_FACTOR : 1) }))
       .filter((each) => each.likeness >= minLikeness);
+    work.done += alike.length * WORK_PER_CANDIDATE;
+    return alike;
   });
   return candidates.sort((one, other) => other.likeness - one.likeness);
 }

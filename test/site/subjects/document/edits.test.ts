@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { passageBlocks } from '../../../../src/messaging/blocks/passages';
+import { paragraphBlocks, partAt } from '../../../../src/messaging/blocks/parts';
+import { passageSpans } from '../../../../src/messaging/blocks/passages';
 import { shortLine, topLines } from '../../../../src/site/subjects/core/changed-lines';
+import type { Passage } from '../../../../src/site/subjects/core/document';
 import { doc, node, text } from '../content/given-content';
 import { compared, messageOf, p, tags } from './given-document';
 
@@ -39,6 +41,11 @@ type Blocks<T> = readonly { write: (typeof KINDS)[number]; words: readonly T[] }
 
 const WORD = fc.constantFrom('hotel', 'receipt', 'travel', 'manager', 'flight', 'expense', 'night', 'claim');
 
+function dialogParts(passages: readonly Passage[]) {
+  const all = passages.map((each) => ({ type: 'quote' as const, spans: passageSpans(each) }));
+  return Array.from({ length: partAt(all, 0).count }, (_, n) => paragraphBlocks(partAt(all, n).paragraphs, String));
+}
+
 describe.each(['storage', 'adf'] as const)('an edited document in the format %s', (format) => {
   /** `spell` gets the position of each word in the whole document. */
   function written<T>(blocks: Blocks<T>, spell: (word: T, position: number) => string): unknown {
@@ -55,12 +62,12 @@ describe.each(['storage', 'adf'] as const)('an edited document in the format %s'
     return format === 'adf' ? doc(...all) : all.join('');
   }
 
-  it('marks every added and removed word in Slack’s blocks', () => {
+  it('marks every added and removed word in the dialog', () => {
     const property = fc.property(blocksOf(fc.oneof(WORD, WORD, fc.constantFrom('old', 'new')), 0), (blocks) => {
       const version = (own: string, other: string) =>
         written(blocks, (word, position) => ({ [own]: `${own}${position}x`, [other]: '' })[word] ?? word);
       const [before, after] = [version('old', 'new'), version('new', 'old')];
-      const drawn = JSON.stringify(passageBlocks(compared(before, after).passages, String));
+      const drawn = JSON.stringify(dialogParts(compared(before, after).passages));
       const styled = (style: string) => drawn.match(new RegExp(`"text":"[^{]*\\{[^}]*"${style}":true`, 'g'));
       const editedIn = (value: unknown) => new Set(JSON.stringify(value).match(/(?:old|new)\d+x/g));
 
