@@ -77,12 +77,12 @@ export function withPolicy(place: Place) {
   };
 }
 
-/** The newest open request in Slack, in which a change reads "150 → 450". */
+/** The newest open request in Slack. */
 export function requestTo(story: Story, who: PersonName, title = ''): string {
   const found = story
     .messages(who)
     .map(wordsOf)
     .findLast((text) => text.startsWith('Approval requested') && text.includes(title));
   if (found === undefined) throw new Error(`${who} has no open request`);
-  return found.replace(/\[(?:removed|added): (.*?)\]/g, '$1');
+  return found;
 }

@@ -45,7 +45,7 @@ describe.each([
       expect(email).toMatch(/Approved by Cleo Dale on .*up to \[removed: 150\] → \[added: 450\] euros/s);
       const { text, blocks } = story().message('cleo');
       expect(text).toContain('[removed: 150] → [added: 450]');
-      expect(JSON.stringify(blocks)).toMatch(/"150","style":\{"strike":true.*"450","style":\{"bold":true/);
+      expect(JSON.stringify(blocks)).toMatch(/"150","style":[^}]*"strike":true.*"450","style":[^}]*"bold":true/);
       expect(request().includes('Compare in Confluence')).toBe(place.kind === 'page');
     });
 

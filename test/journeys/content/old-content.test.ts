@@ -65,7 +65,7 @@ describe('an earlier version of a page', () => {
     expect(request()).toContain(`Changed since you were asked\n${CANNOT_SHOW}`);
 
     await story().press('cleo', 'read');
-    expect(wordsOf(story().modal('cleo'))).toContain('[removed: 150] → [added: 450]');
+    expect(wordsOf(story().modal('cleo'))).toContain('150 → 450');
   });
 
   it.each([
