@@ -154,6 +154,18 @@ describe('a delegation to an email address', () => {
     expect(await visit()).not.toMatch(/Customers may return|Return policy/);
   });
 
+  it('shows the delegate no text that was removed before they read it', async () => {
+    const story = await withStoredDelegation();
+    await story.start('Named', { place });
+    await story.editPage(place.id, PEOPLE.ada.accountId, { text: 'No returns.' });
+    const [link = ''] = /https:\S+\/public\/\S+/.exec(mails(story)[0]?.text ?? '') ?? [];
+
+    const page = await (await story.sandbox.webTrigger(link, { method: 'GET' })).text();
+
+    expect(page).toContain('No returns.');
+    expect(page + JSON.stringify(mails(story))).not.toContain('Customers');
+  });
+
   it('sends no email about a page that the delegating approver can’t open', async () => {
     const story = await withStoredDelegation();
     revokeBensAccess(story);

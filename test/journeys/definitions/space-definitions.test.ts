@@ -290,6 +290,19 @@ describe('external approvers in a space', () => {
     );
   });
 
+  it('can’t read a page that has left the space, even if the event is lost', async () => {
+    const { sandbox } = story;
+    await allowExternal(true);
+    await save(policies, { steps: [EXTERNAL] });
+    await story.start('Review', { place: RETURN_POLICY });
+    const [link = ''] = /https:\S+\/public\/\S+/.exec(mailsToSupplier()[0]?.text ?? '') ?? [];
+    sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 9 }]);
+    const elsewhere = sandbox.world.spaces.find(({ key }) => key !== 'POL')?.id ?? '';
+    sandbox.confluence.move(RETURN_POLICY.id, elsewhere, ada.accountId);
+
+    expect((await sandbox.webTrigger(link, { method: 'GET' })).status).toBe(403);
+  });
+
   it('get no notice containing a link while external approvers are turned off', async () => {
     const place = RETURN_POLICY;
     await allowExternal(true);
