@@ -47,8 +47,7 @@ export function createHtmlWriter(nameOf: (id: AccountId) => string, maxBytes: nu
   function piece(given: Piece): Html {
     const { text, href = '', mark } = given;
     const plain = isPlaceholder(given) ? html`<span class="absent">${words(text)}</span>` : words(text);
-    // A new tab keeps what the reader has typed into the form.
-    const linked = isWebLink(href) ? html`<a href="${href}" rel="noreferrer" target="_blank">${plain}</a>` : plain;
+    const linked = href === '' ? plain : withTarget(plain, href);
     if (mark === undefined) return linked;
     return mark === 'added' ? html`<ins>${linked}</ins>` : html`<del>${linked}</del>`;
   }
@@ -118,6 +117,14 @@ export function createHtmlWriter(nameOf: (id: AccountId) => string, maxBytes: nu
     isCut: (): boolean => isCut,
   };
 }
+
+const MAX_TOOLTIP_CHARS = 3_000;
+
+/** A new tab keeps what the reader has typed. Any other target is a tooltip, because a later change may quote it. */
+const withTarget = (words: Html, href: string): Html =>
+  isWebLink(href)
+    ? html`<a href="${href}" rel="noreferrer" target="_blank">${words}</a>`
+    : html`<span title="${href.slice(0, MAX_TOOLTIP_CHARS)}">${words}</span>`;
 
 const RIGHT_TO_LEFT = /^\P{L}*[\p{sc=Arabic}\p{sc=Hebrew}]/u;
 

@@ -22,7 +22,7 @@ function inertText(markup: string): string {
       if (isImplied || !/^(p|h[3-6]|[uo]l|li|pre|div|blockquote|table|t[rdh]|a|span)$/.test(name)) faults.push(name);
     },
     onattribute(name, value) {
-      const isKnown = /^(dir|class|value|rel|target|tabindex|(col|row)span)$/.test(name);
+      const isKnown = /^(dir|class|title|value|rel|target|tabindex|(col|row)span)$/.test(name);
       if (name === 'href' ? !isWebLink(value) : !isKnown) faults.push(`${name}=${value}`);
     },
   }).end(markup);
@@ -45,7 +45,10 @@ describe('a document as HTML', () => {
       '<a href="https://a.example/&quot;">A</a>',
       '<a href="https://a.example/&quot;" rel="noreferrer" target="_blank">',
     ],
-    ['<a href="javascript:x()">A</a><a href="?t=1">B</a><a href="//a.example">C</a>', '<p>ABC</p>'],
+    [
+      '<a href="javascript:x()">A</a><a href="?t=1">B</a><a href="//a.example">C</a>',
+      '<p><span title="javascript:x()">A</span><span title="?t=1">B</span><span title="//a.example">C</span></p>',
+    ],
     ['<ac:link><ri:user ri:account-id="ben" /></ac:link>', '<p>&lt;Ben&gt;</p>'],
   ])('renders %s', (storage, expected) => {
     expect(htmlOf(pageOf(storage)).replaceAll(' dir="auto"', '')).toContain(expected);

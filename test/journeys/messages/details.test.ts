@@ -122,7 +122,7 @@ describe('a second round', () => {
     expect(words).not.toMatch(/discount|700 each|4,800/);
   });
 
-  it('links to the comparison of a page’s versions, and tells an external approver only what changed', async () => {
+  it('links to the comparison of a page’s versions, and emails no changes to an external approver', async () => {
     const story = await openStory();
     const place = RETURN_POLICY;
     await story.define('Policy', [step(['ben'], { allow: { requestChanges: true } })]);
@@ -137,14 +137,14 @@ describe('a second round', () => {
     accepted(await story.act('ada', { type: 'resubmit', step: 0 }, place));
 
     expect(wordsOf(story.message('ben'))).toContain(
-      `pageId=${place.id}&selectedPageVersions=${version}&selectedPageVersions=${version + 2}|See changes>`,
+      `pageId=${place.id}&selectedPageVersions=${version}&selectedPageVersions=${version + 2}|Compare in Confluence>`,
     );
     const toEve = story.sandbox.mail.all().at(-1);
     expect(toEve).toMatchObject({
       fromName: 'Ada Brook at Lighthouse',
-      text: expect.stringContaining('The text of the page changed.'),
+      text: expect.stringContaining('needs your decision'),
     });
-    expect(toEve?.text).not.toContain('See changes');
+    expect(toEve?.text).not.toMatch(/Compare in|weeks|thirty/);
   });
 
   it('refuses a note that is too long', async () => {
