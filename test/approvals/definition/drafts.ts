@@ -235,6 +235,7 @@ const termsIn = (scope: Scope): fc.Arbitrary<Terms> =>
       onChange: fc.constantFrom('ignore' as const, 'tell' as const, 'mark' as const, 'ask-again' as const),
       parts: fc.subarray(['title', 'body', 'description', 'customfield_10010']),
       ignoreMinorEdits: fc.boolean(),
+      files: fc.boolean(),
       ignoreWhitespace: fc.boolean(),
     }),
     undoMinutes: whole(0, 60),

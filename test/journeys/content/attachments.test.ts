@@ -99,6 +99,18 @@ describe('the watched files', () => {
     expect(story.changes()).toBe(1);
   });
 
+  it('include a late file that a delegate approved', async () => {
+    const story = await ask([], {}, step(['dev']));
+    const from = story.sandbox.clock.now();
+    const rule = { to: [PEOPLE.cleo.accountId], from, until: from + 86_400_000, definitions: 'all' };
+    accepted(await story.own('delegations/save', 'dev', rule));
+    await story.settle(1);
+    await story.edit('+quote.pdf');
+    await story.press('cleo', 'approve');
+    await story.edit('-quote.pdf');
+    expect(story.changes()).toBe(1);
+  });
+
   it('leave out a file that the approved request did not list', async () => {
     const story = await ask(['quote.pdf']);
     await story.press('ben', 'approve');
@@ -293,7 +305,7 @@ describe('a request', () => {
     expect(JSON.stringify(posts)).not.toContain('salaries');
   });
 
-  it.each([{ files: true }, { parts: ['description', 'attachment'] }])(
+  it.each([{ files: true }, { onChange: 'tell', parts: ['description', 'attachment'] }])(
     'tells an outsider only the number, with the policy %j',
     async (policy) => {
       const desk = await askOutsider('olga', { terms: { changes: { onChange: 'ask-again', ...policy } } });
@@ -303,7 +315,7 @@ describe('a request', () => {
       await desk.visit();
       desk.sandbox.jira.attach(desk.id, 'salaries.pdf', ADA);
       await desk.story.settle(11);
-      expect(wordsOf(desk.message())).toContain('Attachments: 3');
+      expect(desk.direct().map(textOf).join()).toContain('Attachments: 3');
       expect((await desk.visit()).html).toMatch(/files? changed.*Attachments: 3/s);
       expect(await desk.everything()).not.toMatch(/salaries|secure\/attachment/);
     },
