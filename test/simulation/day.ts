@@ -150,6 +150,8 @@ async function playAtRandom(day: Day, { routes, oversees, hasBursts, often = [] 
   await stage.calm();
   stage.sandbox.receiver.answer(204);
   if (hasBursts) await playAfterCalm(day);
+  // Reading takes several clicks and tasks, which faults seldom all let through.
+  else if (!routes) await reading.readAndDecide.run(day);
 }
 
 async function beginRouting(day: Day): Promise<void> {
