@@ -147,8 +147,12 @@ async function playAtRandom(day: Day, { routes, oversees, hasBursts, often = [] 
   const ofApprovals = [...actionsOn(stage), ...choices, ...ofOversight, ...frequent];
   if (routes) await liveWithRouting(day, ofApprovals);
   else await live(day, [...ofApprovals, ...Object.values(outcomes)], stage.random.int(20, 50));
-  await stage.calm();
-  stage.sandbox.receiver.answer(204);
+  await endDay(day, { routes, hasBursts });
+}
+
+async function endDay(day: Day, { routes, hasBursts }: Emphasis): Promise<void> {
+  await day.stage.calm();
+  day.stage.sandbox.receiver.answer(204);
   if (hasBursts) await playAfterCalm(day);
   // Reading takes several clicks and tasks, which faults seldom all let through.
   else if (!routes) await reading.readAndDecide.run(day);
