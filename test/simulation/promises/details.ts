@@ -24,8 +24,11 @@ export function detailPromises(evidence: Evidence): string[] {
     ...sent.flatMap(({ reader, versions }) =>
       versions.some(({ text }) => AMOUNT_VALUE.test(text)) ? [`${reader} gets the amount`] : [],
     ),
+    // The answer to their own question is typed like any remark, and is meant for them.
     ...emailsTo(OUTSIDERS, evidence).flatMap(({ reader, versions }) =>
-      versions.some(({ text }) => COMMENT.test(text)) ? [`${reader} gets a comment`] : [],
+      versions.some(({ text }) => COMMENT.test(text) && !text.startsWith('Question answered'))
+        ? [`${reader} gets a comment`]
+        : [],
     ),
     ...toColleagues(evidence).flatMap((reading) => confidential.flatMap((each) => leakOf(each, reading, evidence))),
   ].map((text) => `details: ${text}`);
