@@ -28,6 +28,7 @@ it('plays “A policy page” by the ring: approve, raise a limit, ask again, re
   await dialog.locator('s', { hasText: '150' }).waitFor();
   expect(await seriousFaults(page)).toEqual([]);
   await followRing(page);
+  expect(await dialog.count()).toBe(0);
 });
 
 it('edits a description in place, attaches and removes files, and keeps a page’s markup inert', async () => {

@@ -23,7 +23,7 @@ export function policyChapter(sandbox: SandboxView): Chapter | undefined {
   const isAsked = messages.some(({ blocks }) =>
     openDecisions(blocks).some(({ action_id }) => action_id.startsWith('approve')),
   );
-  const isReading = sandbox.screens.some((screen) => involves(screen) && !screen.views.every(saysApproved));
+  const dialogs = sandbox.screens.filter(involves).flatMap(({ views }) => views);
 
   const toPage = [tab('Confluence'), { ...inJira(page.title), kind: '.page nav a' }];
   const requesting = [
@@ -73,13 +73,20 @@ export function policyChapter(sandbox: SandboxView): Chapter | undefined {
         title: 'Cleo sees what changed since she approved.',
         hint: 'Select “Read changes” in her new message.',
         path: [inSlack('Cleo', 'Close'), inSlack('Cleo', /^Read /, page.title)],
-        done: isReading || second !== undefined,
+        done: !dialogs.every(saysApproved) || second !== undefined,
       },
       {
         title: 'She reads each change in context.',
         hint: 'Select “Approve” below the changes.',
         path: [approve],
         done: second !== undefined,
+      },
+      {
+        title: 'Her decision is saved.',
+        hint: 'Close the dialog.',
+        path: [inSlack('Cleo', 'Close')],
+        done: second !== undefined && dialogs.length === 0,
+        staysDone: true,
       },
       outcome('Cleo approved exactly what she read.', 'She never had to leave Slack.'),
     ],
