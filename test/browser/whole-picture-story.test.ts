@@ -17,7 +17,7 @@ it('plays “See the whole picture”, from a company with no history to Tom’s
   const stories = page.getByRole('region', { name: 'Chapters' });
   const baton = page.frameLocator('.jira iframe');
   await stories.getByRole('tab', { name: 'See the whole picture' }).click();
-  await expect.poll(() => stories.getByRole('tab').count()).toBe(5);
+  await expect.poll(() => stories.getByRole('tab').count()).toBe(6);
 
   await press(page, 'Start over with a past');
   await baton.getByText('Toner for the label printers').waitFor({ timeout: PAST_TIMEOUT_MS });

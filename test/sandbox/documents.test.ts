@@ -8,7 +8,7 @@ import { RECORDED_PAGES } from '../support/recorded-pages';
 
 const SOURCES = [
   ...Object.values(PAGE_BODIES).map(({ value }) => value),
-  ...RECORDED_PAGES.filter((_, index) => index % 10 === 0).map(({ storage }) => storage),
+  ...RECORDED_PAGES.map(({ storage }) => storage),
 ];
 
 const runsIn = (tree: Tree, without?: string): Run[] =>
