@@ -4,11 +4,11 @@ import { adfToText } from '../atlassian/adf-text';
 import { mentionedIn } from '../atlassian/mentions';
 import { parseJson } from '../json';
 import { NotEmulatedError } from '../twin';
-import { adfToStorage, fromEntities, storageToAdf } from './conversion';
+import { adfToStorage, type Body, fromEntities, storageToAdf } from './conversion';
 import { refuse } from './errors';
 import { textToStorage, withMacroLines } from './macro';
 
-export type Body = { representation: 'storage' | 'atlas_doc_format'; value: string };
+export type { Body };
 
 type BodyValue = { representation: string; value: string };
 

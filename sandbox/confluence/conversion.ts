@@ -1,5 +1,7 @@
 import type { Adf, AdfMark, AdfNode } from '../atlassian/adf';
 
+export type Body = { representation: 'storage' | 'atlas_doc_format'; value: string };
+
 /** Formatting in Confluence's storage format, by element. */
 const MARKS: Readonly<Record<string, AdfMark>> = {
   strong: { type: 'strong' },

@@ -1,4 +1,4 @@
-import type { Body } from '../confluence/body';
+import type { Body } from '../confluence/conversion';
 
 export const POLICIES = '40001';
 export const ENGINEERING = '40002';
