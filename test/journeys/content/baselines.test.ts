@@ -110,7 +110,7 @@ describe.each([
       await write(notes.replaceAll('reciept', 'receipt') + RAISED);
 
       expect(changes()).toEqual([...Array(4).fill('reciept → receipt'), '150 → 450']);
-      expect(request()).toContain('and 3 more changes');
+      expect(request().match(/\d+ more changes?/g)).toEqual(['3 more changes']);
     });
 
     it('keeps the baseline in a later step, and after a restart or a cancelled request', async () => {

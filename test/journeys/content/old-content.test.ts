@@ -42,6 +42,14 @@ describe('an earlier version of a page', () => {
     expect(request()).toContain('150 → 450');
   });
 
+  it('isn’t taken for unchanged after a minor edit that the open request ignores', async () => {
+    await approveOnce({ ignoreMinorEdits: true });
+    await ask();
+    await story().editPage(id, ADA, { text: RAISED, minor: true });
+    await story().settle(10);
+    expect(request()).not.toContain('Unchanged');
+  });
+
   it('is still compared after a picture was replaced', async () => {
     const picture = '\n<ac:image><ri:attachment ri:filename="plan.png" /></ac:image>';
     story().sandbox.confluence.attach(id, 'plan.png', ADA);
