@@ -7,7 +7,7 @@ import type { JiraSite } from './site';
 const attachments = z.array(z.looseObject({ id: z.string(), filename: z.string() })).catch([]);
 
 /** An entry of the field `attachment`. The stand-in keeps no file contents. */
-export type Attachment = z.infer<typeof attachments>[number];
+type Attachment = z.infer<typeof attachments>[number];
 
 /** Oldest first. */
 export const attachmentsOf = ({ custom }: WorkItemRecord): Attachment[] => attachments.parse(custom.attachment ?? []);

@@ -2,7 +2,6 @@ import { type Actor, APP_ACCOUNT } from '../atlassian/people';
 import type { SandboxClock } from '../clock';
 import type { EventProperties, ProductEvent } from '../twin';
 import type { JiraAccess } from './access';
-import type { Attachment } from './attachments';
 import { isPublic, jiraTime } from './beans';
 import type { FieldRegistry } from './fields/fields';
 import type { Languages } from './languages';
@@ -66,7 +65,12 @@ export function createJiraEvents({ fields, languages, access, clock, emit }: Dep
       emit({ eventType: `avi:jira:${what}:project`, ...originOf(actor), project: { id, key, name } });
     },
     /** Unlike the update that Jira also sends, this event has only the IDs of the work item and its project. */
-    attachment(what: 'created' | 'deleted', actor: Actor, item: WorkItemRecord, file: Attachment): void {
+    attachment(
+      what: 'created' | 'deleted',
+      actor: Actor,
+      item: WorkItemRecord,
+      file: Readonly<Record<string, unknown>>,
+    ): void {
       if (!access.appCanSee(item)) return;
       const { id, filename: fileName, created: createDate, size, mimeType } = file;
       const details = {

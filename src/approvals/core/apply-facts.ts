@@ -1,5 +1,6 @@
 import type { ApprovalCommand } from './command';
 import { contentIn, followFiles, listedMark, watchFiles } from './content/attachments';
+import { afterIgnoredEdit } from './content/baselines';
 import { withDisplay } from './content/display';
 import { writtenFields } from './content/own-writes';
 import { withEdit } from './content/seen';
@@ -18,11 +19,12 @@ export function applyFacts(
   lookups: readonly StaffCommand[] = [],
 ): ApprovalRun {
   if (reading === undefined) return applyAll(run, [{ type: 'note-access', isReadable: false }, ...lookups]);
-  const after = applyAll(applyFactsBeforeLookups(run, reading), [
+  const observed = applyAll(applyFactsBeforeLookups(run, reading), [
     ...lookups,
     observationOf(run.approval, reading),
     { type: 'note-access', isReadable: true },
   ]);
+  const after = reading.isMinor ? append(observed, afterIgnoredEdit(observed.approval, reading.content)) : observed;
   const events = eventsOf(after).slice(eventsOf(run).length);
   const edited = withEdit(run.approval, after.approval, events);
   const shown = withDisplay(edited, reading.state, run.now.sequence);

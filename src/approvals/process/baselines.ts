@@ -2,7 +2,7 @@ import type { Store } from '../../base/ports';
 import { inParallel } from '../../base/shared/parallel';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import { withAllFiles, withApprovedFiles } from '../../site/subjects/core/attachments';
-import { shortLine, topLines } from '../../site/subjects/core/changed-lines';
+import { checksumOfLine, shortLine, topLines } from '../../site/subjects/core/changed-lines';
 import type { Fingerprint, SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { deleteCopies, storeCopies } from '../../site/subjects/earlier/copies';
 import type { ChangedText, EarlierDeps } from '../../site/subjects/earlier/earlier-content';
@@ -21,6 +21,8 @@ type Deps = EarlierDeps & {
 
 /** The subject as it was just read, and its fingerprint in the approval's scheme. */
 export type ReadContent = { readonly state: SubjectState; readonly content: Fingerprint };
+
+const MAX_CHECKSUMS = 25;
 
 /** Most reads find no change, and need no comparison. */
 const loadEarlierContent = () => import('../../site/subjects/earlier/earlier-content');
@@ -102,13 +104,16 @@ export function createBaselines(deps: Deps) {
         ? { texts: [], isVerified: false }
         : await (await loadEarlierContent()).compareWithEarlier(deps, state, { from, policy, changes });
     const lines = texts.flatMap((each) => (each.gap ? [] : each.lines));
+    const top = topLines(lines);
+    const next = lines.filter((each) => !top.includes(each)).slice(0, MAX_CHECKSUMS);
     const baseline = {
       content: from,
       approved,
       to: content.digest,
       changes: changes.map((each) => texts.find(({ change }) => change.part === each.part)?.change ?? each),
       texts: texts.map(({ change }) => change.part),
-      lines: topLines(lines).map(shortLine),
+      lines: top.map(shortLine),
+      next: next.map(shortLine).map(checksumOfLine),
       count: lines.length,
       gap: texts.find(({ gap }) => gap)?.gap,
       isVerified,

@@ -55,6 +55,8 @@ function baseline() {
     texts: z.array(anyText),
     lines: z.array(z.object({ where: anyText, label: optionalText, pieces: z.array(piece), rank: anyNumber })),
     count: anyNumber,
+    /** Checksums of the next few lines, so that a change since two baselines is counted once. */
+    next: z.array(anyText),
     /** Why the changes of a long text aren't among the lines. */
     gap: z.optional(z.enum(['unknown', 'too-much'])),
     /** Whether the page's version still had this content. */

@@ -187,8 +187,8 @@ export const approvalEvent = z.lazy(() =>
     /** A security level or a move has shut the outsiders out, or no longer does. */
     z.object({ type: z.literal('sharing.stopped') }),
     z.object({ type: z.literal('sharing.resumed') }),
-    /** Fields that requests show have changed since the previous read. */
     z.object({ type: z.literal('attachments.listed') }),
+    /** Fields that requests show have changed since the previous read. */
     z.object({ type: z.literal('fields.changed'), changes: z.array(change) }),
     z.object({ type: z.literal('steps.left-out'), ...byConditions }),
     z.object({ type: z.literal('steps.joined'), ...byConditions }),

@@ -214,7 +214,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
 
 const lineText = ({ endsOthers, isBaseline }: EventOf<'line.changed'>): string =>
   isBaseline
-    ? 'An earlier approval changed, so the requests were updated'
+    ? 'The comparison with an earlier approval was updated'
     : `A rejection would ${endsOthers ? 'now also' : 'no longer'} end another approval`;
 
 type ConditionEvent = EventOf<'steps.left-out' | 'steps.joined' | 'steps.missing' | 'conditions.unknown'>;

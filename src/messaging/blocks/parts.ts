@@ -30,9 +30,12 @@ const LINE_BREAK: Span = { text: '\n' };
 const SLICE = /.{1,1000}(?:\s|$)|.{1,1000}/gsu;
 
 export function* documentParagraphs(document: Document): Generator<Paragraph> {
+  // All rows of a table look alike.
+  const stacked = new Set(document.filter(needsLines).map(({ level }) => level));
   for (const [index, block] of document.entries()) {
     if (block.kind !== 'row') yield toParagraph(block, document[index - 1]);
-    else if (!onlyNamesColumns(block, document[index + 1])) yield { type: 'quote', spans: rowSpans(block) };
+    else if (!onlyNamesColumns(block, document[index + 1]))
+      yield { type: 'quote', spans: rowSpans(block, stacked.has(block.level) ? '\n' : ' · ') };
   }
 }
 
@@ -60,9 +63,13 @@ const onlyNamesColumns = ({ cells }: Block, below: Block | undefined): boolean =
       isHeader && (below?.cells[index]?.column ?? '') === textOfRuns(runs) && runs.every(({ href }) => !href),
   );
 
+function needsLines({ kind, cells }: Block): boolean {
+  const text = kind === 'row' ? textOfRuns(cells.flatMap(({ runs }) => runs)) : '';
+  return text.length > ONE_LINE_ROW_CHARS || text.includes('\n');
+}
+
 /** Modals have no tables, and phones no room for them. So each cell follows the name of its column. */
-function rowSpans({ cells }: Block): readonly Span[] {
-  const gap = textOfRuns(cells.flatMap(({ runs }) => runs)).length > ONE_LINE_ROW_CHARS ? '\n' : ' · ';
+function rowSpans({ cells }: Block, gap: string): readonly Span[] {
   return cells.flatMap(({ column, runs }, index): Span[] => [
     ...(index === 0 ? [] : [{ text: gap }]),
     ...(column ? [{ text: `${column.replace(/:$/, '')}: `, mark: 'caption' } as const] : []),

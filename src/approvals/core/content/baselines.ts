@@ -1,6 +1,7 @@
 import type { ContentChange, Fingerprint } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { Approval } from '../model';
+import type { ApprovalTransition } from '../transition';
 import { closingContent } from './page-versions';
 
 /** Earlier content, and how the approval's current content differs from it. */
@@ -52,6 +53,18 @@ export function baselinesAfterEdit(before: Approval, after: Approval): readonly 
   const recent = [currentContent(before).digest, after.askedAgain?.from ?? []].flat();
   const all = new Set([before.basis.digest, ...approved.slice(0, 1), ...asked, ...approved, ...recent]);
   return [...all].slice(0, MAX_BASELINES);
+}
+
+/** A request must stop saying "Unchanged" after a minor edit, even if the approval ignores it. The dialog lists it. */
+export function afterIgnoredEdit(approval: Approval, { digest: to }: Fingerprint): ApprovalTransition {
+  const { digest } = currentContent(approval);
+  const isUntrue = (each: Baseline) =>
+    each.approved && each.changes.length === 0 && each.to === digest && to !== digest;
+  if (approval.status !== 'pending' || !approval.baselines?.some(isUntrue)) return { next: approval, events: [] };
+  return {
+    next: { ...approval, baselines: approval.baselines.map((each) => (isUntrue(each) ? { ...each, to } : each)) },
+    events: [{ type: 'line.changed', endsOthers: approval.listing?.ends !== undefined, isBaseline: true }],
+  };
 }
 
 /** What the reader last approved in a direct request's subject, or else the last approved content. */

@@ -2,7 +2,7 @@ import type { PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
 import { type ChangeSection, headingOnly } from '../../../messaging/core/change-section';
 import { briefChangeText, partName } from '../../../site/subjects/core/change-text';
-import { plainPassage, topLines } from '../../../site/subjects/core/changed-lines';
+import { checksumOfLine, plainPassage, topLines } from '../../../site/subjects/core/changed-lines';
 import type { ChangedLine, Passage } from '../../../site/subjects/core/document';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { watchedParts } from '../../../site/subjects/core/watched';
@@ -12,8 +12,6 @@ import { currentFields, fieldChanges } from '../../core/content/fields';
 import { changesUrl } from '../../core/content/page-versions';
 import type { Approval } from '../../core/model';
 import { changeSentences, headingWithVersion, type ShownChange } from './changed';
-
-export type { ChangeSection };
 
 const GAPS = {
   unknown: 'Baton can’t show what changed. Read the whole text.',
@@ -25,8 +23,9 @@ export type Comparison = Pick<ChangeSection, 'heading' | 'approved' | 'url' | 'i
   /** Of the short fields. */
   readonly changes: readonly ContentChange[];
   readonly lines: readonly ChangedLine[];
-  /** The number of lines that the record doesn't have. */
+  /** The number of lines that the record doesn't have, and the checksums of the first few. */
   readonly unlisted: number;
+  readonly next?: readonly string[];
 };
 
 /** `passages` is set if the baseline was just compared, and has all of its lines. */
@@ -55,7 +54,7 @@ export function sectionsFor(
     baseline?.to === digest ? sinceApproved(approval, { baseline, version }) : undefined,
   );
   const shown = topLines(both.flatMap(({ lines }) => lines));
-  return both.map(({ changes, lines, unlisted, notes, ...section }) => {
+  return both.map(({ changes, lines, unlisted, next: _, notes, ...section }) => {
     const passages = shown.filter((each) => lines.includes(each));
     const more = unlisted + lines.length - passages.length;
     const rest = `${passages.length > 0 ? 'and ' : ''}${more} more ${more === 1 ? 'change' : 'changes'}`;
@@ -159,6 +158,7 @@ function listed(
     lines,
     passages: passages ?? [],
     unlisted: passages ? 0 : count - lines.length,
+    next: passages ? undefined : baseline.next,
     notes: gap ? [GAPS[gap]] : [],
   };
 }
@@ -166,11 +166,16 @@ function listed(
 /** A change since the reader was asked isn't listed again under the approval. */
 function withoutRepeats(asked: Comparison | undefined, approved: Comparison | undefined): readonly Comparison[] {
   if (asked === undefined || approved === undefined) return [asked ?? approved ?? []].flat();
-  const lines = without(approved.lines, asked.lines, plainPassage);
+  const keyOf = (line: ChangedLine | string) => (typeof line === 'string' ? line : checksumOfLine(line));
+  const [shown = [], all = []] = [asked, approved].map(({ lines, next = [] }) => [...lines, ...next]);
+  const left = without(all, shown, keyOf);
+  const lines = left.filter((each) => typeof each !== 'string');
+  const unlisted = approved.unlisted - (approved.next?.length ?? 0) + left.length - lines.length;
   const changes = without(approved.changes, asked.changes, briefChangeText);
-  const isSame = lines.length + changes.length === 0 && approved.unlisted === asked.unlisted;
+  const isSame = left.length + changes.length === 0 && approved.unlisted <= asked.unlisted;
   const hasChanges = approved.lines.length + approved.changes.length > 0;
-  const rest = isSame && hasChanges ? { unlisted: 0, notes: ['See the changes above.', ...approved.notes] } : {};
+  const rest =
+    isSame && hasChanges ? { unlisted: 0, notes: ['See the changes above.', ...approved.notes] } : { unlisted };
   const passages = isSame ? [] : without(approved.passages, asked.passages, plainPassage);
   return [asked, { ...approved, lines, changes, passages, ...rest }];
 }

@@ -92,13 +92,22 @@ function personBlocks(content: LinkedContent): KnownBlock[] {
   ];
 }
 
-/** App Home has room for three blocks per task, and styled text takes a fourth. Changes get it before excerpts. */
+/** App Home has room for three blocks per task, and styled text takes up to two more. Changes come before excerpts. */
 function withinRoom(tasks: readonly OpenTask[]): readonly OpenTask[] {
   const styled = tasks
     .flatMap((task) => task.styled ?? [])
     .sort((one, other) => other.sections.length - one.sections.length)
-    .slice(0, 3 * (SHOWN_TASKS - tasks.length));
+    .slice(0, Math.floor((3 * (SHOWN_TASKS - tasks.length)) / 2));
   return tasks.map((task) => ({ ...task, styled: styled.find((each) => each === task.styled) }));
+}
+
+function openingBlocks(task: OpenTask, people: People): KnownBlock[] {
+  const { styled } = task;
+  const lines = (styled ?? task).lines.map((line) => sentenceIn(people, line));
+  const rich = changeBlocks(styled?.sections ?? [], people, styled?.excerpt, styled?.attachments);
+  if (lines.length === 0) return [section(nameOf(task)), ...rich];
+  if (styled?.sections.length) return [section(nameOf(task)), ...rich, text(lines.join('\n'))];
+  return [text([escapeMrkdwn(nameOf(task), 255), ...lines].join('\n')), ...rich];
 }
 
 const overflowBlocks = (shown: number, all: readonly unknown[]): KnownBlock[] =>
@@ -112,14 +121,9 @@ const dueFacts = ({ dueAt, dueDay, isOverdue }: OpenTask): ReturnType<typeof mrk
 function taskBlocks(task: OpenTask, content: LinkedContent): KnownBlock[] {
   const { account, people, preferences, behavior, pausedUntil } = content;
   const timeZone = preferences?.timeZone ?? people.get(account)?.timeZone;
-  const { title, requester, progress, inPlaceOf, styled, buttons } = task;
-  const { lines } = styled ?? task;
-  const name = nameOf(task);
+  const { title, requester, progress, inPlaceOf, buttons } = task;
   return [
-    lines.length === 0
-      ? section(name)
-      : text([escapeMrkdwn(name, 255), ...lines.map((line) => sentenceIn(people, line))].join('\n')),
-    ...changeBlocks(styled?.sections ?? [], people, styled?.excerpt, styled?.attachments),
+    ...openingBlocks(task, people),
     ...context([
       plain(title, 150),
       ...(requester === undefined

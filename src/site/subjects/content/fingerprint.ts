@@ -58,7 +58,9 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
       hash,
       name: memberOf(content.names, part) || undefined,
       textHash: shortHashOf(text),
-      excerpt: excerptOfRichText(partOf(content, part).tree) ?? excerptOf(text),
+      excerpt:
+        excerptOfRichText(partOf(content, part).tree) ??
+        excerptOf(part === 'title' ? text.replaceAll('[~', '[ ~') : text),
       passages: part === 'labels' ? passagesOf(text) : undefined,
     },
   ]);

@@ -1,3 +1,4 @@
+import { checksum } from '../../../base/shared/checksum';
 import { cutText, firstDifference } from './cut-text';
 import { type ChangedLine, captionOf, type Passage, type Piece } from './document';
 
@@ -68,5 +69,7 @@ export function plainPassage(passage: Passage): string {
   );
   return [captionOf(passage), texts.join('')].filter(Boolean).join(': ');
 }
+
+export const checksumOfLine = (line: Passage): string => checksum([plainPassage(line)]);
 
 const bracketed = (text: string, mark: string): string => text.replace(/\S(?:.*\S)?/s, `[${mark}: $&]`);

@@ -28,7 +28,7 @@ export type Comparison = {
 };
 
 /** A passage whose pieces aren't joined yet. */
-type Draft = Passage & { readonly row?: Pair };
+type Draft = Passage & { readonly row?: Pair; readonly isReplacement?: boolean };
 
 /** Call this only if the hashes differ, because it always reports a change. `field` starts every `where`. */
 export function compare(before: Document, after: Document, field?: string): Comparison {
@@ -90,7 +90,12 @@ function draftsOf(matches: readonly Match[], work: Work): readonly Draft[] {
       for (const piece of [{ text: '\n', mark }, ...pieces]) open.pieces.push(piece);
       return [];
     }
-    open = { where: placeOf(block.under), label, pieces };
+    open = {
+      where: placeOf(block.under),
+      label,
+      pieces,
+      isReplacement: label === 'Added' && open?.label === 'Removed',
+    };
     return [open];
   }
   return matches.flatMap((match) => {

@@ -40,9 +40,27 @@ export function linesOf({ where, label, pieces }: Passage, edits: readonly Edit[
     let to = Math.min(end + CONTEXT_PIECES, groups[index + 1]?.start ?? pieces.length);
     while (from > 0 && from < start && !isWordAt(from)) from += 1;
     while (to < pieces.length && to > end && !isWordAt(to - 1)) to -= 1;
-    const shown = [...dots(from > 0), ...pieces.slice(from, to), ...dots(to < pieces.length)];
+    const [first, last] = ownSentence(pieces, { from, start, end, to });
+    const words = pieces.slice(first ?? from, last ?? to);
+    const shown = [
+      ...dots(from > 0 && first === undefined),
+      ...words,
+      ...dots(to < pieces.length && last === undefined),
+    ];
     return { where, label, rank, pieces: joinPieces(shown) };
   });
+}
+
+/** Where the edit's sentence starts and ends, if that is within its context and leaves it some words. */
+function ownSentence(
+  pieces: readonly Piece[],
+  { from, start, end, to }: Record<'from' | 'start' | 'end' | 'to', number>,
+): readonly [number | undefined, number | undefined] {
+  const spaces = Array.from({ length: to - from }, (_, n) => from + n).filter((at) =>
+    /^\p{Ll}{4,}[.!?] \p{Lu}/u.test(textOfRuns(pieces.slice(Math.max(0, at - 2), at + 2))),
+  );
+  const before = spaces.findLast((at) => at + 1 < start);
+  return [before && before + 1, spaces.find((at) => at > end)];
 }
 
 /** An edit that shortens the text by more than this ranks as a removal. */

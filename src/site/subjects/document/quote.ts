@@ -9,12 +9,16 @@ import { VISIBLE_SPACE } from './words';
 
 export type Quote = Pick<ContentChange, 'before' | 'after' | 'extent'>;
 
-/** `row` is set if the passage is a cell. */
-export type Change = Passage & { readonly edits: readonly Edit[]; readonly row?: Pair };
+/** `row` is set if the passage is a cell, and `isReplacement` if it was added in place of the one before. */
+export type Change = Passage & {
+  readonly edits: readonly Edit[];
+  readonly row?: Pair;
+  readonly isReplacement?: boolean;
+};
 
 /** Quotes the sentence or row of the most important edit, as it was and as it is. */
 export function quoteOf(all: readonly Change[], old: Document, now: Document): Quote {
-  const changes = all.filter(({ edits }) => edits.some(({ rank }) => rank < RANKS.formatting));
+  const changes = withReplacements(all).filter(({ edits }) => edits.some(({ rank }) => rank < RANKS.formatting));
   const edits = changes.flatMap((change) => change.edits.map((edit) => ({ change, edit })));
   const [top] = edits.sort((one, other) => one.edit.rank - other.edit.rank);
   if (top === undefined) return { before: excerptOfBlocks(old), after: excerptOfBlocks(now), extent: 'structure' };
@@ -37,6 +41,14 @@ export function quoteOf(all: readonly Change[], old: Document, now: Document): Q
   });
   return { before, after, extent: holdsAll ? 'passage' : 'passages' };
 }
+
+const withReplacements = (all: readonly Change[]): readonly Change[] =>
+  all.flatMap((change, index) => {
+    const next = all[index + 1];
+    if (!next?.isReplacement) return change.isReplacement ? [] : change;
+    const pieces = [...change.pieces, ...next.pieces];
+    return { ...change, pieces, edits: [{ start: 0, end: pieces.length, rank: RANKS.removal }] };
+  });
 
 const isWhole = (text: string, document: Document): boolean =>
   document.length <= text.length && document.map(textOfBlock).join('\n') === text;

@@ -11,6 +11,7 @@ describe('a message', () => {
   it.each([
     [`Hotels: …a room of up to ${EDIT} euros.`, '<h2>Hotels</h2><p>You may book a room of up to # euros.</p>'],
     [`Rates › Japan › Meals: ${EDIT}`, `<h2>Rates</h2>${table('Country,Meals', 'Japan,#')}`],
+    [`Pay ${EDIT} a night.`, p('Book early. Pay # a night. Breakfast is not included.')],
     [`上限は${EDIT}円です。`, p('上限は#円です。')],
     [`desk (link: ${EDIT})`, '<a href="#">desk</a>'],
     ['[Table of contents] [added: (changed)]', macro('toc', '#')],
@@ -79,6 +80,7 @@ it.each([
 describe('a quote', () => {
   it.each([
     ['Pay 5.', 'Pay 9.', undefined, 'Pay 5.', 'Pay 9.'],
+    ['One\nTwo', 'Pay 9.', undefined, p('One', 'Two'), p('Pay 9.')],
     ['', 'Pay 9.', undefined, '', 'Pay 9.'],
     ['Pay 5 now.', 'Pay 9 now.', 'passage', 'Hi. Pay 5 now. Bye.', 'Hi. Pay 9 now. Bye.'],
     ['Pay 5.', 'Pay 9.', 'passages', p('Helo there', 'Pay 5.'), p('Hello there', 'Pay 9.')],
