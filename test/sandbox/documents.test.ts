@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseStorage } from '../../sandbox/ui/src/document/storage';
-import { compare, type Run, type Tree, textOf } from '../../sandbox/ui/src/document/tree';
+import { compare, type TextRun, type Tree, textOf } from '../../sandbox/ui/src/document/tree';
 import { PAGE_BODIES } from '../../sandbox/world/content/pages';
 import { companyWorld } from '../../sandbox/world/service-desk';
 import { worldBody } from '../../sandbox/world/world-body';
@@ -11,7 +11,7 @@ const SOURCES = [
   ...RECORDED_PAGES.map(({ storage }) => storage),
 ];
 
-const runsIn = (tree: Tree, without?: string): Run[] =>
+const runsIn = (tree: Tree, without?: string): TextRun[] =>
   tree.flatMap((node) => {
     if ('text' in node) return [node];
     return node.tag === without ? [] : runsIn(node.children, without);

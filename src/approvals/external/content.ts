@@ -1,7 +1,7 @@
 import type { AccountId, PersonId } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
-import type { ChangeSection } from '../../messaging/core/change-section';
 import { ATTACHMENTS } from '../../site/subjects/core/attachments';
+import type { ChangeSection } from '../../site/subjects/core/comparison/change-section';
 import { captionOf, type Passage, textOfRuns } from '../../site/subjects/core/document';
 import type { SubjectState } from '../../site/subjects/core/model';
 import { peopleIn } from '../../site/subjects/core/person-token';

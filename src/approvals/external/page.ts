@@ -1,7 +1,7 @@
+import { shortDigest } from '../../base/shared/attachments/seen-files';
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
-import { shortDigest } from '../../base/shared/seen-files';
 import { companyFromUrl } from '../../messaging/templates/company';
 import { mailTime } from '../../messaging/templates/mail';
 import type { SubjectName, SubjectState } from '../../site/subjects/core/model';

@@ -1,8 +1,8 @@
+import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import type { PersonId } from '../../base/shared/brand';
-import type { ShownFiles } from '../../base/shared/shown-files';
-import { type ChangeSection, listsChanges } from '../../messaging/core/change-section';
 import { readsFromOutside } from '../../messaging/core/stored-access';
 import type { Review } from '../../messaging/templates/review';
+import { type ChangeSection, listsChanges } from '../../site/subjects/core/comparison/change-section';
 import { closingContent } from '../core/content/page-versions';
 import type { Approval, Step } from '../core/model';
 import { isOwnRequest, type Seat } from '../core/steps/seat';

@@ -2,7 +2,7 @@ import type { Store } from '../../base/ports';
 import { inParallel } from '../../base/shared/parallel';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import { withAllFiles, withApprovedFiles } from '../../site/subjects/core/attachments';
-import { checksumOfLine, shortLine, topLines } from '../../site/subjects/core/changed-lines';
+import { checksumOfLine, shortLine, topLines } from '../../site/subjects/core/comparison/changed-lines';
 import type { Fingerprint, SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { deleteCopies, storeCopies } from '../../site/subjects/earlier/copies';
 import type { ChangedText, EarlierDeps } from '../../site/subjects/earlier/earlier-content';

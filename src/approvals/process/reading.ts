@@ -1,11 +1,11 @@
 import type { PersonId } from '../../base/shared/brand';
 import { plural } from '../../base/shared/format';
 import { inParallel } from '../../base/shared/parallel';
-import type { ChangeSection } from '../../messaging/core/change-section';
 import { withoutErased } from '../../site/people/core/erasure';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import { ATTACHMENT } from '../../site/subjects/core/attachments';
 import { partName } from '../../site/subjects/core/change-text';
+import type { ChangeSection } from '../../site/subjects/core/comparison/change-section';
 import type { Block, Document } from '../../site/subjects/core/document';
 import type { SubjectContent, SubjectState } from '../../site/subjects/core/model';
 import { personToken, splitAtPeople } from '../../site/subjects/core/person-token';
@@ -19,7 +19,7 @@ import { toSingleLine } from '../core/content/field-text';
 import type { Approval } from '../core/model';
 import type { Seat } from '../core/steps/seat';
 import { changeFor, type ShownChange, SINCE_ASKED } from '../notify/words/changed';
-import { type Comparison, isShownOutside, sinceApproved, sinceAsked, wholeSections } from '../notify/words/sections';
+import { type ChangesSince, isShownOutside, sinceApproved, sinceAsked, wholeSections } from '../notify/words/sections';
 import type { Baselines, ReadContent } from './baselines';
 
 export type Reader = {
@@ -49,7 +49,11 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourc
     return { digest: content.digest, text: textOf(approval, state.content, reader), ...wholeSections(asked, approved) };
   }
 
-  async function compareAsked(approval: Approval, read: ReadContent, reader: Reader): Promise<Comparison | undefined> {
+  async function compareAsked(
+    approval: Approval,
+    read: ReadContent,
+    reader: Reader,
+  ): Promise<ChangesSince | undefined> {
     const { id, seat, outside } = reader;
     const change = changeIn(approval, read, reader);
     if (change === undefined) return undefined;
@@ -66,7 +70,7 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourc
     approval: Approval,
     read: ReadContent,
     reader: Reader,
-  ): Promise<Comparison | undefined> {
+  ): Promise<ChangesSince | undefined> {
     const { id, outside } = reader;
     const source = approvedBaselineFor(approval, id);
     if (source === undefined || (outside && !(await outside.wasShown(source.content.digest)))) return undefined;

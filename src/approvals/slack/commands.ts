@@ -1,7 +1,7 @@
+import { splitSeen } from '../../base/shared/attachments/seen-files';
 import { isExternal } from '../../base/shared/brand';
 import { entryOf, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
-import { splitSeen } from '../../base/shared/seen-files';
 import type { CommandSource, RefusedClick, UserAction } from '../../messaging/bridge/engine';
 import { refusedBy } from '../../messaging/bridge/words';
 import { requestRoundOf } from '../../messaging/core/replaced';

@@ -1,6 +1,6 @@
+import { filesText } from '../../base/shared/attachments/shown-files';
 import type { AccountId } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
-import { filesText } from '../../base/shared/shown-files';
 import { oneLine } from '../../clients/mail/text';
 import { slackDate } from '../../messaging/blocks/elements';
 import { clip } from '../../messaging/blocks/limits';

@@ -1,5 +1,5 @@
 import { approvedBy } from '../../messaging/templates/changes';
-import { plainPassage } from '../../site/subjects/core/changed-lines';
+import { plainPassage } from '../../site/subjects/core/comparison/changed-lines';
 import { captionOf } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { isOffered, needsComment } from '../core/commands/checks';

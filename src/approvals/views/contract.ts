@@ -1,4 +1,4 @@
-import type { ShownFiles } from '../../base/shared/shown-files';
+import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import type { NoticeView } from '../../features/history/contract';
 import type { DelegationView } from '../../site/people/core/delegation-view';
 import type { UnknownAccessReason } from '../../site/subjects/core/access';

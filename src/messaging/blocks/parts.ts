@@ -7,7 +7,7 @@ import { type NameOf, type Span, spanElements } from './passages';
 
 /** Splits a long text into parts that each fit into a modal. */
 
-export type Paragraph = {
+export type ModalParagraph = {
   readonly type: 'header' | 'section' | 'quote' | 'preformatted';
   readonly spans: readonly Span[];
   /** Set for a line that continues the block before it. */
@@ -15,7 +15,7 @@ export type Paragraph = {
 };
 
 /** `index` counts from 0. */
-export type Part = { readonly paragraphs: readonly Paragraph[]; readonly index: number; readonly count: number };
+export type Part = { readonly paragraphs: readonly ModalParagraph[]; readonly index: number; readonly count: number };
 
 /** A modal holds 100 blocks and 250 KB, and Slack sends all of it back with each click. */
 const PART = { blocks: 80, chars: 8_000, spans: 400 };
@@ -29,7 +29,7 @@ const LINE_BREAK: Span = { text: '\n' };
 /** Ends at a space if there is one. */
 const SLICE = /.{1,1000}(?:\s|$)|.{1,1000}/gsu;
 
-export function* documentParagraphs(document: Document): Generator<Paragraph> {
+export function* documentParagraphs(document: Document): Generator<ModalParagraph> {
   // All rows of a table look alike.
   const stacked = new Set(document.filter(needsLines).map(({ level }) => level));
   for (const [index, block] of document.entries()) {
@@ -39,7 +39,7 @@ export function* documentParagraphs(document: Document): Generator<Paragraph> {
   }
 }
 
-function toParagraph({ kind, cells, level = 1, marker, box }: Block, before: Block | undefined): Paragraph {
+function toParagraph({ kind, cells, level = 1, marker, box }: Block, before: Block | undefined): ModalParagraph {
   const runs = cells.flatMap((cell) => cell.runs);
   if (kind === 'heading') {
     const fits = sizeOf(runs) <= LIMITS.headerText && runs.every(({ href }) => href === undefined);
@@ -91,10 +91,10 @@ const slicesOf = (span: Span): readonly Span[] =>
     .map((text) => ({ ...span, text }));
 
 type Size = typeof PART;
-type Slice = Pick<Paragraph, 'type'> & { readonly span: Span; readonly opensBlock: boolean; readonly needs: Size };
+type Slice = Pick<ModalParagraph, 'type'> & { readonly span: Span; readonly opensBlock: boolean; readonly needs: Size };
 
 /** A paragraph's first slice asks for the room of the others too, so that only long paragraphs are split. */
-function* sliced(paragraphs: Iterable<Paragraph>): Generator<Slice> {
+function* sliced(paragraphs: Iterable<ModalParagraph>): Generator<Slice> {
   for (const { type, spans, isTight } of paragraphs) {
     const [first = { text: '' }, ...rest] = isTight
       ? [LINE_BREAK, ...spans.flatMap(slicesOf)]
@@ -110,8 +110,8 @@ function* sliced(paragraphs: Iterable<Paragraph>): Generator<Slice> {
   }
 }
 
-function* partsOf(paragraphs: Iterable<Paragraph>): Generator<readonly Paragraph[]> {
-  let part: { type: Paragraph['type']; spans: Span[] }[] = [];
+function* partsOf(paragraphs: Iterable<ModalParagraph>): Generator<readonly ModalParagraph[]> {
+  let part: { type: ModalParagraph['type']; spans: Span[] }[] = [];
   let [chars, spans] = [0, 0];
   for (const { type, span, opensBlock, needs } of sliced(paragraphs)) {
     if (
@@ -130,7 +130,7 @@ function* partsOf(paragraphs: Iterable<Paragraph>): Generator<readonly Paragraph
 }
 
 /** Keeps only the part that is nearest to the wanted one, and counts the others. */
-export function partAt(all: Iterable<Paragraph>, wanted: number): Part {
+export function partAt(all: Iterable<ModalParagraph>, wanted: number): Part {
   let found: Part = { paragraphs: [], index: 0, count: 0 };
   for (const paragraphs of partsOf(all)) {
     const index = found.count;
@@ -139,7 +139,7 @@ export function partAt(all: Iterable<Paragraph>, wanted: number): Part {
   return found;
 }
 
-export const paragraphBlocks = (paragraphs: readonly Paragraph[], nameOf: NameOf): KnownBlock[] =>
+export const paragraphBlocks = (paragraphs: readonly ModalParagraph[], nameOf: NameOf): KnownBlock[] =>
   paragraphs.flatMap(({ type, spans }): KnownBlock[] => {
     const elements = spanElements(spans, (id) => clip(nameOf(id), NAME_CHARS));
     const text = elements.map((each) => each.text).join('');

@@ -1,10 +1,10 @@
 import type { ActionsBlock } from '@slack/types';
 import type { Submission } from '../../base/ledger/submission';
+import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
-import type { ShownFiles } from '../../base/shared/shown-files';
 import type { Access } from '../../site/subjects/core/access';
+import type { ChangeSection } from '../../site/subjects/core/comparison/change-section';
 import type { Subject } from '../../site/subjects/core/model';
-import type { ChangeSection } from './change-section';
 import type { SlackBehavior } from './delivery';
 import type { WaitingClick } from './notifier';
 

@@ -1,4 +1,4 @@
-import { filesEnding, type ShownFiles } from '../../base/shared/shown-files';
+import { filesEnding, type ShownFiles } from '../../base/shared/attachments/shown-files';
 import type { Line } from './fill';
 
 export const MAX_FILES_CHARS = 600;

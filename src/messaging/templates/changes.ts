@@ -1,11 +1,11 @@
 import type { KnownBlock } from '@slack/types';
+import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import { toPersonId } from '../../base/shared/brand';
-import type { ShownFiles } from '../../base/shared/shown-files';
 import type { People } from '../../site/people/core/model';
-import { plainPassage } from '../../site/subjects/core/changed-lines';
+import type { ChangeSection } from '../../site/subjects/core/comparison/change-section';
+import { plainPassage } from '../../site/subjects/core/comparison/changed-lines';
 import { captionOf, type Passage } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
-import type { ChangeSection } from '../core/change-section';
 import { fileLines } from './attachments';
 import type { Line, TextSpan } from './fill';
 import { nameIn, type Phrase, phrase } from './phrase';

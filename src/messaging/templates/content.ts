@@ -1,9 +1,9 @@
+import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import { isExternal, type PersonId, toPersonId } from '../../base/shared/brand';
-import type { ShownFiles } from '../../base/shared/shown-files';
 import type { People } from '../../site/people/core/model';
+import { headingOnly } from '../../site/subjects/core/comparison/change-section';
 import type { Subject } from '../../site/subjects/core/model';
 import { hiddenSubject } from '../../site/subjects/core/view';
-import { headingOnly } from '../core/change-section';
 import type { Notification } from '../core/model';
 import { accessIn, readsFromOutside } from '../core/stored-access';
 import { type CustomText, customTextIn, type Wording } from '../core/wording';

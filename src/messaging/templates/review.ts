@@ -1,5 +1,5 @@
 import { oneLine } from '../../clients/mail/text';
-import type { ChangeSection } from '../core/change-section';
+import type { ChangeSection } from '../../site/subjects/core/comparison/change-section';
 import type { Line, TextSpan } from './fill';
 import { type Phrase, phrase } from './phrase';
 import { shortComment } from './variables';

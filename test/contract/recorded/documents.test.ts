@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fingerprintOf } from '../../../src/site/subjects/content/fingerprint';
 import { walk } from '../../../src/site/subjects/content/tree';
-import { shortLine, topLines } from '../../../src/site/subjects/core/changed-lines';
+import { shortLine, topLines } from '../../../src/site/subjects/core/comparison/changed-lines';
 import { textOfBlock } from '../../../src/site/subjects/core/document';
 import { documentOf } from '../../../src/site/subjects/document/document';
 import { shownTreeOf } from '../../../src/site/subjects/earlier/copies';

@@ -3,7 +3,7 @@ import { useWorld } from '../api';
 import { numbered } from '../parts';
 import { toSafeHref } from '../places';
 import { parseAdf } from './adf';
-import { type Edits, type Parsed, type Part, partsIn, type Run, type Tree, textOf } from './tree';
+import { type Edits, type Parsed, type Part, partsIn, type TextRun, type Tree, textOf } from './tree';
 
 /** `macro` is shown in place of Baton's macro. With `onEdit`, people can type in the text. */
 type Props = { tree: Tree; macro?: ReactNode; onEdit?: (edits: Edits) => void };
@@ -17,7 +17,7 @@ export function Document({ tree, macro, onEdit }: Props): ReactNode {
       <Fragment key={number}>{'text' in item ? drawRun(item) : drawPart(item)}</Fragment>
     ));
 
-  const drawRun = ({ text, at }: Run): ReactNode =>
+  const drawRun = ({ text, at }: TextRun): ReactNode =>
     onEdit === undefined || at === undefined ? (
       text
     ) : (

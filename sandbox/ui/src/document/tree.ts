@@ -1,7 +1,7 @@
 import { diffArrays, diffWordsWithSpace } from 'diff';
 
 /** Text without a change of style. `at` identifies it in its source, and is missing if it can't be edited. */
-export type Run = { text: string; at?: number };
+export type TextRun = { text: string; at?: number };
 
 /** `tag` is an HTML element, or `toc`, `mention`, or `macro` (Baton's own). */
 export type Part = {
@@ -11,7 +11,7 @@ export type Part = {
 };
 
 /** Storage format or ADF, as it is drawn. */
-export type Tree = readonly (Run | Part)[];
+export type Tree = readonly (TextRun | Part)[];
 
 /** The new text of runs, by their `at`. */
 export type Edits = Readonly<Record<number, string>>;
@@ -39,7 +39,8 @@ export const textOf = (tree: Tree): string =>
 export const partsIn = (tree: Tree): Part[] =>
   tree.flatMap((node) => ('text' in node ? [] : [node, ...partsIn(node.children)]));
 
-const keyOf = (node: Run | Part): string => JSON.stringify(node, (key, value) => (key === 'at' ? undefined : value));
+const keyOf = (node: TextRun | Part): string =>
+  JSON.stringify(node, (key, value) => (key === 'at' ? undefined : value));
 
 /** Both versions in one tree, with what was removed and added marked. */
 export function compare(before: Tree, after: Tree): Tree {
@@ -56,7 +57,7 @@ export function compare(before: Tree, after: Tree): Tree {
   });
 }
 
-function compareNodes(before: Run | Part | undefined, after: Run | Part): Tree {
+function compareNodes(before: TextRun | Part | undefined, after: TextRun | Part): Tree {
   if (before === undefined) return [mark('ins', after)];
   if ('text' in before && 'text' in after) {
     return diffWordsWithSpace(before.text, after.text).map(({ added, removed, value: text }) =>
@@ -69,7 +70,7 @@ function compareNodes(before: Run | Part | undefined, after: Run | Part): Tree {
     : [mark('del', before), mark('ins', after)];
 }
 
-const mark = (tag: 'ins' | 'del', node: Run | Part): Part =>
+const mark = (tag: 'ins' | 'del', node: TextRun | Part): Part =>
   'text' in node || node.tag === 'mention'
     ? part(tag, [node])
     : { ...node, children: node.children.map((child) => mark(tag, child)) };

@@ -1,13 +1,13 @@
+import { splitSeen, withSeenFiles } from '../../../base/shared/attachments/seen-files';
 import { isExternal, type PersonId } from '../../../base/shared/brand';
-import { splitSeen, withSeenFiles } from '../../../base/shared/seen-files';
 import { watchedMark } from '../../../site/subjects/core/attachments';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, DecisionSurface, Step } from '../model';
 import { currentApprovers, isUndecided } from '../steps/steps';
-import { baselineBetween, digestIn } from './baselines';
 import { isWatchingFiles, listedMark } from './attachments';
+import { baselineBetween, digestIn } from './baselines';
 import { detailFields, fieldsRevision } from './fields';
 
 type Edit = NonNullable<Approval['edits']>[number];

@@ -1,7 +1,7 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
-import { headingOnly, listsChanges } from '../../../messaging/core/change-section';
 import type { Audience } from '../../../messaging/core/model';
 import type { Phrase } from '../../../messaging/templates/phrase';
+import { headingOnly, listsChanges } from '../../../site/subjects/core/comparison/change-section';
 import type { Step } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
 import { isUndecided, roundOf } from '../../core/steps/steps';

@@ -1,4 +1,4 @@
-import type { ShownFiles } from '../../../base/shared/shown-files';
+import type { ShownFiles } from '../../../base/shared/attachments/shown-files';
 import { ATTACHMENTS } from '../../../site/subjects/core/attachments';
 import type { FileList } from '../../core/content/attachments';
 import type { Approval } from '../../core/model';

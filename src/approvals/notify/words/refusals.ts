@@ -1,4 +1,4 @@
-import { splitSeen } from '../../../base/shared/seen-files';
+import { splitSeen } from '../../../base/shared/attachments/seen-files';
 import { FILE_CHANGED, plainChangeText } from '../../../site/subjects/core/change-text';
 import { OVER_PAGE_LIMITS } from '../../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../../core/command';

@@ -1,8 +1,8 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
-import { type ChangeSection, headingOnly } from '../../../messaging/core/change-section';
 import { briefChangeText, partName } from '../../../site/subjects/core/change-text';
-import { checksumOfLine, plainPassage, topLines } from '../../../site/subjects/core/changed-lines';
+import { type ChangeSection, headingOnly } from '../../../site/subjects/core/comparison/change-section';
+import { checksumOfLine, plainPassage, topLines } from '../../../site/subjects/core/comparison/changed-lines';
 import type { ChangedLine, Passage } from '../../../site/subjects/core/document';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { watchedParts } from '../../../site/subjects/core/watched';
@@ -19,7 +19,10 @@ const GAPS = {
 };
 
 /** The changes since one baseline, before two baselines share their room. */
-export type Comparison = Pick<ChangeSection, 'heading' | 'approved' | 'url' | 'isUnchanged' | 'passages' | 'notes'> & {
+export type ChangesSince = Pick<
+  ChangeSection,
+  'heading' | 'approved' | 'url' | 'isUnchanged' | 'passages' | 'notes'
+> & {
   /** Of the short fields. */
   readonly changes: readonly ContentChange[];
   readonly lines: readonly ChangedLine[];
@@ -76,8 +79,8 @@ export const withVersion = (
 
 /** Every change, for the dialog and the external page. */
 export function wholeSections(
-  asked: Comparison | undefined,
-  approved: Comparison | undefined,
+  asked: ChangesSince | undefined,
+  approved: ChangesSince | undefined,
 ): { readonly sections: readonly ChangeSection[]; readonly count: number } {
   const both = withoutRepeats(asked, approved);
   return {
@@ -89,7 +92,7 @@ export function wholeSections(
   };
 }
 
-export function sinceAsked(approval: Approval, change: ShownChange, compared: Compared): Comparison {
+export function sinceAsked(approval: Approval, change: ShownChange, compared: Compared): ChangesSince {
   const { heading, from } = change;
   const { baseline, isOutside } = compared;
   const stored = isOutside ? [] : change.changes;
@@ -111,7 +114,10 @@ export function sinceAsked(approval: Approval, change: ShownChange, compared: Co
   };
 }
 
-export function sinceApproved(approval: Approval, compared: Compared & { baseline: Baseline }): Comparison | undefined {
+export function sinceApproved(
+  approval: Approval,
+  compared: Compared & { baseline: Baseline },
+): ChangesSince | undefined {
   const { baseline, isOutside } = compared;
   const { approved, content } = baseline;
   if (approved === undefined) return undefined;
@@ -149,7 +155,7 @@ function listed(
   approval: Approval,
   { baseline, passages, version, isOutside }: Compared & { baseline: Baseline },
   fields: readonly ContentChange[],
-): Omit<Comparison, 'heading'> {
+): Omit<ChangesSince, 'heading'> {
   const { content, changes, texts, lines, count, gap, isVerified } = baseline;
   const short = changes.filter(({ part }) => !texts.includes(part) && (!isOutside || isShownOutside(approval, part)));
   return {
@@ -164,7 +170,7 @@ function listed(
 }
 
 /** A change since the reader was asked isn't listed again under the approval. */
-function withoutRepeats(asked: Comparison | undefined, approved: Comparison | undefined): readonly Comparison[] {
+function withoutRepeats(asked: ChangesSince | undefined, approved: ChangesSince | undefined): readonly ChangesSince[] {
   if (asked === undefined || approved === undefined) return [asked ?? approved ?? []].flat();
   const keyOf = (line: ChangedLine | string) => (typeof line === 'string' ? line : checksumOfLine(line));
   const [shown = [], all = []] = [asked, approved].map(({ lines, next = [] }) => [...lines, ...next]);

@@ -1,20 +1,20 @@
+import { filesEnding, type ShownFiles } from '../../../base/shared/attachments/shown-files';
 import { emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
-import { filesEnding, type ShownFiles } from '../../../base/shared/shown-files';
 import { calendarDay, dayAndTime } from '../../../base/time/instant';
-import type { Paragraph } from '../../../messaging/blocks/parts';
+import type { ModalParagraph } from '../../../messaging/blocks/parts';
 import { passageSpans, type Span } from '../../../messaging/blocks/passages';
-import type { ChangeSection } from '../../../messaging/core/change-section';
 import { approvedBy } from '../../../messaging/templates/changes';
 import { formatPhrase, type Phrase } from '../../../messaging/templates/phrase';
+import type { ChangeSection } from '../../../site/subjects/core/comparison/change-section';
 import { personToken } from '../../../site/subjects/core/person-token';
 import type { ApprovalCard } from '../../notify/card';
 
 /** The card and the changes as paragraphs of the dialog. People stay tokens until their part is shown. */
 
-export const paragraph = (...spans: readonly Span[]): Paragraph => ({ type: 'section', spans });
+export const paragraph = (...spans: readonly Span[]): ModalParagraph => ({ type: 'section', spans });
 export const bold = (text: string): Span => ({ text, mark: 'heading' });
 
-const inOneBlock = (lines: readonly Paragraph[]): readonly Paragraph[] =>
+const inOneBlock = (lines: readonly ModalParagraph[]): readonly ModalParagraph[] =>
   lines.map((line, index) => ({ ...line, isTight: index > 0 }));
 
 const person = (id: PersonId): string => (isExternal(id) ? emailOf(id) : personToken(id));
@@ -22,9 +22,9 @@ const person = (id: PersonId): string => (isExternal(id) ? emailOf(id) : personT
 const textOf = (parts: Phrase, timeZone: string | undefined): string =>
   formatPhrase(parts, { text: String, person, time: (at) => dayAndTime(at, timeZone) });
 
-export function cardParagraphs(card: ApprovalCard, timeZone: string | undefined): readonly Paragraph[] {
+export function cardParagraphs(card: ApprovalCard, timeZone: string | undefined): readonly ModalParagraph[] {
   const { principal, formerHolder, isOwnRequest, note, noteLabel = 'Note', remarks, fields, attachments } = card;
-  const labeled = (name: string, text: string | undefined): Paragraph =>
+  const labeled = (name: string, text: string | undefined): ModalParagraph =>
     text === undefined ? paragraph({ text: name }) : paragraph(bold(`${name}: `), { text });
   const roles = [
     principal && `You decide for ${person(principal)}.`,
@@ -40,14 +40,14 @@ export function cardParagraphs(card: ApprovalCard, timeZone: string | undefined)
   ]);
 }
 
-const filesParagraph = (files: ShownFiles): Paragraph =>
+const filesParagraph = (files: ShownFiles): ModalParagraph =>
   paragraph(
     bold(`${files.label}:`),
     ...files.links.flatMap(({ name, url }, index) => [{ text: index === 0 ? ' ' : ', ' }, { text: name, href: url }]),
     { text: filesEnding(files) },
   );
 
-export function* sectionParagraphs(section: ChangeSection, timeZone: string | undefined): Generator<Paragraph> {
+export function* sectionParagraphs(section: ChangeSection, timeZone: string | undefined): Generator<ModalParagraph> {
   const { heading, approved, sentences, passages, notes } = section;
   const lines = [
     ...(approved ? [`${textOf(approvedBy(approved), timeZone)} on ${calendarDay(approved.at, timeZone)}`] : []),

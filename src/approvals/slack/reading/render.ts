@@ -12,16 +12,16 @@ import {
 } from '../../../messaging/blocks/elements';
 import {
   documentParagraphs,
-  type Paragraph,
+  type ModalParagraph,
   type Part,
   paragraphBlocks,
   partAt,
 } from '../../../messaging/blocks/parts';
 import { title } from '../../../messaging/bridge/views';
-import { listsChanges } from '../../../messaging/core/change-section';
 import { namedIn, type Sentence } from '../../../messaging/core/inbox';
 import { nameIn } from '../../../messaging/templates/phrase';
 import type { People } from '../../../site/people/core/model';
+import { listsChanges } from '../../../site/subjects/core/comparison/change-section';
 import type { Subject } from '../../../site/subjects/core/model';
 import { peopleIn } from '../../../site/subjects/core/person-token';
 import { type ApprovalCard, pageFactsOf } from '../../notify/card';
@@ -63,7 +63,7 @@ export function dialogPart(content: DialogContent, { part, ...wanted }: DialogPo
 function* paragraphsOf(
   { subject, card, reading, timeZone, isTooLarge }: DialogContent,
   side: Bookmark['side'],
-): Generator<Paragraph> {
+): Generator<ModalParagraph> {
   yield* cardParagraphs(card, timeZone);
   if (side === 'changes' || !listsChanges(reading.sections))
     for (const section of reading.sections) yield* sectionParagraphs(section, timeZone);
@@ -85,7 +85,7 @@ export function renderDialog(content: DialogContent, part: DialogPart, people: P
   const bookmark = { side, part: index, digest: reading.digest, seen };
   const row = (name: string, elements: ActionsBlock['elements']): KnownBlock[] =>
     elements.length === 0 ? [] : [{ ...actions(elements), block_id: dialogBlockId(name, bookmark) }];
-  const draw = (paragraphs: readonly Paragraph[]): KnownBlock[] =>
+  const draw = (paragraphs: readonly ModalParagraph[]): KnownBlock[] =>
     paragraphBlocks(paragraphs, (id) => nameIn(people, id));
   return {
     type: 'modal',
@@ -109,7 +109,7 @@ export function renderDialog(content: DialogContent, part: DialogPart, people: P
   };
 }
 
-function factsOf({ subject, version }: DialogContent, { index, count }: Part): Paragraph {
+function factsOf({ subject, version }: DialogContent, { index, count }: Part): ModalParagraph {
   const facts = [...pageFactsOf({ version }), ...(count > 1 ? [`Part ${index + 1} of ${count}`] : [])];
   return paragraph(...facts.map((fact) => ({ text: `${fact} · ` })), {
     text: `Open in ${productOf(subject)}`,
@@ -124,7 +124,7 @@ function sideButtons({ reading, token }: DialogContent, side: Bookmark['side']):
   return [reading.count === 0 ? changes : { ...changes, text: label(`${changes.text.text} (${reading.count})`) }];
 }
 
-const noticeOf = (subject: Subject, { hasChanged, isUnsaved }: DialogPart): Paragraph =>
+const noticeOf = (subject: Subject, { hasChanged, isUnsaved }: DialogPart): ModalParagraph =>
   paragraph(bold(hasChanged ? `This ${itemOf(subject)} changed while you were reading.` : ''), {
     text: isUnsaved ? `${hasChanged ? ' ' : ''}Your decision wasn’t saved.` : '',
   });

@@ -1,4 +1,4 @@
-import { checksum } from '../../../base/shared/checksum';
+import { checksum } from '../../../site/subjects/core/checksum';
 import { factsOf } from '../../../site/subjects/core/condition';
 import { mayAffect, mayChange } from '../../../site/subjects/core/edit';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';

@@ -1,4 +1,4 @@
-import { checksum } from '../../../base/shared/checksum';
+import { checksum } from './checksum';
 import { type AttachedFile, type ContentPolicy, EXCERPT_CHARS, type Fingerprint } from './model';
 
 /**

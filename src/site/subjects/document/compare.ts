@@ -1,4 +1,4 @@
-import { joinPieces } from '../core/changed-lines';
+import { joinPieces } from '../core/comparison/changed-lines';
 import { cutText } from '../core/cut-text';
 import {
   type Block,
@@ -13,25 +13,25 @@ import {
   textOfRuns,
 } from '../core/document';
 import { editsIn, linesOf } from './lines';
-import { blockKey, cellKey, MAX_MATCHING_WORK, type Match, matchBlocks, type Pair } from './match';
-import { type Quote, quoteOf } from './quote';
+import { type BlockMatch, blockKey, cellKey, MAX_MATCHING_WORK, matchBlocks, type Pair } from './match';
+import { type ChangeQuote, quoteOf } from './quote';
 import { compareWords, MAX_WORK, marked, type Work } from './words';
 
-export type Comparison = {
+export type TextComparison = {
   /** Every change in its whole paragraph or cell, in the order of the page, even if `isTooMuch`. */
   readonly passages: readonly Passage[];
   /** Every change with a few words around it, in the order of the page. */
   readonly lines: readonly ChangedLine[];
   /** Nearly everything changed, or more than Baton can match, so a few lines would mislead. */
   readonly isTooMuch: boolean;
-  readonly quote?: Quote;
+  readonly quote?: ChangeQuote;
 };
 
 /** A passage whose pieces aren't joined yet. */
 type Draft = Passage & { readonly row?: Pair; readonly isReplacement?: boolean };
 
 /** Call this only if the hashes differ, because it always reports a change. `field` starts every `where`. */
-export function compare(before: Document, after: Document, field?: string): Comparison {
+export function compare(before: Document, after: Document, field?: string): TextComparison {
   const work: Work = { done: 0 };
   const matches = matchBlocks(before.filter(hasText), after.filter(hasText), work);
   const changes = withFormattingNote(draftsOf(matches, work), matches).map((draft) => ({
@@ -73,7 +73,7 @@ const shapeOf = ({ kind, level, box, marker }: Block): string =>
 type WholeChange = { readonly block: Block; readonly label: string; readonly mark?: Piece['mark'] };
 
 /** What happened to a block in which no word was edited. */
-function wholeChangeOf(match: Match): WholeChange | undefined {
+function wholeChangeOf(match: BlockMatch): WholeChange | undefined {
   if (match.now === undefined) return { block: match.old, label: 'Removed', mark: 'removed' };
   if (match.old === undefined) return { block: match.now, label: 'Added', mark: 'added' };
   if (match.isMoved) return { block: match.now, label: 'Moved here' };
@@ -81,7 +81,7 @@ function wholeChangeOf(match: Match): WholeChange | undefined {
   return isSame ? undefined : { block: match.now, label: 'Formatting changed' };
 }
 
-function draftsOf(matches: readonly Match[], work: Work): readonly Draft[] {
+function draftsOf(matches: readonly BlockMatch[], work: Work): readonly Draft[] {
   /** Takes in the following blocks with the same label, up to the next heading. */
   let open: (Draft & { readonly pieces: Piece[] }) | undefined;
   function addWhole({ block, label, mark }: WholeChange): readonly Draft[] {
@@ -136,7 +136,7 @@ function matchCells({ old, now }: Pair): readonly (readonly [Cell?, Cell?])[] | 
   return [...new Set([...is.keys(), ...was.keys()])].map((column) => [was.get(column), is.get(column)]);
 }
 
-function withFormattingNote(drafts: readonly Draft[], matches: readonly Match[]): readonly Draft[] {
+function withFormattingNote(drafts: readonly Draft[], matches: readonly BlockMatch[]): readonly Draft[] {
   const note = (text: string): Draft => ({ where: '', pieces: [{ text }] });
   if (drafts.length === 0) return [note('The layout or formatting changed, but no words.')];
   const isNeeded = matches.some((match) => match.old && match.now && !match.isMoved && isReformatted(match));

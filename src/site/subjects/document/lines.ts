@@ -1,18 +1,18 @@
 import { diffArrays } from 'diff';
-import { joinPieces, RANKS } from '../core/changed-lines';
+import { joinPieces, RANKS } from '../core/comparison/changed-lines';
 import { type ChangedLine, type Passage, type Piece, textOfRuns } from '../core/document';
 import { STRIKE_END } from './runs';
 import { isWord } from './words';
 
 /** A range of a passage's pieces. */
-export type Edit = { readonly start: number; readonly end: number; readonly rank: number };
+export type PieceRange = { readonly start: number; readonly end: number; readonly rank: number };
 
 /** Words and the spaces between them. */
 const CONTEXT_PIECES = 10;
 const MAX_EDITS_PER_LINE = 3;
 
 /** Each stretch of marked pieces. A passage without any is one edit. */
-export function editsIn({ pieces, label }: Passage): readonly Edit[] {
+export function editsIn({ pieces, label }: Passage): readonly PieceRange[] {
   const edits = pieces.flatMap(({ mark }, start) => {
     if (!mark || pieces[start - 1]?.mark) return [];
     let end = start;
@@ -24,8 +24,8 @@ export function editsIn({ pieces, label }: Passage): readonly Edit[] {
 }
 
 /** Edits that are close share a line, which takes the best of their ranks. */
-export function linesOf({ where, label, pieces }: Passage, edits: readonly Edit[]): readonly ChangedLine[] {
-  const groups: (Edit & { readonly count: number })[] = [];
+export function linesOf({ where, label, pieces }: Passage, edits: readonly PieceRange[]): readonly ChangedLine[] {
+  const groups: (PieceRange & { readonly count: number })[] = [];
   for (const { start, end, rank } of edits) {
     const last = groups.at(-1);
     const endsStrike = pieces[start]?.is === 'strike' && pieces[start].text === STRIKE_END.text;

@@ -3,7 +3,7 @@ import { type Block, type Cell, type Document, textOfBlock } from '../core/docum
 import { affordsSplitting, isWord, MAX_WORK, splitWords, type Work } from './words';
 
 /** A block that was removed, added, or is in both versions. */
-export type Match =
+export type BlockMatch =
   | { readonly old: Block; readonly now?: undefined }
   | { readonly old?: undefined; readonly now: Block }
   | Pair;
@@ -35,7 +35,7 @@ const isListedFile = ({ kind, cells }: Block): boolean =>
   kind === 'item' && cells.every(({ runs }) => runs.length === 1 && runs[0]?.is === 'file');
 
 /** Lists every block of both versions once, in the order of the page. */
-export function matchBlocks(before: Document, after: Document, work: Work): readonly Match[] {
+export function matchBlocks(before: Document, after: Document, work: Work): readonly BlockMatch[] {
   const gaps = gapsBetween(before, after, work);
   const all: Blocks = { removed: gaps.flatMap(({ removed }) => removed), added: gaps.flatMap(({ added }) => added) };
   /** Has both blocks of each pair as keys. */
@@ -69,9 +69,9 @@ export function matchBlocks(before: Document, after: Document, work: Work): read
 }
 
 /** A removed block follows the edited block that it followed before. */
-function inOrder({ removed, added }: Blocks, pairs: ReadonlyMap<Block, Pair>): readonly Match[] {
-  const first: Match[] = [];
-  const groups = new Map<Block, Match[]>(added.map((now) => [now, [pairs.get(now) ?? { now }]]));
+function inOrder({ removed, added }: Blocks, pairs: ReadonlyMap<Block, Pair>): readonly BlockMatch[] {
+  const first: BlockMatch[] = [];
+  const groups = new Map<Block, BlockMatch[]>(added.map((now) => [now, [pairs.get(now) ?? { now }]]));
   let group = first;
   for (const old of removed) {
     const pair = pairs.get(old);

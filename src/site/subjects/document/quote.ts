@@ -1,23 +1,23 @@
-import { RANKS } from '../core/changed-lines';
+import { RANKS } from '../core/comparison/changed-lines';
 import { cutText, firstDifference } from '../core/cut-text';
 import { type Document, type Passage, type Piece, textOfBlock, textOfRuns } from '../core/document';
 import { type ContentChange, EXCERPT_CHARS } from '../core/model';
-import type { Edit } from './lines';
+import type { PieceRange } from './lines';
 import type { Pair } from './match';
 import { excerptOfBlocks } from './plain-text';
 import { VISIBLE_SPACE } from './words';
 
-export type Quote = Pick<ContentChange, 'before' | 'after' | 'extent'>;
+export type ChangeQuote = Pick<ContentChange, 'before' | 'after' | 'extent'>;
 
 /** `row` is set if the passage is a cell, and `isReplacement` if it was added in place of the one before. */
 export type Change = Passage & {
-  readonly edits: readonly Edit[];
+  readonly edits: readonly PieceRange[];
   readonly row?: Pair;
   readonly isReplacement?: boolean;
 };
 
 /** Quotes the sentence or row of the most important edit, as it was and as it is. */
-export function quoteOf(all: readonly Change[], old: Document, now: Document): Quote {
+export function quoteOf(all: readonly Change[], old: Document, now: Document): ChangeQuote {
   const changes = withReplacements(all).filter(({ edits }) => edits.some(({ rank }) => rank < RANKS.formatting));
   const edits = changes.flatMap((change) => change.edits.map((edit) => ({ change, edit })));
   const [top] = edits.sort((one, other) => one.edit.rank - other.edit.rank);
@@ -59,7 +59,7 @@ const without = (mark: Piece['mark'], pieces: readonly Piece[]): string =>
     .trim();
 
 /** A sentence starts on either side of the space after a period, because an added one can include either space. */
-function sentenceAround(pieces: readonly Piece[], edit: Edit): readonly [number, number] {
+function sentenceAround(pieces: readonly Piece[], edit: PieceRange): readonly [number, number] {
   const isBoundary = (index: number) => {
     const behind = textOfRuns(pieces.slice(Math.max(0, index - 2), index));
     return /(?:[.!?]\s|[。！？\n])$/.test(behind) || (/[.!?]$/.test(behind) && /^\s/.test(pieces[index]?.text ?? ''));

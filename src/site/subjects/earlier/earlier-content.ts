@@ -7,7 +7,7 @@ import { filesInTree } from '../content/attached-files';
 import { fingerprintWithSameScheme, shortHashOf } from '../content/fingerprint';
 import type { Tree } from '../content/tree';
 import { ATTACHMENT } from '../core/attachments';
-import { changedFiles } from '../core/changed-files';
+import { changedFiles } from '../core/comparison/changed-files';
 import type { ChangedLine, Passage } from '../core/document';
 import type { ContentChange, ContentPolicy, Fingerprint, SubjectState } from '../core/model';
 import { compare } from '../document/compare';

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
-import { filesEnding, type ShownFiles } from '../../../../src/base/shared/shown-files';
+import { filesEnding, type ShownFiles } from '../../../../src/base/shared/attachments/shown-files';
 import { OutsideLink } from '../ui/outside-link';
 import styles from './approval.module.css';
 

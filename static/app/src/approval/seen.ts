@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { Answer } from '../../../../src/app/contract';
-import { splitSeen } from '../../../../src/base/shared/seen-files';
+import { splitSeen } from '../../../../src/base/shared/attachments/seen-files';
 import { type ApproverTurn, isChangedSinceAsked } from './turns';
 
 export type SeenContent = {

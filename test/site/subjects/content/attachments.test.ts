@@ -3,8 +3,8 @@ import { withUploads } from '../../../../src/site/subjects/content/attached-file
 import { fingerprintOf, fingerprintWithSameScheme } from '../../../../src/site/subjects/content/fingerprint';
 import { workItemContent } from '../../../../src/site/subjects/content/work-item-content';
 import { alsoWatching, markOf, withoutFiles } from '../../../../src/site/subjects/core/attachments';
-import { changedFiles } from '../../../../src/site/subjects/core/changed-files';
-import { plainPassage } from '../../../../src/site/subjects/core/changed-lines';
+import { changedFiles } from '../../../../src/site/subjects/core/comparison/changed-files';
+import { plainPassage } from '../../../../src/site/subjects/core/comparison/changed-lines';
 import type { Fingerprint } from '../../../../src/site/subjects/core/model';
 
 const POLICY = { parts: [], ignoreWhitespace: true, files: true };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { shortLine, topLines } from '../../../../src/site/subjects/core/changed-lines';
+import { shortLine, topLines } from '../../../../src/site/subjects/core/comparison/changed-lines';
 import { withoutNames } from '../../../../src/site/subjects/core/person-token';
 import { compared, macro, mention, messageOf, p, table } from './given-document';
 

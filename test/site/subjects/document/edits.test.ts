@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { paragraphBlocks, partAt } from '../../../../src/messaging/blocks/parts';
 import { passageSpans } from '../../../../src/messaging/blocks/passages';
-import { shortLine, topLines } from '../../../../src/site/subjects/core/changed-lines';
+import { shortLine, topLines } from '../../../../src/site/subjects/core/comparison/changed-lines';
 import type { Passage } from '../../../../src/site/subjects/core/document';
 import { doc, node, text } from '../content/given-content';
 import { compared, messageOf, p, tags } from './given-document';

@@ -1,6 +1,6 @@
-import { plainPassage, shortLine, topLines } from '../../../../src/site/subjects/core/changed-lines';
+import { plainPassage, shortLine, topLines } from '../../../../src/site/subjects/core/comparison/changed-lines';
 import type { Document } from '../../../../src/site/subjects/core/document';
-import { type Comparison, compare } from '../../../../src/site/subjects/document/compare';
+import { compare, type TextComparison } from '../../../../src/site/subjects/document/compare';
 import { documentOf } from '../../../../src/site/subjects/document/document';
 import { shownTreeOf } from '../../../../src/site/subjects/earlier/copies';
 import { fieldWith, pageWith } from '../content/given-content';
@@ -9,10 +9,11 @@ import { fieldWith, pageWith } from '../content/given-content';
 export const read = (value: unknown): Document =>
   documentOf(typeof value === 'string' ? shownTreeOf(pageWith(value), 'body') : shownTreeOf(fieldWith(value), 'field'));
 
-export const compared = (before: unknown, after: unknown, field?: string): Comparison =>
+export const compared = (before: unknown, after: unknown, field?: string): TextComparison =>
   compare(read(before), read(after), field);
 
-export const messageOf = ({ lines }: Comparison): string => topLines(lines).map(shortLine).map(plainPassage).join('\n');
+export const messageOf = ({ lines }: TextComparison): string =>
+  topLines(lines).map(shortLine).map(plainPassage).join('\n');
 
 export const tags = (name: string, ...contents: readonly string[]): string =>
   contents.map((each) => `<${name}>${each}</${name}>`).join('');

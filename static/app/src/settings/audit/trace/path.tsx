@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import type { AuditLine, NotificationRow } from '../../../../../../src/app/contract';
-import { shortDigest } from '../../../../../../src/base/shared/seen-files';
+import { shortDigest } from '../../../../../../src/base/shared/attachments/seen-files';
 import { ApprovedValues } from '../../../approval/approved-values';
 import { peopleIn, textOf } from '../../../approval/history-text';
 import { to } from '../../../frame/destinations';

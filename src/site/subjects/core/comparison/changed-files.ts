@@ -1,7 +1,7 @@
-import { ATTACHMENT, ATTACHMENTS, uploadedName } from './attachments';
+import { ATTACHMENT, ATTACHMENTS, uploadedName } from '../attachments';
+import type { ChangedLine } from '../document';
+import type { AttachedFile, ContentChange } from '../model';
 import { RANKS } from './changed-lines';
-import type { ChangedLine } from './document';
-import type { AttachedFile, ContentChange } from './model';
 
 type Files = readonly AttachedFile[];
 

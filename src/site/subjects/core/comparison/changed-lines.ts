@@ -1,6 +1,6 @@
-import { checksum } from '../../../base/shared/checksum';
-import { cutText, firstDifference } from './cut-text';
-import { type ChangedLine, captionOf, type Passage, type Piece } from './document';
+import { checksum } from '../checksum';
+import { cutText, firstDifference } from '../cut-text';
+import { type ChangedLine, captionOf, type Passage, type Piece } from '../document';
 
 /** Stored with each line. A rank only orders: nothing is called a typo, because one letter can turn a rule around. */
 export const RANKS = { number: 0, removal: 1, words: 2, move: 3, spelling: 4, formatting: 5 } as const;

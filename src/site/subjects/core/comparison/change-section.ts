@@ -1,5 +1,5 @@
-import type { Instant, PersonId } from '../../base/shared/brand';
-import type { Passage } from '../../site/subjects/core/document';
+import type { Instant, PersonId } from '../../../../base/shared/brand';
+import type { Passage } from '../document';
 
 /** What changed since one baseline, in the order in which surfaces show it. People appear as tokens. */
 export type ChangeSection = {
