@@ -14,7 +14,6 @@ import { Message, Status } from '../ui/status';
 import styles from './approval.module.css';
 import { badgeOf, headingOf } from './approvals';
 import { failureOf, showChange } from './change';
-import { Changes } from './changes';
 import { Conditions } from './conditions';
 import { isButton, useControls } from './controls';
 import { Files } from './files';
@@ -26,6 +25,7 @@ import { Timeline } from './timeline';
 import { decisionBy, findTurn, taskNotes } from './turns';
 import { UndoButton } from './undo-button';
 
+const Changes = lazy(async () => ({ default: (await import('./changes')).Changes }));
 const Questions = lazy(async () => ({ default: (await import('./questions')).Questions }));
 
 type Props = {
@@ -72,7 +72,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
       )}
       <Remarks approval={approval} nameOf={people.nameOf} />
       <Conditions approval={approval} people={people} />
-      <Changes approval={approval} />
+      <Suspense>{approval.changes.length > 0 || approval.askedAgain ? <Changes approval={approval} /> : null}</Suspense>
       <Files files={approval.attachments} />
       <PageLinks links={linksOf(approval)} />
       {notes.map((note) => (
