@@ -47,6 +47,7 @@ import { MAX_LINES } from '../src/site/people/core/mapping';
 import { MAX_LOOKUPS } from '../src/site/people/slack-user-search';
 import { MAX_DEPTH } from '../src/site/subjects/conditions/condition-schema';
 import { EXCERPT_CHARS, MAX_ATTACHMENTS, MAX_PAGE_MB } from '../src/site/subjects/core/model';
+import { MAX_COMPARED_KB } from '../src/site/subjects/earlier/page-version';
 
 const KB = 1_000;
 const KIB = 1_024;
@@ -77,6 +78,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'People in an approval, including escalations': [MAX_PEOPLE],
   'Comment, note, or answer to a question': [MAX_COMMENT_CHARS],
   'Reason for reassigning or adding an approver': [MAX_REASON_CHARS],
+  'Reason for cancelling or restarting': [MAX_REASON_CHARS],
   'Due date of a direct request': [constant('src/approvals/process/request.ts', 'MAX_DUE_MS') / DAY_MS],
   'Questions from external approvers': [
     constant('src/approvals/core/commands/questions.ts', 'MAX_PER_PERSON'),
@@ -86,6 +88,10 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'Clicks that wait for their check': [constant('src/base/ledger/stored-clicks.ts', 'MAX_SUBMITTED_BYTES') / KIB],
   'Approvals that count on one work item or page': [constant('src/approvals/store/subject-index.ts', 'MAX_SETTLED')],
   'Size of a page, with formatting but without attachments': [MAX_PAGE_MB],
+  'Text whose changes Baton can show': [
+    MAX_COMPARED_KB,
+    constant('src/site/subjects/earlier/copies.ts', 'MAX_COPY_KB'),
+  ],
   'Attachments of a page that embeds a file': [MAX_ATTACHMENTS],
   'Embedded files that Baton watches while it ignores a minor edit': [
     constant('src/site/subjects/content/fingerprint.ts', 'MAX_FILES'),

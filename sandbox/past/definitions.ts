@@ -30,7 +30,7 @@ export const PAST_DEFINITIONS = {
       step('Finance', ['dev'], dueIn(2)),
       step('CFO', ['ada'], { ...dueIn(3), ...fromAmount(5_000) }),
     ],
-    terms: { changes: { onChange: 'ask-again', parts: ['summary', 'description', AMOUNT] } },
+    terms: { changes: { onChange: 'ask-again', parts: ['summary', 'description', AMOUNT], files: true } },
   },
   handbook: {
     name: 'Handbook page',
@@ -44,6 +44,6 @@ export const PAST_DEFINITIONS = {
     description: 'One of the engineers on duty checks a change before customers see it.',
     scope: { type: 'chosen', projects: ['SHOP'] },
     steps: [step('Engineers', ['lena', 'raj', 'yuki'])],
-    terms: { changes: { onChange: 'mark' } },
+    terms: { changes: { onChange: 'mark', files: true } },
   },
 };
