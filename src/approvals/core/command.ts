@@ -60,7 +60,7 @@ export type ApprovalCommand =
       readonly round?: number;
       /** The people whose access is confirmed. A delegate for several approvers decides for one of these people. */
       readonly verified?: readonly PersonId[];
-      /** What the page behind a link showed. It is newer than the record after an edit that the approval ignores. */
+      /** What the dialog or a link's page showed. It is newer than the record after an edit that the approval ignores. */
       readonly served?: Pick<Fingerprint, 'digest' | 'version'>;
       readonly comment?: string;
       readonly options?: readonly number[];

@@ -68,7 +68,11 @@ function givesPlaceInSecondStep(
 
 function isStale(approval: Approval, command: ApprovalPersonCommand, { reading }: FreshApprovalFacts): boolean {
   if (command.type !== 'decide' && command.type !== 'close-vote') return false;
-  if (command.isServed && reading) return command.seen !== contentIn(approval, reading).digest;
+  if (command.read !== undefined && reading !== undefined) {
+    if (command.read !== contentIn(approval, reading).digest) return true;
+    // The page behind a link shows no fields.
+    if (command.type === 'decide' && command.via === 'email') return false;
+  }
   return !hasSeen(approval, { ...command, by: actorIdOf(command) });
 }
 
@@ -118,7 +122,7 @@ function withFacts(
     case 'decide':
       return ok({
         ...command,
-        served: command.isServed ? reading?.content : undefined,
+        served: command.read === undefined ? undefined : reading?.content,
         verified: [...rights].flatMap(([id, found]) => (found.ok ? [id] : [])),
       });
     case 'reassign':

@@ -21,8 +21,8 @@ export type HousekeepingCommand = AccountCommand<'cancel' | 'shelve'>;
  * Everything that a person can do with an approval, from any surface. Data that depends on the subject is added later.
  */
 export type ApprovalPersonCommand =
-  /** `seen` identifies the content that the person was shown. With `isServed`, it is the subject's own digest. */
-  | ((CommandOf<'decide'> | AccountCommand<'close-vote'>) & { readonly seen: string; readonly isServed?: boolean })
+  /** `seen` identifies the content that the person was shown. `read` is the digest of the whole text, if they got that. */
+  | ((CommandOf<'decide'> | AccountCommand<'close-vote'>) & { readonly seen: string; readonly read?: string })
   | CommandOf<'withdraw' | 'ask' | 'answer'>
   | AccountCommand<'resubmit' | 'replace' | 'add-approver' | 'remove-approver' | 'move-due-date' | 'remind'>
   /** A form sets `asksFirst` until the person has confirmed that the new approver gets a say in a second step. */

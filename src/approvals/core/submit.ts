@@ -69,7 +69,9 @@ function undoesOnlyWaitingClick(
 /** The same decision on an outdated copy of the message must not replace one that was made on the current content. */
 function isRepetition(approval: Approval, { command: waiting }: ApprovalClick, { command }: ApprovalClick): boolean {
   const isCurrent = waiting.type === 'decide' && waiting.seen === seenInRequest(approval);
-  const members = Object.keys({ ...waiting, ...command }).filter((name) => !isCurrent || name !== 'seen');
+  const members = Object.keys({ ...waiting, ...command }).filter(
+    (name) => !isCurrent || !['seen', 'read'].includes(name),
+  );
   return JSON.stringify(waiting, members) === JSON.stringify(command, members);
 }
 

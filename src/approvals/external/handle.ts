@@ -276,7 +276,7 @@ function toDecision(
     via: 'email',
     step: link.step,
     seen: input.basis ?? currentContent(stored.state).digest,
-    isServed: input.basis !== undefined,
+    read: input.basis,
     comment: comment || undefined,
     options: kind === 'vote' ? (options ?? []) : undefined,
   };

@@ -20,6 +20,7 @@ export const slackCommand = z.lazy(() =>
       step,
       round: z.optional(z.number()),
       seen: z.string(),
+      read: z.optional(z.string()),
       comment: z.optional(z.string()),
       options: z.optional(z.array(z.number())),
     }),

@@ -126,6 +126,7 @@ function decision(approval: Approval, action: UserAction, kind: DecisionKind, ro
     step: index,
     round,
     seen: seenIn(approval, action),
+    read: bookmarkIn(action)?.digest,
     comment: entries?.get(COMMENT)?.text,
     options: kind === 'vote' ? optionsIn(action) : undefined,
   };

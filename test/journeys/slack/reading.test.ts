@@ -261,13 +261,17 @@ describe.each([
   });
 
   it.each([{ onChange: 'ignore' }, { onChange: 'mark', ignoreMinorEdits: true }])(
-    'starts over, but takes a decision, with %o',
+    'takes a decision only on what was read, even with %o',
     async (changes) => {
       await edited(changes, true);
       expect(await press('read-next')).toContain(CHANGED);
 
       await edit(policy(460), true);
+      expect(await press('reject-form')).toContain(UNSAVED);
+      await edit(policy(470), true);
+      expect(await press('approve')).toContain(UNSAVED);
       expect(await press('approve')).toMatch(/^You approved/);
+      expect(JSON.stringify(story.audited())).toMatch(/"decision.made"[^}]*"version":5/);
     },
   );
 

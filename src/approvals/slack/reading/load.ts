@@ -7,6 +7,7 @@ import { firstKnownZone } from '../../../base/time/instant';
 import { productOf } from '../../../messaging/blocks/elements';
 import { partToken, type RefusedClick, type UserAction } from '../../../messaging/bridge/engine';
 import type { People } from '../../../site/people/core/model';
+import { fingerprintWithSameScheme } from '../../../site/subjects/content/fingerprint';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { hasSeen, seenInRequest } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
@@ -41,7 +42,8 @@ export async function loadDialog(
   const { state: approval } = current.stored;
   const attempt = attemptIn(click);
   if (attempt !== undefined) {
-    if (hasSeen(approval, { by: click.by, seen: seenIn(approval, click) })) {
+    const { digest } = fingerprintWithSameScheme(approval.basis, current.state.content, approval.terms.changes);
+    if (digest === bookmarkIn(click)?.digest && hasSeen(approval, { by: click.by, seen: seenIn(approval, click) })) {
       const form = await formFor(approval, click, deps);
       return form.ok ? ok({ ...form.value, private_metadata: click.block }) : form;
     }
