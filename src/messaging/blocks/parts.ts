@@ -72,7 +72,9 @@ function needsLines({ kind, cells }: Block): boolean {
 function rowSpans({ cells }: Block, gap: string): readonly Span[] {
   return cells.flatMap(({ column, runs }, index): Span[] => [
     ...(index === 0 ? [] : [{ text: gap }]),
-    ...(column ? [{ text: `${column.replace(/:$/, '')}: `, mark: 'caption' } as const] : []),
+    ...(column
+      ? [{ text: `${column.replace(/:$/, '')}:${runs[0]?.text === '•' ? '\n' : ' '}`, mark: 'caption' } as const]
+      : []),
     ...(runs.length === 0 ? [{ text: '–' }] : runs),
   ]);
 }

@@ -122,7 +122,9 @@ function editsOf(pair: Pair, work: Work): readonly Draft[] {
 }
 
 function placeOfCell({ under, cells }: Block, cell: Cell | undefined, index: number): string {
-  const row = index === 0 ? undefined : textOfRuns(cells[0]?.runs ?? []);
+  // A first column of numbers or quantities doesn't say what a row is about.
+  const name = cells.slice(0, 2).find(({ runs }) => /\p{L}/u.test(textOfRuns(runs))) ?? cells[0];
+  const row = textOfRuns([name, cells[0]].find((each) => each !== cell)?.runs ?? []);
   return placeOf(under, row, cell?.column ?? (cells.length > 2 ? `column ${index + 1}` : undefined));
 }
 

@@ -28,6 +28,8 @@ import { UndoButton } from './undo-button';
 const Changes = lazy(async () => ({ default: (await import('./changes')).Changes }));
 const Questions = lazy(async () => ({ default: (await import('./questions')).Questions }));
 
+const hasChanges = ({ changes, askedAgain }: ApprovalView): boolean => changes.length > 0 || askedAgain !== undefined;
+
 type Props = {
   approval: ApprovalView;
   people: PeopleNames;
@@ -72,7 +74,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
       )}
       <Remarks approval={approval} nameOf={people.nameOf} />
       <Conditions approval={approval} people={people} />
-      <Suspense>{approval.changes.length > 0 || approval.askedAgain ? <Changes approval={approval} /> : null}</Suspense>
+      <Suspense>{hasChanges(approval) ? <Changes approval={approval} /> : null}</Suspense>
       <Files files={approval.attachments} />
       <PageLinks links={linksOf(approval)} />
       {notes.map((note) => (
