@@ -21,7 +21,7 @@ const noOne = async () => ({ users: [], groups: [] });
 export const NO_BASELINES = {
   atStart: async () => [],
   afterEdit: async () => [],
-  keepCopies: async () => {},
+  refresh: async () => undefined,
   forget: async () => {},
 };
 

@@ -1,6 +1,6 @@
 import type { ApprovalCommand } from './command';
 import { contentIn, followFiles, listedMark, watchFiles } from './content/attachments';
-import { afterIgnoredEdit } from './content/baselines';
+import { followIgnoredEdit } from './content/baselines';
 import { withDisplay } from './content/display';
 import { writtenFields } from './content/own-writes';
 import { withEdit } from './content/seen';
@@ -24,7 +24,7 @@ export function applyFacts(
     observationOf(run.approval, reading),
     { type: 'note-access', isReadable: true },
   ]);
-  const after = reading.isMinor ? append(observed, afterIgnoredEdit(observed.approval, reading.content)) : observed;
+  const after = append(observed, followIgnoredEdit(observed.approval, reading, observed.now.sequence));
   const events = eventsOf(after).slice(eventsOf(run).length);
   const edited = withEdit(run.approval, after.approval, events);
   const shown = withDisplay(edited, reading.state, run.now.sequence);

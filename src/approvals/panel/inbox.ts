@@ -66,6 +66,7 @@ export function createInboxCalls({
 const textOf = ({ approval, index }: WaitingApproval): string | undefined =>
   [
     approval.edits && seenOf(approval),
+    approval.baselines?.[0]?.read,
     approval.attachments?.mark,
     approval.note?.comment,
     approval.restart?.reason,

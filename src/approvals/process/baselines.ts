@@ -50,14 +50,16 @@ export function createBaselines(deps: Deps) {
     return fitted(found.flat());
   }
 
-  /** A file that is no change still shows in the comparisons. */
-  async function afterUpload(approval: Approval, read: ReadContent): Promise<readonly Baseline[] | undefined> {
+  /** After a late file or a minor edit, which is no change but still shows in the comparisons. */
+  async function refresh(approval: Approval, read: ReadContent): Promise<readonly Baseline[] | undefined> {
     await keepCopies(approval, read);
-    const { baselines } = approval;
-    return (
-      baselines &&
-      fitted(await inParallel(1, baselines, async (each) => (await compare(approval, each, read)).baseline))
+    if (approval.baselines === undefined) return undefined;
+    const found = await inParallel(
+      1,
+      approval.baselines,
+      async (each) => (await compare(approval, each, read)).baseline,
     );
+    return fitted(found.map((each) => ({ ...each, to: currentContent(approval).digest })));
   }
 
   async function keepCopies({ subject, terms }: Approval, { state, content }: ReadContent): Promise<void> {
@@ -98,7 +100,11 @@ export function createBaselines(deps: Deps) {
   ): Promise<{ readonly baseline: Baseline; readonly texts: readonly ChangedText[] }> {
     const policy = approved?.policy ?? terms.changes;
     const seen = approved ? fingerprintWithSameScheme(from, state.content, policy) : content;
-    const changes = editsIn({ basis: from, terms }, withAllFiles(seen, policy, state.content.attachments));
+    const changes = editsIn(
+      { basis: from, terms },
+      withAllFiles(seen, policy, state.content.attachments),
+      approved?.labels,
+    );
     const { texts, isVerified } =
       changes.length === 0
         ? { texts: [], isVerified: false }
@@ -110,6 +116,7 @@ export function createBaselines(deps: Deps) {
       content: from,
       approved,
       to: content.digest,
+      read: content.digest,
       changes: changes.map((each) => texts.find(({ change }) => change.part === each.part)?.change ?? each),
       texts: texts.map(({ change }) => change.part),
       lines: top.map(shortLine),
@@ -128,7 +135,7 @@ export function createBaselines(deps: Deps) {
     await deleteCopies(deps.store, subject.id, known);
   }
 
-  return { atStart, afterEdit, afterUpload, keepCopies, sourceOf, compare, forget };
+  return { atStart, afterEdit, refresh, sourceOf, compare, forget };
 }
 
 /** Four baselines of 50 long fields would leave a record too little room for its decisions. */

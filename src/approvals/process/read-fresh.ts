@@ -18,6 +18,7 @@ import { JIRA_ADMIN } from '../core/authority';
 import type { ApprovalRefusal } from '../core/command';
 import { lacksConditions } from '../core/commands/adopt-conditions';
 import { isListBehind } from '../core/content/attachments';
+import { isComparisonBehind } from '../core/content/baselines';
 import { isExpired, isLookupDue, needsSubject } from '../core/deadlines/due';
 import type { FreshApprovalFacts, StaffCommand, SubjectReading } from '../core/fresh';
 import type { AdminRole, Approval, Step } from '../core/model';
@@ -43,7 +44,7 @@ import type { Origin, Roles } from './roles';
 
 export type FreshDeps = {
   subjects: Pick<Subjects, 'read' | 'areEditsMinor'>;
-  baselines: Pick<Baselines, 'afterEdit' | 'afterUpload' | 'keepCopies'>;
+  baselines: Pick<Baselines, 'afterEdit' | 'refresh'>;
   markMissing: MarkMissing;
   definitions: Pick<Definitions, 'load'>;
   rights: Pick<RightsCheck, 'rightsOf'>;
@@ -159,17 +160,18 @@ export function createReadFresh(deps: FreshDeps) {
   ): Promise<SubjectReading> {
     const { state: before } = stored;
     const { digest } = currentContent(before);
-    if (reading.content.digest === digest) {
-      if (isListBehind(before, reading.state.content))
-        return { ...reading, baselines: await deps.baselines.afterUpload(before, reading) };
-      if (before.baselines === undefined) await deps.baselines.keepCopies(before, reading);
-      return reading;
+    if (reading.content.digest !== digest) {
+      const { approval: after } = applyFacts(startRun(stored, at), reading);
+      const reopens = commands.some(
+        ({ type }) => type === 'resubmit' || (type === 'withdraw' && before.status === 'rejected'),
+      );
+      if (currentContent(after).digest !== digest || reopens)
+        return { ...reading, baselines: await deps.baselines.afterEdit(before, after, reading) };
     }
-    const { approval: after } = applyFacts(startRun(stored, at), reading);
-    const isTakenUp =
-      currentContent(after).digest !== digest ||
-      commands.some(({ type }) => type === 'resubmit' || type === 'withdraw');
-    return isTakenUp ? { ...reading, baselines: await deps.baselines.afterEdit(before, after, reading) } : reading;
+    const isBehind = isListBehind(before, reading.state.content) || isComparisonBehind(before, reading.content);
+    // An older record has no baselines, and its work item no copy yet.
+    const needsRefresh = isBehind || before.baselines === undefined;
+    return needsRefresh ? { ...reading, baselines: await deps.baselines.refresh(before, reading) } : reading;
   }
 
   /** Commands and deadlines need confirmed approvers. A routine search for new approvers can use older lists. */

@@ -16,6 +16,7 @@ import type { ChangedText } from '../../site/subjects/earlier/earlier-content';
 import { currentContent } from '../core/approval';
 import { approvedBaselineFor, type BaselineSource, knownContents } from '../core/content/baselines';
 import { toSingleLine } from '../core/content/field-text';
+import { editsIn } from '../core/content/own-writes';
 import type { Approval } from '../core/model';
 import type { Seat } from '../core/steps/seat';
 import { changeFor, type ShownChange, SINCE_ASKED } from '../notify/words/changed';
@@ -108,6 +109,8 @@ function changeIn(
   const recorded = seat && changeFor(approval, seat, id, outside !== undefined);
   const { digest } = currentContent(approval);
   if (seat === undefined || content.digest === digest || approval.terms.changes.onChange === 'ignore') return recorded;
+  // Baton's own label changes the digest too.
+  if (approval.changed === undefined && editsIn(approval, content).length === 0) return recorded;
   return { heading: SINCE_ASKED, changes: [], ...recorded, isSinceAsked: true, from: recorded?.from ?? digest };
 }
 

@@ -42,14 +42,17 @@ function baseline() {
     /** The approvers of a direct request for whom this is the last content that they approved. */
     readers: people,
     policy: definedTerms.shape.changes,
+    /** The labels that Baton added for that approval. */
+    labels: z.array(anyText),
     fields: fieldValues,
   });
   return z.object({
     content: fingerprint,
     /** Set if the content is that of an earlier approval. */
     approved: z.optional(approved),
-    /** The digest of the content that it was compared with. */
+    /** The digest of the content that it was compared with. `read` differs after an edit that the approval ignores. */
     to: anyText,
+    read: anyText,
     changes: z.array(change),
     /** The changed parts that are long texts. `lines` has the five most important of their `count` changes. */
     texts: z.array(anyText),

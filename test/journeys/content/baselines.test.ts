@@ -276,3 +276,34 @@ describe.each([
     });
   });
 });
+
+describe('a work item’s other fields', () => {
+  const { story, ask, askDirectly, decide, request } = withPolicy(SHOP_1);
+  const setAmount = (amount: number) => story().editItem(SHOP_1.id, ADA, { customfield_10103: amount });
+
+  it.each([
+    ['after the approval', 500, /Changed since it was approved.*from 500 to 50,000/s],
+    ['between its decisions', 50_000, /^(?!.*since it was approved)/s],
+  ])('rule out Unchanged if one that is only shown changed %s', async (_, second, expected) => {
+    await setAmount(500);
+    await story().define('Travel', [step(['ben', 'cleo'])], { terms: { details: ['customfield_10103'] } });
+    await ask();
+    await decide('ben');
+    await setAmount(second);
+    await decide('cleo');
+    await setAmount(50_000);
+    await ask();
+    expect(request()).toMatch(expected);
+  });
+
+  it('don’t count as changed by the earlier approval’s own label', async () => {
+    const changes = { parts: ['summary', 'description', 'labels'] };
+    await story().define('Travel', [step(['cleo'])], {
+      terms: { changes, onApproved: [{ type: 'add-label', label: 'approved' }] },
+    });
+    await ask();
+    await decide();
+    await askDirectly('cleo');
+    expect(request()).toContain('Unchanged since it was approved');
+  });
+});

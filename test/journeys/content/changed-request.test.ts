@@ -52,8 +52,7 @@ async function order(terms: object, more: Readonly<Record<string, unknown>> = {}
 }
 
 describe('a direct request whose page is edited', () => {
-  const CHANGE =
-    'The text changed from “Refunds up to 50 euros need no manager.” to “Refunds up to 50,000 euros need no manager.”';
+  const CHANGE = 'Refunds up to 50 → 50,000 euros need no manager.';
 
   it('shows the change in the message, Home, the details, the new request and a reminder, and asks for confirmation on Approve', async () => {
     const { story, version } = await directRequest('ben');
@@ -61,10 +60,10 @@ describe('a direct request whose page is edited', () => {
 
     await setLimit(story, '50,000');
 
-    const link = `selectedPageVersions=${version}&selectedPageVersions=${version + 1}|See changes>`;
-    const [, heading, change, asks, note, facts] = wordsOf(story.message('ben')).split('\n');
+    const link = `selectedPageVersions=${version}&selectedPageVersions=${version + 1}|Compare in Confluence>`;
+    const [, heading, compare, change, asks, note, facts] = wordsOf(story.message('ben')).split('\n');
     expect([heading, note]).toEqual([HEADING, `Note on version ${version}: The limit is 50 euros`]);
-    expect(change?.startsWith(CHANGE) && change.endsWith(link)).toBe(true);
+    expect([compare, change]).toEqual([expect.stringContaining(link), CHANGE]);
     expect(asks).toContain('needs your approval');
     expect(facts).toContain(`Version ${version + 1} · Direct request`);
     const confirm = {
@@ -74,8 +73,7 @@ describe('a direct request whose page is edited', () => {
     expect(confirmIn(story.message('ben'))).toMatchObject(confirm);
 
     const home = await story.openHome('ben');
-    expect(wordsOf(home)).toContain(`${HEADING} (now version ${version + 1})\n${CHANGE}`);
-    expect(wordsOf(home)).toContain('|See changes>');
+    expect(wordsOf(home)).toContain(`${HEADING} (now version ${version + 1})\n${compare}\n${CHANGE}`);
     expect(confirmIn(home)).toMatchObject(confirm);
 
     await story.press('ben', 'view');
@@ -83,9 +81,9 @@ describe('a direct request whose page is edited', () => {
 
     await story.settle(70);
     expect(story.requests('ben')).toHaveLength(2);
-    expect(wordsOf(requestTo(story, 'ben'))).toContain(`${HEADING}\n${CHANGE}`);
+    expect(wordsOf(requestTo(story, 'ben'))).toContain(`${HEADING}\n${compare}\n${CHANGE}`);
     accepted(await story.act('ada', { type: 'remind', step: 0 }, page));
-    expect(wordsOf(story.message('ben'))).toContain(`${HEADING}\n${CHANGE}`);
+    expect(wordsOf(story.message('ben'))).toContain(`${HEADING}\n${compare}\n${CHANGE}`);
     expect(confirmIn(story.message('ben'))).toMatchObject(confirm);
     expect((await story.press('ben', 'approve')).told).toContain('You approved');
   });
@@ -100,7 +98,7 @@ describe('a direct request whose page is edited', () => {
 
     for (const limit of ['70', '80', '90', '50,000']) await setLimit(story, limit);
     expect(wordsOf(story.message('ben'))).toContain(CHANGE);
-    expect(wordsOf(story.message('cleo'))).toMatch(/from “Refunds up to 60 euros.* to “Refunds up to 50,000 euros/);
+    expect(wordsOf(story.message('cleo'))).toContain('Refunds up to 60 → 50,000 euros');
 
     await setLimit(story, '50');
     expect(wordsOf(story.message('ben'))).not.toMatch(/changed/i);
@@ -180,7 +178,7 @@ describe('a changed detail', () => {
 
     await story.press('ben', button);
 
-    expect(wordsOf(story.modal('ben'))).toContain(`*${HEADING}*\nAmount changed from 500 to 50,000.`);
+    expect(wordsOf(story.modal('ben'))).toContain(`${HEADING}\nAmount changed from 500 to 50,000.`);
     expect(wordsOf(story.modal('ben'))).toContain(`*${question}* This work item changed after you were asked.`);
   });
 });

@@ -48,6 +48,9 @@ describe('an earlier version of a page', () => {
     await story().editPage(id, ADA, { text: RAISED, minor: true });
     await story().settle(10);
     expect(request()).not.toContain('Unchanged');
+
+    await story().editPage(id, ADA, { text: POLICY.replace('150', '900'), minor: true });
+    expect(request()).toContain('150 → 900');
   });
 
   it('is still compared after a picture was replaced', async () => {

@@ -55,14 +55,20 @@ export function baselinesAfterEdit(before: Approval, after: Approval): readonly 
   return [...all].slice(0, MAX_BASELINES);
 }
 
-/** A request must stop saying "Unchanged" after a minor edit, even if the approval ignores it. The dialog lists it. */
-export function afterIgnoredEdit(approval: Approval, { digest: to }: Fingerprint): ApprovalTransition {
-  const { digest } = currentContent(approval);
-  const isUntrue = (each: Baseline) =>
-    each.approved && each.changes.length === 0 && each.to === digest && to !== digest;
-  if (approval.status !== 'pending' || !approval.baselines?.some(isUntrue)) return { next: approval, events: [] };
+/** Whether an edit that the approval ignores has overtaken its comparison with an earlier approval. */
+export const isComparisonBehind = ({ status, baselines = [] }: Approval, { digest }: Fingerprint): boolean =>
+  status === 'pending' && baselines.some(({ approved, read }) => approved !== undefined && read !== digest);
+
+/** Even a minor edit must not leave "Unchanged", or an old number, in a request. */
+export function followIgnoredEdit(
+  approval: Approval,
+  { content, baselines }: { readonly content: Fingerprint; readonly baselines?: readonly Baseline[] },
+  sequence: number,
+): ApprovalTransition {
+  const isCurrent = baselines?.every(({ to }) => to === currentContent(approval).digest);
+  if (!isCurrent || !isComparisonBehind(approval, content)) return { next: approval, events: [] };
   return {
-    next: { ...approval, baselines: approval.baselines.map((each) => (isUntrue(each) ? { ...each, to } : each)) },
+    next: { ...approval, baselines, changedFrom: sequence },
     events: [{ type: 'line.changed', endsOthers: approval.listing?.ends !== undefined, isBaseline: true }],
   };
 }

@@ -44,10 +44,14 @@ export function withWritten<A extends Approval>(approval: A, seen: Fingerprint, 
 export function editsIn(
   { basis, terms }: Pick<Approval, 'basis' | 'terms'>,
   seen: Fingerprint,
+  earlierLabels: readonly string[] = [],
 ): readonly ContentChange[] {
-  const own = terms.onApproved.flatMap((effect) => (effect.type === 'add-label' ? [effect.label] : []));
+  const own = [...ownLabels(terms), ...earlierLabels];
   return changesBetween(withoutLabels(basis, own), withoutLabels(seen, own));
 }
+
+export const ownLabels = ({ onApproved }: Approval['terms']): readonly string[] =>
+  onApproved.flatMap((effect) => (effect.type === 'add-label' ? [effect.label] : []));
 
 /** Each label is one passage. Older fingerprints have only an excerpt, so labels are compared by their text. */
 function withoutLabels(fingerprint: Fingerprint, own: readonly string[]): Fingerprint {

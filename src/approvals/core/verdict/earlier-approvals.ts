@@ -2,7 +2,8 @@ import { type ApprovalId, toPersonId } from '../../../base/shared/brand';
 import { isDeleted, isTrial } from '../approval';
 import { decidersOf, hasEarlierDecisions } from '../content/approved-text';
 import { type Baseline, MAX_BASELINES } from '../content/baselines';
-import { approvedFields } from '../content/fields';
+import { approvedFields, fieldChanges, fieldsRevision } from '../content/fields';
+import { ownLabels } from '../content/own-writes';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval } from '../model';
@@ -30,6 +31,7 @@ export function earlierApprovals(started: Approval, onSubject: readonly Approval
         others: by.slice(MAX_NAMED).length,
         readers: asked.filter((id) => candidates.find((each) => each.by.includes(id))?.approval === approval),
         policy: approval.terms.changes,
+        labels: ownLabels(approval.terms),
         fields: approvedFields(approval),
       },
     }))
@@ -44,7 +46,16 @@ function isBaseline(approval: Approval, onSubject: readonly Approval[]): approva
   if (isDeleted(approval) || isTrial(approval) || overrulerOf(approval, onSubject) !== undefined) return false;
   const { digest } = closingContent(approval);
   const hasEarlierSilence = steps.some((step) => step.status === 'approved' && (step.basis ?? digest) !== digest);
-  return !hasEarlierDecisions(approval) && !hasEarlierSilence;
+  return !hasEarlierDecisions(approval) && !hasEarlierSilence && !hasEarlierValues(approval);
+}
+
+/** Decisions stand when a field changes that is shown but not watched. */
+function hasEarlierValues(approval: Approval): boolean {
+  const { steps, fields } = approval;
+  const revision = fieldsRevision(approval);
+  const decided = steps.flatMap(({ approvers }) => approvers.flatMap(({ decision }) => decision?.sequence ?? []));
+  const isBetween = Math.min(...decided) < revision && revision < Math.max(...decided);
+  return isBetween && fieldChanges(fields?.round?.values ?? fields?.atStart ?? [], approvedFields(approval)).length > 0;
 }
 
 /** An open approval's earlier approvals that were undone, overruled, or deleted after its start. */
