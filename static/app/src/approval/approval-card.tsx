@@ -14,6 +14,7 @@ import { Message, Status } from '../ui/status';
 import styles from './approval.module.css';
 import { badgeOf, headingOf } from './approvals';
 import { failureOf, showChange } from './change';
+import { Changes } from './changes';
 import { Conditions } from './conditions';
 import { isButton, useControls } from './controls';
 import { Files } from './files';
@@ -25,10 +26,7 @@ import { Timeline } from './timeline';
 import { decisionBy, findTurn, taskNotes } from './turns';
 import { UndoButton } from './undo-button';
 
-const Changes = lazy(async () => ({ default: (await import('./changes')).Changes }));
 const Questions = lazy(async () => ({ default: (await import('./questions')).Questions }));
-
-const hasChanges = ({ changes, askedAgain }: ApprovalView): boolean => changes.length > 0 || askedAgain !== undefined;
 
 type Props = {
   approval: ApprovalView;
@@ -74,7 +72,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
       )}
       <Remarks approval={approval} nameOf={people.nameOf} />
       <Conditions approval={approval} people={people} />
-      <Suspense>{hasChanges(approval) ? <Changes approval={approval} /> : null}</Suspense>
+      <Changes approval={approval} />
       <Files files={approval.attachments} />
       <PageLinks links={linksOf(approval)} />
       {notes.map((note) => (
