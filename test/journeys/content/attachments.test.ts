@@ -1,4 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { defaultWorld } from '../../../sandbox/world/world';
 import { askOutsider } from '../../support/outsiders';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type PersonName, RELEASES, SHOP_1, step, TEAM } from '../../support/story';
@@ -10,7 +11,10 @@ const textOf = (view: Parameters<typeof wordsOf>[0]): string => wordsOf(view).re
 
 /** Ben and Cleo are asked about SHOP-1, which has these files. */
 async function ask(names: readonly string[], changes: object = {}, more: object = {}) {
-  const story = await openStory();
+  const workItems = defaultWorld.workItems.map((item) =>
+    item.key === 'SHOP-1' ? { ...item, attachments: names } : item,
+  );
+  const story = await openStory({ world: { ...defaultWorld, workItems } });
   const { sandbox } = story;
   onTestFinished(() => sandbox.close());
   /** "+name" uploads a file, and "-name" deletes one. Baton reads the work item after the last edit. */
@@ -19,7 +23,6 @@ async function ask(names: readonly string[], changes: object = {}, more: object 
     for (const each of edits) sandbox.jira[each.startsWith('+') ? 'attach' : 'detach']('SHOP-1', each.slice(1), ADA);
     await sandbox.drain();
   }
-  await edit(...names.map((name) => `+${name}`));
   const terms = { undoMinutes: 5, changes: { onChange: 'ask-again', files: true, ...changes } };
   const definitionId = await story.define('Order', [step(['ben', 'cleo'], more)], { terms });
   const gate = { module: 'approval-gate', configuration: { definitionId } };

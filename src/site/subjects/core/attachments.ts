@@ -1,3 +1,4 @@
+import { normalizeUnicode } from '../../../base/shared/names';
 import { checksum } from './checksum';
 import { type AttachedFile, type ContentPolicy, EXCERPT_CHARS, type Fingerprint } from './model';
 
@@ -22,9 +23,8 @@ const lastIdIn = (mark: string): number => Number.parseInt(mark, 10) || 0;
 
 /** If a name is taken, Jira's pages add a UUID to it. */
 export const uploadedName = ({ name }: AttachedFile): string =>
-  name
+  normalizeUnicode(name)
     .replace(/ \([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\)/g, '')
-    .normalize()
     .toLowerCase();
 
 /** What is left of the mark's files, and later uploads under their names. */
