@@ -72,15 +72,26 @@ export function openChannelRequests(
 }
 
 /** The request that a reply is posted under. */
-export const parentRequestOf = ({ step, round }: PlannedNotification): PlannedNotification => ({
+const parentRequestOf = ({ step, round }: PlannedNotification): PlannedNotification => ({
   kind: 'channel-request',
   step,
   round,
 });
 
-/** The requests that `openChannelOutcomes` looks up for these rows. */
+/** An outcome falls back on the round before, if its own request was being posted but never arrived. */
+const possibleParentsOf = (reply: PlannedNotification): readonly PlannedNotification[] =>
+  (reply.topic === undefined && reply.round > 0 ? [reply, { ...reply, round: reply.round - 1 }] : [reply]).map(
+    parentRequestOf,
+  );
+
+export const threadRequestOf = (reply: PlannedNotification, existing: FindRow): Notification | undefined =>
+  possibleParentsOf(reply)
+    .map((each) => existing(each))
+    .find((request) => request !== undefined && (isPostedOrPosting(request) || reachesChannel(request)));
+
+/** The requests that `openChannelOutcomes` and `threadRequestOf` look up for these rows. */
 export const parentRequestsOf = (all: readonly PlannedNotification[]): readonly PlannedNotification[] =>
-  all.filter(({ kind }) => kind === 'channel-outcome').map(parentRequestOf);
+  all.filter(({ kind }) => kind === 'channel-outcome').flatMap(possibleParentsOf);
 
 /**
  * The channel replies that exist or have to be created. If several steps asked in one channel, the outcome is posted

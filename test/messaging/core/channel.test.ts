@@ -5,6 +5,7 @@ import {
   type ChannelRequestState,
   chooseChannelOrDirect,
   openChannelOutcomes,
+  threadRequestOf,
   unknownMembers,
   withAudience,
 } from '../../../src/messaging/core/channel';
@@ -216,4 +217,14 @@ it('reports a decision in the latest request’s thread, unless it was already r
     );
 
   expect([openIfSentIn(), openIfSentIn(0)]).toEqual([[replies[1]], [replies[0]]]);
+});
+
+it.each([
+  ['pending', 1],
+  ['suppressed', 0],
+])('puts an outcome whose request is %s under the request of round %i', (status, expected) => {
+  const requests = [{ progress: { status: 'sent' }, slack: { posted: { ts: '1.1' } } }, { progress: { status } }];
+  const reply = { kind: 'channel-outcome', step: 0, round: 1 } as const;
+
+  expect(threadRequestOf(reply, ({ round }) => requests[round])).toBe(requests[expected]);
 });

@@ -22,8 +22,8 @@ import {
   isInChannel,
   openChannelOutcomes,
   openChannelRequests,
-  parentRequestOf,
   parentRequestsOf,
+  threadRequestOf,
   unknownMembers,
   withAudience,
   withChannel,
@@ -365,7 +365,7 @@ function createAddresser(
   const destination = destinationOf(snapshot, each, site);
   if (each.kind === 'channel-request')
     return (row, at) => withAudience(withChannel(row, destination, at), audienceIn(each));
-  if (each.kind === 'channel-outcome') return (row) => withThread(row, existing(parentRequestOf(each)));
+  if (each.kind === 'channel-outcome') return (row) => withThread(row, threadRequestOf(each, existing));
 
   const [account] = accountsIn([each.recipient]);
   const person =
