@@ -103,13 +103,15 @@ async function unlessFailed<T>({ log }: EarlierDeps, read: () => Promise<T>): Pr
   }
 }
 
-/** Two excerpts show the change only if they are the whole texts. */
+/** Without a comparison, only the excerpts can be quoted. Those that come with passages were taken in another way. */
 function withoutPartialQuote(change: ContentChange, from: Fingerprint, { content }: SubjectState): ContentChange {
   const { part, before, after } = change;
-  const textHash = from.parts[part]?.textHash;
+  const { textHash, passages } = from.parts[part] ?? {};
   const wasWhole = textHash === undefined ? !before.endsWith('…') : textHash === shortHashOf(before);
   const isWhole = wasWhole && after === (content.parts[part] ?? '');
-  return isWhole ? change : { ...change, before: '', after: '', extent: 'passages' };
+  if (isWhole) return change;
+  const isComparable = textHash !== undefined && passages === undefined && before !== after;
+  return { ...change, ...(isComparable ? {} : { before: '', after: '' }), extent: 'passages' };
 }
 
 /** An earlier version can mention an erased person whom the current one doesn't. */

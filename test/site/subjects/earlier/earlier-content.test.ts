@@ -114,7 +114,7 @@ describe('a copy of a work item', () => {
     expect(await compareField(says(text('日'.repeat(70_000))), says(text('Short')))).toMatchObject({
       stored: '',
       gap: 'unknown',
-      sentence: 'Notes changed. Its history shows the difference.',
+      sentence: expect.stringMatching(/^Notes changed from “日+…” to “Short”, among other changes.$/),
     });
   });
 });
