@@ -1,5 +1,6 @@
 import { APP, handleOf, personOf } from '../cast';
 import type { SentClick } from '../clicking';
+import { isInDialog } from '../clicking';
 import { type History, historyOf } from '../history';
 import { type Asked, isFault } from '../panel';
 import { keepsWaiting } from '../plan';
@@ -67,12 +68,14 @@ function refusedLater({ day, cases }: Evidence): Attempt[] {
     each.entries.flatMap(({ event: { type, command, by, step, because }, at: to }): Attempt[] => {
       if (type !== 'command.refused' || command !== 'decide' || because === 'replaced') return [];
       const [person, handle] = [String(by), handleOf(String(by))];
-      const [sent] = day.clicks
+      const own = day.clicks
         .filter(
           ({ click }) =>
             click.handle === handle && each.rows.some((row) => row.key === click.on.token && row.step === step),
         )
         .sort((one, other) => one.click.on.shown - other.click.on.shown);
+      if (because === 'content-changed' && own.some((one) => wasEditedSinceRead(day, each, one, to))) return [];
+      const [sent] = own;
       const period = { subject: each.plan.place.id, from: to - STORING_MS, to };
       if (sent === undefined || [handle, APP].some((who) => isOutOfReach(day, { ...period, handle: who }))) return [];
       const { operation, click } = sent;
@@ -87,6 +90,14 @@ function refusedLater({ day, cases }: Evidence): Attempt[] {
       ];
     }),
   );
+}
+
+/** A decision in the dialog counts only for the text that was read, even if the approval ignores the edit. */
+function wasEditedSinceRead({ world }: Evidence['day'], { plan }: Case, { click }: SentClick, to: number): boolean {
+  const isDecision = isInDialog(click) && !click.action.startsWith('read');
+  const readAt = click.on.versions().at(-1)?.from ?? to;
+  const texts = world.text.get(plan.place.id)?.between(readAt, to) ?? [];
+  return isDecision && new Set(texts.map((edit) => edit?.text)).size > 1;
 }
 
 const NOT_KNOWN = /^Baton (does not know which Atlassian account is yours|is still looking up your account)/;
