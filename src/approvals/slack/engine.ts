@@ -12,11 +12,13 @@ import { READING_FORMS } from '../notify/slack/actions';
 import { refused, undoneText } from '../notify/slack/answers';
 import { bookmarkIn } from '../notify/slack/seen';
 import type { SlackCommand } from '../schema/submission-schema';
+import type { Approvals } from '../store/approvals';
 import { approvalCodec, type StoredApproval } from '../store/store';
 import { attemptIn, commandFor, queuedCommand } from './commands';
 import type { DialogServices } from './reading/load';
 
 type Deps = DialogServices & {
+  approvals: Pick<Approvals, 'load' | 'submit' | 'queueCheck'>;
   clock: Clock;
   access: Pick<SubjectAccess, 'accessOf'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */

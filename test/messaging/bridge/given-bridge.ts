@@ -228,7 +228,11 @@ export function givenBridge(setting: Setting = {}) {
     changesAsked: async () => undefined,
     commentsIn: async () => new Map(),
   });
+  const noDialog = () => Promise.reject(new Error('the journeys test the dialog'));
   const clicks = createApprovalClicks({
+    upkeep: { readCurrent: noDialog },
+    reading: { read: noDialog },
+    directory: { find: noDialog },
     retryAction: () => Promise.reject(new Error('no action has failed')),
     clock,
     approvals: {

@@ -23,7 +23,12 @@ import { attemptIn } from '../commands';
 import { detailsView, type FormContext, formFor } from '../forms';
 import { type DialogContent, type DialogPosition, dialogPart, namedInDialog, renderDialog } from './render';
 
-export type DialogServices = Pick<ApprovalServices, 'approvals' | 'upkeep' | 'reading' | 'directory'>;
+export type DialogServices = {
+  approvals: Pick<ApprovalServices['approvals'], 'noteRefused'>;
+  upkeep: Pick<ApprovalServices['upkeep'], 'readCurrent'>;
+  reading: ApprovalServices['reading'];
+  directory: Pick<ApprovalServices['directory'], 'find'>;
+};
 type Deps = DialogServices & FormContext;
 
 /** Returns what follows a click that opens the dialog, or a click in it. Never call it while Slack waits. */
