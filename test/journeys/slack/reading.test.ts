@@ -150,6 +150,15 @@ describe('reading', () => {
     expect(wordsOf(story.home('ben'))).toMatch(/^You approved/);
   });
 
+  it('shows the changes of a page that has moved', async () => {
+    await reading();
+    story.sandbox.confluence.move(RETURN_POLICY.id, '40002', ada.accountId);
+    await edit();
+
+    expect(await press('read-next')).toContain(RAISED);
+    expect(await press('approve')).toMatch(/^You approved/);
+  });
+
   it('works from a reminder', async () => {
     await asked();
     accepted(await story.act('ada', { type: 'remind', step: 0 }, RETURN_POLICY));

@@ -56,11 +56,13 @@ function ownSentence(
   pieces: readonly Piece[],
   { from, start, end, to }: Record<'from' | 'start' | 'end' | 'to', number>,
 ): readonly [number | undefined, number | undefined] {
-  const spaces = Array.from({ length: to - from }, (_, n) => from + n).filter((at) =>
-    /^\p{Ll}{4,}[.!?] \p{Lu}/u.test(textOfRuns(pieces.slice(Math.max(0, at - 2), at + 2))),
-  );
-  const before = spaces.findLast((at) => at + 1 < start);
-  return [before && before + 1, spaces.find((at) => at > end)];
+  // A short word before a period may be an abbreviation.
+  const gapsIn = (first: number, last: number) =>
+    Array.from({ length: last - first }, (_, n) => first + n).filter((at) =>
+      /^\p{Ll}{4,}[.!?] \p{Lu}/u.test(textOfRuns(pieces.slice(Math.max(0, at - 2), at + 2))),
+    );
+  const before = gapsIn(from, start - 1).at(-1);
+  return [before && before + 1, gapsIn(end + 1, to)[0]];
 }
 
 /** An edit that shortens the text by more than this ranks as a removal. */
