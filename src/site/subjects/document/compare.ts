@@ -87,7 +87,7 @@ function draftsOf(matches: readonly BlockMatch[], work: Work): readonly Draft[] 
   function addWhole({ block, label, mark }: WholeChange): readonly Draft[] {
     const pieces = [...marked(runsOf(block), mark)];
     if (open?.label === label && block.kind !== 'heading') {
-      for (const piece of [{ text: '\n', mark }, ...pieces]) open.pieces.push(piece);
+      for (const piece of [{ text: '\n', mark }, ...pieces]) append(open.pieces, piece);
       return [];
     }
     open = {
@@ -105,6 +105,13 @@ function draftsOf(matches: readonly BlockMatch[], work: Work): readonly Draft[] 
     open = undefined;
     return edited;
   });
+}
+
+/** Joins plain text at once, because a piece for each of many short blocks takes much memory. */
+function append(pieces: Piece[], piece: Piece): void {
+  const last = pieces.at(-1);
+  if (last === undefined || last.is || last.href || piece.is || piece.href) pieces.push(piece);
+  else pieces[pieces.length - 1] = { text: last.text + piece.text, mark: last.mark };
 }
 
 function editsOf(pair: Pair, work: Work): readonly Draft[] {
