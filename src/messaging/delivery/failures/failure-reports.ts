@@ -25,13 +25,16 @@ export async function planFailureReports(
   deps: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],
+  unconfirmed: ReadonlySet<string>,
 ): Promise<Reports> {
   const { clock, rows } = deps;
   const failed = delivered.flatMap((row) => (row !== undefined && awaitsReport(row) ? [row] : []));
   const reports = await Promise.all(
     failed.map(async (row) => {
       const mark = await snapshot.wrongMarkOf?.(row);
-      return { row, mark, notices: await noticesFor(row, snapshot, mark) };
+      // If the reader has just been given access, no notice about access reports this failure.
+      const judged: Notification = unconfirmed.has(row.key) ? { ...row, isAccessUnknown: true } : row;
+      return { row, mark, notices: await noticesFor(judged, snapshot, mark) };
     }),
   );
   // Several rows may share a notice.

@@ -1,5 +1,5 @@
 import type { Store } from '../../../base/ports';
-import { type AccountId, isExternal } from '../../../base/shared/brand';
+import { isExternal } from '../../../base/shared/brand';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import type { Notification, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
@@ -13,20 +13,21 @@ type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; rows: NotificationStore
 
 /**
  * Records which requests went to readers who cannot open the subject, and returns the missing-access notices that still
- * have to be sent.
+ * have to be sent. `unconfirmed` are the requests whose readers may have access after all.
  */
 export async function missingAccessNotices(
   { store, rows, access }: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],
-): Promise<readonly PlannedNotification[]> {
+): Promise<{ readonly notices: readonly PlannedNotification[]; readonly unconfirmed: ReadonlySet<string> }> {
+  const unconfirmed = new Set<string>();
   const wanted = delivered.flatMap((row) => {
     if (!row?.hidden || !row.asks || row.recipient === undefined || isExternal(row.recipient)) return [];
     const notice = snapshot.accessNoticeFor?.(row);
     return notice === undefined ? [] : [{ row, reader: row.recipient, notice }];
   });
   const { subject } = snapshot;
-  if (wanted.length === 0 || subject === undefined) return [];
+  if (wanted.length === 0 || subject === undefined) return { notices: [], unconfirmed };
   await noteHiddenRequests(
     store,
     wanted.map(({ row }) => row),
@@ -38,19 +39,26 @@ export async function missingAccessNotices(
       wanted.map(({ notice }) => notice),
     ),
   );
-  const isOwed = async (stored: Notification | undefined, reader: AccountId): Promise<boolean> => {
+  const isOwed = async (
+    stored: Notification | undefined,
+    { row, reader }: (typeof wanted)[number],
+  ): Promise<boolean> => {
     // An earlier run may have crashed after sending the notice and before sending its email copy.
     if (stored !== undefined && !isDueAgain(stored, snapshot)) return needsCopy(stored);
     // The subject is also hidden when the product gives no answer, so check that the reader really has no access.
-    if ((await access.accessOf(subject, reader)) !== 'no') return false;
+    if ((await access.accessOf(subject, reader)) !== 'no') {
+      unconfirmed.add(row.key);
+      return false;
+    }
     if (stored !== undefined) await rows.replace(revive(stored));
     return true;
   };
   const missing = new Map<string, PlannedNotification>();
-  for (const { reader, notice } of wanted) {
+  for (const each of wanted) {
+    const { notice } = each;
     const key = notificationKey(snapshot.record, notice);
     const stored = written.has(key) ? rows.parse(key, written.get(key)) : undefined;
-    if (!missing.has(key) && (await isOwed(stored, reader))) missing.set(key, notice);
+    if (!missing.has(key) && (await isOwed(stored, each))) missing.set(key, notice);
   }
-  return [...missing.values()];
+  return { notices: [...missing.values()], unconfirmed };
 }
