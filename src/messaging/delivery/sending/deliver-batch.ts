@@ -162,10 +162,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       const fresh = results.flatMap((row) => (row?.kind === 'reminder' && !stored(row)?.slack?.posted ? [row] : []));
       const replaced = await inParallel(MAX_CONCURRENT, fresh, (row) => replaceEarlier(deps, snapshot, row));
       for (const { key } of replaced.flat()) retries.set(key, clock.now());
-      const notices = await followStateNotices(deps, snapshot, results, values);
-      for (const key of notices.unsure) retries.set(key, retries.get(key) ?? clock.now() + SECOND_LOOK_MS);
       const access = await missingAccessNotices(deps, snapshot, results);
       const reports = await planFailureReports(deps, snapshot, results, access.unconfirmed);
+      const notices = await followStateNotices(deps, snapshot, results, values);
+      for (const key of notices.unsure) retries.set(key, retries.get(key) ?? clock.now() + SECOND_LOOK_MS);
       const following = [
         ...notices.changed,
         ...access.notices,
