@@ -140,7 +140,7 @@ function followSettings(before: AssignmentTransition, facts: RoutingFacts): Assi
   const t = followSwitch(extendAfterPause(restoreRule(before), pause), rules !== undefined);
   if (rules === undefined || !isRouted(t.next, facts)) return t;
   if (t.next.routing === undefined && !isLicensed) return withdraw(t, 'not-licensed');
-  return isPaused(t.next) ? followRules(t, rules) : t;
+  return isPaused(t.next) ? followRules(t, rules, facts.item) : t;
 }
 
 const isRouted = ({ closed, postponed, routing, search }: Assignment, { rules }: RoutingFacts): boolean =>

@@ -2,7 +2,7 @@ import type { AccountId } from '../../base/shared/brand';
 import type { Absence } from '../../site/people/core/absence';
 import type { Assignment, WriteRefusal } from '../schema/assignment-schema';
 import { deferralOf, isPaused, isStarted, isUnwritten, type Offer, outlastsDeadline } from './assignment';
-import type { RulesInForce } from './choose/match';
+import type { ItemFacts, RulesInForce } from './choose/match';
 import { interrupt, watchShift } from './choose/shift';
 import type { Team } from './choose/team';
 import type { Departure } from './codes';
@@ -58,9 +58,14 @@ export function followSwitch(t: AssignmentTransition, isOn: boolean): Assignment
 /** Resumes paused work if the current rules allow routing it now. */
 export function followRules(
   t: AssignmentTransition,
-  { version, switched: { rules }, pools }: RulesInForce,
+  { version, switched, pools }: RulesInForce,
+  item?: ItemFacts,
 ): AssignmentTransition {
   const { routing, withdrawn, matched } = t.next;
+  const { rules } = switched;
+  // An edit can take the work item out of the rule that paused it.
+  const match = withdrawn === 'shadow' && item ? switched.match(item) : undefined;
+  if (match !== undefined && match.rule.mode !== 'shadow') return resume(t);
   const pausedBy = withdrawn === 'shadow' && routing?.table === version ? rules[routing.rule] : undefined;
   const staysPaused = withdrawn === 'shadow' ? pausedBy?.mode === 'shadow' : rules.at(-1)?.mode === 'off';
   // The work item's own rule was skipped while its pool was switched off.

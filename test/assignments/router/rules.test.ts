@@ -16,6 +16,20 @@ describe('modes', () => {
     expect(desk.asked(await desk.report())).toBe('ana');
   });
 
+  it('offers work again when an edit takes it out of a rule in shadow mode', async () => {
+    const desk = await givenDesk();
+    const when = { op: 'is', fact: 'label', values: ['trial'] };
+    await desk.rules([{ name: 'Trial', when, pool: desk.poolId, mode: 'shadow' }, { pool: desk.poolId }]);
+    const id = await desk.report();
+    await desk.after(desk.jira.edit(id, { fields: { labels: ['trial'] } }, EVA));
+    await desk.story.hours(8);
+    expect(desk.asked(id)).toBeUndefined();
+
+    await desk.after(desk.jira.edit(id, { fields: { labels: [] } }, EVA));
+
+    expect(desk.asked(id)).toBeDefined();
+  });
+
   it('assigns a suggested person when the lead confirms', async () => {
     const desk = await givenDesk({ rule: { mode: 'suggest' } });
     const id = await desk.report();

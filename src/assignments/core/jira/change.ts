@@ -31,7 +31,9 @@ const NAMED: Readonly<Record<string, AssignmentChange['what']>> = {
 
 /** Whether a change of the work item's facts can affect the assignment. */
 export const followsFacts = ({ closed, withdrawn, routing, search, holder }: Assignment): boolean =>
-  closed === undefined && withdrawn !== 'turned-off' && (search ?? (routing && holder)) !== undefined;
+  closed === undefined &&
+  withdrawn !== 'turned-off' &&
+  (withdrawn === 'shadow' || (search ?? (routing && holder)) !== undefined);
 
 /** Makes the router read the work item and match it again. */
 export function markUnmatched(
