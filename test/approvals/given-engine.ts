@@ -166,6 +166,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       activeOf: async (ids) => new Map(ids.map((id) => [id, id !== BATON && !world.gone.includes(id)])),
       ownAccount: async () => BATON,
       putProperty: () => Promise.reject(new Error('no work item is copied')),
+      markMissing: async (state) => state,
       reportLargePage: async () => {},
       reportMissedStart: async () => {},
       readStory: () =>

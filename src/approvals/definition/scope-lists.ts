@@ -7,6 +7,7 @@ import { condition } from '../../site/subjects/conditions/condition-schema';
 import { fieldsReadBy, mayChange } from '../../site/subjects/core/edit';
 import { type Edit, SUBJECT_KINDS, type Subject } from '../../site/subjects/core/model';
 import { idOfKey, type Space, spacesOf } from '../../site/subjects/core/spaces';
+import { anyStepCondition } from '../core/content/trigger';
 import type { Definition, Scope } from '../core/definition';
 import { inScope, kindsOf, spacesIn, toScope } from '../core/scope';
 import { definitionParts } from '../schema/definition-contract';
@@ -25,6 +26,8 @@ const entry = z.object({
   fields,
   /** Omitted if the condition is long, or if an earlier version of Baton wrote the list. */
   startWhen: z.optional(condition),
+  /** The fields that decide whether any step applies. Omitted if they are many, or unknown. */
+  stepFields: fields,
   portal: z.optional(z.literal(true)),
 });
 const row = z.object({ version: z.number(), data: z.object({ v: z.literal(1), entries: z.array(entry) }) });
@@ -33,7 +36,7 @@ const row = z.object({ version: z.number(), data: z.object({ v: z.literal(1), en
 const summary = defineDocument({
   entity: 'subject',
   key: 'definitions:summary',
-  schema: z.object({ v: z.literal(1), scope: definitionParts.scope, fields }),
+  schema: z.object({ v: z.literal(1), scope: definitionParts.scope, fields, coversSteps: z.optional(z.literal(true)) }),
   initial: { v: 1, scope: { type: 'global' } },
 });
 
@@ -83,14 +86,13 @@ export function createScopeLists({
   }
 
   /**
-   * Also adds the conditions to a list that an earlier version of Baton wrote. If the commit fails, a concurrent write has
+   * Also completes a list that an earlier version of Baton wrote. If the commit fails, a concurrent write has
    * stored a newer summary.
    */
   async function createSummary(): Promise<Summary> {
     const { version, entries: stored } = await load('automatic');
-    const isComplete = stored.every((each) => each.fields !== undefined);
-    const current = isComplete ? [] : (await startedBy('automatic')).map(toEntry);
-    const entries = stored.map((old) => (old.fields ? old : (current.find(({ id }) => id === old.id) ?? old)));
+    const current = stored.every(isComplete) ? [] : (await startedBy('automatic')).map(toEntry);
+    const entries = stored.map((old) => (isComplete(old) ? old : (current.find(({ id }) => id === old.id) ?? old)));
     await store.commit(writesFor('automatic', { version, entries }));
     return summaryOf(entries);
   }
@@ -113,7 +115,8 @@ export function createScopeLists({
 
     /** Whether any automatic definition may care about this edit. `values` must have been read with `summaryRef`. */
     async mayConcern(place: ScopeLocation, edit: Edit, values: ReadonlyMap<string, unknown>): Promise<boolean> {
-      const { scope, fields: read } = values.has(summary.ref.key) ? summary.from(values).data : await createSummary();
+      const stored = summary.from(values).data;
+      const { scope, fields: read } = stored.coversSteps ? stored : await createSummary();
       return mayApply(scope, place) && (read === undefined || mayChange(edit, read));
     },
 
@@ -166,18 +169,27 @@ function writesFor(starts: StartMode, { version, entries }: ScopeList): readonly
 
 const toValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 1, entries } });
 
-const toSummaryValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 1, ...summaryOf(entries) } });
+const toSummaryValue = ({ version, entries }: ScopeList) => ({
+  version,
+  data: { v: 1, ...summaryOf(entries), coversSteps: true },
+});
 
-function toEntry({ id, scope, startWhen, terms }: Definition): ScopeListEntry {
+const isComplete = ({ fields, stepFields }: ScopeListEntry): boolean =>
+  fields !== undefined && stepFields !== undefined;
+
+function toEntry({ id, scope, startWhen, steps, terms }: Definition): ScopeListEntry {
   const portal = terms.portal || undefined;
   // Parsing puts the properties in the same order as in a stored entry, so that the two can be compared.
   if (startWhen === undefined) return entry.parse({ id, scope, portal });
   const isShort = JSON.stringify(startWhen).length <= MAX_CONDITION_CHARS;
+  const anyStep = anyStepCondition({ steps });
+  const stepFields = anyStep ? fieldsReadBy(anyStep) : [];
   return entry.parse({
     id,
     scope,
     portal,
     fields: fieldsReadBy(startWhen),
+    stepFields: stepFields.join().length <= MAX_CONDITION_CHARS ? stepFields : undefined,
     startWhen: isShort ? startWhen : undefined,
   });
 }
@@ -185,8 +197,8 @@ function toEntry({ id, scope, startWhen, terms }: Definition): ScopeListEntry {
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 function summaryOf(entries: readonly ScopeListEntry[]): Summary {
-  const all = [...new Set(entries.flatMap((each) => each.fields ?? []))];
-  const isListable = all.length <= MAX_SUMMARY_FIELDS && entries.every((each) => each.fields !== undefined);
+  const all = [...new Set(entries.flatMap(({ fields = [], stepFields = [] }) => [...fields, ...stepFields]))];
+  const isListable = all.length <= MAX_SUMMARY_FIELDS && entries.every(isComplete);
   return { scope: unionOf(entries.map(({ scope }) => scope)), fields: isListable ? all : undefined };
 }
 

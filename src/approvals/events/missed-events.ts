@@ -7,21 +7,21 @@ import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { FoundWorkItem } from '../../clients/atlassian/jira/routing';
 import type { Quota } from '../../clients/atlassian/quota';
 import { changedFields } from '../../site/subjects/core/changelog';
-import { factsOf } from '../../site/subjects/core/condition';
 import { fieldOf } from '../../site/subjects/core/fact-fields';
 import type { KnownSubjectEvent } from '../../site/subjects/core/model';
 import { toWorkItemState } from '../../site/subjects/reading/work-item';
 import { workItemHistory } from '../../site/subjects/reading/work-item-history';
 import { isConcernedBy } from '../core/content/concern';
 import { type Jql, join, type Precision, startJql } from '../core/content/condition-jql';
+import { factsReadAtStart } from '../core/content/trigger';
 import type { Definition } from '../core/definition';
 import type { Definitions } from '../definition/definitions';
 import type { ApprovalQueries } from '../store/store';
 import { entryRef, parseEntry } from '../store/subject-index';
+import { mayBeDue } from './automatic-start';
 import type { EventBacklog } from './event-backlog';
 import { searchIfSpaceIsBack } from './regained-spaces';
 import { searchSinceLast } from './search-window';
-import { unhandledTrigger } from './subject-changes';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   quota: Pick<Quota, 'yieldIfLow'>;
@@ -91,7 +91,7 @@ export function createMissedEventSearch({ store, clock, log, quota, jira, defini
   async function searchPages(wanted: Jql, search: Search): Promise<void> {
     const minutes = Math.ceil((clock.now() - search.since) / MINUTE_MS);
     const jql = `${join('AND', [`updated >= "-${minutes}m"`, wanted])} ORDER BY created DESC`;
-    const read = search.definitions.flatMap(({ startWhen }) => (startWhen ? factsOf(startWhen) : []));
+    const read = search.definitions.flatMap(factsReadAtStart);
     const fields = [...new Set(['created', 'creator', 'project', ...read.flatMap((fact) => fieldOf(fact) ?? [])])];
     let cursor: string | undefined;
     for (let found = 0; found < MAX_RESULTS; found += PAGE) {
@@ -117,7 +117,7 @@ export function createMissedEventSearch({ store, clock, log, quota, jira, defini
       const state = toWorkItemState(item, '');
       const story = { state, past: workItemHistory({ ...item, history }, state.facts), owners: [] };
       const about = { story, entry: entryOf(item), lookedAt: clock.now(), missedSince };
-      const isDue = search.definitions.some((definition) => unhandledTrigger(definition, about) !== undefined);
+      const isDue = search.definitions.some((definition) => mayBeDue(definition, about));
       const isEdited = stored.some(
         ({ state: approval }) =>
           approval.subject.id === item.id &&

@@ -12,9 +12,9 @@ import { join, startCql } from '../core/content/condition-jql';
 import type { Definition } from '../core/definition';
 import type { Definitions } from '../definition/definitions';
 import { entryRef, parseEntry } from '../store/subject-index';
+import { mayBeDue } from './automatic-start';
 import type { EventBacklog } from './event-backlog';
 import { searchSinceLast } from './search-window';
-import { unhandledTrigger } from './subject-changes';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   quota: Pick<Quota, 'yieldIfLow'>;
@@ -95,7 +95,7 @@ export function createMissedPageSearch({ store, clock, log, quota, confluence, d
       // The lost change can be of any age.
       const missedSince = 0;
       const about = { story, entry: parseEntry(rows.get(entryRef(subject).key)), lookedAt: clock.now(), missedSince };
-      const isDue = wanted.some((definition) => unhandledTrigger(definition, about) !== undefined);
+      const isDue = wanted.some((definition) => mayBeDue(definition, about));
       return isDue
         ? [{ type: 'subject-changed', subject, container: page.spaceKey, containerId: page.spaceId, missedSince }]
         : [];

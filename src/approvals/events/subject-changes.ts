@@ -1,28 +1,23 @@
 import type { StoreRef } from '../../base/ports';
-import type { AccountId, ApprovalId, Instant } from '../../base/shared/brand';
-import { DAY_MS } from '../../base/shared/durations';
+import type { ApprovalId, Instant } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { Quota } from '../../clients/atlassian/quota';
-import type { Profiles } from '../../site/people/profiles';
 import { mayChange, mayHold } from '../../site/subjects/core/edit';
-import {
-  type Edit,
-  type KnownSubjectEvent,
-  type ReportedChange,
-  type Subject,
-  type SubjectKey,
-  type SubjectWithHistory,
-  subjectRef,
+import type {
+  Edit,
+  KnownSubjectEvent,
+  ReportedChange,
+  Subject,
+  SubjectKey,
+  SubjectWithHistory,
 } from '../../site/subjects/core/model';
 import { isInSpace } from '../../site/subjects/core/spaces';
 import { awaitsRestore } from '../core/approval';
 import { isConcernedBy, mayStart } from '../core/content/concern';
-import { type FactHistory, isChangedOnlyByBaton, type Trigger, triggerOf } from '../core/content/trigger';
-import type { Definition } from '../core/definition';
+import { appliesTo } from '../core/content/trigger';
 import type { Approval } from '../core/model';
-import { SPACE_REFUSALS, type SpaceRefusal } from '../core/owning-space';
 import { labeledSince } from '../core/verdict/label-state';
 import { isListedElsewhere, moveNote } from '../core/verdict/listing';
 import type { Definitions } from '../definition/definitions';
@@ -34,52 +29,37 @@ import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { Marks } from '../store/marks';
 import type { StoredApproval } from '../store/store';
-import { entryRef, isHandled, parseEntry, type SubjectEntry, type SubjectIndex } from '../store/subject-index';
+import { entryRef, parseEntry, type SubjectEntry, type SubjectIndex } from '../store/subject-index';
 import { mayWait, type WaitingStartRow } from '../store/waiting-start';
+import { createAutomaticStart, lastHandled, type StartDeps } from './automatic-start';
 import type { WaitingStarts } from './waiting-starts';
 
-type Deps = CopyDeps & {
-  correlation: string;
-  quota: Pick<Quota, 'roomFor' | 'spend'>;
-  waitingStarts: Pick<WaitingStarts, 'add' | 'has'>;
-  subjectIndex: SubjectIndex;
-  approvals: Pick<Approvals, 'begin' | 'note' | 'queueRelay'>;
-  byIds: (ids: SubjectEntry['approvals']) => Promise<readonly StoredApproval[]>;
-  /** All pending approvals, page by page. */
-  pending: () => AsyncIterable<readonly Approval[]>;
-  definitions: Pick<Definitions, 'loadAll'>;
-  scopes: Pick<ScopeLists, 'summaryRef' | 'mayConcern' | 'listedFor'>;
-  upkeep: Pick<ApprovalUpkeep, 'refresh'>;
-  baselines: Pick<Baselines, 'forget'>;
-  marks: Pick<Marks, 'update'>;
-  /** Apps count as inactive, as do accounts missing from the result. */
-  activeOf: Profiles['activeOf'];
-  /** Baton's own account. */
-  ownAccount: () => Promise<AccountId>;
-  /** Reads as the app. Undefined if the subject is gone. */
-  readStory: (subject: SubjectKey, told?: ReportedChange) => Promise<SubjectWithHistory | undefined>;
-  reportMissedStart: (definition: Definition, because: SpaceRefusal) => Promise<void>;
-  reportLargePage: (definition: Definition, page: Subject, requester: AccountId) => Promise<void>;
-};
+type Deps = CopyDeps &
+  StartDeps & {
+    quota: Pick<Quota, 'roomFor' | 'spend'>;
+    waitingStarts: Pick<WaitingStarts, 'add' | 'has'>;
+    subjectIndex: SubjectIndex;
+    byIds: (ids: SubjectEntry['approvals']) => Promise<readonly StoredApproval[]>;
+    /** All pending approvals, page by page. */
+    pending: () => AsyncIterable<readonly Approval[]>;
+    definitions: Pick<Definitions, 'loadAll'>;
+    scopes: Pick<ScopeLists, 'summaryRef' | 'mayConcern' | 'listedFor'>;
+    upkeep: Pick<ApprovalUpkeep, 'refresh'>;
+    baselines: Pick<Baselines, 'forget'>;
+    marks: Pick<Marks, 'update'>;
+    /** Reads as the app. Undefined if the subject is gone. */
+    readStory: (subject: SubjectKey, told?: ReportedChange) => Promise<SubjectWithHistory | undefined>;
+  };
 
 type SubjectChange = Omit<Extract<KnownSubjectEvent, { type: 'subject-changed' }>, 'type'>;
-
-type SubjectContext = {
-  readonly story: SubjectWithHistory;
-  readonly entry: SubjectEntry;
-  /** The subject's approvals, oldest first. */
-  readonly known: readonly StoredApproval[];
-  readonly lookedAt: Instant;
-  readonly missedSince: Instant | undefined;
-  readonly waitingSince?: Instant;
-};
 
 const MAX_CONCURRENT = 4;
 
 /** Applies a product event to the approvals of its subject, and starts automatic ones. */
 export function createSubjectChanges(deps: Deps) {
-  const { clock, log, correlation, subjectIndex, approvals, byIds, pending, definitions, scopes, upkeep } = deps;
-  const { readStory, activeOf, ownAccount } = deps;
+  const { clock, subjectIndex, approvals, byIds, pending, definitions, scopes, upkeep } = deps;
+  const { readStory, ownAccount } = deps;
+  const startIfDue = createAutomaticStart(deps);
 
   // Read once, because a run of the backlog handles many events.
   const listedFor = lazilyFor((kind: SubjectKey['kind']) => scopes.listedFor({ kind }, 'automatic'));
@@ -143,11 +123,15 @@ export function createSubjectChanges(deps: Deps) {
     const matching = candidates.filter(
       ({ startWhen }) => !startWhen || mayHold(startWhen, (fact) => facts[fact] ?? []),
     );
-    await inParallel(1, await definitions.loadAll(matching.map(({ id }) => id)), async (definition) => {
+    const loaded = await definitions.loadAll(matching.map(({ id }) => id));
+    await inParallel(1, loaded, async (definition) => {
       refuseLate();
-      if (await startIfDue(definition, { story, entry, known, lookedAt, missedSince }))
+      if (await startIfDue(definition, { story, entry, known, lookedAt, missedSince, told }))
         await deps.quota.spend({ starts: 1 });
     });
+    const applying = loaded.filter((each) => appliesTo(each, subject.kind, facts));
+    const ended = candidates.filter((each) => lastHandled(entry, each) && !applying.some(({ id }) => id === each.id));
+    if (told !== undefined) await inParallel(1, ended, ({ id }) => subjectIndex.noteEnded(subject, id, lookedAt));
     return true;
   }
 
@@ -155,7 +139,7 @@ export function createSubjectChanges(deps: Deps) {
   async function admit(
     candidates: readonly ScopeListEntry[],
     { subject, told, missedSince }: SubjectChange,
-    known: SubjectContext['known'],
+    known: readonly StoredApproval[],
   ): Promise<readonly ScopeListEntry[]> {
     const waiting = candidates.map(({ id }) => id).filter((id) => mayWait(id, known));
     if (waiting.length === 0) return candidates;
@@ -176,13 +160,13 @@ export function createSubjectChanges(deps: Deps) {
     const started = await inParallel(1, stillAutomatic, async ({ definition: id, since, told }) => {
       const [definition] = await definitions.loadAll([id]);
       const story = await read(told);
-      return definition && story && startIfDue(definition, { ...about, story, waitingSince: since });
+      return definition && story && startIfDue(definition, { ...about, story, told, waiting: { since, for: 'share' } });
     });
     return started.filter(Boolean).length;
   }
 
   /** Approvals that no longer read their subject are still listed by its space. */
-  async function followMove(subject: Subject, known: SubjectContext['known']): Promise<void> {
+  async function followMove(subject: Subject, known: readonly StoredApproval[]): Promise<void> {
     if (known.some(({ state }) => isListedElsewhere(state, subject)))
       await deps.marks.update(subject, { note: (approval) => moveNote(approval, subject) });
   }
@@ -217,39 +201,6 @@ export function createSubjectChanges(deps: Deps) {
     if (owed.length > 0) await approvals.queueRelay(state.id);
   }
 
-  /** Starts at most one approval per triggering change, and none while another is pending. Returns whether one was due. */
-  async function startIfDue(definition: Definition, about: SubjectContext): Promise<boolean> {
-    const { story, entry, known, lookedAt, missedSince } = about;
-    const cause = unhandledTrigger(definition, about);
-    if (cause === undefined) return false;
-
-    const times = (lastHandled(entry, definition)?.times ?? 0) + 1;
-    const own = known.filter(({ state }) => state.definition.id === definition.id);
-    // The lost event would have started nothing if an approval was pending then, even if it has closed since.
-    const wasOver = ({ state }: StoredApproval) =>
-      state.status !== 'pending' && (missedSince === undefined || state.closedAt <= cause.at);
-    const isDue = own.every(wasOver);
-    if (isDue) {
-      const last = own.at(-1);
-      if (last !== undefined && (await isLoop(last, cause, about))) await stopLoop(last, cause);
-      else await start(definition, { cause, story, times });
-    }
-    // A search can only guess when a page got its label. If it starts nothing, a late event must still count.
-    const at = isDue || missedSince === undefined ? Math.max(lookedAt, cause.at) : cause.at;
-    await subjectIndex.remember(story.state.subject, { definition: definition.id, times, at, change: cause.id });
-    return isDue;
-  }
-
-  async function isLoop(
-    { state }: StoredApproval,
-    { by }: Trigger,
-    { story, entry }: SubjectContext,
-  ): Promise<boolean> {
-    if (by === undefined || Math.max(story.editedAt ?? 0, entry.touchedAt ?? 0) > state.startedAt) return false;
-    const baton = await ownAccount();
-    return by === baton && isChangedOnlyByBaton(story.past, state.startedAt, baton);
-  }
-
   /**
    * Records who labeled or moved a page, which only events report. Once a person has set or removed a label, Baton
    * stops managing it.
@@ -257,7 +208,7 @@ export function createSubjectChanges(deps: Deps) {
   async function notePageChange(
     page: SubjectKey,
     told: ReportedChange | undefined,
-    known: SubjectContext['known'],
+    known: readonly StoredApproval[],
   ): Promise<void> {
     if (known.length === 0 || told?.by === undefined || told.by === (await ownAccount())) return;
     const { at, added, removed } = told;
@@ -268,52 +219,16 @@ export function createSubjectChanges(deps: Deps) {
     }
   }
 
-  async function stopLoop(stored: StoredApproval, { id: change }: Trigger): Promise<void> {
-    log.warn('loop-stopped', { record: stored.id, change });
-    await noteAndRelay(stored, { type: 'stop-loop' }, `loop:${change}`);
-  }
-
-  async function start(
-    definition: Definition,
-    { cause, story, times }: { cause: Trigger; story: SubjectWithHistory; times: number },
-  ): Promise<void> {
-    const { state } = story;
-    const requester = await requesterOf(definition, cause, story);
-    // The request ID is a counter, so that two changes handled at the same time start only one approval.
-    const about = { state, requester, requestId: `auto:${times}`, automatic: true, changedBy: cause.by };
-    const begun = await approvals.begin(definition, about, correlation);
-    log.info('started-automatically', {
-      definition: definition.id,
-      subject: subjectRef(state.subject),
-      ...(begun.ok ? { record: begun.value.id } : { refused: begun.error }),
-    });
-    if (begun.ok) return;
-    if (begun.error === 'page-too-large') return deps.reportLargePage(definition, state.subject, requester);
-    const because = SPACE_REFUSALS.find((each) => each === begun.error);
-    if (because !== undefined) await deps.reportMissedStart(definition, because);
-  }
-
-  /** Picks a person as the requester, because an app can't be notified or excluded. */
-  async function requesterOf(
-    { owner, terms }: Definition,
-    { by }: Trigger,
-    { owners, state }: SubjectWithHistory,
-  ): Promise<AccountId> {
-    const { reporter } = state.involved;
-    if (terms.portal && reporter && (await activeOf([reporter], undefined, { withCustomers: true })).get(reporter))
-      return reporter;
-    const people = [by, ...owners].flatMap((each) => each ?? []);
-    const active = await activeOf(people);
-    return people.find((each) => active.get(each) === true) ?? owner;
-  }
-
   return { refsOf, isConcerned, onSubjectChanged, onSubjectDeleted, onProjectDeleted, startWaiting };
 }
 
 /** Whether the edit may start the definition, judging only by its list entry. */
-const isCandidate = ({ scope, startWhen, fields }: ScopeListEntry, place: ScopeLocation, edit: Edit): boolean =>
-  mayApply(scope, place) &&
-  (startWhen ? mayStart(startWhen, place.kind, edit) : fields === undefined || mayChange(edit, fields));
+function isCandidate(entry: ScopeListEntry, place: ScopeLocation, edit: Edit): boolean {
+  const { scope, startWhen, fields, stepFields } = entry;
+  if (!mayApply(scope, place)) return false;
+  if (startWhen) return mayStart({ startWhen, stepFields }, place.kind, edit);
+  return fields === undefined || stepFields === undefined || mayChange(edit, [...fields, ...stepFields]);
+}
 
 /** Reads the approval ID from the work item's property. manifest.yml makes Jira add that property to its events. */
 const approvalIn = (properties: SubjectChange['properties']): unknown =>
@@ -327,27 +242,6 @@ function isCopy(
   const named = approvalIn(properties);
   return copyOf !== undefined || (named !== undefined && !approvals.some((id) => id === named));
 }
-
-/** The change that made the definition apply, unless it is too old or has been handled. */
-export function unhandledTrigger(
-  definition: Definition,
-  {
-    story,
-    entry,
-    lookedAt,
-    missedSince = 0,
-    waitingSince = lookedAt,
-  }: Omit<SubjectContext, 'known' | 'story'> & { readonly story: FactHistory },
-): Trigger | undefined {
-  const cause = triggerOf(definition, story);
-  const since = Math.max(definition.startsSince ?? waitingSince - DAY_MS, missedSince);
-  return cause === undefined || cause.at < since || isHandled(cause, lastHandled(entry, definition))
-    ? undefined
-    : cause;
-}
-
-const lastHandled = ({ starts }: SubjectEntry, { id }: Definition) =>
-  starts.find(({ definition }) => definition === id);
 
 /** The subject index entries for the subject and, if it is a copy, for the original. */
 function entriesOf(event: KnownSubjectEvent): readonly StoreRef[] {

@@ -31,6 +31,8 @@ type HandledChange = {
   readonly times: number;
   readonly at: Instant;
   readonly change: string;
+  /** When Baton has since seen a page to which the definition didn't apply. */
+  readonly endedAt?: Instant;
 };
 
 const row = z.object({
@@ -46,6 +48,7 @@ const row = z.object({
         times: z.number(),
         at: z._default(z.number(), 0),
         change: z._default(z.string(), ''),
+        endedAt: z.optional(z.number()),
       }),
     ),
   }),
@@ -111,6 +114,13 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     });
   }
 
+  const noteEnded = (subject: SubjectKey, definition: DefinitionId, at: Instant): Promise<void> =>
+    change(subject, async (entry) => {
+      const last = entry.starts.find((each) => each.definition === definition);
+      if (last === undefined || last.endedAt !== undefined || last.at > at) return entry;
+      return { ...entry, starts: entry.starts.map((each) => (each === last ? { ...last, endedAt: at } : each)) };
+    });
+
   /** Keeps the newer record when an older one is written late. */
   async function noteLabel(subject: SubjectKey, label: LabelRecord): Promise<void> {
     await change(subject, async (entry) => {
@@ -145,7 +155,7 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     await retryOnConflict(`subject ${key}`, attempt, { attempts: ATTEMPTS, pause });
   }
 
-  return { load, enter, remember, noteLabel, noteTouch };
+  return { load, enter, remember, noteEnded, noteLabel, noteTouch };
 }
 
 export const isHandled = (

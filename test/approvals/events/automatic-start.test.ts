@@ -183,14 +183,17 @@ describe('an automatic start', () => {
     expect((await engine.subjectIndex.load(SUBJECT)).starts).toMatchObject([{ change: 'change-1', times: 1 }]);
   });
 
-  it('logs a refusal when no step applies', async () => {
-    const none = automatic({ steps: [step({ when: { op: 'exists', fact: 'label' } })] });
-    const engine = await givenStart({ definitions: [none] });
+  it('stays due while no step applies', async () => {
+    const engine = await givenStart({
+      definitions: [automatic({ steps: [step({ when: { op: 'exists', fact: 'label' } })] })],
+    });
+    expect(engine.all()).toEqual([]);
+
+    move(engine, 'Review', CLEO);
+    engine.world.subject = subjectState({ facts: { ...inStatus('Review').facts, label: ['large'] } });
     await event(engine);
 
-    expect(engine.log.lines).toMatchObject([
-      { event: 'started-automatically', fields: { refused: 'no-step-applies' } },
-    ]);
+    expect(await startedOn(engine)).toMatchObject([{ requester: CLEO }]);
   });
 });
 

@@ -27,7 +27,7 @@ const on = (field: string, value?: string): Condition =>
 
 /** The entries of the change that made the condition true. */
 async function entriesThatStart(item: Partial<Item> | undefined, startWhen: Condition) {
-  const trigger = triggerOf({ scope: { type: 'global' }, startWhen }, await read(item));
+  const trigger = triggerOf({ scope: { type: 'global' }, startWhen, steps: [] }, await read(item));
   return item?.changelog?.histories.find(({ id }) => id === trigger?.id)?.items.map(({ field }) => field);
 }
 

@@ -47,8 +47,11 @@ const lookupFields = ({ asks, exclude, named }: Step): readonly string[] => [
   ...(asks.type === 'page-owner' || exclude.includes('last-editor') ? [PAGE_BODY] : []),
 ];
 
-/** Whether this edit may be the one that made a start condition true. */
-export function mayStart(startWhen: Condition, kind: Subject['kind'], edit: Edit): boolean {
+type Start = { readonly startWhen: Condition; readonly stepFields: readonly string[] | undefined };
+
+/** Whether this edit may be the one that made a definition apply. `stepFields` decide whether any of its steps does. */
+export function mayStart({ startWhen, stepFields }: Start, kind: Subject['kind'], edit: Edit): boolean {
   const known: KnownFacts = (fact) => (isFactOf(kind, fact) ? edit.facts?.[fact] : []);
-  return mayAffect(edit, startWhen) && mayHold(startWhen, known);
+  const mayAddStep = stepFields === undefined || mayChange(edit, stepFields);
+  return (mayAddStep || mayAffect(edit, startWhen)) && mayHold(startWhen, known);
 }

@@ -1,6 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
-import { holds } from '../../../site/subjects/core/condition';
-import type { PastState, Subject, SubjectFacts } from '../../../site/subjects/core/model';
+import { type Condition, factsOf, holds } from '../../../site/subjects/core/condition';
+import { isNeeded } from '../../../site/subjects/core/edit';
+import type { PastState, ReportedChange, Subject, SubjectFacts } from '../../../site/subjects/core/model';
 import { spaceIn } from '../../../site/subjects/core/spaces';
 import type { Definition } from '../definition';
 import { inScope } from '../scope';
@@ -14,14 +15,48 @@ export type FactHistory = {
   readonly past: readonly PastState[];
 };
 
+type StartTerms = Pick<Definition, 'scope' | 'startWhen'> & {
+  readonly steps: readonly { readonly when?: Condition }[];
+};
+
+/** Holds if one of the steps applies. Undefined if one of them always does. */
+export function anyStepCondition({ steps }: Pick<StartTerms, 'steps'>): Condition | undefined {
+  const conditions = steps.flatMap(({ when }) => when ?? []);
+  return conditions.length === steps.length && steps.length > 0 ? { op: 'any', of: conditions } : undefined;
+}
+
+const conditionsOf = (definition: StartTerms): readonly Condition[] =>
+  [definition.startWhen, anyStepCondition(definition)].flatMap((each) => each ?? []);
+
+/** The facts that decide whether the definition starts. */
+export const factsReadAtStart = (definition: StartTerms): readonly string[] =>
+  factsOf({ op: 'all', of: conditionsOf(definition) });
+
+/** An automatic definition applies when its condition holds and one of its steps does. */
+export function appliesTo(definition: StartTerms, kind: Subject['kind'], facts: SubjectFacts): boolean {
+  const { scope, startWhen } = definition;
+  if (startWhen === undefined || !inScope(scope, spaceIn(kind, facts)) || !holds(startWhen, facts)) return false;
+  const anyStep = anyStepCondition(definition);
+  return anyStep === undefined || isNeeded(anyStep, facts);
+}
+
 /** Returns the latest change that made the definition apply, if it still applies. */
-export function triggerOf(
-  { scope, startWhen }: Pick<Definition, 'scope' | 'startWhen'>,
-  { state, past }: FactHistory,
-): Trigger | undefined {
-  const applies = (facts: SubjectFacts) =>
-    startWhen !== undefined && inScope(scope, spaceIn(state.subject.kind, facts)) && holds(startWhen, facts);
+export function triggerOf(definition: StartTerms, { state, past }: FactHistory): Trigger | undefined {
+  const applies = (facts: SubjectFacts) => appliesTo(definition, state.subject.kind, facts);
   return applies(state.facts) ? past.find(({ facts }) => facts === undefined || !applies(facts)) : undefined;
+}
+
+/**
+ * Whether the change added a label that the definition asks for, or removed one that it rules out. Confluence reports
+ * labels one by one, so of two that were set together, neither looks like the one that made the condition true.
+ */
+export function isLabelFor(definition: StartTerms, { added, removed }: ReportedChange): boolean {
+  function names(condition: Condition, isNegated: boolean): boolean {
+    if (condition.op === 'not') return names(condition.of, !isNegated);
+    if ('of' in condition) return condition.of.some((each) => names(each, isNegated));
+    return condition.fact === 'label' && holds(condition, isNegated ? removed : added);
+  }
+  return conditionsOf(definition).some((each) => names(each, false));
 }
 
 /**

@@ -64,15 +64,15 @@ describe('triggerOf', () => {
   ])('%s', (_what, startWhen, told, change) => {
     const scope: Scope = { type: 'chosen', projects: ['OPS'], spaces: [] };
 
-    expect(triggerOf({ scope, startWhen }, told)?.id).toBe(change);
+    expect(triggerOf({ scope, startWhen, steps: [] }, told)?.id).toBe(change);
   });
 
   it('returns undefined if the condition was true throughout the known history', () => {
     const { state, past } = inStatus('Review', 'Review', 'Review');
 
-    expect(triggerOf({ scope: { type: 'global' }, startWhen: IN_REVIEW }, { state, past: past.slice(0, 2) })).toBe(
-      undefined,
-    );
+    expect(
+      triggerOf({ scope: { type: 'global' }, startWhen: IN_REVIEW, steps: [] }, { state, past: past.slice(0, 2) }),
+    ).toBe(undefined);
   });
 
   it('checks whether a page’s space is in the scope', () => {
@@ -81,8 +81,8 @@ describe('triggerOf', () => {
     const startWhen: Condition = { op: 'is', fact: 'label', values: ['x'] };
     const inSpaces = (...spaces: string[]): Scope => ({ type: 'chosen', projects: [], spaces });
 
-    expect(triggerOf({ scope: inSpaces('POL'), startWhen }, { state, past })?.id).toBe('added');
-    expect(triggerOf({ scope: inSpaces('HR'), startWhen }, { state, past })).toBe(undefined);
+    expect(triggerOf({ scope: inSpaces('POL'), startWhen, steps: [] }, { state, past })?.id).toBe('added');
+    expect(triggerOf({ scope: inSpaces('HR'), startWhen, steps: [] }, { state, past })).toBe(undefined);
   });
 });
 

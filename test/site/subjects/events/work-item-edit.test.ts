@@ -64,6 +64,6 @@ describe('an edit', () => {
     ['meets a condition that was saved without IDs', all(bug(), label('a')), labels('', 'a'), true],
     ['changes none of the fields', bug('1'), labels('', 'a'), false],
   ])('is correctly classified as able or unable to start an approval if it %s', (_what, condition, edit, expected) => {
-    expect(mayStart(condition, 'work-item', edit)).toBe(expected);
+    expect(mayStart({ startWhen: condition, stepFields: [] }, 'work-item', edit)).toBe(expected);
   });
 });

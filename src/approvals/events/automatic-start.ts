@@ -1,0 +1,174 @@
+import type { Ports } from '../../base/ports';
+import type { AccountId, Instant } from '../../base/shared/brand';
+import { DAY_MS } from '../../base/shared/durations';
+import type { Profiles } from '../../site/people/profiles';
+import { type ReportedChange, type Subject, type SubjectWithHistory, subjectRef } from '../../site/subjects/core/model';
+import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
+import {
+  anyStepCondition,
+  type FactHistory,
+  isChangedOnlyByBaton,
+  isLabelFor,
+  type Trigger,
+  triggerOf,
+} from '../core/content/trigger';
+import type { Definition } from '../core/definition';
+import { SPACE_REFUSALS, type SpaceRefusal } from '../core/owning-space';
+import type { Approvals } from '../store/approvals';
+import type { StoredApproval } from '../store/store';
+import { isHandled, type SubjectEntry, type SubjectIndex } from '../store/subject-index';
+
+export type StartDeps = Pick<Ports, 'log' | 'correlation'> & {
+  subjectIndex: Pick<SubjectIndex, 'remember'>;
+  approvals: Pick<Approvals, 'begin' | 'note' | 'queueRelay'>;
+  markMissing: MarkMissing;
+  /** Apps count as inactive, as do accounts missing from the result. */
+  activeOf: Profiles['activeOf'];
+  /** Baton's own account. */
+  ownAccount: () => Promise<AccountId>;
+  reportMissedStart: (definition: Definition, because: SpaceRefusal) => Promise<void>;
+  reportLargePage: (definition: Definition, page: Subject, requester: AccountId) => Promise<void>;
+};
+
+/** What Baton knows when it looks for a start. */
+type Look = {
+  readonly story: FactHistory;
+  readonly entry: SubjectEntry;
+  readonly lookedAt: Instant;
+  /** Set if the change's own event isn't at hand. Earlier changes don't count. */
+  readonly missedSince?: Instant;
+  /** Set if Baton has put the change off. */
+  readonly waiting?: { readonly since: Instant; readonly for: 'bulk-change' | 'share' };
+};
+
+export type SubjectLook = Look & {
+  readonly story: SubjectWithHistory;
+  /** The subject's approvals, oldest first. */
+  readonly known: readonly StoredApproval[];
+  readonly told?: ReportedChange;
+};
+
+/** Starts a definition once for each change that makes it apply. */
+export function createAutomaticStart(deps: StartDeps) {
+  const { log, correlation, subjectIndex, approvals, activeOf, ownAccount } = deps;
+
+  /** Starts nothing while an approval of the definition is pending. Returns whether a start was due. */
+  async function startIfDue(definition: Definition, look: SubjectLook): Promise<boolean> {
+    const { story, entry, known, lookedAt, missedSince } = look;
+    const own = known.filter(({ state }) => state.definition.id === definition.id);
+    const cause = unhandledTrigger(definition, own, { ...look, story: await withMissingFields(definition, story) });
+    if (cause === undefined) return false;
+
+    const times = (lastHandled(entry, definition)?.times ?? 0) + 1;
+    // The lost event would have started nothing if an approval was pending then, even if it has closed since.
+    const wasOver = ({ state }: StoredApproval) =>
+      state.status !== 'pending' && (missedSince === undefined || state.closedAt <= cause.at);
+    const isDue = own.every(wasOver);
+    if (isDue) {
+      const last = own.at(-1);
+      if (last !== undefined && (await isLoop(last, cause, look))) await stopLoop(last, cause);
+      else await start(definition, { cause, story, times });
+    }
+    // A search can only guess when a page got its label. If it starts nothing, a late event must still count.
+    const at = isDue || missedSince === undefined ? Math.max(lookedAt, cause.at) : cause.at;
+    await subjectIndex.remember(story.state.subject, { definition: definition.id, times, at, change: cause.id });
+    return isDue;
+  }
+
+  /** A step applies if the work item can't have its field, and that was so before each change too. */
+  async function withMissingFields(definition: Definition, story: SubjectWithHistory): Promise<SubjectWithHistory> {
+    if (anyStepCondition(definition) === undefined) return story;
+    const { state } = story;
+    const marked = await deps.markMissing(state, definition);
+    const marks = Object.fromEntries(Object.entries(marked.facts).filter(([fact]) => !(fact in state.facts)));
+    const past = story.past.map((each) => ({ ...each, facts: each.facts && { ...each.facts, ...marks } }));
+    return { ...story, state: marked, past };
+  }
+
+  async function isLoop({ state }: StoredApproval, { by }: Trigger, { story, entry }: SubjectLook): Promise<boolean> {
+    if (by === undefined || Math.max(story.editedAt ?? 0, entry.touchedAt ?? 0) > state.startedAt) return false;
+    const baton = await ownAccount();
+    return by === baton && isChangedOnlyByBaton(story.past, state.startedAt, baton);
+  }
+
+  async function stopLoop(stored: StoredApproval, { id: change }: Trigger): Promise<void> {
+    log.warn('loop-stopped', { record: stored.id, change });
+    const { owed } = await approvals.note(stored, { type: 'stop-loop' }, `loop:${change}`);
+    if (owed.length > 0) await approvals.queueRelay(stored.state.id);
+  }
+
+  async function start(
+    definition: Definition,
+    { cause, story, times }: { cause: Trigger; story: SubjectWithHistory; times: number },
+  ): Promise<void> {
+    const { state } = story;
+    const requester = await requesterOf(definition, cause, story);
+    // The request ID is a counter, so that two changes handled at the same time start only one approval.
+    const about = { state, requester, requestId: `auto:${times}`, automatic: true, changedBy: cause.by };
+    const begun = await approvals.begin(definition, about, correlation);
+    log.info('started-automatically', {
+      definition: definition.id,
+      subject: subjectRef(state.subject),
+      ...(begun.ok ? { record: begun.value.id } : { refused: begun.error }),
+    });
+    if (begun.ok) return;
+    if (begun.error === 'page-too-large') return deps.reportLargePage(definition, state.subject, requester);
+    const because = SPACE_REFUSALS.find((each) => each === begun.error);
+    if (because !== undefined) await deps.reportMissedStart(definition, because);
+  }
+
+  /** Picks a person as the requester, because an app can't be notified or excluded. */
+  async function requesterOf(
+    { owner, terms }: Definition,
+    { by }: Trigger,
+    { owners, state }: SubjectWithHistory,
+  ): Promise<AccountId> {
+    const { reporter } = state.involved;
+    if (terms.portal && reporter && (await activeOf([reporter], undefined, { withCustomers: true })).get(reporter))
+      return reporter;
+    const people = [by, ...owners].flatMap((each) => each ?? []);
+    const active = await activeOf(people);
+    return people.find((each) => active.get(each) === true) ?? owner;
+  }
+
+  return startIfDue;
+}
+
+/** The change that made the definition apply, unless it is too old or has been handled. */
+function unhandledTrigger(
+  definition: Definition,
+  own: readonly StoredApproval[],
+  look: SubjectLook,
+): Trigger | undefined {
+  const { story, entry, told } = look;
+  const found = triggerOf(definition, story);
+  if (found === undefined) return undefined;
+  // Without a history of labels, each one counts unless the definition has run since it last came to apply.
+  const endedAt = lastHandled(entry, definition)?.endedAt ?? 0;
+  const isFirst = own.every(({ state }) => state.startedAt < endedAt);
+  const cause = told !== undefined && isFirst && isLabelFor(definition, told) ? told : found;
+  return isUnhandled(cause, definition, look) ? cause : undefined;
+}
+
+/** For a search, whose results don't say whether a step's field is missing. In that case, the step applies. */
+export const mayBeDue = (definition: Definition, look: Look): boolean =>
+  [definition, { ...definition, steps: [] }].some((terms) => {
+    const cause = triggerOf(terms, look.story);
+    return cause !== undefined && isUnhandled(cause, definition, look);
+  });
+
+const isUnhandled = (cause: Trigger, definition: Definition, look: Look): boolean =>
+  cause.at >= Math.max(countsSince(definition, look), look.missedSince ?? 0) &&
+  !isHandled(cause, lastHandled(look.entry, definition));
+
+/** A definition ignores changes from before its start was last edited, unless Baton had already put them off. */
+function countsSince({ startsSince, version }: Definition, { lookedAt, waiting }: Look): Instant {
+  const seenAt = waiting?.since ?? lookedAt;
+  if (startsSince === undefined) return seenAt - DAY_MS;
+  if (waiting === undefined || startsSince <= seenAt || version === 1) return startsSince;
+  // A start waits for one definition, but an event has yet to be compared with any.
+  return waiting.for === 'share' ? 0 : seenAt - DAY_MS;
+}
+
+export const lastHandled = ({ starts }: SubjectEntry, { id }: Pick<Definition, 'id'>) =>
+  starts.find(({ definition }) => definition === id);

@@ -1,0 +1,139 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { AMOUNT } from '../../../sandbox/world/definitions';
+import { openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
+
+const [ada, cleo, dev] = [PEOPLE.ada.accountId, PEOPLE.cleo.accountId, PEOPLE.dev.accountId];
+const label = (...values: string[]) => ({ op: 'is', fact: 'label', values });
+const from = (value: number, field = AMOUNT) => ({ op: 'at-least', fact: `field:${field}`, value });
+
+let story: Story;
+beforeEach(async () => {
+  story = await openStory();
+});
+afterEach(() => story.sandbox.close());
+
+const approvalsOn = async (place = SHOP_1) => (await story.look(place)).approvals;
+
+describe('a definition whose steps all have conditions', () => {
+  async function withLabel(when: object = from(1_000)): Promise<void> {
+    await story.define('Large purchase', [step(['ben'], { when })], { startWhen: label('purchase') });
+    await story.settle(1);
+    await story.labelItem('SHOP-1', dev, { add: 'purchase' });
+    await story.settle(3);
+  }
+
+  it('starts once when the amount is entered later, for the person who entered it', async () => {
+    await withLabel();
+    expect(await approvalsOn()).toEqual([]);
+
+    await story.editItem('SHOP-1', cleo, { [AMOUNT]: 50_000 });
+    await story.decide('ben', 'reject', 'Too much');
+    await story.settle(20);
+    await story.editItem('SHOP-1', cleo, { [AMOUNT]: 40_000 });
+
+    expect(await approvalsOn()).toMatchObject([{ state: 'rejected', requester: cleo }]);
+  });
+
+  it('starts when an amount that was too small is raised', async () => {
+    await story.editItem('SHOP-1', dev, { [AMOUNT]: 500 });
+    await withLabel();
+
+    await story.editItem('SHOP-1', dev, { [AMOUNT]: 999 });
+    expect(await approvalsOn()).toEqual([]);
+    await story.editItem('SHOP-1', dev, { [AMOUNT]: 1_000 });
+
+    expect(await approvalsOn()).toHaveLength(1);
+  });
+
+  it('starts if the event of the amount is lost', async () => {
+    await withLabel();
+    await story.settle(180);
+    story.sandbox.faults.add([{ at: 'event:*', kind: 'lost' }]);
+    await story.editItem('SHOP-1', dev, { [AMOUNT]: 50_000 });
+    expect(await approvalsOn()).toEqual([]);
+
+    await story.settle(130);
+
+    expect(await approvalsOn()).toHaveLength(1);
+  });
+
+  it('starts nothing for an amount without the label', async () => {
+    await withLabel();
+
+    await story.editItem('SHOP-2', dev, { [AMOUNT]: 50_000 });
+
+    expect(story.stored('approval')).toEqual([]);
+  });
+
+  it('starts when a page gets the label that a step asks for', async () => {
+    await story.define('Policy', [step(['ben'], { when: label('public') })], { startWhen: label('policy') });
+    await story.labelPage(RETURN_POLICY.id, ada, 'policy');
+    await story.settle(3);
+    expect(await approvalsOn(RETURN_POLICY)).toEqual([]);
+
+    await story.labelPage(RETURN_POLICY.id, ada, 'public');
+
+    expect(await approvalsOn(RETURN_POLICY)).toHaveLength(1);
+  });
+});
+
+describe('several labels at once on an older page', () => {
+  const { id } = RETURN_POLICY;
+  const EITHER = { op: 'any', of: [label('legal'), label('contract')] };
+
+  /** Every label is changed before Baton gets the first event. */
+  async function change(method: 'POST' | 'DELETE', ...names: string[]): Promise<void> {
+    const { confluence, world } = story.sandbox;
+    story.sandbox.clock.advance(60_000);
+    for (const name of names) {
+      const url = `${world.site.url}/wiki/rest/api/content/${id}/label${method === 'POST' ? '' : `/${name}`}`;
+      const body = method === 'POST' ? JSON.stringify([{ prefix: 'global', name }]) : undefined;
+      await confluence.fetch(new Request(url, { method, body }), { type: 'user', accountId: ada });
+    }
+    await story.sandbox.drain();
+  }
+  const define = (startWhen: object) => story.define('Legal', [step(['ben'])], { startWhen });
+  const started = () => story.stored('approval').length;
+
+  it.each([EITHER, label('legal', 'contract'), { op: 'all', of: EITHER.of }])('start once: %j', async (startWhen) => {
+    await define(startWhen);
+
+    await change('POST', 'legal', 'contract');
+
+    expect(started()).toBe(1);
+  });
+
+  it('start again only after all of them were gone', async () => {
+    await define(EITHER);
+    await change('POST', 'legal');
+    await story.decide('ben', 'approve', { place: RETURN_POLICY });
+    await story.settle(20);
+    await change('POST', 'contract');
+    await change('DELETE', 'legal', 'contract');
+    expect(started()).toBe(1);
+
+    await change('POST', 'legal', 'contract');
+
+    expect(started()).toBe(2);
+  });
+
+  it('start when two labels that rule it out are removed', async () => {
+    await change('POST', 'draft', 'secret');
+    await define({ op: 'not', of: label('draft', 'secret') });
+
+    await change('DELETE', 'draft', 'secret');
+
+    expect(started()).toBe(1);
+  });
+
+  it('start nothing if one that was there before the definition is removed', async () => {
+    await change('POST', 'legal', 'contract');
+    story.sandbox.clock.advance(60_000);
+    await define(EITHER);
+
+    await change('DELETE', 'legal');
+    await change('POST', 'other');
+
+    expect(started()).toBe(0);
+  });
+});
