@@ -48,8 +48,9 @@ const due = (minutes: number, more: Partial<Deadline> = {}): Deadline => ({
 const workingDays = (days: number, more: Partial<Deadline> = {}): Deadline =>
   due(days * DAY, { inWorkingDays: true, ...more });
 
-const terms = (onChange: Terms['changes']['onChange'], more: Partial<Terms> = {}): Terms => ({
-  changes: { onChange, parts: [], ignoreMinorEdits: true, ignoreWhitespace: true, files: true },
+/** No example lets an edit go unnoticed. That includes minor edits, because the author decides what is minor. */
+const terms = (onChange: Exclude<Terms['changes']['onChange'], 'ignore'>, more: Partial<Terms> = {}): Terms => ({
+  changes: { onChange, parts: [], ignoreMinorEdits: false, ignoreWhitespace: true, files: true },
   undoMinutes: 5,
   onApproved: [],
   onRejected: [],
@@ -231,7 +232,7 @@ const acceptance: GalleryEntry = {
         },
       ),
     ],
-    terms: terms('ignore', { onApproved: [{ type: 'add-label', label: 'accepted' }] }),
+    terms: terms('tell', { onApproved: [{ type: 'add-label', label: 'accepted' }] }),
   },
 };
 
@@ -317,7 +318,7 @@ const choice: GalleryEntry = {
         deadline: workingDays(5, { remindBeforeMinutes: [DAY] }),
       }),
     ],
-    terms: terms('ignore'),
+    terms: terms('tell'),
   },
 };
 

@@ -59,6 +59,11 @@ describe.each(GALLERY.map((entry) => [entry.title, entry] as const))('%s', (_tit
     for (const { question } of blanks) expect(question).toMatch(/\?/);
   });
 
+  it('notices every edit, even a minor one, and every replaced file', () => {
+    expect(draft.terms.changes).toMatchObject({ parts: [], ignoreMinorEdits: false, files: true });
+    expect(draft.terms.changes.onChange).not.toBe('ignore');
+  });
+
   it('has the right type for each blank', () => {
     for (const { field, needs } of blanks) expect(field.split('.').at(-1)).toBe(needs === 'person' ? 'to' : needs);
   });
