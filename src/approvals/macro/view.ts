@@ -8,7 +8,8 @@ import { newestFirst } from '../core/verdict/order';
 import {
   AS_RECORDED,
   decidingApprovalsPerLine,
-  isOnlyCancelled,
+  isAbandoned,
+  isCancelledAfterObjection,
   lineIn,
   lineOf,
   linesIn,
@@ -67,11 +68,13 @@ export function toSignOffs(
   reader: SignOffReader,
 ): readonly SignOff[] {
   const shown = current.filter((each, index) => !isLeftOut(each, current, index, all));
-  const signOffs = shown.map((each) => {
-    if (isDeleted(each.approval)) return withoutDetails(each.approval);
+  const signOffs = shown.map((each): SignOff => {
     const earlier = approvedAmong(all).find((other) => isComparable(other, each.approval));
     const lastApproved = earlier && closingContent(earlier).version;
-    return toSignOff(each, { ...reader, lastApproved, hasOthers: shown.length > 1 });
+    const signOff = isDeleted(each.approval)
+      ? withoutDetails(each.approval)
+      : toSignOff(each, { ...reader, lastApproved, hasOthers: shown.length > 1 });
+    return isCancelledAfterObjection(each.approval) ? { ...signOff, tone: 'warning' } : signOff;
   });
   const sorted = signOffs.sort((one, other) => rankOf(one) - rankOf(other));
   return forReader(sorted.length === 0 ? [{ ...NO_APPROVAL, action: 'request' }] : sorted, reader);
@@ -82,7 +85,7 @@ const isComparable = (one: Approval, other: Approval): boolean =>
 
 /**
  * Direct requests never replace each other, so those about earlier text would pile up. They are left out once there is
- * a newer request, and so is a line in which everything was canceled.
+ * a newer request, and so is an abandoned line.
  */
 function isLeftOut(
   compared: PageComparison,
@@ -91,7 +94,7 @@ function isLeftOut(
   all: readonly Approval[],
 ): boolean {
   const { status, definition } = compared.approval;
-  const isLive = ({ approval }: PageComparison) => !isOnlyCancelled(lineIn(all, approval));
+  const isLive = ({ approval }: PageComparison) => !isAbandoned(lineIn(all, approval));
   if (!isLive(compared)) return index > 0 || current.some(isLive);
   return status !== 'pending' && isDirect(definition) && !isSameText(compared) && current.slice(0, index).some(isLive);
 }

@@ -1,7 +1,7 @@
 import { type Answer, answered } from '../../base/shared/answer';
 import { DAY_MS } from '../../base/shared/durations';
 import { call } from '../../features/call';
-import { VERDICT_PASS } from '../events/backfill/passes';
+import { VERDICT_PASSES } from '../events/backfill/passes';
 import type { ApprovalServices } from '../services';
 
 const SHOWN_MS = 30 * DAY_MS;
@@ -13,9 +13,14 @@ export const createCorrectedCalls = ({ clock, backfill }: Pick<ApprovalServices,
   'approvals/corrected': call({
     access: 'admin',
     async run(): Promise<Answer<{ subjects: number; isRunning: boolean }>> {
-      const { changed, completeAt } = await backfill.reportOf(VERDICT_PASS);
-      const isOld = completeAt !== undefined && clock.now() > completeAt + SHOWN_MS;
-      return answered({ subjects: isOld ? 0 : changed, isRunning: completeAt === undefined });
+      const reports = await Promise.all(VERDICT_PASSES.map((pass) => backfill.reportOf(pass)));
+      const recent = reports.filter(
+        ({ completeAt }) => completeAt === undefined || clock.now() <= completeAt + SHOWN_MS,
+      );
+      return answered({
+        subjects: recent.reduce((sum, { changed }) => sum + changed, 0),
+        isRunning: reports.some(({ completeAt }) => completeAt === undefined),
+      });
     },
   }),
 });

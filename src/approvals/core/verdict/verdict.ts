@@ -95,9 +95,13 @@ function countedApprovalsIn(line: readonly Approval[]): readonly Approval[] {
 
 /** A restart cancels the old approval before starting the new one. No earlier approval may hold in between. */
 function isSkipped(approval: Approval, line: readonly Approval[]): boolean {
-  if (approval.status !== 'cancelled' || approval.steps.some(hasObjection)) return false;
+  if (approval.status !== 'cancelled' || isCancelledAfterObjection(approval)) return false;
   return approval.cancelled !== 'restarted' || line.some(({ follows }) => follows === approval.id);
 }
+
+/** An objection can't be cancelled away, so such an approval counts both in its line and beside other lines. */
+export const isCancelledAfterObjection = ({ status, steps }: Approval): boolean =>
+  status === 'cancelled' && steps.some(hasObjection);
 
 /** Whether anyone's last decision was a rejection or a request for changes, even one that a new round has cleared. */
 const hasObjection = (step: Step): boolean =>
@@ -201,12 +205,13 @@ export const decidingApprovalsPerLine = (onSubject: readonly Approval[], at: Ins
     .flatMap((line) => decidingApprovalIn(line, at) ?? [])
     .sort((one, other) => newestFirst(one.approval, other.approval));
 
-export const isOnlyCancelled = (line: readonly Approval[]): boolean =>
-  line.every(({ status }) => status === 'cancelled');
+/** Whether every approval in the line was cancelled, and no one had objected. */
+export const isAbandoned = (line: readonly Approval[]): boolean =>
+  line.every((each) => each.status === 'cancelled' && !isCancelledAfterObjection(each));
 
 /**
  * One state for all lines of a subject: an open approval, or else the newest verdict, but never "approved" while a
- * definition's line doesn't hold. Cancelled lines and those of `archived` definitions count only if there are no others.
+ * definition's line doesn't hold. Abandoned lines and those of `archived` definitions count only if there are no others.
  */
 export function overallVerdictOf(
   onSubject: readonly Approval[],
@@ -217,7 +222,7 @@ export function overallVerdictOf(
   if (open !== undefined) return { approval: open, state: 'pending' };
 
   const all = decidingApprovalsPerLine(onSubject, at);
-  const live = all.filter(({ approval }) => !isOnlyCancelled(lineIn(onSubject, approval)));
+  const live = all.filter(({ approval }) => !isAbandoned(lineIn(onSubject, approval)));
   const active = live.filter(({ approval }) => !archived.includes(approval.definition.id));
   const [newest, ...others] = [active, live, all].find((each) => each.length > 0) ?? [];
   if (newest?.state !== 'approved' && newest?.state !== 'provisional') return newest;

@@ -5,6 +5,7 @@ import type { SubjectKey } from '../../../site/subjects/core/model';
 import { writeProperties } from '../../../site/subjects/properties';
 import type { Approval } from '../../core/model';
 import { stageOf } from '../../core/verdict/listing';
+import { isCancelledAfterObjection } from '../../core/verdict/verdict';
 import type { Definitions } from '../../definition/definitions';
 import { archivedAmong } from '../../notify/archived';
 import { removeUnfoundedLabels } from '../../notify/subject/labels';
@@ -27,14 +28,16 @@ const isPlain = (approval: Approval): boolean =>
   approval.status === 'pending' || (approval.settled && approval.shelved === undefined);
 
 /**
- * Corrects what an earlier version of Baton wrote about a subject. Runs only for the subject's newest approval, which
- * also corrects the older ones.
+ * Corrects what an earlier version of Baton wrote about a subject. One visit corrects the whole subject, so it runs only
+ * for the newest approval, and for one that was cancelled after an objection.
  */
-export async function followVerdicts(services: Deps, { id, subject }: Approval): Promise<PassResult | undefined> {
+export async function followVerdicts(services: Deps, approval: Approval): Promise<PassResult | undefined> {
+  const { id, subject } = approval;
   const { quota, jira, confluence, subjects, definitions, marks, storedOn } = services;
   const stored = await storedOn(subject);
   const all = stored.map(({ state }) => state);
-  if (all.at(-1)?.id !== id || (all.length === 1 && all.every(isPlain))) return 'needless';
+  const isItsTurn = all.at(-1)?.id === id || isCancelledAfterObjection(approval);
+  if (!isItsTurn || (all.length === 1 && all.every(isPlain))) return 'needless';
   await quota.yieldIfLow();
 
   const marked = await marks.update(subject);

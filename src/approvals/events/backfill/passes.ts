@@ -1,5 +1,6 @@
 import type { Approval } from '../../core/model';
 import { indexedStageOf, stageOf } from '../../core/verdict/listing';
+import { isCancelledAfterObjection } from '../../core/verdict/verdict';
 import type { PageProperties } from '../../notify/subject/page-properties';
 import type { Marks } from '../../store/marks';
 import type { Pass } from './backfill';
@@ -15,7 +16,10 @@ type Deps = {
 
 /** The pass that makes older approvals appear in lists, under the ID of their space. */
 export const LISTS_PASS = 'lists-by-space-id';
-export const VERDICT_PASS = 'verdicts';
+const VERDICT_PASS = 'verdicts';
+const OBJECTION_PASS = 'cancelled-objections';
+/** The passes that can change which state a subject shows. */
+export const VERDICT_PASSES = [VERDICT_PASS, OBJECTION_PASS];
 const OVERDUE_PASS = 'overdue-stages';
 
 /** The passes of the backfill, in the order in which they run. A pass with a new name runs once on every site. */
@@ -48,9 +52,16 @@ export const passesOf = ({ marks, pageProperties, followVerdicts, addSpaceIds }:
   },
   {
     name: VERDICT_PASS,
+    covers: OBJECTION_PASS,
     // At most about 400 REST points an hour, as above.
     pace: { visits: 25, pauseSeconds: 450 },
     concerns: ({ subjectDeleted }) => !subjectDeleted,
+    visit: followVerdicts,
+  },
+  {
+    name: OBJECTION_PASS,
+    pace: { visits: 25, pauseSeconds: 450 },
+    concerns: (approval) => !approval.subjectDeleted && isCancelledAfterObjection(approval),
     visit: followVerdicts,
   },
 ];

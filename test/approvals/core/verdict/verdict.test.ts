@@ -253,6 +253,14 @@ it.each<[string, Approval, string]>([
   ['outdated', outdated(run(0, { 1: YES })), 'outdated'],
   ['undoable', run(0, { 1: YES }, UNDOABLE), 'provisional'],
   ['only cancelled', run(0, { 1: CANCEL }), 'approved'],
+  ['cancelled after a rejection', objected(0, CANCEL), 'cancelled'],
+  ['cancelled after a request for changes', run(0, { 1: decision(ADA, 'request-changes'), 2: CANCEL }), 'cancelled'],
+  [
+    'cancelled after a rejection, and deleted',
+    run(0, { 1: NO, 2: CANCEL, 3: shelving(ADMIN, 'deleted') }, ANYONE),
+    'cancelled',
+  ],
+  ['cancelled after a rejection was undone', run(0, { 1: NO, 2: withdrawal(ADA), 3: CANCEL }, ANYONE), 'approved'],
 ])('summarizes an approved line and an older line that is %s', (_what, older, state) => {
   const other = of('def-other', older);
 
@@ -260,6 +268,13 @@ it.each<[string, Approval, string]>([
   expect(overallVerdictOf([other, APPROVED], NOW, [other.definition.id])?.state).toBe(
     state === 'pending' ? state : 'approved',
   );
+});
+
+it.each<[string, readonly Approval[]]>([
+  ['cancels', [objected(0, CANCEL)]],
+  ['restarts, and then cancels', [objected(0, RESTART), following(0, run(4, { 5: CANCEL }))]],
+])('doesn’t let a direct request hide an objection if the requester %s', (_what, line) => {
+  expect(overallVerdictOf([...line, of(DIRECT, APPROVED)], NOW)?.state).toBe('cancelled');
 });
 
 it.each([
