@@ -13,7 +13,7 @@ const REQUESTER = ['remind', 'resubmit', 'cancel', 'restart', 'archive'] as cons
 const ADMIN = [...REQUESTER, 'delete', 'close-vote', 'add', 'reassign'] as const;
 
 const POWERS = {
-  'jira-admin': [...ADMIN, 'replace'],
+  'jira-admin': [...ADMIN, 'replace', 'remove', 'move-due-date', 'close-vote-early'],
   token: ADMIN,
   'space-admin': ADMIN,
   'run-admin': ['add', 'reassign'],
@@ -31,34 +31,43 @@ type ApprovalOwnership = Pick<
 
 export const JIRA_ADMIN: AdminRole = { type: 'jira-admin' };
 
-/** The caller's roles in this approval, most privileged first. */
-function rolesOf(approval: ApprovalOwnership, { id, role }: CommandCaller, power: Power): readonly Role[] {
+/** The caller's roles in this approval, most privileged first. `step` is the step that they want to change. */
+function rolesOf(
+  approval: ApprovalOwnership,
+  { id, role }: CommandCaller,
+  power: Power,
+  step?: number,
+): readonly Role[] {
   const { requester, definition } = approval;
   const isRequester = id === requester || id === actingRequester(approval);
   const isVoid =
     role?.type === 'space-admin' && (requestersOf(approval).includes(id) || !inScope(role.scope, role.subject));
   const own: readonly Role[] = isDirect(definition) ? ['direct-requester', 'requester'] : ['requester'];
-  const ofRun: readonly Role[] = repairsOwnRun(approval, { id, role }, power) ? ['run-admin'] : [];
+  const ofRun: readonly Role[] = repairsOwnRun(approval, { id, role }, power, step) ? ['run-admin'] : [];
   return [...(role === undefined || isVoid ? [] : [role.type]), ...ofRun, ...(isRequester ? own : [])];
 }
 
 /**
  * A space's admin is the requester of every approval in their run over its existing pages, but may still hand a stuck
- * one to a colleague. They add a person only if there is no place to reassign.
+ * step to a colleague. They add a person only if there is no place to reassign.
  */
-function repairsOwnRun({ runBy, steps }: ApprovalOwnership, { id, role }: CommandCaller, power: Power): boolean {
+function repairsOwnRun(
+  { runBy, steps }: ApprovalOwnership,
+  { id, role }: CommandCaller,
+  power: Power,
+  index?: number,
+): boolean {
   if (id !== runBy || role?.type !== 'space-admin' || !inScope(role.scope, role.subject)) return false;
-  return steps.some(
-    (step) => step.status === 'open' && step.deadlock !== undefined && (power !== 'add' || hasNoPlace(step)),
-  );
+  const step = index === undefined ? undefined : steps[index];
+  return step?.status === 'open' && step.deadlock !== undefined && (power !== 'add' || hasNoPlace(step));
 }
 
 /** The caller's most privileged role that has this power. */
-const roleWith = (approval: ApprovalOwnership, by: CommandCaller, power: Power): Role | undefined =>
-  rolesOf(approval, by, power).find((role) => POWERS[role].some((each) => each === power));
+const roleWith = (approval: ApprovalOwnership, by: CommandCaller, power: Power, step?: number): Role | undefined =>
+  rolesOf(approval, by, power, step).find((role) => POWERS[role].some((each) => each === power));
 
-export const may = (approval: ApprovalOwnership, by: CommandCaller, power: Power): boolean =>
-  roleWith(approval, by, power) !== undefined;
+export const may = (approval: ApprovalOwnership, by: CommandCaller, power: Power, step?: number): boolean =>
+  roleWith(approval, by, power, step) !== undefined;
 
 /** The role that lets the caller give a place to `to`. Ignores any rights that come from the caller's own place. */
 export function roleForGivingPlace(
@@ -66,8 +75,9 @@ export function roleForGivingPlace(
   by: CommandCaller,
   power: 'add' | 'reassign',
   to: PersonId,
+  step: number,
 ): Result<Role, ApprovalRefusal> {
-  const role = roleWith(approval, by, power);
+  const role = roleWith(approval, by, power, step);
   if (role === undefined) return err('not-allowed');
   const refusal = roleLimitRefusal(role, approval, by, to);
   return refusal === undefined ? ok(role) : err(refusal);

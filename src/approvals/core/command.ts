@@ -100,7 +100,13 @@ export type ApprovalCommand =
       readonly active: boolean;
       readonly reason: string;
     }
-  | { readonly type: 'remove-approver'; readonly by: CommandCaller; readonly step: number; readonly who: PersonId }
+  | {
+      readonly type: 'remove-approver';
+      readonly by: CommandCaller;
+      readonly step: number;
+      readonly who: PersonId;
+      readonly reason?: string;
+    }
   | { readonly type: 'move-due-date'; readonly by: CommandCaller; readonly due: Approval['due'] }
   /** `to` is active and can open the subject. `involved` are the people whom a step may exclude. */
   | {

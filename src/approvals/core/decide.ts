@@ -4,14 +4,15 @@ import { adoptConditions } from './commands/adopt-conditions';
 import { cancel, cancelIfDeleted, shelve } from './commands/cancel';
 import { castDecision } from './commands/cast-decision';
 import { closeVote } from './commands/close-vote';
-import { moveDueDate, removeApprover } from './commands/direct-request';
 import { followConditions } from './commands/follow-conditions';
 import { followAbsences, noteRequester } from './commands/follow-people';
 import { followSharing } from './commands/follow-sharing';
 import { followSubject, noteAccess, noteClosed } from './commands/follow-subject';
 import { addApprover, reassign, remind } from './commands/manage-approvers';
+import { moveDueDate } from './commands/move-due-date';
 import { observe } from './commands/observe';
 import { answerQuestion, askQuestion } from './commands/questions';
+import { removeApprover } from './commands/remove-approver';
 import { giveUpRenewal } from './commands/renewal';
 import { replace } from './commands/replace';
 import { planPrompts, resubmit } from './commands/resubmit';
@@ -145,7 +146,7 @@ function decidePending(
     case 'remove-approver':
       return removeApprover(approval, command, receivedAt);
     case 'move-due-date':
-      return moveDueDate(approval, command);
+      return moveDueDate(approval, command, receivedAt);
     case 'remind':
       return remind(approval, command, receivedAt);
     case 'close-vote':

@@ -49,13 +49,15 @@ export function needsRole(approval: Approval, command: ApprovalPersonCommand): b
     case 'remind':
     case 'resubmit':
     case 'cancel':
+    case 'move-due-date':
       return !may(approval, command.by, command.type);
     case 'shelve':
       return command.as === 'deleted' || !may(approval, command.by, 'archive');
-    case 'close-vote':
-      return approval.steps[command.step]?.vote?.moderator !== command.by.id;
+    case 'remove-approver':
+      return !may(approval, command.by, 'remove');
     case 'reassign':
       return command.from !== command.by.id || isExternal(command.to) || approval.sharing !== undefined;
+    case 'close-vote':
     case 'add-approver':
     case 'replace':
       return true;
@@ -64,8 +66,6 @@ export function needsRole(approval: Approval, command: ApprovalPersonCommand): b
     case 'ask':
     case 'answer':
     case 'reassign-in-slack':
-    case 'remove-approver':
-    case 'move-due-date':
       return false;
   }
 }

@@ -46,6 +46,8 @@ export const REFUSALS = [
   'not-the-moderator',
   'tie-needs-choice',
   'no-votes',
+  /** The quorum has yet to vote, and the caller may not approve without it. */
+  'too-few-votes',
   'already-asked',
   'reason-required',
   'person-excluded',
@@ -62,6 +64,9 @@ export const REFUSALS = [
   'second-step',
   'has-objected',
   'last-approver',
+  'needed-for-quorum',
+  'no-due-date',
+  'due-date-not-later',
   'reminded-recently',
   'nobody-to-remind',
   'no-answer-needed',

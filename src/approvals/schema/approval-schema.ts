@@ -86,7 +86,11 @@ const decision = z.object({
 const written = { at: instant, sequence: anyNumber };
 const exclusion = z.enum([...definedExclusion.options, 'inactive']);
 const departure = optionalLazy(() =>
-  z.object({ reason: z.enum(['reassigned', 'no-longer-named', 'inactive']), at: instant, to: z.optional(person) }),
+  z.object({
+    reason: z.enum(['reassigned', 'no-longer-named', 'inactive', 'removed']),
+    at: instant,
+    to: z.optional(person),
+  }),
 );
 
 const approver = z.object({
@@ -107,6 +111,8 @@ const approver = z.object({
   wasCleared: optionalTrue,
   /** Set when the approver is no longer asked. Their messages still show the outcome. */
   left: departure,
+  /** The Jira admin who removed the approver, and why. */
+  removal: optionalLazy(() => z.object({ by: account, reason: optionalText })),
   /** The earlier departure of a person who reassigned their place and was then brought back by an escalation. */
   leftBefore: departure,
   /** The ID of the space whose role, permission or admin granted this place. Omitted if the place counts everywhere. */
@@ -181,6 +187,8 @@ const stepTerms = {
   reminders: optionalNumber,
   /** Time of the last scheduled reminder, in any round. Stored only for a step that keeps waiting. */
   autoRemindedAt: optionalInstant,
+  /** The due date that a Jira admin has granted. No later round is due before it. */
+  extendedTo: optionalInstant,
 };
 /** Set after an edit, until the new round's requests go out at `at`. `since` is the time of the first edit. */
 const nextRequest = optionalLazy(() => z.object({ since: instant, at: instant }));

@@ -149,12 +149,19 @@ export const approvalEvent = z.lazy(() =>
       reason: z.string(),
     }),
     z.object({ type: z.literal('approver.added'), ...onStep, by: account, who: person, reason: z.string() }),
-    z.object({ type: z.literal('approver.removed'), ...onStep, by: account, who: person }),
-    /** Without `due`, the request no longer has a due date. */
+    z.object({
+      type: z.literal('approver.removed'),
+      ...onStep,
+      by: account,
+      who: person,
+      reason: z.optional(z.string()),
+    }),
+    /** Without `due`, the request no longer has a due date. With `steps`, only their deadlines were extended. */
     z.object({
       type: z.literal('due-date.moved'),
       by: account,
       due: z.optional(z.object({ at: instant, timeZone: z.string() })),
+      steps: z.optional(z.array(index)),
     }),
     z.object({ type: z.literal('step.reminded'), ...onStep, number: z.number(), by: actor }),
     /** The requested changes are still outstanding. */

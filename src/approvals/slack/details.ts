@@ -287,6 +287,8 @@ function leftText(
   switch (left.reason) {
     case 'reassigned':
       return left.to === undefined ? 'reassigned' : `reassigned to ${personIn(people, left.to)}`;
+    case 'removed':
+      return 'was removed by an admin';
     case 'inactive':
       return 'is no longer asked, without an active account, since';
     case 'no-longer-named': {

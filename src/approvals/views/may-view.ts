@@ -16,7 +16,7 @@ import type { AllowedActionsView, TiedOption } from './contract';
 /** Placeholders for a person who has yet to be chosen. No account has this ID or address. */
 const PLACEHOLDER = toAccountId('placeholder');
 const EXTERNAL_PLACEHOLDER = toExternalId('placeholder@baton.invalid');
-const OTHER_DATE = { at: 0, timeZone: 'UTC' };
+const LATER_DATE = { at: Number.MAX_SAFE_INTEGER, timeZone: 'UTC' };
 const CHOSEN = { active: true, reason: 'because' };
 
 /** Tries a command without any effect. Undefined if the rules accept it. */
@@ -50,7 +50,7 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
     remind: stepsFor((step) => ({ type: 'remind', by, step })),
     reassign: placesFor((step, from) => ({ type: 'reassign', by, step, from, to: PLACEHOLDER, ...CHOSEN })),
     remove: remove.length === 0 ? undefined : remove,
-    moveDueDate: accepts({ type: 'move-due-date', by, due: OTHER_DATE }) || undefined,
+    moveDueDate: accepts({ type: 'move-due-date', by, due: LATER_DATE }) || undefined,
     addTo: stepsFor((step) => ({ type: 'add-approver', by, step, who: PLACEHOLDER, ...CHOSEN })),
     askByAddress: steps.some(({ index }) =>
       accepts({ type: 'add-approver', by, step: index, who: EXTERNAL_PLACEHOLDER, ...CHOSEN }),
@@ -109,9 +109,9 @@ function closeVoteView(
   accepts: CommandPredicate,
 ): Pick<AllowedActionsView, 'closeVote'> {
   for (const [index, step] of approval.steps.entries()) {
-    const tied = tiedOptions(step);
-    const [option] = tied;
-    if (accepts({ type: 'close-vote', by, step: index, option: option?.option }))
+    const closesWith = (option?: number) => accepts({ type: 'close-vote', by, step: index, option });
+    const tied = tiedOptions(step).filter(({ option }) => closesWith(option));
+    if (tied.length > 0 || closesWith())
       return { closeVote: { step: index, tied, inPlace: step.vote?.moderator !== by.id, content: seenOf(approval) } };
   }
   return {};

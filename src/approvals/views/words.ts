@@ -125,6 +125,7 @@ const keyListText = (one: string, keys: readonly string[]) =>
 
 const LEFT: Record<NonNullable<Approver['left']>['reason'], string> = {
   reassigned: 'Reassigned to someone else.',
+  removed: 'Removed by an admin.',
   'no-longer-named': 'No longer an approver in this step.',
   inactive: 'The account is deactivated. An admin can add another approver.',
 };

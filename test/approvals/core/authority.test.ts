@@ -28,13 +28,13 @@ const ADDRESS = toExternalId('eve@partner.example');
 
 const OWN: readonly Power[] = ['remind', 'resubmit', 'cancel', 'restart', 'archive'];
 const MANAGING: readonly Power[] = [...OWN, 'add', 'reassign', 'delete', 'close-vote'];
-const ALL: readonly Power[] = [...MANAGING, 'replace', 'remove', 'move-due-date'];
+const ALL: readonly Power[] = [...MANAGING, 'replace', 'remove', 'move-due-date', 'close-vote-early'];
 
 it.each<[string, Approval, CommandCaller, readonly Power[]]>([
   ['anyone else', OF_SITE, ada(), []],
   ['the requester', OF_SITE, rita(), OWN],
   ['the requester of a direct request', DIRECT_REQUEST, rita(), [...OWN, 'add', 'reassign', 'remove', 'move-due-date']],
-  ['a Jira admin on their own request', OF_SITE, rita(JIRA_ADMIN), [...MANAGING, 'replace']],
+  ['a Jira admin on their own request', OF_SITE, rita(JIRA_ADMIN), ALL],
   ['a token on a direct request', DIRECT_REQUEST, ada({ type: 'token' }), MANAGING],
   ['a space’s admin', OF_SITE, ada(spaceAdmin()), MANAGING],
   ['a space’s admin on their own request', OF_SITE, rita(spaceAdmin()), OWN],
@@ -69,7 +69,7 @@ it.each<[string, string, Approval, CommandCaller, PersonId]>([
   ],
 ])('when the approver is chosen by %s, returns %s', (_who, expected, approval, by, to) => {
   for (const power of ['add', 'reassign'] as const) {
-    const result = roleForGivingPlace(approval, by, power, to);
+    const result = roleForGivingPlace(approval, by, power, to, 0);
     expect(result.ok ? result.value : result.error).toBe(expected);
   }
 });

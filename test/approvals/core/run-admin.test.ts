@@ -42,7 +42,7 @@ it('lets the admin of a run give a place exactly where the model does', () => {
       { do: power, from: ADA, to, isAddress: isExternal(to) },
     );
 
-    expect(roleForGivingPlace({ ...APPROVAL, definition, steps, runBy: facts.runBy }, by, power, to).ok).toBe(
+    expect(roleForGivingPlace({ ...APPROVAL, definition, steps, runBy: facts.runBy }, by, power, to, 0).ok).toBe(
       expected.length > 0,
     );
   });

@@ -5,7 +5,7 @@ import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Vote } from '../definition';
 import type { CommandCaller, OpenStep, PendingApproval } from '../model';
 import { outcomeOf } from '../steps/evaluate';
-import { extraApproversResult } from '../steps/quorum';
+import { extraApproversResult, quorumResultOf } from '../steps/quorum';
 import { exclusionRefusal, stepRefusal } from '../steps/seat';
 import { resultOf } from '../steps/vote';
 import { type ApprovalTransition, closeStep, markDeadlocked } from '../transition';
@@ -29,13 +29,21 @@ export function closeVote(
   const actor = { type: 'account', accountId: by.id } as const;
   const found = resultFor(approval, { step, vote: step.vote }, { by, option });
   if (!found.ok) return found;
-  if (found.value !== 'deadlock') {
-    const because = step.vote.moderator === by.id ? 'moderator' : 'admin';
-    return ok(closeStep(approval, index, { ...found.value, because, by: actor }, at));
-  }
+  if (found.value === 'deadlock') return markTied(approval, index, at);
+  if (found.value.status === 'approved' && !mayApprove(approval, step, by)) return err('too-few-votes');
+  const because = step.vote.moderator === by.id ? 'moderator' : 'admin';
+  return ok(closeStep(approval, index, { ...found.value, because, by: actor }, at));
+}
 
+function markTied(approval: PendingApproval, index: number, at: Instant): Result<ApprovalTransition, ApprovalRefusal> {
   const deadlocked = markDeadlocked(approval, index, 'tie', at);
   return deadlocked.next === approval ? err('unchanged') : ok(deadlocked);
+}
+
+/** Approving before the quorum has voted is a decision, which a right to repair the vote doesn't include. */
+function mayApprove(approval: PendingApproval, step: OpenStep, by: CommandCaller): boolean {
+  const isModerator = step.vote?.moderator === by.id && exclusionRefusal(approval, step, by.id) === undefined;
+  return isModerator || quorumResultOf(step) === 'approved' || may(approval, by, 'close-vote-early');
 }
 
 type VoteOutcome = { readonly status: 'approved' | 'rejected'; readonly winner?: number };

@@ -13,7 +13,7 @@ import { firstRoundOf, handOver, withApprover } from '../steps/succession';
 import { nextVacancyIn, placeOf } from '../steps/vacancies';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { checkReminder, findOpenStep } from './checks';
-import { withChosenStep } from './direct-request';
+import { withChosenStep } from './remove-approver';
 
 type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;
 
@@ -28,10 +28,10 @@ export function giverRoleOf(
   const step = approval.steps[command.step];
   const isApprover = step !== undefined && hasPlaceHere(approval, step, by.id);
   const usesPlace = isApprover && (command.type === 'add-approver' || command.from === by.id);
-  const role = roleForGivingPlace(approval, by, power, to);
+  const role = roleForGivingPlace(approval, by, power, to, command.step);
   if (!usesPlace) return role;
   // Otherwise, an approver could add their own address and decide twice.
-  if (isExternal(to)) return may(approval, by, power) ? role : err('address-needs-admin');
+  if (isExternal(to)) return may(approval, by, power, command.step) ? role : err('address-needs-admin');
   return role.ok && power === 'add' ? role : ok('approver');
 }
 
@@ -45,7 +45,7 @@ export function reassign(
   const found = findOpenStep(approval, index, at);
   if (!found.ok) return found;
   const step = found.value;
-  const place = may(approval, by, 'reassign')
+  const place = may(approval, by, 'reassign', index)
     ? placeOf(step, from)
     : currentApprovers(step).find(({ id }) => id === from);
   if (place === undefined) return err('not-an-approver');

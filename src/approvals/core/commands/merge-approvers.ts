@@ -7,7 +7,7 @@ import { currentApprovers, deciderOf, exclusionReason, isEscalatedTo } from '../
 
 /**
  * Keeps approvers who have decided or were added manually, even if they cannot decide now. Approvers who were
- * reassigned are not added back.
+ * reassigned or removed are not added back.
  */
 export function mergeApprovers(
   step: OpenStep,
@@ -83,7 +83,7 @@ function mergeFound(
 ): Approver {
   const { left, barred: _, ...rest } = approver;
   if (left === undefined) return { ...rest, delegates };
-  return left.reason === 'reassigned' || deciders.has(approver.id)
+  return left.reason === 'reassigned' || left.reason === 'removed' || deciders.has(approver.id)
     ? approver
     : { ...rest, delegates, round: rest.round + 1, added: rest.added === 'escalation' ? undefined : rest.added };
 }

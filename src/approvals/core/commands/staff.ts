@@ -1,7 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
-import { hasDelegationEnded, nextApproverLookupAt } from '../deadlines/clock';
+import { dueNoEarlier, hasDelegationEnded, nextApproverLookupAt } from '../deadlines/clock';
 import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadlines/escalate';
 import type { ApprovalEvent } from '../event';
 import type { Approver, OpenStep, PendingApproval, ResolvingStep } from '../model';
@@ -30,11 +30,13 @@ export function staff(
   found: StaffCommand,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  const command = { ...found, staffing: eligibleStaffing(approval, found.step, found.staffing) };
-  const step = approval.steps[command.step];
+  const step = approval.steps[found.step];
+  const clock = found.clock && dueNoEarlier(found.clock, step?.extendedTo ?? 0, at);
+  const command = { ...found, clock, staffing: eligibleStaffing(approval, found.step, found.staffing) };
   if (step?.status === 'resolving') return ok(openStep(approval, step, command, at));
   if (step?.status !== 'open') return err('unchanged');
-  if (step.nextRequest !== undefined && at >= step.nextRequest.at) return ok(sendRequests(approval, step, found, at));
+  if (step.nextRequest !== undefined && at >= step.nextRequest.at)
+    return ok(sendRequests(approval, step, { ...found, clock }, at));
   // Keep the current approvers, because a refused lookup doesn't mean that they have left.
   if (areHidden(command.staffing.problem) && currentApprovers(step).length > 0) {
     if (at < nextApproverLookupAt(step)) return err('unchanged');

@@ -44,6 +44,26 @@ export function stepClockOf(
   };
 }
 
+/**
+ * The clock with a due date of at least `dueAt`. Its reminders and remaining escalations move along by whole days, so
+ * that they keep their time of day.
+ */
+export function dueNoEarlier(clock: StepClock, dueAt: Instant, at: Instant): StepClock {
+  if (dueAt <= clock.dueAt) return clock;
+  const shiftMs = Math.floor((dueAt - clock.dueAt) / DAY_MS) * DAY_MS;
+  const remindAt = clock.remindAt.map((each) => each + shiftMs);
+  return {
+    ...clock,
+    dueAt,
+    remindAt,
+    reminded: remindAt.filter((each) => each <= at).length,
+    escalations: clock.escalations.map((level, n) =>
+      n < clock.escalated ? level : { ...level, at: level.at + shiftMs },
+    ),
+    overdue: undefined,
+  };
+}
+
 /** The earliest time at which a tick or an approver lookup has work to do. May be in the past. */
 export function nextTickAt(approval: Approval): Instant | undefined {
   const instants = approval.status === 'pending' ? dueTimesWhilePending(approval) : dueTimesAfterClosing(approval);

@@ -2,7 +2,7 @@ import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import { staffedEvent } from '../commands/merge-approvers';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval } from '../model';
-import { exclusionReason } from '../steps/steps';
+import { exclusionReason, isRemovedFrom } from '../steps/steps';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 
 export function escalate(approval: PendingApproval, index: number, step: OpenStep, at: Instant): ApprovalTransition {
@@ -30,7 +30,7 @@ export function passDueLevels(
   const added = (after.clock?.escalations ?? [])
     .slice(passed, after.clock?.escalated)
     .flatMap(({ to }, position): ApprovalEvent[] =>
-      exclusionReason(approval, step, to) === undefined
+      exclusionReason(approval, step, to) === undefined && !isRemovedFrom(step, to)
         ? [{ type: 'step.escalated', step: index, level: passed + position + 1, to }]
         : [],
     );
@@ -71,7 +71,7 @@ export function exhaustedEvents({ steps }: Approval, index: number, before: Open
 function withEscalated(approvers: readonly Approver[], to: AccountId): readonly Approver[] {
   const known = approvers.find(({ id }) => id === to);
   if (known === undefined) return [...approvers, { id: to, round: 0, delegates: [], added: 'escalation' }];
-  if (known.decision !== undefined) return approvers;
+  if (known.decision !== undefined || isRemovedFrom({ approvers }, to)) return approvers;
   return approvers.map((each) => (each === known ? askedAgain(known) : each));
 }
 

@@ -76,12 +76,17 @@ function evaluateVote(step: OpenStep, vote: Vote): Evaluation {
  * The vote stays open until the moderator closes it. It is stuck if it can't produce a result or the moderator can't
  * act.
  */
-function evaluateModerated(step: OpenStep, { moderator, tie }: Vote, { type }: VoteResult): Evaluation {
+function evaluateModerated(step: OpenStep, vote: Vote, result: VoteResult): Evaluation {
+  const [{ moderator, tie }, { type }] = [vote, result];
   const isIncomplete = currentApprovers(step).some(isUndecided);
   if ((type === 'none' && !isIncomplete) || extraApproversResult(step) === 'out-of-reach') return OUT_OF_REACH;
   const because = [...step.excluded, ...(step.barred ?? [])].find(({ id }) => id === moderator)?.because;
   const cannotChoose = because !== undefined && type === 'tie' && tie === 'moderator' && !isIncomplete;
-  return because === 'inactive' || cannotChoose ? { type: 'deadlock', reason: 'no-moderator' } : OPEN;
+  if (because === 'inactive' || cannotChoose) return { type: 'deadlock', reason: 'no-moderator' };
+  // An excluded moderator can approve only once the quorum has voted.
+  const wouldApprove = result.type === 'winner' && !isRejectingOption(step, result.option);
+  const lacksVotes = because !== undefined && wouldApprove && !isIncomplete && quorumResultOf(step) !== 'approved';
+  return lacksVotes ? OUT_OF_REACH : OPEN;
 }
 
 /** Approvers who have not voted can still break the tie. */

@@ -77,6 +77,12 @@ function resultOfRule(rule: QuorumRule, ballots: readonly Ballot[]): QuorumResul
   return isReachable(rule, ballots.map(withoutRejection)) ? 'rejected' : 'out-of-reach';
 }
 
+/** Whether the quorum can be met after a change. A step that was already stuck may rely on its empty places. */
+export function staysReachable(before: QuorumInput, after: QuorumInput): boolean {
+  const canPass = (ballots: readonly Ballot[]) => rulesOf(after.quorum).some((rule) => isReachable(rule, ballots));
+  return canPass(canPass(toBallots(before)) ? toBallots(after) : toBallots(after).map(asFilled));
+}
+
 /** No rule is met without at least one approval. */
 function isMet(rule: QuorumRule, ballots: readonly Ballot[]): boolean {
   const { approved } = countsOf(ballots);
@@ -139,11 +145,11 @@ export const countPlaces = (step: QuorumInput): number => toBallots(step).length
 
 /**
  * Counts the places in a step that is opening after an approver lookup. People who are named one by one count
- * even if their account is inactive, unless someone has taken their place; inactive group members do not.
+ * even if their account is inactive, unless their place was handed on or removed; inactive group members do not.
  */
 export function placesOnOpening({ asks, vote, approvers, excluded }: OpeningStep): number {
   const present = placesIn(approvers);
-  const handedOn = approvers.filter(({ left }) => left?.reason === 'reassigned');
+  const handedOn = approvers.filter(({ left }) => left?.reason === 'reassigned' || left?.reason === 'removed');
   const filled = new Set([...handedOn.map(({ id }) => id), ...present.flatMap(({ id, inPlaceOf }) => [id, inPlaceOf])]);
   const inactive = excluded.filter(
     ({ id, because }) => because === 'inactive' && id !== vote?.moderator && !filled.has(id),
@@ -181,5 +187,6 @@ const ANSWERS: Readonly<Record<DecisionKind, Answer>> = {
 };
 
 const asApproved = (ballot: Ballot): Ballot => (ballot.answer === 'none' ? { ...ballot, answer: 'approved' } : ballot);
+const asFilled = (ballot: Ballot): Ballot => (ballot.answer === 'missing' ? { ...ballot, answer: 'none' } : ballot);
 const withoutRejection = (ballot: Ballot): Ballot =>
   ballot.answer === 'rejected' ? { ...ballot, answer: 'none' } : ballot;

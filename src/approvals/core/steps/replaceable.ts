@@ -57,7 +57,7 @@ function approverTimeOf(step: Step, person: AccountId): ReplaceableRole['when'] 
 /** Whether the person is no longer asked, although the step still needs their place filled. */
 function isMissedIn(step: Step, person: AccountId): boolean {
   const entry = step.approvers.find(({ id }) => id === person);
-  if (entry?.left?.reason === 'reassigned') return false;
+  if (entry?.left?.reason === 'reassigned' || entry?.left?.reason === 'removed') return false;
   if (vacatedIn(step).includes(person) || requiredBy(step.quorum).includes(person)) return true;
   if (step.status !== 'open') return false;
   if (entry?.added === 'escalation')

@@ -40,6 +40,7 @@ export function termsOf({
   barred,
   reminders,
   autoRemindedAt,
+  extendedTo,
 }: StepTerms): StepTerms {
   return {
     name,
@@ -62,6 +63,7 @@ export function termsOf({
     barred,
     reminders,
     autoRemindedAt,
+    extendedTo,
   };
 }
 
@@ -97,6 +99,10 @@ export const needsLookup = (step: Pick<StepDefinition, 'asks' | 'exclude' | 'out
 
 export const currentApprovers = (step: Pick<Step, 'approvers'>): readonly Approver[] =>
   step.approvers.filter(({ left }) => left === undefined);
+
+/** Whether a Jira admin has removed the person from the step. Only a person can bring them back. */
+export const isRemovedFrom = ({ approvers }: Pick<Step, 'approvers'>, person: PersonId): boolean =>
+  approvers.some(({ id, left }) => id === person && left?.reason === 'removed');
 
 export const isDelegate = ({ delegates }: Approver, by: PersonId, at: Instant): boolean =>
   delegates.some((each) => each.id === by && at < each.until);

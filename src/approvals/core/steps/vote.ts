@@ -40,7 +40,9 @@ const chosenBy = (decision: Approver['decision']) => new Set(decision?.kind === 
 export function awaitsModerator({ outdatedAt }: Approval, step: Step): boolean {
   const { vote, approvers } = step;
   if (step.status !== 'open' || vote?.moderator === undefined || outdatedAt !== undefined) return false;
-  if (step.deadlock?.reason === 'no-moderator' || extraApproversResult(step) !== 'approved') return false;
+  const reason = step.deadlock?.reason;
+  if (reason === 'no-moderator' || reason === 'quorum-out-of-reach' || extraApproversResult(step) !== 'approved')
+    return false;
   return resultOf(vote, approvers).type !== 'none' && !currentApprovers(step).some(isUndecided);
 }
 

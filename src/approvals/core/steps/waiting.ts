@@ -1,7 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { Approval, PendingApproval, Step } from '../model';
 import { actingRequester, standInsFor } from './stand-in';
-import { isUndecided } from './steps';
+import { isRemovedFrom, isUndecided } from './steps';
 import { vacatedIn } from './vacancies';
 import { awaitsModerator } from './vote';
 
@@ -23,7 +23,8 @@ export function deactivatedIn(step: Step): readonly PersonId[] {
   const gone = [
     ...step.approvers.filter(({ left, barred }) => (left?.reason ?? barred) === 'inactive'),
     ...step.excluded.filter(
-      ({ id, because, isCustomer }) => because === 'inactive' && !isCustomer && !isReassigned(id),
+      ({ id, because, isCustomer }) =>
+        because === 'inactive' && !isCustomer && !isReassigned(id) && !isRemovedFrom(step, id),
     ),
   ];
   return [...new Set(gone.map(({ id }) => id))];
