@@ -13,7 +13,7 @@ import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
 import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS } from './own-site-tally';
 import type { Facts } from './plan';
 import type { Poll } from './polling';
-import { FORWARDED } from './promises/absent';
+import { awaitsAbsentee, FORWARDED } from './promises/absent';
 import { PROGRESS } from './promises/channels';
 import { type Case, type Evidence, isGone, isMailed, isResentToSlack, type Kind, postsOf } from './promises/evidence';
 import { summariesIn } from './promises/failures';
@@ -64,6 +64,7 @@ const APPROVAL_KINDS: readonly Kind[] = [
   ['notice that a deactivated person missed', 3, rows(({ progress }) => progress.reason === 'deactivated')],
   ['notice in place of a deactivated person', 1, rows(({ topic }) => topic?.startsWith(FORWARDED) === true)],
   ['notice of an approver who is away', 3, rows(({ topic }) => topic === 'unavailable')],
+  ['approver who was away for a day', 3, ({ cases, day }) => cases.filter((each) => awaitsAbsentee(each, day)).length],
   ['notice of a place that was taken', 3, rows(({ topic }) => topic === 'place-taken')],
   ['decision by a delegate', 1, (evidence) => eventsOf(evidence, 'decision.made').filter(isInPlace).length],
   ['decision by a link in an email', 8, ({ day }) => day.links.filter(isDecision).length],

@@ -6,7 +6,7 @@ import { tryGate } from './gate';
 import { invariantPromises } from './invariants/invariants';
 import { listPromises, orderPromises } from './oversight/promises/lists';
 import { replacementPromises } from './oversight/promises/replacements';
-import { awayPromises, gonePromises, stuckPromises } from './promises/absent';
+import { awayPromises, gonePromises, sendApproverAway, stuckPromises } from './promises/absent';
 import { accessPromises, homePromises } from './promises/access';
 import { afterOutagePromises, sendAllToSlack } from './promises/after-outage';
 import { auditPromises } from './promises/audit';
@@ -130,7 +130,7 @@ async function playAndCheck(
   const missed = [...(await replayAll(day)), ...(stage.stressesMessages ? await sendAllToSlack(day) : [])];
   await clickUnknown(day, before);
   await waitUntilIdle(day);
-  await (day.routing.tickets.length > 0 ? watchWork(day, watch, isEnough) : passSixHours(day));
+  await (day.routing.tickets.length > 0 ? watchWork(day, watch, isEnough) : passHours(day, playsMonth));
   if (isEnough(watch.broken())) return stoppedEarly(watch.broken());
   await waitUntilIdle(day);
   const { work } = gather(day);
@@ -285,10 +285,17 @@ async function waitUntilIdle({ stage, routing }: Day): Promise<boolean> {
   return false;
 }
 
-/** Lets the app look up the approvers of all open steps again, which it does every six hours. */
-async function passSixHours({ stage: { sandbox } }: Day): Promise<void> {
-  for (let n = 0; n < 6; n += 1) {
-    sandbox.clock.advance(70 * 60_000);
+/** Six runs of the hourly jobs, such as the search for lost events. */
+const HOURLY_MINUTES = [70, 70, 70, 70, 70, 70];
+/** With these, more than a day passes. */
+const DAILY_MINUTES = [1_080, 10];
+
+/** Only the days with a month also wait for the daily lookup of approvers, so that the others keep their open steps. */
+async function passHours(day: Day, waitsForLookup: boolean): Promise<void> {
+  const { sandbox } = day.stage;
+  if (waitsForLookup) await sendApproverAway(day);
+  for (const minutes of [...HOURLY_MINUTES, ...(waitsForLookup ? DAILY_MINUTES : [])]) {
+    sandbox.clock.advance(minutes * 60_000);
     await sandbox.drain();
   }
 }

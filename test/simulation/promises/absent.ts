@@ -1,9 +1,11 @@
 import { accountOf, handleOf } from '../cast';
 import { type Day, latestPolls } from '../day-log';
+import { present } from '../happening';
 import { absencesOf } from '../outside';
 import { rowsOf } from '../oversight/pages';
-import type { Poll } from '../polling';
+import { type Poll, waitingIn } from '../polling';
 import type { StoredRow } from '../records';
+import { enterAbsence } from '../routing/absence';
 import { brokenOf } from '../routing/evidence';
 import { isOpenToApp, OWNER } from '../world-log';
 import { canAnswer } from './decisions';
@@ -37,39 +39,53 @@ function isPassedOn({ topic, createdAt }: StoredRow, { plan, rows }: Case, day: 
   return plan.direct || wasGone(day, owner, createdAt) ? readers.length > 0 : readers.includes(owner);
 }
 
+/** An approver whom a step is waiting for goes away for a week, without a delegate. */
+export async function sendApproverAway(day: Day): Promise<void> {
+  const awaited = latestPolls(day).flatMap(({ poll }) => waitingIn(poll));
+  for (const handle of day.stage.random.some(
+    present(day).filter((each) => awaited.includes(each)),
+    1,
+  ))
+    await enterAbsence(day, { handle, later: 0, minutes: 7 * 24 * 60 });
+}
+
 /**
- * The requester hears of an approver who is away, without a delegate, from before their step's deadline until after it.
- * They never hear more often than people have been away.
+ * Within a day, the requester hears of an approver who is away, without a delegate, until after their step's deadline, or
+ * for days if it has none. They never hear more often than people have been away.
  */
 export const awayPromises = ({ cases, day }: Evidence): string[] =>
   cases.flatMap((each) => {
     const { length: notices } = each.rows.filter(({ topic }) => topic === 'unavailable');
     const rules = day.asked.filter(({ functionKey }) => functionKey === 'delegations/save');
     return brokenOf({
-      'is not told that an approver is away': notices === 0 && missesDeadline(each, day),
+      'is not told that an approver is away': notices === 0 && awaitsAbsentee(each, day),
       'is told more often than people were away': notices > day.routing.absences.length + rules.length,
     }).map((text) => `away: ${nameOf(each)}: the requester ${text}`);
   });
 
-/** Whether a step is still open that waits for someone who is away, and has been for hours, until after its deadline. */
-function missesDeadline({ kept: { approval } }: Case, day: Day): boolean {
+/** Whether a step is still open that waits for someone who has been away for a day, and won't be back in time. */
+export function awaitsAbsentee({ kept: { approval } }: Case, day: Day): boolean {
   const now = day.stage.now();
   const hasDelegated = (id: string) =>
     day.routing.absences.some(({ handle, delegate }) => accountOf(handle) === id && delegate !== undefined) ||
     day.asked.some(({ functionKey, handle }) => functionKey === 'delegations/save' && accountOf(handle) === id);
   const isAwayAt = (id: string, dueAt: number) =>
-    absencesOf(day, handleOf(id)).some(({ from, until }) => from < now - NOTICED_MS && now < dueAt && dueAt < until);
+    absencesOf(day, handleOf(id)).some(({ from, until }) => from < now - LOOKUP_MS && now < dueAt && dueAt < until);
   const isAsking = approval.outdatedAt === undefined && !approval.unreadable && !approval.subjectClosedAt;
   return approval.steps.some(
     ({ status, clock, approvers }) =>
       isAsking &&
       status === 'open' &&
-      approvers.filter(canAnswer).some(({ id }) => !hasDelegated(id) && isAwayAt(id, clock?.dueAt ?? 0)),
+      approvers
+        .filter(canAnswer)
+        .some(({ id }) => !hasDelegated(id) && isAwayAt(id, clock?.dueAt ?? now + WORKING_DAY_MS)),
   );
 }
 
-/** Baton looks up the approvers of an open step every six hours. */
-const NOTICED_MS = 6.5 * 3_600_000;
+/** Baton looks up the approvers of an open step daily. */
+const LOOKUP_MS = 24.5 * 3_600_000;
+/** The longest that a working day can take, with a weekend in it. */
+const WORKING_DAY_MS = 3 * 86_400_000;
 
 const waitsForRequester = ({ state, steps }: Poll): boolean =>
   state === 'pending' && steps.some((step) => step.state === 'returned');
