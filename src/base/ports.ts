@@ -132,6 +132,8 @@ export interface Store {
   createEntity(entity: EntityName, key: string, value: EntityValue): Promise<'created' | 'exists'>;
   /** Succeeds even if the key doesn't exist. */
   deleteEntity(entity: EntityName, key: string): Promise<void>;
+  /** Returns false, and deletes nothing, unless the stored `version` still has this value. */
+  deleteVersion(entity: EntityName, key: string, version: number): Promise<boolean>;
   /** All or nothing. `conflict` if any `ifVersion` is outdated. */
   commit(writes: readonly EntityWrite[]): Promise<'committed' | 'conflict'>;
   /** Rows in index order. A page can be empty and still have a cursor. */

@@ -50,6 +50,10 @@ export function createForgeStore(wait: Wait): Store {
     },
 
     deleteEntity: (entity, key) => guarded(() => kvs.entity(entity).delete(key)),
+    async deleteVersion(entity, key, version) {
+      const transaction = kvs.transact().delete(key, { entityName: entity, conditions: hasVersion(version) });
+      return (await execute(guarded, transaction)) === 'committed';
+    },
     commit: (writes) => commit(guarded, writes),
     query: (asked) => query(guarded, asked),
   };
@@ -93,12 +97,15 @@ async function deletePlain(guarded: Guard, keys: readonly string[]): Promise<voi
 async function commit(guarded: Guard, writes: readonly EntityWrite[]): Promise<'committed' | 'conflict'> {
   const transaction = kvs.transact();
   for (const { entity, key, value, ifVersion } of writes) {
-    const conditions =
-      ifVersion === undefined
-        ? undefined
-        : new Filter<EntityValue>().and('version', FilterConditions.equalTo(ifVersion));
+    const conditions = ifVersion === undefined ? undefined : hasVersion(ifVersion);
     transaction.set(key, value, { entityName: entity, conditions }, expiryOf(entity));
   }
+  return execute(guarded, transaction);
+}
+
+const hasVersion = (version: number) => new Filter<EntityValue>().and('version', FilterConditions.equalTo(version));
+
+async function execute(guarded: Guard, transaction: { execute(): Promise<void> }): Promise<'committed' | 'conflict'> {
   try {
     await guarded(() => transaction.execute());
     return 'committed';

@@ -53,6 +53,17 @@ export function storeContract(implementation: string, given: Given) {
       expect(await store.getEntity('definition', 'def-1')).toBeUndefined();
     });
 
+    it('deletes an entity only in the given version', async () => {
+      const { store } = given({});
+      await store.createEntity('subject', 'page:1', { version: 2, data: {} });
+
+      const results: boolean[] = [];
+      for (const version of [1, 2, 2]) results.push(await store.deleteVersion('subject', 'page:1', version));
+
+      expect(results).toEqual([false, true, false]);
+      expect(await store.getEntity('subject', 'page:1')).toBeUndefined();
+    });
+
     it('lists the rows after a key', async () => {
       const { store } = given({ lagMs: 0 });
       for (const key of ['c', 'a', 'd', 'b']) await store.createEntity('definition', key, definitionRow(key));

@@ -117,6 +117,11 @@ export function createMemoryStore({ clock, lagMs = 0 }: { clock: Clock; lagMs?: 
         around({ operation: 'createEntity', keys: [key] }, () => createEntity(entity, key, value)),
       deleteEntity: (entity, key) =>
         around({ operation: 'deleteEntity', keys: [key] }, () => void shelfOf(entity).delete(key)),
+      deleteVersion: (entity, key, version) =>
+        around(
+          { operation: 'deleteVersion', keys: [key] },
+          () => toRecord(present(entity, key))?.version === version && shelfOf(entity).delete(key),
+        ),
       commit: (writes) => around({ operation: 'commit', keys: writes.map(({ key }) => key) }, () => commit(writes)),
       query: (asked) => around({ operation: 'query', keys: [asked.index] }, () => query(asked)),
     };
