@@ -33,6 +33,13 @@ const NO_KEY = fail(
   KEY_HEADER,
 );
 
+const OUTAGE_WAIT_MS = 30_000;
+
+function retryAfter(error: unknown, otherwiseMs: number): Record<string, string> {
+  const waitMs = error instanceof TransientError ? error.retryAfterMs : undefined;
+  return { 'retry-after': String(Math.ceil((waitMs ?? otherwiseMs) / 1_000)) };
+}
+
 /** Creates the JSON API. Requests need a token that an admin created, and the engines provide the routes. */
 export function createWebApi(
   ports: Pick<Ports, 'store' | 'clock' | 'ids' | 'wait' | 'log' | 'correlation' | 'tenant'>,
@@ -48,7 +55,9 @@ export function createWebApi(
     if (!token.ok) return toReply(token, { 'www-authenticate': 'Bearer' });
     if (isVersioned) return dispatch(request, token.value);
     const body = readBody(request.body);
-    return toReply(body.ok ? await unversioned(body.value, token.value) : body);
+    if (!body.ok) return toReply(body);
+    const reply = unversioned(body.value, token.value).then((outcome) => toReply(outcome));
+    return body.value.action === 'read' ? reply.catch(unanswered) : reply;
   }
 
   function logRefusal(reason: string, { body }: ApiRequest): void {
@@ -92,7 +101,7 @@ export function createWebApi(
     if (!prepared.ok) return toReply(prepared);
     const work = async (commandId: string): Promise<ApiReply> =>
       toReply(await prepared.value.run({ token, commandId }));
-    if (route.method === 'GET') return work(correlation);
+    if (route.method === 'GET') return work(correlation).catch(unanswered);
 
     const [key = '', another] = request.headers[KEY_HEADER.toLowerCase()] ?? [];
     if (!KEY_FORMAT.test(key) || another !== undefined) return toReply(NO_KEY);
@@ -100,9 +109,19 @@ export function createWebApi(
     return once({ tokenId: token.id, key, content: [route.path, prepared.value.input] }, work);
   }
 
+  /** A question changes nothing, so in an outage the script only has to ask again. */
+  function unanswered(error: unknown): ApiReply {
+    const known = knownStateOf(error);
+    if (error instanceof PausedError || !known?.isTemporary) throw error;
+    log.error('api-failed', describeError(error));
+    return toReply(
+      fail(503, 'unavailable', `${known.text} Send the same request again.`),
+      retryAfter(error, OUTAGE_WAIT_MS),
+    );
+  }
+
   function failed(error: unknown): ApiReply {
-    const waitMs = error instanceof TransientError ? error.retryAfterMs : undefined;
-    const headers = { 'retry-after': String(Math.ceil((waitMs ?? 1_000) / 1_000)) };
+    const headers = retryAfter(error, 1_000);
     if (error instanceof PausedError) {
       const message = `${pausedUntilText(clockTimeInUtc(error.until))} Send the same request again then.`;
       return toReply(fail(503, 'paused', message), headers);
