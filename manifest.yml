@@ -119,7 +119,11 @@ app:
       - name: subject
         attributes:
           version: { type: integer }
+          turn: { type: string }
           data: { type: any }
+        indexes:
+          - name: by-turn
+            range: [turn]
       - name: delegation
         attributes:
           version: { type: integer }

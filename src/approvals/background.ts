@@ -1,8 +1,6 @@
-import { taskDelaySeconds } from '../base/ledger/judge';
 import { runEach } from '../base/ledger/run-each';
 import type { TaskHandler } from '../base/ledger/task';
 import type { ApprovalId } from '../base/shared/brand';
-import { describeError, PausedError } from '../base/shared/errors';
 import { inParallel } from '../base/shared/parallel';
 import type { ProductListener } from '../features/module';
 import type { KnownSubjectEvent, SubjectKey } from '../site/subjects/core/model';
@@ -20,24 +18,16 @@ import {
   urgentStartsTask,
   waitingStartsTask,
 } from './store/tasks';
-import { waitingRef } from './store/waiting-start';
-
-/** The time budget for handling an event, well within Forge's 25-second limit. */
-const EVENT_MS = 8_000;
-/** Long enough for the per-minute rate limits to reset. */
-const POSTPONED_SECONDS = 60;
+import { waitingRef } from './store/waiting-row';
 
 export function handleTasks(services: ApprovalServices): readonly TaskHandler[] {
-  const { log, upkeep, changes, backlog, waitingStarts } = services;
+  const { log, upkeep, backlog, waitingStarts } = services;
   const openRequestForm = async () => (await import('./slack/request/form')).createRequestForm(services);
   return [
-    subjectTask.handledBy(async (event) => {
-      await handleEvent(changes, event);
-      await waitingStarts.flush();
-    }),
-    backlogTask.handledBy(() => backlog.run((event) => handleWaiting(services, event)).finally(waitingStarts.flush)),
-    waitingStartsTask.handledBy((task) => waitingStarts.run(task, changes.startWaiting)),
-    urgentStartsTask.handledBy(({ ids }) => waitingStarts.runUrgent(ids, changes.startWaiting)),
+    subjectTask.handledBy((event) => backlog.runPostponed(event).finally(waitingStarts.flush)),
+    backlogTask.handledBy(({ after }) => backlog.run(after).finally(waitingStarts.flush)),
+    waitingStartsTask.handledBy(waitingStarts.run),
+    urgentStartsTask.handledBy(({ ids }) => waitingStarts.runUrgent(ids)),
     upkeepTask.handledBy((task) => runEach(log, 'upkeep', [task.upkeep].flat(), upkeep.run)),
     readTask.handledBy(({ approvals }) => readSubjectOf(services, approvals)),
     backfillTask.handledBy(({ version }) => services.backfill.runStep(version)),
@@ -67,16 +57,12 @@ export const listenToProducts =
   async (event) => ({
     refs: [...(await services.changes.refsOf(event)), PACE_REF, ...reprioritized(event).map(waitingRef)],
     async handle(rows) {
-      const { clock, queue, changes, backlog, waitingStarts } = services;
+      const { queue, changes, backlog, waitingStarts } = services;
       await recheckUrgency(services, event, rows);
       if (!(await changes.isConcerned(event, rows))) return;
       if (event.type === 'project-deleted') return queue.push('commands', subjectTask.of(event));
-      try {
-        if (await backlog.admit(event, rows)) await handleEvent(changes, event, clock.now() + EVENT_MS);
-        await waitingStarts.flush();
-      } catch (error) {
-        await postpone(services, event, error);
-      }
+      await backlog.receive(event, rows);
+      await waitingStarts.flush();
     },
   });
 
@@ -93,27 +79,11 @@ async function recheckUrgency(
   if (subject && rows.has(waitingRef(subject).key)) await waitingStarts.queueUrgent([subject.id]);
 }
 
-/** An event that fails gets a task of its own, so that it can't hold up the backlog. A pause holds up all events. */
-async function handleWaiting(services: ApprovalServices, event: KnownSubjectEvent): Promise<boolean> {
-  try {
-    return await handleEvent(services.changes, event, services.clock.now() + EVENT_MS);
-  } catch (error) {
-    if (error instanceof PausedError) throw error;
-    await postpone(services, event, error);
-    return true;
-  }
-}
-
-async function postpone({ log, queue }: ApprovalServices, event: KnownSubjectEvent, error: unknown): Promise<void> {
-  log.warn('event-postponed', { eventType: event.type, ...describeError(error) });
-  const delaySeconds = taskDelaySeconds(error, POSTPONED_SECONDS, { isBackground: true });
-  await queue.push('commands', subjectTask.of(event), delaySeconds);
-}
-
 /** Makes up for product events and backlog tasks that were lost. */
 export async function catchUp(services: ApprovalServices): Promise<void> {
-  await services.backlog.resume();
-  await services.waitingStarts.resume();
+  const waiting = await services.waitingRows.review();
+  await services.backlog.resume(waiting.events);
+  if (waiting.starts) await services.waitingStarts.ensureRun();
   await (await import('./events/missed-events')).createMissedEventSearch(services)();
 }
 
@@ -125,22 +95,4 @@ export async function startDuePages(services: ApprovalServices): Promise<void> {
   if (rows.has(lastTurn.ref.key))
     await (await import('./existing/portions')).queueDueRuns(services, lastTurn.from(rows));
   await (await import('./events/missed-page-events')).createMissedPageSearch(services)(rows);
-}
-
-/** Returns false if the event turned out to be irrelevant. */
-async function handleEvent(
-  changes: ApprovalServices['changes'],
-  event: KnownSubjectEvent,
-  until?: number,
-): Promise<boolean> {
-  switch (event.type) {
-    case 'subject-changed':
-      return changes.onSubjectChanged(event, until);
-    case 'subject-deleted':
-      await changes.onSubjectDeleted(event.subject, event.dedupeKey);
-      return true;
-    case 'project-deleted':
-      await changes.onProjectDeleted(event.project, event.projectId);
-      return true;
-  }
 }

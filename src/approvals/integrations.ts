@@ -17,7 +17,7 @@ import { createGate } from './workflow/gate';
  */
 export function createIntegrations(services: ApprovalServices) {
   const { clock, correlation, log, jira, profiles, subjects, rights } = services;
-  const { approvals, definitions, storedOn, upkeep, linkKey } = services;
+  const { approvals, definitions, storedOn, currentOn, upkeep, linkKey } = services;
 
   /** Bypasses the cache, because the account may have changed. */
   const isActive = async (id: AccountId): Promise<boolean> =>
@@ -37,6 +37,8 @@ export function createIntegrations(services: ApprovalServices) {
     approvals,
     upkeep,
     storedOn,
+    currentOn,
+    subjects,
     isActive,
     findPerson,
     hasConfluence: () => services.confluence.isConnected(),
@@ -93,7 +95,7 @@ export function createIntegrations(services: ApprovalServices) {
       now: clock.now,
       readWorkItem: (key, edits) => subjects.read({ kind: 'work-item', id: key, edits }),
       storedOn,
-      queueRead: approvals.queueRead,
+      currentOn,
       nameOf: async (id) => (await definitions.load(id))?.name,
     }),
   };

@@ -4,6 +4,7 @@ import type { SubjectKey } from '../site/subjects/core/model';
 import type { Approval } from './core/model';
 import type { PortalSection } from './definition/portal-section';
 import type { Pass } from './events/backfill/backfill';
+import type { WaitingStarts } from './events/waiting-starts';
 import type { DryRunner } from './process/dry-run';
 import { type Approvals, createApprovals } from './store/approvals';
 import { createApprovalQueries } from './store/store';
@@ -92,7 +93,14 @@ export function createApprovalServices(services: Services) {
       (await import('./events/backfill/space-ids')).addSpaceIds(services, approval);
     return createBackfill(services, passesOf({ marks, pageProperties, followVerdicts, addSpaceIds }));
   });
-  const waitingStarts = onDemand(async () => (await import('./events/waiting-starts')).createWaitingStarts(services));
+  const waitingRows = onDemand(async () => (await import('./events/waiting-rows')).createWaitingRows(services));
+  const waitingStarts: WaitingStarts = onDemand(async () =>
+    (await import('./events/waiting-starts')).createWaitingStarts({
+      ...services,
+      waitingRows,
+      start: changes.startWaiting,
+    }),
+  );
   const changes = onDemand(async () => {
     const { createSubjectChanges } = await import('./events/subject-changes');
     const { createScopeLists } = await import('./definition/scope-lists');
@@ -117,7 +125,19 @@ export function createApprovalServices(services: Services) {
         (await import('./definition/space/missed-starts')).reportLargePage(services, ...missed),
     });
   });
-  const backlog = onDemand(async () => (await import('./events/event-backlog')).createEventBacklog(services));
+  const backlog = onDemand(async () =>
+    (await import('./events/event-backlog')).createEventBacklog({ ...services, waitingRows, changes }),
+  );
+  const { currentOn } = onDemand(async () =>
+    (await import('./events/current-approvals')).createCurrentApprovals({
+      ...services,
+      approvals,
+      storedOn,
+      waitingRows,
+      backlog,
+      waitingStarts,
+    }),
+  );
   const dryRun: DryRunner = async (...about) =>
     (await import('./process/dry-run')).createDryRun({ ...services, approverLookup, confinement })(...about);
 
@@ -165,7 +185,9 @@ export function createApprovalServices(services: Services) {
     upkeep,
     changes,
     backlog,
+    waitingRows,
     waitingStarts,
+    currentOn,
     dryRun,
     reading,
     remarks,

@@ -38,7 +38,9 @@ type Look = {
   /** Set if the change's own event isn't at hand. Earlier changes don't count. */
   readonly missedSince?: Instant;
   /** Set if Baton has put the change off. */
-  readonly waiting?: { readonly since: Instant; readonly for: 'bulk-change' | 'share' };
+  readonly waitingSince?: Instant;
+  /** The change was put off as a start of this definition, and not as an event that might concern any. */
+  readonly isAdmitted?: boolean;
 };
 
 export type SubjectLook = Look & {
@@ -162,12 +164,11 @@ const isUnhandled = (cause: Trigger, definition: Definition, look: Look): boolea
   !isHandled(cause, lastHandled(look.entry, definition));
 
 /** A definition ignores changes from before its start was last edited, unless Baton had already put them off. */
-function countsSince({ startsSince, version }: Definition, { lookedAt, waiting }: Look): Instant {
-  const seenAt = waiting?.since ?? lookedAt;
-  if (startsSince === undefined) return seenAt - DAY_MS;
-  if (waiting === undefined || startsSince <= seenAt || version === 1) return startsSince;
-  // A start waits for one definition, but an event has yet to be compared with any.
-  return waiting.for === 'share' ? 0 : seenAt - DAY_MS;
+function countsSince({ startsSince, version }: Definition, { lookedAt, waitingSince, isAdmitted }: Look): Instant {
+  const dayBefore = (waitingSince ?? lookedAt) - DAY_MS;
+  if (startsSince === undefined) return dayBefore;
+  if (waitingSince === undefined || startsSince <= waitingSince || version === 1) return startsSince;
+  return isAdmitted ? 0 : dayBefore;
 }
 
 export const lastHandled = ({ starts }: SubjectEntry, { id }: Pick<Definition, 'id'>) =>

@@ -1,105 +1,194 @@
-import { createHash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
 import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
-import { type EntityPage, type EntityWrite, type Ports, WRITES_PER_COMMIT } from '../../base/ports';
+import { taskDelaySeconds } from '../../base/ledger/judge';
+import type { Ports } from '../../base/ports';
+import type { Instant } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
-import { TransientError } from '../../base/shared/errors';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { describeError, PausedError } from '../../base/shared/errors';
+import { inParallel } from '../../base/shared/parallel';
 import { readOrThrow } from '../../base/shared/parse';
-import type { KnownSubjectEvent } from '../../site/subjects/core/model';
+import type { KnownSubjectEvent, SubjectKey } from '../../site/subjects/core/model';
 import { subjectTask } from '../../site/subjects/events/product-event';
 import { backlogTask } from '../store/tasks';
+import type { Waiting } from '../store/waiting-row';
+import type { SubjectChanges } from './subject-changes';
+import { causedBy, nextSerial, resting, type WaitingRows, without } from './waiting-rows';
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'queue'>;
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & {
+  waitingRows: Pick<WaitingRows, 'load' | 'change' | 'inTurns'>;
+  changes: Pick<SubjectChanges, 'onEvent'>;
+};
 
 /** An event that starts an approval uses about 35 of the 1,000 calls that the store allows in a second. */
 const INLINE_PER_MINUTE = 25;
 const READS_PER_RUN = 20;
-const EVENTS_PER_RUN = 100;
+const SUBJECTS_PER_RUN = 100;
 const PAUSE_SECONDS = 20;
 const MAX_CONCURRENT = 4;
 const TTL_SECONDS = 3_600;
+/** The time budget for handling an event, well within Forge's 25-second limit. */
+const EVENT_MS = 8_000;
+/** Long enough for the per-minute rate limits to reset. */
+const POSTPONED_SECONDS = 60;
+const EDITS_PER_ROW = 10;
 
-const PREFIX = 'event:';
 /** The number of events that were handled inline in the current minute. */
 export const PACE_REF = { key: 'events:pace' } as const;
 const PAUSE_REF = { key: 'events:pause' } as const;
 
 const pace = z.object({ minute: z.number(), count: z.number() });
-const row = z.object({ data: z.object({ v: z.literal(1), event: subjectTask.schema }) });
+/** Earlier versions stored each event in a row of its own. */
+const EARLIER_ROWS = { entity: 'subject', index: 'by-key', prefix: 'event:', limit: SUBJECTS_PER_RUN } as const;
+const earlierRow = z.object({ data: z.object({ v: z.literal(1), event: subjectTask.schema }) });
 
 /**
- * Holds the events of a bulk change, and works through them at a pace that leaves room for people. The queue can't hold
- * them, because it takes only 500 tasks a minute.
+ * Handles events at once, except those of a bulk change. It works through these at a pace that leaves room for people.
+ * The queue can't hold them, because it takes only 500 tasks a minute.
  */
-export function createEventBacklog({ store, clock, queue }: Deps) {
-  const queueRun = (seconds: number) => queue.push('commands', backlogTask.of({ type: 'event-backlog' }), seconds);
-  const oldest = async (limit: number): Promise<EntityPage> =>
-    store.query({ entity: 'subject', index: 'by-key', prefix: PREFIX, limit });
+export function createEventBacklog({ store, clock, queue, log, waitingRows, changes }: Deps) {
+  const queueRun = (seconds: number, after?: string) =>
+    queue.push('commands', backlogTask.of({ type: 'event-backlog', after }), seconds);
 
-  function toWrite(event: KnownSubjectEvent): EntityWrite {
-    const digest = createHash('sha256').update(JSON.stringify(event)).digest('hex').slice(0, 20);
-    return {
-      entity: 'subject',
-      key: `${PREFIX}${clock.now()}:${digest}`,
-      value: { version: 1, data: { v: 1, event } },
-    };
+  async function add(event: KnownSubjectEvent, then = (waiting: Waiting) => waiting): Promise<void> {
+    if (event.type === 'project-deleted') return;
+    await waitingRows.change(event.subject, (waiting) => then(withEvent(waiting, event, clock.now())));
   }
 
-  /** Writes in batches, because a search can find as many events as the store allows calls in a second. */
-  async function add(events: readonly KnownSubjectEvent[]): Promise<void> {
-    // The store refuses a commit that names a key twice.
-    const writes = new Map(events.map(toWrite).map((write) => [write.key, write]));
-    await inParallel(MAX_CONCURRENT, inChunks(WRITES_PER_COMMIT, [...writes.values()]), async (batch) => {
-      if ((await store.commit(batch)) === 'conflict') throw new TransientError('backlog: conflict');
+  const strike = (subject: SubjectKey, done: Waiting['events']): Promise<void> =>
+    waitingRows.change(subject, (waiting) => ({
+      ...waiting,
+      events: without(waiting.events, done),
+      restsUntil: undefined,
+    }));
+
+  /** Concurrent events can be counted as one, which only lets a few more through. */
+  async function admit(event: KnownSubjectEvent, rows: ReadonlyMap<string, unknown>): Promise<boolean> {
+    const minute = Math.floor(clock.now() / MINUTE_MS);
+    const known = pace.safeParse(rows.get(PACE_REF.key)).data;
+    const count = known?.minute === minute ? known.count : 0;
+    if (count >= INLINE_PER_MINUTE) await add(event);
+    // The run starts after the minute has ended, so that it finds all events of this minute.
+    if (count === INLINE_PER_MINUTE) await queueRun(MINUTE_MS / 1_000 + INDEX_LAG_SECONDS);
+    if (count <= INLINE_PER_MINUTE) {
+      await store.setMany([{ ...PACE_REF, value: { minute, count: count + 1 } }], TTL_SECONDS);
+    }
+    return count < INLINE_PER_MINUTE;
+  }
+
+  /** The task has more time than an event, and retries. The row outlasts it, but holds up no others meanwhile. */
+  async function postpone(event: KnownSubjectEvent, error: unknown): Promise<void> {
+    const warn = (cause: unknown) => log.warn('event-postponed', { eventType: event.type, ...describeError(cause) });
+    warn(error);
+    await add(event, (waiting) => resting(waiting, clock.now())).catch(warn);
+    const delaySeconds = taskDelaySeconds(error, POSTPONED_SECONDS, { isBackground: true });
+    await queue.push('commands', subjectTask.of(event), delaySeconds);
+  }
+
+  /** Handles a subject's waiting events in order. Returns whether the subject had to be read. */
+  async function handleNow(
+    { subject, events }: Pick<Waiting, 'subject' | 'events'>,
+    until?: Instant,
+  ): Promise<boolean> {
+    const reads = await inParallel(1, events, ({ event, since }) =>
+      changes.onEvent(event, { until, waitingSince: since }),
+    );
+    if (events.length > 0) await strike(subject, events);
+    return reads.includes(true);
+  }
+
+  /** A pause holds up all events. */
+  async function takeTurn(subject: SubjectKey): Promise<boolean> {
+    const { events = [] } = (await waitingRows.load(subject))?.data ?? {};
+    const last = events.at(-1);
+    if (last === undefined) return false;
+    try {
+      return await handleNow({ subject, events }, clock.now() + EVENT_MS);
+    } catch (error) {
+      if (error instanceof PausedError) throw error;
+      await postpone(last.event, error);
+      return true;
+    }
+  }
+
+  async function adoptEarlierRows(): Promise<boolean> {
+    const { rows } = await store.query(EARLIER_ROWS);
+    await inParallel(1, rows, async ({ key, value }) => {
+      await add(readOrThrow(earlierRow, value, 'stored event').data.event);
+      await store.deleteEntity('subject', key);
     });
+    return rows.length > 0;
   }
 
   return {
-    /**
-     * Returns true if the event can be handled now, and otherwise stores it. `rows` must have been read with `PACE_REF`.
-     * Concurrent events can be counted as one, which only lets a few more through.
-     */
-    async admit(event: KnownSubjectEvent, rows: ReadonlyMap<string, unknown>): Promise<boolean> {
-      const minute = Math.floor(clock.now() / MINUTE_MS);
-      const known = pace.safeParse(rows.get(PACE_REF.key)).data;
-      const count = known?.minute === minute ? known.count : 0;
-      if (count >= INLINE_PER_MINUTE) await add([event]);
-      // The run starts after the minute has ended, so that it finds all events of this minute.
-      if (count === INLINE_PER_MINUTE) await queueRun(MINUTE_MS / 1_000 + INDEX_LAG_SECONDS);
-      if (count <= INLINE_PER_MINUTE) {
-        await store.setMany([{ ...PACE_REF, value: { minute, count: count + 1 } }], TTL_SECONDS);
+    handleNow,
+
+    /** `rows` must have been read with `PACE_REF`. */
+    async receive(event: KnownSubjectEvent, rows: ReadonlyMap<string, unknown>): Promise<void> {
+      try {
+        if (await admit(event, rows)) await changes.onEvent(event, { until: clock.now() + EVENT_MS });
+      } catch (error) {
+        await postpone(event, error);
       }
-      return count < INLINE_PER_MINUTE;
+    },
+
+    async runPostponed(event: KnownSubjectEvent): Promise<void> {
+      const row = event.type === 'project-deleted' ? undefined : await waitingRows.load(event.subject);
+      if (!row?.data.events.some((each) => isSame(each.event, event))) await changes.onEvent(event);
+      if (row !== undefined) await handleNow(row.data);
     },
 
     async addAll(events: readonly KnownSubjectEvent[]): Promise<void> {
-      await add(events);
+      await inParallel(MAX_CONCURRENT, events, (event) => add(event));
       if (events.length > 0) await queueRun(INDEX_LAG_SECONDS);
     },
 
-    /** Queues a run if events are waiting, in case the last task was lost. */
-    async resume(): Promise<void> {
-      if ((await oldest(1)).rows.length > 0) await queueRun(0);
+    /** Queues a run in case the last task was lost. */
+    async resume(isWaiting: boolean): Promise<void> {
+      if ((await adoptEarlierRows()) || isWaiting) await queueRun(INDEX_LAG_SECONDS);
     },
 
-    /** Handles the oldest events and queues the next run. `handle` returns whether it had to read the subject. */
-    async run(handle: (event: KnownSubjectEvent) => Promise<boolean>): Promise<void> {
+    /** Gives the next people their turn, and queues the next run. */
+    async run(after: string | undefined): Promise<void> {
       // Each minute of a bulk change queues a run. A run that arrives during the pause leaves the work to the next one.
       if (clock.now() < Number((await store.getMany([PAUSE_REF])).get(PAUSE_REF.key) ?? 0)) return;
-      const { rows, cursor } = await oldest(EVENTS_PER_RUN);
-      if (rows.length === 0 && cursor === undefined) return;
+      const hasAdopted = await adoptEarlierRows();
+      const turns = await waitingRows.inTurns('events', SUBJECTS_PER_RUN, after);
+      if (turns.length === 0 && !hasAdopted) return;
       let reads = 0;
-      await inParallel(MAX_CONCURRENT, rows, async ({ key, value }) => {
+      let last = after;
+      await inParallel(MAX_CONCURRENT, turns, async ({ lane, subject }) => {
         if (reads >= READS_PER_RUN) return;
-        if (await handle(readOrThrow(row, value, 'stored event').data.event)) reads += 1;
-        await store.deleteEntity('subject', key);
+        last = lane;
+        if (await takeTurn(subject)) reads += 1;
       });
       const pausedUntil = clock.now() + (PAUSE_SECONDS - INDEX_LAG_SECONDS) * 1_000;
-      await queueRun(PAUSE_SECONDS);
+      await queueRun(PAUSE_SECONDS, last);
       await store.setMany([{ ...PAUSE_REF, value: pausedUntil }], TTL_SECONDS);
     },
   };
 }
 
 export type EventBacklog = ReturnType<typeof createEventBacklog>;
+
+/** Many edits of one subject become a single edit of anything, so that its row stays small. */
+function withEvent(waiting: Waiting, event: KnownSubjectEvent, now: Instant): Waiting {
+  const edits = waiting.events.filter((each) => isEdit(each.event));
+  const isFull = isEdit(event) && edits.length >= EDITS_PER_ROW;
+  const replaced = isFull ? edits : waiting.events.filter((each) => isSame(each.event, event));
+  const added = {
+    event: isFull ? { ...event, edit: undefined, startsNothing: undefined, missedSince: undefined } : event,
+    since: Math.min(now, ...replaced.map(({ since }) => since)),
+    serial: nextSerial(waiting),
+  };
+  const by = event.type === 'subject-changed' ? event.by : undefined;
+  return { ...causedBy(waiting, by), events: [...without(waiting.events, replaced), added] };
+}
+
+/** Whether the event says nothing that the subject's state and history don't. */
+const isEdit = (event: KnownSubjectEvent): boolean =>
+  event.type === 'subject-changed' && event.told === undefined && event.copyOf === undefined;
+
+/** Ignores undefined members, which the store drops. */
+const isSame = (...events: readonly [KnownSubjectEvent, KnownSubjectEvent]): boolean =>
+  isDeepStrictEqual(...(JSON.parse(JSON.stringify(events)) as [unknown, unknown]));

@@ -30,8 +30,8 @@ import type { Approvals } from '../store/approvals';
 import type { Marks } from '../store/marks';
 import type { StoredApproval } from '../store/store';
 import { entryRef, parseEntry, type SubjectEntry, type SubjectIndex } from '../store/subject-index';
-import { mayWait, type WaitingStartRow } from '../store/waiting-start';
-import { createAutomaticStart, lastHandled, type StartDeps } from './automatic-start';
+import { mayWait, type Waiting } from '../store/waiting-row';
+import { createAutomaticStart, lastHandled, type StartDeps, type SubjectLook } from './automatic-start';
 import type { WaitingStarts } from './waiting-starts';
 
 type Deps = CopyDeps &
@@ -52,6 +52,12 @@ type Deps = CopyDeps &
   };
 
 type SubjectChange = Omit<Extract<KnownSubjectEvent, { type: 'subject-changed' }>, 'type'>;
+
+type Timing = {
+  /** Handling throws after this time, so that the rest runs in a queued task, which has more time. */
+  readonly until?: Instant;
+  readonly waitingSince?: Instant;
+};
 
 const MAX_CONCURRENT = 4;
 
@@ -84,15 +90,20 @@ export function createSubjectChanges(deps: Deps) {
     if (clock.now() > until) throw new TransientError('event takes long');
   }
 
-  /**
-   * Events can arrive twice, late, out of order or not at all, so this works from the subject's current state and
-   * history. Throws once `until` has passed, so that the rest runs in a queued task, which has more time. Returns
-   * whether Jira or Confluence had to be asked.
-   */
+  /** Returns whether Jira or Confluence had to be asked. */
+  async function onEvent(event: KnownSubjectEvent, timing: Timing = {}): Promise<boolean> {
+    if (event.type === 'subject-changed') return onSubjectChanged(event, timing);
+    if (event.type === 'subject-deleted') await onSubjectDeleted(event.subject, event.dedupeKey);
+    else await onProjectDeleted(event.project, event.projectId);
+    return true;
+  }
+
+  /** Events can arrive twice, late, out of order or not at all, so this works from the subject's state and history. */
   async function onSubjectChanged(
-    { subject, container, containerId, copyOf, properties, told, edit = {}, missedSince, startsNothing }: SubjectChange,
-    until = Number.POSITIVE_INFINITY,
+    change: SubjectChange,
+    { until = Number.POSITIVE_INFINITY, waitingSince }: Timing = {},
   ): Promise<boolean> {
+    const { subject, container, containerId, copyOf, properties, told, edit = {}, startsNothing } = change;
     const refuseLate = () => refuseAfter(until);
     const [entry, listed] = await Promise.all([subjectIndex.load(subject), listedFor(subject.kind)]);
     if (isCopy({ copyOf, properties }, entry))
@@ -104,7 +115,7 @@ export function createSubjectChanges(deps: Deps) {
     await notePageChange(subject, told, known);
     const affected = known.filter(({ state }) => isConcernedBy(state, edit));
     const possible = listed.filter((each) => isCandidate(each, { kind: subject.kind, container, containerId }, edit));
-    const candidates = startsNothing ? [] : await admit(possible, { subject, told, missedSince }, known);
+    const candidates = startsNothing ? [] : await admit(possible, change, known, waitingSince);
     const isMoved = known.some(({ state }) => isListedElsewhere(state, { container, containerId }));
     const trashed = known.filter(({ state }) => awaitsRestore(state));
     if (affected.length + candidates.length + trashed.length === 0 && !isMoved) return false;
@@ -112,57 +123,77 @@ export function createSubjectChanges(deps: Deps) {
     const lookedAt = clock.now();
     refuseLate();
     const story = await readStory(subject, told);
-    if (story === undefined) return true;
+    if (story === undefined) {
+      await keepWhileHidden(change, candidates);
+      return true;
+    }
     await inParallel(MAX_CONCURRENT, affected, async (stored) => {
       refuseLate();
       await upkeep.refresh(stored, story.state);
     });
     await inParallel(1, trashed, (each) => noteAndRelay(each, { type: 'note-access', isReadable: true }, 'restored'));
     await followMove(story.state.subject, known);
-    const { facts } = story.state;
+    const { missedSince } = change;
+    await startAmong(candidates, { story, entry, known, lookedAt, missedSince, told, waitingSince }, until);
+    return true;
+  }
+
+  /** Nothing else will say that a hidden page was labeled or moved. */
+  async function keepWhileHidden(change: SubjectChange, candidates: readonly ScopeListEntry[]): Promise<void> {
+    const ids = candidates.map(({ id }) => id);
+    if (change.told !== undefined && ids.length > 0) await deps.waitingStarts.add(change, ids);
+  }
+
+  async function startAmong(candidates: readonly ScopeListEntry[], look: SubjectLook, until: Instant): Promise<void> {
+    const { subject, facts } = look.story.state;
     const matching = candidates.filter(
       ({ startWhen }) => !startWhen || mayHold(startWhen, (fact) => facts[fact] ?? []),
     );
     const loaded = await definitions.loadAll(matching.map(({ id }) => id));
     await inParallel(1, loaded, async (definition) => {
-      refuseLate();
-      if (await startIfDue(definition, { story, entry, known, lookedAt, missedSince, told }))
-        await deps.quota.spend({ starts: 1 });
+      refuseAfter(until);
+      if (await startIfDue(definition, look)) await deps.quota.spend({ starts: 1 });
     });
-    const applying = loaded.filter((each) => appliesTo(each, subject.kind, facts));
-    const ended = candidates.filter((each) => lastHandled(entry, each) && !applying.some(({ id }) => id === each.id));
-    if (told !== undefined) await inParallel(1, ended, ({ id }) => subjectIndex.noteEnded(subject, id, lookedAt));
-    return true;
+    if (look.told === undefined) return;
+    const applying = loaded.filter((each) => appliesTo(each, subject.kind, facts)).map(({ id }) => id);
+    const ended = candidates.filter((each) => lastHandled(look.entry, each) && !applying.includes(each.id));
+    await inParallel(1, ended, ({ id }) => subjectIndex.noteEnded(subject, id, look.lookedAt));
   }
 
   /** Returns the definitions that may start now, and lets the others wait for the site's share. */
   async function admit(
     candidates: readonly ScopeListEntry[],
-    { subject, told, missedSince }: SubjectChange,
+    change: SubjectChange,
     known: readonly StoredApproval[],
+    since: Instant | undefined,
   ): Promise<readonly ScopeListEntry[]> {
     const waiting = candidates.map(({ id }) => id).filter((id) => mayWait(id, known));
     if (waiting.length === 0) return candidates;
     const { free, shared } = await deps.quota.roomFor('starts');
     // The search for lost events also finds the starts that are waiting, which must keep their place.
-    const isKnown = missedSince !== undefined && (await deps.waitingStarts.has(subject));
+    const isKnown = change.missedSince !== undefined && (await deps.waitingStarts.has(change.subject));
     if (free + shared > 0 && !isKnown) return candidates;
-    await deps.waitingStarts.add(subject, waiting, told);
+    await deps.waitingStarts.add(change, waiting, since);
     return candidates.filter(({ id }) => !waiting.includes(id));
   }
 
   /** As after a lost event, an approval that a person has requested in the meantime takes the start's place. */
-  async function startWaiting({ subject, starts }: WaitingStartRow['data']): Promise<number> {
-    const [entry, listed] = await Promise.all([subjectIndex.load(subject), listedFor(subject.kind)]);
-    const about = { entry, known: await byIds(entry.approvals), lookedAt: clock.now(), missedSince: 0 };
+  async function startWaiting({ subject, starts }: Pick<Waiting, 'subject' | 'starts'>): Promise<number | 'hidden'> {
+    const listed = await listedFor(subject.kind);
+    const lookedAt = clock.now();
     const read = lazilyFor((told?: ReportedChange) => readStory(subject, told));
-    const stillAutomatic = starts.filter(({ definition }) => listed.some(({ id }) => id === definition));
-    const started = await inParallel(1, stillAutomatic, async ({ definition: id, since, told }) => {
-      const [definition] = await definitions.loadAll([id]);
+    let started = 0;
+    for (const { definition: id, since, told } of starts.filter((each) =>
+      listed.some(({ id }) => id === each.definition),
+    )) {
+      const [[definition], entry] = await Promise.all([definitions.loadAll([id]), subjectIndex.load(subject)]);
+      const known = await byIds(entry.approvals);
       const story = await read(told);
-      return definition && story && startIfDue(definition, { ...about, story, told, waiting: { since, for: 'share' } });
-    });
-    return started.filter(Boolean).length;
+      if (story === undefined) return 'hidden';
+      const look = { story, entry, known, lookedAt, missedSince: 0, told, waitingSince: since, isAdmitted: true };
+      if (definition && (await startIfDue(definition, look))) started += 1;
+    }
+    return started;
   }
 
   /** Approvals that no longer read their subject are still listed by its space. */
@@ -219,8 +250,10 @@ export function createSubjectChanges(deps: Deps) {
     }
   }
 
-  return { refsOf, isConcerned, onSubjectChanged, onSubjectDeleted, onProjectDeleted, startWaiting };
+  return { refsOf, isConcerned, onEvent, onSubjectChanged, onSubjectDeleted, onProjectDeleted, startWaiting };
 }
+
+export type SubjectChanges = ReturnType<typeof createSubjectChanges>;
 
 /** Whether the edit may start the definition, judging only by its list entry. */
 function isCandidate(entry: ScopeListEntry, place: ScopeLocation, edit: Edit): boolean {

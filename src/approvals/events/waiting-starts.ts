@@ -1,8 +1,6 @@
-import { retryOnConflict, writeNext } from '../../base/ledger/document';
-import { pagesOf } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
-import type { DefinitionId, Instant } from '../../base/shared/brand';
-import { MAX_DELAY_SECONDS, MINUTE_MS } from '../../base/shared/durations';
+import type { AccountId, DefinitionId, Instant } from '../../base/shared/brand';
+import { DAY_MS, MAX_DELAY_SECONDS, MINUTE_MS } from '../../base/shared/durations';
 import { describeError, PausedError, PermanentError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -11,15 +9,19 @@ import { NEW_WORK_POINTS, nextHour } from '../../clients/atlassian/share';
 import type { ReportedChange, SubjectKey } from '../../site/subjects/core/model';
 import { idOf } from '../../site/subjects/reading/field-value';
 import { urgentStartsTask, waitingStartsTask } from '../store/tasks';
-import { parseWaiting, WAITING_PREFIX, type WaitingStartRow, waitingRef } from '../store/waiting-start';
+import type { Waiting } from '../store/waiting-row';
+import { causedBy, nextSerial, resting, type WaitingRows, without } from './waiting-rows';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & {
   quota: Pick<Quota, 'roomFor' | 'spend'>;
   jira: Pick<Jira, 'highestPriority' | 'searchWorkItems' | 'workItems'>;
+  waitingRows: Pick<WaitingRows, 'load' | 'change' | 'inTurns' | 'review'>;
+  /** Starts what is still due, and returns the number of approvals that it started. */
+  start: (waiting: Starts) => Promise<number | 'hidden'>;
 };
 
-/** Starts what is still due, and returns the number of approvals that it started. */
-type Start = (waiting: WaitingStartRow['data']) => Promise<number>;
+type Starts = Pick<Waiting, 'subject' | 'starts'>;
+type Cause = { readonly subject: SubjectKey; readonly told?: ReportedChange; readonly by?: AccountId };
 
 const PER_RUN = 10;
 const MAX_CONCURRENT = 4;
@@ -30,13 +32,13 @@ const LOST_MS = 2 * MINUTE_MS;
 const READ_POINTS = 2;
 const TTL_SECONDS = 86_400;
 const NEXT_RUN = { key: 'starts:next-run' } as const;
-const ALL = { entity: 'subject', index: 'by-key', prefix: WAITING_PREFIX } as const;
+/** A subject that has been hidden from Baton for longer than this has usually been deleted. */
+const HIDDEN_MS = 90 * DAY_MS;
+const CHANGES_PER_START = 10;
 
 /** Holds the automatic starts that don't fit into the site's share, and works through them in the following hours. */
-export function createWaitingStarts({ store, clock, queue, log, quota, jira }: Deps) {
+export function createWaitingStarts({ store, clock, queue, log, quota, jira, waitingRows, start }: Deps) {
   const added: SubjectKey[] = [];
-  const load = async (key: string): Promise<WaitingStartRow | undefined> =>
-    parseWaiting(await store.getEntity('subject', key));
   const nextRunAt = async (): Promise<Instant> => Number((await store.getMany([NEXT_RUN])).get(NEXT_RUN.key) ?? 0);
 
   async function queueRun(seconds: number, after?: string): Promise<void> {
@@ -54,28 +56,45 @@ export function createWaitingStarts({ store, clock, queue, log, quota, jira }: D
     if (clock.now() > (await nextRunAt()) + LOST_MS) await queueRun(PAUSE_SECONDS);
   }
 
-  async function firstKeys(most: number, after = ''): Promise<readonly string[]> {
-    const keys: string[] = [];
-    for await (const rows of pagesOf(store, ALL)) {
-      keys.push(...rows.map(({ key }) => key).filter((key) => key > after));
-      if (keys.length >= most) break;
+  /** Returns the points that it took. The starts of a subject that is hidden from Baton stay due. */
+  async function startNow({ subject, starts }: Starts): Promise<number> {
+    if (starts.length === 0) return 0;
+    const started = await start({ subject, starts });
+    const isKept = started === 'hidden' && starts.some(({ since }) => clock.now() - since < HIDDEN_MS);
+    await waitingRows.change(subject, (waiting) => {
+      if (!isKept) return { ...waiting, starts: without(waiting.starts, starts) };
+      return waiting.events.length === 0 ? resting(waiting, clock.now()) : waiting;
+    });
+    return started === 'hidden' ? READ_POINTS : Math.max(READ_POINTS, started * NEW_WORK_POINTS.starts);
+  }
+
+  async function release(subject: SubjectKey): Promise<number> {
+    const row = await waitingRows.load(subject);
+    return row === undefined ? 0 : startNow(row.data);
+  }
+
+  /** A row that fails goes to the end of its lane, so that it can't hold up the others. */
+  async function takeTurn(subject: SubjectKey): Promise<number | 'failed'> {
+    try {
+      return await release(subject);
+    } catch (error) {
+      if (error instanceof PausedError) throw error;
+      log.warn('event-postponed', { eventType: 'waiting-start', ...describeError(error) });
+      await waitingRows.change(subject, (waiting) => ({ ...waiting, queuedAt: clock.now() }));
+      return 'failed';
     }
-    return keys.slice(0, most);
   }
 
-  /** Returns the points that it took. A row that has changed in the meantime stays for another look. */
-  async function release(key: string, start: Start): Promise<number> {
-    const row = await load(key);
-    if (row === undefined) return 0;
-    const started = await start(row.data);
-    if ((await load(key))?.version === row.version) await store.deleteEntity('subject', key);
-    return Math.max(READ_POINTS, started * NEW_WORK_POINTS.starts);
+  async function rest(after: string | undefined): Promise<void> {
+    const seconds = Math.ceil((nextHour(clock.now()) - clock.now()) / 1_000);
+    await queueRun(Math.min(seconds, MAX_DELAY_SECONDS), after);
   }
 
-  function skipFailed(error: unknown): number {
-    if (error instanceof PausedError) throw error;
-    log.warn('event-postponed', { eventType: 'waiting-start', ...describeError(error) });
-    return READ_POINTS;
+  /** A start has no turn while its row is in the backlog, or if an earlier version stored it. */
+  async function finish(): Promise<void> {
+    const { starts, revived } = await waitingRows.review();
+    if (starts) await (revived ? queueRun(PAUSE_SECONDS) : rest(undefined));
+    else await store.setMany([{ ...NEXT_RUN, value: 0 }], TTL_SECONDS);
   }
 
   /** Events don't carry the priority. A search costs points only for what it finds. */
@@ -95,19 +114,14 @@ export function createWaitingStarts({ store, clock, queue, log, quota, jira }: D
   return {
     queueUrgent,
 
+    ensureRun,
+    startNow,
+
     /** Call `flush` before the invocation ends. */
-    async add(subject: SubjectKey, definitions: readonly DefinitionId[], told?: ReportedChange): Promise<void> {
-      const ref = waitingRef(subject);
-      await retryOnConflict(ref.key, async () => {
-        const row = await load(ref.key);
-        const starts = new Map(row?.data.starts.map((each) => [each.definition, each]));
-        for (const definition of definitions) {
-          const known = starts.get(definition);
-          starts.set(definition, { definition, since: known?.since ?? clock.now(), told: newer(known?.told, told) });
-        }
-        const data = { v: 1, subject, starts: [...starts.values()] };
-        return (await writeNext(store, { ...ref, version: row?.version ?? 0 }, { data })) || undefined;
-      });
+    async add({ subject, told, by }: Cause, definitions: readonly DefinitionId[], since = clock.now()): Promise<void> {
+      await waitingRows.change(subject, (waiting) =>
+        definitions.reduce((next, definition) => withStart(next, { definition, since, told }), causedBy(waiting, by)),
+      );
       added.push(subject);
     },
 
@@ -119,40 +133,39 @@ export function createWaitingStarts({ store, clock, queue, log, quota, jira }: D
       await ensureRun();
     },
 
-    /** Queues a run if starts are waiting, in case the last task was lost. */
-    async resume(): Promise<void> {
-      if ((await firstKeys(1)).length > 0) await ensureRun();
-    },
-
-    /** Each run continues after the last one's keys, so that rows that keep failing can't hold up the others. */
-    async run({ at, after }: { at: Instant; after?: string }, start: Start): Promise<void> {
+    /** Gives the next people their turn. `after` is the lane of the last one. */
+    async run({ at, after }: { at: Instant; after?: string }): Promise<void> {
       if (at < (await nextRunAt())) return;
       const { shared } = await quota.roomFor('starts');
-      const keys = shared === 0 ? [] : await firstKeys(Math.min(shared, PER_RUN), after);
-      if (keys.length > 0) {
-        const costs = await inParallel(MAX_CONCURRENT, keys, (key) => release(key, start).catch(skipFailed));
-        await quota.spend({ points: costs.reduce((all, each) => all + each) });
-        await queueRun(PAUSE_SECONDS, keys.at(-1));
-      } else if ((await firstKeys(1)).length > 0) {
-        const seconds = Math.ceil((nextHour(clock.now()) - clock.now()) / 1_000);
-        await queueRun(Math.min(seconds, MAX_DELAY_SECONDS), shared === 0 ? after : undefined);
-      } else {
-        await store.setMany([{ ...NEXT_RUN, value: 0 }], TTL_SECONDS);
-      }
+      const turns = await waitingRows.inTurns('starts', Math.min(Math.max(shared, 1), PER_RUN), after);
+      if (turns.length === 0) return finish();
+      if (shared === 0) return rest(after);
+      const costs = await inParallel(MAX_CONCURRENT, turns, ({ subject }) => takeTurn(subject));
+      await quota.spend({
+        points: costs.reduce<number>((all, each) => all + (each === 'failed' ? READ_POINTS : each), 0),
+      });
+      const last = turns.at(-1)?.lane;
+      await (costs.every((each) => each === 'failed') ? rest(last) : queueRun(PAUSE_SECONDS, last));
     },
 
-    async runUrgent(ids: readonly string[], start: Start): Promise<void> {
+    async runUrgent(ids: readonly string[]): Promise<void> {
       const urgent = await urgentAmong(ids);
       await quota.spend({ points: READ_POINTS });
-      await inParallel(MAX_CONCURRENT, urgent, ({ id }) => release(waitingRef({ kind: 'work-item', id }).key, start));
+      await inParallel(MAX_CONCURRENT, urgent, ({ id }) => release({ kind: 'work-item', id }));
     },
 
-    has: async (subject: SubjectKey): Promise<boolean> => (await load(waitingRef(subject).key)) !== undefined,
-    count: async (most: number): Promise<number> => (await firstKeys(most)).length,
+    has: async (subject: SubjectKey): Promise<boolean> =>
+      ((await waitingRows.load(subject))?.data.starts.length ?? 0) > 0,
   };
 }
 
 export type WaitingStarts = ReturnType<typeof createWaitingStarts>;
 
-const newer = (one?: ReportedChange, other?: ReportedChange): ReportedChange | undefined =>
-  (other?.at ?? 0) >= (one?.at ?? 0) ? other : one;
+/** Any of a page's reported changes may be the one that made the definition apply, so each has an entry. */
+function withStart(waiting: Waiting, added: Waiting['starts'][number]): Waiting {
+  const own = waiting.starts.filter(({ definition }) => definition === added.definition);
+  const same = own.find(({ told }) => told?.id === added.told?.id);
+  const replaced = same ?? own.at(-CHANGES_PER_START);
+  const next = { ...added, since: same?.since ?? added.since, serial: nextSerial(waiting) };
+  return { ...waiting, starts: [...waiting.starts.filter((each) => each !== replaced), next] };
+}

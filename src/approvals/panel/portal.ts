@@ -2,6 +2,8 @@ import type { AccountId } from '../../base/shared/brand';
 import { asRecord } from '../../base/shared/parse';
 import { decidingApprovalsPerLine } from '../core/verdict/verdict';
 import type { ApprovalServices } from '../services';
+import { entryRef, parseEntry } from '../store/subject-index';
+import { waitingRef, waitingToStart } from '../store/waiting-row';
 import type { PortalStatus } from '../views/contract';
 
 const NOTHING: PortalStatus = { approvals: [] };
@@ -12,15 +14,19 @@ export async function portalStatusFor(
   key: string,
   viewer: AccountId,
 ): Promise<PortalStatus> {
-  const { clock, jira, portalSection, storedOn } = services;
+  const { clock, store, jira, portalSection, queries } = services;
   const shown = (await portalSection.shownDefinitions()) ?? [];
   if (shown.length === 0) return NOTHING;
 
   const item = await jira.workItemAsApp(key, ['reporter']);
   if (item === undefined || asRecord(item.fields.reporter).accountId !== viewer) return NOTHING;
 
-  const all = (await storedOn({ kind: 'work-item', id: item.id })).map(({ state }) => state);
+  const subject = { kind: 'work-item', id: item.id } as const;
+  const rows = await store.getMany([entryRef(subject), waitingRef(subject)]);
+  const stored = await queries.byIds(parseEntry(rows.get(entryRef(subject).key)).approvals);
+  const all = stored.map(({ state }) => state);
   return {
+    isStartWaiting: waitingToStart(subject, rows, stored).some((each) => shown.includes(each)) || undefined,
     approvals: decidingApprovalsPerLine(all, clock.now())
       .filter(({ approval }) => approval.terms.portal && shown.includes(approval.definition.id))
       .map(({ approval, state }) => ({ name: approval.definition.name, state })),

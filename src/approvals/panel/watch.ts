@@ -9,11 +9,12 @@ import { isDeleted } from '../core/approval';
 import { needsReadAtVisit } from '../core/deadlines/due';
 import { newestFirst } from '../core/verdict/order';
 import type { Definitions } from '../definition/definitions';
+import type { MinorEdits } from '../process/compare-subject';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { ApprovalQueries, StoredApproval } from '../store/store';
 import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index';
-import { mayWait, parseWaiting, waitingRef } from '../store/waiting-start';
+import { waitingRef, waitingToStart } from '../store/waiting-row';
 import type { ApprovalView, SubjectView } from '../views/contract';
 import { toDefinitionSummary } from '../views/definition-view';
 import type { PanelContext } from './present';
@@ -25,6 +26,7 @@ type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections'> & {
   definitions: Pick<Definitions, 'idsForSubject' | 'findAllActive'>;
   upkeep: Pick<ApprovalUpkeep, 'catchUp'>;
   approvals: Pick<Approvals, 'queueRead'>;
+  subjects: MinorEdits;
 };
 
 type Snapshot = PanelSnapshot & {
@@ -57,8 +59,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
     const stored = await inParallel(1, await queries.byIds(entry.approvals), prepare);
     const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));
     const approvals = shown.length === 0 ? [] : (await deps.presentUnchecked(shown, viewer)).map(withoutRoutineNotices);
-    const waiting = parseWaiting(rows.get(waitingRef(subject).key))?.data.starts;
-    const isStartWaiting = waiting?.some(({ definition }) => mayWait(definition, stored));
+    const isStartWaiting = waitingToStart(subject, rows, stored).length > 0 || undefined;
     const content = { approvals, offered, isStartWaiting, allowsDirect, slackConnected: connection !== undefined };
     return { stored, content, rows: watchedRows(subject, entry, stored) };
   }
@@ -76,9 +77,11 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
         needsReadAtVisit(each.state, pageVersion) ? upkeep.catchUp(each, pageVersion) : each,
       );
       if (workItem !== undefined && stored.length > 0) {
-        const { staleApprovalIds } = await import('../process/fresh-verdict');
+        const { compareWithSubject, staleAmong } = await import('../process/compare-subject');
         const { toWorkItemState } = await import('../../site/subjects/reading/work-item');
-        await deps.approvals.queueRead(staleApprovalIds(stored, toWorkItemState(workItem, ''), deps.clock.now()));
+        const state = toWorkItemState(workItem, '');
+        const compare = (each: StoredApproval) => compareWithSubject(deps.subjects, each, state, deps.clock.now());
+        await deps.approvals.queueRead(staleAmong(await inParallel(1, stored, compare)));
       }
       const { offered } = snapshot.content;
       const omitsDefinitions = (isBrief && offered.length > MAX_BRIEF_DEFINITIONS) || undefined;

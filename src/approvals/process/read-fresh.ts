@@ -13,7 +13,7 @@ import type { ActorRights } from '../../site/subjects/core/rights';
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { Subjects } from '../../site/subjects/subjects';
 import { applyFacts, applyFactsBeforeLookups } from '../core/apply-facts';
-import { currentContent, lastComparedVersion } from '../core/approval';
+import { currentContent } from '../core/approval';
 import { JIRA_ADMIN } from '../core/authority';
 import type { ApprovalRefusal } from '../core/command';
 import { lacksConditions } from '../core/commands/adopt-conditions';
@@ -38,6 +38,7 @@ import type { StoredApproval } from '../store/store';
 import { type ApproverLookup, emptyStateOf } from './approver-lookup';
 import { arrivalsIn } from './arrivals';
 import type { Baselines } from './baselines';
+import { isMinorEdit } from './compare-subject';
 import { workdaysOf } from './deadline-times';
 import type { Outsiders } from './outsiders';
 import type { Origin, Roles } from './roles';
@@ -143,11 +144,7 @@ export function createReadFresh(deps: FreshDeps) {
         : read;
     const { changes } = approval.terms;
     const content = fingerprintWithSameScheme(approval.basis, state.content, changes);
-    const { digest } = currentContent(approval);
-    const isMinor =
-      changes.ignoreMinorEdits &&
-      content.digest !== digest &&
-      (await subjects.areEditsMinor(state, lastComparedVersion(approval)));
+    const isMinor = await isMinorEdit(subjects, approval, state, content);
     if (!lacksConditions(approval)) return { state, content, isMinor };
     return { state, content, isMinor, definedSteps: (await definitions.load(approval.definition.id))?.steps ?? [] };
   }

@@ -20,8 +20,8 @@ export const readTask = defineTask(z.object({ type: z.literal('read-subject'), a
  */
 export const backfillTask = defineTask(z.object({ type: z.literal('approval-backfill'), version: z.number() }));
 
-/** Continues with the product events that were put off during a bulk change. */
-export const backlogTask = defineTask(z.object({ type: z.literal('event-backlog') }));
+/** Continues with the product events that were put off during a bulk change, after the lane `after`. */
+export const backlogTask = defineTask(z.object({ type: z.literal('event-backlog'), after: z.optional(z.string()) }));
 
 /** Continues with the starts that wait for the site's share. Only the task with the latest `at` does anything. */
 export const waitingStartsTask = defineTask(

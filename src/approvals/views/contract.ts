@@ -373,4 +373,7 @@ export type AttentionEntry = {
 };
 
 /** All that a request's reporter sees in the portal. */
-export type PortalStatus = { approvals: readonly { name: string; state: DecidingApproval['state'] }[] };
+export type PortalStatus = {
+  approvals: readonly { name: string; state: DecidingApproval['state'] }[];
+  isStartWaiting?: boolean;
+};

@@ -33,7 +33,7 @@ import type { Operations, ScriptCaller } from './operations';
 type Deps = Pick<Ports, 'store' | 'ids' | 'clock'> & {
   queries: Pick<ApprovalQueries, 'byIds'>;
   definitions: Pick<Definitions, 'find'>;
-  operations: Pick<Operations, 'findDefinition' | 'answerOf'>;
+  operations: Pick<Operations, 'findDefinition' | 'storedAnswerOf'>;
   spaces: Pick<Spaces, 'byKey'>;
   backfill: { percentOf(pass: string): Promise<number | undefined> };
   access: AccessDiagnosis;
@@ -122,7 +122,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
       const ids = parseEntry(entries.get(entryRef(approval.subject).key)).approvals;
       const isAlone = ids.length === 1 && ids[0] === approval.id;
       const onSubject = isAlone ? [approval] : (await queries.byIds(ids)).map(({ state }) => state);
-      return operations.answerOf(approval, stored && (await commentsOf?.(stored)), onSubject);
+      return operations.storedAnswerOf(approval, onSubject, stored && (await commentsOf?.(stored)));
     });
   }
 

@@ -11,6 +11,7 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { AccessProof } from '../../site/subjects/access/rights';
 import type { Subject, SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { OVER_PAGE_LIMITS } from '../../site/subjects/core/model';
+import type { Subjects } from '../../site/subjects/subjects';
 import { isDeleted, isTrial } from '../core/approval';
 import type { EnteredChoices } from '../core/check-request';
 import type { StartRefusal } from '../core/commands/start';
@@ -20,6 +21,7 @@ import type { Approval } from '../core/model';
 import { inScope } from '../core/scope';
 import { forScripts } from '../core/verdict/for-scripts';
 import type { Definitions } from '../definition/definitions';
+import type { CurrentApprovals } from '../events/current-approvals';
 import { approvalView } from '../notify/hidden';
 import { type RequestDeps, type RequestRefusal, requestApproval } from '../process/request';
 import type { ApprovalUpkeep } from '../process/upkeep';
@@ -51,18 +53,20 @@ export type ScriptCaller = {
   readonly commentsOf?: (stored: StoredApproval) => Promise<Comments>;
 };
 
-type Deps = RequestDeps & {
-  definitions: Pick<Definitions, 'load' | 'list' | 'resolve'>;
-  approvals: Pick<Approvals, 'begin' | 'load'>;
-  upkeep: Pick<ApprovalUpkeep, 'handle'>;
-  /** Oldest first. */
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
-  access: Pick<SubjectAccess, 'accessOf'>;
-  isActive: (accountId: AccountId) => Promise<boolean>;
-  findPerson: FindPerson;
-  hasConfluence: () => Promise<boolean>;
-  correlation: string;
-};
+type Deps = RequestDeps &
+  CurrentApprovals & {
+    subjects: Pick<Subjects, 'read'>;
+    definitions: Pick<Definitions, 'load' | 'list' | 'resolve'>;
+    approvals: Pick<Approvals, 'begin' | 'load'>;
+    upkeep: Pick<ApprovalUpkeep, 'handle'>;
+    /** Oldest first. */
+    storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+    access: Pick<SubjectAccess, 'accessOf'>;
+    isActive: (accountId: AccountId) => Promise<boolean>;
+    findPerson: FindPerson;
+    hasConfluence: () => Promise<boolean>;
+    correlation: string;
+  };
 
 export type Operations = ReturnType<typeof createOperations>;
 
@@ -206,26 +210,46 @@ export function createOperations(deps: Deps) {
     const state = await caller.read(toKey(subject));
     if (state === undefined) return noSubject(subject);
     const stored = await storedOn(state.subject);
-    const all = stored.map((each) => each.state);
-    const shown = stored.filter((each) => !isDeleted(each.state) && !isTrial(each.state)).reverse();
+    const isShown = (each: Approval) => !isDeleted(each) && !isTrial(each);
+    // A rule's read falls back to what its person sees if the subject is hidden from Baton.
+    const all = await confirmed(stored, isShown, caller.token && state);
     return ok(
-      await inParallel(MAX_CONCURRENT, shown, async (each) =>
-        answerOf(each.state, await caller.commentsOf?.(each), all),
-      ),
+      await inParallel(MAX_CONCURRENT, all.filter(isShown).reverse(), async (each) => {
+        const record = stored.find(({ id }) => id === each.id);
+        return storedAnswerOf(each, all, record && (await caller.commentsOf?.(record)));
+      }),
     );
   }
 
+  /** Nothing needs to be hidden here, because a caller without access is told that the approval doesn't exist. */
+  const storedAnswerOf = (approval: Approval, onSubject: readonly Approval[], comments?: Comments): ApprovalAnswer =>
+    toApprovalAnswer(approvalView(approval, 'yes'), forScripts(approval, onSubject, deps.clock.now()), comments);
+
+  async function answerOf(approval: Approval, comments?: Comments): Promise<ApprovalAnswer> {
+    const all = await confirmed(await storedOn(approval.subject), ({ id }) => id === approval.id);
+    const isOver = approval.status !== 'pending';
+    return storedAnswerOf((isOver && all.find(({ id }) => id === approval.id)) || approval, all, comments);
+  }
+
   /**
-   * Nothing needs to be hidden here, because a caller without access is told that the approval doesn't exist. `known`
-   * saves a read if the caller has the subject's approvals.
+   * Checks a subject's approvals as the workflow rule does, if an answer would say that something holds. What Baton can't
+   * read counts as outdated. `known` saves a read if the caller has just read the subject as the app.
    */
-  async function answerOf(
-    approval: Approval,
-    comments?: Comments,
-    known?: readonly Approval[],
-  ): Promise<ApprovalAnswer> {
-    const onSubject = known ?? (await storedOn(approval.subject)).map(({ state }) => state);
-    return toApprovalAnswer(approvalView(approval, 'yes'), forScripts(approval, onSubject, deps.clock.now()), comments);
+  async function confirmed(
+    stored: readonly StoredApproval[],
+    isAsked: (approval: Approval) => boolean,
+    known?: SubjectState,
+  ): Promise<readonly Approval[]> {
+    const all = stored.map(({ state }) => state);
+    const at = deps.clock.now();
+    const holding = all.filter(isAsked).find((each) => {
+      const { holds, verdict } = forScripts(each, all, at);
+      return holds || verdict.holds;
+    });
+    if (holding === undefined) return all;
+    const state = known ?? (await deps.subjects.read(holding.subject));
+    if (state !== undefined) return deps.currentOn(state, stored);
+    return all.map((each) => (each.status === 'approved' ? { ...each, outdatedAt: each.outdatedAt ?? at } : each));
   }
 
   /** Undefined for an approval that the caller may not see. */
@@ -268,6 +292,7 @@ export function createOperations(deps: Deps) {
     findDefinition,
     isShutOut,
     answerOf,
+    storedAnswerOf,
   };
 }
 

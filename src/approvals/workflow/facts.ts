@@ -4,8 +4,8 @@ import { lazily, lazilyFor } from '../../base/shared/lazily';
 import type { ApprovalFacts, ListedDefinition } from '../../features/approval-facts';
 import type { ApprovalFact } from '../../site/subjects/core/approval-fact';
 import { spacesIn } from '../core/scope';
+import { lineOf, verdictOf } from '../core/verdict/verdict';
 import type { StoredDefinition } from '../definition/definition-codec';
-import { freshVerdictOf } from '../process/fresh-verdict';
 import type { ApprovalServices } from '../services';
 
 /** An edit that is undone before the approval sees it causes no event, and neither does regained access. */
@@ -14,7 +14,7 @@ const DEFINITION_ID = /^[\w-]{1,100}$/;
 
 /** Reports a work item's approval status to other modules. */
 export function createApprovalFacts(services: ApprovalServices): ApprovalFacts {
-  const { clock, log, subjects, approvals, definitions, storedOn } = services;
+  const { clock, log, subjects, definitions, storedOn, currentOn } = services;
   // The store refuses a malformed key instead of finding nothing.
   const find = async (id: DefinitionId) => (DEFINITION_ID.test(id) ? definitions.find(id) : undefined);
   const nameOf = lazilyFor(async (id: DefinitionId) => (await find(id))?.definition.name);
@@ -37,14 +37,13 @@ export function createApprovalFacts(services: ApprovalServices): ApprovalFacts {
       async function stateFor(definition: DefinitionId): Promise<Pick<ApprovalFact, 'state' | 'recheckAt'>> {
         const recheckAt = clock.now() + RECHECK_MS;
         if (stored === undefined) return { state: 'unreadable', recheckAt };
-        const recorded = freshVerdictOf(stored, definition, undefined, clock.now()).state;
+        const line = stored.map(({ state }) => state).filter((each) => lineOf(each) === definition);
+        const recorded = verdictOf(line, clock.now()).state;
         // The content matters only to an approval that has been approved.
-        const hasPassed = stored.some(({ state }) => state.definition.id === definition && state.status === 'approved');
-        if (!hasPassed) return { state: recorded };
+        if (!line.some(({ status }) => status === 'approved')) return { state: recorded };
         const subject = await read();
         if (subject === undefined) return { state: 'unreadable', recheckAt };
-        const { state, behind } = freshVerdictOf(stored, definition, subject, clock.now());
-        await approvals.queueRead(behind);
+        const { state } = verdictOf(await currentOn(subject, stored, definition), clock.now());
         return { state, recheckAt: state === recorded ? undefined : recheckAt };
       }
 

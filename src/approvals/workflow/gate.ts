@@ -1,12 +1,13 @@
 import * as z from 'zod/mini';
-import { type ApprovalId, type DefinitionId, type Instant, toDefinitionId } from '../../base/shared/brand';
+import { type DefinitionId, type Instant, toDefinitionId } from '../../base/shared/brand';
 import { parseJson } from '../../base/shared/http-answer';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
+import { isDeleted } from '../core/approval';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
-import type { VerdictState } from '../core/verdict/verdict';
+import { decidingApprovalIn, type VerdictState } from '../core/verdict/verdict';
+import type { CurrentApprovals } from '../events/current-approvals';
 import { missingText } from '../notify/words/conditions';
-import { freshVerdictOf } from '../process/fresh-verdict';
 import type { StoredApproval } from '../store/store';
 
 /** The workflow rule's settings. Older rules may contain arbitrary data. */
@@ -20,7 +21,7 @@ type GateAnswer = { readonly result: true } | { readonly result: false; readonly
 
 type Edits = Readonly<Record<string, unknown>>;
 
-type Deps = {
+type Deps = CurrentApprovals & {
   now: () => Instant;
   /**
    * Reads the work item as the app and applies the edits from the transition screen. Undefined if Jira doesn't return
@@ -28,7 +29,6 @@ type Deps = {
    */
   readWorkItem: (key: string, edits: Edits) => Promise<SubjectState | undefined>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
-  queueRead: (ids: readonly ApprovalId[]) => Promise<void>;
   nameOf: (definition: DefinitionId) => Promise<string | undefined>;
 };
 
@@ -36,7 +36,7 @@ type Deps = {
  * Allows a transition only while the verdict of the chosen definition holds for the work item's current
  * content. Reads Baton's records rather than the work item's properties, which anyone who can edit it can write.
  */
-export function createGate({ now, readWorkItem, storedOn, queueRead, nameOf }: Deps) {
+export function createGate({ now, readWorkItem, storedOn, currentOn, nameOf }: Deps) {
   return async function gate(issueKey: string, configured: unknown, edits: Edits = {}): Promise<GateAnswer> {
     const chosen = parseSettings(configured);
     if (!chosen.success)
@@ -53,21 +53,27 @@ export function createGate({ now, readWorkItem, storedOn, queueRead, nameOf }: D
     if (read === undefined)
       return refuse('Baton cannot read this work item, so it cannot tell whether it is approved.');
 
-    const { state, approval, behind } = freshVerdictOf(await storedOn(read.subject), definitionId, read, now());
-    await queueRead(behind);
-    if (state === 'approved') return { result: true };
-    const name = approval?.definition.name ?? (await nameOf(definitionId)) ?? 'chosen for this transition';
+    const deciding = decidingApprovalIn(await currentOn(read, await storedOn(read.subject), definitionId), now());
+    const state = deciding?.state ?? 'not-started';
+    return state === 'approved' ? { result: true } : explain(state, deciding?.approval, definitionId);
+  };
+
+  async function explain(state: ClosedState, deciding: Approval | undefined, id: DefinitionId): Promise<GateAnswer> {
+    const approval = deciding && !isDeleted(deciding) ? deciding : undefined;
+    const name = approval?.definition.name ?? (await nameOf(id)) ?? 'chosen for this transition';
     return refuse(
       `The approval “${name}” ${state === 'outdated' ? outdatedReason(approval) : REASONS[state]}. ${HINT}`,
     );
-  };
+  }
 }
+
+type ClosedState = Exclude<VerdictState, 'approved'>;
 
 const HINT = 'Open the Approvals panel of this work item to continue.';
 
 const refuse = (errorMessage: string): GateAnswer => ({ result: false, errorMessage });
 
-const REASONS: Record<Exclude<VerdictState, 'approved' | 'outdated'>, string> = {
+const REASONS: Record<Exclude<ClosedState, 'outdated'>, string> = {
   'not-started': 'was not started',
   pending: 'is still pending',
   provisional: 'can still be undone for a few minutes',

@@ -12,7 +12,7 @@ async function given() {
     now: engine.clock.now,
     readWorkItem: async () => subjectState(),
     storedOn: async () => [await engine.load(id)],
-    queueRead: async () => {},
+    currentOn: async (_state, stored) => stored.map(({ state }) => state),
     nameOf: async () => 'Release',
   });
   return { relay: () => engine.relay(id), gate };

@@ -36,7 +36,7 @@ async function bulkEdit(fieldsOf: (item: number, round: number) => Record<string
     await story.panel();
   }
   expect(store.refused).toBe(0);
-  expect(story.stored('subject').filter(({ key }) => key.startsWith('event:'))).toEqual([]);
+  expect(story.stored('subject').filter(({ key }) => key.startsWith('start:'))).toEqual([]);
   return story;
 }
 

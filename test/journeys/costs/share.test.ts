@@ -1,13 +1,15 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { CUSTOMER, withCustomer } from '../../../sandbox/world/service-desk';
 import { defaultWorld } from '../../../sandbox/world/world';
 import { ticketOf } from '../../support/audit-export';
 import { defineLegal, importItems, watchHours } from '../../support/bulk-change';
-import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story } from '../../support/story';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
 import { openWorkStory, type WorkSetup } from '../../support/work-story';
 
 const at = (hour: number): number => Date.UTC(2026, 9, 12, hour);
 const options = { startAt: at(10), env: { BATON_SITE_POINTS: '100' } };
 const LEGAL = { labels: ['legal'] };
+const LABELED = { op: 'is', fact: 'label', values: ['legal'] };
 const [ada, dev] = [PEOPLE.ada.accountId, PEOPLE.dev.accountId];
 
 let story: Story;
@@ -25,9 +27,11 @@ async function spendShare(points = 100, usedUpUntil = 0): Promise<void> {
 }
 
 describe('automatic starts', () => {
+  let definitionId: string;
+
   async function open(): Promise<void> {
     story = await openStory(options);
-    const definitionId = await defineLegal(story);
+    definitionId = await defineLegal(story);
     story.sandbox.jira.setValidators({ project: 'SHOP', transition: '21' }, [
       { module: 'approval-gate', configuration: { definitionId } },
     ]);
@@ -117,6 +121,68 @@ describe('automatic starts', () => {
     await story.settle(61);
 
     expect(await statesOn(RETURN_POLICY)).toEqual(['pending']);
+  });
+
+  it('remember an old page’s label although another one was set and removed', async () => {
+    story = await openStory(options);
+    await story.define('Legal', [step(['ben'])], { startWhen: { op: 'is', fact: 'label', values: ['legal', 'nda'] } });
+    await spendShare();
+    for (const label of ['legal', 'nda']) await story.labelPage(RETURN_POLICY.id, ada, label);
+    await story.unlabelPage(RETURN_POLICY.id, ada, 'nda');
+
+    await story.settle(61);
+
+    expect(await statesOn(RETURN_POLICY)).toEqual(['pending']);
+  });
+
+  it('stay due when the definition’s condition is widened', async () => {
+    await withWaitingStart();
+    const startWhen = { op: 'any', of: [LABELED, { op: 'is', fact: 'project', values: ['SHOP'] }] };
+    const definition = { name: 'Legal', steps: [step(['ben'])], startWhen };
+    accepted(await story.admin('definitions/save', { id: definitionId, definition }));
+
+    await story.settle(60);
+
+    expect(await statesOn()).toEqual(['pending']);
+  });
+
+  it('stay due while the subject is hidden from Baton', async () => {
+    await open();
+    await spendShare();
+    await story.labelPage(RETURN_POLICY.id, ada, 'legal');
+    story.sandbox.confluence.restrict(RETURN_POLICY.id, { users: [ada] }, ada);
+    await story.settle(3 * 60);
+    expect([story.stored('approval'), await share()]).toEqual([[], undefined]);
+
+    story.sandbox.confluence.restrict(RETURN_POLICY.id, undefined, ada);
+    await story.settle(4 * 60);
+
+    expect(await statesOn(RETURN_POLICY)).toEqual(['pending']);
+  });
+
+  it('let a customer’s request go ahead of a bulk change, and say in the portal that it waits', async () => {
+    const env = { BATON_SITE_POINTS: '150' };
+    story = await openStory({ startAt: at(10), env, world: withCustomer(defaultWorld) });
+    await story.define('Legal', [step(['ben'])], { startWhen: LABELED, terms: { portal: true } });
+    await importItems(story, 100, LEGAL);
+    await story.settle(10);
+    const { id, key } = story.sandbox.jira.raise('SHOP', { summary: 'An NDA', ...LEGAL }, CUSTOMER.accountId);
+    const context = { accountType: 'customer', extension: { request: { key } } };
+    const portal = () =>
+      story.sandbox.invoke({
+        module: 'portal-request',
+        functionKey: 'portal/status',
+        accountId: CUSTOMER.accountId,
+        context,
+      });
+    await story.settle(1);
+    expect(await portal()).toEqual({ ok: true, value: { approvals: [], isStartWaiting: true } });
+
+    await story.settle(52);
+
+    expect(await statesOn({ kind: 'work-item', id })).toEqual(['pending']);
+    expect(await portal()).toEqual({ ok: true, value: { approvals: [{ name: 'Legal', state: 'pending' }] } });
+    expect((await share())?.starts).toBeGreaterThan(25);
   });
 
   it('wait while the quota is low, although the share has room', async () => {

@@ -216,6 +216,8 @@ export type KnownSubjectEvent =
       /** The key of the subject's project or space, if the event includes it. */
       readonly container?: string | undefined;
       readonly containerId?: string | undefined;
+      /** The person or app that made the change. */
+      readonly by?: AccountId | undefined;
       /** The id of the work item or page that the subject was copied from. */
       readonly copyOf?: string | undefined;
       /** The work item's property values, keyed by the paths that the manifest lists for the trigger. */

@@ -16,10 +16,11 @@ const anyEvent = z.looseObject({ eventType: z.string() });
 const subject = z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string() });
 const facts = z.record(z.string(), z.array(z.string()));
 const properties = z.record(z.string(), z.unknown());
+const account = z.optional(z.pipe(z.string(), z.transform(toAccountId)));
 export const reportedChange = z.object({
   id: z.string(),
   at: z.number(),
-  by: z.optional(z.pipe(z.string(), z.transform(toAccountId))),
+  by: account,
   added: facts,
   removed: facts,
 });
@@ -37,6 +38,7 @@ export const subjectTask = defineTask(
       subject,
       container: z.optional(z.string()),
       containerId: z.optional(z.string()),
+      by: account,
       copyOf: z.optional(z.string()),
       properties: z.optional(properties),
       told: z.optional(reportedChange),
@@ -68,7 +70,7 @@ const placeOf = (found: EventSpace | undefined) => ({ container: found?.key, con
 const factsOf = ({ key, id }: EventSpace) => spaceFacts({ kind: 'page', container: key, containerId: id });
 
 const pageEventShape = {
-  atlassianId: z.optional(z.string()),
+  atlassianId: account,
   eventCreatedDate: z.string().check(z.refine((text) => Number.isFinite(Date.parse(text)))),
   content: z.looseObject({
     id: z.pipe(z.union([z.string(), z.number()]), z.transform(String)),
@@ -135,6 +137,7 @@ function toPageChange(event: PageEvent): KnownSubjectEvent | undefined {
     type: 'subject-changed',
     subject,
     ...placeOf(to),
+    by: event.atlassianId,
     copyOf: event.originContentId,
   } as const;
   if (from === undefined || to === undefined || from.key === to.key) return { ...changed, edit: toPageEdit(event) };
@@ -157,6 +160,7 @@ function toLabelChange(event: LabelEvent): KnownSubjectEvent {
     type: 'subject-changed',
     subject: { kind: 'page', id: content.id },
     ...placeOf(content.space),
+    by: event.atlassianId,
     told: { ...changeOf(event, label.name), added, removed },
     edit: { fields: ['labels'], toggled: named },
   };
@@ -168,7 +172,7 @@ const changeOf = (
 ): Omit<ReportedChange, 'added' | 'removed'> => ({
   id: keyOf(event, ...what),
   at: Date.parse(event.eventCreatedDate),
-  ...(event.atlassianId === undefined ? {} : { by: toAccountId(event.atlassianId) }),
+  by: event.atlassianId,
 });
 
 const keyOf = (
@@ -201,6 +205,7 @@ const issueEvent = z.looseObject({
     key: z.optional(z.string()),
     fields: z.catch(z.optional(z.object({ project: z.object({ id: spaceId }) })), undefined),
   }),
+  atlassianId: z.catch(account, undefined),
   payloadIncludeProperties: z.nullish(properties),
   clonedFrom: z.optional(z.looseObject({ id: z.pipe(z.union([z.string(), z.number()]), z.transform(String)) })),
 });
@@ -223,6 +228,7 @@ function parseWorkItemEvent(event: unknown): KnownSubjectEvent | undefined {
         subject,
         container: issue.key?.replace(/-\d+$/, ''),
         containerId: issue.fields?.project.id,
+        by: parsed.data.atlassianId,
         copyOf: clonedFrom?.id,
         properties: parsed.data.payloadIncludeProperties ?? undefined,
         edit: toWorkItemEdit(event),

@@ -28,10 +28,12 @@ export function PortalPage(): ReactElement {
   });
   if (isPending) return <Loading what={texts.what} />;
   if (!data?.ok) return <p role="alert">{texts.failed}</p>;
-  if (data.value.approvals.length === 0) return <p className="subtle">{texts.empty}</p>;
+  const { approvals, isStartWaiting } = data.value;
+  if (approvals.length === 0 && !isStartWaiting) return <p className="subtle">{texts.empty}</p>;
   return (
     <ul>
-      {data.value.approvals.map(({ name, state }) => (
+      {isStartWaiting ? <li className="card">{texts.startWaits}</li> : null}
+      {approvals.map(({ name, state }) => (
         <li key={name} className={`card ${styles.row}`}>
           <strong>{name}</strong>
           {LOZENGES[state]}

@@ -54,7 +54,7 @@ const expectedOf = ({ eventType, content }: Payload) => {
 };
 
 /** The edit has tests of its own. */
-const withoutEdit = (event: unknown) => ({ ...parseSubjectEvent(event), edit: undefined });
+const withoutEdit = (event: unknown) => ({ ...parseSubjectEvent(event), edit: undefined, by: undefined });
 
 describe.skipIf(SAMPLES.length === 0)('documented Atlassian events', () => {
   it('include every event that Baton handles except moves, copies, live docs and deleted projects', () => {
@@ -210,6 +210,10 @@ describe('a page event', () => {
     ['is ignored if the page was only viewed', onPage('viewed:page'), undefined],
   ])('%s', (_what, event, expected) => {
     expect(withoutEdit(event)).toEqual(expected ?? unsupported(event.eventType));
+  });
+
+  it('names the person who made the change', () => {
+    expect(parseSubjectEvent(onPage('updated:page'))).toMatchObject({ by: '712020:ada' });
   });
 
   it('has a new deduplication key each time the page is trashed', () => {

@@ -1,0 +1,46 @@
+import type { ApprovalId, Instant } from '../../base/shared/brand';
+import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
+import type { Fingerprint, SubjectState } from '../../site/subjects/core/model';
+import type { Subjects } from '../../site/subjects/subjects';
+import { applyFacts } from '../core/apply-facts';
+import { currentContent, isDeleted, lastComparedVersion } from '../core/approval';
+import type { Approval } from '../core/model';
+import { startRun } from '../core/run';
+import { followsSubject } from '../core/verdict/listing';
+import type { StoredApproval } from '../store/store';
+
+export type MinorEdits = Pick<Subjects, 'areEditsMinor'>;
+
+/** Whether the content has changed, but only through minor edits that the approval ignores. */
+export const isMinorEdit = async (
+  subjects: MinorEdits,
+  approval: Approval,
+  state: SubjectState,
+  content: Fingerprint,
+): Promise<boolean> =>
+  approval.terms.changes.ignoreMinorEdits &&
+  content.digest !== currentContent(approval).digest &&
+  subjects.areEditsMinor(state, lastComparedVersion(approval));
+
+/** `approval` is what the record would say after this read. Nothing is written, so a pending one stays as it is. */
+type Comparison = { readonly approval: Approval; readonly differs: boolean };
+
+export async function compareWithSubject(
+  subjects: MinorEdits,
+  stored: StoredApproval,
+  state: SubjectState,
+  at: Instant,
+): Promise<Comparison> {
+  const { state: recorded } = stored;
+  if (!followsSubject(recorded) || isDeleted(recorded)) return { approval: recorded, differs: false };
+  const content = fingerprintWithSameScheme(recorded.basis, state.content, recorded.terms.changes);
+  const isMinor = await isMinorEdit(subjects, recorded, state, content);
+  const { approval } = applyFacts(startRun(stored, at), { state, content, isMinor });
+  const differs =
+    currentContent(approval).digest !== currentContent(recorded).digest || approval.outdatedAt !== recorded.outdatedAt;
+  return { approval: recorded.status === 'pending' ? recorded : approval, differs };
+}
+
+/** The approvals whose records differ from the subject. The caller makes them reread it. */
+export const staleAmong = (compared: readonly Comparison[]): readonly ApprovalId[] =>
+  compared.flatMap(({ approval, differs }) => (differs ? [approval.id] : []));
