@@ -1,4 +1,3 @@
-import type { Administrator } from '../base/shared/administrator';
 import { asRecord } from '../base/shared/parse';
 import { chargeTo } from '../clients/atlassian/usage';
 import { type Handler, toResolvers } from '../features/call';
@@ -7,11 +6,7 @@ import { causeOf } from './usage';
 
 /** Each resolver finds the handler of a call by its name, and loads only the modules whose prefixes match. */
 export function createResolvers(services: Services) {
-  async function isAdmin({ accountId }: Administrator): Promise<boolean> {
-    if (await services.jira.isAdmin()) return true;
-    await services.checkOwners(accountId);
-    return false;
-  }
+  const isAdmin = () => services.jira.isAdmin();
 
   const finder =
     <Caller>(pick: (resolvers: ReturnType<typeof toResolvers>) => Readonly<Record<string, Handler<Caller>>>) =>

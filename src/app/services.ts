@@ -18,7 +18,18 @@ export function createServices(ports: Ports, { engines, ...given }: Deps): Servi
   const { connections, clientOf, pacing, withAppNames } = given;
   const recordTypes = modules.flatMap(({ records = [] }) => records);
 
-  const products = lazily(async () => (await import('../site/subjects/products')).createProducts(ports, given.config));
+  const owners = onDemand(async () =>
+    (await import('../site/people/former-admins')).createOwnerCheck(
+      services,
+      modules.flatMap(({ grants }) => (grants ? [() => grants(services)] : [])),
+    ),
+  );
+  const onNoAdmin = lazily(async () => {
+    if (ports.caller !== undefined) await owners.stopGrantsOf(ports.caller);
+  });
+  const products = lazily(async () =>
+    (await import('../site/subjects/products')).createProducts(ports, given.config, onNoAdmin),
+  );
   const jira = onDemand<Services['jira']>(async () => {
     const client = (await products()).jira;
     return { ...client, notify: async (workItem, to, mail) => client.notify(workItem, to, await withAppNames(mail)) };
@@ -81,11 +92,7 @@ export function createServices(ports: Ports, { engines, ...given }: Deps): Servi
         return type && notifierOf(type);
       }),
     ),
-    async checkOwners(only) {
-      const { createOwnerCheck } = await import('../site/people/former-admins');
-      const sources = modules.flatMap(({ grants }) => (grants ? [() => grants(services)] : []));
-      return createOwnerCheck(services, sources)(only);
-    },
+    checkOwners: owners.checkOwners,
     async delegationsChanged(whose: PersonId) {
       // Assignments go first because they only queue a task. Approvals do their lookups immediately, which can fail.
       for (const each of modules.toReversed()) await each.onDelegationsChanged?.(services, whose);

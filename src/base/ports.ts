@@ -246,6 +246,8 @@ export type Ports = {
   readonly webTriggerUrl: (key: WebTriggerKey) => Promise<string>;
   /** The path of Baton's page in a product. For links, use `site/subjects/homes.ts`. */
   readonly globalPagePath: (product: Product) => Promise<string>;
+  /** The person as whom `asUser` calls the products, if there is one. */
+  readonly caller?: AccountId;
   /** The caller's account, if the call comes from a module in Confluence. */
   readonly viewerInConfluence?: AccountId;
 };

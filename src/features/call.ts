@@ -66,14 +66,14 @@ export type Handler<Caller> = (caller: Caller, payload: unknown) => Promise<unkn
 const NOT_ADMIN = refused('Only a Jira admin can do this. Ask one, or sign in as one.');
 
 /** Assigns calls to the two resolvers by their `access`. Throws if two calls on one resolver have the same name. */
-export function toResolvers(groups: readonly CallTable[], isAdmin: (caller: Administrator) => Promise<boolean>) {
+export function toResolvers(groups: readonly CallTable[], isAdmin: () => Promise<boolean>) {
   const user: Record<string, Handler<Viewer>> = {};
   const admin: Record<string, Handler<Administrator>> = {};
   // Anyone who can load a page can call its resolver, so check admin rights with Jira before even parsing the payload.
   const forAdmins =
     (handler: Handler<Administrator>): Handler<Administrator> =>
     async (caller, payload) =>
-      (await isAdmin(caller)) ? handler(caller, payload) : NOT_ADMIN;
+      (await isAdmin()) ? handler(caller, payload) : NOT_ADMIN;
 
   for (const [name, each] of groups.flatMap((group) => Object.entries(group))) {
     if (each.access === 'user' || each.access === 'shared') add(user, name, each);

@@ -1,12 +1,13 @@
 import * as z from 'zod/mini';
 import type { App } from '../app';
+import { toAccountId } from '../base/shared/brand';
 import { describeError, PausedError } from '../base/shared/errors';
 import { failureText } from '../base/shared/known-states';
 import { clockTimeInUtc, pausedUntilText } from '../base/shared/pause';
 import { openInvocation } from './invocation';
 
 /** The owner of the connection that the rule uses. */
-const context = z.object({ principal: z.object({ accountId: z.string() }) });
+const context = z.object({ principal: z.object({ accountId: z.pipe(z.string(), z.transform(toAccountId)) }) });
 
 type Action = keyof Awaited<ReturnType<App['integrations']>>['automation'];
 
@@ -15,10 +16,11 @@ type Action = keyof Awaited<ReturnType<App['integrations']>>['automation'];
  * https://developer.atlassian.com/platform/forge/manifest-reference/modules/automation-action/
  */
 const runAction = (name: Action) => async (payload: unknown, given: unknown) => {
-  const { app, log, correlation } = openInvocation();
+  const caller = context.safeParse(given).data?.principal.accountId;
+  const { app, log, correlation } = openInvocation({ caller });
   try {
     const { automation } = await app.integrations();
-    return await automation[name](payload, context.safeParse(given).data?.principal.accountId);
+    return await automation[name](payload, caller);
   } catch (error) {
     if (error instanceof PausedError)
       return { errors: [{ message: `${pausedUntilText(clockTimeInUtc(error.until))} Run the rule again then.` }] };

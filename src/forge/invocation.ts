@@ -6,7 +6,10 @@ import { createForgePorts } from './ports';
 export type Invocation = { readonly app: App; readonly log: Log; readonly correlation: string };
 
 /** Creates a new app for each invocation, because Forge reuses processes across tenants. */
-export function openInvocation(caller: Pick<Ports, 'viewerInConfluence'> = {}, correlation?: string): Invocation {
+export function openInvocation(
+  caller: Pick<Ports, 'caller' | 'viewerInConfluence'> = {},
+  correlation?: string,
+): Invocation {
   const ports = { ...createForgePorts(correlation), ...caller };
   return { app: createApp(ports, readConfig()), log: ports.log, correlation: ports.correlation };
 }

@@ -71,7 +71,10 @@ type Resolver = ReturnType<typeof makeResolver>;
 const createResolver =
   <Caller>(find: FindCall<Caller>, callerIn: (context: unknown) => Caller): Resolver =>
   async (request, runtime) => {
-    const invocation = openInvocation({ viewerInConfluence: viewerInConfluence(request.context, runtime?.principal) });
+    const invocation = openInvocation({
+      caller: person.shape.accountId.safeParse(runtime?.principal?.accountId).data,
+      viewerInConfluence: viewerInConfluence(request.context, runtime?.principal),
+    });
     const name = request.call.functionKey;
     const found = await find(invocation.app, name);
     const answering =

@@ -13,25 +13,23 @@ export type Grant = {
 
 /**
  * Suspends grants owned by former admins, resumes grants owned by current admins, and returns the former admins. Jira
- * lets admins check anyone, while other people can check only themselves (`only`). A web trigger or a queued task can't
- * check anyone.
+ * lets only an admin check other people. A web trigger or a queued task can't check anyone.
  */
-export type CheckOwners = (only?: AccountId) => Promise<readonly AccountId[]>;
+export type CheckOwners = () => Promise<readonly AccountId[]>;
 
 type Deps = { log: Log; jira: Pick<Jira, 'isOtherAdmin'> };
 
 const MAX_CONCURRENT = 4;
 
-export function createOwnerCheck(
-  { log, jira }: Deps,
-  sources: readonly (() => Promise<readonly Grant[]>)[],
-): CheckOwners {
+export function createOwnerCheck({ log, jira }: Deps, sources: readonly (() => Promise<readonly Grant[]>)[]) {
   /** A failure here must not keep an admin from opening the settings or revoking tokens. */
   const skip = (error: unknown): undefined => void log.warn('owner-not-checked', describeError(error));
 
-  return async (only) => {
-    const listed = await Promise.all(sources.map((list) => list().catch(skip)));
-    const grants = listed.flatMap((each) => each ?? []).filter(({ owner }) => only === undefined || owner === only);
+  const listAll = async (): Promise<readonly Grant[]> =>
+    (await Promise.all(sources.map((list) => list().catch(skip)))).flatMap((each) => each ?? []);
+
+  const checkOwners: CheckOwners = async () => {
+    const grants = await listAll();
     const owners = [...new Set(grants.map(({ owner }) => owner))];
     const isAdmin = new Map(
       await inParallel(
@@ -44,4 +42,12 @@ export function createOwnerCheck(
     for (const grant of toSwitch) await grant.setStopped(!grant.isStopped).catch(skip);
     return owners.filter((owner) => isAdmin.get(owner) === false);
   };
+
+  /** For a person of whom Jira has just said that they are no admin. */
+  async function stopGrantsOf(person: AccountId): Promise<void> {
+    const running = (await listAll()).filter(({ owner, isStopped }) => owner === person && !isStopped);
+    for (const grant of running) await grant.setStopped(true).catch(skip);
+  }
+
+  return { checkOwners, stopGrantsOf };
 }

@@ -1,6 +1,7 @@
 import type { Config } from '../../base/config';
 import type { Ports } from '../../base/ports';
 import { lazily } from '../../base/shared/lazily';
+import { reportingNoAdmin } from '../../clients/atlassian/jira/people';
 import { createQuota, quotaDocument } from '../../clients/atlassian/quota';
 import { createShare } from '../../clients/atlassian/share';
 import { createCounter } from '../../clients/atlassian/usage';
@@ -8,12 +9,12 @@ import { createViewerReads, withoutUser } from './access/jira-from-confluence';
 import { createPinnedJira, JIRA_REFS } from './reading/language';
 
 /** Every call to Jira or Confluence goes through these. The quota and the site's facts are read together, on first use. */
-export function createProducts(ports: Ports, { countsApiUse, sitePoints }: Config) {
+export function createProducts(ports: Ports, { countsApiUse, sitePoints }: Config, onNoAdmin: () => Promise<void>) {
   const { store, viewerInConfluence: viewer } = ports;
   const readRows = lazily(() => store.getMany([quotaDocument.ref, ...JIRA_REFS]));
   const { quota, guard } = createQuota(ports, readRows, createShare(ports, { sitePoints }));
   const count = createCounter(ports, { countsApiUse });
-  const jiraApi = guard(count(ports.jira));
+  const jiraApi = reportingNoAdmin(guard(count(ports.jira)), onNoAdmin);
   const jira = createPinnedJira({ ...ports, jira: viewer === undefined ? jiraApi : withoutUser(jiraApi) }, readRows);
   return {
     quota,

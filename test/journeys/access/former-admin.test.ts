@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
-import { accepted, openStory, PEOPLE, type Story } from '../../support/story';
+import { type ApiClient, openApi } from '../../support/api-client';
+import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
 import { addWebhook, DEPLOYS, eventsAt } from '../../support/webhooks';
 
-const { ada, ben } = PEOPLE;
+const { ada, ben, cleo } = PEOPLE;
 const events = ['approval.started'];
 
 /** Ada has added a webhook. Now Ben is the admin instead. */
@@ -15,7 +16,7 @@ async function openSite(): Promise<Story> {
 }
 
 async function eventsAfterStart(story: Story): Promise<number> {
-  await story.start('Release approval');
+  await story.start('Release approval', { by: 'ben' });
   await story.settle(6);
   return eventsAt(story.sandbox).length;
 }
@@ -57,4 +58,52 @@ it.each<[string, (story: Story) => unknown]>([
   expect(await failure()).toBeUndefined();
   await story.settle(1);
   expect(eventsAt(story.sandbox)).toHaveLength(1);
+});
+
+const REASSIGN = { step: 0, from: ben.accountId, to: cleo.accountId, reason: 'Faster' };
+
+/** Ada has a token, a webhook, and a request that waits for Ben. */
+async function openWithGrants(): Promise<{ story: Story; api: ApiClient; id: string }> {
+  const story = await openStory();
+  await addWebhook(story, { events });
+  const api = await openApi(story);
+  await story.define('Finance', [step(['ben'])]);
+  const { id } = await story.start('Finance');
+  await story.settle(6);
+  return { story, api, id };
+}
+
+it.each<[string, (story: Story) => Promise<unknown>]>([
+  ['the panel', ({ act }) => act('ada', { type: 'reassign', ...REASSIGN })],
+  ['the pools', ({ own }) => own('pools/list', 'ada')],
+  [
+    'an automation rule',
+    ({ sandbox }) =>
+      sandbox.automate({
+        action: 'start-approval',
+        inputs: { definition: 'Finance', workItemKey: 'SHOP-1', requester: cleo.accountId },
+        accountId: ada.accountId,
+      }),
+  ],
+])('stops the token and webhook of a former admin whom Jira reveals in %s', async (_, visit) => {
+  const { story, api, id } = await openWithGrants();
+  story.sandbox.jira.setAdmin(ada.accountId, false);
+  story.sandbox.faults.add([{ at: 'jira:POST /rest/api/3/permissions/check', kind: 'rate-limited' }]);
+
+  await visit(story);
+
+  expect((await api.post(`/v1/approvals/${id}/reassign`, REASSIGN)).outcome).toBe('401 unauthorized');
+  expect(await eventsAfterStart(story)).toBe(1);
+});
+
+it('stops no token because of a failed call, a call from Confluence, or another person', async () => {
+  const { story, api, id } = await openWithGrants();
+  for (const status of [401, 403, 404, 500]) {
+    story.sandbox.faults.add([{ at: 'jira:GET /rest/api/3/mypermissions', kind: 'server-error', status }]);
+    expect((await story.admin('slack/get')).ok).toBe(false);
+  }
+  await story.inConfluence('pools/list', 'ada');
+  await story.admin('slack/get', {}, 'ben');
+
+  expect((await api.get(`/v1/approvals/${id}`)).outcome).toBe('200');
 });

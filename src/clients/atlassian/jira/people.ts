@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { ProductRequest, ProductResponse } from '../../../base/ports';
+import type { ProductApi, ProductRequest, ProductResponse } from '../../../base/ports';
 import { type AccountId, isFormer, toAccountId } from '../../../base/shared/brand';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls, postJira } from '../calls';
@@ -32,6 +32,21 @@ export function grantedIn(body: unknown): readonly string[] {
   const asked = readOrThrow(permissions, body, 'jira permissions').permissions;
   return Object.keys(asked).filter((key) => asked[key]?.havePermission);
 }
+
+/**
+ * Calls `onNoAdmin` whenever Jira says that the current person is no admin, whatever the question was for. A failed or
+ * refused request says nothing.
+ */
+export const reportingNoAdmin = (api: ProductApi, onNoAdmin: () => Promise<void>): ProductApi => ({
+  asApp: (request) => api.asApp(request),
+  async asUser(request) {
+    const response = await api.asUser(request);
+    const isAnswer = request.path.at(-1) === 'mypermissions' && response.status === 200;
+    if (isAnswer && permissions.safeParse(response.body).data?.permissions.ADMINISTER?.havePermission === false)
+      await onNoAdmin();
+    return response;
+  },
+});
 
 /** Builds the `mypermissions` query for one project. */
 export const inProject = (idOrKey: string): Readonly<Record<string, string>> =>
