@@ -1,6 +1,13 @@
 import type { Clock } from '../../base/ports';
-import { type AccountId, isExternal, isFormer, type PersonId, toExternalId } from '../../base/shared/brand';
-import { HOUR_MS } from '../../base/shared/durations';
+import {
+  type AccountId,
+  type Instant,
+  isExternal,
+  isFormer,
+  type PersonId,
+  toExternalId,
+} from '../../base/shared/brand';
+import { HOUR_MS, MINUTE_MS } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
@@ -12,11 +19,13 @@ import { withGroupMembers } from '../../site/subjects/access/group-members';
 import { CACHED_ONLY, type PeopleLists } from '../../site/subjects/access/people-lists';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalCommand, Staffing } from '../core/command';
+import { isExpired } from '../core/deadlines/due';
 import { MAX_PEOPLE } from '../core/definition';
 import type { StaffCommand } from '../core/fresh';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
 import { typedIn } from '../core/steps/outsiders';
+import { countsEveryone, tally } from '../core/steps/quorum';
 import { awayAmong, barredBy, type FoundPeople, staffingOf } from '../core/steps/staffing';
 import { actingRequester, requesterAwaitedSince } from '../core/steps/stand-in';
 import { readersOf } from '../core/steps/steps';
@@ -54,6 +63,12 @@ type Principals = {
   readonly isCut?: boolean;
 };
 
+/** How old a group or role may be. With `only`, that applies just to the membership of these people. */
+type ListAge = { readonly maxAgeMs: number; readonly only?: readonly PersonId[] };
+
+/** The age of a membership that lets a person act, or passes a step. */
+const MEMBERSHIP_MS = 5 * MINUTE_MS;
+
 const NO_PEOPLE: Principals = { users: [], groups: [] };
 
 /** When Baton lacks permission, Jira returns 403 for group members and 404 for roles. */
@@ -66,7 +81,9 @@ export const MAX_FOUND = 10 * MAX_PEOPLE;
 export function createApproverLookup({ clock, accounts, jira, lists, delegations, namedPeople, outsiders }: Deps) {
   /** Approvals in one task often have the same approvers, so reads are cached until a list has to be reloaded. */
   const shareReads = () => ({
-    membersOf: lazilyFor((group: string, maxAgeMs: number) => lists.membersOf(group, MAX_FOUND, maxAgeMs)),
+    membersOf: lazilyFor((group: string, { maxAgeMs, only }: ListAge) =>
+      lists.membersOf(group, MAX_FOUND, maxAgeMs, only),
+    ),
     actorsOf: lazilyFor(lists.actorsOf),
     allowedIn: lazilyFor(lists.allowedIn),
     activeOf: lazilyFor((ids: readonly AccountId[]) => accounts.activeOf(ids).catch(ignoreRefusal)),
@@ -81,15 +98,15 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     const isDaily =
       step.status === 'open' && step.staffedAt > 0 && clock.now() >= step.staffedAt + APPROVER_LOOKUP_INTERVAL_MS;
     const [staffing, stepClock] = await Promise.all([
-      lookUpStaffing(approval, step, state, listAgeFor(step), isDaily),
+      lookUpStaffing(approval, step, state, { maxAgeMs: listAgeFor(step) }, isDaily),
       clockOf(approval, step, clock.now()),
     ]);
     return { type: 'staff', step: index, staffing, clock: stepClock };
   }
 
   /**
-   * Confirms the approvers before a command or a deadline. A list cached for up to an hour is enough to admit a person,
-   * but groups and roles are read again before anyone is refused.
+   * Confirms the approvers before a command or a deadline. A membership from the last five minutes is enough to admit a
+   * person, but groups and roles are read again before anyone is refused.
    */
   async function confirm(
     approval: Approval,
@@ -102,8 +119,13 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     // Drop the cached reads: if this is a retry, another run may have admitted someone since the last attempt.
     shared = shareReads();
     const isAsked = (person: PersonId) => step.status !== 'open' || readersOf(step).has(person);
-    const cached = people.every(isAsked) ? await lookUpStaffing(approval, step, state, HOUR_MS) : undefined;
-    const isEnough = cached !== undefined && people.every((person) => isApproverOrDelegate(cached, person));
+    const only = mayPassOnWholeList(step, people, clock.now()) ? undefined : placesFor(step.approvers, people);
+    const age = { maxAgeMs: MEMBERSHIP_MS, only };
+    const cached = people.every(isAsked) ? await lookUpStaffing(approval, step, state, age) : undefined;
+    const isEnough =
+      cached !== undefined &&
+      people.every((person) => placesFor(cached.people, [person]).length > 0) &&
+      placesFor(cached.people, people).every((id) => only?.includes(id) ?? true);
     if (!isEnough) {
       // Bypass the cache, because an account may have been reactivated.
       await accounts
@@ -114,7 +136,7 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
         .catch(ignoreRefusal);
       shared = shareReads();
     }
-    const staffing = isEnough ? cached : await lookUpStaffing(approval, step, state, 0);
+    const staffing = isEnough ? cached : await lookUpStaffing(approval, step, state, { maxAgeMs: 0 });
     return { type: 'staff', step: index, staffing, clock: await clockOf(approval, step, clock.now()) };
   }
 
@@ -122,11 +144,11 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     approval: Approval,
     step: Step,
     state: SubjectState,
-    maxAgeMs: number,
+    age: ListAge,
     isDaily = false,
   ): Promise<Staffing> {
     if (!namesOnePerson(step, state))
-      return staffingWith(approval, step, state, await namedIn(approval, step, state, maxAgeMs));
+      return staffingWith(approval, step, state, await namedIn(approval, step, state, age));
     const { named, problem } = await namedPeople.find(approval, step, state, isDaily);
     const staffing = { ...(await staffingWith(approval, step, state, ok(named && !problem ? [named.id] : []))), named };
     return problem && staffing.problem === 'nobody-to-ask' ? { ...staffing, problem } : staffing;
@@ -225,12 +247,12 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     approval: Approval,
     step: Step,
     state: SubjectState,
-    maxAgeMs: number,
+    age: ListAge,
   ): Promise<Result<readonly PersonId[] | undefined, HiddenReason>> {
     try {
-      const { users, groups, isCut } = await principalsOf(approval, step, state, maxAgeMs);
+      const { users, groups, isCut } = await principalsOf(approval, step, state, age.maxAgeMs);
       if (isCut) return err('too-many-permissions');
-      return ok(await withGroupMembers({ users, groups }, MAX_FOUND, (group) => shared.membersOf(group, maxAgeMs)));
+      return ok(await withGroupMembers({ users, groups }, MAX_FOUND, (group) => shared.membersOf(group, age)));
     } catch (error) {
       if (!(error instanceof PermanentError)) throw error;
       return err(error.code === 'jira-404' ? 'role-hidden' : 'group-hidden');
@@ -297,7 +319,9 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
       (step) => step.status === 'open' && MEMBER_LIST_TYPES.includes(step.asks.type) && !isKnownToStep(step, person),
     );
     const named = await inParallel(1, steps, (step) =>
-      namedIn(approval, step, emptyStateOf(approval), step.asks.type === 'space-permission' ? CACHED_ONLY : HOUR_MS),
+      namedIn(approval, step, emptyStateOf(approval), {
+        maxAgeMs: step.asks.type === 'space-permission' ? CACHED_ONLY : HOUR_MS,
+      }),
     );
     return named.some((each) => each.ok && each.value?.includes(person));
   }
@@ -341,8 +365,18 @@ function withKnownCodes(named: readonly PersonId[], { approvers, excluded }: Ste
   return named.map((id) => codes[numbers.indexOf(id)] ?? id);
 }
 
-const isApproverOrDelegate = ({ people }: Staffing, person: PersonId): boolean =>
-  people.some(({ id, delegates }) => id === person || delegates.some((each) => each.id === person));
+/** The approvers who are among these people, or have one of them as a delegate. */
+const placesFor = (approvers: Staffing['people'], people: readonly PersonId[]): readonly PersonId[] =>
+  approvers.flatMap(({ id, delegates }) =>
+    people.includes(id) || delegates.some((each) => people.includes(each.id)) ? [id] : [],
+  );
+
+/** Whether the step may pass now in a way that depends on every member: by silence, or by a share of them. */
+function mayPassOnWholeList(step: Step, actors: readonly PersonId[], at: Instant): boolean {
+  if (isExpired(step, at) && step.deadline?.onExpiry === 'approve') return true;
+  const { needed, approved } = tally(step);
+  return countsEveryone(step.quorum) && needed - approved <= actors.length;
+}
 
 /** An open step only looks for new members, so it accepts an older list, which all approvals share. */
 const listAgeFor = ({ status }: Step) => (status === 'open' ? APPROVER_LOOKUP_INTERVAL_MS : HOUR_MS);

@@ -325,10 +325,10 @@ const LOSSES: Record<Case['as'], readonly Loss[]> = {
   approver: [
     ...COMMON_LOSSES,
     [
-      'left the group three hours ago',
+      'left the group five minutes ago',
       ({ sandbox }) => {
         sandbox.jira.setMembers(GROUP?.id ?? '', [cleo.accountId]);
-        sandbox.clock.advance(3 * 3_600_000);
+        sandbox.clock.advance(5 * 60_000);
       },
     ],
   ],

@@ -220,6 +220,21 @@ it('closes the moderator’s task when an edit clears the votes', async () => {
   ]);
 });
 
+it('refuses the approval of a person who left the group 30 minutes ago', async () => {
+  const story = await openStory();
+  const groups = story.sandbox.world.groups.slice(0, 1).map(({ id, name }) => ({ id, name }));
+  await story.define('Release', [step([], { asks: { type: 'group', groups }, quorum: { type: 'any' } })]);
+  await story.start('Release');
+  story.sandbox.jira.setMembers(groups[0]?.id ?? '', [cleo.accountId]);
+  await story.settle(30);
+
+  expect(await story.decide('ben', 'approve')).toMatchObject({
+    ok: false,
+    error: expect.stringContaining('no longer'),
+  });
+  expect((await story.approval()).state).toBe('pending');
+});
+
 describe('a person who has joined the approving group', () => {
   async function joined(hoursAgo: number, options?: SandboxOptions) {
     const story = await openStory(options);

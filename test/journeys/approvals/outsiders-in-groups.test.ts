@@ -30,10 +30,10 @@ describe.each([
     expect(await everything()).not.toMatch(/A laptop|five years/);
   });
 
-  it('cannot approve two hours after leaving it', async () => {
+  it('cannot approve six minutes after leaving it', async () => {
     const { sandbox, story, click, approval } = await ask();
     sandbox.jira.setMembers(SUPPORT_GROUP.id, [account('ana')]);
-    await story.hours(2);
+    await story.settle(6);
 
     await click('approve');
 

@@ -121,6 +121,10 @@ function countsOf(ballots: readonly Ballot[]): Counts {
 
 const rulesOf = (quorum: Quorum): readonly QuorumRule[] => (quorum.type === 'any-of' ? quorum.rules : [quorum]);
 
+/** Whether the number of approvals needed depends on the number of approvers. */
+export const countsEveryone = (quorum: Quorum): boolean =>
+  rulesOf(quorum).some(({ type }) => type === 'all' || type === 'percent' || type === 'all-responded');
+
 /** When an approver leaves, their approval is still required: the place stays empty until someone fills it. */
 function toBallots(step: QuorumInput): readonly Ballot[] {
   const present = placesIn(step.approvers).map(toBallot);

@@ -2,8 +2,9 @@ import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { createCache } from '../../../base/ledger/cache';
 import type { Clock, Store } from '../../../base/ports';
-import { type AccountId, toAccountId } from '../../../base/shared/brand';
+import { type AccountId, type PersonId, toAccountId } from '../../../base/shared/brand';
 import { DAY_MS, HOUR_MS } from '../../../base/shared/durations';
+import { inParallel } from '../../../base/shared/parallel';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Principals, SpaceHolders } from '../../../clients/atlassian/confluence/permissions';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -29,6 +30,9 @@ const cached = z.object({
 /** Kept short, because a person's groups determine whether a message to them may name the subject. */
 const GROUPS_OF_PERSON_MS = 600_000;
 
+/** Each member costs two REST points. Beyond this number, a person's own groups are usually the shorter list. */
+const LARGE_GROUP = 10;
+
 /** As the age of a space's permissions: takes whatever is cached, and never asks Confluence. */
 export const CACHED_ONLY = Number.POSITIVE_INFINITY;
 
@@ -47,12 +51,15 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
     about: readonly string[],
     read: () => Promise<Principals>,
     maxAgeMs = HOUR_MS,
+    isOlderEnough?: (list: Principals) => Promise<boolean>,
   ): Promise<Principals> {
     const key = keyOf(about);
     const stored = await store.getMany([{ key }, ERASED.ref]);
     const masked = (list: Principals) => withoutErased(list, erasedIn(list, stored));
     const known = cache.valueIn(stored.get(key), maxAgeMs);
     if (known !== undefined) return masked(known.list);
+    const older = cache.valueIn(stored.get(key), HOUR_MS)?.list;
+    if (older !== undefined && (await isOlderEnough?.(older))) return masked(older);
 
     const list = masked(await read());
     await cache.put([[key, { list }]]);
@@ -89,20 +96,37 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
     return (await read)[permission] ?? allowedIn(spaceId, permission, maxAgeMs);
   }
 
+  async function groupsOf(account: AccountId, maxAgeMs = GROUPS_OF_PERSON_MS): Promise<readonly string[]> {
+    const read = async () => ({ users: [], groups: await jira.groupsOf(account) });
+    return (await listOf(['groups', account], read, maxAgeMs)).groups;
+  }
+
+  /**
+   * Undefined if the group has more than `limit` members. If `only` is given, the list can be an hour old, but each of
+   * those people whom it names was a member within `maxAgeMs`.
+   */
+  async function membersOf(
+    group: string,
+    limit: number,
+    maxAgeMs?: number,
+    only?: readonly PersonId[],
+  ): Promise<readonly AccountId[] | undefined> {
+    async function read(): Promise<Principals> {
+      const users = await jira.membersOf(group, limit);
+      return { users: users ?? [], groups: [], isCut: users === undefined };
+    }
+    async function areStillMembers({ users }: Principals): Promise<boolean> {
+      const named = users.filter((id) => only?.includes(id));
+      if (users.length <= LARGE_GROUP * named.length) return false;
+      return (await inParallel(1, named, (id) => groupsOf(id, maxAgeMs))).every((groups) => groups.includes(group));
+    }
+    const { users, isCut } = await listOf(['group', group, String(limit)], read, maxAgeMs, only && areStillMembers);
+    return isCut ? undefined : users;
+  }
+
   return {
-    /** Undefined if the group has more than `limit` members. */
-    async membersOf(group: string, limit: number, maxAgeMs?: number): Promise<readonly AccountId[] | undefined> {
-      async function read(): Promise<Principals> {
-        const users = await jira.membersOf(group, limit);
-        return { users: users ?? [], groups: [], isCut: users === undefined };
-      }
-      const { users, isCut } = await listOf(['group', group, String(limit)], read, maxAgeMs);
-      return isCut ? undefined : users;
-    },
-    async groupsOf(account: AccountId, maxAgeMs = GROUPS_OF_PERSON_MS): Promise<readonly string[]> {
-      const read = async () => ({ users: [], groups: await jira.groupsOf(account) });
-      return (await listOf(['groups', account], read, maxAgeMs)).groups;
-    },
+    membersOf,
+    groupsOf,
     actorsOf: (project: string, role: string, maxAgeMs?: number) =>
       listOf(['role', project, role], () => jira.actorsOf(project, role), maxAgeMs),
     allowedIn,
