@@ -9,7 +9,7 @@ import { couldOpen, factsDuring, isSpaceAdmin } from './facts';
 import { type Applied, type Observed, observedOn, type ReadPeriod, standingFor } from './observed';
 
 /** A cached member list may still authorize a former member for this long. */
-const CACHED_MS = 3_600_000;
+const CACHED_MS = 300_000;
 
 /**
  * The actor of a command is active, can open the subject, and is authorized. An external approver can act only if an
