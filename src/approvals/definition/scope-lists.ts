@@ -4,6 +4,7 @@ import type { EntityWrite, Store, StoreRef } from '../../base/ports';
 import { type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { condition } from '../../site/subjects/conditions/condition-schema';
+import type { Condition } from '../../site/subjects/core/condition';
 import { fieldsReadBy, mayChange } from '../../site/subjects/core/edit';
 import { type Edit, SUBJECT_KINDS, type Subject } from '../../site/subjects/core/model';
 import { idOfKey, type Space, spacesOf } from '../../site/subjects/core/spaces';
@@ -28,6 +29,8 @@ const entry = z.object({
   startWhen: z.optional(condition),
   /** The fields that decide whether any step applies. Omitted if they are many, or unknown. */
   stepFields: fields,
+  /** Holds if any step applies. Omitted if one always does, or if it is long. */
+  anyStep: z.optional(condition),
   portal: z.optional(z.literal(true)),
 });
 const row = z.object({ version: z.number(), data: z.object({ v: z.literal(1), entries: z.array(entry) }) });
@@ -174,6 +177,9 @@ const toSummaryValue = ({ version, entries }: ScopeList) => ({
   data: { v: 1, ...summaryOf(entries), coversSteps: true },
 });
 
+const areShort = (...conditions: readonly (Condition | undefined)[]): boolean =>
+  conditions.map((each) => JSON.stringify(each)).join('').length <= MAX_CONDITION_CHARS;
+
 const isComplete = ({ fields, stepFields }: ScopeListEntry): boolean =>
   fields !== undefined && stepFields !== undefined;
 
@@ -181,7 +187,6 @@ function toEntry({ id, scope, startWhen, steps, terms }: Definition): ScopeListE
   const portal = terms.portal || undefined;
   // Parsing puts the properties in the same order as in a stored entry, so that the two can be compared.
   if (startWhen === undefined) return entry.parse({ id, scope, portal });
-  const isShort = JSON.stringify(startWhen).length <= MAX_CONDITION_CHARS;
   const anyStep = anyStepCondition({ steps });
   const stepFields = anyStep ? fieldsReadBy(anyStep) : [];
   return entry.parse({
@@ -190,7 +195,8 @@ function toEntry({ id, scope, startWhen, steps, terms }: Definition): ScopeListE
     portal,
     fields: fieldsReadBy(startWhen),
     stepFields: stepFields.join().length <= MAX_CONDITION_CHARS ? stepFields : undefined,
-    startWhen: isShort ? startWhen : undefined,
+    startWhen: areShort(startWhen) ? startWhen : undefined,
+    anyStep: areShort(startWhen, anyStep) ? anyStep : undefined,
   });
 }
 

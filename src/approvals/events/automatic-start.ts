@@ -148,7 +148,8 @@ function unhandledTrigger(
   // Without a history of labels, each one counts unless the definition has run since it last came to apply.
   const endedAt = lastHandled(entry, definition)?.endedAt ?? 0;
   const isFirst = own.every(({ state }) => state.startedAt < endedAt);
-  const cause = told !== undefined && isFirst && isLabelFor(definition, told) ? told : found;
+  const label = told && isFirst && isLabelFor(definition, told) && story.past.find(({ id }) => id === told.id);
+  const cause = label || found;
   return isUnhandled(cause, definition, look) ? cause : undefined;
 }
 

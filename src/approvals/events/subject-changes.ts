@@ -259,7 +259,7 @@ export type SubjectChanges = ReturnType<typeof createSubjectChanges>;
 function isCandidate(entry: ScopeListEntry, place: ScopeLocation, edit: Edit): boolean {
   const { scope, startWhen, fields, stepFields } = entry;
   if (!mayApply(scope, place)) return false;
-  if (startWhen) return mayStart({ startWhen, stepFields }, place.kind, edit);
+  if (startWhen) return mayStart({ ...entry, startWhen }, place.kind, edit);
   return fields === undefined || stepFields === undefined || mayChange(edit, [...fields, ...stepFields]);
 }
 

@@ -69,12 +69,16 @@ export function createSubjects({ store, jira, confluence }: Deps) {
   }
 
   /** Removes erased accounts from the result, so that they aren't stored again. */
-  async function masked<T extends { readonly state: SubjectState }>(found: T, options: ReadOptions = {}): Promise<T> {
+  async function masked<T extends Pick<SubjectWithHistory, 'state'> & Partial<SubjectWithHistory>>(
+    found: T,
+    options: ReadOptions = {},
+  ): Promise<T> {
     if (!mayNameErased(found.state, options)) return found;
     const { content, ...state } = found.state;
     // The plain text of a field has the names of mentioned people, but its document has their IDs.
     const fields = state.subject.kind === 'page' ? undefined : content.sources;
-    const erased = erasedIn([state, content.parts, fields], await store.getMany([ERASED.ref]));
+    const authors = found.past?.map(({ by }) => by);
+    const erased = erasedIn([state, content.parts, fields, authors], await store.getMany([ERASED.ref]));
     if (erased.length === 0) return found;
     const rest = withoutErased({ ...found, state }, erased);
     return { ...rest, state: { ...rest.state, content: { ...content, erased } } };

@@ -11,6 +11,7 @@ import {
   definition,
   groupStep,
   RITA,
+  step,
   subjectState,
   terms,
   userStep,
@@ -214,6 +215,20 @@ describe('a product event', () => {
 
     expect(await isConcerned(engine, { ...changed, edit: { fields: ['labels'] } })).toBe(false);
     expect(await isConcerned(engine, { ...changed, edit: { fields: ['status'] } })).toBe(true);
+  });
+
+  it('is handled if it changes a step’s field, although an earlier version of Baton left that out of the lists', async () => {
+    const { id, scope, startWhen } = inShop;
+    const engine = givenEngine({
+      definitions: [{ ...inShop, steps: [step({ when: { op: 'exists', fact: 'label' } })] }],
+    });
+    const listed = { v: 1, entries: [{ id, scope, startWhen, fields: ['status'] }] };
+    await engine.store.createEntity('subject', 'definitions:automatic', { version: 3, data: listed });
+    const summary = { v: 1, scope, fields: ['status'] };
+    await engine.store.createEntity('subject', 'definitions:summary', { version: 3, data: summary });
+
+    expect(await isConcerned(engine, { ...changed, edit: { fields: ['labels'] } })).toBe(true);
+    expect(await isConcerned(engine, { ...changed, edit: { fields: ['summary'] } })).toBe(false);
   });
 
   it('is checked for relevance with one store read', async () => {

@@ -37,6 +37,16 @@ async function withTenDefinitions(): Promise<Story> {
   return story;
 }
 
+it('an edit costs no points unless it concerns the condition of a step', async () => {
+  const story = await openStory();
+  const steps = [is('label', 'large'), is('priority', 'Highest')].map((when) => step(['ben'], { when }));
+  await story.define('Large', steps, { startWhen: is('type', 'Task') });
+
+  for (const fields of [{ labels: ['frontend'] }, { priority: { name: 'Low' } }, { summary: 'Another summary' }])
+    expect(await edit(story, fields)).toBe(0);
+  expect(await edit(story, { labels: ['large'] })).toBeGreaterThan(0);
+});
+
 describe('with ten automatic definitions for all spaces', () => {
   it.each([
     ['the summary', { summary: 'Another summary' }],

@@ -47,11 +47,12 @@ const lookupFields = ({ asks, exclude, named }: Step): readonly string[] => [
   ...(asks.type === 'page-owner' || exclude.includes('last-editor') ? [PAGE_BODY] : []),
 ];
 
-type Start = { readonly startWhen: Condition; readonly stepFields: readonly string[] | undefined };
+/** `anyStep` decides whether any step applies. If it isn't known, `stepFields` are the fields that it reads. */
+type Start = { readonly startWhen: Condition; readonly anyStep?: Condition; readonly stepFields?: readonly string[] };
 
-/** Whether this edit may be the one that made a definition apply. `stepFields` decide whether any of its steps does. */
-export function mayStart({ startWhen, stepFields }: Start, kind: Subject['kind'], edit: Edit): boolean {
+/** Whether this edit may be the one that made a definition apply. */
+export function mayStart({ startWhen, anyStep, stepFields }: Start, kind: Subject['kind'], edit: Edit): boolean {
   const known: KnownFacts = (fact) => (isFactOf(kind, fact) ? edit.facts?.[fact] : []);
-  const mayAddStep = stepFields === undefined || mayChange(edit, stepFields);
+  const mayAddStep = anyStep ? mayAffect(edit, anyStep) : stepFields === undefined || mayChange(edit, stepFields);
   return (mayAddStep || mayAffect(edit, startWhen)) && mayHold(startWhen, known);
 }
