@@ -94,9 +94,9 @@ function check(approval: Approval, { command, receivedAt: at }: ApprovalClick): 
   }
 }
 
-/** Whether rereading the subject or a member list could lift the refusal. */
+/** Whether the check could lift the refusal, by rereading the subject or a member list, or by running into a pause. */
 export function mayPassLater({ steps }: Approval, index: number, refusal: ApprovalRefusal): boolean {
-  if (refusal === 'outdated') return true;
+  if (refusal === 'outdated' || refusal === 'step-expired') return true;
   const step = steps[index];
   const isAboutPlace = refusal === 'not-an-approver' || refusal === 'no-longer-asked' || refusal === 'person-excluded';
   return isAboutPlace && step?.status === 'open' && needsLookup(step);

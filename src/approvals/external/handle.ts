@@ -11,6 +11,7 @@ import type { SubjectState } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
 import { currentContent } from '../core/approval';
 import type { ApprovalRefusal } from '../core/command';
+import { isPastMovableLimit } from '../core/deadlines/extend';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { hasOutsidePlace } from '../core/steps/outsiders';
@@ -37,7 +38,7 @@ type PageRequest = {
 type Deps = RendererDeps & {
   key: () => Promise<string>;
   approvals: Pick<Approvals, 'load' | 'noteRefused'>;
-  upkeep: Pick<ApprovalUpkeep, 'handle' | 'refresh'>;
+  upkeep: Pick<ApprovalUpkeep, 'handle' | 'refresh' | 'run'>;
   subjects: Pick<Subjects, 'read'>;
   now: () => Instant;
   correlation: string;
@@ -84,7 +85,7 @@ export function createExternalPage(deps: Deps) {
       return toNoticePage(NOTICE.forged, NOTHING);
     }
     if (body.length > MAX_BODY_CHARS) return toNoticePage(TOO_LARGE, NOTHING);
-    const visit = await visitOf({ link, token, isHead: method === 'HEAD' });
+    const visit = await afterTimeLimits(await visitOf({ link, token, isHead: method === 'HEAD' }));
     return respondTo(visit, request).catch(async (error: unknown) => {
       if (!(error instanceof PausedError) || visit === undefined) throw error;
       // The deadline may pass during the pause, and a person who tried to object wasn't silent.
@@ -93,6 +94,13 @@ export function createExternalPage(deps: Deps) {
       const timeZone = deadlineZoneOf(state, state.steps[link.step]);
       return toNoticePage(paused(error.until, timeZone), retryForm(inputOf(request)));
     });
+  }
+
+  /** Does the sweep's work first if a time limit has just passed, because a pause may move it. */
+  async function afterTimeLimits(visit: ExternalVisit | undefined): Promise<ExternalVisit | undefined> {
+    if (visit === undefined || !isPastMovableLimit(visit.stored.state, now())) return visit;
+    await deps.upkeep.run(visit.link.approval);
+    return visitOf(visit);
   }
 
   async function respondTo(visit: ExternalVisit | undefined, request: PageRequest): Promise<PageAnswer> {

@@ -150,14 +150,18 @@ export function createApprovalUpkeep(deps: Deps) {
   async function keepWaiting(stored: StoredApproval, until: Instant): Promise<StoredApproval> {
     if (stored.submitted?.length && until - clock.now() <= LOOK_AHEAD_MS)
       await approvals.queueRelay(stored.state.id, until);
-    return postpone(stored, until);
+    return postpone(await followPause(stored), until);
   }
+
+  /** Moves the time limits for a pause that Baton knows of. It calls no product. */
+  const followPause = (stored: StoredApproval): Promise<StoredApproval> =>
+    approvals.records.untilSaved(stored, (current) => extendForPause(deps, current));
 
   async function afterFailure(before: StoredApproval, error: unknown): Promise<StoredApproval> {
     log.warn('upkeep-failed', { record: before.id, ...describeError(error) });
     const loaded = (await approvals.load(before.state.id)) ?? before;
-    // This failure may be the first sign of a pause, and clicks in Slack are judged by the stored deadline.
-    const stored = (await extendForPause(deps, loaded)) ?? loaded;
+    // This failure may be the first sign of a pause.
+    const stored = await followPause(loaded);
     const since = stored.submitted?.[0]?.receivedAt;
     const againAt = retryAt(since ?? clock.now(), clock.now(), { error, longestMs: LONGEST_WAIT_MS });
     const isAskedToWait = waitEndOf(error, againAt) !== undefined;
@@ -227,7 +231,7 @@ export function createApprovalUpkeep(deps: Deps) {
     }
   }
 
-  return { handle, run, processWaiting, refresh, readCurrent, refreshApprovers, visit, catchUp };
+  return { handle, run, processWaiting, refresh, readCurrent, refreshApprovers, visit, catchUp, followPause };
 }
 
 /** The end of the wait that a product asked for, if any. A pause ends before `againAt`, which is spread out. */

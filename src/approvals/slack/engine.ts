@@ -11,6 +11,7 @@ import { readersOf } from '../core/steps/steps';
 import { READING_FORMS } from '../notify/slack/actions';
 import { refused, undoneText } from '../notify/slack/answers';
 import { bookmarkIn } from '../notify/slack/seen';
+import type { ApprovalUpkeep } from '../process/upkeep';
 import type { SlackCommand } from '../schema/submission-schema';
 import type { Approvals } from '../store/approvals';
 import { approvalCodec, type StoredApproval } from '../store/store';
@@ -19,6 +20,7 @@ import type { DialogServices } from './reading/load';
 
 type Deps = DialogServices & {
   approvals: Pick<Approvals, 'load' | 'submit' | 'queueCheck'>;
+  upkeep: Pick<ApprovalUpkeep, 'followPause'>;
   clock: Clock;
   access: Pick<SubjectAccess, 'accessOf'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
@@ -32,6 +34,14 @@ const RETRY = 'retry-action';
 export function createApprovalClicks(deps: Deps): SlackClicks {
   const { clock, approvals, commentsOf, access } = deps;
 
+  /** Tries again if the click is too late for a time limit that a pause moves. */
+  const store: Approvals['submit'] = async (stored, ...click) => {
+    const result = await approvals.submit(stored, ...click);
+    const isLate = result.refusal === 'step-expired' || result.refusal === 'too-late-to-withdraw';
+    const extended = isLate ? await deps.upkeep.followPause(stored) : stored;
+    return extended === stored ? result : approvals.submit(extended, ...click);
+  };
+
   async function submit(
     stored: StoredApproval,
     command: SlackCommand,
@@ -40,7 +50,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
   ): Promise<ClickOutcome> {
     const by = actorIdOf(command);
     const click = { id, correlation, receivedAt, answerTo, by, command };
-    const { approval, refusal, isRepeated, replaced, isDone } = await approvals.submit(stored, click, attempts);
+    const { approval, refusal, isRepeated, replaced, isDone } = await store(stored, click, attempts);
     if (refusal === undefined) {
       const queueCheck = (clicked?: string) => approvals.queueCheck(approval.id, clicked);
       if (isDone && replaced?.command.type === 'decide')

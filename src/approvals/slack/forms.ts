@@ -136,15 +136,15 @@ async function staleRefusal(
 }
 
 /**
- * Gives a provisional seat to a person who may have joined the group since its last lookup. Their decision is checked
- * later.
+ * Gives a provisional seat to a person who may have joined the group since its last lookup, or whose deadline a pause
+ * may still move. Their decision is checked later.
  */
 function provisionalSeat(
   approval: Approval,
   by: PersonId,
   how: { at: Instant; only: number },
 ): ReturnType<typeof seatOf> {
-  const seat = seatOf(approval, by, how);
+  const seat = seatOf(approval, by, { ...how, receivedAt: Number.NEGATIVE_INFINITY });
   const step = approval.steps[how.only];
   if (seat.ok || step?.status !== 'open' || !mayPassLater(approval, how.only, seat.error)) return seat;
   return seat.error === 'not-an-approver'

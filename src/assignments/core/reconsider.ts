@@ -188,7 +188,7 @@ const uniqueDefined = <T>(all: readonly (T | undefined)[]): readonly T[] =>
   [...new Set(all)].filter((each) => each !== undefined);
 
 /** After a pause, gives an offer or suggestion back the time it had left when the pause began, up to an hour. */
-function extendAfterPause(t: AssignmentTransition, pause: Pause | undefined): AssignmentTransition {
+export function extendAfterPause(t: AssignmentTransition, pause: Pause | undefined): AssignmentTransition {
   const phase = t.next.search?.phase;
   if (pause === undefined || phase === undefined || !('to' in phase)) return t;
   const { at: askedAt = 0, until: dueAt, extendedFor } = phase;

@@ -417,7 +417,7 @@ describe('the decision page', () => {
       mayOpen: async () => true,
       key: async () => KEY,
       approvals: { noteRefused: async () => {}, load: broken },
-      upkeep: { handle: broken, refresh: broken },
+      upkeep: { handle: broken, refresh: broken, run: broken },
       subjects: { read: broken },
       reading: { read: broken },
       shown: { remember: broken, wasShown: broken },

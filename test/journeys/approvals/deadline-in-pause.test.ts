@@ -1,5 +1,5 @@
-import { afterEach, expect, it } from 'vitest';
-import { openStory, PEOPLE, type Story, step } from '../../support/story';
+import { afterEach, describe, expect, it } from 'vitest';
+import { openStory, PEOPLE, type Story, step, TEAM } from '../../support/story';
 
 let story: Story;
 afterEach(() => story.sandbox.close());
@@ -64,6 +64,119 @@ it.each([
   await travelTo(at(9, 5));
 
   expect(await state()).toBe('approved');
+});
+
+describe('after a deadline that no sweep has seen yet', () => {
+  const skipTo = (instant: number) => story.sandbox.clock.advance(instant - story.sandbox.clock.now());
+
+  /** Ben clicks, and no task runs. */
+  async function click(actionId: string): Promise<void> {
+    const { channel, ts } = story.message('ben');
+    story.sandbox.clock.advance(1_000);
+    await story.sandbox.slack.click({ team: TEAM, channel, ts, user: PEOPLE.ben.slack, actionId });
+  }
+
+  it.each([
+    ['that Baton knows of', pause],
+    ['that Baton learns of only through the click', () => story.sandbox.quota.leave(0)],
+  ])('counts a click during a pause %s', async (_which, begin) => {
+    await ask(30, 'reject');
+    await begin();
+    skipTo(at(8, 31));
+
+    await click('approve');
+    await travelTo(at(9, 5));
+
+    expect([await state(), story.whispers('ben')]).toEqual(['approved', [expect.stringContaining('You approved')]]);
+  });
+
+  it('refuses a click if there was no pause', async () => {
+    await ask(30, 'reject');
+    skipTo(at(8, 31));
+
+    await click('approve');
+    await story.settle(1);
+
+    expect([await state(), story.whispers('ben')]).toEqual(['rejected', [expect.stringContaining('Too late')]]);
+  });
+
+  it('opens the form for a rejection, and counts it', async () => {
+    story = await openStory();
+    const deadline = { dueInMinutes: 30, onExpiry: 'approve' };
+    await story.define('Sign-off', [step(['ben'], { comment: 'on-reject', deadline })]);
+    await story.start('Sign-off');
+    await pause();
+    skipTo(at(9, 1));
+
+    await click('reject-form');
+    await story.submit('ben', { comment: 'No' });
+    await story.settle(1);
+
+    expect(await state()).toBe('rejected');
+  });
+
+  it('lets a click replace one that is still waiting', async () => {
+    await ask(30);
+    await pause();
+    skipTo(at(8, 29));
+    // The buttons stay if the progress is lost.
+    story.sandbox.faults.add([{ at: 'slack:response_url', kind: 'server-error' }]);
+    await click('approve');
+    skipTo(at(8, 31));
+
+    await click('reject');
+    await travelTo(at(9, 5));
+
+    expect(await state()).toBe('rejected');
+  });
+
+  it('counts an undo in Slack', async () => {
+    story = await openStory();
+    await story.define('Sign-off', [step(['ben'])], { terms: { undoMinutes: 10 } });
+    await story.start('Sign-off');
+    await story.press('ben', 'approve');
+    await pause();
+    skipTo(at(8, 12));
+
+    await click('withdraw');
+    await travelTo(at(9, 5));
+
+    expect(await state()).toBe('pending');
+  });
+
+  describe('an external approver', () => {
+    async function askOutside(onExpiry: string): Promise<(decision: string) => Promise<string>> {
+      story = await openStory();
+      const asks = { type: 'external', emails: ['eve@supplier.example'] };
+      await story.define('Sign-off', [step([], { asks, deadline: { dueInMinutes: 30, onExpiry } })]);
+      await story.start('Sign-off');
+      await story.settle(1);
+      const url = /https:\S+\/public\/\S+/.exec(story.sandbox.mail.all().at(-1)?.text ?? '')?.[0] ?? 'no link';
+      return async (decision) =>
+        (await story.sandbox.webTrigger(url, { method: 'POST', body: `decision=${decision}&comment=No` })).text();
+    }
+
+    it('decides once the pause is over', async () => {
+      const send = await askOutside('reject');
+      await pause();
+      skipTo(at(9, 1));
+
+      await send('approve');
+
+      expect(await state()).toBe('approved');
+    });
+
+    it('is asked to come back during the pause, and no longer counts as silent', async () => {
+      const send = await askOutside('approve');
+      story.sandbox.quota.leave(0);
+      skipTo(at(8, 31));
+
+      expect(await send('reject')).toContain('Baton is paused until');
+      await travelTo(at(10, 30));
+
+      expect(await state()).toBe('expired');
+    });
+  });
 });
 
 it('moves the deadline again if the pause goes on for another hour', async () => {

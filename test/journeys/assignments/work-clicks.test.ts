@@ -92,6 +92,17 @@ describe('a click on an offer', () => {
     expect([assignee(), lastAnswer()]).toEqual([undefined, 'Too late: the time to accept SHOP-3 was over.']);
   });
 
+  it('counts after a deadline that a pause will move', async () => {
+    await offered();
+    story.sandbox.quota.leave(0);
+    expect(await story.onItem('approvals/list', 'ben')).toHaveProperty('pausedUntil');
+    story.sandbox.clock.advance(6 * MINUTE_MS);
+    await click();
+    await story.settle(60);
+
+    expect(assignee()).toBe(BEN);
+  });
+
   it('keeps the offer from timing out while Jira is rate-limited, and shows the delay in the message', async () => {
     await offered();
     story.sandbox.faults.add([

@@ -5,6 +5,7 @@ import { undoableUntil } from '../approval';
 import type { Approval, Decision, Step } from '../model';
 import { type ApprovalRun, append } from '../run';
 import { withStep } from '../transition';
+import { isExpired } from './due';
 import { expiryOf } from './overdue';
 import { withGap } from './time-to-object';
 
@@ -17,12 +18,17 @@ import { withGap } from './time-to-object';
 const LONGEST_MOVE_MS = 3 * HOUR_MS;
 
 /** Whether a pause could change anything now. The undo window matters only once it has expired. */
-export function mayBeExtended(approval: Approval, at: Instant): boolean {
+export const mayBeExtended = (approval: Approval, at: Instant): boolean =>
+  hasUndoJustEnded(approval, at) || approval.steps.some(hasTimeLimit);
+
+/** Whether a time limit has passed that a pause could still move. */
+export const isPastMovableLimit = (approval: Approval, at: Instant): boolean =>
+  hasUndoJustEnded(approval, at) || approval.steps.some((step) => isExpired(step, at));
+
+function hasUndoJustEnded(approval: Approval, at: Instant): boolean {
   const last = closingDecisionOf(approval);
   const until = last && undoableUntil(approval, last.decision);
-  const hasJustEnded =
-    until !== undefined && at >= until && (approval.status !== 'pending' || at < until + LONGEST_MOVE_MS);
-  return hasJustEnded || approval.steps.some(hasTimeLimit);
+  return until !== undefined && at >= until && (approval.status !== 'pending' || at < until + LONGEST_MOVE_MS);
 }
 
 export const extendDeadlines = (start: ApprovalRun, pause: Pause): ApprovalRun =>
