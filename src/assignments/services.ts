@@ -30,10 +30,11 @@ export function createAssignmentServices(services: Services) {
   const metrics = onDemand(async () => (await import('./team-load/metrics')).createMetrics(deps));
   const intake = onDemand(async () => (await import('./events/intake')).createIntake(deps));
   const commands = onDemand(async () => (await import('./router/commands')).createCommands(deps));
+  const memberClicks = onDemand(async () => (await import('./slack/bundles/member-clicks')).createMemberClicks(deps));
   const router = onDemand(async () => {
     const { createRouter } = await import('./router/router');
     const { createBundles } = await import('./slack/bundles/bundles');
-    return createRouter({ ...deps, teams, commands, bundles: createBundles(services) });
+    return createRouter({ ...deps, teams, commands, memberClicks, bundles: createBundles(services) });
   });
   const upkeep = onDemand(async () =>
     (await import('./router/upkeep')).createRoutingUpkeep({ ...deps, intake, router }),
@@ -61,6 +62,7 @@ export function createAssignmentServices(services: Services) {
     metrics,
     intake,
     commands,
+    memberClicks,
     upkeep,
     batches,
     forms,

@@ -8,6 +8,7 @@ import { NEVER } from '../../base/time/instant';
 import { recordOfToken } from '../../messaging/delivery/due';
 import { asksSince, peopleCountedFor } from '../core/assignment';
 import { peopleToUncount } from '../core/step';
+import type { MemberClicks } from '../slack/bundles/member-clicks';
 import { nextLookAt, type StoredAssignment } from '../store/store';
 import { routingTask } from '../store/tasks';
 import { loadWorkers, type StoredWorker } from '../store/workers';
@@ -50,7 +51,12 @@ const MAX_WOKEN = 200;
  * Does all work that is due: checks clicks, reads Jira, chooses people and writes assignees. Only one router runs at a
  * time, so that a burst is decided in order and no two parts of Baton write the same assignee.
  */
-export function createRouter(deps: RouterDeps & { commands: Pick<AssignmentCommands, 'processClicks'> }): Router {
+export function createRouter(
+  deps: RouterDeps & {
+    commands: Pick<AssignmentCommands, 'processClicks'>;
+    memberClicks: Pick<MemberClicks, 'passOnTo'>;
+  },
+): Router {
   const hold = createLease(deps);
   const alarm = createAlarm(deps, routingTask, 'route');
 
@@ -74,6 +80,15 @@ export function createRouter(deps: RouterDeps & { commands: Pick<AssignmentComma
     return ids.filter((id) => !unchanged.includes(id));
   }
 
+  /** An ask must not time out while a click on it waits in its bundle. */
+  async function loadWithClicks(run: RouterRun, ids: readonly string[]): Promise<readonly StoredAssignment[]> {
+    const loaded = await loadReadable(run, ids);
+    const over = loaded.filter(
+      ({ state: { search } }) => search && 'to' in search.phase && search.phase.until <= run.at,
+    );
+    return over.length > 0 && (await deps.memberClicks.passOnTo(over)) ? loadReadable(run, ids) : loaded;
+  }
+
   async function work(ids: readonly string[], reread: Set<string>, done: Map<string, StoredStep>): Promise<Instant> {
     const run = openRun(deps);
     const sync = createSync(run);
@@ -81,7 +96,7 @@ export function createRouter(deps: RouterDeps & { commands: Pick<AssignmentComma
     let left: ReadonlySet<string> = new Set([...ids, ...(await withMostUrgent(run, due.ids))]);
 
     for (let passes = 0; passes < PASSES && left.size > 0; passes += 1) {
-      const checked = await deps.commands.processClicks(await loadReadable(run, [...left]), run.isLate);
+      const checked = await deps.commands.processClicks(await loadWithClicks(run, [...left]), run.isLate);
       // A call for several work items at once carries the first correlation ID among them.
       const correlation = checked.all.map(correlationOf).find(Boolean);
       left = await causedBy(correlation, () => pass(run, sync, checked, { ids: left, reread, done }));

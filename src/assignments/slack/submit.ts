@@ -3,7 +3,13 @@ import { toAccountId } from '../../base/shared/brand';
 import { refusalOf } from '../core/decide';
 import { refused } from '../notify/slack/answers';
 import { createSubmit } from '../notify/slack/submissions';
+import type { Assignment } from '../schema/assignment-schema';
+import type { ClickCommand } from '../schema/event-schema';
 import type { Assignments } from '../store/assignments';
+
+/** Uses the Slack user ID as a placeholder, because finding the account needs a call to Jira. */
+export const refusalOfClick = (state: Assignment, command: ClickCommand): ReturnType<typeof refusalOf> =>
+  refusalOf(state, command.other === undefined ? command : { ...command, to: toAccountId(command.other.user) });
 
 /** Stores a click with its assignment, unless the stored record already shows that it must be refused. */
 export const createClickSubmit = ({ records }: Pick<Assignments, 'records'>, clock: Clock) =>
@@ -12,9 +18,7 @@ export const createClickSubmit = ({ records }: Pick<Assignments, 'records'>, clo
     {
       replaces: (later, earlier) => later.round === earlier.round,
       refusalOf(state, { command }) {
-        // Uses the Slack user ID as a placeholder, because finding the account needs a call to Jira.
-        const named = command.other === undefined ? command : { ...command, to: toAccountId(command.other.user) };
-        const code = refusalOf(state, named);
+        const code = refusalOfClick(state, command);
         return code && refused(code, state, command);
       },
     },

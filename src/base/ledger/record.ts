@@ -217,7 +217,10 @@ export const correlationAfter = ({ owed }: StoredRecord<unknown, unknown, unknow
   owed.at(-1)?.correlation ?? own;
 
 /** Returns when the record's oldest pending event or submission was added, or 0 if there is none. */
-export const owedSinceOf = ({ owed, submitted }: StoredRecord<unknown, unknown, unknown>): Instant =>
+export const owedSinceOf = ({
+  owed,
+  submitted,
+}: Pick<StoredRecord<unknown, unknown, unknown>, 'owed' | 'submitted'>): Instant =>
   owed[0]?.at ?? submitted?.[0]?.receivedAt ?? 0;
 
 function advance<S, E, C>(

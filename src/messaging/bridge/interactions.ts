@@ -42,8 +42,8 @@ type Deps = {
 };
 
 /**
- * How long Baton has to store a decision before responding. After that, the decision is queued instead, because Slack
- * waits only three seconds.
+ * Until then, Baton answers a click itself. After that, it only stores the click and leaves the rest to a task, because
+ * Slack waits only three seconds.
  */
 const INLINE_MS = 1_500;
 

@@ -37,6 +37,8 @@ const REFUSED: Record<SlackRefusal, string> = {
 export const UNREADABLE =
   'Baton cannot read this at the moment, so nothing was changed. Tell a Jira admin, and decide later.';
 export const FAILED = 'Something went wrong. Try again in a minute. Your decision can’t count twice.';
+export const NOT_SAVED_YET =
+  'Baton hasn’t saved your decision yet, and keeps trying. If you get no confirmation, try again. It can’t count twice.';
 export const REPLACED = 'Your earlier decision wasn’t recorded, because you changed it.';
 export const CLICK_AGAIN = 'Slack did not open the form in time, so nothing was changed. Try again.';
 export const SAVING = 'Saving your decision… You can close this. The request will show the result.';

@@ -329,6 +329,14 @@ describe('a submitted form', () => {
     expect(told).toEqual(['You approved OPS-1.']);
   });
 
+  it('stays open with its comment if the decision couldn’t be stored', async () => {
+    const { submit } = givenBridge({ approval: reasons, handleFails: new TransientError('store: 503') });
+
+    const answer = await submit('decide-reject', send);
+
+    expect(JSON.parse(answer.body)).toMatchObject({ errors: { comment: expect.stringContaining('hasn’t saved') } });
+  });
+
   it('is queued if time runs out, and its comment is sent back if the decision is refused', async () => {
     const { submit, tasks, drain, posts, told } = givenBridge({
       approval: reasons,

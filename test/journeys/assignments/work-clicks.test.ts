@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import type { Fault } from '../../../sandbox/faults';
 import { openApi } from '../../support/api-client';
 import { APP_ID } from '../../support/atlassian-twins';
 import { accepted, PEOPLE, TEAM } from '../../support/story';
@@ -81,6 +82,50 @@ describe('a click on an offer', () => {
     await story.settle(1);
 
     expect([assignee(), assignee(`SHOP-${2 + count}`)]).toEqual([BEN, BEN]);
+  });
+
+  it.each([
+    ['its task is lost', 'lost', 1],
+    ['every task is lost until the offers run out', 'lost', 1_000],
+    ['its task runs twice', 'duplicate', 1],
+  ] as const)('counts once for a large bundle if %s', async (_what, kind, times) => {
+    await offered({ members: ['ben'] }, 10);
+    story.sandbox.faults.add([{ at: times === 1 ? 'queue:deliver:*' : 'queue:deliver:relay', kind, times }]);
+    await click('accept-all');
+    await story.settle(7);
+    story.sandbox.faults.clear();
+    await story.settle(6);
+
+    expect([assignee(), assignee('SHOP-12'), story.whispers('ben')]).toEqual([
+      BEN,
+      BEN,
+      ['You accepted 10 work items.'],
+    ]);
+    expect(story.headlines('ben')).toEqual(['You accepted: 10 work items']);
+  });
+
+  it.each<[string, Fault]>([
+    ['its task is lost', { at: 'queue:deliver:*', kind: 'lost' }],
+    ['Jira is down at first', { at: 'jira:*', kind: 'server-error', times: 3 }],
+  ])('passes a bundle’s work to a colleague if %s', async (_what, fault) => {
+    await offered({ members: ['ben'], rule: { acceptMinutes: 60 } }, 4);
+    await story.answer('ben', 'accept-all');
+    await story.answer('ben', 'reassign');
+    story.sandbox.faults.add([fault]);
+    await story.submit('ben', { items: ['asg-20001'], other: PEOPLE.cleo.slack, reason: 'Busy' });
+    await story.settle(12);
+
+    expect(story.read('cleo')).toEqual([expect.stringContaining('[accept]')]);
+  });
+
+  it('says so if a large bundle’s click comes too late for every work item', async () => {
+    await offered({ members: ['ben'] }, 10);
+    story.sandbox.clock.advance(5 * MINUTE_MS);
+    await click('accept-all');
+    await story.settle(6);
+
+    expect([assignee(), story.whispers('ben')]).toEqual([undefined, [expect.stringContaining('Too late')]]);
+    expect(story.read('ben').join()).not.toContain('Saving');
   });
 
   it('is refused after the deadline, even before the offer has moved to the next person', async () => {

@@ -113,6 +113,45 @@ describe('a click in a message', () => {
   });
 });
 
+describe('a click that leaves Baton little time', () => {
+  let delayMs = 0;
+  const pass = async () => {
+    story?.sandbox.clock.advance(delayMs);
+    delayMs = 0;
+  };
+
+  async function askedAndSlow(): Promise<void> {
+    story = await openStory({ turnstile: { pass } });
+    await story.define('Check', [step(['ben', 'cleo'], { deadline: { dueInMinutes: 3, onExpiry: 'reject' } })]);
+    await story.start('Check');
+    delayMs = 2_000;
+  }
+
+  it.each<[string, Fault[]]>([
+    ['nothing fails', []],
+    ['its task is lost', [{ at: 'queue:deliver:commands', kind: 'lost' }]],
+    ['its task comes after the deadline', [{ at: 'queue:deliver:commands', kind: 'delay', delayMs: 600_000 }]],
+  ])('counts, and gets one answer, if %s', async (_what, faults) => {
+    await askedAndSlow();
+    fail(...faults);
+    await click();
+    await story.settle(12);
+
+    expect(shown()).toContain('1 approved');
+    expect(story.whispers('ben')).toEqual([expect.stringContaining(APPROVED)]);
+  });
+
+  it('says that it isn’t saved while the store fails, and counts once the store is back', async () => {
+    await askedAndSlow();
+    fail({ at: 'kvs:transaction', kind: 'server-error', times: 3 });
+    await click();
+    expect([hasButtons(), story.whispers('ben')]).toEqual([true, [expect.stringContaining('hasn’t saved')]]);
+
+    await story.settle(1);
+    expect(story.whispers('ben').slice(1)).toEqual([APPROVED]);
+  });
+});
+
 it.each([
   ['approve', APPROVED, () => asked()],
   ['accept', 'You accepted SHOP-3.', () => offered()],

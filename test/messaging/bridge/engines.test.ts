@@ -79,7 +79,7 @@ describe('a second engine', () => {
     const { click, errand, told, drain } = await given({ readMs: 2_000 });
 
     await click('finish');
-    expect(await errand()).toMatchObject({ status: 'open' });
+    expect(told).toEqual([]);
     await drain();
 
     expect(await errand()).toMatchObject({ status: 'done' });

@@ -110,6 +110,7 @@ export type Setting = {
   meanwhile?: Approval;
   refusal?: ApprovalRefusal;
   handleFails?: Error;
+  handleHangs?: boolean;
   readFails?: Error;
   enqueueFails?: Error;
   /** How long reading takes. */
@@ -247,8 +248,10 @@ export function givenBridge(setting: Setting = {}) {
         did.push(what.type);
         handled.push({ what, command: { id, correlation }, attempts });
         if (setting.handleFails !== undefined) throw setting.handleFails;
+        if (setting.handleHangs) await new Promise(() => {});
+        if (waiting.some((each) => each.id === id)) return { approval: present.state, isRepeated: true };
         const result = addClick(present.state, [], click);
-        if (result.ok) waiting.push(click);
+        if (result.ok && setting.refusal === undefined) waiting.push(click);
         return { approval: present.state, refusal: setting.refusal ?? (result.ok ? undefined : result.error) };
       },
     },

@@ -41,12 +41,12 @@ it('accepts a replaced signing secret until it expires', async () => {
 });
 
 it.each([
-  ['handles a recent click inline', 999, 'decide'],
-  ['queues a click after a slow cold start', 2_500, 'enqueue command'],
+  ['handles a recent click inline', 999, ['decide']],
+  ['stores and queues a click after a slow cold start', 2_500, ['decide', 'enqueue command']],
 ])('%s', async (_what, lateMs, done) => {
   const { bridge, did } = givenBridge();
 
   await bridge.interactions(signed(formOf(clickPayload()), { at: NOW - lateMs }));
 
-  expect(did.filter((each) => each === 'decide' || each.startsWith('enqueue'))).toEqual([done]);
+  expect(did.filter((each) => each === 'decide' || each.startsWith('enqueue'))).toEqual(done);
 });

@@ -18,6 +18,7 @@ import { createEnqueue } from '../../../messaging/bridge/requests/enqueue';
 import type { FormSubmission, SlackOrigin } from '../../../messaging/bridge/requests/parse';
 import { addressOf } from '../../../messaging/bridge/requests/reply';
 import { answer, jsonAnswer, type SlackAnswer } from '../../../messaging/bridge/requests/requests';
+import { withTimeout } from '../../../messaging/bridge/requests/timeout';
 import { errorsAnswer, isGone, textView } from '../../../messaging/bridge/views';
 import { DIRECT } from '../../core/direct';
 import type { DryRunStep } from '../../core/dry-run';
@@ -276,19 +277,4 @@ function viewAfter(outcome: Outcome, { blocks, state, draft }: SubmittedForm): M
 function reasonOf(error: Extract<Outcome, { ok: false }>['error']): string {
   if ('faults' in error) return escapeMrkdwn(Object.values(error.faults).join(' '));
   return 'closed' in error ? error.closed : error.failure;
-}
-
-/** Resolves to undefined if the work takes longer. Its result or error is then ignored. */
-async function withTimeout<T>(ms: number, work: Promise<T>): Promise<T | undefined> {
-  let timer: NodeJS.Timeout | undefined;
-  try {
-    return await Promise.race([
-      work,
-      new Promise<undefined>((resolve) => {
-        timer = setTimeout(resolve, ms, undefined);
-      }),
-    ]);
-  } finally {
-    clearTimeout(timer);
-  }
 }

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { keyPart } from '../../../base/ledger/document';
-import { type Codec, createRecords, type Records, type StoredRecord } from '../../../base/ledger/record';
+import { type Codec, createRecords, owedSinceOf, type Records, type StoredRecord } from '../../../base/ledger/record';
+import { submissionShape } from '../../../base/ledger/submission';
 import type { Ports } from '../../../base/ports';
 import { toAccountId } from '../../../base/shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../../base/shared/parse';
@@ -15,6 +16,7 @@ import { isHeld, isTurnedOff, isUrgent } from '../../notify/messages/asks';
 import { bundleButtons } from '../../notify/slack/actions';
 import type { Ask, Assignment } from '../../schema/assignment-schema';
 import type { StoredAssignment } from '../../store/store';
+import { order, type QueuedCommand } from '../queued-commands';
 
 export const BUNDLE_PREFIX = bundleButtons.prefix;
 /** If a person gets more than this many asks of one kind, the asks are bundled into one message. */
@@ -57,6 +59,8 @@ const row = z.object({
     sequence: z.number(),
     bundle,
     owed: z.array(z.object({ sequence: z.number(), at: z.number(), correlation: z.string(), event })),
+    /** Clicks that have yet to be stored with the members. */
+    submitted: z.optional(z.array(z.object({ ...submissionShape, command: order }))),
   }),
 });
 
@@ -66,27 +70,28 @@ const row = z.object({
  */
 export type Bundle = DeepReadonly<z.output<typeof bundle>>;
 type BundleEvent = z.output<typeof event>;
-export type StoredBundle = StoredRecord<Bundle, BundleEvent>;
+export type StoredBundle = StoredRecord<Bundle, BundleEvent, QueuedCommand>;
 
 /** `id` is the assignment's id. */
 export type Member = { readonly id: string; readonly round: number };
 
-const codec: Codec<Bundle, BundleEvent> = {
+const codec: Codec<Bundle, BundleEvent, QueuedCommand> = {
   entity: 'assignment',
   parse(value) {
     const { version, data } = readOrThrow(row, value, 'stored bundle');
     // Changes to a bundle are idempotent, so it stores no command ids.
-    return { id: data.id, version, sequence: data.sequence, state: data.bundle, owed: data.owed, commands: [] };
+    const { id, sequence, bundle: state, owed, submitted } = data;
+    return { id, version, sequence, state, owed, submitted, commands: [] };
   },
-  write: ({ id, sequence, state, owed }) => ({
+  write: ({ id, sequence, state, owed, submitted }) => ({
     state: 'bundle',
     pool: 'none',
     person: state.to,
     space: 'none',
     since: state.at,
     dueAt: NEVER,
-    owedSince: owed[0]?.at ?? 0,
-    data: { v: 1, id, sequence, bundle: state, owed },
+    owedSince: owedSinceOf({ owed, submitted }),
+    data: { v: 1, id, sequence, bundle: state, owed, submitted: submitted?.length ? submitted : undefined },
   }),
 };
 
@@ -98,7 +103,7 @@ type Draft = Pick<Ask, 'kind' | 'to'> & {
 };
 
 export type Bundles = {
-  readonly records: Records<Bundle, BundleEvent>;
+  readonly records: Records<Bundle, BundleEvent, QueuedCommand>;
   /** Call this before storing the members, and queue the bundle's relay once they are stored. */
   create(draft: Draft): Promise<void>;
   /** Adds to a list that the person has just received and not answered, and returns its id if there is one. */

@@ -1,8 +1,5 @@
 import type { CommandId } from '../../../base/ledger/record';
 import type { Receipt } from '../../../base/ledger/submission';
-import type { Ports } from '../../../base/ports';
-import type { AccountId } from '../../../base/shared/brand';
-import { inParallel } from '../../../base/shared/parallel';
 import { isKeyOf, readOrThrow } from '../../../base/shared/parse';
 import { err, ok } from '../../../base/shared/result';
 import type {
@@ -14,14 +11,10 @@ import type {
 } from '../../../messaging/bridge/engine';
 import { refusedBy } from '../../../messaging/bridge/words';
 import { unknownAccessText, type View } from '../../../site/subjects/core/view';
-import { nomineeOf } from '../../core/assignment';
-import { refusalOf } from '../../core/decide';
 import { BUNDLE_FORMS, INPUT } from '../../notify/slack/actions';
-import { refused } from '../../notify/slack/answers';
-import { createAssignmentQueries, type StoredAssignment } from '../../store/store';
+import { createSubmit } from '../../notify/slack/submissions';
 import type { AssignmentClickDeps } from '../engine';
-import { ALL_ITEMS, order, parseQueuedCommand, type QueuedCommand, withAccount } from '../queued-commands';
-import { createClickSubmit } from '../submit';
+import { ALL_ITEMS, order, parseQueuedCommand, type QueuedCommand } from '../queued-commands';
 import {
   type Bundle,
   completeSince,
@@ -29,22 +22,10 @@ import {
   isForLead,
   type Member,
   membersAt,
-  SINGLE_ASKS,
   type StoredBundle,
 } from './bundles';
 import { type BundleListDeps, listedIn } from './list';
-
-/** Handling more members than this during a click would exceed Slack's response timeout. */
-const MAX_AT_ONCE = 8;
-
-/** After this delay, the router has usually written the assignees, or Jira has refused them. */
-const WRITTEN_SECONDS = 10;
-
-const TOO_LATE: RefusedClick = {
-  code: 'too-late',
-  text: () => 'Too late: none of these work items is waiting for you now.',
-  forEveryone: true,
-};
+import { createMemberClicks, MAX_AT_ONCE, type MemberClickDeps, TOO_LATE } from './member-clicks';
 
 const noneVisible = (views: readonly View<unknown>[]): RefusedClick => ({
   code: 'no-access',
@@ -56,66 +37,24 @@ const noneVisible = (views: readonly View<unknown>[]): RefusedClick => ({
 });
 
 /** Handles the buttons and forms of a bundle's message. Each member accepts or refuses the command separately. */
-export function createBundleClicks(
-  deps: AssignmentClickDeps & BundleListDeps & Pick<Ports, 'correlation' | 'ids' | 'queue'>,
-): SlackClicks {
-  const { assignments, accountOf, forms, store, ids, queue } = deps;
-  const { records, create } = createBundles(deps);
-  const submit = createClickSubmit(assignments, deps.clock);
+export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & MemberClickDeps): SlackClicks {
+  const { forms, queue, clock } = deps;
+  const { records } = createBundles(deps);
+  const { submitAll } = createMemberClicks(deps);
+  const submit = createSubmit({ records, clock }, { replaces: () => false, refusalOf: () => undefined });
 
-  /**
-   * Creates a bundle for each person to whom the lead assigns many work items at once. Returns the bundle ids by
-   * assignment.
-   */
-  async function bundlesFor(
-    { type, by, to: chosen }: QueuedCommand,
-    all: readonly StoredAssignment[],
-  ): Promise<ReadonlyMap<string, string>> {
-    const bundleOf = new Map<string, string>();
-    const assigneeOf = ({ state }: StoredAssignment): AccountId | undefined => chosen ?? nomineeOf(state);
-    for (const to of new Set(type === 'assign' ? all.map(assigneeOf) : [])) {
-      const members = all
-        .filter((each) => assigneeOf(each) === to)
-        .map(({ id, sequence }) => ({ id, round: sequence + 1 }));
-      if (to === undefined || to === by || members.length <= SINGLE_ASKS) continue;
-      const id = ids.next('bdl');
-      await create({ id, kind: 'assigned', to, members });
-      await queue.push('relay', { id }, WRITTEN_SECONDS);
-      for (const member of members) bundleOf.set(member.id, id);
-    }
-    return bundleOf;
-  }
-
-  /** Stores the click with each member, so that the member can't time out before the click is checked. */
-  async function submitAll(
-    inBundle: string,
-    { members = [], ...given }: QueuedCommand,
+  /** A click that would take longer than Slack waits is stored with the bundle, whose relay passes it on. */
+  async function store(
+    id: string,
+    what: QueuedCommand,
     received: CommandId & Receipt,
+    options?: { attempts: number; current: StoredBundle },
   ): Promise<ClickOutcome> {
-    const rounds = new Map(members.map(({ id, round }) => [id, round]));
-    const named = await withAccount(given, accountOf);
-    const stored = await createAssignmentQueries(store).byIds([...rounds.keys()]);
-    if (!named.ok) return err(refused(named.error, stored[0]?.state, given));
-    const bundleOf = await bundlesFor(named.value, stored);
-    const commandFor = (id: string) => ({
-      ...named.value,
-      round: rounds.get(id) ?? given.round,
-      inBundle,
-      bundle: bundleOf.get(id),
-    });
-    const leftOut =
-      stored.filter(({ id, state }) => refusalOf(state, commandFor(id)) !== undefined).length || undefined;
-    const outcomes = await inParallel(MAX_AT_ONCE, stored, (current) =>
-      submit(current.id, { ...received, by: given.by, command: { ...commandFor(current.id), leftOut } }, { current }),
-    );
-
-    const refusals = outcomes.flatMap((each) => (each.ok ? [] : [each.error]));
-    const saved = outcomes.find((each) => each.ok);
-    if (saved === undefined) {
-      return err({ ...(refusals.find(({ forEveryone }) => !forEveryone) ?? TOO_LATE), written: given.reason });
-    }
-    const waiting = stored.filter((_, index) => outcomes[index]?.ok).map(({ id }) => id);
-    return ok({ ...saved.value, queueCheck: (clicked) => assignments.queueCheck(waiting, clicked) });
+    const { members = [], other, by } = what;
+    if (members.length <= MAX_AT_ONCE && other === undefined) return submitAll(id, what, received);
+    const outcome = await submit(id, { ...received, by, command: what }, options);
+    if (!outcome.ok) return err({ ...outcome.error, written: what.reason });
+    return ok({ ...outcome.value, queueCheck: () => queue.push('relay', { id }) });
   }
 
   async function formFor(stored: StoredBundle, action: string): ReturnType<SlackRecord['formFor']> {
@@ -134,13 +73,11 @@ export function createBundleClicks(
     commandFor(action) {
       const given = parseQueuedCommand(action);
       if (!given.ok) return given;
-      const members = [...chosenIn(stored.state, action)];
-      const what = { ...given.value, members };
-      const isSlow = members.length > MAX_AT_ONCE || what.other !== undefined;
+      const what = { ...given.value, members: [...chosenIn(stored.state, action)] };
       return ok({
         what,
-        isSlow,
-        run: (commandId, _attempts, receipt) => submitAll(stored.id, what, { ...commandId, ...receipt }),
+        run: (commandId, attempts, receipt) =>
+          store(stored.id, what, { ...commandId, ...receipt }, { attempts, current: stored }),
       });
     },
     formFor: ({ action }) => formFor(stored, action),
@@ -149,7 +86,7 @@ export function createBundleClicks(
   return {
     parse: async (stored) => toRecord(records.parse(stored)),
     run: (id, what, commandId, receipt) =>
-      submitAll(id, readOrThrow(order, what, 'Slack command'), { ...commandId, ...receipt }),
+      store(id, readOrThrow(order, what, 'Slack command'), { ...commandId, ...receipt }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { hasSubmissions } from '../../../base/ledger/stored-clicks';
 import { isExternal } from '../../../base/shared/brand';
 import { CLOSING_EMAIL, type Notification } from '../../../messaging/core/model';
 import type { Notifier, Notify, Snapshot } from '../../../messaging/core/notifier';
@@ -12,8 +13,14 @@ import { createAssignmentQueries, type StoredAssignment } from '../../store/stor
 import { createBundles, currentMembers, isAboutHeldWork, membersAt, messageOf, type StoredBundle } from './bundles';
 import { bundleClosing, bundleContent } from './content';
 import { type BundleListDeps, listedIn, loadUntilListIsFull } from './list';
+import type { MemberClicks } from './member-clicks';
 
-type Deps = BundleListDeps & { correlation: string; notify: Notify; directory: Pick<Directory, 'find'> };
+type Deps = BundleListDeps & {
+  correlation: string;
+  notify: Notify;
+  directory: Pick<Directory, 'find'>;
+  memberClicks: Pick<MemberClicks, 'passOn'>;
+};
 
 export type BundleNotifier = Notifier & {
   /** Updates the bundle and its message from these assignments, which need not all be members. */
@@ -88,8 +95,9 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
   async function relay(id: string): Promise<void> {
     const stored = await records.load(id);
     if (stored === undefined) return;
-    if (!hasUnrelayedMembers(stored)) return show(stored);
-    await show(await withAllMembers(stored));
+    if (hasSubmissions(stored)) await deps.memberClicks.passOn(stored);
+    else if (hasUnrelayedMembers(stored)) await show(await withAllMembers(stored));
+    else return show(stored);
     // Members that changed in the meantime rely on this relay to update the message.
     await relay(id);
   }

@@ -5,7 +5,7 @@ import { noteOnReceipt } from '../../../base/ledger/tracing';
 import type { Clock, Log } from '../../../base/ports';
 import { type Instant, isExternal, type PersonId, type SlackTeamId } from '../../../base/shared/brand';
 import { describeError, UnreadableError } from '../../../base/shared/errors';
-import { err } from '../../../base/shared/result';
+import { err, ok } from '../../../base/shared/result';
 import type { SlackMessageRef } from '../../../clients/slack/client';
 import type { People } from '../../../site/people/core/model';
 import { peopleInWorkspace, sentenceIn } from '../../blocks/elements';
@@ -16,8 +16,9 @@ import type { ButtonCommand, ClickOutcome, RefusedClick, UserAction } from '../e
 import type { PauseTexts } from '../pause';
 import type { Enqueue } from '../requests/enqueue';
 import type { FormEntry, SlackOrigin } from '../requests/parse';
+import { withTimeout } from '../requests/timeout';
 import { textView } from '../views';
-import { FAILED, refusedBy, type SlackRefusal, UNREADABLE } from '../words';
+import { FAILED, NOT_SAVED_YET, refusedBy, type SlackRefusal, UNREADABLE } from '../words';
 import { type ClickActor, createActorOf, identifiedAs } from './actor';
 import type { ClickedButton, ClickProgress } from './progress';
 import type { Senders } from './senders';
@@ -44,7 +45,7 @@ export type ActionRequest = {
 
 type ReceivedRequest = ActionRequest & { readonly receivedAt: Instant };
 
-/** `text` says in mrkdwn why the request was refused or has failed. An accepted request is answered separately. */
+/** `text` says in mrkdwn why the request was refused, has failed, or isn't stored yet. Any other is answered separately. */
 export type ClickAnswer = Pick<ReplyTarget, 'channel'> & { readonly refused?: RefusedClick; readonly text?: string };
 
 /** A request for the content of a form. */
@@ -78,6 +79,14 @@ export type ActionRunnerDeps = {
 
 /** After two write conflicts, the command is queued so that the person isn't kept waiting. */
 const INLINE_ATTEMPTS = 2;
+/** How long a click that is past its deadline waits for the store. */
+const LATE_WRITE_MS = 400;
+
+/** A click that only the queue holds gets a warning. In a dialog or App Home, that could overwrite the result. */
+function answerWhileQueued(outcome: 'queued' | 'not-stored', { to, button }: ActionRequest): ClickAnswer {
+  const isInView = to.dialog !== undefined || button?.click.kind === 'home-button';
+  return outcome === 'queued' || isInView ? {} : { text: NOT_SAVED_YET };
+}
 
 /** Checks who clicked and whether they may act, runs the engine's command, and returns the answer. */
 export function createActionRunner(deps: ActionRunnerDeps) {
@@ -134,7 +143,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const channel = button === undefined ? message?.slack?.posted?.channel : undefined;
     const to = { ...request.to, channel };
     const outcome = await runOrQueue(record.id, command, { ...request, to: { ...to, row } });
-    if (outcome === 'queued') return {};
+    if (typeof outcome === 'string') return answerWhileQueued(outcome, request);
     if (!outcome.ok) {
       await found.refresh(outcome.error);
       return refuse(outcome.error, request);
@@ -146,23 +155,31 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     return {};
   }
 
-  /** Returns `queued` if the deadline has passed or the store fails. The queue then runs the same command. */
+  /** With `queued` and `not-stored`, a task runs the same command and gives the answer. */
   async function runOrQueue(
     record: string,
     { what, run, isSlow }: ButtonCommand,
     { commandId: id, token, deadline, to, receivedAt }: ReceivedRequest,
-  ): Promise<ClickOutcome | 'queued'> {
+  ): Promise<ClickOutcome | 'queued' | 'not-stored'> {
     const command = { id, correlation };
-    if (!isSlow && clock.now() < deadline) {
-      try {
-        return await run(command, INLINE_ATTEMPTS, { receivedAt, answerTo: to });
-      } catch (error) {
+    const queue = () => enqueue({ type: 'command', record, command, what, to, receivedAt });
+    const store = () =>
+      run(command, INLINE_ATTEMPTS, { receivedAt, answerTo: to }).catch(async (error: unknown) => {
         const log = await logOf(token);
         log.warn('click-not-inline', { record, ...describeError(error), ...command });
-      }
-    }
-    await enqueue({ type: 'command', record, command, what, to, receivedAt });
-    return 'queued';
+        return undefined;
+      });
+    if (isSlow) return queue().then(() => 'queued');
+    if (clock.now() < deadline) return (await store()) ?? queue().then(() => 'not-stored');
+
+    // There is time for only one more call, so the click is stored while it is being queued.
+    const both = [withTimeout(LATE_WRITE_MS, store()), queue()] as const;
+    await Promise.allSettled(both);
+    const [outcome] = await Promise.all(both);
+    if (!outcome?.ok) return outcome === undefined ? 'not-stored' : 'queued';
+    // If the write has ended an earlier click, the task can no longer find that out.
+    const { replaced, text, queueCheck } = outcome.value;
+    return ok({ replaced, text: queueCheck && text });
   }
 
   /**

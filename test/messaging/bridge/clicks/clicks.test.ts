@@ -171,7 +171,7 @@ describe('a click that is slow or fails to save', () => {
 
   it.each<[string, Setting, readonly string[]]>([
     ['is still handled inline just before the deadline', { readMs: 1_499 }, ['decide']],
-    ['goes to the queue at the deadline', { readMs: 1_500 }, ['enqueue command']],
+    ['is both stored and queued at the deadline', { readMs: 1_500 }, ['decide', 'enqueue command']],
     [
       'goes to the queue when writing fails',
       { handleFails: new TransientError('store: 503') },
@@ -192,6 +192,18 @@ describe('a click that is slow or fails to save', () => {
 
     expect(tasks).toEqual([{ ...task, receivedAt: NOW, what: { ...task.what, seen: approvalOf().basis.digest } }]);
     expect(told).toEqual([]);
+  });
+
+  it.each<[string, Setting]>([
+    ['the write fails', { handleFails: new TransientError('store: 503') }],
+    ['a late write fails', { readMs: 2_000, handleFails: new TransientError('store: 503') }],
+    ['a late write gets no answer', { readMs: 2_000, handleHangs: true }],
+  ])('is queued, and the person is told that it isn’t saved, if %s', async (_why, setting) => {
+    const { click, tasks, told } = givenBridge(setting);
+
+    await click();
+
+    expect([tasks, told]).toMatchObject([[{ type: 'command' }], [expect.stringContaining('hasn’t saved')]]);
   });
 
   it('can be read in the queue format of earlier versions', async () => {

@@ -1,0 +1,137 @@
+import { hasSubmissions } from '../../../base/ledger/stored-clicks';
+import type { Submission } from '../../../base/ledger/submission';
+import type { Ports } from '../../../base/ports';
+import type { AccountId } from '../../../base/shared/brand';
+import { describeError, UnreadableError } from '../../../base/shared/errors';
+import { inParallel } from '../../../base/shared/parallel';
+import { err, ok } from '../../../base/shared/result';
+import type { LateAnswers } from '../../../messaging/bridge/clicks/late-answers';
+import type { ClickOutcome, RefusedClick } from '../../../messaging/bridge/engine';
+import { REPLACED } from '../../../messaging/bridge/words';
+import { nomineeOf } from '../../core/assignment';
+import { refused } from '../../notify/slack/answers';
+import { createAssignmentQueries, type StoredAssignment } from '../../store/store';
+import type { AssignmentClickDeps } from '../engine';
+import { type QueuedCommand, withAccount } from '../queued-commands';
+import { createClickSubmit, refusalOfClick } from '../submit';
+import { createBundles, SINGLE_ASKS, type StoredBundle } from './bundles';
+
+export type MemberClickDeps = Pick<AssignmentClickDeps, 'assignments' | 'accountOf'> &
+  Pick<Ports, 'store' | 'clock' | 'log' | 'correlation' | 'ids' | 'queue'> & { answers: Pick<LateAnswers, 'refuse'> };
+
+/** Handling more members than this during a click would exceed Slack's response timeout. */
+export const MAX_AT_ONCE = 8;
+
+/** After this delay, the router has usually written the assignees, or Jira has refused them. */
+const WRITTEN_SECONDS = 10;
+
+export const TOO_LATE: RefusedClick = {
+  code: 'too-late',
+  text: () => 'Too late: none of these work items is waiting for you now.',
+  forEveryone: true,
+};
+
+/** Takes a click on a bundle to the bundle's members. */
+export function createMemberClicks(deps: MemberClickDeps) {
+  const { assignments, accountOf, answers, store, clock, log, ids, queue } = deps;
+  const { records, create } = createBundles(deps);
+  const submit = createClickSubmit(assignments, clock);
+
+  /**
+   * Creates a bundle for each person to whom the lead assigns many work items at once. Returns the bundle ids by
+   * assignment.
+   */
+  async function bundlesFor(
+    { type, by, to: chosen, other }: QueuedCommand,
+    all: readonly StoredAssignment[],
+  ): Promise<ReadonlyMap<string, string>> {
+    const bundleOf = new Map<string, string>();
+    const assigneeOf = ({ state }: StoredAssignment): AccountId | undefined =>
+      other === undefined ? (chosen ?? nomineeOf(state)) : undefined;
+    for (const to of new Set(type === 'assign' ? all.map(assigneeOf) : [])) {
+      const members = all
+        .filter((each) => assigneeOf(each) === to)
+        .map(({ id, sequence }) => ({ id, round: sequence + 1 }));
+      if (to === undefined || to === by || members.length <= SINGLE_ASKS) continue;
+      const id = ids.next('bdl');
+      await create({ id, kind: 'assigned', to, members });
+      await queue.push('relay', { id }, WRITTEN_SECONDS);
+      for (const member of members) bundleOf.set(member.id, id);
+    }
+    return bundleOf;
+  }
+
+  /** Stores the click with each member, so that the member can't time out before the click is checked. */
+  async function submitAll(
+    inBundle: string,
+    { members = [], ...given }: QueuedCommand,
+    received: Omit<Submission<unknown>, 'by' | 'command'>,
+  ): Promise<ClickOutcome> {
+    const rounds = new Map(members.map(({ id, round }) => [id, round]));
+    // If the colleague can't be looked up now, each member's check does that, and waits as long as it takes.
+    const named = await withAccount(given, accountOf).catch((error: unknown) => {
+      log.warn('clicks-postponed', { record: inBundle, ...describeError(error) });
+      return ok(given);
+    });
+    const stored = await createAssignmentQueries(store).byIds([...rounds.keys()]);
+    if (!named.ok) return err(refused(named.error, stored[0]?.state, given));
+    const bundleOf = await bundlesFor(named.value, stored);
+    const commandFor = (id: string) => ({
+      ...named.value,
+      round: rounds.get(id) ?? given.round,
+      inBundle,
+      bundle: bundleOf.get(id),
+    });
+    const leftOut =
+      stored.filter(({ id, state }) => refusalOfClick(state, commandFor(id)) !== undefined).length || undefined;
+    const outcomes = await inParallel(MAX_AT_ONCE, stored, (current) =>
+      submit(current.id, { ...received, by: given.by, command: { ...commandFor(current.id), leftOut } }, { current }),
+    );
+
+    const refusals = outcomes.flatMap((each) => (each.ok ? [] : [each.error]));
+    const saved = outcomes.find((each) => each.ok);
+    if (saved === undefined) {
+      return err({ ...(refusals.find(({ forEveryone }) => !forEveryone) ?? TOO_LATE), written: given.reason });
+    }
+    const waiting = stored.filter((_, index) => outcomes[index]?.ok).map(({ id }) => id);
+    return ok({ ...saved.value, queueCheck: (clicked) => assignments.queueCheck(waiting, clicked) });
+  }
+
+  /** Passes on the clicks that are stored with the bundle. Running it twice changes nothing. */
+  async function passOn(bundle: StoredBundle): Promise<void> {
+    for (const { command, ...click } of bundle.submitted ?? []) {
+      const outcome = await submitAll(bundle.id, command, click);
+      if (outcome.ok) await outcome.value.queueCheck?.(click.answerTo?.row);
+      else await answers.refuse(click, outcome.error);
+      if (outcome.ok && outcome.value.replaced) await answers.refuse(outcome.value.replaced, { text: () => REPLACED });
+      await records.untilSaved(bundle, (current) => {
+        const submitted = current.submitted?.filter(({ id }) => id !== click.id);
+        return records.save({ ...current, submitted }, [], clock.now());
+      });
+    }
+  }
+
+  /** Call this before asks time out. Returns whether any of their bundles had a click. */
+  async function passOnTo(members: readonly StoredAssignment[]): Promise<boolean> {
+    const keys = new Set(members.flatMap(({ state }) => state.asks.flatMap(({ bundle }) => bundle ?? [])));
+    if (keys.size === 0) return false;
+    const values = await store.getMany([...keys].map((key) => ({ entity: 'assignment', key })));
+    const clicked = [...values.values()].flatMap(parseIfReadable).filter(hasSubmissions);
+    await inParallel(1, clicked, passOn);
+    return clicked.length > 0;
+  }
+
+  /** One unreadable bundle must not stop the router. Its own relay reports it. */
+  function parseIfReadable(value: unknown): StoredBundle[] {
+    try {
+      return [records.parse(value)];
+    } catch (error) {
+      if (error instanceof UnreadableError) return [];
+      throw error;
+    }
+  }
+
+  return { submitAll, passOn, passOnTo };
+}
+
+export type MemberClicks = ReturnType<typeof createMemberClicks>;
