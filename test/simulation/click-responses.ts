@@ -1,6 +1,7 @@
 import type { Sandbox } from '../../sandbox/sandbox';
 import { createDayRandom } from './random';
 import type { Operation } from './scheduler';
+import { NOT_SAVED } from './slack-message';
 
 /** What Slack showed after a click or a form. `to` is the click's response URL, or the user who sent the form. */
 export type ClickResponse = {
@@ -41,7 +42,7 @@ export function createClickResponses(seed: number, running: () => Operation | un
     }
     const response = await send(request);
     const isAccepted = response.ok && !(await response.clone().text()).includes('"ok":false');
-    const kind = isProgress ? 'progress' : 'answer';
+    const kind = isProgress || NOT_SAVED.test(body) ? 'progress' : 'answer';
     all.push({ to, by, kind: isAccepted ? kind : 'rejected' });
     return response;
   }

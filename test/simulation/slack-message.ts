@@ -56,13 +56,17 @@ const readAll = (sandbox: Sandbox, isMeant: (message: SlackMessage) => boolean):
     return messages.map((message) => read(message, owners.get(message.channel) ?? 'nobody'));
   });
 
+/** The warning that the store hasn't taken a click. Its answer is still to come. */
+export const NOT_SAVED = /Baton hasn’t saved your decision yet/;
+
 /** Returns the app's buttonless replies to one person: ephemeral messages and plain direct messages. */
 export function answersTo(sandbox: Sandbox, team: string, handle: string): readonly SlackMessage[] {
   const user = slackOf(handle, team);
   const direct = sandbox.slack.open({ team, user }).conversations.find(({ kind }) => kind === 'dm')?.id;
   return sandbox.slack
     .messages(team)
-    .filter((each) => each.ephemeralTo === user || (each.channel === direct && isPlain(each)));
+    .filter((each) => each.ephemeralTo === user || (each.channel === direct && isPlain(each)))
+    .filter(({ text }) => !NOT_SAVED.test(text));
 }
 
 const isPlain = ({ blocks, history, text }: SlackMessage): boolean =>

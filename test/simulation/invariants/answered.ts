@@ -5,7 +5,7 @@ import { keepsWaiting } from '../plan';
 import { brokenOf } from '../routing/evidence';
 import { mayHaveHitFault } from '../scheduler';
 import { askSettings } from '../settings';
-import { answersTo, kindOfChoice, stepNameIn } from '../slack-message';
+import { answersTo, kindOfChoice, NOT_SAVED, stepNameIn } from '../slack-message';
 import { clicksFor, decisionsOnlyIn, isClickOn, type Observed } from './observed';
 
 /**
@@ -29,7 +29,10 @@ export const storedClicks = ({ clicks }: Day): readonly SentClick[] =>
     .filter((sent) => clicks.find(({ click }) => click === sent.click) === sent)
     .filter(
       ({ click, answer, operation }) =>
-        isCommand(click) && answer === 200 && !mayHaveHitFault(operation) && operation.replies.length === 0,
+        isCommand(click) &&
+        answer === 200 &&
+        !mayHaveHitFault(operation) &&
+        operation.replies.every((text) => NOT_SAVED.test(text)),
     );
 
 function unanswered(day: Day, all: readonly Observed[], sent: SentClick): string[] {
@@ -40,7 +43,7 @@ function unanswered(day: Day, all: readonly Observed[], sent: SentClick): string
     ({ postedAt }) => postedAt >= sentAt,
   );
   if (isReplaced(day, sent) && own.some((each) => hasDecidedSince(each, sent))) return [];
-  const isTimely = !wasSlow(sent) && own.some((each) => isClickOn(each, click) && isBeforeDeadline(each, sent));
+  const isTimely = !wasWarned(sent) && own.some((each) => isClickOn(each, click) && isBeforeDeadline(each, sent));
   return brokenOf({
     'is neither applied nor refused':
       answers.length === 0 && !isReplaced(day, sent) && !isUnreachable(day, click.on.team, sentAt),
@@ -48,8 +51,8 @@ function unanswered(day: Day, all: readonly Observed[], sent: SentClick): string
   }).map((text) => `${operation.name}, which ${text}`);
 }
 
-/** If the store is slower than Slack waits, the click is queued, and may be stored after the deadline (docs/reference/limits.md). */
-const wasSlow = ({ sentAt, answeredAt = sentAt }: SentClick): boolean => answeredAt - sentAt > 3_000;
+/** A deadline can't see a click that the store hasn't taken, and the person is told so (docs/reference/limits.md). */
+const wasWarned = ({ operation }: SentClick): boolean => operation.replies.some((text) => NOT_SAVED.test(text));
 
 const EXPIRED = /Too late: the (deadline|approval expired)/;
 

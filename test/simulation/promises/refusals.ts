@@ -35,7 +35,7 @@ type Attempt = {
 
 const BUTTONS = ['approve', 'reject', 'abstain'];
 const NO_REFUSAL =
-  /^(You (approved|rejected|requested changes|abstained|voted)|Your decision on .+ is undone|Baton is already saving|Your earlier decision|Something went|Slack did)/;
+  /^(You (approved|rejected|requested changes|abstained|voted)|Your decision on .+ is undone|Baton is already saving|Baton hasn’t saved|Your earlier decision|Something went|Slack did)/;
 
 export function refusedClicks({ day, cases }: Evidence): Attempt[] {
   return day.clicks.flatMap((sent: SentClick) => {
