@@ -48,7 +48,7 @@ function searchDeps(clients: Clients) {
   };
 }
 
-/** Each row ends with the cost that docs/reference/limits.md states. */
+/** Each row ends with its budget. */
 const AT_ATLASSIAN: readonly (readonly [what: string, lengths: ListLengths, read: Read, points: number])[] = [
   ['a step asks a group of 100', { member: 100 }, readGroups(1, MAX_FOUND), 202],
   ['a step asks a group of 1,000', { member: 1_000 }, readGroups(1, MAX_FOUND), 2_020],
