@@ -1,25 +1,30 @@
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
-import { type Calendar, loadWorkingTime } from '../../base/time/calendar';
+import { type Calendar, loadWorkingTime, type WorkingTime } from '../../base/time/calendar';
 import { officeHoursIn, withoutWholeDays, withWholeDays } from '../../base/time/office-hours';
 import { stepClockOf } from '../core/deadlines/clock';
 import { nextOverdueReminderAt, type Workday } from '../core/deadlines/overdue';
-import type { Approval, Step, StepClock } from '../core/model';
+import type { Approval, OpenStep, Step, StepClock } from '../core/model';
 
 const workingHoursOf = ({ terms, due }: Approval, { deadline }: Step): Calendar =>
   terms.calendar ?? officeHoursIn(due?.timeZone ?? deadline?.timeZone ?? 'UTC');
 
-/** Keeps a running clock. A new one counts from when the requests went out, or from now if they are still to go out. */
-export async function clockOf(approval: Approval, step: Step, now: Instant): Promise<StepClock | undefined> {
-  const isAsked = step.status === 'open' && step.nextRequest === undefined;
-  if (isAsked && step.clock !== undefined) return step.clock;
-  if (approval.due !== undefined)
-    return { dueAt: approval.due.at, onExpiry: 'wait', remindAt: [], reminded: 0, escalations: [], escalated: 0 };
+export const clockOf = async (approval: Approval, step: Step, now: Instant): Promise<StepClock | undefined> =>
+  fixedClockOf(approval, step) ?? (step.deadline && newClockOf(await loadWorkingTime(), approval, step, now));
+
+const isAsked = (step: Step): step is OpenStep => step.status === 'open' && step.nextRequest === undefined;
+
+/** A running clock, or one for the date that the requester chose. Neither needs time zones to be loaded. */
+export function fixedClockOf({ due }: Approval, step: Step): StepClock | undefined {
+  if (isAsked(step) && step.clock !== undefined) return step.clock;
+  return due && { dueAt: due.at, onExpiry: 'wait', remindAt: [], reminded: 0, escalations: [], escalated: 0 };
+}
+
+/** Counts from when the requests went out, or from now if they are still to go out. */
+export function newClockOf(time: WorkingTime, approval: Approval, step: Step, now: Instant): StepClock | undefined {
   const { deadline } = step;
   if (deadline === undefined) return undefined;
-
-  const time = await loadWorkingTime();
-  const openedAt = isAsked ? step.openedAt : now;
+  const openedAt = isAsked(step) ? step.openedAt : now;
   const hours = workingHoursOf(approval, step);
   // Working days start counting when work begins, so that the deadline and its reminders don't fall at night.
   const from = deadline.inWorkingDays ? time.after(hours, openedAt, 0) : openedAt;
