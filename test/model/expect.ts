@@ -1,146 +1,101 @@
-/** What anyone might try, and whether Baton has to accept or refuse it. */
+/** Whether Baton has to accept an action, or to refuse it. */
 import {
+  type Acted,
   type Approval,
   actorOf,
   at,
+  canPass,
+  definedIn,
   hasObjected,
   isFinal,
   isGone,
+  isInScope,
+  isNeeded,
   isOpenToOutsiders,
   lacksAccess,
   type Memory,
-  type Place,
   placeOf,
   requestOf,
   type Step,
   seatOf,
+  setupOf,
 } from './memory';
+import { awaitsVoterOnTop, hasQuorumVoted, leadersIn, winnerOf } from './quorum';
 import { type Act, countsIn, type Role, rolesFor } from './rights';
-import { type Extra, IN_FIELD, type Person, type Setup } from './setups';
+import { DAY, inField, type Person, type Setup } from './setups';
 import type { Action } from './story';
 
-const MANAGERS = ['rita', 'sam', 'ada'] as const;
-
-const has = ({ extras = [] }: Setup, extra: Extra): boolean => extras.includes(extra);
-const onlyIf = (condition: boolean | undefined, ...actions: Action[]): Action[] => (condition ? actions : []);
-
-export function actionsIn(setup: Setup, memory: Memory, longestLine: number): Action[] {
-  const { line, ben } = memory;
-  const hasRoom = line.length < longestLine;
-  // An absence matters only to clocks.
-  const hasClock = setup.isDirect || setup.steps.some(({ deadline }) => deadline);
-  return [
-    ...onlyIf(hasRoom && !(setup.isDirect && line.length > 0), { do: 'start', by: 'rita' }),
-    ...onlyIf(hasRoom && !setup.isDirect, { do: 'start', by: 'sam' }),
-    { do: 'wait' },
-    { do: 'wait-almost' },
-    ...onlyIf(has(setup, 'pause'), { do: 'pause' }),
-    { do: 'edit' },
-    { do: 'move' },
-    ...onlyIf(has(setup, 'outsiders'), { do: 'access' }, { do: 'secure' }),
-    ...onlyIf(ben !== 'leave' && !has(setup, 'outsiders'), { do: 'leave', by: 'ben' }),
-    ...onlyIf(ben !== 'leave' && hasClock, { do: ben ? 'back' : 'away', by: 'ben' }),
-    ...onlyIf(ben === undefined && has(setup, 'delegate'), { do: 'delegate', by: 'ben' }),
-    ...line.flatMap((approval, n) => actionsOn(setup, approval, n, hasRoom)),
-  ];
-}
-
-function actionsOn(setup: Setup, { outcome, steps }: Approval, n: number, hasRoom: boolean): Action[] {
-  const actions = onlyIf(setup.isDirect && outcome === undefined, { do: 'move-due-date', n, by: 'rita' });
-  for (const by of MANAGERS) {
-    if (hasRoom) actions.push({ do: 'restart', n, by });
-    if (outcome === undefined) actions.push({ do: 'cancel', n, by });
-    else actions.push({ do: 'archive', n, by }, { do: 'delete', n, by });
-  }
-  for (const [index, step] of steps.entries()) actions.push(...actionsInStep(setup, step, n, index));
-  return actions;
-}
-
-function actionsInStep(setup: Setup, { status, places }: Step, n: number, step: number): Action[] {
-  const awaited = status === 'open' ? places.filter(({ answer }) => !answer).map(({ who }) => who) : [];
-  const actions = onlyIf(!awaited.includes('ben'), { do: 'approve', n, step, by: 'ben' });
-  for (const { answer } of places)
-    if (answer && answer.kind !== 'silence') actions.push({ do: 'undo', n, step, by: answer.by });
-  if (status === 'returned') actions.push(...MANAGERS.map((by): Action => ({ do: 'resubmit', n, step, by })));
-  if (status !== 'open') return actions;
-  const deciders = has(setup, 'delegate') && !awaited.includes('tom') ? [...awaited, 'tom' as const] : awaited;
-  return actions.concat(
-    ...deciders.map((by) => decisionsOf(setup, n, step, by)),
-    ...awaited.map((from) =>
-      giftsOf(setup, from).map(([by, to]): Action => ({ do: 'reassign', n, step, by, from, to })),
-    ),
-    awaited
-      .filter((by) => by === 'ben' || by === 'tom')
-      .map((by): Action => ({ do: 'reassign', n, step, by, from: by, to: 'cleo' })),
-    giftsOf(setup, 'ben').map(([by, to]): Action => ({ do: 'add', n, step, by, to })),
-    setup.isDirect ? places.map(({ who }): Action => ({ do: 'remove', n, step, by: 'rita', from: who })) : [],
-  );
-}
-
-const decisionsOf = (setup: Setup, n: number, step: number, by: Person): Action[] => [
-  { do: 'approve', n, step, by },
-  { do: 'reject', n, step, by },
-  { do: 'request-changes', n, step, by },
-  ...onlyIf(has(setup, 'abstain'), { do: 'abstain', n, step, by }),
-  ...onlyIf(has(setup, 'late-click'), { do: 'late-click', n, step, by }),
-  ...onlyIf(setup.onChange !== 'ignore', { do: 'approve-unseen', n, step, by }),
-];
-
-/** Who gives a place to whom. An email address can only decide. */
-function giftsOf(setup: Setup, approver: Person): (readonly [by: Person, to: Person])[] {
-  const givers = approver === 'eve' || approver === 'pat' ? MANAGERS : [approver, ...MANAGERS];
-  const toTom = givers.map((by) => [by, 'tom'] as const);
-  if (has(setup, 'outsiders')) return [...toTom, ...givers.map((by) => [by, 'oli'] as const)];
-  const toAddress = has(setup, 'give-anyone') ? givers.map((by) => [by, 'eve'] as const) : [];
-  return [...toTom, ...toAddress, ['sam', 'sam'], ...(has(setup, 'give-anyone') ? [['sam', 'rita'] as const] : [])];
-}
-
 type OnApproval = Extract<Action, { n: number }>;
+type Of<Do extends Action['do']> = Action & { readonly do: Do };
 
 /** A fault if Baton accepts, `must` if it may not refuse, or nothing if it may do either. */
 export type Expected = { readonly ifAccepted?: string; readonly must?: boolean };
 
+/** The approval that a person acts on, with the definition of its line. */
+type Target = { readonly setup: Setup; readonly memory: Memory; readonly approval: Approval; readonly acted?: Acted };
+
+function targetOf(setup: Setup, memory: Memory, action: OnApproval): Target {
+  const approval = at(memory.approvals, action.n);
+  const acted = 'step' in action ? stepIn(setup, approval, action.step) : undefined;
+  return { setup: setupOf(setup, approval), memory, approval, acted };
+}
+
+const stepIn = (setup: Setup, approval: Approval, index: number): Acted => ({
+  step: at(approval.steps, index),
+  defined: definedIn(setup, approval, index),
+});
+
+export const applies = (setup: Setup, memory: Memory): boolean =>
+  isInScope(setup, memory) && setup.steps.some((step) => isNeeded(step, memory));
+
 export function expected(setup: Setup, memory: Memory, action: Action): Expected {
-  const isInScope = (setup.scope ?? memory.space) === memory.space;
-  if (action.do === 'start') return isInScope ? { must: true } : { ifAccepted: 'Entitled: it started out of scope' };
+  if (action.do === 'start')
+    return applies(setupOf(setup, action), memory)
+      ? { must: true }
+      : { ifAccepted: 'Entitled: it started where its definition does not apply' };
   if (!('n' in action)) return {};
   if (isGone(memory, action.by)) return { ifAccepted: 'Entitled: a deactivated person acted' };
-  const approval = at(memory.line, action.n);
-  const step = 'step' in action ? at(approval.steps, action.step) : undefined;
-  const act = actOf(memory, action, step);
-  if (act === undefined) return step ? expectedAnswer(setup, memory, { action, approval, step }) : {};
-  if (rolesIn(setup, memory, action).length === 0)
+  const target = targetOf(setup, memory, action);
+  const act = actOf(target, action);
+  if (act === undefined) return target.acted ? expectedAnswer(target, target.acted, action) : {};
+  if (rolesOf(target, action.by, act).length === 0)
     return { ifAccepted: `Entitled: a person without the right could ${action.do}` };
-  return { must: isPossible(setup, memory, action, isInScope) };
+  return expectedWithRight(target, action);
 }
+
+const rolesOf = ({ setup, memory, approval, acted }: Target, by: Person, act: Act): Role[] =>
+  rolesFor(actorOf(memory, by, acted), requestOf(setup, memory, approval, acted), act);
 
 export function rolesIn(setup: Setup, memory: Memory, action: OnApproval): Role[] {
-  const approval = at(memory.line, action.n);
-  const step = 'step' in action ? at(approval.steps, action.step) : undefined;
-  const act = actOf(memory, action, step);
-  return act ? rolesFor(actorOf(memory, action.by, step), requestOf(setup, memory, approval), act) : [];
+  const target = targetOf(setup, memory, action);
+  const act = actOf(target, action);
+  return act ? rolesOf(target, action.by, act) : [];
 }
 
-function actOf(memory: Memory, action: OnApproval, step?: Step): Act | undefined {
-  const { objectors = [] } = at(memory.line, action.n);
-  const remainsWithout = (from: Person) => (place: Place) =>
-    place.who !== from && place.kind === 'own' && (place.answer !== undefined || !isGone(memory, place.who));
+function actOf(target: Target, action: OnApproval): Act | undefined {
+  const { approval, acted } = target;
   const hasSpoken = (who: Person) =>
-    step && (placeOf(step, who)?.answer !== undefined || hasObjected(step, who) || objectors.includes(who));
+    acted && (placeOf(acted.step, who)?.answer || hasObjected(acted.step, who) || approval.objectors?.includes(who));
   switch (action.do) {
     case 'restart':
     case 'cancel':
     case 'archive':
     case 'delete':
-    case 'move-due-date':
     case 'resubmit':
+    case 'replace':
       return { do: action.do };
+    case 'move-due-date':
+    case 'shorten-due-date':
+      return { do: 'move-due-date', isEarlier: acted && minutesGained(target, acted, action) < 0 };
+    case 'close-vote':
+      return { do: 'close-vote', approvesEarly: acted && approvesEarly(acted) };
     case 'add':
       return { do: 'add', to: action.to, isAddress: action.to === 'eve' };
     case 'reassign':
-      return { ...action, isAddress: action.to === 'eve', hasSpoken: hasSpoken(action.from) };
+    case 'reassign-in-slack':
+      return { ...action, do: 'reassign', isAddress: action.to === 'eve', hasSpoken: Boolean(hasSpoken(action.from)) };
     case 'remove':
-      return { ...action, hasSpoken: hasSpoken(action.from), isLast: !step?.places.some(remainsWithout(action.from)) };
+      return acted && { ...action, hasSpoken: Boolean(hasSpoken(action.from)), ...without(target, acted, action.from) };
     case 'approve':
     case 'approve-unseen':
     case 'reject':
@@ -152,40 +107,115 @@ function actOf(memory: Memory, action: OnApproval, step?: Step): Act | undefined
   }
 }
 
-/** Whether the approval's state leaves no excuse for refusing a person who has the right. */
-function isPossible(setup: Setup, memory: Memory, action: OnApproval, isInScope: boolean): boolean {
-  const approval = at(memory.line, action.n);
-  if (action.do === 'archive' || action.do === 'delete') return isFinal(approval) && approval.shelved === undefined;
-  if (action.do === 'restart')
-    return isInScope && approval.shelved !== 'delete' && (!setup.isDirect || action.n === memory.line.length - 1);
-  if (action.do === 'move-due-date') return false;
-  if (!('to' in action)) return true;
-  const { places } = at(approval.steps, action.step);
-  const isExcluded = action.to === approval.requester && !setup.mayAskRequester;
-  return !isExcluded && !places.some(({ who, answer }) => who === action.to || answer?.by === action.to);
+/** How long from now a due date is that someone has moved. */
+export const minutesGivenBy = (action: Of<'move-due-date' | 'shorten-due-date'>): number =>
+  action.do === 'move-due-date' ? DAY : 1;
+
+/** Between an edit and its new request, the step has no due date to compare with. */
+function minutesGained(
+  { memory }: Target,
+  { step, defined }: Acted,
+  action: Of<'move-due-date' | 'shorten-due-date'>,
+): number {
+  if (defined.deadline === undefined || step.age < 0) return 0;
+  return minutesGivenBy(action) - Math.max(defined.deadline.after - step.age, (step.extendedTo ?? 0) - memory.now);
 }
 
-type InStep = { readonly action: OnApproval; readonly approval: Approval; readonly step: Step };
+const approvesEarly = ({ step, defined }: Acted): boolean =>
+  defined.vote !== undefined &&
+  (winnerOf(defined.vote, step) ?? 'rejecting') !== 'rejecting' &&
+  !hasQuorumVoted(defined, step);
 
-function expectedUndo(
-  setup: Setup,
-  memory: Memory,
-  { action: { by }, approval, step }: InStep,
-  index: number,
-): Expected {
-  const isInTime = step.status === 'open' || (approval.undo?.by === by && approval.undo.step === index);
-  const { who = by, space } = step.places.find(({ answer }) => answer?.by === by) ?? {};
-  const { named = IN_FIELD[memory.content] } = (has(setup, 'outsiders') && placeOf(step, by)) || {};
+const withoutPlace = (step: Step, from: Person): Step => ({
+  ...step,
+  places: step.places.filter(({ who }) => who !== from),
+});
+
+function without({ memory }: Target, { step, defined }: Acted, from: Person) {
+  const rest = withoutPlace(step, from);
   return {
-    must: isInTime && named === IN_FIELD[memory.content] && !isGone(memory, who) && countsIn(memory.space, space),
+    isLast: !rest.places.some(
+      ({ who, kind, answer }) => kind === 'own' && (answer !== undefined || !isGone(memory, who)),
+    ),
+    isNeeded: canPass(defined, memory, step) && !canPass(defined, memory, rest),
   };
 }
 
-function expectedAnswer(setup: Setup, memory: Memory, { action, approval, step }: InStep): Expected {
+/** Whether the approval's state leaves no excuse for refusing a person who has the right, or forbids the action. */
+function expectedWithRight(target: Target, action: OnApproval): Expected {
+  const { memory, approval, acted } = target;
+  if (action.do === 'archive' || action.do === 'delete') return { must: isFinal(approval) && !approval.shelved };
+  if (action.do === 'restart') return { must: canRestart(target) };
+  if (action.do === 'replace') return expectedReplacement(target, action);
+  if (acted === undefined) return { must: true };
+  if (action.do === 'move-due-date' || action.do === 'shorten-due-date')
+    return { must: minutesGained(target, acted, action) > 0 };
+  if (action.do === 'remove')
+    return { must: target.setup.isDirect || canPass(acted.defined, memory, withoutPlace(acted.step, action.from)) };
+  if (action.do === 'close-vote') return expectedClosing(target, acted, action.by);
+  return 'to' in action ? expectedGift(acted, action.to) : { must: true };
+}
+
+function canRestart({ setup, memory, approval }: Target): boolean {
+  const isUsedUp =
+    setup.isDirect && memory.approvals.findLast(({ isBeside }) => isBeside === approval.isBeside) !== approval;
+  const isRetired = approval.isBeside && memory.on.includes('retire');
+  return applies(setup, memory) && approval.shelved !== 'delete' && !isUsedUp && !isRetired;
+}
+
+const takesPart = ({ step }: Acted, person: Person): boolean =>
+  step.places.some(({ who, answer }) => who === person || answer?.by === person);
+
+function expectedGift(acted: Acted, to: Person): Expected {
+  if (acted.defined.excluded.includes(to)) return { ifAccepted: 'Entitled: an excluded person got a place' };
+  return takesPart(acted, to) ? { ifAccepted: 'Complete: a person got a second place in a step' } : { must: true };
+}
+
+function expectedReplacement({ setup, approval }: Target, { from, to }: Of<'replace'>): Expected {
+  const steps = approval.steps.map((_, index) => stepIn(setup, approval, index));
+  const awaiting = steps.filter(
+    ({ step }) => step.status === 'open' && placeOf(step, from)?.answer === undefined && placeOf(step, from),
+  );
+  if (from !== approval.requester && awaiting.length === 0) return {};
+  if (awaiting.some(({ defined }) => defined.excluded.includes(to)))
+    return { ifAccepted: 'Entitled: an excluded person got a place' };
+  const hasSay = (each: Acted) =>
+    each.step.status === 'approved' ? placeOf(each.step, to)?.answer : takesPart(each, to);
+  if (steps.some(hasSay)) return { ifAccepted: 'Complete: a successor has a say already' };
+  const isKnown = ({ step, defined }: Acted) =>
+    defined.asks.includes(to) ||
+    step.places.some(({ who, heir }) => who === to || heir === to) ||
+    defined.excluded.includes(to);
+  return { must: !steps.some(isKnown) };
+}
+
+function expectedClosing({ setup, memory, approval }: Target, { step, defined }: Acted, by: Person): Expected {
+  const isTied = leadersIn(step).length > 1;
+  if (isTied && defined.vote?.tie === 'moderator' && defined.excluded.includes(by))
+    return { ifAccepted: 'Entitled: an excluded person broke a tie' };
+  if (awaitsVoterOnTop(step)) return { ifAccepted: 'Complete: a vote closed without a person who was added' };
+  return { must: defined.vote && winnerOf(defined.vote, step) !== undefined && !isHeldUp(setup, memory, approval) };
+}
+
+function expectedUndo({ memory, approval }: Target, { step, defined }: Acted, by: Person): Expected {
+  const { undo, steps } = approval;
+  const isInTime = step.status === 'open' || (undo?.by === by && steps[undo.step] === step);
+  const { who = by, space } = step.places.find(({ answer }) => answer?.by === by) ?? {};
+  const { named = inField(memory.content) } = (defined.asks === 'field' && placeOf(step, by)) || {};
+  return {
+    must: isInTime && named === inField(memory.content) && !isGone(memory, who) && countsIn(memory.space, space),
+  };
+}
+
+function expectedAnswer(target: Target, { step, defined }: Acted, action: OnApproval): Expected {
+  const { setup, memory, approval } = target;
   const { by } = action;
   if (lacksAccess(memory, by) && !(placeOf(step, by)?.admitsOutsider && isOpenToOutsiders(setup, memory)))
     return { ifAccepted: 'Entitled: a person without access acted, and is no outsider of the step' };
-  if (action.do === 'undo') return expectedUndo(setup, memory, { action, approval, step }, action.step);
+  if (action.do === 'undo') return expectedUndo(target, { step, defined }, by);
+  if (defined.excluded.includes(by)) return { ifAccepted: 'Entitled: an excluded person decided' };
+  if (defined.forbids?.some((kind) => kind === action.do))
+    return { ifAccepted: 'Entitled: a decision counted that the step does not offer' };
   const seat = seatOf(memory, step, by);
   if (seat === undefined) return { ifAccepted: 'Entitled: a person without a place decided' };
   if (step.status !== 'open') return { ifAccepted: 'Final: a decision counted in a step that is not open' };

@@ -6,28 +6,36 @@ import {
   isOverruled,
   isShortcut,
   type Line,
+  newerThan,
   reasonsAgainst,
   reasonsAgainstVerdict,
+  saysApproved,
+  type Told,
 } from './line';
 import {
   type Approval,
   at,
+  awaitedIn,
   copyOf,
+  type Defined,
+  definedIn,
   doubtAbout,
-  hasRejection,
   isFinal,
-  isGone,
+  isInScope,
+  isNeeded,
+  isRejected,
   lineIn,
   type Memory,
   type Place,
-  passes,
   placeOf,
   type Step,
   seatOf,
+  setupOf,
 } from './memory';
-import { isDecision, mayBeSilent, noteAction, noteShown, reachesClock } from './remember';
-import type { Person, Setup, StepSetup } from './setups';
-import type { Action, Shown, ShownStep } from './story';
+import { passes } from './quorum';
+import { isDecision, isPastDeadline, isRequest, mayBeSilent, noteAction, noteShown, reachesClock } from './remember';
+import { DAY, type Person, type Setup } from './setups';
+import type { Action, Shown, ShownStep, ShownVerdict } from './story';
 
 /** A fault begins with the invariant that it breaks, or with "Honest" if Baton holds up people who did nothing wrong. */
 type Fault = string | false | undefined;
@@ -45,19 +53,25 @@ export function judge(setup: Setup, before: Memory, action: Action, shown: Shown
   const memory = copyOf(before);
   noteAction(setup, memory, action, shown.minutes);
   noteShown(setup, memory, action, shown);
-  if (setup.neverRenews && memory.line.length > before.line.length && action.do !== 'start' && action.do !== 'restart')
-    return { memory, fault: 'Entitled: an approval started by itself' };
 
-  const scene = { setup, before, memory, action, shown, line: lineIn(setup, memory) };
-  for (const n of memory.line.keys()) {
-    const fault = faultOfSteps(scene, n) || faultOfOutcome(scene, n);
+  const scenes = (setup.beside ? BOTH_LINES : FIRST_LINE).map((which): Scene => {
+    const line = lineIn(setup, memory, which);
+    return { setup: setupOf(setup, which), which, before, memory, action, shown, line };
+  });
+  for (const [index, scene] of scenes.entries()) {
+    const fault = faultOfLine(scene, at(shown.verdicts, index));
     if (fault) return { memory, fault };
   }
-  return { memory, fault: faultOfVerdict(scene) || faultOfCopies(shown) || undefined };
+  return { memory, fault: faultOfLabels(scenes, shown) || faultOfStates(scenes, shown) || undefined };
 }
 
+const FIRST_LINE = [{}] as const;
+const BOTH_LINES = [{}, { isBeside: true }] as const;
+
+/** What an action has made of one line. */
 type Scene = {
   readonly setup: Setup;
+  readonly which: { readonly isBeside?: true };
   readonly before: Memory;
   readonly memory: Memory;
   readonly action: Action;
@@ -65,9 +79,50 @@ type Scene = {
   readonly line: Line<number>;
 };
 
+function faultOfLine(scene: Scene, verdict: ShownVerdict): Fault {
+  for (const { id } of scene.line) {
+    const fault = faultOfSteps(scene, id) || faultOfOutcome(scene, id);
+    if (fault) return fault;
+  }
+  return faultOfStarts(scene) || faultOfVerdict(scene, verdict) || faultOfCopies(verdict);
+}
+
+const toldIn = (line: Line<number>, n: number): Told<number> =>
+  at(
+    line,
+    line.findIndex(({ id }) => id === n),
+  );
+
+/** Compares the approvals that started by themselves with those that were due, and notes those as done. */
+function faultOfStarts(scene: Scene): Fault {
+  const { before, memory, action, line, which } = scene;
+  const started = isRequest(action) ? [] : line.filter(({ id }) => id >= before.approvals.length);
+  const isDue = memory.isStartDue && !which.isBeside && !memory.on.includes('delay');
+  if (isDue) memory.isStartDue = false;
+  const due = [...(isDue ? [undefined] : []), ...renewalsDue(scene)];
+  if (due.some((each) => !started.some(({ follows }) => follows === each)))
+    return 'Started: a start that was due did not happen';
+  return started.length > due.length && 'Entitled: an approval started by itself';
+}
+
+/** If a newer approval has taken its place when a renewal is due, it is due again at the lapse. */
+function renewalsDue({ setup, which, before, memory, action }: Scene): number[] {
+  if (setup.renewDaysBefore === undefined || !reachesClock(action)) return [];
+  const line = lineIn(setup, { ...memory, approvals: memory.approvals.slice(0, before.approvals.length) }, which);
+  const times = [setup.renewDaysBefore * DAY, 0];
+  const due = line.filter((told) => {
+    const { minutesValid: left, hasRenewed } = at(memory.approvals, told.id);
+    const { minutesValid: had = 0 } = at(before.approvals, told.id);
+    const isTime = left !== undefined && times.some((time) => had > time && left <= time);
+    return isTime && !hasRenewed && !told.isDeleted && !isOverruled(line, told) && newerThan(line, told).length === 0;
+  });
+  for (const { id } of due) at(memory.approvals, id).hasRenewed = true;
+  return isInScope(setup, memory) ? due.map(({ id }) => id) : [];
+}
+
 function faultOfOutcome(scene: Scene, n: number): Fault {
   const { before, memory, action, line } = scene;
-  const [former, { outcome }] = [before.line[n], at(memory.line, n)];
+  const [former, { outcome }] = [before.approvals[n], at(memory.approvals, n)];
   if (outcome === undefined && isFinallyOverruled(line, n)) return 'Last word: an overruled approval stays open';
   if (outcome === former?.outcome) return undefined;
   if (former && isFinal(former)) return 'Final: a final outcome changed';
@@ -78,41 +133,43 @@ function faultOfOutcome(scene: Scene, n: number): Fault {
 const isFinallyOverruled = (line: Line<number>, n: number): boolean =>
   isOverruled(
     line.filter(({ id, isFinal }) => isFinal || id === n),
-    at(line, n),
+    toldIn(line, n),
   );
 
-function faultOfGrounds({ setup, before, memory, action }: Scene, n: number): Fault {
-  const approval = at(memory.line, n);
+function faultOfGrounds({ setup, which, before, memory, action }: Scene, n: number): Fault {
+  const approval = at(memory.approvals, n);
   const { outcome, steps } = approval;
   const isDue = (does: string) =>
-    setup.steps.some(({ deadline }, index) => deadline?.does === does && at(steps, index).age >= deadline.after);
+    setup.steps.some((each, index) => each.deadline?.does === does && isPastDeadline(memory, each, at(steps, index)));
+  const isByPeople = () => steps.some((step, index) => isRejected(definedIn(setup, approval, index), memory, step));
   switch (outcome) {
     case undefined:
       return undefined;
     case 'approved':
       return doubtAbout(setup, memory, { ...approval, outcome: undefined });
     case 'rejected':
-      return !hasRejection(approval) && !isDue('reject') && 'Honest: it was rejected without a rejection';
+      return !isByPeople() && !isDue('reject') && 'Honest: it was rejected without enough rejections';
     case 'expired':
       return !isDue('expire') && !isDue('approve') && 'Honest: it expired before its deadline';
     case 'cancelled': {
       if ((action.do === 'cancel' || action.do === 'restart') && action.n === n) return undefined;
       // Cancelling ends a silence, so this looks at the approval as it was before.
-      const line = lineIn(setup, { ...memory, line: memory.line.with(n, before.line[n] ?? approval) });
+      const approvals = memory.approvals.with(n, before.approvals[n] ?? approval);
+      const line = lineIn(setup, { ...memory, approvals }, which);
       return !isFinallyOverruled(line, n) && 'Honest: it was cancelled for no reason';
     }
   }
 }
 
 function faultOfSteps(scene: Scene, n: number): Fault {
-  const approval = at(scene.memory.line, n);
+  const approval = at(scene.memory.approvals, n);
   for (const [index, step] of approval.steps.entries()) {
     const inStep = {
       approval,
       step,
-      former: scene.before.line[n]?.steps[index],
-      defined: at(scene.setup.steps, index),
-      shown: at(at(scene.shown.line, n).steps, index),
+      former: scene.before.approvals[n]?.steps[index],
+      defined: definedIn(scene.setup, approval, index),
+      shown: at(at(scene.shown.approvals, n).steps, index),
     };
     const fault = step.status === 'open' ? faultOfOpenStep(scene, inStep) : faultOfClosedStep(scene, inStep);
     if (fault) return fault;
@@ -124,17 +181,25 @@ type InStep = {
   readonly approval: Approval;
   readonly step: Step;
   readonly former?: Step;
-  readonly defined: StepSetup;
+  readonly defined: Defined;
   readonly shown: ShownStep;
 };
 
-const CLEARING: readonly Action['do'][] = ['edit', 'move', 'undo', 'resubmit'];
+const CLEARING: readonly Action['do'][] = ['move', 'undo', 'resubmit'];
 
-function faultOfOpenStep({ setup, memory, action }: Scene, { approval, step, former, defined, shown }: InStep): Fault {
-  const awaited = step.places.filter(({ who, answer }) => answer === undefined && !isGone(memory, who));
+/** Whether the action may clear decisions. An edit that the definition ignores may not. */
+const mayClear = ({ setup, before, memory, action }: Scene): boolean =>
+  action.do === 'edit' && action.kind === 'minor'
+    ? !setup.ignores?.includes('minor')
+    : CLEARING.includes(action.do) || before.content !== memory.content;
+
+function faultOfOpenStep(scene: Scene, { approval, step, former, defined, shown }: InStep): Fault {
+  const { setup, memory } = scene;
+  const awaited = awaitedIn(defined, memory, step);
   if (shown.awaited.some((who) => !placeOf(step, who))) return 'Entitled: a person without a place is asked';
+  if (shown.awaited.some((who) => defined.excluded.includes(who))) return 'Entitled: an excluded person is asked';
   if (awaited.some(({ who }) => !shown.awaited.includes(who))) return 'Honest: the holder of a place is not asked';
-  if (former && !CLEARING.includes(action.do) && awaited.some(({ who }) => placeOf(former, who)?.answer))
+  if (former && !mayClear(scene) && awaited.some(({ who }) => placeOf(former, who)?.answer))
     return 'Answered: a decision was lost';
   if (isHeldUp(setup, memory, approval)) return undefined;
   const isMisled = (who: Person, knows = memory.content) => knows !== memory.content && !shown.warned.includes(who);
@@ -142,24 +207,31 @@ function faultOfOpenStep({ setup, memory, action }: Scene, { approval, step, for
     isMisled(place.who, place.knows) || (seatOf(memory, step, 'tom') === place && isMisled('tom', place.delegateKnows));
   if (setup.onChange !== 'ignore' && awaited.some(misleads))
     return 'Seen: a request hides that the content has changed';
+  if (memory.on.includes('hide')) return undefined;
+  // With an empty place, it may count as stuck instead.
+  if (memory.ben !== 'leave' && isRejected(defined, memory, step))
+    return 'Last word: a step that people rejected stays open';
   return passes(defined, step) && 'Honest: a step with its quorum stays open';
 }
 
 function faultOfClosedStep({ setup, memory, action }: Scene, { approval, step, former, defined }: InStep): Fault {
   if (step.status === former?.status) return undefined;
+  if (step.status === 'approved' && memory.on.includes('hide'))
+    return 'Seen: a step passed on content that Baton could not read';
   const isBySilence = reachesClock(action) && defined.deadline?.does === 'approve';
   if (step.status === 'approved' && !passes(defined, step))
     return isBySilence ? 'Asked: silence counted without enough time to object' : 'Complete: a step lacks its quorum';
   const hadWholeRound = step.places.every((place) =>
-    place.answer ? place.answer.kind === 'approve' : mayBeSilent(setup, memory, place) && place.had >= step.age,
+    place.answer
+      ? place.answer.kind === 'approve'
+      : mayBeSilent(setup, memory, approval, place) && place.had >= step.age,
   );
-  const shouldPass = isBySilence && hadWholeRound && !isHeldUp(setup, memory, approval);
+  const shouldPass = isBySilence && hadWholeRound && !isHeldUp(setup, memory, approval) && !memory.on.includes('hide');
   return step.status === 'expired' && shouldPass && 'Honest: a silence of the whole round did not count';
 }
 
-function faultOfVerdict({ setup, before, memory, action, shown, line }: Scene): Fault {
-  const { holder } = shown;
-  const [reason] = holder === undefined ? [] : reasonsAgainstVerdict(line, at(line, holder));
+function faultOfVerdict({ setup, which, before, memory, action, shown, line }: Scene, { holder }: ShownVerdict): Fault {
+  const [reason] = holder === undefined ? [] : reasonsAgainstVerdict(line, toldIn(line, holder));
   if (reason !== undefined) return reason;
   if (holder === undefined && holderOf(line)) return 'Honest: the verdict has grounds, but does not hold';
   for (const told of line) {
@@ -167,45 +239,73 @@ function faultOfVerdict({ setup, before, memory, action, shown, line }: Scene): 
     if (shown.holds[told.id] === (against !== undefined)) return against ?? 'Honest: a sound approval does not hold';
   }
   if (holder === undefined) return undefined;
-  const earlier = lineIn(setup, before);
+  const earlier = lineIn(setup, before, which);
   const isNew = holderOf(earlier) === undefined;
-  return (
-    isNew && isShortcut(earlier[holder], causesOf(action, before, memory)) && `No shortcut: ${action.do} made it hold`
-  );
+  const former = earlier.find(({ id }) => id === holder);
+  return isNew && isShortcut(former, causesOf(action, before, memory)) && `No shortcut: ${action.do} made it hold`;
 }
 
 function causesOf(action: Action, before: Memory, memory: Memory): Cause[] {
   if (reachesClock(action)) return ['deadline', 'undo-time-over'];
-  if (isDecision(action)) return ['decision'];
+  if (isDecision(action) || action.do === 'close-vote') return ['decision'];
+  if (action.do === 'hide') return ['readable-again'];
   if (action.do === 'edit' || action.do === 'move') return [action.do];
   if (action.do === 'remove') return ['removal'];
   if (action.do === 'cancel') return ['cancelled'];
-  const rejections = ({ line }: Memory) => line.filter(({ outcome }) => outcome === 'rejected').length;
+  const rejections = ({ approvals }: Memory) => approvals.filter(({ outcome }) => outcome === 'rejected').length;
   return rejections(memory) < rejections(before) ? ['rejection-undone'] : [];
 }
 
-function faultOfCopies({ holder, copies, hasLabel }: Shown): Fault {
-  if (hasLabel && holder === undefined) return 'Current: the label stays although the verdict does not hold';
+function faultOfCopies({ holder, copies }: ShownVerdict): Fault {
   const differing = Object.keys(copies).find((name) => copies[name] !== (holder !== undefined));
   return differing && `One verdict: ${differing} disagrees with the verdict`;
 }
 
-/** The next thing that honest people do to get the line approved by a new request, or nothing if they are stuck. */
-export function nextHonestAction({ line }: Shown): Action | undefined {
-  const n = line.length - 1;
-  const { outcome, steps } = at(line, n);
+function faultOfLabels(scenes: readonly Scene[], { hasLabel, hasRejectionLabel }: Shown): Fault {
+  if (hasLabel && !scenes.some(({ setup, line }) => !setup.isDirect && holderOf(line)))
+    return 'Current: the label stays although the verdict does not hold';
+  if (hasRejectionLabel === undefined) return undefined;
+  const hasRejection = scenes.some(({ line }) => line.some(({ end, isFinal }) => end === 'rejected' && isFinal));
+  return hasRejectionLabel !== hasRejection && 'Final: the actions of a rejection do not follow its being final';
+}
+
+function faultOfStates(scenes: readonly Scene[], { states }: Shown): Fault {
+  const surfaces = Object.keys(states);
+  if (surfaces.length === 0) return undefined;
+  const right = saysApproved(
+    scenes.map(({ setup: { isDirect }, which, memory, line }) => {
+      return { line, isDirect, isArchived: which.isBeside && memory.on.includes('retire') };
+    }),
+  );
+  const wrong = surfaces.find((name) => states[name] !== (right ?? states[at(surfaces, 0)]));
+  return wrong && `One verdict: ${wrong} ${states[wrong] ? 'says' : 'does not say'} that the subject is approved`;
+}
+
+/** The next thing that honest people do to get the newest request approved, or nothing if they are stuck. */
+export function nextHonestAction({ steps: defined }: Setup, { approvals }: Shown): Action | undefined {
+  const n = approvals.length - 1;
+  const { outcome, steps } = at(approvals, n);
   if (outcome !== undefined) return outcome === 'approved' ? { do: 'wait' } : undefined;
   const step = steps.findIndex(({ status }) => status === 'open');
-  const [by] = steps[step]?.awaited ?? [];
+  if (step < 0) return undefined;
+  const { awaited, decided } = at(steps, step);
+  const [by] = awaited;
   if (by !== undefined) return { do: 'approve', n, step, by };
-  return step < 0 ? undefined : { do: 'add', n, step, by: 'ada', to: 'sam' };
+  const { vote, quorum } = at(defined, step);
+  if (vote?.moderator && decided.length > 0) return { do: 'close-vote', n, step, by: 'ada' };
+  const to = decided.includes('sam') || at(approvals, n).requester === 'sam' ? 'ada' : 'sam';
+  const [from] = typeof quorum === 'object' && 'named' in quorum ? quorum.named : [];
+  return from ? { do: 'reassign', n, step, by: 'ada', from, to } : { do: 'add', n, step, by: 'ada', to };
 }
 
 /** How honest people begin again. A deleted direct request is over, and they make a new one. */
-export function newBeginning({ scope, isDirect }: Setup, { space, line, isSecured }: Memory): Action[] {
-  const back: Action[] = (scope ?? space) === space ? [] : [{ do: 'move' }];
-  if (isSecured) back.push({ do: 'secure' });
-  const newest = isDirect ? line.at(-1) : undefined;
+export function newBeginning(setup: Setup, memory: Memory): Action[] {
+  const { approvals, on } = memory;
+  const back: Action[] = (['hide', 'secure'] as const).flatMap((name) => (on.includes(name) ? [{ do: name }] : []));
+  if (!isInScope(setup, memory)) back.push({ do: 'move' });
+  if (!setup.steps.some((step) => isNeeded(step, memory))) back.push({ do: 'edit' });
+  const newest = setup.isDirect ? approvals.at(-1) : undefined;
   if (newest?.shelved === 'delete') return [];
-  return [...back, newest ? { do: 'restart', n: line.length - 1, by: 'rita' } : { do: 'start', by: 'rita' }];
+  const by = setup.requester ?? 'rita';
+  return [...back, newest ? { do: 'restart', n: approvals.length - 1, by } : { do: 'start', by }];
 }

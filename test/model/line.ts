@@ -45,9 +45,15 @@ export const reasonsAgainst = <Id>(line: Line<Id>, approval: Told<Id>): string[]
     'Last word: a rejection overrules it': isOverruled(line, approval),
   });
 
+/** A cancelled approval is skipped, unless someone objected in it. */
+const counts = <Id>({ end, hasObjection }: Told<Id>): boolean => end !== 'cancelled' || hasObjection;
+
+export const newerThan = <Id>(line: Line<Id>, approval: Told<Id>): Line<Id> =>
+  line.slice(line.indexOf(approval) + 1).filter(counts);
+
 /** Why the line's verdict must not hold by this approval. If there is no reason, it must. */
 export function reasonsAgainstVerdict<Id>(line: Line<Id>, approval: Told<Id>): string[] {
-  const newer = line.slice(line.indexOf(approval) + 1).filter((each) => each.end !== 'cancelled' || each.hasObjection);
+  const newer = newerThan(line, approval);
   const isUnfinished = ({ end, isFinal, isCurrent }: Told<Id>) =>
     end === undefined || (end === 'approved' && !isFinal && isCurrent);
   const continuesIt = (each: Told<Id>) =>
@@ -66,7 +72,19 @@ export function reasonsAgainstVerdict<Id>(line: Line<Id>, approval: Told<Id>): s
 export const holderOf = <Id>(line: Line<Id>): Told<Id> | undefined =>
   line.findLast((each) => reasonsAgainstVerdict(line, each).length === 0);
 
-/** What can approve an approval. `removal` is that of a direct request's last undecided person, by its requester. */
+export type SubjectLine<Id> = { readonly line: Line<Id>; readonly isDirect?: boolean; readonly isArchived?: boolean };
+
+/** Whether a surface that shows one state for several lines must say "Approved", or must not. Undefined if it may. */
+export function saysApproved<Id>(lines: readonly SubjectLine<Id>[]): boolean | undefined {
+  const holds = ({ line }: SubjectLine<Id>) => holderOf(line) !== undefined;
+  const isOpen = ({ line }: SubjectLine<Id>) => line.some((each) => !each.end && !isOverruled(line, each));
+  if (lines.some(isOpen) || !lines.some(holds)) return false;
+  const counting = lines.filter(({ line, isArchived }) => !isArchived && line.some(counts));
+  if (counting.some((each) => !each.isDirect && !holds(each))) return false;
+  return (counting.length > 0 && counting.every(holds)) || undefined;
+}
+
+/** What can approve an approval. `removal` is that of the last undecided person, by a Jira admin or a direct requester. */
 const APPROVING = ['decision', 'deadline', 'removal', 'readable-again'] as const;
 /** What can make the verdict hold by an approval that was already approved. */
 const RESTORING = ['undo-time-over', 'edit', 'move', 'rejection-undone', 'cancelled', 'readable-again'] as const;

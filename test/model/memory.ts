@@ -1,11 +1,29 @@
 /** All that the model keeps of a story. Two stories that leave the same memory have the same future. */
 import type { Told } from './line';
+import { fails, isConsent, isReachable, passes } from './quorum';
 import { type Actor, countsIn, type Request } from './rights';
-import { type Content, type Person, ROLE, type Setup, type Space, type StepSetup } from './setups';
-import type { Decision, Outcome, ShownStep } from './story';
+import {
+  type Content,
+  INVOLVED,
+  OWNER,
+  type Person,
+  ROLE,
+  type Setup,
+  type Space,
+  type StepSetup,
+  sizeOf,
+} from './setups';
+import type { Decision, Outcome, ShownStep, Switch } from './story';
 
-/** `since` counts the rejections that came before the decision, or before the silence began. */
-export type Answer = { kind: Decision | 'silence'; by: Person; content: Content; since: number; isAlone?: true };
+export type Answer = {
+  kind: Decision | 'silence';
+  option?: 'second';
+  by: Person;
+  content: Content;
+  /** The number of rejections that came before the decision, or before the silence began. */
+  since: number;
+  isAlone?: true;
+};
 
 export type Place = {
   who: Person;
@@ -21,6 +39,8 @@ export type Place = {
   handedOnBy?: Person[];
   /** Who had the place before a space's admin gave it away. */
   formerly?: Person[];
+  /** Who has replaced the person everywhere, and takes the place whenever it has no decision. */
+  heir?: Person;
   /** The content that the person was last asked about, or decided on. */
   knows?: Content;
   /** The minutes since they were asked in which they, or their delegate, could have decided on that content. */
@@ -38,6 +58,11 @@ export type Step = {
   roleOf?: Space;
   /** Those whose last cleared decision was an objection. */
   objectors: Person[];
+  /** Those whom a Jira admin has removed. */
+  removed?: Person[];
+  isClosedByHand?: true;
+  /** The due date that an admin has set. No round of the step is due before it. */
+  extendedTo?: number;
   /** The minutes for which the round has been open since its notification. Negative while that waits. */
   age: number;
   /** The number of rejections before the round began. */
@@ -46,6 +71,9 @@ export type Step = {
 
 export type Approval = {
   requester: Person;
+  formerRequesters?: Person[];
+  /** Whether it belongs to the second line. */
+  isBeside?: true;
   follows?: number;
   /** The people of a direct request, once its requester has changed them. A restart asks those. */
   chosen?: Person[];
@@ -53,6 +81,10 @@ export type Approval = {
   objectors?: Person[];
   /** The content that its current round is about. */
   content: Content;
+  /** Whether the content has a minor edit that counts only with the next other one. */
+  overlooksEdit?: boolean;
+  /** Whether the subject was closed after the start. */
+  isSubjectClosed?: boolean;
   steps: Step[];
   outcome?: Outcome;
   /** The last decision, if it closed its step and can still be undone. */
@@ -60,25 +92,40 @@ export type Approval = {
   /** Its number among the line's rejections by people. */
   rejection?: number;
   minutesValid?: number;
+  /** Whether its renewal has started, or was refused. */
+  hasRenewed?: true;
   shelved?: 'archive' | 'delete';
 };
 
 export type Memory = {
+  /** The minutes since midnight on a Monday. */
+  now: number;
+  /** Without the edits that the definition never counts. */
   content: Content;
+  /** The edits that Baton can't have seen, because the subject is hidden from it. */
+  hiddenEdits?: Content;
   space: Space;
   ben?: 'away' | 'delegate' | 'leave';
-  hasOliAccess?: boolean;
-  isSecured?: boolean;
+  on: readonly Switch[];
+  isUpgraded?: true;
+  isStartDue?: boolean;
   rejections: number;
-  line: Approval[];
+  /** Those of both lines, in the order of their starts. */
+  approvals: Approval[];
 };
 
 export const emptyMemory = ({ beginsIn = 'HOME' }: Setup): Memory => ({
-  content: 'small',
+  now: 0,
+  content: 0,
   space: beginsIn,
+  on: [],
   rejections: 0,
-  line: [],
+  approvals: [],
 });
+
+/** The definition of an approval's own line. */
+export const setupOf = (setup: Setup, { isBeside }: { readonly isBeside?: true }): Setup =>
+  (isBeside && setup.beside) || setup;
 
 export function at<T>(list: readonly T[], index: number): T {
   const item = list[index];
@@ -88,46 +135,74 @@ export function at<T>(list: readonly T[], index: number): T {
 
 export const copyOf = (memory: Memory): Memory => ({
   ...memory,
-  line: memory.line.map((approval) => ({
+  approvals: memory.approvals.map((approval) => ({
     ...approval,
     steps: approval.steps.map((step) => ({ ...step, places: step.places.map((place) => ({ ...place })) })),
   })),
 });
 
 export const isGone = ({ ben }: Memory, who: Person): boolean => who === 'ben' && ben === 'leave';
-export const lacksAccess = ({ hasOliAccess }: Memory, who: Person): boolean =>
-  who === 'pat' || (who === 'oli' && !hasOliAccess);
-export const isOpenToOutsiders = ({ scope }: Setup, { space, isSecured }: Memory): boolean =>
-  !isSecured && (scope ?? space) === space;
+export const lacksAccess = ({ on }: Memory, who: Person): boolean =>
+  who === 'pat' || (who === 'oli' && !on.includes('access'));
+export const isInScope = ({ scope }: Setup, { space }: Memory): boolean => (scope ?? space) === space;
+export const isOpenToOutsiders = (setup: Setup, memory: Memory): boolean =>
+  !memory.on.includes('secure') && isInScope(setup, memory);
+export const isNeeded = ({ when }: StepSetup, { content }: Memory): boolean =>
+  when === undefined || when === sizeOf(content);
 export const isWatched = ({ onChange }: Setup): boolean => onChange === 'mark' || onChange === 'ask-again';
 export const isFinal = ({ outcome, undo }: Approval): boolean => outcome !== undefined && undo === undefined;
 export const isObjection = (answer?: Answer): boolean =>
   answer?.kind === 'reject' || answer?.kind === 'request-changes';
-const isConsent = (answer?: Answer): boolean => answer?.kind === 'approve' || answer?.kind === 'silence';
 
 export const placeOf = ({ places }: Step, who: Person): Place | undefined => places.find((each) => each.who === who);
 
-/** A named person's place exists even if they have left. A role has only its active members. */
-export function definedPlaces({ asks }: StepSetup, memory: Memory): Place[] {
-  if (asks === 'field') return [];
-  if (asks !== 'role') return asks.map((who) => ({ who, named: who, kind: 'own', had: 0 }));
-  const { space } = memory;
-  return ROLE[space].filter((who) => !isGone(memory, who)).map((who) => ({ who, kind: 'own', space, had: 0 }));
+/** A step of one approval: with the people whom its requester chose, and those whom it excludes now. */
+export type Defined = StepSetup & { readonly excluded: readonly Person[] };
+
+export function definedIn(setup: Setup, approval: Approval, index: number): Defined {
+  const { requester, formerRequesters = [], chosen, steps } = approval;
+  const own = setupOf(setup, approval).steps;
+  const defined = at(own, index);
+  const { excludes = ['requester'] } = defined;
+  const excluded = excludes.flatMap((each) => {
+    if (each === 'earlier-deciders') return [];
+    return each === 'requester' ? [requester, ...formerRequesters] : [INVOLVED[each]];
+  });
+  // No one decides in two steps if either excludes the deciders of others.
+  for (const [other, { excludes: its }] of own.entries())
+    if (other !== index && (excludes.includes('earlier-deciders') || its?.includes('earlier-deciders')))
+      excluded.push(...at(steps, other).places.flatMap(({ answer }) => answer?.by ?? []));
+  return { ...defined, asks: chosen ?? defined.asks, excluded };
 }
+
+/** A named person's place exists even if they have left. A role or a group has only its active members. */
+export function definedPlaces({ asks, from, excluded }: Defined, memory: Memory, { removed }: Step): Place[] {
+  if (asks === 'field') return [];
+  const space = asks === 'role' ? memory.space : undefined;
+  const all = asks === 'role' ? ROLE[memory.space] : asks;
+  const people = all.filter((who) => !excluded.includes(who) && !removed?.includes(who));
+  if (asks !== 'role' && from !== 'group') return people.map((who) => ({ who, named: who, kind: 'own', had: 0 }));
+  return people.filter((who) => !isGone(memory, who)).map((who) => ({ who, kind: 'own', space, had: 0 }));
+}
+
+const canDecideIn =
+  ({ excluded }: Defined, memory: Memory) =>
+  ({ who }: Place): boolean =>
+    !isGone(memory, who) && !excluded.includes(who);
+
+export const awaitedIn = (defined: Defined, memory: Memory, { places }: Step): Place[] =>
+  places.filter(({ answer }) => answer === undefined).filter(canDecideIn(defined, memory));
+
+export const canPass = (defined: Defined, memory: Memory, step: Step): boolean =>
+  isReachable(defined, step, canDecideIn(defined, memory));
+
+export const isRejected = (defined: Defined, memory: Memory, step: Step): boolean =>
+  fails(defined, step, canDecideIn(defined, memory));
 
 /** The place in which a person decides: their own, or else that of the person whom they stand in for. */
 export function seatOf({ ben }: Memory, step: Step, by: Person): Place | undefined {
   const isDelegate = by === 'tom' && ben === 'delegate';
   return placeOf(step, by) ?? (isDelegate ? placeOf(step, 'ben') : undefined);
-}
-
-/** Whether the step has its quorum from the answers that `counts` accepts. */
-export function passes({ quorum }: StepSetup, { places }: Step, counts = (_: Place) => true): boolean {
-  const consents = (place: Place) => isConsent(place.answer) && counts(place);
-  const isSettled = (place: Place) => consents(place) || (place.answer?.kind === 'abstain' && counts(place));
-  if (places.some((place) => place.answer?.isAlone && consents(place))) return true;
-  const isNeeded = ({ kind }: Place) => kind === 'on-top' || (kind === 'own' && quorum === 'all');
-  return places.some((each) => each.kind === 'own' && consents(each)) && places.filter(isNeeded).every(isSettled);
 }
 
 /** Why the answers of an approval don't approve the subject as it is now, and where it is now. */
@@ -137,7 +212,7 @@ export function doubtAbout(setup: Setup, memory: Memory, { steps, outcome }: App
   const allPass = (counts?: (place: Place) => boolean) =>
     setup.steps.every((defined, index) => {
       const step = at(steps, index);
-      return (step.status === 'left-out' && (defined.when ?? content) !== content) || passes(defined, step, counts);
+      return (step.status === 'left-out' && !isNeeded(defined, memory)) || passes(defined, step, counts);
     });
   if (!allPass()) return 'Complete: a step lacks its quorum';
   if (isWatched(setup) && !allPass(({ answer }) => answer?.content === content))
@@ -163,38 +238,59 @@ function consentSince(setup: Setup, { steps }: Approval): number {
     // Undoing a request for changes lets the same silence go on.
     const isRunning = status === 'open' || status === 'returned';
     if (isRunning && setup.steps[index]?.deadline?.does === 'approve') first = Math.min(first, since);
-    for (const { answer } of places) if (answer && isConsent(answer)) first = Math.min(first, answer.since);
+    for (const { answer } of places) if (answer && isConsent(answer.kind)) first = Math.min(first, answer.since);
   }
   return first;
 }
 
-export const lineIn = (setup: Setup, memory: Memory): Told<number>[] =>
-  memory.line.map((approval, id) => ({
-    id,
-    follows: approval.follows,
-    end: approval.outcome,
-    isFinal: isFinal(approval),
-    isCurrent:
-      approval.outcome !== 'approved' ||
-      (approval.minutesValid !== 0 && doubtAbout(setup, memory, approval) === undefined),
-    isDeleted: approval.shelved === 'delete',
-    hasObjection: approval.steps.some(hasObjection),
-    rejectedByPeopleAt: approval.rejection,
-    consentSince: consentSince(setup, approval),
-  }));
+const toldOf = (setup: Setup, memory: Memory, approval: Approval, id: number): Told<number> => ({
+  id,
+  follows: approval.follows,
+  end: approval.outcome,
+  isFinal: isFinal(approval),
+  isCurrent:
+    approval.outcome !== 'approved' ||
+    (approval.minutesValid !== 0 && doubtAbout(setup, memory, approval) === undefined),
+  isDeleted: approval.shelved === 'delete',
+  hasObjection: approval.steps.some(hasObjection),
+  rejectedByPeopleAt: approval.rejection,
+  consentSince: consentSince(setup, approval),
+});
 
-export const actorOf = (memory: Memory, id: Person, step?: Step): Actor => ({
+/** The first line, or the second. */
+export function lineIn(setup: Setup, memory: Memory, which: { readonly isBeside?: true }): Told<number>[] {
+  const line: Told<number>[] = [];
+  for (const [id, approval] of memory.approvals.entries())
+    if (approval.isBeside === which.isBeside) line.push(toldOf(setupOf(setup, which), memory, approval, id));
+  return line;
+}
+
+/** The step that a person acts on. */
+export type Acted = { readonly step: Step; readonly defined: Defined };
+
+export const actorOf = (memory: Memory, id: Person, acted?: Acted): Actor => ({
   id,
   hasAccess: !isGone(memory, id) && !lacksAccess(memory, id),
   isJiraAdmin: id === 'ada',
   isSpaceAdmin: id === 'sam' && memory.space === 'OTHER',
-  isApprover: id !== 'eve' && step?.places.some(({ who, space }) => who === id && countsIn(memory.space, space)),
+  isApprover: id !== 'eve' && acted?.step.places.some(({ who, space }) => who === id && countsIn(memory.space, space)),
+  isModerator: acted?.defined.vote?.moderator === id,
+  isExcluded: acted?.defined.excluded.includes(id),
 });
 
-export const requestOf = (setup: Setup, { space }: Memory, { requester }: Approval): Request => ({
-  requester,
-  isDirect: setup.isDirect === true,
-  isInScope: (setup.scope ?? space) === space,
-  belongsToSpace: setup.belongsToSpace && setup.scope === space,
-  spacesMayAskAddresses: setup.belongsToSpace,
-});
+export function requestOf(setup: Setup, memory: Memory, approval: Approval, acted?: Acted): Request {
+  const { requester, formerRequesters, follows } = approval;
+  const isStuck = setup.isRun && acted && !canPass(acted.defined, memory, acted.step);
+  const stuck = acted?.step.places.length === 0 ? 'empty' : 'with-places';
+  return {
+    requester,
+    formerRequesters,
+    standIn: setup.isPortal && lacksAccess(memory, requester) ? OWNER : undefined,
+    isDirect: setup.isDirect === true,
+    isInScope: isInScope(setup, memory),
+    belongsToSpace: setup.belongsToSpace && setup.scope === memory.space,
+    spacesMayAskAddresses: setup.belongsToSpace,
+    runBy: setup.isRun && follows === undefined ? setup.requester : undefined,
+    stuck: isStuck ? stuck : undefined,
+  };
+}

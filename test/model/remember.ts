@@ -1,8 +1,10 @@
 /** How the memory follows what people did, and then what they saw. */
-import { isHeldUp, rolesIn } from './expect';
+import { applies, isHeldUp, minutesGivenBy, rolesIn } from './expect';
 import {
   type Approval,
   at,
+  type Defined,
+  definedIn,
   definedPlaces,
   hasObjected,
   hasRejection,
@@ -14,12 +16,15 @@ import {
   placeOf,
   type Step,
   seatOf,
+  setupOf,
 } from './memory';
 import { isSilenceConsent, type Role } from './rights';
 import {
+  type Content,
   DAY,
-  IN_FIELD,
-  otherContent,
+  EDITS,
+  type EditKind,
+  inField,
   otherSpace,
   PEOPLE,
   type Person,
@@ -27,7 +32,7 @@ import {
   type Space,
   type StepSetup,
 } from './setups';
-import type { Action, Decision, Shown, ShownApproval, ShownStep } from './story';
+import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
 
 /** After an edit, the new request waits for this long. */
 const STILL_MINUTES = 5;
@@ -35,10 +40,26 @@ const STILL_MINUTES = 5;
 const CATCH_UP_MINUTES = 15;
 
 type Of<Do extends Action['do']> = Action & { readonly do: Do };
+type Giving = Of<'reassign' | 'reassign-in-slack' | 'add'>;
 
 /** Changes `memory` for an action that Baton has accepted. */
 export function noteAction(setup: Setup, memory: Memory, action: Action, minutes: number): void {
-  if (minutes > 0 && action.do !== 'pause') pass(setup, memory, minutes);
+  const didApply = startsByItself(setup, memory);
+  memory.now += minutes;
+  if (minutes > 0 && action.do !== 'pause')
+    for (const approval of memory.approvals) pass(setupOf(setup, approval), memory, approval, minutes);
+  noteEffect('n' in action ? setupOf(setup, at(memory.approvals, action.n)) : setup, memory, action);
+  // A start is due from when the definition comes to apply, unless an approval is open, until someone requests one.
+  if (!startsByItself(setup, memory) || isRequest(action)) memory.isStartDue = false;
+  else if (!didApply) memory.isStartDue = memory.approvals.every(({ outcome }) => outcome !== undefined);
+}
+
+export const isRequest = (action: Action): boolean => action.do === 'start' || action.do === 'restart';
+
+const startsByItself = (setup: Setup, memory: Memory): boolean =>
+  setup.isAutomatic === true && memory.on.includes('label') && applies(setup, memory);
+
+function noteEffect(setup: Setup, memory: Memory, action: Action): void {
   switch (action.do) {
     case 'approve':
     case 'reject':
@@ -51,32 +72,49 @@ export function noteAction(setup: Setup, memory: Memory, action: Action, minutes
       answer(setup, memory, action, action.do === 'late-click' ? 'reject' : 'approve');
       return;
     case 'undo':
-      undo(at(memory.line, action.n), action);
+      undo(at(memory.approvals, action.n), action);
       return;
     case 'resubmit':
       beginRound(memory, stepOf(memory, action), 0);
-      at(memory.line, action.n).content = memory.content;
+      at(memory.approvals, action.n).content = memory.content;
+      return;
+    case 'close-vote':
+      stepOf(memory, action).isClosedByHand = true;
+      return;
+    case 'move-due-date':
+    case 'shorten-due-date':
+      if (!setup.isDirect) stepOf(memory, action).extendedTo = memory.now + minutesGivenBy(action);
       return;
     case 'reassign':
+    case 'reassign-in-slack':
     case 'add':
     case 'remove':
       changePeople(setup, memory, action);
       return;
+    case 'replace':
+      replace(setup, memory, action);
+      return;
     case 'archive':
     case 'delete':
-      at(memory.line, action.n).shelved = action.do;
+      at(memory.approvals, action.n).shelved = action.do;
       return;
     case 'edit':
-      memory.content = otherContent(memory.content);
+      edit(setup, memory, action.kind);
       return;
     case 'move':
       memory.space = otherSpace(memory.space);
       return;
     case 'access':
-      memory.hasOliAccess = !memory.hasOliAccess;
-      return;
     case 'secure':
-      memory.isSecured = !memory.isSecured;
+    case 'hide':
+    case 'close':
+    case 'label':
+    case 'delay':
+    case 'retire':
+      turn(memory, action.do);
+      return;
+    case 'upgrade':
+      memory.isUpgraded = true;
       return;
     case 'away':
     case 'delegate':
@@ -85,13 +123,12 @@ export function noteAction(setup: Setup, memory: Memory, action: Action, minutes
       memory.ben = action.do === 'back' ? undefined : action.do;
       return;
     case 'pause':
-      for (const each of memory.line)
+      for (const each of memory.approvals)
         each.undo &&= { ...each.undo, minutesLeft: each.undo.minutesLeft + CATCH_UP_MINUTES };
       return;
     case 'start':
     case 'restart':
     case 'cancel':
-    case 'move-due-date':
     case 'wait':
     case 'wait-almost':
       return;
@@ -99,20 +136,43 @@ export function noteAction(setup: Setup, memory: Memory, action: Action, minutes
   action satisfies never;
 }
 
-const stepOf = ({ line }: Memory, { n, step }: { n: number; step: number }): Step => at(at(line, n).steps, step);
-
-function pass(setup: Setup, memory: Memory, minutes: number): void {
-  for (const approval of memory.line) passIn(setup, memory, approval, minutes);
+function turn(memory: Memory, name: Switch): void {
+  memory.on = flip(memory.on, name);
+  if (name === 'hide') [memory.content, memory.hiddenEdits] = [memory.content ^ (memory.hiddenEdits ?? 0), undefined];
+  if (name === 'close') for (const each of memory.approvals) each.isSubjectClosed = memory.on.includes('close');
 }
 
-function passIn(setup: Setup, memory: Memory, approval: Approval, minutes: number): void {
+/** An ignored minor edit is as if everyone had known of it. It comes to light with the next edit that isn't minor. */
+function edit({ ignores = [] }: Setup, memory: Memory, kind: EditKind = 'title'): void {
+  const isIgnored = ignores.includes(kind);
+  if (memory.on.includes('hide')) memory.hiddenEdits = (memory.hiddenEdits ?? 0) ^ EDITS[kind] || undefined;
+  else if (!isIgnored || kind === 'minor') memory.content ^= EDITS[kind];
+  for (const approval of memory.approvals)
+    if (kind === 'minor' ? isIgnored : approval.overlooksEdit) overlook(approval);
+}
+
+function overlook(approval: Approval): void {
+  const flipped = (content?: Content) => (content === undefined ? undefined : content ^ EDITS.minor);
+  approval.overlooksEdit = !approval.overlooksEdit;
+  approval.content ^= EDITS.minor;
+  for (const place of approval.steps.flatMap(({ places }) => places)) {
+    [place.knows, place.delegateKnows] = [flipped(place.knows), flipped(place.delegateKnows)];
+    place.answer &&= { ...place.answer, content: place.answer.content ^ EDITS.minor };
+  }
+}
+
+const stepOf = ({ approvals }: Memory, { n, step }: { n: number; step: number }): Step =>
+  at(at(approvals, n).steps, step);
+
+function pass(setup: Setup, memory: Memory, approval: Approval, minutes: number): void {
   const { undo, minutesValid } = approval;
   approval.undo = undo && undo.minutesLeft > minutes ? { ...undo, minutesLeft: undo.minutesLeft - minutes } : undefined;
   approval.minutesValid = minutesValid && Math.max(0, minutesValid - minutes);
   for (const [index, step] of approval.steps.entries()) {
     const defined = at(setup.steps, index);
     step.age = ageAfter(defined, step, minutes);
-    if (step.status !== 'open' || defined.deadline?.does !== 'approve' || isHeldUp(setup, memory, approval)) continue;
+    const isStopped = isHeldUp(setup, memory, approval) || memory.on.includes('hide');
+    if (step.status !== 'open' || defined.deadline?.does !== 'approve' || isStopped) continue;
     const asked = step.places.filter((place) => hasRequest(setup, memory, place));
     for (const place of asked) giveTime(memory, step, place, minutes);
   }
@@ -134,16 +194,18 @@ function giveTime(memory: Memory, step: Step, place: Place, minutes: number): vo
 const hasRequest = ({ onChange }: Setup, { content }: Memory, { knows }: Place): boolean =>
   onChange === 'ignore' ? knows !== undefined : knows === content;
 
-function answer(setup: Setup, memory: Memory, action: { n: number; step: number; by: Person }, kind: Decision): void {
+type Answering = { n: number; step: number; by: Person; option?: 'second' };
+
+function answer(setup: Setup, memory: Memory, action: Answering, kind: Decision): void {
   const step = stepOf(memory, action);
   const { content, rejections: since } = memory;
   const place = seatOf(memory, step, action.by);
   if (place === undefined) return;
   const isAlone =
     place.kind === 'escalation' || (place.who === 'tom' && isEscalated(at(setup.steps, action.step), step));
-  place.answer = { kind, by: action.by, content, since, isAlone: isAlone || undefined };
+  place.answer = { kind, option: action.option, by: action.by, content, since, isAlone: isAlone || undefined };
   place[place.who === action.by ? 'knows' : 'delegateKnows'] = content;
-  at(memory.line, action.n).undo = undefined;
+  at(memory.approvals, action.n).undo = undefined;
 }
 
 const isEscalated = ({ escalateAfter = Number.POSITIVE_INFINITY }: StepSetup, { age }: Step) => age >= escalateAfter;
@@ -153,25 +215,56 @@ function undo(approval: Approval, { step, by }: { step: number; by: Person }): v
   if (approval.undo?.by === by && approval.undo.step === step) approval.undo = undefined;
 }
 
-function changePeople(setup: Setup, memory: Memory, action: Of<'reassign' | 'add' | 'remove'>): void {
-  const [approval, step] = [at(memory.line, action.n), stepOf(memory, action)];
-  if (action.do === 'remove') step.places = step.places.filter(({ who }) => who !== action.from);
+function changePeople(setup: Setup, memory: Memory, action: Giving | Of<'remove'>): void {
+  const [approval, step] = [at(memory.approvals, action.n), stepOf(memory, action)];
+  if (action.do === 'remove') remove(setup, step, action);
   else give(setup, memory, action);
   if (setup.isDirect && action.by === approval.requester)
     approval.chosen = step.places.flatMap(({ who, kind }) => (kind === 'own' ? [who] : []));
 }
 
-function give(setup: Setup, memory: Memory, action: Of<'reassign' | 'add'>): void {
+function remove({ isDirect }: Setup, step: Step, { from, by }: Of<'remove'>): void {
+  const { handedOnBy = [] } = placeOf(step, from) ?? {};
+  step.places = step.places.filter(({ who }) => who !== from);
+  if (!isDirect || by === 'ada') step.removed = [...(step.removed ?? []), from, ...handedOnBy].sort();
+}
+
+/** A decision stays, and its place passes on if the decision is cleared. */
+function replace(setup: Setup, memory: Memory, { n, from, to }: Of<'replace'>): void {
+  const approval = at(memory.approvals, n);
+  const { requester, formerRequesters = [] } = approval;
+  if (requester === from) {
+    approval.requester = to;
+    approval.formerRequesters = [from, ...formerRequesters].filter((each) => each !== to);
+  }
+  for (const [index, step] of approval.steps.entries()) {
+    const defined = definedIn(setup, approval, index);
+    if (step.places.length === 0 && defined.asks.includes(from)) step.places = definedPlaces(defined, memory, step);
+    for (const place of step.places)
+      if ((place.heir ?? place.who) === from && !defined.excluded.includes(to)) place.heir = to;
+  }
+}
+
+function passToHeirs(step: Step): void {
+  step.places = step.places.map((former) => {
+    if (former.heir === undefined || former.answer) return former;
+    const place: Place = { who: former.heir, named: former.named, kind: former.kind, had: 0 };
+    inherit(place, former);
+    return place;
+  });
+}
+
+function give(setup: Setup, memory: Memory, action: Giving): void {
   const step = stepOf(memory, action);
   const roles = rolesIn(setup, memory, action);
   const vacancy = step.places.find(({ who, answer }) => isGone(memory, who) && !answer);
   const asApprover = actsAsApprover(roles, action.do === 'add' && vacancy !== undefined);
   const filled = asApprover ? undefined : vacancy;
-  const former = action.do === 'reassign' ? placeOf(step, action.from) : filled;
+  const former = action.do === 'add' ? filled : placeOf(step, action.from);
   const { kind = asApprover ? 'on-top' : 'own', named } = former ?? {};
   const place: Place = { who: action.to, named, kind, had: 0 };
   place.admitsOutsider = admitsOutsider(at(setup.steps, action.step), roles);
-  if (action.do === 'reassign' && former) inherit(place, former);
+  if (action.do !== 'add' && former) inherit(place, former);
   if (roles.includes('space-admin') && !(asApprover && former)) markAsGiven(place, memory.space, former);
   // A delegate who gets a place has the request already.
   const { delegateKnows, delegateHad = 0 } = seatOf(memory, step, action.to) ?? {};
@@ -212,31 +305,34 @@ const objectorsIn = ({ objectors = [], steps }: Approval): Person[] =>
   PEOPLE.filter((who) => objectors.includes(who) || steps.some((step) => hasObjected(step, who)));
 
 /** Changes `memory` for what Baton shows after the action. */
-export function noteShown(setup: Setup, memory: Memory, action: Action, { line, asked }: Shown): void {
-  for (const [n, shown] of line.entries()) {
-    const { requester, follows } = shown;
-    const steps = () =>
-      setup.steps.map((): Step => ({ status: 'waiting', places: [], objectors: [], age: 0, since: 0 }));
-    const former = follows === undefined ? undefined : at(memory.line, follows);
-    const objectors = setup.isDirect && former && objectorsIn(former);
-    memory.line[n] ??= {
-      requester,
-      follows,
-      chosen: former?.chosen,
-      objectors,
-      content: memory.content,
-      steps: steps(),
-    };
-    noteApproval(setup, memory, { action, n, shown });
+export function noteShown(setup: Setup, memory: Memory, action: Action, { approvals, asked }: Shown): void {
+  for (const [n, shown] of approvals.entries()) {
+    memory.approvals[n] ??= newApproval(setupOf(setup, shown), memory, shown);
+    noteApproval(setupOf(setup, shown), memory, { action, n, shown });
   }
   for (const request of asked) {
     const step = stepOf(memory, request);
     const place = seatOf(memory, step, request.who);
     // An outdated approval still asks about the content before the edit.
-    const { content } = setup.onChange === 'mark' ? at(memory.line, request.n) : memory;
+    const approval = at(memory.approvals, request.n);
+    const { content } = setupOf(setup, approval).onChange === 'mark' ? approval : memory;
     if (place?.who === request.who) [place.knows, place.had] = [content, 0];
     else if (place) [place.delegateKnows, place.delegateHad] = [content, 0];
   }
+}
+
+function newApproval(setup: Setup, memory: Memory, { requester, isBeside, follows }: ShownApproval): Approval {
+  const former = follows === undefined ? undefined : at(memory.approvals, follows);
+  return {
+    requester: former?.requester ?? requester,
+    formerRequesters: former?.formerRequesters,
+    isBeside,
+    follows,
+    chosen: former?.chosen,
+    objectors: setup.isDirect && former && objectorsIn(former),
+    content: memory.content,
+    steps: setup.steps.map((): Step => ({ status: 'waiting', places: [], objectors: [], age: 0, since: 0 })),
+  };
 }
 
 /** What an action has made of one approval. */
@@ -244,18 +340,19 @@ type Seen = { readonly action: Action; readonly n: number; readonly shown: Shown
 
 function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
   const { n, shown } = seen;
-  const approval = at(memory.line, n);
+  const approval = at(memory.approvals, n);
   // An edit that was requested takes effect with Submit again.
   const isReturned = shown.steps.some(({ status }) => status === 'returned');
   const isEdited = !shown.outcome && !isReturned && approval.content !== memory.content && setup.onChange !== 'mark';
   if (isEdited) approval.content = memory.content;
 
   for (const [index, step] of approval.steps.entries()) {
-    const [defined, now] = [withChosen(at(setup.steps, index), approval), at(shown.steps, index)];
+    const [defined, now] = [definedIn(setup, approval, index), at(shown.steps, index)];
     clearAnswers(step, now);
+    passToHeirs(step);
     if (isEdited && startsAnew(setup, defined)) beginRound(memory, step, -STILL_MINUTES);
     if (isOpening(step, now, seen)) open(defined, memory, step);
-    if (!shown.outcome && now.status !== 'returned') dropForeignPlaces(defined, memory, step, now);
+    if (mayStartOver(approval, now, seen)) dropForeignPlaces(defined, memory, step, now);
     followField(setup, memory, step, { asks: defined.asks, status: now.status });
     followEscalation(defined, step, now);
     noteClosing(setup, memory, seen, index);
@@ -263,6 +360,10 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
   }
   if (shown.outcome !== approval.outcome) noteOutcome(setup, memory, seen);
 }
+
+/** A step that starts over after a move can fail at once, by the rejections that stand. */
+const mayStartOver = ({ outcome }: Approval, { status }: ShownStep, { action, shown }: Seen): boolean =>
+  status !== 'returned' && (!shown.outcome || (action.do === 'move' && !outcome));
 
 /** Whether the step begins a round whose requests go out at once. */
 function isOpening({ status }: Step, now: ShownStep, { action, n }: Seen): boolean {
@@ -272,11 +373,11 @@ function isOpening({ status }: Step, now: ShownStep, { action, n }: Seen): boole
   );
 }
 
-const withChosen = (defined: StepSetup, { chosen }: Approval): StepSetup =>
-  chosen ? { ...defined, asks: chosen } : defined;
-
-function open(defined: StepSetup, memory: Memory, step: Step): void {
-  if (step.places.length === 0 && defined.asks !== 'role') step.places = definedPlaces(defined, memory);
+function open(defined: Defined, memory: Memory, step: Step): void {
+  // Who has decided in earlier steps can differ each time.
+  if (defined.excludes?.includes('earlier-deciders')) step.places = step.places.filter(({ named }) => !named);
+  if (defined.asks !== 'role' && (step.places.length === 0 || defined.excludes?.includes('earlier-deciders')))
+    step.places.push(...definedPlaces(defined, memory, step).filter(({ who }) => !placeOf(step, who)));
   beginRound(memory, step, 0);
 }
 
@@ -284,12 +385,13 @@ const startsAnew = ({ onChange }: Setup, { deadline }: StepSetup): boolean =>
   onChange === 'ask-again' || (onChange === 'tell' && deadline?.does === 'approve');
 
 function noteClosing(setup: Setup, memory: Memory, { action, n, shown }: Seen, index: number): void {
-  const approval = at(memory.line, n);
+  const approval = at(memory.approvals, n);
   const [step, { status }] = [at(approval.steps, index), at(shown.steps, index)];
   const isClosed = status === 'approved' || status === 'rejected';
   if (!isClosed && approval.undo?.step === index) approval.undo = undefined;
+  if (!isClosed) step.isClosedByHand = undefined;
   if (!isClosed || step.status !== 'open') return;
-  if (status === 'approved' && reachesClock(action)) noteSilences(setup, memory, at(setup.steps, index), step);
+  if (status === 'approved' && reachesClock(action)) noteSilences(setup, memory, approval, index);
   if (setup.undo && isDecision(action) && action.n === n && action.step === index)
     approval.undo = { by: action.by, step: index, minutesLeft: setup.undo };
 }
@@ -311,7 +413,7 @@ function clearAnswers(step: Step, { status, decided }: ShownStep): void {
 }
 
 /** The step starts over with the definition's own people. Rejections stand. */
-function dropForeignPlaces(defined: StepSetup, memory: Memory, step: Step, { awaited }: ShownStep): void {
+function dropForeignPlaces(defined: Defined, memory: Memory, step: Step, { awaited }: ShownStep): void {
   const isForeign = ({ space = memory.space, answer }: Place) => space !== memory.space && !isObjection(answer);
   const foreign = step.places.filter(isForeign);
   const isRole = defined.asks === 'role';
@@ -320,7 +422,7 @@ function dropForeignPlaces(defined: StepSetup, memory: Memory, step: Step, { awa
   step.roleOf = isRole ? memory.space : undefined;
 
   // A place goes back to a person who had it before, or else to the one whom the definition names for it.
-  const own = definedPlaces(defined, memory);
+  const own = definedPlaces(defined, memory, step);
   const isFree = (who: Person) => (awaited.includes(who) || isGone(memory, who)) && !placeOf(step, who);
   const returning = foreign.flatMap(({ formerly = [], named, kind }): Place[] => {
     const who = formerly.find(isFree) ?? own.find((each) => each.who === named)?.who;
@@ -340,7 +442,7 @@ function followField(
   { asks, status }: Pick<StepSetup & ShownStep, 'asks' | 'status'>,
 ): void {
   if (asks !== 'field' || status !== 'open') return;
-  const who = IN_FIELD[memory.content];
+  const who = inField(memory.content);
   const canBeAsked = who !== 'pat' || isOpenToOutsiders(setup, memory);
   step.places = step.places.filter(
     (each) => !each.named || each.handedOnBy || each.answer || (each.who === who && canBeAsked),
@@ -356,18 +458,33 @@ function followEscalation(defined: StepSetup, step: Step, { awaited }: ShownStep
     step.places.push({ who: 'tom', kind: 'escalation', had: 0 });
 }
 
-function noteSilences(setup: Setup, memory: Memory, { deadline }: StepSetup, step: Step): void {
-  if (deadline?.does !== 'approve' || step.age < deadline.after) return;
+/** The minutes of work from midnight on a Monday until `now`. */
+function workedUntil(now: number, counts: 'working-hours' | 'working-days'): number {
+  const [begin, length] = counts === 'working-hours' ? [9 * 60, 8 * 60] : [0, DAY];
+  const days = Math.floor(now / DAY);
+  const today = days % 7 < 5 ? Math.min(length, Math.max(0, (now % DAY) - begin)) : 0;
+  return (5 * Math.floor(days / 7) + Math.min(5, days % 7)) * length + today;
+}
+
+export function isPastDeadline({ now }: Memory, { deadline }: StepSetup, { age, extendedTo = 0 }: Step): boolean {
+  if (deadline === undefined || now < extendedTo) return false;
+  const { after, counts } = deadline;
+  return (counts ? workedUntil(now, counts) - workedUntil(now - age, counts) : age) >= after;
+}
+
+function noteSilences(setup: Setup, memory: Memory, approval: Approval, index: number): void {
+  const [defined, step] = [at(setup.steps, index), at(approval.steps, index)];
+  if (defined.deadline?.does !== 'approve' || !isPastDeadline(memory, defined, step)) return;
   for (const place of step.places)
-    if (!place.answer && mayBeSilent(setup, memory, place) && isSilenceConsent(place.had, step.age))
+    if (!place.answer && mayBeSilent(setup, memory, approval, place) && isSilenceConsent(place.had, step.age))
       place.answer = { kind: 'silence', by: place.who, content: memory.content, since: step.since };
 }
 
-export const mayBeSilent = (setup: Setup, memory: Memory, place: Place): boolean =>
-  hasRequest(setup, memory, place) && !isGone(memory, place.who);
+export const mayBeSilent = (setup: Setup, memory: Memory, approval: Approval, place: Place): boolean =>
+  hasRequest(setup, memory, place) && !isGone(memory, place.who) && !approval.isSubjectClosed;
 
 function noteOutcome(setup: Setup, memory: Memory, { action, n, shown: { outcome } }: Seen): void {
-  const approval = at(memory.line, n);
+  const approval = at(memory.approvals, n);
   const isByPeople = outcome === 'rejected' && hasRejection(approval);
   if (isByPeople) memory.rejections += 1;
   approval.outcome = outcome;

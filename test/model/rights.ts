@@ -11,11 +11,17 @@ export type Actor = {
   /** Whether they have a place in the step that they act on. */
   readonly isApprover?: boolean;
   readonly isModerator?: boolean;
+  /** Whether the step that they act on excludes them. */
+  readonly isExcluded?: boolean;
   readonly isToken?: boolean;
 };
 
 export type Request = {
   readonly requester: string;
+  /** The requesters who were replaced. What a requester must not do still applies to them. */
+  readonly formerRequesters?: readonly string[];
+  /** The definition's owner, if they act for a requester who has only the portal. */
+  readonly standIn?: string;
   readonly isDirect: boolean;
   /** Whether the definition applies to the space that the subject is in now. */
   readonly isInScope: boolean;
@@ -25,7 +31,7 @@ export type Request = {
   readonly spacesMayAskAddresses?: boolean;
   /** The admin whose run over a space's existing pages started it. */
   readonly runBy?: string;
-  /** Set while a step is stuck. It is `empty` if that step has no place, not even a deactivated person's. */
+  /** Set if the step that is acted on is stuck. It is `empty` if it has no place, not even a deactivated person's. */
   readonly stuck?: 'with-places' | 'empty';
 };
 
@@ -34,39 +40,50 @@ type Taking = { readonly from: string; readonly hasSpoken?: boolean };
 type Giving = { readonly to: string; readonly isAddress?: boolean };
 
 export type Act =
-  | {
-      readonly do: 'cancel' | 'restart' | 'resubmit' | 'remind' | 'archive' | 'delete' | 'close-vote' | 'move-due-date';
-    }
+  | { readonly do: 'cancel' | 'restart' | 'resubmit' | 'remind' | 'archive' | 'delete' | 'replace' }
+  /** `approvesEarly` means that the vote would close as approved before its quorum has voted. */
+  | { readonly do: 'close-vote'; readonly approvesEarly?: boolean }
+  | { readonly do: 'move-due-date'; readonly isEarlier?: boolean }
   | ({ readonly do: 'add' } & Giving)
   | ({ readonly do: 'reassign' } & Taking & Giving)
-  | ({ readonly do: 'remove'; readonly isLast: boolean } & Taking);
+  /** `isNeeded` means that the quorum would be out of reach without the person. */
+  | ({ readonly do: 'remove'; readonly isLast: boolean; readonly isNeeded?: boolean } & Taking);
 
 export type Role = 'jira-admin' | 'space-admin' | 'requester' | 'approver' | 'moderator';
 
 /** The roles in which a person may do something. If there are none, Baton must refuse. */
 export function rolesFor(actor: Actor, request: Request, act: Act): Role[] {
   if (!actor.hasAccess || (actor.isToken && 'to' in act && act.to === actor.id)) return [];
-  const isRequester = actor.id === request.requester;
   const may: Record<Role, boolean | undefined> = {
-    'jira-admin': actor.isJiraAdmin && isForAdmins(act),
+    'jira-admin': actor.isJiraAdmin && mayJiraAdmin(actor, request, act),
     'space-admin':
-      actor.isSpaceAdmin && request.isInScope && (isRequester ? mayRunAdmin : maySpaceAdmin)(actor, request, act),
-    requester: isRequester && mayRequester(request, act),
+      actor.isSpaceAdmin &&
+      request.isInScope &&
+      (hasRequested(request, actor.id) ? mayRunAdmin : maySpaceAdmin)(actor, request, act),
+    requester: (actor.id === request.requester || actor.id === request.standIn) && mayRequester(request, act),
     approver: actor.isApprover && mayApprover(actor, act),
-    moderator: actor.isModerator && act.do === 'close-vote',
+    moderator: actor.isModerator && act.do === 'close-vote' && !(act.approvesEarly && actor.isExcluded),
   };
   return (Object.keys(may) as Role[]).filter((role) => may[role]);
 }
 
-const isForAdmins = (act: Act): boolean => act.do !== 'remove' && act.do !== 'move-due-date';
+const hasRequested = ({ requester, formerRequesters = [] }: Request, id: string): boolean =>
+  id === requester || formerRequesters.includes(id);
 
-function maySpaceAdmin({ id }: Actor, request: Request, act: Act): boolean {
-  if (!('to' in act)) return isForAdmins(act);
-  if (act.isAddress) return request.spacesMayAskAddresses === true;
-  return request.belongsToSpace === true || (act.to !== id && act.to !== request.requester);
+function mayJiraAdmin({ isToken }: Actor, { isDirect }: Request, act: Act): boolean {
+  if (act.do === 'remove') return !isToken && !act.hasSpoken && !act.isLast && !act.isNeeded;
+  if (act.do === 'move-due-date') return !isToken && (isDirect || !act.isEarlier);
+  return act.do !== 'replace' || !isToken;
 }
 
-/** A run's admin hands a stuck approval to another colleague. */
+function maySpaceAdmin({ id }: Actor, request: Request, act: Act): boolean {
+  if (act.do === 'close-vote') return !act.approvesEarly;
+  if (!('to' in act)) return act.do !== 'remove' && act.do !== 'move-due-date' && act.do !== 'replace';
+  if (act.isAddress) return request.spacesMayAskAddresses === true;
+  return request.belongsToSpace === true || (act.to !== id && !hasRequested(request, act.to));
+}
+
+/** A run's admin hands a stuck step to another colleague. */
 function mayRunAdmin({ id }: Actor, { runBy, stuck }: Request, act: Act): boolean {
   if (id !== runBy || !('to' in act) || act.isAddress || act.to === id) return false;
   return act.do === 'reassign' ? stuck !== undefined : stuck === 'empty';
@@ -82,6 +99,7 @@ function mayRequester({ requester, isDirect }: Request, act: Act): boolean {
       return true;
     case 'delete':
     case 'close-vote':
+    case 'replace':
       return false;
     case 'move-due-date':
       return isDirect;

@@ -1,4 +1,5 @@
 /** The people, spaces, and definitions that are explored. */
+import type { Action } from './story';
 
 /**
  * Rita requests. Ben and Cleo approve. Tom is a colleague, Ben's delegate, and the target of escalations. Sam administers
@@ -12,23 +13,59 @@ export type Space = 'HOME' | 'OTHER';
 export const ROLE: Record<Space, readonly Person[]> = { HOME: ['ben', 'cleo'], OTHER: ['tom'] };
 export const DAY = 1_440;
 
-/** The subject has one of two contents, and an edit switches between them. */
-export type Content = 'small' | 'large';
+/** What the subject's fields say about people. */
+export const INVOLVED = { reporter: 'ben', assignee: 'tom', 'last-editor': 'cleo' } as const;
+/** The owner of a definition for the portal. */
+export const OWNER = 'sam';
+
+/**
+ * The kinds of edit: of the title, of a page's text without notifying watchers, of white space, of a custom field, and
+ * of an attached file. Each flips one bit of the content, so a second edit of a kind goes back.
+ */
+export const EDITS = { title: 1, minor: 2, spaces: 4, field: 8, file: 16 } as const;
+export type EditKind = keyof typeof EDITS;
+export type Content = number;
+
+/** The title says whether the amount is small or large. */
+export const sizeOf = (content: Content): 'small' | 'large' => (content & EDITS.title ? 'large' : 'small');
 
 /** The address in the text field. The field is watched, so an edit of the content is an edit of the address. */
-export const IN_FIELD: Record<Content, Person> = { small: 'oli', large: 'pat' };
-export const otherContent = (content: Content): Content => (content === 'small' ? 'large' : 'small');
+export const inField = (content: Content): Person => (sizeOf(content) === 'small' ? 'oli' : 'pat');
 export const otherSpace = (space: Space): Space => (space === 'HOME' ? 'OTHER' : 'HOME');
+
+export type Rule =
+  | 'all'
+  | 'any'
+  | 'all-responded'
+  | { readonly pass: number }
+  | { readonly percent: number }
+  | { readonly named: readonly Person[] }
+  | { readonly anyOf: readonly Rule[] };
+
+/** A vote has two options that approve, and then one that rejects. */
+export type Vote = { readonly tie: 'first' | 'reject' | 'moderator' | 'deadlock'; readonly moderator?: Person };
 
 /** All times are in minutes. */
 export type StepSetup = {
   /** A step that asks the text field also asks outsiders. */
   readonly asks: readonly Person[] | 'role' | 'field';
-  readonly quorum: 'all' | 'any';
-  readonly together?: true;
+  /** Where Baton finds these people, unless the definition lists them or names a role. */
+  readonly from?: 'group' | 'manager' | 'page-owner' | 'reporter' | 'space-permission';
+  readonly quorum: Rule;
+  readonly fail?: number;
+  readonly vote?: Vote;
+  /** Without it, the step excludes the requester. */
+  readonly excludes?: readonly ('requester' | 'earlier-deciders' | keyof typeof INVOLVED)[];
+  readonly forbids?: readonly ('request-changes' | 'abstain')[];
+  readonly together?: boolean;
   /** The step's condition. */
-  readonly when?: Content;
-  readonly deadline?: { readonly after: number; readonly does: 'approve' | 'reject' | 'expire' };
+  readonly when?: 'small' | 'large';
+  readonly deadline?: {
+    readonly after: number;
+    readonly does: 'approve' | 'reject' | 'expire' | 'wait';
+    /** Work is Monday to Friday, from 9:00 to 17:00. Without this, every minute counts. */
+    readonly counts?: 'working-hours' | 'working-days';
+  };
   readonly escalateAfter?: number;
 };
 
@@ -38,25 +75,47 @@ export type Extra = 'abstain' | 'delegate' | 'late-click' | 'pause' | 'give-anyo
 export type Setup = {
   readonly steps: readonly StepSetup[];
   readonly onChange: 'ignore' | 'tell' | 'mark' | 'ask-again';
+  /** The kinds of edit that the definition takes for no change. */
+  readonly ignores?: readonly EditKind[];
   readonly undo?: number;
   readonly validDays?: number;
-  readonly neverRenews?: true;
+  readonly renewDaysBefore?: number;
   /** Without it, the definition applies everywhere. */
   readonly scope?: Space;
   /** The definition belongs to the space of its scope, and a Jira admin has allowed spaces to ask email addresses. */
   readonly belongsToSpace?: true;
-  readonly beginsIn?: Space;
-  readonly mayAskRequester?: true;
   readonly isDirect?: true;
+  /** The definition starts by itself on a subject with a label. */
+  readonly isAutomatic?: true;
+  /** The definition is for the portal, so its owner acts for a requester without access. */
+  readonly isPortal?: true;
+  /** A rejection adds a label too. */
+  readonly labelsRejection?: true;
+  /** The definition of a second line on the subject. */
+  readonly beside?: Setup;
+
+  readonly beginsIn?: Space;
+  readonly isPage?: boolean;
+  /** Without it, Rita requests. */
+  readonly requester?: Person;
+  /** The requester starts the approvals in a run over the existing pages of their space. */
+  readonly isRun?: true;
   readonly extras?: readonly Extra[];
+  /** A narrow search plays only these actions. */
+  readonly plays?: readonly Action['do'][];
+  /** Without it, only the title is edited. */
+  readonly edits?: readonly EditKind[];
+  /** Who tries to give a place to whom, instead of the usual attempts. */
+  readonly gifts?: readonly (readonly [by: Person, to: Person])[];
 };
 
-const ben: StepSetup = { asks: ['ben'], quorum: 'all' };
-const cleo: StepSetup = { asks: ['cleo'], quorum: 'all' };
-const both: StepSetup = { asks: ['ben', 'cleo'], quorum: 'all' };
-const silent: StepSetup = { ...ben, deadline: { after: 240, does: 'approve' } };
-const inSamsSpace = { beginsIn: 'OTHER', mayAskRequester: true, extras: ['give-anyone'] } as const;
+export const ben: StepSetup = { asks: ['ben'], quorum: 'all' };
+export const cleo: StepSetup = { asks: ['cleo'], quorum: 'all' };
+export const both: StepSetup = { asks: ['ben', 'cleo'], quorum: 'all' };
+export const silent: StepSetup = { ...ben, deadline: { after: 240, does: 'approve' } };
+const inSamsSpace = { beginsIn: 'OTHER', extras: ['give-anyone'] } as const;
 
+/** These definitions are played with all ordinary actions. */
 export const SETUPS = {
   plain: { steps: [ben], onChange: 'ignore', scope: 'HOME' },
   undo: { steps: [ben], onChange: 'mark', undo: 10, extras: ['pause'] },
@@ -68,8 +127,8 @@ export const SETUPS = {
     steps: [{ ...both, deadline: { after: 240, does: 'expire' }, escalateAfter: 120 }],
     onChange: 'ask-again',
   },
-  validity: { steps: [ben], onChange: 'mark', validDays: 2 },
-  'no-renewal': { steps: [ben], onChange: 'ignore', validDays: 2, neverRenews: true },
+  validity: { steps: [ben], onChange: 'mark', validDays: 2, renewDaysBefore: 1 },
+  'no-renewal': { steps: [ben], onChange: 'ignore', validDays: 2 },
   role: { steps: [{ asks: 'role', quorum: 'any' }], onChange: 'tell' },
   'whole-role': { steps: [{ asks: 'role', quorum: 'all' }], onChange: 'ignore', scope: 'HOME' },
   direct: { steps: [both], onChange: 'ask-again', undo: 5, isDirect: true, extras: ['abstain'] },
@@ -82,8 +141,14 @@ export const SETUPS = {
     onChange: 'ignore',
   },
   parallel: { steps: [ben, { ...cleo, together: true }], onChange: 'ask-again', undo: 10 },
-  address: { steps: [{ ...ben, asks: ['eve'] }], onChange: 'tell', ...inSamsSpace },
-  'own-space': { steps: [ben], onChange: 'ignore', scope: 'OTHER', belongsToSpace: true, ...inSamsSpace },
+  address: { steps: [{ ...ben, asks: ['eve'], excludes: [] }], onChange: 'tell', ...inSamsSpace },
+  'own-space': {
+    steps: [{ ...ben, excludes: [] }],
+    onChange: 'ignore',
+    scope: 'OTHER',
+    belongsToSpace: true,
+    ...inSamsSpace,
+  },
   outsiders: {
     steps: [{ asks: 'field', quorum: 'any' }],
     onChange: 'ask-again',
@@ -92,5 +157,3 @@ export const SETUPS = {
     extras: ['outsiders'],
   },
 } as const satisfies Record<string, Setup>;
-
-export type SetupName = keyof typeof SETUPS;

@@ -1,27 +1,51 @@
 /** What people do, and what they see afterward. The model knows nothing else. */
-import type { Person } from './setups';
+import type { EditKind, Person } from './setups';
 
-/** `n` is the approval's position in its line. */
+/** `n` is the approval's position among the subject's approvals. */
 type On = { readonly n: number; readonly by: Person };
 type InStep = On & { readonly step: number };
 
 export type Decision = 'approve' | 'reject' | 'request-changes' | 'abstain';
 
+/**
+ * Each turns something on, and off again:
+ * - `access`: Oli can open the subject.
+ * - `secure`: it has a security level, which admits everyone who has access.
+ * - `hide`: Baton can't read it.
+ * - `close`: it is done.
+ * - `label`: it has the label that starts an automatic definition.
+ * - `delay`: the events that could start an approval are held up.
+ * - `retire`: the definition of the second line is archived.
+ */
+export const SWITCHES = ['access', 'secure', 'hide', 'close', 'label', 'delay', 'retire'] as const;
+export type Switch = (typeof SWITCHES)[number];
+
+export const flip = (on: readonly Switch[], name: Switch): Switch[] =>
+  SWITCHES.filter((each) => on.includes(each) !== (each === name));
+
 export type Action =
-  | { readonly do: 'start'; readonly by: Person }
-  | ({ readonly do: 'restart' | 'cancel' | 'archive' | 'delete' | 'move-due-date' } & On)
-  | ({ readonly do: Decision | 'undo' | 'resubmit' } & InStep)
+  | { readonly do: 'start'; readonly by: Person; readonly isBeside?: true }
+  | ({ readonly do: 'restart' | 'cancel' | 'archive' | 'delete' } & On)
+  /** In a vote, `approve` is for the first option unless it says otherwise, and `reject` for the one that rejects. */
+  | ({ readonly do: Decision; readonly option?: 'second' } & InStep)
+  | ({ readonly do: 'undo' | 'resubmit' | 'close-vote' } & InStep)
+  /** To a day from now, or to a minute from now. */
+  | ({ readonly do: 'move-due-date' | 'shorten-due-date' } & InStep)
   /** An approval from a message that shows the other content. */
   | ({ readonly do: 'approve-unseen' } & InStep)
   /** A rejection that Baton stores just before the next clock, and handles just after it. */
   | ({ readonly do: 'late-click' } & InStep)
-  | ({ readonly do: 'reassign'; readonly from: Person; readonly to: Person } & InStep)
+  | ({ readonly do: 'reassign' | 'reassign-in-slack'; readonly from: Person; readonly to: Person } & InStep)
   | ({ readonly do: 'add'; readonly to: Person } & InStep)
   | ({ readonly do: 'remove'; readonly from: Person } & InStep)
-  /** A second edit or move goes back. */
-  | { readonly do: 'edit' | 'move' }
-  /** Oli gains or loses access, or a security level is set or removed. The level admits everyone who has access. */
-  | { readonly do: 'access' | 'secure' }
+  /** Replace everywhere. */
+  | ({ readonly do: 'replace'; readonly from: Person; readonly to: Person } & On)
+  /** A second edit or move goes back. Without a kind, the title is edited. */
+  | { readonly do: 'edit'; readonly kind?: EditKind }
+  | { readonly do: 'move' }
+  | { readonly do: Switch }
+  /** The open approvals turn out to be from a version of Baton that didn't store the conditions of steps. */
+  | { readonly do: 'upgrade' }
   /** Only Ben is ever absent. With `delegate`, Tom stands in for him. */
   | { readonly do: 'away' | 'delegate' | 'back' | 'leave'; readonly by: 'ben' }
   /** Until the next clock, until a minute before it, or through a pause of Baton that ends after it. */
@@ -40,6 +64,7 @@ export type ShownStep = {
 
 export type ShownApproval = {
   readonly requester: Person;
+  readonly isBeside?: true;
   readonly follows?: number;
   readonly outcome?: Outcome;
   readonly steps: readonly ShownStep[];
@@ -48,26 +73,41 @@ export type ShownApproval = {
 /** A notification that asks an approver or their delegate to decide. */
 export type Asked = { readonly n: number; readonly step: number; readonly who: Person };
 
+export type ShownVerdict = {
+  /** The approval by which the verdict holds. */
+  readonly holder?: number;
+  /** Whether each copy of the verdict says "approved". */
+  readonly copies: Readonly<Record<string, boolean>>;
+};
+
 /** What people see once Baton's queues are empty. */
 export type Shown = {
   /** The time that the action took. */
   readonly minutes: number;
   readonly asked: readonly Asked[];
-  readonly line: readonly ShownApproval[];
+  readonly approvals: readonly ShownApproval[];
   /** Each approval's own `holds`. */
   readonly holds: readonly boolean[];
-  /** The approval by which the verdict holds. */
-  readonly holder?: number;
-  /** Whether each copy of the verdict says "approved". */
-  readonly copies: Readonly<Record<string, boolean>>;
+  /** One for each line. */
+  readonly verdicts: readonly ShownVerdict[];
+  /** Whether each surface that shows one state for the whole subject says "approved". */
+  readonly states: Readonly<Record<string, boolean>>;
   readonly hasLabel: boolean;
+  /** Whether the label of a rejection is due, for a definition that has one. */
+  readonly hasRejectionLabel?: boolean;
 };
 
 export function wordsOf(action: Action): string {
-  let words = 'by' in action ? `${action.by}: ${action.do}` : action.do;
-  if ('n' in action) words += ` #${action.n + 1}`;
-  if ('step' in action && action.step > 0) words += ` step ${action.step + 1}`;
-  if ('from' in action) words += ` ${action.from}`;
-  if ('to' in action) words += action.do === 'add' ? ` ${action.to}` : ` to ${action.to}`;
-  return words;
+  const words = ['by' in action ? `${action.by}: ${action.do}` : action.do];
+  if ('n' in action) words.push(`#${action.n + 1}`);
+  if ('step' in action && action.step > 0) words.push(`step ${action.step + 1}`);
+  if ('from' in action) words.push(action.from);
+  if ('to' in action) words.push(action.do === 'add' ? action.to : `to ${action.to}`);
+  return [...words, ...detailsOf(action)].join(' ');
+}
+
+function detailsOf(action: Action): string[] {
+  if (action.do === 'start' && action.isBeside) return ['(second line)'];
+  if (action.do === 'approve' && action.option) return ['(second option)'];
+  return action.do === 'edit' && action.kind ? [`(${action.kind})`] : [];
 }

@@ -1,4 +1,4 @@
-/** A new command or option of a definition doesn't compile until the explorer plays it, or this file says why not. */
+/** A new command or option of a definition doesn't compile until the explorer plays it, unless it changes only words or delivery. */
 import { expectTypeOf } from 'vitest';
 import type { ApprovalCommand } from '../../src/approvals/core/command';
 import type {
@@ -13,22 +13,15 @@ import type {
 } from '../../src/approvals/core/definition';
 import type { DecisionKind } from '../../src/approvals/core/model';
 import type { ApprovalPersonCommand } from '../../src/approvals/core/person-command';
-import type { SetupName } from '../model/setups';
+import type { SetupName } from '../model/explorer/search';
 import type { Action } from '../model/story';
 
-type Not = `Not explored: ${string}`;
-/** An action that leads to each command. */
-type Played<Names extends string> = Record<Names, Action['do'] | Not>;
-/** A definition that uses each option. */
-type Defined<Names extends string> = Record<Names, SetupName | Not>;
+const WORDS = 'Not explored: it only changes what people read, or when and where they read it';
 
-const WORDS: Not = 'Not explored: it only changes what people read';
-const VOTES: Not = 'Not explored: the simulated days play votes';
-const QUORUMS: Not = 'Not explored: a table test counts each kind of quorum';
-const LOOKUPS: Not = 'Not explored: it only changes who is looked up, as a role or a list of people does';
-const CALENDARS: Not = 'Not explored: it only changes when a clock is due';
-const FINGERPRINTS: Not = 'Not explored: it only changes what counts as an edit';
-const READS: Not = 'Not explored: here, the subject is always open and readable';
+/** An action that leads to each command. */
+type Played<Names extends string> = Record<Names, Action['do'] | typeof WORDS>;
+/** A definition that uses each option. */
+type Defined<Names extends string> = Record<Names, SetupName | typeof WORDS>;
 
 expectTypeOf({
   decide: 'approve',
@@ -36,7 +29,7 @@ expectTypeOf({
   resubmit: 'resubmit',
   cancel: 'cancel',
   reassign: 'reassign',
-  'reassign-in-slack': 'Not explored: it finds the account, and then is a reassignment',
+  'reassign-in-slack': 'reassign-in-slack',
   'add-approver': 'add',
   'remove-approver': 'remove',
   'move-due-date': 'move-due-date',
@@ -48,16 +41,16 @@ expectTypeOf({
   'follow-sharing': 'secure',
   tick: 'wait',
   'note-requester': 'request-changes',
-  replace: 'Not explored: it spans many lines, and the simulated days play it',
-  'close-vote': VOTES,
-  'note-access': READS,
-  'note-closed': READS,
-  'adopt-conditions': 'Not explored: it applies only to old records',
+  replace: 'replace',
+  'close-vote': 'close-vote',
+  'note-access': 'hide',
+  'note-closed': 'close',
+  'adopt-conditions': 'upgrade',
   ask: WORDS,
   answer: WORDS,
   remind: WORDS,
   'plan-prompts': WORDS,
-  'give-up-renewal': WORDS,
+  'give-up-renewal': 'wait',
   'stop-loop': WORDS,
 } satisfies Played<ApprovalCommand['type'] | ApprovalPersonCommand['type']>);
 
@@ -66,7 +59,7 @@ expectTypeOf({
   reject: 'reject',
   'request-changes': 'request-changes',
   abstain: 'abstain',
-  vote: VOTES,
+  vote: 'approve',
 } satisfies Played<DecisionKind>);
 
 expectTypeOf({
@@ -74,7 +67,7 @@ expectTypeOf({
   scope: 'plain',
   steps: 'two-steps',
   terms: 'plain',
-  startWhen: 'Not explored: an automatic start is a start',
+  startWhen: 'automatic',
   name: WORDS,
   description: WORDS,
 } satisfies Defined<keyof DefinitionDraft>);
@@ -83,10 +76,10 @@ expectTypeOf({
   changes: 'either',
   undoMinutes: 'undo',
   validity: 'validity',
-  portal: 'Not explored: the owner gets only a requester’s rights, and the portal shows the verdict',
+  portal: 'portal',
   onApproved: 'plain',
-  onRejected: 'Not explored: its actions say nothing about "approved"',
-  calendar: CALENDARS,
+  onRejected: 'rejection-label',
+  calendar: 'calendar',
   details: WORDS,
   delivery: WORDS,
 } satisfies Defined<keyof Terms>);
@@ -97,10 +90,10 @@ expectTypeOf({
   tell: 'silence-tell',
   mark: 'silence-mark',
   'ask-again': 'either',
-  parts: FINGERPRINTS,
-  ignoreMinorEdits: FINGERPRINTS,
-  ignoreWhitespace: FINGERPRINTS,
-  files: FINGERPRINTS,
+  parts: 'all-watched',
+  ignoreMinorEdits: 'ignored-minor-edits',
+  ignoreWhitespace: 'little-watched',
+  files: 'all-watched',
 } satisfies Defined<keyof ChangePolicy | ChangePolicy['onChange']>);
 
 expectTypeOf({
@@ -115,7 +108,7 @@ expectTypeOf({
   exclude: 'plain',
   when: 'conditional',
   deadline: 'silence-tell',
-  vote: VOTES,
+  vote: 'moderator',
   name: WORDS,
   delivery: WORDS,
 } satisfies Defined<keyof StepDefinition | keyof StepDefinition['allow']>);
@@ -129,8 +122,8 @@ expectTypeOf({
   expire: 'escalation',
   wait: 'direct',
   remindBeforeMinutes: WORDS,
-  inWorkingDays: CALENDARS,
-  timeZone: CALENDARS,
+  inWorkingDays: 'calendar',
+  timeZone: 'calendar',
 } satisfies Defined<keyof Deadline | Deadline['onExpiry']>);
 
 expectTypeOf({
@@ -138,29 +131,29 @@ expectTypeOf({
   role: 'role',
   chosen: 'direct',
   external: 'address',
-  group: LOOKUPS,
+  group: 'group',
   field: 'outsiders',
-  manager: LOOKUPS,
-  'space-permission': LOOKUPS,
-  'page-owner': LOOKUPS,
+  manager: 'manager',
+  'space-permission': 'space-permission',
+  'page-owner': 'page-owner',
 } satisfies Defined<ApproverSource['type']>);
 
 expectTypeOf({
   all: 'whole-role',
   any: 'either',
-  'all-responded': QUORUMS,
-  number: QUORUMS,
-  percent: QUORUMS,
-  named: QUORUMS,
-  'any-of': QUORUMS,
-  fail: QUORUMS,
+  'all-responded': 'all-responded',
+  number: 'number',
+  percent: 'percent',
+  named: 'named',
+  'any-of': 'any-of',
+  fail: 'fail',
   type: 'either',
 } satisfies Defined<Quorum['type'] | keyof Quorum>);
 
 expectTypeOf({
   requester: 'plain',
-  assignee: LOOKUPS,
-  reporter: LOOKUPS,
-  'last-editor': LOOKUPS,
-  'earlier-deciders': 'Not explored: the simulated days play it',
+  assignee: 'involved',
+  reporter: 'involved',
+  'last-editor': 'involved',
+  'earlier-deciders': 'earlier-deciders',
 } satisfies Defined<StepExclusion>);

@@ -1,25 +1,36 @@
 /** The rules of the product that the explorer drives. A test plants a fault by wrapping one of them. */
 import { may } from '../../../src/approvals/core/authority';
 import { changedSinceAsked } from '../../../src/approvals/core/content/seen';
+import { triggerOf } from '../../../src/approvals/core/content/trigger';
 import { extendDeadlines } from '../../../src/approvals/core/deadlines/extend';
 import { doHousekeeping, processApproval } from '../../../src/approvals/core/process';
+import { carriedOver } from '../../../src/approvals/core/steps/chosen';
 import { forScripts } from '../../../src/approvals/core/verdict/for-scripts';
 import { wantedState } from '../../../src/approvals/core/verdict/label-state';
 import { overruledAmong, verdictOf } from '../../../src/approvals/core/verdict/verdict';
-import { toLozenge, toStateProperty } from '../../../src/approvals/notify/subject/state-property';
+import {
+  toByline,
+  toLozenge,
+  toSearchProperty,
+  toStateProperty,
+} from '../../../src/approvals/notify/subject/state-property';
 
 export const CORE = {
   processApproval,
   doHousekeeping,
   extendDeadlines,
   may,
+  triggerOf,
+  carriedOver,
   changedSinceAsked,
   verdictOf,
   overruledAmong,
   forScripts,
   wantedState,
   toStateProperty,
+  toSearchProperty,
   toLozenge,
+  toByline,
 };
 
 export type Core = typeof CORE;

@@ -13,3 +13,12 @@ it.each([
 
   expect(printed, printed).toMatch(NO_FAULTS);
 });
+
+it.each([
+  ['the narrow searches', 'narrow'],
+  ['every example definition', 'examples'],
+])('keeps the invariants in %s', async (_, group) => {
+  const printed = await explore(`--only ${group}`);
+
+  expect(printed, printed).toMatch(NO_FAULTS);
+});

@@ -1,16 +1,22 @@
 /** `npm run explore`. Prints the shortest story of each fault, and the states and time of each definition. */
 import { parseArgs } from 'node:util';
-import { SETUPS, type SetupName } from '../setups';
-import { type Finding, search, textOf } from './search';
+import { NARROW } from '../narrow';
+import { SETUPS } from '../setups';
+import { EXAMPLES } from './examples';
+import { type Finding, SEARCHES, search, textOf } from './search';
 
-const text = (value: string) => ({ type: 'string', default: value }) as const;
-const { values } = parseArgs({ options: { depth: text('4'), line: text('3'), only: text(''), without: text('') } });
-const options = { depth: Number(values.depth), line: Number(values.line), without: values.without.split(',') };
-const names = values.only === '' ? Object.keys(SETUPS) : values.only.split(',');
+const GROUPS: Readonly<Record<string, object>> = { wide: SETUPS, narrow: NARROW, examples: EXAMPLES };
 
-const isSetup = (name: string): name is SetupName => name in SETUPS;
-if (!names.every(isSetup) || !(options.depth >= 1 && options.line >= 1)) {
-  console.error(`--depth and --line take a number, and --only takes some of: ${Object.keys(SETUPS).join(',')}`);
+const text = { type: 'string' } as const;
+const { values } = parseArgs({ options: { depth: text, line: text, only: text, without: text } });
+const [depth, most] = [values.depth, values.line].map((each) => (each === undefined ? undefined : Number(each)));
+const options = { depth, most, without: values.without?.split(',') };
+const names = (values.only ?? 'wide').split(',').flatMap((name) => Object.keys(GROUPS[name] ?? { [name]: true }));
+const chosen = Object.entries(SEARCHES).filter(([name]) => names.includes(name));
+
+if (!names.every((name) => name in SEARCHES) || !((depth ?? 1) >= 1 && (most ?? 1) >= 1)) {
+  const known = Object.keys({ ...GROUPS, ...SEARCHES });
+  console.error(`--depth and --line take a number, and --only takes some of: ${known.join(',')}`);
   process.exit(2);
 }
 
@@ -27,8 +33,8 @@ function printCounts(name: string, states: number, actions: number, since?: Node
 }
 
 const total = { states: 0, actions: 0 };
-for (const name of names) {
-  const [since, findings] = [process.cpuUsage(), search(name, options)];
+for (const [name, setup] of chosen) {
+  const [since, findings] = [process.cpuUsage(), search(setup, options)];
   let result = findings.next();
   for (; !result.done; result = findings.next()) {
     if (isRepeat(result.value)) continue;
@@ -39,5 +45,5 @@ for (const name of names) {
   total.actions += result.value.actions;
   printCounts(name, result.value.states, result.value.actions, since);
 }
-printCounts(`Depth ${options.depth}, ${printed.length} faults`, total.states, total.actions);
+printCounts(`${printed.length} faults`, total.states, total.actions);
 process.exitCode = printed.length > 0 ? 1 : 0;

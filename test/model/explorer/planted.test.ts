@@ -5,9 +5,8 @@ import type { FreshApprovalFacts } from '../../../src/approvals/core/fresh';
 import type { Approval } from '../../../src/approvals/core/model';
 import type { PendingCommands } from '../../../src/approvals/core/process';
 import { type ApprovalRun, append } from '../../../src/approvals/core/run';
-import type { SetupName } from '../setups';
 import { CORE, type Core } from './core';
-import { search, textOf } from './search';
+import { SEARCHES, type SetupName, search, textOf } from './search';
 
 type Input = { readonly run: ApprovalRun; readonly commands: PendingCommands; readonly fresh: FreshApprovalFacts };
 
@@ -36,6 +35,7 @@ const CLOSING_LATE: Partial<Core> = {
 };
 
 const isArchived = (each: Approval) => each.status !== 'pending' && each.shelved?.as === 'archived';
+const isLapsed = (each: Approval) => each.status === 'approved' && each.validity === 'lapsed';
 
 type Planted = { fault: string; name: SetupName; core: Partial<Core>; finding: string; story: string };
 
@@ -159,10 +159,37 @@ const PLANTED: readonly Planted[] = [
     finding: 'Honest: the line can never be approved again',
     story: 'rita: start > ben: reject #1',
   },
+  {
+    fault: 'a restart forgets the former requesters',
+    name: 'replacement',
+    core: { carriedOver: (...given) => ({ ...CORE.carriedOver(...given), formerRequesters: undefined }) },
+    finding: 'Entitled: an excluded person got a place',
+    story: 'rita: start > ada: replace #1 rita to tom > sam: restart #1 > ada: replace #2 ben to rita',
+  },
+  {
+    fault: 'the one state overlooks a line that has lapsed',
+    name: 'beside-definition',
+    core: {
+      toLozenge: (all, ...rest) =>
+        CORE.toLozenge(
+          all.filter((each) => !isLapsed(each) || each === all.at(-1)),
+          ...rest,
+        ),
+    },
+    finding: 'One verdict: the lozenge says that the subject is approved',
+    story: 'rita: start > rita: start (second line) > ben: approve #1 > wait > ben: approve #2',
+  },
+  {
+    fault: 'an automatic start overlooks the conditions of the steps',
+    name: 'automatic',
+    core: { triggerOf: (definition, history) => CORE.triggerOf({ ...definition, steps: [] }, history) },
+    finding: 'Started: a start that was due did not happen',
+    story: 'label > edit',
+  },
 ];
 
 function firstStoryOf({ name, core, finding }: Planted): string | undefined {
-  for (const found of search(name, { depth: 4, line: 2, core: { ...CORE, ...core } }))
+  for (const found of search(SEARCHES[name], { most: 2, core: { ...CORE, ...core } }))
     if (found.fault === finding) return textOf(found);
   return undefined;
 }

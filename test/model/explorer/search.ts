@@ -1,17 +1,28 @@
 /** Plays every sequence of actions up to a depth, breadth first, so the first story of each fault is a shortest one. */
-import { actionsIn } from '../expect';
+import { actionsIn } from '../actions';
 import { faultOfRefusal, judge, newBeginning, nextHonestAction } from '../judge';
 import { emptyMemory, type Memory } from '../memory';
-import { SETUPS, type Setup, type SetupName } from '../setups';
-import { type Action, wordsOf } from '../story';
+import { NARROW } from '../narrow';
+import { SETUPS, type Setup } from '../setups';
+import { type Action, type Shown, wordsOf } from '../story';
 import { CORE, type Core } from './core';
+import { EXAMPLES } from './examples';
+import type { Played } from './site';
 import { keyOf } from './state-key';
 import { createWorld, type World } from './world';
 
-export type Search = {
-  readonly depth: number;
-  /** The most approvals that people start in a line. */
-  readonly line?: number;
+export type SetupName = keyof typeof SETUPS | keyof typeof NARROW;
+
+type Limits = {
+  readonly depth?: number;
+  /** The most approvals that people start. */
+  readonly most?: number;
+};
+
+export const SEARCHES: Readonly<Record<SetupName, Played & Limits>> = { ...SETUPS, ...NARROW, ...EXAMPLES };
+
+/** The limits default to the search's own. */
+export type Search = Limits & {
   readonly without?: readonly string[];
   readonly core?: Core;
 };
@@ -20,14 +31,14 @@ export type Finding = { readonly fault: string; readonly story: readonly Action[
 export type Counts = { readonly states: number; readonly actions: number };
 
 type Story = { readonly action: Action; readonly before?: Story };
-type Node = { readonly world: World; readonly memory: Memory; readonly story?: Story };
+type Node = { readonly world: World; readonly memory: Memory; readonly shown?: Shown; readonly story?: Story };
 
 const actionsOf = (story?: Story): Action[] => (story ? [...actionsOf(story.before), story.action] : []);
 
 export const textOf = ({ fault, story }: Finding): string => `${fault}\n    ${story.map(wordsOf).join(' > ')}`;
 
 /** Honest people need no more actions than this to get a new request approved. */
-const MAX_HONEST_ACTIONS = 12;
+const MAX_HONEST_ACTIONS = 16;
 
 type Play = ReturnType<typeof createWorld>['play'];
 
@@ -39,16 +50,15 @@ function isDeadEnd(setup: Setup, play: Play, { world, memory }: Node): boolean {
     const after = play(now, next);
     if (typeof after !== 'object') return true;
     now = after.world;
-    if (planned.length === 0 && after.shown.holder === now.line.length - 1) return false;
-    next = planned.shift() ?? nextHonestAction(after.shown);
+    if (planned.length === 0 && after.shown.verdicts[0]?.holder === now.approvals.length - 1) return false;
+    next = planned.shift() ?? nextHonestAction(setup, after.shown);
   }
   return true;
 }
 
 /** Yields each finding as it is made. Nothing is played after a fault, because that would only repeat it. */
-export function* search(name: SetupName, options: Search): Generator<Finding, Counts> {
-  const { depth, line = 3, without = [], core = CORE } = options;
-  const setup: Setup = SETUPS[name];
+export function* search(setup: Played & Limits, options: Search): Generator<Finding, Counts> {
+  const { depth = setup.depth ?? 4, most = setup.most ?? 3, without = [], core = CORE } = options;
   const { beginning, play } = createWorld(setup, core);
   const seen = new Set<number>();
   let actions = 0;
@@ -62,22 +72,41 @@ export function* search(name: SetupName, options: Search): Generator<Finding, Co
     const judged = judge(setup, memory, story.action, after.shown);
     if (judged.fault !== undefined) return judged.fault;
     const key = keyOf(after.world, judged.memory);
-    if (!seen.has(key)) next?.push({ world: after.world, memory: judged.memory, story });
+    if (!seen.has(key))
+      next?.push({ world: after.world, shown: setup.draft && after.shown, memory: judged.memory, story });
     seen.add(key);
     return undefined;
   }
 
   function* expand(node: Node, next?: Node[]): Generator<Finding> {
-    if (isDeadEnd(setup, play, node))
+    if (!setup.draft && isDeadEnd(setup, play, node))
       yield { fault: 'Honest: the line can never be approved again', story: actionsOf(node.story) };
-    for (const action of actionsIn(setup, node.memory, line)) {
+    for (const action of actionsIn(setup, node.memory, most)) {
       const story = { action, before: node.story };
       const fault = without.includes(action.do) ? undefined : tryOut(node, story, next);
       if (fault !== undefined) yield { fault, story: actionsOf(story) };
     }
   }
 
-  let frontier: Node[] = [{ world: beginning, memory: emptyMemory(setup) }];
+  /** An example has many steps, so its search begins at every point of the honest way to an approval. */
+  function* honestWay(from: Node): Generator<Finding, Node[]> {
+    const way: Node[] = [];
+    let [node, action]: [Node | undefined, Action | undefined] = [from, newBeginning(setup, from.memory)[0]];
+    while (node && action && way.length < MAX_HONEST_ACTIONS) {
+      const story: Story = { action, before: node.story };
+      const fault = tryOut(node, story, way);
+      if (fault !== undefined) yield { fault, story: actionsOf(story) };
+      node = way.find((each) => each.story === story);
+      action =
+        node?.shown && node.shown.verdicts[0]?.holder === undefined ? nextHonestAction(setup, node.shown) : undefined;
+    }
+    if (node?.shown?.verdicts[0]?.holder === undefined)
+      yield { fault: 'Honest: the example is never approved', story: actionsOf(way.at(-1)?.story) };
+    return way.reverse();
+  }
+
+  const empty: Node = { world: beginning, memory: emptyMemory(setup) };
+  let frontier = setup.draft ? yield* honestWay(empty) : [empty];
   for (let level = 1; level <= depth; level += 1) {
     const next: Node[] = [];
     for (let node = frontier.pop(); node; node = frontier.pop()) yield* expand(node, level < depth ? next : undefined);

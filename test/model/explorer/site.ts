@@ -1,26 +1,37 @@
 /** The site around the core: its definition, its subject, and the facts that Baton reads there. */
 import { JIRA_ADMIN } from '../../../src/approvals/core/authority';
-import { stepClockOf } from '../../../src/approvals/core/deadlines/clock';
-import type { ApproverSource, Definition, StepDefinition } from '../../../src/approvals/core/definition';
-import { directDefinition } from '../../../src/approvals/core/direct';
+import type { Definition, DefinitionDraft } from '../../../src/approvals/core/definition';
 import type { StaffCommand, SubjectReading } from '../../../src/approvals/core/fresh';
-import type { AdminRole, Approval, Step, StepClock } from '../../../src/approvals/core/model';
+import type { AdminRole, Approval, StepClock } from '../../../src/approvals/core/model';
 import { chosenFor } from '../../../src/approvals/core/steps/chosen';
 import { addressProblem, mayBecomeOutsider } from '../../../src/approvals/core/steps/outsiders';
 import { staffingOf } from '../../../src/approvals/core/steps/staffing';
 import { isReplacedIn } from '../../../src/approvals/core/steps/succession';
+import { fixedClockOf, newClockOf } from '../../../src/approvals/process/deadline-times';
 import { type PersonId, toAccountId, toExternalId } from '../../../src/base/shared/brand';
-import { MINUTE_MS } from '../../../src/base/shared/durations';
+import { loadWorkingTime } from '../../../src/base/time/calendar';
 import type { DelegationRule } from '../../../src/site/people/core/delegation';
 import { fingerprintOf } from '../../../src/site/subjects/content/fingerprint';
+import type { SubjectContent, SubjectState } from '../../../src/site/subjects/core/model';
 import * as build from '../../support/builders';
 import { at } from '../memory';
-import { type Content, IN_FIELD, type Person, ROLE, type Setup, type Space, type StepSetup } from '../setups';
+import {
+  type Content,
+  EDITS,
+  type EditKind,
+  INVOLVED,
+  inField,
+  type Person,
+  ROLE,
+  type Setup,
+  type Space,
+  sizeOf,
+} from '../setups';
+import type { Switch } from '../story';
+import { CUSTOM_FIELD, DOMAIN, definitionOf, SPACE_IDS, START_LABEL } from './definition';
 
-export const LABEL = 'signed';
-const SPACE_IDS: Record<Space, string> = { HOME: '1', OTHER: '2' };
+const TIME = await loadWorkingTime();
 
-const DOMAIN = 'lighthouse.example';
 const PAT = toExternalId(`pat@${DOMAIN}`);
 const ADDRESSES: Partial<Record<Person, PersonId>> = { eve: build.EVE, pat: PAT };
 export const idOf = (person: Person): PersonId => ADDRESSES[person] ?? toAccountId(person);
@@ -33,81 +44,74 @@ export const personOf = (id: PersonId): Person => {
 export type Facts = {
   readonly at: number;
   readonly content: Content;
+  /** Whether the last edit was a minor one. */
+  readonly isMinor: boolean;
   readonly space: Space;
   readonly rules: readonly DelegationRule[];
   readonly isBenGone: boolean;
-  readonly hasOliAccess: boolean;
-  readonly isSecured: boolean;
+  readonly on: readonly Switch[];
 };
 
-function askedBy({ asks }: StepSetup): ApproverSource {
-  if (asks === 'field') return { type: 'field', field: { id: 'customfield_1', name: 'Manager email' } };
-  if (asks === 'role') return { type: 'role', role: { id: '1', name: 'Role' } };
-  return asks.includes('eve')
-    ? { type: 'external', emails: [build.EVE] }
-    : { type: 'user', people: asks.map(toAccountId) };
-}
+type SubjectFacts = Pick<Facts, 'space' | 'content' | 'isMinor' | 'on'>;
 
-function stepOf(step: StepSetup, { mayAskRequester }: Setup): StepDefinition {
-  const { quorum, together = false, when, deadline, escalateAfter: afterMinutes } = step;
-  const escalate = afterMinutes === undefined ? [] : [{ afterMinutes, to: toAccountId('tom') }];
-  return build.step({
-    asks: askedBy(step),
-    outsiders: step.asks === 'field' ? { domains: [DOMAIN] } : undefined,
-    quorum: { type: quorum },
-    together,
-    when: when && { op: 'is', fact: 'field:summary', values: [when] },
-    exclude: mayAskRequester ? [] : ['requester'],
-    deadline: deadline && build.deadline({ dueInMinutes: deadline.after, onExpiry: deadline.does, escalate }),
-  });
-}
+const FILE = { id: 1, name: 'offer.pdf' };
 
-function definitionOf(setup: Setup): Definition {
-  const { isDirect, steps, onChange, undo = 0, validDays, scope, belongsToSpace } = setup;
-  const request = { requester: build.RITA, mustApprove: 'everyone', people: 2 } as const;
-  if (isDirect) return directDefinition({ details: [], watched: [], version: 1 }, request);
-  return build.definition({
-    steps: steps.map((step) => stepOf(step, setup)),
-    terms: build.terms({
-      changes: build.changePolicy({ onChange }),
-      undoMinutes: undo,
-      validity:
-        validDays === undefined ? undefined : { days: validDays, renewDaysBefore: setup.neverRenews ? undefined : 1 },
-      onApproved: [{ type: 'add-label', label: LABEL }],
-    }),
-    scope: scope ? { type: 'chosen', projects: [scope], spaces: [] } : { type: 'global' },
-    space: belongsToSpace && scope && { product: 'jira', id: SPACE_IDS[scope], key: scope, name: scope },
-  });
-}
-
-/** Every minute counts, so no calendar is needed. */
-function clockOf({ due }: Approval, step: Step, now: number): StepClock | undefined {
-  const isAsked = step.status === 'open' && step.nextRequest === undefined;
-  if (isAsked && step.clock !== undefined) return step.clock;
-  if (due) return { dueAt: due.at, onExpiry: 'wait', remindAt: [], reminded: 0, escalations: [], escalated: 0 };
-  const { deadline } = step;
-  const after = (minutes: number) => (isAsked ? step.openedAt : now) + minutes * MINUTE_MS;
-  return deadline && stepClockOf(deadline, after, (minutes) => after(deadline.dueInMinutes - minutes));
-}
-
-export function createSite(setup: Setup) {
-  const definition = definitionOf(setup);
-  const readingsIn = (space: Space, more = {}): Record<Content, SubjectReading> => {
-    const readingOf = (summary: Content): SubjectReading => {
-      const state = build.subjectState({
-        subject: build.workItem({ container: space, containerId: SPACE_IDS[space] }),
-        facts: { project: [space], 'field:summary': [summary], ...more },
-        content: { parts: { summary } },
-      });
-      return { state, content: fingerprintOf(state.content, definition.terms.changes), isMinor: false };
-    };
-    return { small: readingOf('small'), large: readingOf('large') };
+function contentOf({ isPage, edits }: Setup, content: Content): SubjectContent {
+  const has = (kind: EditKind) => (content & EDITS[kind]) !== 0;
+  const text = `Pay${has('spaces') ? '  ' : ' '}${has('minor') ? 'twice' : 'once'}.`;
+  if (isPage) return { parts: { title: sizeOf(content), body: text } };
+  if (edits === undefined) return { parts: { summary: sizeOf(content) } };
+  return {
+    parts: { summary: sizeOf(content), description: text, [CUSTOM_FIELD]: has('field') ? 'Sales' : 'Support' },
+    attachments: has('file') ? [FILE, { ...FILE, id: 2 }] : [FILE],
   };
-  const readings = { HOME: readingsIn('HOME'), OTHER: readingsIn('OTHER') };
-  const level = { 'field:security': ['Staff'] };
-  const secured = { HOME: readingsIn('HOME', level), OTHER: readingsIn('OTHER', level) };
-  const read = ({ space, content, isSecured }: Pick<Facts, 'space' | 'content' | 'isSecured'>): SubjectReading =>
-    (isSecured ? secured : readings)[space][content];
+}
+
+function stateOf(setup: Setup, { space, content, on }: SubjectFacts): SubjectState {
+  const { reporter, assignee, 'last-editor': editor } = INVOLVED;
+  return build.subjectState({
+    subject: (setup.isPage ? build.page : build.workItem)({ container: space, containerId: SPACE_IDS[space] }),
+    facts: {
+      ...(setup.isPage ? { space: [space] } : { project: [space], 'field:summary': [sizeOf(content)] }),
+      ...(on.includes('secure') && { 'field:security': ['Staff'] }),
+      label: on.includes('label') ? [START_LABEL] : [],
+    },
+    isClosed: on.includes('close'),
+    involved: { reporter: toAccountId(reporter), assignee: toAccountId(assignee), 'last-editor': toAccountId(editor) },
+    content: contentOf(setup, content),
+  });
+}
+
+/** An example brings its own definition. */
+export type Played = Setup & { readonly draft?: DefinitionDraft };
+
+export type Site = ReturnType<typeof createSite>;
+
+export function createSite(played: Played, isBeside?: true) {
+  const setup: Setup = (isBeside && played.beside) || played;
+  const { draft } = played;
+  const definition: Definition = draft ? build.definition(draft) : definitionOf(setup, isBeside ? 'second' : 'first');
+  const [label] = definition.terms.onApproved.flatMap((each) => (each.type === 'add-label' ? each.label : []));
+
+  const readings = new Map<string, SubjectReading>();
+
+  function read(facts: SubjectFacts): SubjectReading {
+    const { space, content, isMinor, on } = facts;
+    return remembered(readings, `${space}${content}${isMinor}${on}`, () => {
+      const state = stateOf(played, facts);
+      return { state, content: fingerprintOf(state.content, definition.terms.changes), isMinor };
+    });
+  }
+
+  /** Calendars are slow. */
+  const clocks = new Map<string, StepClock | undefined>();
+
+  function clockOf(approval: Approval, index: number, now: number): StepClock | undefined {
+    const step = at(approval.steps, index);
+    const compute = () => newClockOf(TIME, approval, step, now);
+    const isCounted = step.deadline && step.status !== 'open';
+    return fixedClockOf(approval, step) ?? (isCounted ? remembered(clocks, `${index} ${now}`, compute) : compute());
+  }
 
   function roleOf(facts: Facts, by: Person): AdminRole | undefined {
     if (by !== 'sam' || facts.space !== 'OTHER') return by === 'ada' ? JIRA_ADMIN : undefined;
@@ -118,8 +122,11 @@ export function createSite(setup: Setup) {
   function namedIn(facts: Facts, approval: Approval, index: number): readonly PersonId[] {
     const { asks } = at(setup.steps, index);
     if (asks === 'field')
-      return [idOf(IN_FIELD[facts.content])].filter((id) => !addressProblem(approval, at(approval.steps, index), id));
-    return setup.isDirect ? chosenFor(approval, index) : (asks === 'role' ? ROLE[facts.space] : asks).map(idOf);
+      return [idOf(inField(facts.content))].filter((id) => !addressProblem(approval, at(approval.steps, index), id));
+    const source = at(approval.steps, index).asks;
+    if (source.type === 'chosen' || source.type === 'user')
+      return source.type === 'user' ? source.people : chosenFor(approval, index);
+    return (asks === 'role' ? ROLE[facts.space] : asks).map(idOf);
   }
 
   function lookUp(facts: Facts, approval: Approval, index: number): StaffCommand {
@@ -132,7 +139,9 @@ export function createSite(setup: Setup) {
       {
         exclude: step.exclude,
         requester: approval.requester,
-        involved: {},
+        formerRequesters: approval.formerRequesters,
+        involved: read(facts).state.involved,
+        moderator: step.vote?.moderator,
         delegations: new Map([[build.BEN, facts.rules]]),
         definition: definition.id,
         at: facts.at,
@@ -144,9 +153,15 @@ export function createSite(setup: Setup) {
       type: 'staff',
       step: index,
       staffing: outside ? { ...staffing, outside } : staffing,
-      clock: clockOf(approval, step, facts.at),
+      clock: clockOf(approval, index, facts.at),
     };
   }
 
-  return { definition, read, roleOf, lookUp };
+  return { setup, isBeside, definition, label, read, roleOf, lookUp };
+}
+
+function remembered<T>(known: Map<string, T>, key: string, compute: () => T): T {
+  const value = known.get(key) ?? compute();
+  known.set(key, value);
+  return value;
 }

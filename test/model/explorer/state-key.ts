@@ -79,19 +79,20 @@ function keyOfStored(stored: Stored): NonNullable<Stored['key']> {
   return { low: digest.low, high: digest.high, instants: values.filter((value) => value >= ORIGIN) };
 }
 
-export function keyOf({ at, line, rules, hasLabel }: World, memory: Memory): number {
+export function keyOf({ at, approvals, rules, hasLabel, content, isMinor }: World, memory: Memory): number {
   const digest = new Digest();
   digest.walk(1, memory);
   digest.add(2, 2 * minuteOf(at) + Number(hasLabel));
+  digest.add(6, 2 * content + Number(isMinor));
   const absences = rules.filter(({ from, until }) => minuteOf(from) < minuteOf(until));
   for (const [n, { from, until, to }] of absences.entries())
     digest.add(mix(mix(mix(3, n), minuteOf(from)), to.length), minuteOf(until));
-  for (const [n, stored] of line.entries()) {
+  for (const [n, stored] of approvals.entries()) {
     stored.key ??= keyOfStored(stored);
     const { low, high, instants } = stored.key;
     digest.add(mix(mix(4, n), low), high);
     // Between approvals, only the order of starts counts, and what came before a rejection.
-    for (const [other, { state }] of line.entries())
+    for (const [other, { state }] of approvals.entries())
       if (state.status === 'rejected')
         digest.add(mix(mix(5, n), other), instants.filter((instant) => instant <= state.closedAt).length);
   }

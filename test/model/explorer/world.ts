@@ -1,48 +1,65 @@
 /**
- * One line of approvals on the real core. This stands in for the store and the relay, with empty queues: every message
+ * The approvals of one subject on the real core. This stands in for the store and the relay, with empty queues: every message
  * arrives at once, and Baton notices every edit, move, absence, and leaver at once.
  */
 
 import { applyFactsBeforeLookups } from '../../../src/approvals/core/apply-facts';
+import type { ApprovalCommand } from '../../../src/approvals/core/command';
+import { lacksConditions } from '../../../src/approvals/core/commands/adopt-conditions';
 import { start } from '../../../src/approvals/core/commands/start';
 import { seenOf } from '../../../src/approvals/core/content/seen';
 import { nextRequesterCheckAt, nextTickAt } from '../../../src/approvals/core/deadlines/clock';
 import { isExpired, isLookupDue } from '../../../src/approvals/core/deadlines/due';
-import { expiryOf } from '../../../src/approvals/core/deadlines/overdue';
+import { expiryOf, keepsWaiting } from '../../../src/approvals/core/deadlines/overdue';
 import type { Readers } from '../../../src/approvals/core/deadlines/time-to-object';
 import type { FreshApprovalFacts } from '../../../src/approvals/core/fresh';
-import type { Approval, Approver, Step } from '../../../src/approvals/core/model';
+import type { Approval, Approver, RenewalFault, Step } from '../../../src/approvals/core/model';
 import {
   type ApprovalClick,
   type ApprovalPersonCommand,
   isHousekeeping,
+  needsRole,
 } from '../../../src/approvals/core/person-command';
 import { type ApprovalRun, append, applyAll, eventsOf, startRun } from '../../../src/approvals/core/run';
 import { inScope } from '../../../src/approvals/core/scope';
-import { carriedOver } from '../../../src/approvals/core/steps/chosen';
-import { currentApprovers, indexesOf, isDelegate, isUndecided } from '../../../src/approvals/core/steps/steps';
+import type { CarriedOver } from '../../../src/approvals/core/steps/chosen';
+import { isPortalRequest } from '../../../src/approvals/core/steps/stand-in';
+import { indexesOf, isDelegate, isUndecided } from '../../../src/approvals/core/steps/steps';
 import { needsRenewal, renewalOf, restartsOnce } from '../../../src/approvals/core/verdict/follow-up';
-import { type AccountId, type PersonId, toAccountId, toApprovalId } from '../../../src/base/shared/brand';
+import { successorsOf } from '../../../src/approvals/core/verdict/verdict';
+import { isRenewing } from '../../../src/approvals/process/renewal';
+import type { StoredApproval } from '../../../src/approvals/store/store';
+import {
+  type AccountId,
+  type PersonId,
+  toAccountId,
+  toApprovalId,
+  toSlackUserId,
+} from '../../../src/base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../../src/base/shared/durations';
 import { err, ok } from '../../../src/base/shared/result';
+import type { PastState } from '../../../src/site/subjects/core/model';
 import type { ActorRights, VerifiedActor } from '../../../src/site/subjects/core/rights';
-import { BEN } from '../../support/builders';
+import { BEN, RITA } from '../../support/builders';
 import { at } from '../memory';
-import { otherContent, otherSpace, PEOPLE, ROLE, type Setup } from '../setups';
-import { type Action, type Asked, type Shown, type ShownApproval, type ShownStep, wordsOf } from '../story';
+import { EDITS, otherSpace, PEOPLE } from '../setups';
+import { type Action, type Asked, flip, type Shown, type ShownApproval, wordsOf } from '../story';
 import { commandOf } from './commands';
 import type { Core } from './core';
-import { createSite, type Facts, idOf, LABEL, personOf } from './site';
+import { showApproval, showSubject } from './show';
+import { createSite, type Facts, idOf, type Played, personOf, type Site } from './site';
 
-export const ORIGIN = Date.UTC(2030, 0, 7);
+/** Midnight on a Monday, in the definitions' time zone. */
+export const ORIGIN = Date.UTC(2030, 0, 7, 10);
 const MAX_RESULTS = 20_000;
 const PAUSE_MINUTES = 30;
-const ABSENCE_MS = 300 * DAY_MS;
+const ABSENCE_MS = 3_000 * DAY_MS;
 
 /** The latest request to one reader. */
 type Request = { readonly step: number; readonly to: PersonId; readonly round: number; readonly at: number };
 
 export type Stored = {
+  readonly site: Site;
   readonly state: Approval;
   readonly sequence: number;
   readonly requests: readonly Request[];
@@ -52,42 +69,52 @@ export type Stored = {
   key?: { readonly low: number; readonly high: number; readonly instants: readonly number[] };
 };
 
-type Settled = { readonly stored: Stored; readonly asked: readonly Omit<Asked, 'n'>[]; readonly isRenewing: boolean };
+type Settled = { readonly stored: Stored; readonly asked: readonly Omit<Asked, 'n'>[]; readonly renews: boolean };
 
 /** An action takes a millisecond, and only waiting changes the minute. */
-export type World = Facts & { readonly hasLabel: boolean; readonly line: readonly Stored[] };
+export type World = Facts & {
+  readonly hasLabel: boolean;
+  readonly approvals: readonly Stored[];
+  /** The changes since Baton last looked for an automatic start, newest first. */
+  readonly past: readonly PastState[];
+};
 
 /** The world while an action is played. */
 type Play = { -readonly [Key in keyof World]: World[Key] } & { readonly asked: Asked[] };
+
+type Beginning = CarriedOver & { readonly requester: AccountId; readonly automatic?: true; readonly runBy?: AccountId };
 
 type Work = { readonly action?: Extract<Action, { n: number }>; readonly click?: ApprovalClick };
 
 export const minuteOf = (instant: number): number => Math.floor((instant - ORIGIN) / MINUTE_MS);
 const idAt = (n: number) => toApprovalId(`apr-${n}`);
-const statesOf = ({ line }: World): Approval[] => line.map(({ state }) => state);
+const statesOf = ({ approvals }: World): Approval[] => approvals.map(({ state }) => state);
 
 const ALL_ACTIVE = new Map(PEOPLE.map(idOf).map((id): [PersonId, ActorRights] => [id, ok({ id } as VerifiedActor)]));
 const WITHOUT_BEN = new Map([...ALL_ACTIVE, [BEN, err('inactive' as const)]]);
 const WITHOUT_OLI = new Map([...ALL_ACTIVE, [idOf('oli'), err('no-access' as const)]]);
 /** Ben never leaves in a story with Oli. */
-function rightsIn({ isBenGone, hasOliAccess }: Facts): FreshApprovalFacts['rights'] {
+function rightsIn({ isBenGone, on }: Facts): FreshApprovalFacts['rights'] {
   if (isBenGone) return WITHOUT_BEN;
-  return hasOliAccess ? ALL_ACTIVE : WITHOUT_OLI;
+  return on.includes('access') ? ALL_ACTIVE : WITHOUT_OLI;
 }
-const NO_CHOICES: FreshApprovalFacts['chosen'] = new Map();
+const IN_SLACK = new Map(PEOPLE.map((who) => [toSlackUserId(who), ok(toAccountId(who))]));
 
-export function createWorld(setup: Setup, core: Core) {
-  const { definition, read, roleOf, lookUp } = createSite(setup);
+export function createWorld(played: Played, core: Core) {
+  const first = createSite(played);
+  const second = played.beside && createSite(played, true);
+  const sites: readonly [Site, ...Site[]] = second ? [first, second] : [first];
   const beginning: World = {
     at: ORIGIN,
-    content: 'small',
-    space: setup.beginsIn ?? 'HOME',
+    content: 0,
+    isMinor: false,
+    space: played.beginsIn ?? 'HOME',
     rules: [],
     isBenGone: false,
-    hasOliAccess: false,
-    isSecured: false,
+    on: [],
     hasLabel: false,
-    line: [],
+    approvals: [],
+    past: [],
   };
 
   function readersOf(world: Facts, { requests }: Stored, index: number): Readers {
@@ -96,65 +123,79 @@ export function createWorld(setup: Setup, core: Core) {
     return new Map(present.map((id) => [id, { arrivedAt: arrivalOf(id), rules: id === BEN ? world.rules : [] }]));
   }
 
-  function freshFor(world: Facts, stored: Stored, { action }: Work): FreshApprovalFacts {
-    const reading = read(world);
-    const { state } = stored;
+  function readingFor(world: Facts, { site, state }: Stored): FreshApprovalFacts['reading'] {
+    if (world.on.includes('hide')) return undefined;
+    return lacksConditions(state) ? { ...site.read(world), definedSteps: site.definition.steps } : site.read(world);
+  }
+
+  function freshFor(
+    world: Facts,
+    stored: Stored,
+    action?: Work['action'],
+    command?: ApprovalPersonCommand,
+  ): FreshApprovalFacts {
+    const { state, site } = stored;
+    const reading = readingFor(world, stored);
     // A command finds the approval up to date with its subject, except that a rejected one may still admit outsiders.
-    const isCurrent = action && !(state.sharing && state.status === 'rejected');
+    const isCurrent = reading === undefined || (action && !(state.sharing && state.status === 'rejected'));
     const approval = isCurrent ? state : applyFactsBeforeLookups(startRun(stored, world.at), reading).approval;
     const indexes = (which: (step: Step) => boolean) => indexesOf(approval.steps, which);
     const isLookedUp = (step: Step) =>
       action?.do === 'undo' ? 'openedAt' in step : step.status === 'open' || step.status === 'resolving';
     // A manager's command rests on no place.
     const needsLookups = action === undefined || !['rita', 'ada'].includes(action.by);
-    const lookups = needsLookups ? indexes(isLookedUp).map((index) => lookUp(world, approval, index)) : [];
+    const lookups = needsLookups ? indexes(isLookedUp).map((index) => site.lookUp(world, approval, index)) : [];
     const expired = indexes((step) => isExpired(step, world.at));
     const readers = new Map(expired.map((index) => [index, readersOf(world, stored, index)]));
+    const workday = { startsAt: world.at, workFrom: world.at, nextDayFrom: world.at + DAY_MS };
     const facts: Omit<FreshApprovalFacts, symbol> = {
       at: world.at,
       reading,
       lookups,
       rights: rightsIn(world),
       outsiders: ALL_ACTIVE,
-      role: action && roleOf(world, action.by),
-      chosen: NO_CHOICES,
+      role: action && command && needsRole(approval, command) ? site.roleOf(world, action.by) : undefined,
+      chosen: IN_SLACK,
       readers,
-      workdays: state.due && new Map([[0, { startsAt: world.at, workFrom: world.at, nextDayFrom: world.at + DAY_MS }]]),
+      workdays: new Map(indexes((step) => keepsWaiting(state, step)).map((index) => [index, workday])),
     };
     return facts as FreshApprovalFacts;
   }
 
-  function run(facts: Facts, stored: Stored, work: Work) {
-    const { action, click } = work;
-    const first = startRun(stored, facts.at);
-    const command = action && commandOf(action, { at: facts.at, seen: seenOf(stored.state), unseen: unseenIn(facts) });
+  function commandFor(facts: Facts, { state, site }: Stored, action: NonNullable<Work['action']>) {
+    const unseen =
+      action.do === 'approve-unseen'
+        ? site.read({ ...facts, content: facts.content ^ EDITS.title }).content.digest
+        : '';
+    const vote = 'step' in action ? at(state.steps, action.step).vote : undefined;
+    return commandOf(action, { at: facts.at, seen: seenOf(state), unseen, vote });
+  }
+
+  function run(facts: Facts, stored: Stored, { action, click }: Work) {
+    const begun = startRun(stored, facts.at);
+    const command = action && commandFor(facts, stored, action);
     const call = <C extends ApprovalPersonCommand>(given: C) => ({ id: 'call', receivedAt: facts.at, command: given });
-    if (action && command && isHousekeeping(command))
-      return core.doHousekeeping(
-        first,
-        call(command),
-        ok({ id: command.by.id } as VerifiedActor),
-        roleOf(facts, action.by),
-      );
+    if (action && command && isHousekeeping(command)) {
+      const rights = rightsIn(facts).get(command.by.id) ?? err('no-access' as const);
+      return core.doHousekeeping(begun, call(command), rights, stored.site.roleOf(facts, action.by));
+    }
     return core.processApproval(
-      first,
+      begun,
       { clicks: click ? [click] : [], call: command && call(command) },
-      freshFor(facts, stored, work),
+      freshFor(facts, stored, action, command),
     );
   }
 
-  const unseenIn = ({ space, content }: Facts): string =>
-    read({ space, isSecured: false, content: otherContent(content) }).content.digest;
-
   /** Runs one approval until nothing is due. */
   function settle(facts: Facts, before: Stored, processed: ApprovalRun): Settled {
-    const done = withRequesterChecked(processed);
-    if (done.transitions.length === 0) return { stored: before, asked: [], isRenewing: false };
+    const done = withRequesterChecked(facts, processed);
+    if (done.transitions.length === 0) return { stored: before, asked: [], renews: false };
     const { approval: state } = done;
     const { requests, asked } = sendRequests(facts, before, state);
-    const stored = toStored(state, done.now.sequence - 1, requests);
-    const isRenewing = eventsOf(done).some(({ type }) => type === 'approval.renewing' || type === 'approval.lapsed');
-    if (!state.steps.some((step) => isLookupDue(step, facts.at))) return { stored, asked, isRenewing };
+    const stored = toStored(before.site, state, done.now.sequence - 1, requests);
+    const owed = eventsOf(done).map((event) => ({ event })) as unknown as StoredApproval['owed'];
+    const renews = state.status === 'approved' && isRenewing({ state, owed } as StoredApproval);
+    if (!state.steps.some((step) => isLookupDue(step, facts.at))) return { stored, asked, renews };
     const next = settle(facts, stored, run(facts, stored, {}).run);
     return { ...next, asked: [...asked, ...next.asked] };
   }
@@ -163,9 +204,9 @@ export function createWorld(setup: Setup, core: Core) {
   const results = new Map<string, Settled | false>();
 
   function once(facts: Facts, what: string, work: () => Settled | undefined): Settled | undefined {
-    const { at: now, content, space, rules, isBenGone } = facts;
+    const { at: now, content, isMinor, space, rules, isBenGone, on } = facts;
     const absences = rules.length === 0 ? '' : rules.map(({ from, until, to }) => `${from}-${until}${to}`);
-    const key = `${what} ${now - ORIGIN}${content[0]}${space[0]}${Number(isBenGone)}${Number(facts.hasOliAccess)}${Number(facts.isSecured)}${absences}`;
+    const key = `${what} ${now - ORIGIN}${space[0]}${content}${isMinor ? 'm' : ''}${isBenGone ? 'g' : ''}${on}${absences}`;
     const known = results.get(key);
     if (known !== undefined) return known || undefined;
     if (results.size >= MAX_RESULTS) results.clear();
@@ -176,7 +217,7 @@ export function createWorld(setup: Setup, core: Core) {
 
   /** Returns false if Baton refuses the work. */
   function process(play: Play, n: number, work: Work = {}): boolean {
-    const stored = at(play.line, n);
+    const stored = at(play.approvals, n);
     const what = work.action ? wordsOf(work.action) : (work.click?.by ?? '');
     const settled = once(play, `${stored.serial} ${what}`, () => {
       const { run: done, refusal } = run(play, stored, work);
@@ -188,41 +229,89 @@ export function createWorld(setup: Setup, core: Core) {
 
   function store(play: Play, n: number, settled: Settled | undefined): boolean {
     if (settled === undefined) return false;
-    play.line = play.line.toSpliced(n, 1, settled.stored);
+    play.approvals = play.approvals.toSpliced(n, 1, settled.stored);
     for (const { step, who } of settled.asked) play.asked.push({ n, step, who });
-    const { state } = settled.stored;
-    if (!settled.isRenewing || !needsRenewal(state, statesOf(play), idAt(play.line.length))) return true;
-    const carried = renewalOf(state, definition, read(play).state.subject, play.at);
-    if (carried.ok) begin(play, state.requester, carried.value);
+    if (settled.renews) apply(play, n, { type: 'give-up-renewal', because: renew(play, settled.stored) });
     return true;
   }
 
-  function begin(play: Play, requester: AccountId, carried?: ReturnType<typeof carriedOver>): boolean {
-    const n = play.line.length;
-    const settled = once(play, `start ${n} ${requester} ${JSON.stringify(carried)}`, () => {
-      const { state, content: basis } = read(play);
-      const chosen = setup.isDirect && [{ step: 0, people: ROLE.HOME.map(toAccountId) }];
-      const about = { ...state, chosen, ...carried, id: idAt(n), basis, requester, automatic: false };
+  /** Applies one of Baton's own commands. */
+  function apply(play: Play, n: number, command: ApprovalCommand): void {
+    const stored = at(play.approvals, n);
+    const applied = () => settle(play, stored, applyAll(startRun(stored, play.at), [command]));
+    store(play, n, once(play, `${stored.serial} ${JSON.stringify(command)}`, applied));
+  }
+
+  /** Returns why the renewal doesn't start. */
+  function renew(play: Play, { state, site }: Stored): RenewalFault | undefined {
+    const all = statesOf(play);
+    if (!needsRenewal(state, all, idAt(all.length)))
+      return successorsOf(state, all).length > 0 ? 'succeeded' : undefined;
+    const carried = renewalOf(state, site.definition, site.read(play).state.subject, play.at);
+    if (carried.ok) begin(play, site, { ...carried.value, requester: state.requester, automatic: true });
+    return carried.ok ? undefined : carried.error;
+  }
+
+  function begin(play: Play, site: Site, how: Beginning): boolean {
+    const n = play.approvals.length;
+    const { definition, setup } = site;
+    const settled = once(play, `start ${n} ${definition.id} ${JSON.stringify(how)}`, () => {
+      const { state, content: basis } = site.read(play);
+      const { asks } = at(setup.steps, 0);
+      const chosen =
+        setup.isDirect && typeof asks === 'object' ? [{ step: 0, people: asks.map(toAccountId) }] : undefined;
+      const about = { ...state, chosen, automatic: false, ...how, id: idAt(n), basis };
       const started = inScope(definition.scope, state.subject) ? start(definition, about, play.at) : undefined;
       if (!started?.ok) return undefined;
-      const stored = toStored(started.value.next, 0, []);
+      const stored = toStored(site, started.value.next, 0, []);
       return settle(play, stored, append(startRun(stored, play.at), started.value));
     });
     return store(play, n, settled);
   }
 
+  function request(play: Play, { by, isBeside }: Extract<Action, { do: 'start' }>): boolean | undefined {
+    if (play.on.includes('hide')) return undefined;
+    const requester = toAccountId(by);
+    return begin(play, (isBeside && second) || first, { requester, runBy: played.isRun && requester });
+  }
+
   function restart(play: Play, action: Extract<Action, { n: number }>): boolean {
-    const { state } = at(play.line, action.n);
-    const caller = { id: toAccountId(action.by), role: roleOf(play, action.by) };
+    const { state, site } = at(play.approvals, action.n);
+    const caller = { id: toAccountId(action.by), role: site.roleOf(play, action.by) };
     const isThere = state.status === 'pending' || state.shelved?.as !== 'deleted';
     const isUsedUp = restartsOnce(state) && statesOf(play).some(({ follows }) => follows === state.id);
-    if (!isThere || isUsedUp || !core.may(state, caller, 'restart')) return false;
+    if (!isThere || isUsedUp || !rightsIn(play).get(caller.id)?.ok || !core.may(state, caller, 'restart')) return false;
     if (state.status === 'pending' && !process(play, action.n, { action })) return false;
-    return begin(play, state.requester, carriedOver(state, definition, play.at));
+    return begin(play, site, { ...core.carriedOver(state, site.definition, play.at), requester: state.requester });
+  }
+
+  /** A change is looked at once, and starts nothing if an approval has been open since. */
+  function startIfDue(play: Play): void {
+    const cause = core.triggerOf(first.definition, { state: first.read(play).state, past: play.past });
+    play.past = [];
+    if (cause && statesOf(play).every((each) => each.status !== 'pending' && each.closedAt <= cause.at))
+      begin(play, first, { requester: RITA, automatic: true });
+  }
+
+  function change(play: Play, changed: Partial<Facts>): true {
+    if (played.isAutomatic)
+      play.past = [{ id: `${play.at}`, at: play.at, facts: first.read(play).state.facts }, ...play.past];
+    Object.assign(play, changed);
+    return processAll(play, followsSubject);
+  }
+
+  /** The record stays as it is until Baton next reads the subject. */
+  function upgrade(play: Play): true {
+    play.approvals = play.approvals.map((stored) => {
+      const { site, state, sequence, requests } = stored;
+      const steps = state.steps.map((step) => ({ ...step, when: undefined }));
+      return isPending(state) ? toStored(site, { ...state, steps }, sequence, requests) : stored;
+    });
+    return true;
   }
 
   function processAll(play: Play, isConcerned: (approval: Approval) => boolean): true {
-    for (const n of play.line.keys()) if (isConcerned(at(play.line, n).state)) process(play, n);
+    for (const n of play.approvals.keys()) if (isConcerned(at(play.approvals, n).state)) process(play, n);
     return true;
   }
 
@@ -235,7 +324,7 @@ export function createWorld(setup: Setup, core: Core) {
   }
 
   function lateClick(play: Play, { n, step, by }: Extract<Action, { do: 'late-click' }>): boolean | undefined {
-    const { state } = at(play.line, n);
+    const { state } = at(play.approvals, n);
     const dueAt = expiryOf(at(state.steps, step));
     if (dueAt === undefined || minuteOf(dueAt) !== minuteOf(play.at) + minutesToClock(play)) return undefined;
     play.at += minutesToClock(play) * MINUTE_MS;
@@ -248,7 +337,7 @@ export function createWorld(setup: Setup, core: Core) {
     if (minutesToClock(play) >= PAUSE_MINUTES) return undefined;
     const since = play.at;
     play.at += PAUSE_MINUTES * MINUTE_MS;
-    for (const [n, stored] of play.line.entries())
+    for (const [n, stored] of play.approvals.entries())
       store(play, n, settle(play, stored, core.extendDeadlines(startRun(stored, play.at), { since, until: play.at })));
     return processAll(play, isDueIn(play));
   }
@@ -263,20 +352,28 @@ export function createWorld(setup: Setup, core: Core) {
   function act(play: Play, action: Action): boolean | undefined {
     switch (action.do) {
       case 'start':
-        return begin(play, toAccountId(action.by));
+        return request(play, action);
       case 'restart':
         return restart(play, action);
       case 'edit':
+        return change(play, {
+          content: play.content ^ EDITS[action.kind ?? 'title'],
+          isMinor: action.kind === 'minor',
+        });
       case 'move':
-        if (action.do === 'edit') play.content = otherContent(play.content);
-        else play.space = otherSpace(play.space);
-        return processAll(play, followsSubject);
-      case 'access':
-        play.hasOliAccess = !play.hasOliAccess;
-        return true;
+        return change(play, { space: otherSpace(play.space) });
       case 'secure':
-        play.isSecured = !play.isSecured;
-        return processAll(play, followsSubject);
+      case 'hide':
+      case 'close':
+      case 'label':
+        return change(play, { on: flip(play.on, action.do) });
+      case 'access':
+      case 'delay':
+      case 'retire':
+        play.on = flip(play.on, action.do);
+        return true;
+      case 'upgrade':
+        return upgrade(play);
       case 'away':
         return changeAbsence(play, []);
       case 'delegate':
@@ -299,78 +396,39 @@ export function createWorld(setup: Setup, core: Core) {
 
   let serial = 0;
 
-  function toStored(state: Approval, sequence: number, requests: readonly Request[]): Stored {
-    const { requester, follows, status, steps } = state;
-    const shown = {
-      requester: personOf(requester),
-      follows: follows && Number(follows.slice('apr-'.length)),
-      outcome: status === 'pending' ? undefined : status,
-      steps: steps.map((step, index) => showStep(state, step, index)),
-    };
+  function toStored(site: Site, state: Approval, sequence: number, requests: readonly Request[]): Stored {
     serial += 1;
-    return { state, sequence, requests, shown, serial, key: undefined };
-  }
-
-  function showStep(approval: Approval, step: Step, index: number): ShownStep {
-    const awaited = step.status === 'open' ? step.approvers.filter(isUndecided) : [];
-    const readers = awaited.flatMap((each) => [each, ...each.delegates]);
-    const namesOf = (approvers: readonly { id: PersonId }[]) => approvers.map(({ id }) => personOf(id));
-    return {
-      status: step.status === 'resolving' ? 'waiting' : step.status,
-      awaited: namesOf(awaited),
-      decided: namesOf(currentApprovers(step).filter(({ decision }) => decision)),
-      warned: namesOf(readers.filter(({ id }) => core.changedSinceAsked(approval, index, id))),
-    };
-  }
-
-  function copiesOf(all: readonly Approval[], hasOpen: boolean): Shown['copies'] {
-    const copies: Record<string, boolean> = {};
-    if (!setup.isDirect) copies.JQL = core.toStateProperty(all).approved.length > 0;
-    // Beside an open approval, the lozenge shows that one.
-    const isApproved = core.toLozenge(all)?.label.startsWith('Approved') === true;
-    if (!hasOpen || isApproved) copies['the lozenge'] = isApproved;
-    return copies;
+    return { site, state, sequence, requests, shown: showApproval(core, state, site.isBeside), serial, key: undefined };
   }
 
   function show(play: Play, minutes: number): Shown {
-    const all = statesOf(play);
-    const { holds, by, open } = core.verdictOf(all, play.at);
-    const hasApproved = all.some(({ status }) => status === 'approved');
-    const wanted = hasApproved ? core.wantedState(LABEL, all, play.at) : undefined;
-    if (wanted !== undefined) play.hasLabel = wanted === 'added';
-    return {
-      minutes,
-      asked: play.asked,
-      line: play.line.map(({ shown }) => shown),
-      holds: all.map((each) => each.status === 'approved' && core.forScripts(each, all, play.at).holds),
-      holder: holds ? all.findIndex(({ id }) => id === by) : undefined,
-      copies: hasApproved ? copiesOf(all, open !== undefined) : {},
-      hasLabel: play.hasLabel,
-    };
+    const archived = second && play.on.includes('retire') ? [second.definition.id] : [];
+    const shown = showSubject(core, sites, { all: statesOf(play), at: play.at, archived, hasLabel: play.hasLabel });
+    play.hasLabel = shown.hasLabel;
+    return { minutes, asked: play.asked, approvals: play.approvals.map((each) => each.shown), ...shown };
   }
 
   function playAction(before: World, action: Action): { world: World; shown: Shown } | 'refused' | undefined {
-    const { content, space, rules, isBenGone, hasOliAccess, isSecured, hasLabel, line } = before;
+    const { content, isMinor, space, rules, isBenGone, on, hasLabel, approvals, past } = before;
     const play: Play = {
       at: before.at + 1,
       content,
+      isMinor,
       space,
       rules,
       isBenGone,
-      hasOliAccess,
-      isSecured,
+      on,
       hasLabel,
-      line,
+      approvals,
+      past,
       asked: [],
     };
     const isAccepted = act(play, action);
     if (!isAccepted) return isAccepted === false ? 'refused' : undefined;
+    if (play.past.length > 0 && !play.on.includes('delay')) startIfDue(play);
     for (const { id } of core.overruledAmong(statesOf(play))) {
-      const n = play.line.findIndex(({ state }) => state.id === id);
-      const cancel = { type: 'cancel', by: { type: 'system' }, reason: 'overruled' } as const;
-      const stored = at(play.line, n);
-      const cancelled = () => settle(play, stored, applyAll(startRun(stored, play.at), [cancel]));
-      store(play, n, once(play, `${stored.serial} overruled`, cancelled));
+      const n = play.approvals.findIndex(({ state }) => state.id === id);
+      apply(play, n, { type: 'cancel', by: { type: 'system' }, reason: 'overruled' });
     }
     return { world: play, shown: show(play, minuteOf(play.at) - minuteOf(before.at)) };
   }
@@ -379,10 +437,12 @@ export function createWorld(setup: Setup, core: Core) {
 }
 
 /** The requester is always there. */
-function withRequesterChecked(run: ApprovalRun): ApprovalRun {
+function withRequesterChecked(facts: Facts, run: ApprovalRun): ApprovalRun {
   const isDue = (nextRequesterCheckAt(run.approval) ?? Number.POSITIVE_INFINITY) <= run.now.at;
+  if (!isDue) return run;
   const { requester } = run.approval;
-  return isDue ? applyAll(run, [{ type: 'note-requester', requester, isGone: false, away: [] }]) : run;
+  const ownerStandsIn = (isPortalRequest(run.approval) && !rightsIn(facts).get(requester)?.ok) || undefined;
+  return applyAll(run, [{ type: 'note-requester', requester, ownerStandsIn, isGone: false, away: [] }]);
 }
 
 /** A reader gets one request for each of their rounds. */

@@ -1,0 +1,131 @@
+/** What anyone might try. */
+import { type Approval, at, type Memory, type Step, setupOf } from './memory';
+import type { Extra, Person, Setup } from './setups';
+import { type Action, SWITCHES } from './story';
+
+const plays = (setup: Setup, name: Action['do']): boolean => setup.plays?.includes(name) === true;
+const has = ({ extras, plays }: Setup, extra: Extra): boolean =>
+  extras?.includes(extra) === true || plays?.some((each) => each === extra) === true;
+const onlyIf = (condition: boolean | undefined, ...actions: Action[]): Action[] => (condition ? actions : []);
+
+const managersOf = ({ requester = 'rita' }: Setup): Person[] =>
+  requester === 'sam' ? ['sam', 'ada'] : [requester, 'sam', 'ada'];
+
+/** `most` is the most approvals that people start. */
+export function actionsIn(setup: Setup, memory: Memory, most: number): Action[] {
+  const { approvals, ben } = memory;
+  const hasRoom = approvals.length < most;
+  // An absence matters only to clocks.
+  const hasClock = setup.isDirect || setup.steps.some(({ deadline }) => deadline);
+  const edits = setup.edits?.map((kind): Action => ({ do: 'edit', kind: kind === 'title' ? undefined : kind }));
+  const isUpgrading = plays(setup, 'upgrade') && !memory.isUpgraded && approvals.some(({ outcome }) => !outcome);
+  const all: Action[] = [
+    ...(hasRoom ? startsIn(setup, memory) : []),
+    { do: 'wait' },
+    { do: 'wait-almost' },
+    ...onlyIf(has(setup, 'pause'), { do: 'pause' }),
+    ...(edits ?? [{ do: 'edit' }]),
+    { do: 'move' },
+    ...onlyIf(has(setup, 'outsiders'), { do: 'access' }, { do: 'secure' }),
+    ...SWITCHES.filter((name) => plays(setup, name)).map((name) => ({ do: name })),
+    ...onlyIf(isUpgrading, { do: 'upgrade' }),
+    ...onlyIf(ben !== 'leave' && !has(setup, 'outsiders'), { do: 'leave', by: 'ben' }),
+    ...onlyIf(ben !== 'leave' && hasClock, { do: ben ? 'back' : 'away', by: 'ben' }),
+    ...onlyIf(ben === undefined && has(setup, 'delegate'), { do: 'delegate', by: 'ben' }),
+    ...approvals.flatMap((approval, n) => actionsOn(setup, approval, n, hasRoom)),
+  ];
+  return setup.plays ? all.filter((action) => plays(setup, action.do)) : all;
+}
+
+/** A direct request starts once, because a second one would be another line. */
+function startsIn(setup: Setup, { approvals, on }: Memory): Action[] {
+  const { requester: by = 'rita', isDirect, beside } = setup;
+  const isBesideUsedUp = on.includes('retire') || (beside?.isDirect && approvals.some(({ isBeside }) => isBeside));
+  return [
+    ...onlyIf(!isDirect || approvals.length === 0, { do: 'start', by }),
+    ...onlyIf(!isDirect && !setup.plays, { do: 'start', by: 'sam' }),
+    ...onlyIf(beside && !isBesideUsedUp, { do: 'start', by, isBeside: true }),
+  ];
+}
+
+function actionsOn(setup: Setup, approval: Approval, n: number, hasRoom: boolean): Action[] {
+  const actions: Action[] = [];
+  for (const by of managersOf(setup)) {
+    if (hasRoom) actions.push({ do: 'restart', n, by });
+    if (approval.outcome === undefined) actions.push({ do: 'cancel', n, by });
+    else actions.push({ do: 'archive', n, by }, { do: 'delete', n, by });
+  }
+  if (plays(setup, 'replace') && approval.outcome === undefined) actions.push(...replacementsIn(setup, approval, n));
+  for (const step of approval.steps.keys()) actions.push(...actionsInStep(setup, approval, { n, step }));
+  return actions;
+}
+
+const replacementsIn = ({ gifts = [] }: Setup, { requester }: Approval, n: number): Action[] =>
+  gifts.flatMap(([by, to]) => [requester, 'ben' as const].map((from) => ({ do: 'replace', n, by, from, to })));
+
+type Where = { readonly n: number; readonly step: number };
+
+function actionsInStep(setup: Setup, approval: Approval, where: Where): Action[] {
+  const { status, places } = at(approval.steps, where.step);
+  const awaited = status === 'open' ? places.filter(({ answer }) => !answer).map(({ who }) => who) : [];
+  const actions = onlyIf(!awaited.includes('ben'), { do: 'approve', ...where, by: 'ben' });
+  for (const { answer } of places)
+    if (answer && answer.kind !== 'silence') actions.push({ do: 'undo', ...where, by: answer.by });
+  if (status === 'returned') actions.push(...managersOf(setup).map((by): Action => ({ do: 'resubmit', ...where, by })));
+  if (status !== 'open') return actions;
+  const deciders = has(setup, 'delegate') && !awaited.includes('tom') ? [...awaited, 'tom' as const] : awaited;
+  const { vote } = at(setupOf(setup, approval).steps, where.step);
+  const closers = vote?.moderator ? [...new Set([vote.moderator, ...managersOf(setup)])] : [];
+  return actions.concat(
+    ...deciders.map((by) => decisionsOf(setup, where, by)),
+    vote ? deciders.map((by): Action => ({ do: 'approve', ...where, by, option: 'second' })) : [],
+    closers.map((by): Action => ({ do: 'close-vote', ...where, by })),
+    ...awaited.map((from) => handoversOf(setup, where, from)),
+    giftsOf(setup, 'ben').map(([by, to]): Action => ({ do: 'add', ...where, by, to })),
+    repairsOf(setup, at(approval.steps, where.step), where),
+  );
+}
+
+const decisionsOf = (setup: Setup, where: Where, by: Person): Action[] => [
+  { do: 'approve', ...where, by },
+  { do: 'reject', ...where, by },
+  { do: 'request-changes', ...where, by },
+  ...onlyIf(has(setup, 'abstain'), { do: 'abstain', ...where, by }),
+  ...onlyIf(has(setup, 'late-click'), { do: 'late-click', ...where, by }),
+  ...onlyIf(setup.onChange !== 'ignore', { do: 'approve-unseen', ...where, by }),
+];
+
+function handoversOf(setup: Setup, where: Where, from: Person): Action[] {
+  const gifts = giftsOf(setup, from);
+  const inSlack = plays(setup, 'reassign-in-slack') ? gifts : [];
+  return [
+    ...gifts.map(([by, to]): Action => ({ do: 'reassign', ...where, by, from, to })),
+    ...inSlack.map(([, to]): Action => ({ do: 'reassign-in-slack', ...where, by: from, from, to })),
+    ...onlyIf(!setup.gifts && (from === 'ben' || from === 'tom'), {
+      do: 'reassign',
+      ...where,
+      by: from,
+      from,
+      to: 'cleo',
+    }),
+  ];
+}
+
+function repairsOf(setup: Setup, { places }: Step, where: Where): Action[] {
+  if (!setup.plays && !setup.isDirect) return [];
+  return (setup.plays ? managersOf(setup) : (['rita'] as const)).flatMap((by) => [
+    ...places.map(({ who }): Action => ({ do: 'remove', ...where, by, from: who })),
+    { do: 'move-due-date', ...where, by },
+    ...onlyIf(plays(setup, 'shorten-due-date'), { do: 'shorten-due-date', ...where, by }),
+  ]);
+}
+
+/** Who gives a place to whom. An email address can only decide. */
+function giftsOf(setup: Setup, approver: Person): NonNullable<Setup['gifts']> {
+  if (setup.gifts) return setup.gifts;
+  const givers = approver === 'eve' || approver === 'pat' ? managersOf(setup) : [approver, ...managersOf(setup)];
+  const toTom = givers.map((by) => [by, 'tom'] as const);
+  if (has(setup, 'outsiders')) return [...toTom, ...givers.map((by) => [by, 'oli'] as const)];
+  const toAddress = has(setup, 'give-anyone') ? givers.map((by) => [by, 'eve'] as const) : [];
+  return [...toTom, ...toAddress, ['sam', 'sam'], ...(has(setup, 'give-anyone') ? [['sam', 'rita'] as const] : [])];
+}

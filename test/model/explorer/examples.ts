@@ -1,0 +1,108 @@
+/** The example definitions as they ship, with their blanks filled in, and what the model takes each to say. */
+import type { DefinitionDraft, Quorum, StepDefinition } from '../../../src/approvals/core/definition';
+import { kindsOf } from '../../../src/approvals/core/scope';
+import { type Blank, GALLERY } from '../../../src/approvals/definition/gallery';
+import * as build from '../../support/builders';
+import type { Narrow } from '../narrow';
+import type { EditKind, Rule, StepSetup } from '../setups';
+import { personOf } from './site';
+
+const ANSWERS: Record<Blank['needs'], unknown> = {
+  people: [build.BEN, build.CLEO],
+  person: 'tom',
+  groups: [{ id: '1', name: 'Group' }],
+  emails: [build.EVE],
+  projects: ['HOME'],
+  spaces: ['HOME'],
+};
+
+function filledIn(draft: DefinitionDraft, blanks: readonly Blank[]): DefinitionDraft {
+  const copy = JSON.parse(JSON.stringify(draft));
+  for (const { field, needs } of blanks) {
+    const path = field.match(/\w+/g) ?? [];
+    path.slice(0, -1).reduce((part, name) => part[name], copy)[path.at(-1) ?? ''] = ANSWERS[needs];
+  }
+  return copy;
+}
+
+function unknown(what: string): never {
+  throw new Error(`Tell the explorer how to play an example with ${what}`);
+}
+
+function peopleOf({ asks }: StepDefinition): Pick<StepSetup, 'asks' | 'from'> {
+  switch (asks.type) {
+    case 'user':
+      return { asks: asks.people.map(personOf) };
+    case 'external':
+      return { asks: ['eve'] };
+    case 'group':
+      return { asks: ['ben', 'cleo'], from: 'group' };
+    case 'role':
+    case 'space-permission':
+      return { asks: 'role' };
+    case 'field':
+    case 'manager':
+    case 'page-owner':
+      return { asks: ['ben'] };
+    case 'chosen':
+      return unknown('people whom the requester chooses');
+  }
+}
+
+function ruleOf(quorum: Quorum): Rule {
+  if (quorum.type === 'any-of') return { anyOf: quorum.rules.map(ruleOf) };
+  if (quorum.type === 'named') return { named: quorum.people.map(personOf) };
+  return quorum.type === 'number' || quorum.type === 'percent' ? quorum : quorum.type;
+}
+
+function stepOf(step: StepDefinition): StepSetup {
+  const { quorum, vote, exclude, allow, together, when, outsiders, deadline } = step;
+  if (when || outsiders) unknown('a condition or outsiders');
+  return {
+    ...peopleOf(step),
+    quorum: ruleOf(quorum),
+    fail: quorum.fail,
+    vote: vote && { tie: vote.tie, moderator: vote.moderator && personOf(vote.moderator) },
+    excludes: exclude,
+    forbids: [
+      ...(allow.requestChanges ? [] : ['request-changes' as const]),
+      ...(allow.abstain ? [] : ['abstain' as const]),
+    ],
+    together,
+    deadline: deadline && { after: deadline.dueInMinutes, does: deadline.onExpiry },
+    escalateAfter: deadline?.escalate[0]?.afterMinutes,
+  };
+}
+
+/** Whatever an example says, a minor edit counts: otherwise the author would decide whether their own edit does. */
+function ignoredBy({ terms: { changes } }: DefinitionDraft): EditKind[] {
+  if (changes.parts.length > 0) unknown('watched fields of its own');
+  return [
+    'field',
+    ...(changes.ignoreWhitespace ? ['spaces' as const] : []),
+    ...(changes.files ? [] : ['file' as const]),
+  ];
+}
+
+const setupOf = (draft: DefinitionDraft, isPage: boolean): Narrow => ({
+  steps: draft.steps.map(stepOf),
+  onChange: draft.terms.changes.onChange,
+  ignores: ignoredBy(draft),
+  undo: draft.terms.undoMinutes,
+  validDays: draft.terms.validity?.days,
+  renewDaysBefore: draft.terms.validity?.renewDaysBefore,
+  scope: draft.scope.type === 'chosen' ? 'HOME' : undefined,
+  isPage,
+  plays: ['approve', 'reject', 'request-changes', 'abstain', 'resubmit', 'close-vote', 'undo', 'edit', 'wait'],
+  edits: isPage ? ['title', 'minor', 'spaces'] : ['title', 'spaces', 'field', 'file'],
+  depth: 2,
+  most: 1,
+});
+
+/** Each example on each kind of subject that it applies to. */
+export const EXAMPLES = Object.fromEntries(
+  GALLERY.flatMap(({ key, draft: blank, blanks }) => {
+    const draft = filledIn(blank, blanks);
+    return kindsOf(draft.scope).map((kind) => [`${key}/${kind}`, { ...setupOf(draft, kind === 'page'), draft }]);
+  }),
+);

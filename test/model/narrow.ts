@@ -1,0 +1,251 @@
+/** Searches that play a few actions each, and so can go deeper and use definitions with more to them. */
+import { ben, both, cleo, type Rule, type Setup, type StepSetup, silent } from './setups';
+
+export type Narrow = Setup & {
+  readonly plays: NonNullable<Setup['plays']>;
+  readonly depth: number;
+  /** The most approvals that people start. */
+  readonly most: number;
+};
+
+const DECIDE = ['start', 'approve', 'reject'] as const;
+const one = { onChange: 'ignore', most: 1 } as const;
+const either: StepSetup = { ...both, quorum: 'any' };
+const three: StepSetup = { asks: ['ben', 'cleo', 'tom'], quorum: 'all' };
+const direct: Setup = { steps: [ben], onChange: 'ask-again', undo: 5, isDirect: true };
+
+const quorum = (rule: Rule, fail?: number): Narrow => ({
+  ...one,
+  steps: [{ ...three, quorum: rule, fail }],
+  plays: [...DECIDE, 'abstain', 'leave', 'reassign', 'remove'],
+  gifts: [['ada', 'sam']],
+  depth: 4,
+});
+
+const source = (step: StepSetup, isPage = false): Narrow => ({
+  ...one,
+  steps: [step],
+  isPage,
+  plays: ['start', 'approve', 'leave', 'move', 'add', 'reassign', 'remove'],
+  gifts: [['ada', 'sam']],
+  depth: 4,
+});
+
+const vote = (excludes: StepSetup['excludes'], step: StepSetup = three): Narrow => ({
+  ...one,
+  steps: [{ ...step, excludes, vote: { tie: 'moderator', moderator: 'rita' } }],
+  beginsIn: 'OTHER',
+  plays: [...DECIDE, 'abstain', 'undo', 'close-vote', 'add'],
+  gifts: [['ben', 'sam']],
+  depth: 4,
+});
+
+const edits = (onChange: Setup['onChange'], more: Pick<Setup, 'edits' | 'ignores' | 'isPage'>): Narrow => ({
+  ...more,
+  steps: [both],
+  onChange,
+  plays: ['start', 'approve', 'edit'],
+  depth: 6,
+  most: 2,
+});
+
+export const NARROW = {
+  'beside-direct': {
+    steps: [either],
+    onChange: 'mark',
+    beside: direct,
+    plays: [...DECIDE, 'cancel', 'wait', 'edit'],
+    depth: 6,
+    most: 2,
+  },
+  'beside-definition': {
+    steps: [ben],
+    onChange: 'ignore',
+    validDays: 2,
+    beside: { steps: [either], onChange: 'mark' },
+    plays: [...DECIDE, 'cancel', 'delete', 'wait', 'edit', 'retire'],
+    depth: 5,
+    most: 3,
+  },
+
+  'excluded-moderator': vote(['requester']),
+  moderator: vote([], { ...three, quorum: { pass: 2 } }),
+  vote: {
+    ...one,
+    steps: [{ ...three, quorum: { pass: 2 }, vote: { tie: 'deadlock' } }],
+    onChange: 'ask-again',
+    plays: [...DECIDE, 'abstain', 'undo', 'edit', 'remove'],
+    depth: 4,
+  },
+
+  automatic: {
+    steps: [{ ...ben, when: 'large' }],
+    onChange: 'ignore',
+    scope: 'HOME',
+    isAutomatic: true,
+    plays: ['start', 'approve', 'cancel', 'label', 'edit', 'move', 'delay'],
+    depth: 7,
+    most: 2,
+  },
+  renewal: {
+    steps: [ben],
+    onChange: 'ignore',
+    scope: 'HOME',
+    validDays: 2,
+    renewDaysBefore: 1,
+    plays: [...DECIDE, 'cancel', 'move', 'wait'],
+    depth: 7,
+    most: 2,
+  },
+
+  run: {
+    ...one,
+    steps: [
+      { asks: ['sam'], from: 'page-owner', quorum: 'any' },
+      { ...both, together: true },
+    ],
+    isPage: true,
+    beginsIn: 'OTHER',
+    scope: 'OTHER',
+    requester: 'sam',
+    isRun: true,
+    plays: ['start', 'approve', 'leave', 'move', 'add', 'reassign'],
+    gifts: [
+      ['sam', 'tom'],
+      ['sam', 'sam'],
+    ],
+    depth: 5,
+  },
+  removal: {
+    ...one,
+    steps: [both],
+    onChange: 'ask-again',
+    beginsIn: 'OTHER',
+    plays: [...DECIDE, 'request-changes', 'resubmit', 'edit', 'leave', 'remove', 'restart'],
+    depth: 5,
+    most: 2,
+  },
+  extension: {
+    ...one,
+    steps: [silent],
+    onChange: 'ask-again',
+    beginsIn: 'OTHER',
+    plays: ['start', 'move-due-date', 'shorten-due-date', 'wait', 'wait-almost', 'away', 'back', 'edit'],
+    depth: 6,
+  },
+  replacement: {
+    steps: [either, ben],
+    onChange: 'ask-again',
+    beginsIn: 'OTHER',
+    plays: ['start', 'approve', 'edit', 'replace', 'restart', 'add'],
+    gifts: [
+      ['ada', 'tom'],
+      ['ada', 'rita'],
+      ['sam', 'tom'],
+    ],
+    depth: 4,
+    most: 2,
+  },
+  slack: {
+    ...one,
+    steps: [both],
+    plays: ['start', 'approve', 'undo', 'leave', 'reassign-in-slack'],
+    gifts: [
+      ['ben', 'tom'],
+      ['ben', 'rita'],
+      ['ben', 'cleo'],
+    ],
+    depth: 5,
+  },
+  portal: {
+    steps: [ben],
+    onChange: 'mark',
+    isPortal: true,
+    requester: 'oli',
+    plays: [...DECIDE, 'request-changes', 'resubmit', 'cancel', 'restart', 'archive', 'delete', 'add'],
+    gifts: [
+      ['sam', 'tom'],
+      ['ada', 'sam'],
+    ],
+    depth: 4,
+    most: 2,
+  },
+
+  'minor-edits': edits('mark', { isPage: true, edits: ['title', 'minor'] }),
+  'ignored-minor-edits': edits('ask-again', { isPage: true, edits: ['title', 'minor'], ignores: ['minor'] }),
+  'all-watched': { ...edits('ask-again', { edits: ['spaces', 'field', 'file'] }), depth: 5 },
+  'little-watched': edits('mark', { edits: ['spaces', 'field', 'file'], ignores: ['spaces', 'field', 'file'] }),
+
+  hidden: {
+    ...one,
+    steps: [silent, cleo],
+    onChange: 'ask-again',
+    undo: 10,
+    plays: [...DECIDE, 'hide', 'edit', 'wait', 'wait-almost'],
+    depth: 6,
+  },
+  closed: { ...one, steps: [silent], plays: [...DECIDE, 'close', 'wait', 'wait-almost'], depth: 6 },
+  upgraded: {
+    ...one,
+    steps: [{ ...cleo, when: 'large' }, ben],
+    undo: 10,
+    plays: [...DECIDE, 'upgrade', 'edit', 'undo', 'wait'],
+    depth: 6,
+  },
+  calendar: {
+    ...one,
+    steps: [
+      { ...ben, deadline: { after: 600, does: 'approve', counts: 'working-hours' } },
+      { ...cleo, deadline: { after: 7_200, does: 'expire', counts: 'working-days' } },
+    ],
+    onChange: 'ask-again',
+    plays: ['start', 'approve', 'edit', 'away', 'back', 'wait', 'wait-almost'],
+    depth: 5,
+  },
+  'rejection-label': {
+    steps: [{ ...ben, deadline: { after: 240, does: 'reject' } }],
+    onChange: 'ignore',
+    undo: 10,
+    labelsRejection: true,
+    plays: [...DECIDE, 'undo', 'wait'],
+    depth: 6,
+    most: 2,
+  },
+
+  'all-responded': quorum('all-responded'),
+  number: quorum({ pass: 2 }),
+  percent: quorum({ percent: 60 }),
+  named: quorum({ named: ['ben'] }),
+  'any-of': quorum({ anyOf: [{ named: ['ben'] }, { pass: 2 }] }),
+  fail: quorum('any', 2),
+
+  group: source({ ...both, from: 'group' }),
+  manager: source({ ...ben, from: 'manager' }),
+  reporter: source({ ...ben, from: 'reporter' }),
+  'page-owner': source({ ...ben, from: 'page-owner' }, true),
+  'space-permission': source({ asks: 'role', from: 'space-permission', quorum: 'all' }, true),
+
+  involved: {
+    ...one,
+    steps: [
+      { ...both, excludes: ['assignee', 'last-editor'] },
+      { ...both, excludes: ['reporter'] },
+    ],
+    plays: ['start', 'approve', 'delegate', 'add', 'reassign'],
+    gifts: [
+      ['ada', 'ben'],
+      ['ada', 'cleo'],
+      ['ada', 'tom'],
+    ],
+    depth: 4,
+  },
+  'earlier-deciders': {
+    ...one,
+    steps: [either, { ...three, quorum: 'any', excludes: ['earlier-deciders'] }],
+    undo: 10,
+    onChange: 'ask-again',
+    plays: [...DECIDE, 'undo', 'edit', 'add'],
+    gifts: [['ada', 'ben']],
+    depth: 5,
+  },
+} as const satisfies Record<string, Narrow>;
