@@ -2,6 +2,7 @@ import { defaultWorld } from '../sandbox/world/world';
 import { createMissedEventSearch } from '../src/approvals/events/missed-events';
 import { createMissedPageSearch } from '../src/approvals/events/missed-page-events';
 import { MAX_FOUND } from '../src/approvals/process/approver-lookup';
+import { searchTask } from '../src/approvals/store/tasks';
 import { MAX_MEMBERS } from '../src/assignments/schema/limits';
 import { toSlackUserId } from '../src/base/shared/brand';
 import { PermanentError } from '../src/base/shared/errors';
@@ -33,20 +34,29 @@ const readGroups =
       jira.membersOf(id, limit),
     );
 
-function searchDeps(clients: Clients) {
-  const clock = fakeClock();
-  const automatic = definition({ startWhen: { op: 'is', fact: 'label', values: ['release'] } });
-  return {
-    ...clients,
-    clock,
-    store: createMemoryStore({ clock }),
-    log: fakeLog(),
-    quota: { yieldIfLow: async () => {} },
-    definitions: { automaticFor: async () => [automatic] },
-    queries: { byIds: async () => [], hasAny: async () => false },
-    backlog: { addAll: async () => {} },
+/** Runs a search for lost events, and then each task that it queues. */
+const searchFor =
+  (kind: 'work-item' | 'page'): Read =>
+  async (clients) => {
+    const clock = fakeClock();
+    const automatic = definition({ startWhen: { op: 'is', fact: 'label', values: ['release'] } });
+    const tasks: unknown[] = [];
+    const deps = {
+      ...clients,
+      clock,
+      store: createMemoryStore({ clock }),
+      log: fakeLog(),
+      queue: { push: async (_: string, task: unknown) => void tasks.push(task), pushAll: async () => {} },
+      quota: { yieldIfLow: async () => {} },
+      definitions: { automaticFor: async () => [automatic] },
+      queries: { byIds: async () => [], hasAny: async () => false },
+      pageProperties: { correctIfCopy: async () => false },
+      backlog: { addAll: async () => {} },
+    };
+    const [workItems, pages] = [createMissedEventSearch(deps), createMissedPageSearch(deps)];
+    await (kind === 'page' ? pages.hourly(new Map()) : workItems());
+    for (const task of tasks) await (kind === 'page' ? pages.resume : workItems)(searchTask.schema.parse(task));
   };
-}
 
 /** Each row ends with its budget. */
 const AT_ATLASSIAN: readonly (readonly [what: string, lengths: ListLengths, read: Read, points: number])[] = [
@@ -57,13 +67,8 @@ const AT_ATLASSIAN: readonly (readonly [what: string, lengths: ListLengths, read
   ['a pool has a group of 200', { member: 200 }, readGroups(1, MAX_MEMBERS), 404],
   ['a pool has a group of 5,000', { member: PEOPLE }, readGroups(1, MAX_MEMBERS), 101],
   ['100 resolutions', { search: 100 }, ({ jira }) => jira.valuesOf('resolution', 'en-US'), 2],
-  [
-    'the search for lost events finds 5,000 work items',
-    { jql: 5_000 },
-    (each) => createMissedEventSearch(searchDeps(each))(),
-    1_010,
-  ],
-  ['the same finds 5,000 pages', { search: 5_000 }, (each) => createMissedPageSearch(searchDeps(each))(), 510],
+  ['the search for lost events finds 5,000 work items', { jql: 5_000 }, searchFor('work-item'), 5_050],
+  ['the same finds 5,000 pages', { search: 5_000 }, searchFor('page'), 5_100],
   ['a page has 10 ancestors', { ancestors: 10 }, ({ confluence }) => confluence.viewRestrictions('1'), 22],
   ['a restriction names 50 people', { restriction: 50 }, ({ confluence }) => confluence.viewRestrictions('1'), 102],
   ['a restriction names 5,000', { restriction: PEOPLE }, ({ confluence }) => confluence.viewRestrictions('1'), 1_207],

@@ -8,7 +8,7 @@ export type Searchable = Readonly<
 type Test = (page: Searchable) => boolean;
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|>=|!=|[\w.]+|\S/g;
-const ORDER = / ORDER BY created DESC$/;
+const ORDER = / ORDER BY created (ASC|DESC)$/;
 
 /** Parses the part of CQL that Baton uses. https://developer.atlassian.com/cloud/confluence/advanced-searching-using-cql/ */
 export function parseCql(cql: string, now: number, aliases: readonly string[] = []): Test {

@@ -8,7 +8,7 @@ import type { ConfluenceHandlers, ConfluenceSite } from './site';
 import { keysOf, type PageRecord, type PropertyRecord } from './store';
 import { isVisible } from './visibility';
 
-/** The search in version 1 of the API. A result has the space, history, and labels only if they are expanded. */
+/** The search in version 1 of the API. A result has the space, version, history, and labels only if they are expanded. */
 export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexed: readonly ContentPropertyModule[]) {
   const spaceKeyOf = ({ spaceId }: PageRecord) => store.spaces.get(spaceId)?.key ?? '';
 
@@ -46,6 +46,7 @@ export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexe
       status,
       title,
       ...(expanded.includes('content.space') && { space: { id: Number(page.spaceId), key: spaceKeyOf(page) } }),
+      ...(expanded.includes('content.version') && { version: { number: page.version.number } }),
       ...(expanded.includes('content.history') && {
         history: {
           latest: true,
@@ -76,11 +77,12 @@ export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexe
 
   function findPages(call: RestCall, matches: (page: Searchable) => boolean): object[] {
     const properties = store.properties.all();
+    const direction = call.query.get('cql')?.endsWith(' ASC') ? 1 : -1;
     return store.pages
       .all()
       .filter((page) => page.status === 'current' && matches(toSearchable(page, properties)))
       .filter((page) => isSearched(call, page.spaceId) && isVisible(store, call.actor, page))
-      .sort((a, b) => b.created - a.created)
+      .sort((a, b) => direction * (a.created - b.created))
       .map((page) => toResult(page, call.query.get('expand')?.split(',') ?? []));
   }
 

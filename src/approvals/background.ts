@@ -14,6 +14,7 @@ import {
   backlogTask,
   existingTask,
   readTask,
+  searchTask,
   upkeepTask,
   urgentStartsTask,
   waitingStartsTask,
@@ -30,6 +31,9 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
     urgentStartsTask.handledBy(({ ids }) => waitingStarts.runUrgent(ids)),
     upkeepTask.handledBy((task) => runEach(log, 'upkeep', [task.upkeep].flat(), upkeep.run)),
     readTask.handledBy(({ approvals }) => readSubjectOf(services, approvals)),
+    searchTask.handledBy(async (task) =>
+      task.kind === 'page' ? (await openPageSearch(services)).resume(task) : (await openWorkItemSearch(services))(task),
+    ),
     backfillTask.handledBy(({ version }) => services.backfill.runStep(version)),
     existingTask.handledBy(async ({ spaceId }) => (await import('./existing/portions')).continueRun(services, spaceId)),
     fillRequestTask.handledBy(async (task) => (await openRequestForm()).runFill(task)),
@@ -79,20 +83,25 @@ async function recheckUrgency(
   if (subject && rows.has(waitingRef(subject).key)) await waitingStarts.queueUrgent([subject.id]);
 }
 
+const openWorkItemSearch = async (services: ApprovalServices) =>
+  (await import('./events/missed-events')).createMissedEventSearch(services);
+export const openPageSearch = async (services: ApprovalServices) =>
+  (await import('./events/missed-page-events')).createMissedPageSearch(services);
+
 /** Makes up for product events and backlog tasks that were lost. */
 export async function catchUp(services: ApprovalServices): Promise<void> {
   const waiting = await services.waitingRows.review();
   await services.backlog.resume(waiting.events);
   if (waiting.starts) await services.waitingStarts.ensureRun();
-  await (await import('./events/missed-events')).createMissedEventSearch(services)();
+  await (await openWorkItemSearch(services))();
 }
 
 /** Starts pages whose turn has come, or whose event was lost. On most sites, one read shows that there are none. */
 export async function startDuePages(services: ApprovalServices): Promise<void> {
   const { lastTurn } = await import('./existing/stored-run');
-  const { AUTOMATIC_LIST } = await import('./definition/scope-lists');
-  const rows = await services.store.getMany([lastTurn.ref, AUTOMATIC_LIST]);
+  const { PAGE_SEARCH_REFS } = await import('./events/missed-page-events');
+  const rows = await services.store.getMany([lastTurn.ref, ...PAGE_SEARCH_REFS]);
   if (rows.has(lastTurn.ref.key))
     await (await import('./existing/portions')).queueDueRuns(services, lastTurn.from(rows));
-  await (await import('./events/missed-page-events')).createMissedPageSearch(services)(rows);
+  await (await openPageSearch(services)).hourly(rows);
 }

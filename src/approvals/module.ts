@@ -115,7 +115,7 @@ export const approvals = {
     {
       name: 'missed-copies',
       when: 'daily',
-      run: async (services) => (await own(services)).pageProperties.correctMissedCopies(),
+      run: async (services) => (await (await import('./background')).openPageSearch(await own(services))).daily(),
     },
     {
       name: 'missed-page-events',

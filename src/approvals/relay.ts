@@ -17,7 +17,7 @@ import { withDelegateNotices } from './notify/planning/delegate-notices';
 import { plan } from './notify/planning/plan';
 import { withUncheckedNotices } from './notify/planning/unchecked-notices';
 import { leftOutBy } from './notify/planning/unsent';
-import { noteApprovedPage } from './notify/subject/page-properties';
+import { notePagesInUse } from './notify/subject/page-properties';
 import { approvalPublication } from './notify/webhook-events';
 import { cancelOverruled, markLines } from './process/overruling';
 import type { ApprovalServices } from './services';
@@ -79,7 +79,8 @@ export function createApprovalRelay(given: ApprovalServices, { store, listeners,
     await noteLeftOut(services, present, leftOutBy(stored.state, owed));
     const onSubject = lastRead ?? (await read());
     await publish(approvalPublication(stored, owed, forScripts(stored.state, statesOf(onSubject), clock.now())));
-    if (subject.kind === 'page' && owed.some(isApproval)) await noteApprovedPage(given.store);
+    if (subject.kind === 'page' && owed.some((each) => each.event.type === 'approval.started' || isApproval(each)))
+      await notePagesInUse(given.store);
     await followVerdict(stored, owed, { onSubject, present });
     if (stored.state.automatic && owed.some(({ event }) => event.type === 'approval.started'))
       await countLargeStart(services, planned.created.length);

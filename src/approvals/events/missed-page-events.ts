@@ -1,104 +1,213 @@
-import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
-import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
-import { describeError, PermanentError } from '../../base/shared/errors';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { DAY_MS } from '../../base/shared/durations';
+import { PermanentError } from '../../base/shared/errors';
+import { inParallel } from '../../base/shared/parallel';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { FoundPage } from '../../clients/atlassian/confluence/search';
-import type { Quota } from '../../clients/atlassian/quota';
+import { hasOtherFiles } from '../../site/subjects/content/fingerprint';
 import type { KnownSubjectEvent } from '../../site/subjects/core/model';
+import { isInSpace } from '../../site/subjects/core/spaces';
+import type { SearchPage, SearchWindow } from '../../site/subjects/events/lost-event-search';
 import { pageFacts, pageHistory } from '../../site/subjects/reading/confluence-page';
-import { join, startCql } from '../core/content/condition-jql';
+import { lastComparedVersion } from '../core/approval';
+import { followConditions } from '../core/commands/follow-conditions';
+import { isConcernedBy } from '../core/content/concern';
+import { type Jql, join, startCql } from '../core/content/condition-jql';
 import type { Definition } from '../core/definition';
+import type { Approval } from '../core/model';
 import type { Definitions } from '../definition/definitions';
-import { entryRef, parseEntry } from '../store/subject-index';
+import { AUTOMATIC_LIST } from '../definition/scope-lists';
+import { notePagesInUse, PAGES_IN_USE, type PageProperties } from '../notify/subject/page-properties';
+import { toSearchProperty } from '../notify/subject/state-property';
+import type { ApprovalQueries } from '../store/store';
+import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index';
 import { mayBeDue } from './automatic-start';
 import type { EventBacklog } from './event-backlog';
-import { searchSinceLast } from './search-window';
+import { type Clause, createClauseSearch, type SearchDeps, type SearchTask } from './search-clauses';
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
-  quota: Pick<Quota, 'yieldIfLow'>;
-  confluence: Pick<Confluence, 'searchPages'>;
+type Deps = SearchDeps & {
+  confluence: Pick<Confluence, 'searchPages' | 'pageAttachments'>;
   definitions: Pick<Definitions, 'automaticFor'>;
+  queries: Pick<ApprovalQueries, 'byIds'>;
+  pageProperties: Pick<PageProperties, 'correctIfCopy'>;
   backlog: Pick<EventBacklog, 'addAll'>;
 };
 
-const SEARCHED_KEY = 'events:pages-searched';
+type KnownPage = FoundPage & { readonly entry: SubjectEntry; readonly approvals: readonly Approval[] };
+
+/** Earlier versions kept one mark for all definitions. */
+const SHARED_MARK = { key: 'events:pages-searched' } as const;
+/** The rows that tell whether there is anything to search for. */
+export const PAGE_SEARCH_REFS = [AUTOMATIC_LIST, PAGES_IN_USE, SHARED_MARK];
 /** Keeps the URL short enough, because Confluence takes a query only in a GET request. */
-const DEFINITIONS_PER_SEARCH = 20;
+const CLAUSES_PER_SEARCH = 20;
 /** Labeling or moving a page doesn't count as modifying it, so new pages are searched this long without an edit. */
 const NEW_PAGE_MS = DAY_MS;
 const LIMIT = 50;
-/** Limits the points that one search can spend after an import. */
-const MAX_RESULTS = 500;
+const MAX_CONCURRENT = 4;
+
+const LIVE_STATES = ['approved', 'pending'];
+const ALL_STATES = [...LIVE_STATES, 'outdated', 'lapsed', 'rejected', 'expired', 'cancelled'];
+const inState = (states: readonly string[]): Jql =>
+  join(
+    'OR',
+    states.map((each) => `batonPageState = ${each}`),
+  );
+
+/** Confluence reads an absolute time in the caller's time zone. */
+const since = (field: 'created' | 'lastmodified', at: Instant, { ago }: SearchWindow) => `${field} >= now(${ago(at)})`;
+
+/** Any state can have a line that holds. */
+const EDITED: Clause = {
+  key: `${SHARED_MARK.key}:edited`,
+  forms: [(window) => join('AND', [inState(ALL_STATES), since('lastmodified', window.from, window)])],
+};
+
+/** Confluence doesn't record when a page was labeled or moved, or when it became visible, so these have no window. */
+const LIVE_OR_COPIED: Clause = {
+  key: `${SHARED_MARK.key}:compared`,
+  forms: [
+    (window) =>
+      join('OR', [inState(LIVE_STATES), join('AND', [inState(ALL_STATES), since('created', window.from, window)])]),
+  ],
+};
+
+/** Only a page that is newer than the definition is known to have come to meet its condition since. */
+const toClause = (definition: Definition, firstFrom?: Instant): Clause => ({
+  key: `${SHARED_MARK.key}:${definition.id}`,
+  since: definition.startsSince,
+  firstFrom,
+  definition,
+  forms: [
+    (window) =>
+      join('AND', [
+        join('OR', [since('lastmodified', window.from, window), since('created', window.from - NEW_PAGE_MS, window)]),
+        since('created', definition.startsSince ?? window.from - DAY_MS, window),
+        startCql(definition),
+      ]),
+  ],
+});
 
 /**
- * Finds the pages whose automatic start was lost, and adds them to the backlog. Confluence doesn't record when a page was
- * labeled or moved, so only a page that is newer than the definition is known to have met its condition since.
+ * Finds the pages whose events were lost, and adds them to the backlog. Search results can be stale, so they only select
+ * the pages to read again.
  */
-export function createMissedPageSearch({ store, clock, log, quota, confluence, definitions, backlog }: Deps) {
-  return async function searchForMissedStarts(rows?: ReadonlyMap<string, unknown>): Promise<void> {
-    const automatic = (await definitions.automaticFor({ kind: 'page' }, rows)).filter(
-      (each) => startCql(each) !== false,
-    );
-    if (automatic.length === 0) return;
-    await quota.yieldIfLow();
-    await searchSinceLast({ store, clock }, SEARCHED_KEY, automatic, (since) =>
-      inParallel(1, inChunks(DEFINITIONS_PER_SEARCH, automatic), (some) => searchOrSplit(some, since)),
-    );
-  };
+export function createMissedPageSearch(deps: Deps) {
+  const { store, clock, confluence, definitions, queries, pageProperties, backlog } = deps;
 
-  /** Splits a query that Confluence refuses, so that one faulty definition doesn't stop the search for the others. */
-  async function searchOrSplit(wanted: readonly Definition[], since: Instant): Promise<void> {
-    const error = await search(wanted, since).catch((thrown: unknown) => {
-      if (thrown instanceof PermanentError) return thrown;
-      throw thrown;
-    });
-    if (error === undefined) return;
-    const isInvalid = error.code === 'confluence-400';
-    if (isInvalid && wanted.length > 1) {
-      await inParallel(1, inChunks(Math.ceil(wanted.length / 2), wanted), (half) => searchOrSplit(half, since));
-    } else {
-      const definition = isInvalid ? wanted[0]?.id : undefined;
-      log.warn('missed-events-not-searched', { definition, ...describeError(error) });
-    }
+  async function find(wanted: Jql, window: SearchWindow) {
+    const { createdFrom, cursor } = window;
+    const isUnread = createdFrom === undefined || since('created', createdFrom, window);
+    const cql = `${join('AND', [isUnread, wanted])} ORDER BY created ASC`;
+    const found = await confluence.searchPages({ cql, limit: LIMIT, cursor });
+    if (found === undefined) return undefined;
+    const refOf = ({ id }: FoundPage) => entryRef({ kind: 'page', id });
+    const rows = await store.getMany(found.pages.map(refOf));
+    const stored = await queries.byIds([...rows.values()].flatMap((each) => parseEntry(each).approvals));
+    const pages = found.pages.map((page) => ({
+      ...page,
+      entry: parseEntry(rows.get(refOf(page).key)),
+      approvals: stored.map(({ state }) => state).filter(({ subject }) => subject.id === page.id),
+    }));
+    return { pages, cursor: found.cursor, createdAt: pages.at(-1)?.createdAt };
   }
 
-  async function search(wanted: readonly Definition[], since: Instant): Promise<void> {
-    const now = clock.now();
-    // Confluence reads an absolute time in the caller's time zone.
-    const from = (field: string, at: Instant) => `${field} >= now("-${Math.ceil((now - at) / MINUTE_MS)}m")`;
-    const isRecent = join('OR', [from('lastmodified', since), from('created', since - NEW_PAGE_MS)]);
-    const clauses = wanted.map((each) =>
-      join('AND', [from('created', each.startsSince ?? now - DAY_MS), startCql(each)]),
-    );
-    const cql = `${join('AND', [isRecent, join('OR', clauses)])} ORDER BY created DESC`;
-    let cursor: string | undefined;
-    for (let asked = 0; asked < MAX_RESULTS; asked += LIMIT) {
-      const found = await confluence.searchPages({ cql, limit: LIMIT, cursor });
-      await backlog.addAll(await eventsFor(found.pages, wanted));
-      cursor = found.cursor;
-      if (cursor === undefined) return;
-      await quota.yieldIfLow(MAX_RESULTS);
-    }
-    log.warn('missed-events-not-searched', { code: 'too-many-results' });
-  }
-
-  /** Search results can be stale, so they only select the pages to read again. */
-  async function eventsFor(pages: readonly FoundPage[], wanted: readonly Definition[]): Promise<KnownSubjectEvent[]> {
-    if (pages.length === 0) return [];
-    const rows = await store.getMany(pages.map(({ id }) => entryRef({ kind: 'page', id })));
-    return pages.flatMap((page): KnownSubjectEvent[] => {
-      const subject = { kind: 'page', id: page.id } as const;
+  async function readRecent(wanted: Jql, automatic: readonly Definition[], window: SearchWindow) {
+    const found = await find(wanted, window);
+    const events = found?.pages.flatMap((page) => {
       const facts = pageFacts(page);
-      const story = { state: { subject, facts }, past: pageHistory(page, facts, undefined) };
-      // The lost change can be of any age.
-      const missedSince = 0;
-      const about = { story, entry: parseEntry(rows.get(entryRef(subject).key)), lookedAt: clock.now(), missedSince };
-      const isDue = wanted.some((definition) => mayBeDue(definition, about));
-      return isDue
-        ? [{ type: 'subject-changed', subject, container: page.spaceKey, containerId: page.spaceId, missedSince }]
-        : [];
+      const state = { subject: { kind: 'page' }, facts } as const;
+      const story = { state, past: pageHistory(page, facts, undefined) };
+      const about = { story, entry: page.entry, lookedAt: clock.now(), missedSince: 0 };
+      if (automatic.some((each) => mayBeDue(each, about))) return [eventOf(page, false)];
+      return isBehind(page, clock.now()) ? [eventOf(page, true)] : [];
     });
+    await backlog.addAll(events ?? []);
+    return found;
   }
+
+  async function readLive(wanted: Jql, _: unknown, window: SearchWindow): Promise<SearchPage | undefined> {
+    const found = await find(wanted, window);
+    if (found === undefined) return undefined;
+    const events = await inParallel(MAX_CONCURRENT, found.pages, async (page) =>
+      isBehind(page, clock.now()) || (await hasNewFiles(page)) ? [eventOf(page, true)] : [],
+    );
+    await backlog.addAll(events.flat());
+    const unfounded = found.pages.filter(({ approvals }) => !LIVE_STATES.includes(toSearchProperty(approvals).state));
+    const corrected = await inParallel(MAX_CONCURRENT, unfounded, ({ id }) =>
+      pageProperties.correctIfCopy({ kind: 'page', id }),
+    );
+    return { ...found, hasShrunk: corrected.includes(true) };
+  }
+
+  /** An upload creates no version of the page. An open approval reads its page daily anyway. */
+  async function hasNewFiles({ id, approvals }: KnownPage): Promise<boolean> {
+    const embedding = approvals
+      .filter((each) => each.status === 'approved' && isWatching(each))
+      .map(({ basis, changed }) => changed?.content ?? basis)
+      .filter(({ files }) => files !== undefined);
+    if (embedding.length === 0) return false;
+    const attachments = await confluence.pageAttachments('app', id).catch((error: unknown) => {
+      // The page may have been trashed or hidden since it was indexed.
+      if (!(error instanceof PermanentError)) throw error;
+    });
+    return attachments !== undefined && embedding.some((each) => hasOtherFiles(each, attachments));
+  }
+
+  const searchOf = (readPage: typeof readRecent | typeof readLive) =>
+    createClauseSearch(deps, { kind: 'page', perQuery: CLAUSES_PER_SEARCH, readPage });
+
+  /** Finds lost starts and edits. `rows` must have been read with `PAGE_SEARCH_REFS`. */
+  async function hourly(rows: ReadonlyMap<string, unknown>, task?: SearchTask): Promise<void> {
+    const automatic = await definitions.automaticFor({ kind: 'page' }, rows);
+    const mark = rows.get(SHARED_MARK.key);
+    const starts = automatic
+      .filter((each) => startCql(each) !== false)
+      .map((each) => toClause(each, typeof mark === 'number' ? mark : undefined));
+    await searchOf(readRecent)([...(rows.has(PAGES_IN_USE.key) ? [EDITED] : []), ...starts], task);
+  }
+
+  return {
+    hourly,
+
+    /** Compares all approved and pending pages with their approvals, and corrects copies. */
+    async daily(): Promise<void> {
+      if (!(await store.getMany([PAGES_IN_USE])).has(PAGES_IN_USE.key)) return;
+      await notePagesInUse(store);
+      await searchOf(readLive)([LIVE_OR_COPIED]);
+    },
+
+    async resume(task: SearchTask): Promise<void> {
+      await searchOf(readLive)([LIVE_OR_COPIED], task);
+      await hourly(await store.getMany(PAGE_SEARCH_REFS), task);
+    },
+  };
+}
+
+/** The lost change can be of any age. */
+const eventOf = ({ id, spaceKey, spaceId }: FoundPage, startsNothing: boolean): KnownSubjectEvent => ({
+  type: 'subject-changed',
+  subject: { kind: 'page', id },
+  container: spaceKey,
+  containerId: spaceId,
+  missedSince: 0,
+  startsNothing,
+});
+
+const isWatching = (approval: Approval): boolean =>
+  isConcernedBy(approval, {}) && approval.terms.changes.onChange !== 'ignore';
+
+/** Whether the search result shows an edit, a move, or labels that an approval hasn't taken into account. */
+function isBehind(page: KnownPage, at: Instant): boolean {
+  const { title, version = 0, spaceKey: container, spaceId: containerId } = page;
+  const conditions = { type: 'follow-conditions', facts: pageFacts(page), content: { parts: {} } } as const;
+  return page.approvals
+    .filter((each) => isConcernedBy(each, {}))
+    .some(
+      (each) =>
+        title !== each.subject.title ||
+        (isWatching(each) && version !== lastComparedVersion(each)) ||
+        !isInSpace(each.subject, { kind: 'page', container, containerId }) ||
+        followConditions(each, conditions, { at, sequence: 0 }).ok,
+    );
 }

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { defineTask } from '../../base/ledger/task';
 import { toApprovalId } from '../../base/shared/brand';
+import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 
 const approval = z.pipe(z.string(), z.transform(toApprovalId));
 
@@ -30,6 +31,16 @@ export const waitingStartsTask = defineTask(
 
 /** Lists work items whose starts have just begun to wait, so that those of the highest priority can go ahead. */
 export const urgentStartsTask = defineTask(z.object({ type: z.literal('urgent-starts'), ids: z.array(z.string()) }));
+
+/** Reads the next page of a search for lost events. `keys` names its clauses. */
+export const searchTask = defineTask(
+  z.object({
+    type: z.literal('search-events'),
+    kind: z.enum(SUBJECT_KINDS),
+    keys: z.array(z.string()),
+    readAt: z.number(),
+  }),
+);
 
 /** Continues a space's run over its existing pages. */
 export const existingTask = defineTask(z.object({ type: z.literal('existing-pages'), spaceId: z.string() }));

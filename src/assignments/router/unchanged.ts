@@ -3,10 +3,10 @@ import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { confirmByCounts } from '../../clients/atlassian/counting';
+import { OVERLAP_MS } from '../../site/subjects/events/lost-event-search';
 import { assignmentId, nomineeOf, spaceKeyOf } from '../core/assignment';
 import { followsFacts } from '../core/jira/change';
 import { isHeldOutsideRules } from '../core/waiting/stranded';
-import { OVERLAP_MINUTES } from '../events/reconcile/search';
 import { hasProperty, propertyOf } from '../notify/state-property';
 import type { Assignment } from '../schema/assignment-schema';
 import type { RouterRun } from './run';
@@ -83,7 +83,7 @@ async function editedAmong(
   since: Instant,
 ): Promise<readonly string[]> {
   if (ids.length === 0) return [];
-  const minutes = Math.ceil((at - since) / MINUTE_MS) + OVERLAP_MINUTES;
+  const minutes = Math.ceil((at - since + OVERLAP_MS) / MINUTE_MS);
   const jql = `id in (${ids.join(',')}) AND updated >= "-${minutes}m"`;
   return (await jira.searchWorkItems({ jql, fields: ['updated'], limit: ids.length })).items.map(({ id }) => id);
 }

@@ -26,9 +26,8 @@ const routing = z.discriminatedUnion('type', [
     type: z.literal('search-space'),
     space: z.string(),
     what: z.enum(['changed', 'missed', 'assigned']),
+    /** The search for changes keeps its cursor in the store instead. */
     cursor: maybeText,
-    /** When the first page was read, and how far it looked back. A resumed search skips older work items. */
-    period: z.optional(z.object({ at: z.number(), minutes: z.number(), createdFrom: z.optional(z.number()) })),
     /** When the previous page was read. */
     readAt: z.optional(z.number()),
   }),

@@ -130,12 +130,12 @@ export function createQuota(
     return signal?.level === 'empty' ? stop(signal.until) : response;
   }
 
-  async function yieldsUntil(needed?: number, own?: number): Promise<Instant> {
+  async function yieldsUntil(needed?: number): Promise<Instant> {
     const { lowUntil, emptyUntil } = await levels();
-    return Math.max(lowUntil, emptyUntil + CATCH_UP_MS, await share.usedUpUntil(needed, own));
+    return Math.max(lowUntil, emptyUntil + CATCH_UP_MS, await share.usedUpUntil(needed));
   }
 
-  const countTowardShare = (): Promise<number> => reportPoints((points) => share.spend({ points }));
+  const countTowardShare = (): Promise<void> => reportPoints((points) => share.spend({ points }));
 
   const quota: Quota = {
     pausedUntil: async () => ifAhead((await levels()).emptyUntil),
@@ -148,12 +148,12 @@ export function createQuota(
       return (await quota.lowUntil()) === undefined ? room : { ...room, shared: 0 };
     },
     async admitBulk() {
-      const own = await countTowardShare();
-      return ifAhead(Math.max((await levels()).lowUntil, await share.usedUpUntil(0, own)));
+      await countTowardShare();
+      return ifAhead(Math.max((await levels()).lowUntil, await share.usedUpUntil()));
     },
     async yieldIfLow(needed) {
-      const own = await countTowardShare();
-      const until = ifAhead(await yieldsUntil(needed, own));
+      await countTowardShare();
+      const until = ifAhead(await yieldsUntil(needed));
       if (until !== undefined)
         throw new TransientError('quota-low', { retryAfterMs: delayAfter(until, BACKGROUND_RESUME_MS) });
     },

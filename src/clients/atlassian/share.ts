@@ -100,14 +100,8 @@ export function createShare(
       };
     },
 
-    /**
-     * The end of the latest hour in which jobs had no room for `needed` points. This can be in the past. The caller's `own`
-     * points don't count, or a long search would stop itself and start over each hour.
-     */
-    async usedUpUntil(needed?: number, own = 0): Promise<Instant> {
-      const { data } = await load();
-      return usedUpUntil({ ...data, points: data.points - own }, needed);
-    },
+    /** The end of the latest hour in which jobs had no room for `needed` points. This can be in the past. */
+    usedUpUntil: async (needed?: number): Promise<Instant> => usedUpUntil((await load()).data, needed),
 
     async doneBy(waiting: Readonly<Record<NewWork, number>>): Promise<Instant> {
       const perHour = (await limit()) * STOPS_AT.newWork;

@@ -50,18 +50,17 @@ export async function chargeTo<T>(cause: UsageCause, work: () => Promise<T>): Pr
 
 /**
  * Reports the exact points of the running task or call: those of its earlier steps now, and the rest when it ends. By
- * then, it may have died or reached the store's rate limit. Returns the points reported so far.
+ * then, it may have died or reached the store's rate limit.
  */
-export async function reportPoints(report: (points: number) => Promise<void>): Promise<number> {
+export async function reportPoints(report: (points: number) => Promise<void>): Promise<void> {
   const charge = charges.getStore();
-  if (charge === undefined) return 0;
+  if (charge === undefined) return;
   charge.report = report;
   const unreported = charge.points - charge.reported;
   if (unreported >= REPORT_POINTS) {
     charge.reported = charge.points;
     await report(unreported);
   }
-  return charge.reported;
 }
 
 /**

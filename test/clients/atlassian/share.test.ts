@@ -61,11 +61,11 @@ describe.each(['yieldIfLow', 'admitBulk'] as const)('a job that calls %s before 
     expect(await room()).toBe(60);
   });
 
-  it('finishes even if it is larger than the share', async () => {
+  it('stops once its own steps have used up the share', async () => {
     const { search, run } = await givenJob(100);
 
-    await run(5);
+    await Promise.allSettled([run(5)]);
 
-    expect(search).toHaveBeenCalledTimes(5);
+    expect(search).toHaveBeenCalledTimes(2);
   });
 });

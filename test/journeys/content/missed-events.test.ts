@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
+import { DAY_MS } from '../../../src/base/shared/durations';
 import { openStory, PEOPLE, type Story, step } from '../../support/story';
 
 const { dev } = PEOPLE;
@@ -66,6 +67,22 @@ it('finds a lost start although the first search comes a day late', async () => 
   await editUnnoticed(story, { labels: ['legal'] });
   story.sandbox.clock.advance(24 * 3_600_000);
 
+  await story.settle(AN_HOUR);
+
+  expect(started(story)).toBe(1);
+});
+
+it('finds a lost start after Jira has refused the search for ten days', async () => {
+  const story = await startsWhen(LEGAL);
+  await story.settle(AN_HOUR);
+  await editUnnoticed(story, { labels: ['legal'] });
+  story.sandbox.faults.add([{ at: 'jira:POST /rest/api/3/search/jql', kind: 'server-error', status: 400, times: 99 }]);
+  await story.settle(AN_HOUR);
+  story.sandbox.clock.advance(10 * DAY_MS);
+  await story.settle(AN_HOUR);
+  expect(started(story)).toBe(0);
+
+  story.sandbox.faults.clear();
   await story.settle(AN_HOUR);
 
   expect(started(story)).toBe(1);

@@ -1,6 +1,7 @@
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
 import { defaultWorld } from '../../../sandbox/world/world';
+import { DAY_MS } from '../../../src/base/shared/durations';
 import { openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../../support/story';
 
 const DEV = PEOPLE.dev.accountId;
@@ -129,4 +130,132 @@ it.each([
   await story.settle(1);
 
   expect(await pointsInAnHour()).toBe(points);
+});
+
+it('finds a lost start after Confluence has refused the search for two days', async () => {
+  await startsWhen(LEGAL);
+  await labelUnnoticed(await createPage());
+  story.sandbox.faults.add([
+    { at: 'confluence:GET /wiki/rest/api/search', kind: 'server-error', status: 404, times: 99 },
+  ]);
+  await story.settle(AN_HOUR);
+  story.sandbox.clock.advance(2 * DAY_MS);
+  await story.settle(AN_HOUR);
+  expect(started()).toBe(0);
+
+  story.sandbox.faults.clear();
+  await story.settle(AN_HOUR);
+
+  expect(started()).toBe(1);
+});
+
+describe('an approved page', () => {
+  const { id } = RETURN_POLICY;
+  const [home, other] = defaultWorld.spaces;
+  const confluence = () => story.sandbox.confluence;
+  const loseEvents = () => story.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 999 }]);
+  const marksOf = (page = id) => {
+    const { properties, labels } = confluence().page(page) ?? {};
+    return [
+      Object(properties?.['baton-approval']).title,
+      Object(properties?.baton_approval).state,
+      labels?.includes('ok'),
+    ];
+  };
+  const APPROVED = ['Approved', 'approved', true];
+  const OUTDATED = ['Approval outdated', 'outdated', false];
+
+  /** Runs the hourly and the daily search. */
+  async function nextDay(): Promise<void> {
+    story.sandbox.clock.advance(DAY_MS);
+    await story.settle(5);
+  }
+
+  async function approve(): Promise<void> {
+    story = await openStory();
+    confluence().attach(id, 'plan.png', DEV);
+    await story.editPage(id, DEV, { text: '<ac:image><ri:attachment ri:filename="plan.png" /></ac:image>' });
+    const when = { op: 'any', of: [LEGAL, { op: 'is', fact: 'space', values: [other?.key] }] };
+    await story.define('Policy', [step(['ben']), step(['cleo'], { name: 'Legal', when })], {
+      terms: { undoMinutes: 0, changes: { onChange: 'mark' }, onApproved: [{ type: 'add-label', label: 'ok' }] },
+    });
+    await story.start('Policy', { place: RETURN_POLICY });
+    await story.decide('ben', 'approve', { place: RETURN_POLICY });
+    await story.settle(1);
+    await nextDay();
+    expect(marksOf()).toEqual(APPROVED);
+    loseEvents();
+  }
+
+  it.each([
+    ['its event is lost', () => {}],
+    ['its space is archived', () => confluence().archiveSpace(home?.id ?? '')],
+  ])('is outdated within an hour of an edit if %s', async (_, prepare) => {
+    await approve();
+    confluence().edit(id, 'Sixty days.', DEV);
+    prepare();
+
+    await story.settle(AN_HOUR);
+
+    expect(marksOf()).toEqual(OUTDATED);
+    expect(story.stored('approval')).toMatchObject([{ value: { stage: 'outdated' } }]);
+  });
+
+  it.each([
+    ['a label that adds a step', () => story.labelPage(id, DEV, 'legal')],
+    ['a move that adds a step', () => confluence().move(id, other?.id ?? '', DEV)],
+    ['a new version of its picture', () => confluence().attach(id, 'plan.png', DEV)],
+    ['the removal of its picture', () => confluence().detach(id, 'plan.png', DEV)],
+  ])('is outdated within a day of %s', async (_, change) => {
+    await approve();
+    await change();
+
+    await nextDay();
+
+    expect(marksOf()).toEqual(OUTDATED);
+  });
+
+  it('is outdated within a day of being visible again if it was edited while hidden from Baton', async () => {
+    await approve();
+    confluence().restrict(id, { users: [DEV] }, DEV);
+    confluence().edit(id, 'Sixty days.', DEV);
+    await nextDay();
+    expect(marksOf()).toEqual(APPROVED);
+
+    confluence().restrict(id, undefined, DEV);
+    await nextDay();
+
+    expect(marksOf()).toEqual(OUTDATED);
+  });
+
+  it('is not read again while nothing that it shows changes', async () => {
+    await approve();
+    confluence().attach(id, 'notes.txt', DEV);
+    await story.labelPage(id, DEV, 'other');
+    const calls: string[] = [];
+    const { take } = story.sandbox.faults;
+    story.sandbox.faults.take = (call, kinds) => {
+      calls.push(call);
+      return take(call, kinds);
+    };
+
+    await nextDay();
+
+    // A read of the page would list its attachments again.
+    expect(calls.filter((call) => call.endsWith('/attachments'))).toHaveLength(1);
+  });
+
+  it('leaves its label on none of 120 copies, although its byline no longer says approved', async () => {
+    await approve();
+    await story.define('Other', [step(['cleo'])]);
+    await story.start('Other', { place: RETURN_POLICY });
+    await story.decide('cleo', 'reject', { comment: 'No', place: RETURN_POLICY });
+    await story.settle(20);
+    expect(marksOf()).toEqual(['Rejected', 'rejected', true]);
+    const copies = Array.from({ length: 120 }, () => confluence().copy(id, DEV));
+
+    await nextDay();
+
+    expect(new Set(copies.map((copy) => marksOf(copy).join()))).toEqual(new Set(['Approvals,none,false']));
+  }, 60_000);
 });

@@ -291,13 +291,13 @@ describe('jobs', () => {
     expect(story.stored('assignment')).toHaveLength(before + 450);
   }, 120_000);
 
-  it('a search for pages uses up the share, although the store refuses its last step', async () => {
+  it('a search for pages stops at the share, although the store refuses one of its steps', async () => {
     story = await openStory(options);
     const { confluence, faults } = story.sandbox;
     await story.settle(1);
     await defineLegal(story);
     faults.add([{ at: 'event:*', kind: 'lost', times: 10_000 }]);
-    for (let n = 0; n < 110; n += 1) {
+    for (let n = 0; n < 160; n += 1) {
       await story.sandbox.travel(100);
       const page = { spaceId: defaultWorld.spaces[0]?.id ?? '', title: `Terms ${n}`, text: 'Draft', by: dev };
       await story.labelPage(confluence.create(page), dev, 'legal');
@@ -305,13 +305,14 @@ describe('jobs', () => {
     const { take } = faults;
     let searches = 0;
     faults.take = (call, kinds) => {
-      if (/^confluence:.*search/.test(call) && ++searches === 3)
+      if (/^confluence:.*search/.test(call) && ++searches === 2)
         faults.add([{ at: 'kvs:*', kind: 'rate-limited', retryAfterSeconds: 30, times: 10_000 }]);
       return take(call, kinds);
     };
 
-    for (let second = 0; second < 7_200 && searches < 3; second += 1) await story.sandbox.travel(1_000);
+    for (let second = 0; second < 7_200 && searches < 2; second += 1) await story.sandbox.travel(1_000);
     faults.clear();
+    await story.settle(10);
 
     expect(searches).toBe(3);
     expect((await share())?.jobsWaitUntil).toBeGreaterThan(story.sandbox.clock.now());

@@ -14,6 +14,7 @@ const found = z.object({
         id: z.string(),
         title: z.string(),
         space: z.object({ key: z.string(), id: z.optional(z.union([z.string(), z.number()])) }),
+        version: z.optional(z.object({ number: z.number() })),
         history: z.object({
           createdDate: z.string(),
           ownedBy: z.nullish(z.object({ accountId: z.nullish(z.string()) })),
@@ -29,6 +30,7 @@ export type FoundPage = PageLink & {
   readonly owner?: AccountId;
   readonly spaceKey: string;
   readonly spaceId?: string;
+  readonly version?: number;
   readonly createdAt: Instant;
   readonly labels: readonly string[];
 };
@@ -40,10 +42,11 @@ const FACTS = 'content.space,content.history,content.metadata.labels';
 
 /** https://developer.atlassian.com/cloud/confluence/rest/v1/api-group-search/ */
 export const confluenceSearch = (calls: ProductCalls) => ({
-  /** Each result costs a REST point. Finds nothing if Confluence isn't connected. */
-  async searchPages(search: Search): Promise<Found> {
-    const body = await calls.asAppIfFound(toRequest(search, FACTS));
-    return body === undefined ? { pages: [] } : toFound(body);
+  /** Each result costs a REST point. Adds each page's version. Undefined if Confluence isn't connected. */
+  async searchPages(search: Search): Promise<Found | undefined> {
+    const { query = [], ...request } = toRequest(search, `${FACTS},content.version`);
+    const body = await calls.asAppIfFound({ ...request, query: [...query, ['includeArchivedSpaces', 'true']] });
+    return body === undefined ? undefined : toFound(body);
   },
 
   /** Finds only what the current person can open, and adds each page's owner. */
@@ -65,13 +68,14 @@ const toRequest = ({ cql, limit, cursor }: Search, expand: string): ProductReque
 
 function toFound(body: unknown): Found {
   const { results, _links } = readOrThrow(found, body, 'confluence search');
-  const pages = results.map(({ url, content: { id, title, space, history, metadata } }) => ({
+  const pages = results.map(({ url, content: { id, title, space, version, history, metadata } }) => ({
     id,
     title,
     url: `/wiki${url}`,
     owner: history.ownedBy?.accountId ? toAccountId(history.ownedBy.accountId) : undefined,
     spaceKey: space.key,
     spaceId: space.id?.toString(),
+    version: version?.number,
     createdAt: Date.parse(history.createdDate),
     labels: metadata.labels.results.map(({ name }) => name),
   }));

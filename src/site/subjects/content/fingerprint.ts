@@ -1,4 +1,6 @@
 import { createHash } from 'node:crypto';
+import { normalizeUnicode } from '../../../base/shared/names';
+import type { Attachment } from '../../../clients/atlassian/confluence/pages';
 import { withoutErased } from '../../people/core/erasure';
 import { watchesFiles, withFiles } from '../core/attachments';
 import {
@@ -153,6 +155,14 @@ function filesOf({ files = {} }: SubjectContent): Fingerprint['files'] {
     .slice(0, MAX_FILES)
     .map((file) => file.map(shortHashOf));
   return hashed.length === 0 ? undefined : Object.fromEntries(hashed);
+}
+
+export const fileVersionOf = (file?: Attachment): string => (file === undefined ? '' : `${file.id}:${file.version}`);
+
+/** Whether a file that the page embedded has been replaced, removed, or uploaded since. */
+export function hasOtherFiles({ files = {} }: Fingerprint, attachments: readonly Attachment[]): boolean {
+  const present = new Map(attachments.map((each) => [shortHashOf(normalizeUnicode(each.name)), each]));
+  return Object.entries(files).some(([name, hash]) => hash !== shortHashOf(fileVersionOf(present.get(name))));
 }
 
 const excerptOf = (text: string) => truncate(text.slice(0, 2 * EXCERPT_CHARS + 1), EXCERPT_CHARS);

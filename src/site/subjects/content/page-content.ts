@@ -3,6 +3,7 @@ import { normalizeUnicode } from '../../../base/shared/names';
 import type { Attachment, ConfluencePage } from '../../../clients/atlassian/confluence/pages';
 import { MAX_ATTACHMENTS, MAX_PAGE_MB, type SubjectContent } from '../core/model';
 import { plainTextOf } from '../document/plain-text';
+import { fileVersionOf } from './fingerprint';
 import { isOwnFile } from './ignored-2';
 import { storageTree } from './storage-tree';
 import { type Attributes, type Element, walk } from './tree';
@@ -54,7 +55,7 @@ function withCurrentFiles(page: ConfluencePage, findFile?: FindFile) {
     if (!isOwnFile(element, page)) return element.attributes;
     const name = normalizeUnicode(element.attributes['ri:filename'] ?? '');
     const found = findFile?.(name) ?? attachments.get(name);
-    files.set(name, found === undefined ? '' : `${found.id}:${found.version}`);
+    files.set(name, fileVersionOf(found));
     return found === undefined ? element.attributes : withVersion(element.attributes, found);
   }
 

@@ -1,0 +1,79 @@
+import type * as z from 'zod/mini';
+import type { Ports } from '../../base/ports';
+import { describeError, PermanentError } from '../../base/shared/errors';
+import { inChunks, inParallel } from '../../base/shared/parallel';
+import type { Quota } from '../../clients/atlassian/quota';
+import {
+  type SearchPage,
+  type SearchPart,
+  type SearchWindow,
+  searchNextPage,
+} from '../../site/subjects/events/lost-event-search';
+import { type Jql, join } from '../core/content/condition-jql';
+import type { Definition } from '../core/definition';
+import { searchTask } from '../store/tasks';
+
+export type SearchDeps = Pick<Ports, 'store' | 'clock' | 'log' | 'queue'> & { quota: Pick<Quota, 'yieldIfLow'> };
+export type SearchTask = z.output<typeof searchTask.schema>;
+
+/** The subjects that one definition may apply to, or those that have an approval. */
+export type Clause = SearchPart & {
+  readonly definition?: Definition;
+  /** If the product refuses one form, the next is tried. */
+  readonly forms: readonly ((window: SearchWindow) => Jql)[];
+};
+
+type Search = {
+  readonly kind: SearchTask['kind'];
+  readonly perQuery: number;
+  readPage(wanted: Jql, automatic: readonly Definition[], window: SearchWindow): Promise<SearchPage | undefined>;
+};
+
+/** The pause between two pages, so that long lists don't delay people who are waiting. */
+const PAUSE_SECONDS = 10;
+const INVALID_QUERY = ['jira-400', 'confluence-400'];
+
+/**
+ * Searches for many clauses with few queries, and queues a task for each further page. Each clause has its own mark, so
+ * one that the product refuses holds up no other, and catches up once it is accepted.
+ */
+export function createClauseSearch(deps: SearchDeps, { kind, perQuery, readPage }: Search) {
+  const { log, queue, quota } = deps;
+
+  async function searchOrSplit(clauses: readonly Clause[], readAt?: number): Promise<void> {
+    const error = await searchOnce(clauses, readAt).catch((thrown: unknown) => {
+      if (thrown instanceof PermanentError) return thrown;
+      throw thrown;
+    });
+    if (error === undefined) return;
+    const suspects = INVALID_QUERY.includes(error.code) ? clauses : [];
+    const retries = retriesOf(suspects);
+    if (retries.length > 0) await inParallel(1, retries, (some) => searchOrSplit(some, readAt));
+    else log.warn('missed-events-not-searched', { definition: suspects[0]?.definition?.id, ...describeError(error) });
+  }
+
+  async function searchOnce(parts: readonly Clause[], after?: number): Promise<void> {
+    const readAt = await searchNextPage(deps, { parts, readAt: after }, async (window) => {
+      // Skipping isn't enough: the job runs at the same minute of each hour, when the quota may always be low.
+      await quota.yieldIfLow();
+      const wanted = parts.flatMap(({ forms: [first] }) => first?.(window) ?? []);
+      const automatic = parts.flatMap(({ definition }) => definition ?? []);
+      return readPage(join('OR', wanted), automatic, window);
+    });
+    if (readAt === undefined) return;
+    const keys = parts.map(({ key }) => key);
+    await queue.push('commands', searchTask.of({ type: 'search-events', kind, keys, readAt }), PAUSE_SECONDS);
+  }
+
+  /** With a task, continues only the clauses that it names. */
+  return async function search(clauses: readonly Clause[], task?: SearchTask): Promise<void> {
+    const wanted = clauses.filter(({ key }) => task?.keys.includes(key) ?? true);
+    await inParallel(1, inChunks(perQuery, wanted), (some) => searchOrSplit(some, task?.readAt));
+  };
+}
+
+/** The halves of a refused query, or the next form of its only clause. */
+const retriesOf = (clauses: readonly Clause[]): readonly (readonly Clause[])[] =>
+  clauses.length > 1
+    ? inChunks(Math.ceil(clauses.length / 2), clauses)
+    : clauses.filter(({ forms }) => forms.length > 1).map((each) => [{ ...each, forms: each.forms.slice(1) }]);
