@@ -3,6 +3,7 @@ import type { Engine, EngineRecordType } from '../features/engine';
 import type { Module, Services } from '../features/module';
 import type { SubjectKey } from '../site/subjects/core/model';
 import { approvalButtons } from './notify/slack/actions';
+import { REFUSAL_PREFIX, RUN_PREFIX } from './notify/starts/ids';
 import { APPROVAL_SCOPES, UNNAMED_SCOPES } from './web-api/scopes';
 
 const own = async (services: Services) => services.once((await import('./services')).createApprovalServices);
@@ -67,8 +68,26 @@ const approval: EngineRecordType = {
   onStaleMessage: null,
 };
 
+const UNSTORED = { entity: null, slack: null, auditWords: null, closedAt: async () => 0, onStaleMessage: null };
+
+/** An automatic start that Baton refused. */
+const refusedStart: EngineRecordType = {
+  ...UNSTORED,
+  prefix: REFUSAL_PREFIX,
+  notifier: async (services) => (await own(services)).refusedStarts,
+  history: async (services) => (await import('./notify/starts/refusals')).refusedStartHistory(await own(services)),
+};
+
+/** The end of a run over a space's existing pages. */
+const runEnd: EngineRecordType = {
+  ...UNSTORED,
+  prefix: RUN_PREFIX,
+  notifier: async (services) => (await import('./existing/report')).createRunNotifier(await own(services)),
+  history: async (services) => (await import('./existing/report')).runHistory(await own(services)),
+};
+
 export const approvals = {
-  records: [approval],
+  records: [approval, refusedStart, runEnd],
   usageCause: 'approvals',
   callPrefixes: [
     'all/',
@@ -142,7 +161,7 @@ export const approvals = {
   // Changes to a definition are already stored as readable text.
   changeWords: async () => [],
   trailOf: async (services, subject, person) =>
-    (await import('./history/trail')).approvalTrail(await approvalsOn(services, subject), person),
+    (await import('./history/trail')).approvalTrail(subject, await approvalsOn(services, subject), person),
 
   laterRequests: async (services, search) =>
     (await import('./history/later-requests')).findLaterRequests(await own(services), search),

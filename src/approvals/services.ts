@@ -101,6 +101,9 @@ export function createApprovalServices(services: Services) {
       start: changes.startWaiting,
     }),
   );
+  const refusedStarts = onDemand(async () =>
+    (await import('./notify/starts/refusals')).createRefusedStarts({ ...services, definitions }),
+  );
   const changes = onDemand(async () => {
     const { createSubjectChanges } = await import('./events/subject-changes');
     const { createScopeLists } = await import('./definition/scope-lists');
@@ -119,10 +122,7 @@ export function createApprovalServices(services: Services) {
       activeOf: profiles.activeOf,
       ownAccount: jira.ownAccount,
       readStory: subjects.readWithHistory,
-      reportMissedStart: async (...missed) =>
-        (await import('./definition/space/missed-starts')).reportMissedStart(services, ...missed),
-      reportLargePage: async (...missed) =>
-        (await import('./definition/space/missed-starts')).reportLargePage(services, ...missed),
+      reportRefusedStart: refusedStarts.report,
     });
   });
   const backlog = onDemand(async () =>
@@ -188,6 +188,7 @@ export function createApprovalServices(services: Services) {
     waitingRows,
     waitingStarts,
     currentOn,
+    refusedStarts,
     dryRun,
     reading,
     remarks,

@@ -167,8 +167,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       ownAccount: async () => BATON,
       putProperty: () => Promise.reject(new Error('no work item is copied')),
       markMissing: async (state) => state,
-      reportLargePage: async () => {},
-      reportMissedStart: async () => {},
+      reportRefusedStart: async () => {},
       readStory: () =>
         ask('subject', () => world.subject && { state: world.subject, past: world.past, owners: world.owners }),
     });

@@ -2,7 +2,7 @@ import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import type { Profiles } from '../../site/people/profiles';
-import { type ReportedChange, type Subject, type SubjectWithHistory, subjectRef } from '../../site/subjects/core/model';
+import { type ReportedChange, type SubjectWithHistory, subjectRef } from '../../site/subjects/core/model';
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import {
   anyStepCondition,
@@ -13,7 +13,7 @@ import {
   triggerOf,
 } from '../core/content/trigger';
 import type { Definition } from '../core/definition';
-import { SPACE_REFUSALS, type SpaceRefusal } from '../core/owning-space';
+import type { ReportRefusedStart } from '../notify/starts/refusals';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { isHandled, type SubjectEntry, type SubjectIndex } from '../store/subject-index';
@@ -26,8 +26,7 @@ export type StartDeps = Pick<Ports, 'log' | 'correlation'> & {
   activeOf: Profiles['activeOf'];
   /** Baton's own account. */
   ownAccount: () => Promise<AccountId>;
-  reportMissedStart: (definition: Definition, because: SpaceRefusal) => Promise<void>;
-  reportLargePage: (definition: Definition, page: Subject, requester: AccountId) => Promise<void>;
+  reportRefusedStart: ReportRefusedStart;
 };
 
 /** What Baton knows when it looks for a start. */
@@ -113,10 +112,8 @@ export function createAutomaticStart(deps: StartDeps) {
       subject: subjectRef(state.subject),
       ...(begun.ok ? { record: begun.value.id } : { refused: begun.error }),
     });
-    if (begun.ok) return;
-    if (begun.error === 'page-too-large') return deps.reportLargePage(definition, state.subject, requester);
-    const because = SPACE_REFUSALS.find((each) => each === begun.error);
-    if (because !== undefined) await deps.reportMissedStart(definition, because);
+    if (begun.ok || begun.error === 'no-step-applies' || begun.error === 'outside-space') return;
+    await deps.reportRefusedStart(definition, state.subject, requester, begun.error);
   }
 
   /** Picks a person as the requester, because an app can't be notified or excluded. */

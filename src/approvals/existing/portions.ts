@@ -11,7 +11,7 @@ import { RUN_STATE } from '../definition/definition-codec';
 import type { ApprovalServices } from '../services';
 import { existingTask } from '../store/tasks';
 import { startOrSkip } from './pages';
-import { endMessageOf, namesOf, tellAdmin } from './report';
+import { notifyOfEnd } from './report';
 import { createSpaceRun } from './runs';
 import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn } from './stored-run';
 
@@ -63,16 +63,11 @@ async function nextPortionAt({ startedAt, timeZone }: ExistingRun, after: Instan
   return (await loadWallClock()).nextAfter({ at: `${hour}:00`, days: WEEKDAYS }, timeZone, after);
 }
 
-/** The message is claimed before it is sent, so that it never comes twice. */
 async function reportEnd(services: ApprovalServices, spaceId: string, run: ExistingRun): Promise<void> {
-  const setNextAt = (nextAt: Instant | undefined): Promise<unknown> =>
-    createSpaceRun(services, spaceId).change('system', (present) =>
-      present?.startedAt === run.startedAt && present.nextAt !== nextAt ? { ...present, nextAt } : undefined,
-    );
-  const message = endMessageOf(run, await namesOf(services, spaceId, run));
-  const isActive = (await services.profiles.activeOf([run.by])).get(run.by);
-  if (!(await setNextAt(undefined)) || !isActive) return;
-  if ((await tellAdmin(services, run, message)) === 'retry') await setNextAt(run.nextAt);
+  await notifyOfEnd(services, spaceId, run);
+  await createSpaceRun(services, spaceId).change('system', (present) =>
+    present?.startedAt === run.startedAt ? { ...present, nextAt: undefined } : undefined,
+  );
 }
 
 /** Queues one portion an hour, and the end messages that are owed. Spaces take turns, so that none holds up the others. */

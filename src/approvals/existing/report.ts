@@ -1,10 +1,11 @@
 import type { ChangeLine } from '../../base/ledger/change-log';
-import { describeError, TransientError } from '../../base/shared/errors';
 import { plural } from '../../base/shared/format';
-import { type Alert, createAlertSenders } from '../../messaging/delivery/failures/alerts';
-import { createOutages } from '../../messaging/delivery/failures/outages';
+import type { Notifier, Snapshot } from '../../messaging/core/notifier';
+import type { RecordHistory } from '../../messaging/delivery/describe';
+import { RUN_PREFIX } from '../notify/starts/ids';
+import { ROLES, type StartNote, startNoticeHistory, startNoticeSnapshot, topicOf } from '../notify/starts/notices';
 import type { ApprovalServices } from '../services';
-import { type ExistingRun, isUnderWay, progressOf } from './stored-run';
+import { type ExistingRun, isUnderWay, progressOf, runDocumentOf, runIn } from './stored-run';
 
 type Names = { readonly space: string; readonly definition: string };
 
@@ -32,37 +33,45 @@ export const auditLineOf = (run: ExistingRun, names: Names): ChangeLine => ({
     : `${run.isStopped ? 'Stopped' : 'Finished'}: ${resultOf(run, names)}`,
 });
 
-export function endMessageOf(run: ExistingRun, names: Names): Alert {
-  const subject = `${run.isStopped ? 'Stopped' : 'Finished'} starting approvals in ${names.space}`;
+const headingOf = (isStopped: boolean): string => `${isStopped ? 'Stopped' : 'Finished'} starting approvals`;
+
+function endNoteOf(run: ExistingRun, names: Names): StartNote {
+  const title = `${headingOf(run.isStopped)} in ${names.space}`;
   const next = run.isStopped
     ? 'No approval was cancelled. To continue, select Start approvals on the space’s Approvals page.'
     : 'The space’s Approvals page shows the decisions.';
-  return {
-    key: `existing-${run.startedAt}`,
-    subject,
-    text: `${subject}.\n${resultOf(run, names)}. ${next}`,
-    why: 'Baton sent this email because you started these approvals.',
-  };
+  return { title, text: `${title}.\n${resultOf(run, names)}. ${next}`, actor: 'started these approvals' };
 }
 
-/** Tries Slack, and then email. `retry` means that the message certainly hasn't arrived, but could later. */
-export async function tellAdmin(
-  services: ApprovalServices,
-  { by }: ExistingRun,
-  alert: Alert,
-): Promise<'done' | 'retry'> {
-  const { inSlack, byEmail } = createAlertSenders({ ...services, outages: createOutages(services, 'slack') });
-  const errors: unknown[] = [];
-  for (const prepare of [inSlack, byEmail]) {
-    try {
-      const send = await prepare(by, alert);
-      if (send === undefined) continue;
-      await send();
-      return 'done';
-    } catch (error) {
-      services.log.warn('run-end-not-told', describeError(error));
-      errors.push(error);
-    }
-  }
-  return errors.length > 0 && errors.every((each) => each instanceof TransientError) ? 'retry' : 'done';
+/** A space keeps only its latest run, so the next one settles a notice that is still waiting. */
+const snapshotOf = (services: ApprovalServices, spaceId: string, run: ExistingRun): Snapshot => ({
+  ...startNoticeSnapshot(services, { record: `${RUN_PREFIX}${spaceId}` }, async () =>
+    endNoteOf(run, await namesOf(services, spaceId, run)),
+  ),
+  settledReason: ({ round }) => (round === run.startedAt ? undefined : 'settled-before-sent'),
+});
+
+/** Tells the admin who started the run. Safe to repeat, and throws unless the notification is stored. */
+export async function notifyOfEnd(services: ApprovalServices, spaceId: string, run: ExistingRun): Promise<void> {
+  const { clock, correlation } = services;
+  const topic = topicOf(run.isStopped ? 'stopped' : 'finished', { id: run.definitionId });
+  const { notify } = await services.delivery();
+  await notify(
+    { ...snapshotOf(services, spaceId, run), cause: { at: clock.now(), correlation } },
+    { created: [{ kind: 'notice', step: ROLES.actor, round: run.startedAt, topic, recipient: run.by }], updated: [] },
+  );
 }
+
+export const createRunNotifier = (services: ApprovalServices): Notifier => ({
+  async snapshot(record) {
+    const spaceId = record.slice(RUN_PREFIX.length);
+    const run = runIn((await runDocumentOf(spaceId).load(services.store)).data);
+    return run && snapshotOf(services, spaceId, run);
+  },
+  relayFor: async () => async () => {},
+});
+
+export const runHistory = (services: ApprovalServices): RecordHistory => ({
+  ...startNoticeHistory(services, (what) => ({ label: headingOf(what === 'stopped') })),
+  productOf: () => 'confluence',
+});

@@ -16,7 +16,7 @@ const schema = z.object({
   left: z.array(z.string()),
   started: z.number(),
   skipped: z.number(),
-  /** When the next portion is due. After the end, it stays set until the admin has been told. */
+  /** When the next portion is due. After the end, it stays set until the admin's notification is stored. */
   nextAt: z.optional(z.number()),
   isStopped: z.boolean(),
 });

@@ -1,16 +1,22 @@
 import type { PersonId } from '../../base/shared/brand';
 import type { Trail } from '../../messaging/delivery/describe';
+import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
 import { exclusionReason, readersOf } from '../core/steps/steps';
 import { excludedText } from '../core/words';
+import { refusalsOn } from '../notify/starts/ids';
 
 const EXPLAINED = 5;
 
 /** Summarizes approvals for the notification history. `approvals` belong to one subject and are sorted oldest first. */
-export function approvalTrail(approvals: readonly Approval[], person: PersonId | undefined): Trail {
+export function approvalTrail(
+  subject: SubjectKey,
+  approvals: readonly Approval[],
+  person: PersonId | undefined,
+): Trail {
   const newest = approvals.slice(-EXPLAINED).reverse();
   return {
-    records: approvals.map(({ id }) => id),
+    records: [...(subject.kind === 'page' ? [refusalsOn(subject)] : []), ...approvals.map(({ id }) => id)],
     notes: person === undefined ? [] : newest.flatMap((approval) => notesOn(approval, person)),
   };
 }

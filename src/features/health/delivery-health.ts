@@ -1,4 +1,4 @@
-import { createAlertSenders } from '../../messaging/delivery/failures/alerts';
+import { createAlerts } from '../../messaging/delivery/failures/alerts';
 import { createOutages } from '../../messaging/delivery/failures/outages';
 import { readerZoneOf } from '../../messaging/delivery/reader-zone';
 import type { Connection } from '../../messaging/workspaces/connections';
@@ -16,7 +16,6 @@ export type DeliveryHealth = ServiceChecks & HealthFigures & { dismissRefusal: S
 export function createDeliveryHealth(services: Services): DeliveryHealth {
   const { connections, clientOf, mail, workspaceMaintenance } = services;
   const slackOutages = createOutages(services, 'slack');
-  const { byEmail, inSlack } = createAlertSenders({ ...services, outages: slackOutages });
   const usable = async (): Promise<readonly Connection[]> => (await connections.all()).connections.filter(isUsable);
   const slackOutage = async () =>
     (await slackOutages.stallIn((await usable()).map(({ team }) => team))) ?? slackOutages.current();
@@ -25,6 +24,7 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
   const checks = createServiceChecks({
     ...services,
     refusals,
+    prepareAlert: createAlerts({ ...services, outages: slackOutages }),
     contacts: async () => (await workspaceMaintenance.contacts()).accounts,
     zoneOf: (reader) => readerZoneOf(services, reader, 'find'),
     webhooks: { outages: createOutages(services, 'webhooks'), alert: () => webhookAlert(services) },
@@ -37,9 +37,8 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
         outages: { ...slackOutages, current: slackOutage },
         isSetUp: async () => (await usable()).length > 0,
         probe: async () => Promise.all((await usable()).map((each) => clientOf(each).whoAmI())),
-        sender: inSlack,
       },
-      mail: { outages: createOutages(services, 'mail'), isSetUp: mail.isConfigured, sender: byEmail },
+      mail: { outages: createOutages(services, 'mail'), isSetUp: mail.isConfigured },
     },
   });
   return { ...checks, ...createFigures(services), dismissRefusal: refusals.dismiss };

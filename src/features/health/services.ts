@@ -5,7 +5,7 @@ import { dayAndTime } from '../../base/time/instant';
 import { isMissedRequest } from '../../messaging/core/failure';
 import type { Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';
-import type { Alert, AlertSender, TimedAlert } from '../../messaging/delivery/failures/alerts';
+import type { PrepareAlert, TimedAlert } from '../../messaging/delivery/failures/alerts';
 import {
   LASTING_MS,
   type Outage,
@@ -13,7 +13,6 @@ import {
   SERVICES,
   type Service,
 } from '../../messaging/delivery/failures/outages';
-import type { Send } from '../../messaging/delivery/sending/senders';
 import type { OutageView, ServiceView } from './contract';
 import type { Failures, SendAlert } from './failures';
 import type { SlackRefusals } from './refusals';
@@ -23,12 +22,12 @@ type MonitoredService = {
   isSetUp: () => Promise<boolean>;
   /** Tests the service without sending a message. Omitted if the service doesn't support that. */
   probe?: () => Promise<unknown>;
-  sender: AlertSender;
 };
 
 type Deps = Pick<Ports, 'clock' | 'log'> & {
   services: Record<Service, MonitoredService>;
   webhooks: { outages: Pick<Outages, 'claimAlert'>; alert: () => Promise<TimedAlert | undefined> };
+  prepareAlert: PrepareAlert;
   failures: Failures;
   refusals: SlackRefusals;
   contacts: () => Promise<readonly AccountId[]>;
@@ -44,7 +43,6 @@ export type ServiceChecks = {
 /** Longer than the pause between two delivery attempts, because a probe may succeed while messages still fail. */
 const PROBE_AFTER_MS = 2 * 60_000;
 const MIN_OUTAGE_MS = 60_000;
-const ALERT_ORDER: readonly Service[] = ['mail', 'slack'];
 
 type OutageText = Omit<OutageView, 'since'>;
 
@@ -83,6 +81,7 @@ export function createServiceChecks({
   log,
   services,
   webhooks,
+  prepareAlert,
   failures,
   refusals,
   contacts,
@@ -118,36 +117,16 @@ export function createServiceChecks({
     outages: Pick<Outages, 'claimAlert'>,
     views: readonly ServiceView[],
   ): Promise<void> {
-    const routes = await Promise.all(
-      (await contacts()).map(async (to) => routesTo(to, alertIn(await zoneOf(to)), views)),
+    const prepared = await Promise.all(
+      (await contacts()).map(async (to) => prepareAlert(to, alertIn(await zoneOf(to)), downIn(views))),
     );
-    if (routes.flat().length === 0 || !(await outages.claimAlert())) return;
-    for (const each of routes) await sendByAny(each);
-  }
-
-  /** Email comes first. A service that is down is left out. */
-  async function routesTo(to: AccountId, alert: Alert, views: readonly ServiceView[]): Promise<readonly Send[]> {
-    const usable = ALERT_ORDER.filter(
-      (service) => !views.some((each) => each.service === service && each.state === 'down'),
-    );
-    const prepared = await Promise.all(usable.map((service) => services[service].sender(to, alert)));
-    return prepared.filter((send) => send !== undefined);
-  }
-
-  async function sendByAny(routes: readonly Send[]): Promise<boolean> {
-    for (const send of routes) {
-      try {
-        await send();
-        return true;
-      } catch (error) {
-        log.warn('alert-not-sent', describeError(error));
-      }
-    }
-    return false;
+    const sends = prepared.filter((send) => send !== undefined);
+    if (sends.length === 0 || !(await outages.claimAlert())) return;
+    for (const send of sends) await send();
   }
 
   async function reportFailures(failed: readonly Notification[], views: readonly ServiceView[]): Promise<void> {
-    const send: SendAlert = async (to, alert) => sendByAny(await routesTo(to, alert, views));
+    const send: SendAlert = async (to, alert) => (await prepareAlert(to, alert, downIn(views)))?.() ?? false;
     await refusals.alert(async (alert) => failures.tellContacts(await contacts(), alert, send));
     await failures.sendBundles(failed, send);
     await failures.sendSummary(failed, contacts, send);
@@ -171,6 +150,9 @@ export function createServiceChecks({
     },
   };
 }
+
+const downIn = (views: readonly ServiceView[]): readonly Service[] =>
+  views.flatMap(({ service, state }) => (state === 'down' ? [service] : []));
 
 function countUnreached(service: Service, failed: readonly Notification[]): number {
   const missed = failed.filter((row) => isMissedRequest(row) && (service === 'mail' || !startsWithEmail(row)));

@@ -10,7 +10,7 @@ import type { Profiles } from '../../site/people/profiles';
 import type { Notification } from '../core/model';
 import { WHEN_CONNECTED } from '../core/progress';
 import { dueRows, toDeliveryTasks } from '../delivery/due';
-import { type AlertDeps, createLostConnectionAlert } from '../delivery/failures/alerts';
+import { type AlertDeps, createAlerts, lostConnectionAlert } from '../delivery/failures/alerts';
 import { createOutages } from '../delivery/failures/outages';
 import type { NotificationStore } from '../delivery/store';
 import { moveChannel } from '../workspaces/changes';
@@ -43,7 +43,7 @@ const MAX_CONCURRENT = 4;
 /** Checks Slack connections, alerts administrators to lost ones, and sends missed updates once one is restored. */
 export function createWorkspaceMaintenance(deps: Deps) {
   const { clock, log, queue, store, connections, plainClientOf, profiles, rows, channelsOf, owners, noteStale } = deps;
-  const prepareAlert = createLostConnectionAlert({ ...deps, outages: createOutages(deps, 'slack') });
+  const prepareAlert = createAlerts({ ...deps, outages: createOutages(deps, 'slack') });
   const audit = createAudit({ store });
   const health = createConnectionHealth({
     clock,
@@ -51,7 +51,7 @@ export function createWorkspaceMaintenance(deps: Deps) {
     connections,
     clientOf: plainClientOf,
     contactsOf: async () => (await contacts()).accounts,
-    prepareAlert,
+    prepareAlert: (contact, lost) => prepareAlert(contact, lostConnectionAlert(lost)),
   });
 
   function contacts(): Promise<Contacts> {

@@ -83,7 +83,7 @@ export type Snapshot = {
     failed: Notification,
     mark?: string,
   ): readonly PlannedNotification[] | Promise<readonly PlannedNotification[]>;
-  /** Why the row's reader gets nothing, if so. Called only if they may not see the subject. */
+  /** Why the row's reader gets nothing, if so. Not called once they are known to see the subject. */
   reasonToDrop?(planned: PlannedNotification): Promise<Reason | undefined>;
   /** The notices that forward a dropped row to other people. Each is sent once. */
   forwardedFor?(dropped: PlannedNotification): Promise<readonly PlannedNotification[]>;

@@ -60,6 +60,7 @@ export function isDueAgain(row: Notification, snapshot: Snapshot): boolean {
 }
 
 export const ONLY_PORTAL: Reason = 'only-portal';
+export const NO_ACCESS: Reason = 'access-not-confirmed';
 
 /** Whether a row was suppressed because of its reader, so that a stand-in may need it. */
-export const isReaderDropped = (reason: Reason): boolean => reason === DEACTIVATED || reason === ONLY_PORTAL;
+export const isReaderDropped = (reason: Reason): boolean => [DEACTIVATED, ONLY_PORTAL, NO_ACCESS].includes(reason);

@@ -23,7 +23,7 @@ type Deps = {
   /** The administrators to alert about a lost connection. */
   contactsOf: () => Promise<readonly AccountId[]>;
   /** Returns a function that alerts a contact without using this connection, or undefined if they can't be reached. */
-  prepareAlert: (contact: AccountId, connection: Connection) => Promise<(() => Promise<void>) | undefined>;
+  prepareAlert: (contact: AccountId, connection: Connection) => Promise<(() => Promise<unknown>) | undefined>;
 };
 
 const SECOND_MS = 1_000;
@@ -129,7 +129,7 @@ export function createConnectionHealth({ clock, log, connections, clientOf, cont
   }
 
   /** A failure for one contact must not prevent the alerts to the others. */
-  async function notifySafely(team: SlackTeamId, notify: () => Promise<void>): Promise<void> {
+  async function notifySafely(team: SlackTeamId, notify: () => Promise<unknown>): Promise<void> {
     try {
       await notify();
     } catch (error) {

@@ -4,6 +4,7 @@ import { ENGINEERING } from '../../../sandbox/world/pages';
 import { DAY_MS } from '../../../src/base/shared/durations';
 import { entriesOf } from '../../support/audit-export';
 import { watchHours } from '../../support/bulk-change';
+import { whileRefused } from '../../support/failed-messages';
 import { type Handbook, OWNER_STEP, openHandbook, pageIdAt } from '../../support/handbook';
 import { inConfluenceSpace } from '../../support/space-admins';
 import { accepted, PEOPLE, type Place, step } from '../../support/story';
@@ -217,13 +218,37 @@ describe('the end of a run', () => {
     expect(book.headlines('cleo')).toEqual([FINISHED]);
   });
 
+  it('is told to the definition’s owner if the admin is deactivated', async () => {
+    book = await openHandbook(2);
+    await book.begin(1);
+    book.sandbox.jira.setActive(CLEO, false);
+    await book.nextDay();
+
+    expect(book.headlines('ada')).toEqual([STOPPED]);
+  });
+
+  it('shows as failed in History, and can be resent until the next run starts', async () => {
+    book = await openHandbook(1);
+    await book.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'baton@example.com' });
+    for (const _run of [1, 2]) await whileRefused(book, () => book.begin(1, { ids: ['999'] }));
+    const failed = await book.history('dead');
+    const row = { label: 'Finished starting approvals', subject: 'Handbook', recipient: CLEO };
+    expect(failed).toMatchObject([row, row]);
+
+    const keys = failed.map(({ key }) => key);
+    expect(accepted(await book.admin('notifications/replay', { keys }))).toEqual({ queued: 1 });
+    await book.hours(2);
+
+    expect(book.headlines('cleo')).toEqual([FINISHED]);
+  });
+
   it('leaves no trace of an admin whose account is erased', async () => {
     book = await openHandbook(9);
     await book.begin(1);
     book.sandbox.closeAccount(CLEO);
     for (let day = 0; day < 5; day += 1) await book.nextDay().then(() => book.settle(10));
 
-    expect(JSON.stringify(['definition', 'approval', 'audit'].map(book.stored))).not.toContain(CLEO);
+    expect(JSON.stringify(['definition', 'approval', 'audit', 'notification'].map(book.stored))).not.toContain(CLEO);
     expect(await book.progress('ada')).toMatchObject({ state: 'stopped' });
   });
 });

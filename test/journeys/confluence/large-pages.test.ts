@@ -1,6 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
 import { MAX_PAGE_MB } from '../../../src/site/subjects/core/model';
-import { defineLegal } from '../../support/bulk-change';
 import { accepted, openStory, PEOPLE, RETURN_POLICY as place, type Story, step } from '../../support/story';
 
 const LONGEST = 'a'.repeat(MAX_PAGE_MB * 1_000_000 - '<p></p>'.length);
@@ -31,16 +30,4 @@ it('approves a page at the limit, and counts it as changed while it is larger', 
 
   await edit(LONGEST);
   expect((await story.approval('ada', place)).outdated).toBe(false);
-});
-
-it('tells the person who triggered an automatic start that the page is too large, once', async () => {
-  await defineLegal(story);
-  await edit(`${LONGEST}a`);
-
-  await story.labelPage(place.id, PEOPLE.cleo.accountId, 'legal');
-  await story.hours(2);
-
-  expect(story.messages('cleo').map(({ text }) => text)).toEqual([
-    expect.stringMatching(/^“Legal” didn’t start automatically on “Return.*Split it/),
-  ]);
 });

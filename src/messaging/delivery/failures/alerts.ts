@@ -1,5 +1,6 @@
-import type { Clock } from '../../../base/ports';
+import type { Clock, Log } from '../../../base/ports';
 import type { AccountId } from '../../../base/shared/brand';
+import { describeError } from '../../../base/shared/errors';
 import type { Mail } from '../../../clients/mail/mail-api';
 import type { Message } from '../../../clients/slack/client';
 import type { Directory } from '../../../site/people/directory';
@@ -14,8 +15,10 @@ import {
   type Send,
   type SlackSenderDeps,
 } from '../sending/senders';
+import type { Service } from './outages';
 
-export type AlertDeps = SlackSenderDeps & EmailSenderDeps & { clock: Clock; directory: Pick<Directory, 'find'> };
+export type AlertDeps = SlackSenderDeps &
+  EmailSenderDeps & { clock: Clock; log: Log; directory: Pick<Directory, 'find'> };
 
 /** Each sender returns undefined if it can't reach the person, so the caller can try the other one before sending. */
 export type OneOffSenders = {
@@ -46,14 +49,21 @@ export function createOneOffSenders(deps: AlertDeps): OneOffSenders {
   };
 }
 
-/** `why` is the email footer for readers who aren't being alerted as contacts. */
+/**
+ * Reports that delivery itself is failing. Every other message to a person is a notification. `why` is the email footer
+ * for readers who aren't being alerted as contacts.
+ */
 export type Alert = { readonly key: string; readonly subject: string; readonly text: string; readonly why?: string };
 
 /** An alert that names a time, and so is written for each reader. */
 export type TimedAlert = (timeZone: string | undefined) => Alert;
 
-/** Returns the function that sends the alert, or undefined if this sender can't reach the person. */
-export type AlertSender = (to: AccountId, alert: Alert) => Promise<Send | undefined>;
+/** Returns undefined if no route reaches the person. Otherwise the function sends, and says whether the alert arrived. */
+export type PrepareAlert = (
+  to: AccountId,
+  alert: Alert,
+  down?: readonly Service[],
+) => Promise<(() => Promise<boolean>) | undefined>;
 
 const WHY_CONTACT = 'Baton sent this email because you’re one of its contacts on your site.';
 
@@ -65,29 +75,31 @@ export const alertMail = ({ subject, text, why = WHY_CONTACT }: Alert): Mail =>
     footer: { text: why },
   });
 
-export function createAlertSenders(deps: AlertDeps): Record<keyof OneOffSenders, AlertSender> {
+/** Tries the email service, and then Slack. A service that is `down` is left out. */
+export function createAlerts(deps: AlertDeps): PrepareAlert {
   const { byEmail, inSlack } = createOneOffSenders(deps);
-  return {
-    byEmail: (to, alert) => byEmail(to, alertMail(alert), alert.key),
-    inSlack: (to, { text }) => inSlack(to, renderNote(text)),
+
+  function logFailure(error: unknown): undefined {
+    deps.log.warn('alert-not-sent', describeError(error));
+  }
+
+  async function sendByAny(routes: readonly Send[]): Promise<boolean> {
+    for (const send of routes) if (await send().then(() => true, logFailure)) return true;
+    return false;
+  }
+
+  return async (to, alert, down = []) => {
+    const prepared = await Promise.all([
+      down.includes('mail') ? undefined : byEmail(to, alertMail(alert), alert.key).catch(logFailure),
+      down.includes('slack') ? undefined : inSlack(to, renderNote(alert.text)).catch(logFailure),
+    ]);
+    const routes = prepared.filter((send) => send !== undefined);
+    return routes.length === 0 ? undefined : () => sendByAny(routes);
   };
 }
 
-/**
- * Alerts a contact to a lost Slack connection: by email if an email service is set up, otherwise in another workspace.
- * Jira cannot help, because it only sends email about work items.
- */
-export function createLostConnectionAlert(deps: AlertDeps) {
-  const { byEmail, inSlack } = createAlertSenders(deps);
-  return async function prepareAlert(contact: AccountId, lost: Connection): Promise<Send | undefined> {
-    const alert = {
-      key: `connection-${lost.team}`,
-      subject: `Baton is no longer connected to ${lost.name}`,
-      text: lostConnectionText(lost.name),
-    };
-    return (await byEmail(contact, alert)) ?? (await inSlack(contact, alert));
-  };
-}
-
-const lostConnectionText = (workspace: string) =>
-  `Baton can no longer reach the Slack workspace ${workspace}. People get email instead. Open Baton’s settings in Jira, and connect it again under Slack and email.`;
+export const lostConnectionAlert = ({ team, name }: Connection): Alert => ({
+  key: `connection-${team}`,
+  subject: `Baton is no longer connected to ${name}`,
+  text: `Baton can no longer reach the Slack workspace ${name}. People get email instead. Open Baton’s settings in Jira, and connect it again under Slack and email.`,
+});

@@ -31,6 +31,8 @@ const REASON_TEXTS: Record<string, string> = {
   'nothing-to-tell': 'Nothing was waiting for this person.',
   deactivated: 'This person had no active account.',
   'only-portal': 'The requester can’t open the work item, and sees the result in the portal.',
+  'access-not-confirmed':
+    'Baton couldn’t confirm that this person can open the page, so it turned to the definition’s owner.',
   'quiet-hours': 'The message waits until this person’s quiet hours end.',
   list: 'The message waits a few minutes at most, so that many at once can become one list.',
   'excluded-requester': 'This person is the requester, and the step excludes the requester.',

@@ -297,7 +297,8 @@ export function createRowDelivery({
     const tried = await attempt(clock, row, async (): Promise<Attempt> => {
       if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
       storedAccess = addsOnlyProgress(row, snapshot) ? before : await checkAccess(context);
-      const reason = storedAccess.hidden && isNew && (await snapshot.reasonToDrop?.(row));
+      const mayBeDropped = isNew && (storedAccess.hidden || snapshot.subject === undefined);
+      const reason = mayBeDropped && (await snapshot.reasonToDrop?.(row));
       if (reason) return { type: 'dropped', reason };
       return { type: 'arrived', slack: await act({ ...context, row: { ...row, ...storedAccess } }), storedAccess };
     });

@@ -1,0 +1,113 @@
+import type { AccountId } from '../../../base/shared/brand';
+import { DAY_MS } from '../../../base/shared/durations';
+import { PermanentError } from '../../../base/shared/errors';
+import type { Services } from '../../../features/module';
+import type { Notifier, Snapshot } from '../../../messaging/core/notifier';
+import type { RecordHistory } from '../../../messaging/delivery/describe';
+import { OVER_PAGE_LIMITS, type Subject } from '../../../site/subjects/core/model';
+import type { StartRefusal } from '../../core/commands/start';
+import type { Definition } from '../../core/definition';
+import { spaceText } from '../../core/owning-space';
+import { isAmongFirstLargePages, missedStartText, noteMissedStart } from '../../definition/space/missed-starts';
+import { pageOf, refusalsOn, UNNAMED_REFUSALS } from './ids';
+import {
+  ROLES,
+  type StartNote,
+  type StartNoticeDeps,
+  startNoticeHistory,
+  startNoticeSnapshot,
+  topicOf,
+} from './notices';
+
+type Deps = StartNoticeDeps & Pick<Services, 'store' | 'clock' | 'ids' | 'correlation' | 'subjects' | 'delivery'>;
+
+/** The other refusals only mean that the definition doesn't apply to the subject. */
+export type ReportedRefusal = Exclude<StartRefusal, 'no-step-applies' | 'outside-space'>;
+
+export type ReportRefusedStart = (
+  definition: Definition,
+  subject: Subject,
+  requester: AccountId,
+  refusal: ReportedRefusal,
+) => Promise<void>;
+
+const LABELS: Readonly<Record<string, string>> = {
+  'page-too-large': 'page too large',
+  'not-licensed': 'no license',
+  'owner-without-access': 'owner without access',
+  'external-not-allowed': 'external approvers',
+} satisfies Record<ReportedRefusal, string>;
+
+const SPLIT = `the page has ${OVER_PAGE_LIMITS}. Split it into smaller pages, and then request approval.`;
+const ONCE_A_DAY = 'Baton tells you at most once a day, so other starts may have been refused too.';
+
+export function createRefusedStarts(deps: Deps): Notifier & { report: ReportRefusedStart } {
+  const { clock, correlation, subjects } = deps;
+
+  return {
+    /**
+     * Tells the requester about a large page, and the definition's owner about anything else. The notification's key
+     * holds the day, so a bulk change causes one message. Throws unless the notification is stored.
+     */
+    async report(definition, subject, requester, refusal) {
+      const at = clock.now();
+      const day = Math.floor(at / DAY_MS);
+      const isLarge = refusal === 'page-too-large';
+      const page = isLarge && (await isAmongFirstLargePages(deps, definition, subject, day)) ? subject : undefined;
+      if (!isLarge && refusal !== 'not-licensed') await noteMissedStart(deps, definition, refusal);
+
+      const to = isLarge
+        ? { step: ROLES.actor, recipient: requester }
+        : { step: ROLES.owner, recipient: definition.owner };
+      const snapshot = snapshotOf(deps, page ? refusalsOn(page) : UNNAMED_REFUSALS, page);
+      const { notify } = await deps.delivery();
+      await notify(
+        { ...snapshot, cause: { at, correlation } },
+        { created: [{ ...to, kind: 'notice', round: day, topic: topicOf(refusal, definition) }], updated: [] },
+      );
+    },
+
+    async snapshot(record) {
+      const page = pageOf(record);
+      return snapshotOf(deps, record, page && (await subjects.read(page, { skipsPeople: true }))?.subject);
+    },
+    relayFor: async () => async () => {},
+  };
+}
+
+function snapshotOf(deps: StartNoticeDeps, record: string, page: Subject | undefined): Snapshot {
+  const snapshot = startNoticeSnapshot(deps, { record, page }, ({ what, definition }, shown) => {
+    const note = noteOf(what, definition, shown);
+    return record === UNNAMED_REFUSALS ? { ...note, text: `${note.text}\n${ONCE_A_DAY}` } : note;
+  });
+  const mention: Snapshot['texts']['mention'] = ({ row }) => {
+    // Confluence doesn't notify a person who can't open the page.
+    if (row.hidden) throw new PermanentError('needs-mail-api');
+    return `An approval didn’t start automatically, because ${SPLIT}`;
+  };
+  return { ...snapshot, texts: { ...snapshot.texts, mention } };
+}
+
+function noteOf(refusal: string, definition: Definition | undefined, page: Subject | undefined): StartNote {
+  const name = definition ? `“${definition.name}”` : 'An approval';
+  const title = `Baton: ${name} didn’t start`;
+  if (refusal === 'page-too-large') {
+    const text = `${name} didn’t start automatically on ${page ? `“${page.title}”` : 'a page'}, because ${SPLIT}`;
+    return { title, text, actor: 'worked on the page' };
+  }
+  if (definition?.space && (refusal === 'owner-without-access' || refusal === 'external-not-allowed'))
+    return {
+      title,
+      text: `${name}, in the ${spaceText(definition.space)}: ${missedStartText(definition.space, refusal)}`,
+    };
+  const why =
+    refusal === 'not-licensed'
+      ? ', because this site has no active license for Baton. Ask a Jira admin to renew it under Manage apps, and then request the missing approvals'
+      : '';
+  return { title, text: `${name} didn’t start automatically${why}.` };
+}
+
+export const refusedStartHistory = (deps: Pick<Deps, 'definitions'>): RecordHistory => ({
+  ...startNoticeHistory(deps, (what, record) => ({ label: `Didn’t start: ${LABELS[what]}`, on: pageOf(record) })),
+  productOf: ({ topic }) => (topic?.startsWith('page-too-large') ? 'confluence' : 'jira'),
+});
