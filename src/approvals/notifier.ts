@@ -5,7 +5,7 @@ import { NEVER } from '../base/time/instant';
 import type { Services } from '../features/module';
 import { WEBHOOKS } from '../features/webhooks/store';
 import { isEmailSite } from '../messaging/core/mechanism';
-import { CLOSING_EMAIL, type Notification } from '../messaging/core/model';
+import type { Notification } from '../messaging/core/model';
 import type { Snapshot } from '../messaging/core/notifier';
 import { withSlackCopies } from '../messaging/delivery/sending/slack-copies';
 import { createSubjectSurface } from '../messaging/delivery/sending/surfaces';
@@ -14,6 +14,7 @@ import { readableFields } from '../site/subjects/reading/field-names';
 import type { Approval } from './core/model';
 import { hasOutsidePlace } from './core/steps/outsiders';
 import { undecidedIn } from './core/steps/waiting';
+import { APPROVER_TOPICS } from './notify/hidden';
 import { createLinks } from './notify/link';
 import { forwardingOf } from './notify/planning/forwarding';
 import { snapshotOf } from './notify/snapshot';
@@ -23,9 +24,6 @@ import { unlessOverruled } from './process/overruling';
 import { createApprovalRelay } from './relay';
 import type { ApprovalServices } from './services';
 import type { StoredApproval } from './store/store';
-
-/** The notices that people get as approvers. In any other role, such as moderator, an outsider needs access. */
-const APPROVER_TOPICS = ['content-changed', 'answer', 'place-taken', 'decision-removed', CLOSING_EMAIL];
 
 const statesOf = (stored: readonly StoredApproval[]): readonly Approval[] => stored.map(({ state }) => state);
 

@@ -8,6 +8,7 @@ import type { StaffCommand, SubjectReading } from './fresh';
 import type { Approval } from './model';
 import { type ApprovalRun, append, applyAll, eventsOf } from './run';
 import { mustStartOver } from './steps/foreign-places';
+import { withUnnamedPlaces } from './steps/outsiders';
 
 /**
  * Updates an approval with what was read. Facts that can block a step are applied first, and facts that can unblock one
@@ -27,7 +28,8 @@ export function applyFacts(
   const after = append(observed, followIgnoredEdit(observed.approval, reading, observed.now.sequence));
   const events = eventsOf(after).slice(eventsOf(run).length);
   const edited = withEdit(run.approval, after.approval, events);
-  const shown = withDisplay(edited, reading.state, run.now.sequence);
+  const named = reading.addressKeys ? withUnnamedPlaces(edited, reading.state, reading.addressKeys) : edited;
+  const shown = withDisplay(named, reading.state, run.now.sequence);
   const listed = followFiles(shown, reading, after.now.sequence);
   const isNewRound = events.some((each) => each.type === 'content.changed' && each.meaning === 'ask-again');
   return append(

@@ -21,6 +21,8 @@ export type SubjectReading = {
   readonly baselines?: Approval['baselines'];
   /** Whether every edit since the last read was minor. */
   readonly isMinor: boolean;
+  /** For each step, the key of the address in its field. Only if the approval has outsiders. */
+  readonly addressKeys?: readonly string[];
   /** The current definition's steps, for an older record that doesn't store its step conditions. */
   readonly definedSteps?: readonly StepDefinition[];
 };

@@ -10,6 +10,7 @@ import { needsComment } from '../core/commands/checks';
 import { MAX_QUESTION_CHARS, type Question, questionsLeft } from '../core/commands/questions';
 import { stepOverdueSince } from '../core/deadlines/overdue';
 import type { Approval, DecisionKind, Step } from '../core/model';
+import { subjectFromOutside } from '../core/steps/outsiders';
 import { actingRequester } from '../core/steps/stand-in';
 import { canReject, deciderOf } from '../core/steps/steps';
 import { DECISION_LABEL } from '../core/verdict/labels';
@@ -164,7 +165,7 @@ function renderUsed(
     200,
     title,
     html`${letterhead(context.company)}<h1>${title}</h1>
-<p dir="auto"><strong>${subjectName(approval.subject)}</strong></p>
+<p dir="auto"><strong>${subjectName(subjectFromOutside(approval))}</strong></p>
 ${fault === undefined ? NOTHING : html`<p class="fault" role="alert">${fault.text}</p>`}
 <p dir="auto">You ${decidedText(step.vote, decision)}${place} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}. ${AFTER[approval.status]}</p>
 ${changedSince(approval)}
@@ -286,7 +287,7 @@ function accountsIn(approval: Approval): readonly AccountId[] {
 }
 
 const renderSummary = (approval: Approval): Html =>
-  html`<dl><dt>Approval</dt><dd dir="auto">${approval.definition.name}</dd><dt>About</dt><dd dir="auto">${subjectName(approval.subject)}</dd></dl>`;
+  html`<dl><dt>Approval</dt><dd dir="auto">${approval.definition.name}</dd><dt>About</dt><dd dir="auto">${subjectName(subjectFromOutside(approval))}</dd></dl>`;
 
 /** A person sees only their own questions: other external approvers may be from other companies. */
 function ownQuestions(context: ExternalPageContext, person: PersonId): Html {

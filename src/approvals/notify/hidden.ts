@@ -1,7 +1,10 @@
-import type { Notification } from '../../messaging/core/model';
-import { readsFromOutside } from '../../messaging/core/stored-access';
+import { isExternal } from '../../base/shared/brand';
+import { CLOSING_EMAIL, type Notification, type PlannedNotification } from '../../messaging/core/model';
+import { readsFromOutside, type StoredAccess } from '../../messaging/core/stored-access';
 import { defineView, hiddenSubject, type View } from '../../site/subjects/core/view';
 import type { Approval } from '../core/model';
+import { hasLostPlace, hasOutsidePlace, subjectFromOutside } from '../core/steps/outsiders';
+import { readerSeat } from '../core/steps/seat';
 
 export const approvalView = defineView<Approval>((approval, access) => ({
   ...approval,
@@ -20,6 +23,7 @@ export const approvalView = defineView<Approval>((approval, access) => ({
   restart: approval.restart && { by: approval.restart.by },
   cancellation: undefined,
   requestedTitle: undefined,
+  nameAtClose: undefined,
 }));
 
 /**
@@ -28,8 +32,20 @@ export const approvalView = defineView<Approval>((approval, access) => ({
  */
 export function forReaderOf(approval: Approval, row: Pick<Notification, 'recipient' | 'outside'>): Approval {
   if (!readsFromOutside(row)) return approval;
-  const { subject, attachments } = approval;
+  const { attachments } = approval;
+  const subject = subjectFromOutside(approval);
   return { ...approvalView(approval, 'unknown'), subject, attachments: attachments && { ...attachments, named: [] } };
+}
+
+/** The notices that people get as approvers. In any other role, such as moderator, an outsider needs access. */
+export const APPROVER_TOPICS = ['content-changed', 'answer', 'place-taken', 'decision-removed', CLOSING_EMAIL];
+
+/** Whether the reader was asked from outside, and may now learn only that they are no longer an approver. */
+export function isShutOut(approval: Approval, row: PlannedNotification & StoredAccess): boolean {
+  const { kind, topic = '', step, recipient } = row;
+  if (recipient === undefined || (kind === 'notice' && !APPROVER_TOPICS.includes(topic))) return false;
+  if (!row.hidden) return readsFromOutside(row) && hasLostPlace(approval, recipient);
+  return (isExternal(recipient) || hasOutsidePlace(approval, recipient)) && !readerSeat(approval, recipient, step).ok;
 }
 
 /** Whether the title, the content or a field has changed since the message was rendered. */

@@ -6,7 +6,7 @@ import { phrase } from '../../messaging/templates/phrase';
 import { questionAt } from '../core/commands/questions';
 import { stepOverdueSince } from '../core/deadlines/overdue';
 import type { Approval, Approver, Step } from '../core/model';
-import { isFormerAddress } from '../core/steps/eligibility';
+import { hasLostPlace } from '../core/steps/outsiders';
 import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
 import { changeRequestIn, isUndecided } from '../core/steps/steps';
 import { lastAnswerIn } from '../core/steps/vote';
@@ -146,7 +146,7 @@ const NOTICES = {
   answer: {
     label: 'the answer to a question',
     isKept: false,
-    isSettled: (approval, { recipient }) => recipient !== undefined && isFormerAddress(approval, recipient),
+    isSettled: (approval, { recipient }) => recipient !== undefined && hasLostPlace(approval, recipient),
     quotes: 'questions',
     content: withStepName(answer),
   },
@@ -410,9 +410,7 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
   const { approval, row } = source;
   const { content, isOutOfReach, asks }: NoticeType = noticeTypeOf(row) ?? NOTICES.outcome;
   const isWaiting = step.status === 'open' && approval.outdatedAt === undefined && step.approvers.some(isUndecided);
-  // An address that is no longer an approver doesn't learn the current title.
-  const isOutsider = row.recipient !== undefined && isFormerAddress(approval, row.recipient);
-  const isUnnamed = (row.hidden && isOutOfReach?.(approval, row)) || (isOutsider && approval.changedFrom !== undefined);
+  const isUnnamed = row.hidden && isOutOfReach?.(approval, row);
   const about = isUnnamed ? (source.knownName ?? approval.definition.name) : approval.subject;
   if (row.isResolved) return { ...resolved(source), about };
   const message = {
@@ -434,8 +432,6 @@ function closingEmail(source: MessageSource): ApprovalMessage {
 
   const inStep = { ...source, row: { ...row, step: index } };
   const hasLeft = approval.steps.every((each) => placesOf(each, reader).every(({ left }) => left !== undefined));
-  // An address that is no longer an approver has lost its access to the approval.
-  if (isFormerAddress(approval, reader)) return say(inStep, 'removed');
   if (hasLeft) {
     const to = step.approvers.find(({ id }) => id === reader)?.left?.to;
     return to === undefined ? say(inStep, 'removed') : say(inStep, 'reassigned', { to });

@@ -18,11 +18,19 @@ import type { Approval } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
 import type { Definitions } from '../definition/definitions';
 import { archivedAmong } from './archived';
-import { approvalView, forReaderOf } from './hidden';
+import { approvalView, forReaderOf, isShutOut } from './hidden';
 import { channelMessage } from './messages/channel';
 import { type PersonalLink, renderColleagueMail, renderExternalMail, withLabeledFacts } from './messages/email';
 import { needsFieldNames } from './messages/excerpt';
-import { type ApprovalMessage, byName, decisionsIn, type MessageSource, nameFor, namesFor } from './messages/message';
+import {
+  type ApprovalMessage,
+  byName,
+  decisionsIn,
+  type MessageSource,
+  nameFor,
+  namesFor,
+  say,
+} from './messages/message';
 import { outcomeComment } from './messages/outcome-comment';
 import { requestMessage } from './messages/request';
 import { showsRemarks } from './messages/review';
@@ -169,8 +177,16 @@ export function messageOf(source: MessageSource & { readonly approval: View<Appr
   if (row.kind === 'channel-request') return channelMessage(source, step);
   if (row.kind === 'channel-outcome') return threadReply(source, step);
   if (row.recipient === undefined) return outcomeComment(source);
+  if (isShutOut(approval, row)) return farewell(source);
   const message = row.kind === 'notice' ? noticeMessage(source, step) : requestMessage(source, step, row.recipient);
   return withOrigin(message, source);
+}
+
+/** It stays the same whatever happens to the approval, and names the subject only while that is as the reader knew it. */
+function farewell(source: MessageSource): ApprovalMessage {
+  const { definition, subject, changedFrom } = source.approval;
+  const about = changedFrom === undefined && !source.row.hidden ? subject : definition.name;
+  return { ...say(source, 'removed'), about };
 }
 
 /**

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import type { Clock } from '../../base/ports';
 import { type AccountId, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
 import { checkEmail } from '../../base/shared/shapes';
@@ -11,11 +10,12 @@ import type { SubjectState } from '../../site/subjects/core/model';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/model';
 import { excludedDeciders } from '../core/steps/eligibility';
 import type { NamingProblem } from '../core/steps/naming-problems';
-import { addressProblem, typedIn } from '../core/steps/outsiders';
+import { addressOwnersOf, addressProblem } from '../core/steps/outsiders';
 import { barredBy, withoutPlusTag } from '../core/steps/staffing';
 import { currentApprovers } from '../core/steps/steps';
 import { unlessRefused } from '../definition/space/spaces';
 import { addressesOfPeople, type Outsiders } from './outsiders';
+import { addressIn, addressKeyOf } from './typed-address';
 
 type Deps = {
   clock: Clock;
@@ -34,31 +34,35 @@ const WITH_CUSTOMERS = { withCustomers: true };
 
 /** Finds the one person whom a text field or the requester's Slack profile names. */
 export function createNamedPeople({ clock, jira, profiles, people, access, outsiders, managers }: Deps) {
-  /** Searches once for each address. Jira finds only active accounts, so a second search would lose a deactivated one. */
-  async function personAt(address: string, { named }: Step, account?: AccountId): Promise<NonNullable<Step['named']>> {
-    const key = createHash('sha256').update(toExternalId(address)).digest('base64url').slice(0, 16);
+  /** Searches once for each address. Jira finds only active accounts, so an account that was found earlier stays. */
+  async function personAt(
+    address: string,
+    approval: Approval,
+    { named }: Step,
+    account?: AccountId,
+  ): Promise<NonNullable<Step['named']>> {
+    const key = addressKeyOf(address);
     if (named?.key === key) return named;
-    const id = account ?? (await people.resolvePerson(toExternalId(address), WITH_CUSTOMERS)).id;
-    return { id, key, at: clock.now() };
+    const found = account ?? (await people.resolvePerson(toExternalId(address), WITH_CUSTOMERS)).id;
+    const known = isExternal(found) ? addressOwnersOf(approval)?.find((each) => each.key === key) : undefined;
+    return { id: known?.id ?? found, key, at: clock.now() };
   }
 
-  async function inField(text: string, step: Step): Promise<Naming> {
-    // Mail programs copy an address as `Name <address>` or as a link.
-    const address = text.replace(/^[^<>@]*<(.*)>$/, '$1').replace(/^mailto:/i, '');
+  async function inField(address: string, approval: Approval, step: Step): Promise<Naming> {
     return checkEmail('', address).length > 0
       ? { problem: 'not-one-address' }
-      : { named: await personAt(address, step) };
+      : { named: await personAt(address, approval, step) };
   }
 
-  async function inProfile({ requester }: Approval, step: Step, label: string, isDaily: boolean): Promise<Naming> {
+  async function inProfile(approval: Approval, step: Step, label: string, isDaily: boolean): Promise<Naming> {
+    const { requester } = approval;
     const kept = step.named?.requester === requester ? step.named : undefined;
     if (kept && !isDaily && step.status !== 'resolving' && clock.now() < kept.at + APPROVER_LOOKUP_INTERVAL_MS)
       return { named: kept };
     const found = await managers.managerOf(requester, label);
     if (!found.ok) return kept && found.error === 'manager-unknown' ? { named: kept } : { problem: found.error };
-    return {
-      named: { ...(await personAt(found.value.address, step, found.value.account)), requester, at: clock.now() },
-    };
+    const { address, account } = found.value;
+    return { named: { ...(await personAt(address, approval, step, account)), requester, at: clock.now() } };
   }
 
   /** Compares addresses too, because Jira's search can miss an account, and a `+tag` makes a new address. */
@@ -89,7 +93,7 @@ export function createNamedPeople({ clock, jira, profiles, people, access, outsi
     const { asks, exclude } = step;
     const { named, problem } = await (asks.type === 'manager'
       ? inProfile(approval, step, asks.field, isDaily)
-      : inField(typedIn(step, state) ?? '', step));
+      : inField(addressIn(step, state), approval, step));
     if (named === undefined) return { problem };
     const barred = [
       ...barredBy({ ...approval, involved: state.involved, exclude: ['requester', 'reporter', ...exclude] }).keys(),

@@ -11,9 +11,16 @@ import type { Subjects } from '../../site/subjects/subjects';
 import type { Staffing } from '../core/command';
 import { sharingOf } from '../core/commands/follow-sharing';
 import type { Approval, Step } from '../core/model';
-import { hasOutsidePlace, isAtAllowedDomain, mayBecomeOutsider } from '../core/steps/outsiders';
+import {
+  hasLostPlace,
+  hasOutsidePlace,
+  isAtAllowedDomain,
+  mayBecomeOutsider,
+  withUnnamedPlaces,
+} from '../core/steps/outsiders';
 import type { Confinement } from '../definition/space/confinement';
 import { unlessRefused } from '../definition/space/spaces';
+import { addressKeysIn } from './typed-address';
 
 type Deps = {
   jira: Pick<Jira, 'emails'>;
@@ -65,7 +72,11 @@ export function createOutsiders({ jira, access, rights, subjects, confinement }:
     async accessOf(approval: Approval, person: PersonId): Promise<ReaderAccess> {
       const own = isExternal(person) ? 'no' : await access.accessOf(approval.subject, person);
       if (own !== 'no') return own;
-      return (await rightsOf(approval, person)).ok && (await readShared(approval)) ? 'outside' : 'no';
+      const state = (await rightsOf(approval, person)).ok ? await readShared(approval) : undefined;
+      if (state === undefined) return 'no';
+      // The event of an edit can be late or lost. Once the record has the loss, its readers are told only that.
+      const asRead = withUnnamedPlaces(approval, state, addressKeysIn(approval, state));
+      return hasLostPlace(asRead, person) && !hasLostPlace(approval, person) ? 'no' : 'outside';
     },
 
     /** The approvers who may be outsiders. While Jira withholds addresses, accounts stay as they were. */

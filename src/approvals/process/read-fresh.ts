@@ -42,6 +42,7 @@ import { isMinorEdit } from './compare-subject';
 import { workdaysOf } from './deadline-times';
 import type { Outsiders } from './outsiders';
 import type { Origin, Roles } from './roles';
+import { addressKeysIn } from './typed-address';
 
 export type FreshDeps = {
   subjects: Pick<Subjects, 'read' | 'areEditsMinor'>;
@@ -145,8 +146,9 @@ export function createReadFresh(deps: FreshDeps) {
     const { changes } = approval.terms;
     const content = fingerprintWithSameScheme(approval.basis, state.content, changes);
     const isMinor = await isMinorEdit(subjects, approval, state, content);
-    if (!lacksConditions(approval)) return { state, content, isMinor };
-    return { state, content, isMinor, definedSteps: (await definitions.load(approval.definition.id))?.steps ?? [] };
+    const reading = { state, content, isMinor, addressKeys: approval.sharing && addressKeysIn(approval, state) };
+    if (!lacksConditions(approval)) return reading;
+    return { ...reading, definedSteps: (await definitions.load(approval.definition.id))?.steps ?? [] };
   }
 
   /** Compares only an edit that the approval takes up. Submit again and an undo can take up one that was left alone. */

@@ -15,7 +15,7 @@ import { NAMING_PROBLEMS } from '../core/steps/naming-problems';
 import { baselines, change, fieldValues } from './change-schema';
 import { exclusion as definedExclusion, definedStep, definedTerms, onExpiry, owningSpace } from './definition-contract';
 import { fileList, fingerprint } from './fingerprint-schema';
-import { namedPerson, outsidePlace, sharing } from './outsider-schema';
+import { addressOwners, namedPerson, outsidePlace, sharing } from './outsider-schema';
 import { DECISION_KINDS } from './submission-schema';
 
 /** An approval as it is stored. Its events share many of these parts. */
@@ -318,6 +318,7 @@ const terms = {
   formerRequesters: z.optional(z.array(account)),
   /** The people who objected before this direct request was restarted. The requester can't remove or replace them. */
   objectors: z.optional(z.array(person)),
+  addressOwners,
   /** Set if the requester of a portal request couldn't open the work item at the last check. */
   ownerStandsIn: optionalTrue,
   /** The last check of the requester's account while the approval was waiting for them. */
@@ -373,6 +374,8 @@ const terms = {
   edits: z.optional(z.array(z.object({ from: anyText, fromVersion: optionalNumber, changes: z.array(change) }))),
   /** The first sequence whose messages show the latest title and changes. Omitted if nothing has changed. */
   changedFrom: optionalNumber,
+  /** The subject's name at the final outcome, if that has changed since. Readers from outside learn no later one. */
+  nameAtClose: optionalLazy(() => z.object({ key: z.string(), title: z.string() })),
   /**
    * The sequence of the last click that was refused for lack of access. For older messages, the reader's access is
    * checked again.

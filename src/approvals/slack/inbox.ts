@@ -15,7 +15,7 @@ import { seenInRequest } from '../core/content/seen';
 import { overdueSince, stepOverdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { Approval, OpenStep } from '../core/model';
-import { hasOutsidePlace } from '../core/steps/outsiders';
+import { hasLostPlace, hasOutsidePlace } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
@@ -59,6 +59,7 @@ export function inboxItems(
       shownWith: (access) => ({ ...toTask(waitingView(each, access), account), click: each.click }),
       async shownOutside() {
         if (each.type !== 'decide' || !hasOutsidePlace(each.approval, account, each.index)) return undefined;
+        if (hasLostPlace(each.approval, account)) return undefined;
         const access = await outsiders.accessOf(each.approval, account).catch((error: unknown) => {
           if (!(error instanceof TransientError)) throw error;
         });

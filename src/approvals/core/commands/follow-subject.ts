@@ -27,7 +27,9 @@ export function followSubject(
   const isInSameSpace = subject.containerId !== undefined && subject.containerId === current.containerId;
   const origin = approval.movedFrom ?? (isInSameSpace ? undefined : subject.container);
   const movedFrom = origin === current.container && !isInSameSpace ? undefined : origin;
-  return ok({ next: { ...approval, subject: current, movedFrom, changedFrom: sequence }, events: [] });
+  const isFinal = approval.status !== 'pending' && approval.settled;
+  const nameAtClose = approval.nameAtClose ?? (isFinal ? { key: subject.key, title: subject.title } : undefined);
+  return ok({ next: { ...approval, subject: current, movedFrom, nameAtClose, changedFrom: sequence }, events: [] });
 }
 
 /**

@@ -67,6 +67,7 @@ export function start(
     formerRequesters: about.formerRequesters,
     ownerStandsIn: about.ownerStandsIn,
     objectors: about.objectors,
+    addressOwners: about.addressOwners,
     startedAt: at,
     startedClosed: about.isClosed || undefined,
     basis,

@@ -46,11 +46,6 @@ export const isUnnamedAddress = ({ steps }: Steps, person: PersonId): boolean =>
     (step) => step.status !== 'left-out' && currentApprovers(step).some(({ id, outside }) => id === person && !outside),
   );
 
-/** Whether the person is an email address that has no place in any step, not even as an outsider. */
-export const isFormerAddress = ({ steps }: Steps, person: PersonId): boolean =>
-  isExternal(person) &&
-  !steps.some((step) => step.status !== 'left-out' && currentApprovers(step).some(({ id }) => id === person));
-
 /** Why a person can't be a delegate in this step, even with a valid delegation. */
 export function delegateRefusal(approval: Steps, index: number, person: PersonId): ApprovalRefusal | undefined {
   if (isUnnamedAddress(approval, person)) return 'not-an-approver';

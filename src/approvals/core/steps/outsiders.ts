@@ -1,6 +1,6 @@
 import { emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
 import type { SubjectState } from '../../../site/subjects/core/model';
-import type { Approval, Step } from '../model';
+import type { Approval, Approver, Step } from '../model';
 import type { NamingProblem } from './naming-problems';
 import { requestersOf } from './stand-in';
 
@@ -18,6 +18,58 @@ export const hasOutsidePlace = (
     if (!place?.outside) return false;
     return place.left === undefined || !approvers.some(({ delegates }) => delegates.some(({ id }) => id === person));
   });
+
+/**
+ * Whether an address, or an account without access, has no place left that lets them read the approval. A decision
+ * holds its place until it is outdated, even if the field has changed.
+ */
+export function hasLostPlace({ steps, outdatedAt }: Approval, person: PersonId): boolean {
+  const isHeld = ({ id, left, outside, isUnnamed, decision }: Approver): boolean =>
+    id === person &&
+    left === undefined &&
+    (outside || isExternal(id)) &&
+    (!isUnnamed || (decision !== undefined && outdatedAt === undefined));
+  return !steps.some(({ status, approvers }) => status !== 'left-out' && approvers.some(isHeld));
+}
+
+/** Marks the outsiders whom their step's field no longer names. `addressKeys` identify the address typed for each step. */
+export function withUnnamedPlaces(
+  approval: Approval,
+  { peopleFields }: SubjectState,
+  addressKeys: readonly string[],
+): Approval {
+  const steps = approval.steps.map((step, index) => {
+    const { asks, named } = step;
+    if (asks.type !== 'field') return step;
+    const field = peopleFields[asks.field.id];
+    const names = (person: PersonId): boolean =>
+      field
+        ? field.groups.length > 0 || field.users.some((id) => id === person)
+        : named?.id === person && named.key === addressKeys[index];
+    const approvers = step.approvers.map((each) => {
+      const isUnnamed = (each.outside && !each.added && !each.left && !names(each.id)) || undefined;
+      return isUnnamed === each.isUnnamed ? each : { ...each, isUnnamed };
+    });
+    return approvers.every((each, n) => each === step.approvers[n]) ? step : { ...step, approvers };
+  });
+  return steps.every((step, index) => step === approval.steps[index]) ? approval : { ...approval, steps };
+}
+
+/** The subject as an external approver or an outsider knows it. */
+export const subjectFromOutside = ({ subject, nameAtClose }: Approval): Approval['subject'] => ({
+  ...subject,
+  ...nameAtClose,
+});
+
+const MAX_ADDRESS_OWNERS = 20;
+
+/** The accounts that addresses are known to belong to, the latest first. Jira can't find a deactivated one again. */
+export function addressOwnersOf({ steps, addressOwners = [] }: Approval): Approval['addressOwners'] {
+  const named = steps.flatMap(({ named }) => (named && !isExternal(named.id) ? { id: named.id, key: named.key } : []));
+  const all = [...named, ...addressOwners];
+  const latest = all.filter((each) => each === all.find(({ key }) => key === each.key));
+  return latest.length === 0 ? undefined : latest.slice(0, MAX_ADDRESS_OWNERS);
+}
 
 /** Only the definition or an admin makes an outsider, and never of a requester. */
 export function mayBecomeOutsider(approval: Approval, { approvers }: Step, person: PersonId): boolean {

@@ -1,10 +1,11 @@
+import { isShutOut } from '../hidden';
 import { type ApprovalMessage, type MessageSource, say, stepFacts } from './message';
 
 /** Replaces a Slack message of an archived or deleted approval. Replies in a thread have no buttons, and stay. */
 export function unlessShelved(message: ApprovalMessage, source: MessageSource): ApprovalMessage {
   const { approval, row } = source;
   const shelved = approval.status === 'pending' ? undefined : approval.shelved;
-  if (shelved === undefined || row.kind === 'channel-outcome') return message;
+  if (shelved === undefined || row.kind === 'channel-outcome' || isShutOut(approval, row)) return message;
   // An archived approval still counts, so a later notice, such as that it has lapsed, keeps its text.
   if (row.kind === 'notice' && !row.isKept) return message;
   const names: readonly unknown[] = [approval.definition.name, stepFacts(source)[0]];

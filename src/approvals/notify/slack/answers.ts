@@ -6,7 +6,7 @@ import type { RefusedClick } from '../../../messaging/bridge/engine';
 import type { Sentence } from '../../../messaging/core/inbox';
 import type { ApprovalRefusal } from '../../core/command';
 import type { Approval, ClosedApproval, ClosedStep, DecisionKind, Step } from '../../core/model';
-import { hasOutsidePlace } from '../../core/steps/outsiders';
+import { hasLostPlace, hasOutsidePlace } from '../../core/steps/outsiders';
 import { decisionOf } from '../../core/steps/seat';
 import { deciderOf, isUndecided } from '../../core/steps/steps';
 import { DECISION_LABEL } from '../../core/verdict/labels';
@@ -103,9 +103,13 @@ export const refused = (code: ClickRefusal, about?: ClickContext, written?: stri
 
 function refusalSentence(refusal: ClickRefusal, about?: ClickContext): Sentence {
   const said = about === undefined ? undefined : DETAILED_TEXTS[refusal]?.(about);
-  if (said && about && hasOutsidePlace(about.approval, about.by))
-    return (nameOf, quote) => said((id) => (isExternal(id) ? 'an external approver' : nameOf(id)), quote);
-  return said ?? (() => refusedText(refusal));
+  if (about === undefined || said === undefined) return () => refusedText(refusal);
+  const { approval, by } = about;
+  const isOutsider = hasOutsidePlace(approval, by);
+  if ((isOutsider || isExternal(by)) && hasLostPlace(approval, by)) return () => refusedText('no-longer-asked');
+  if (!isOutsider) return said;
+  if (approval.sharing?.isStopped) return () => refusedText(refusal);
+  return (nameOf, quote) => said((id) => (isExternal(id) ? 'an external approver' : nameOf(id)), quote);
 }
 
 const DETAILED_TEXTS: Partial<Record<ClickRefusal, (about: ClickContext) => Sentence | undefined>> = {
@@ -116,7 +120,7 @@ const DETAILED_TEXTS: Partial<Record<ClickRefusal, (about: ClickContext) => Sent
   'no-longer-asked': (about) => inStep(about, (step) => leftText(step, about.by)),
   'not-an-approver': (about) => inStep(about, notApproverText),
   'no-access': ({ approval, by, step }) =>
-    hasOutsidePlace(approval, by, step) && !approval.sharing?.isStopped
+    hasOutsidePlace(approval, by, step)
       ? () => `You can’t open this work item in Jira, so nothing was changed. ${WHERE_OUTSIDERS_DECIDE}`
       : undefined,
   'access-unknown':

@@ -1,0 +1,190 @@
+import { describe, expect, it } from 'vitest';
+import { slackUser } from '../../support/help-desk';
+import {
+  ADDRESS_FIELD,
+  type AskedOutsider,
+  type Asking,
+  adfOf,
+  askOutsider,
+  FROM_PROFILE,
+  OUTSIDE_STEP,
+  OUTSIDERS,
+  type OutsiderName,
+} from '../../support/outsiders';
+import { accepted, PEOPLE, TEAM, users } from '../../support/story';
+
+const { ada, cleo } = PEOPLE;
+/** The new title, the right approver, and the outcome. */
+const NEWS = new RegExp(`SECRET|Cleo|${cleo.slack}|[Aa]pproved|[Rr]ejected`, 'g');
+const CORRECTED = { [ADDRESS_FIELD]: 'cleo@lighthouse.example' };
+
+type Loss = (asked: AskedOutsider, person: string) => Promise<unknown>;
+const correct: Loss = ({ edit }) => edit(CORRECTED);
+const reassign: Loss = async ({ story, place }, from) =>
+  accepted(await story.act('ada', { type: 'reassign', step: 0, from, to: cleo.accountId, reason: 'Hers' }, place));
+const restart = async ({ story, place }: AskedOutsider) => accepted(await story.act('ada', { type: 'restart' }, place));
+
+/** What the person can read after the title has changed and Cleo has decided. */
+async function newsFor(asked: AskedOutsider, last?: () => Promise<unknown>): Promise<readonly string[]> {
+  await asked.edit({ summary: 'SECRET' });
+  await asked.story.settle(6);
+  accepted(await asked.story.decide('cleo', 'approve', { place: asked.place }));
+  await asked.story.settle(6);
+  await last?.();
+  expect(await asked.story.history('dead')).toEqual([]);
+  const [{ conversations, home, views }, ...rest] = JSON.parse(await asked.everything());
+  return (
+    JSON.stringify([conversations.map(({ messages }: { messages: unknown }) => messages), home, views, rest]).match(
+      NEWS,
+    ) ?? []
+  );
+}
+
+describe.each(['olga', 'pat'] as const)('the outsider %s', (name) => {
+  const { id: person } = OUTSIDERS[name];
+
+  it.each<[string, Asking, Loss]>([
+    ['a corrected address', {}, correct],
+    ['a reassignment', { terms: { changes: { onChange: 'tell' } } }, reassign],
+    [
+      'a removal',
+      { step: { quorum: { type: 'any' } }, terms: { changes: { onChange: 'tell' } } },
+      async ({ story, place }, who) => {
+        accepted(await story.act('ada', { type: 'add-approver', step: 0, who: cleo.accountId, reason: 'Hers' }, place));
+        accepted(await story.act('ada', { type: 'remove-approver', step: 0, who }, place));
+      },
+    ],
+    [
+      'a restart with a corrected address',
+      { terms: { changes: { onChange: 'mark' } } },
+      async (asked) => {
+        await asked.edit({ ...CORRECTED, summary: 'SECRET laptop' });
+        await asked.edit({ summary: 'SECRET' });
+        await restart(asked);
+      },
+    ],
+    [
+      'a move out of scope',
+      { step: { quorum: { type: 'any' } }, terms: { changes: { onChange: 'tell' } } },
+      async ({ story, sandbox, place, id, after }) => {
+        accepted(await story.act('ada', { type: 'add-approver', step: 0, who: cleo.accountId, reason: 'Hers' }, place));
+        await after(sandbox.jira.move(id, 'SHOP', ada.accountId));
+      },
+    ],
+  ])('learns nothing after %s', async (_, asking, lose) => {
+    const asked = await askOutsider(name, asking);
+    await asked.click('approve-with-comment');
+    await lose(asked, person);
+
+    expect(await newsFor(asked, () => asked.submit(name, {}))).toEqual([]);
+  });
+
+  it('learns nothing if the address is corrected while their step waits again', async () => {
+    const asked = await askOutsider(name, {
+      step: { name: 'Lead', asks: users('cleo'), outsiders: undefined },
+      later: [OUTSIDE_STEP],
+    });
+    await asked.after(asked.story.decide('cleo', 'approve', { place: asked.place }));
+    await asked.edit({ [ADDRESS_FIELD]: 'dev@lighthouse.example', summary: 'SECRET' });
+    await asked.story.settle(6);
+    await asked.after(asked.story.decide('cleo', 'reject', { place: asked.place, comment: 'No' }));
+
+    expect(await asked.everything()).not.toMatch(/SECRET|[Rr]ejected/);
+  });
+
+  it('learns no later title of what they have approved', async () => {
+    const asked = await askOutsider(name);
+    await asked.click('approve');
+    await asked.edit({ summary: 'SECRET' });
+
+    expect(await asked.everything()).not.toContain('SECRET');
+    expect((await asked.visit()).html).toContain('A laptop');
+  });
+
+  it('reads nothing after a correction that Jira did not report', async () => {
+    const asked = await askOutsider(name, { terms: { changes: { onChange: 'ignore' } } });
+    asked.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 9 }]);
+    await asked.edit({ ...CORRECTED, description: adfOf('SECRET') });
+
+    expect(await asked.everything()).not.toContain('SECRET');
+  });
+});
+
+it.each<[string, OutsiderName, Asking, Loss]>([
+  [
+    'an external approver',
+    'pat',
+    { step: { asks: { type: 'external', emails: [OUTSIDERS.pat.email] }, outsiders: undefined } },
+    reassign,
+  ],
+  [
+    'a deactivated outsider',
+    'olga',
+    {},
+    async (asked, person) => {
+      asked.sandbox.jira.setActive(person, false);
+      await asked.story.hours(25);
+      await correct(asked, person);
+    },
+  ],
+  [
+    'a former manager',
+    'olga',
+    {
+      step: { asks: FROM_PROFILE },
+      before: ({ sandbox }) =>
+        sandbox.slack.setManager({ team: TEAM, user: PEOPLE.ben.slack, manager: slackUser('olga') }),
+    },
+    async ({ sandbox, story }) => {
+      sandbox.slack.setManager({ team: TEAM, user: PEOPLE.ben.slack, manager: cleo.slack });
+      await story.hours(25);
+    },
+  ],
+])('tells %s nothing once their place is gone', async (_, name, asking, lose) => {
+  const asked = await askOutsider(name, asking);
+  await lose(asked, OUTSIDERS[name].id);
+
+  expect(await newsFor(asked)).toEqual([]);
+});
+
+describe('the address of a deactivated account', () => {
+  const { id: olga, email } = OUTSIDERS.olga;
+
+  it.each<[string, Asking, (asked: AskedOutsider) => Promise<unknown>]>([
+    ['a restart', {}, restart],
+    ['two restarts', {}, (asked) => restart(asked).then(() => restart(asked))],
+    [
+      'an edit that is undone',
+      {},
+      async ({ edit }) => {
+        await edit({ [ADDRESS_FIELD]: 'dev@lighthouse.example' });
+        await edit({ [ADDRESS_FIELD]: email });
+      },
+    ],
+  ])('is not asked after %s', async (_, asking, act) => {
+    const asked = await askOutsider('olga', asking);
+    asked.sandbox.jira.setActive(olga, false);
+    await asked.story.hours(25);
+
+    await asked.after(act(asked));
+
+    await expectStuck(asked);
+  });
+
+  it('is not asked for a renewal', async () => {
+    const asked = await askOutsider('olga', { terms: { validity: { days: 2, renewDaysBefore: 1 } } });
+    await asked.click('approve');
+    asked.sandbox.jira.setActive(olga, false);
+
+    await asked.story.hours(26);
+
+    await expectStuck(asked);
+  });
+
+  async function expectStuck({ approval, story, mails }: AskedOutsider): Promise<void> {
+    await story.settle(6);
+    expect(await approval()).toMatchObject({ state: 'pending', steps: [{ deadlock: expect.anything() }] });
+    expect(JSON.stringify(story.stored('approval'))).not.toContain('mailto:');
+    expect(mails().filter(({ text }) => text.includes('/public/'))).toHaveLength(1);
+  }
+});
