@@ -13,7 +13,7 @@ import { parseWaiting, WAITING_PREFIX, type Waiting, type WaitingRow, waitingRef
 type Stage = 'events' | 'starts';
 
 /** `lane` identifies the person who caused the work. */
-export type Turn = { readonly lane: string; readonly subject: SubjectKey };
+type Turn = { readonly lane: string; readonly subject: SubjectKey };
 
 const MAX_CONCURRENT = 4;
 const REVIVED_PER_REVIEW = 100;
