@@ -55,6 +55,7 @@ export function expected(setup: Setup, memory: Memory, action: Action): Expected
       : { ifAccepted: 'Entitled: it started where its definition does not apply' };
   if (!('n' in action)) return {};
   if (isGone(memory, action.by)) return { ifAccepted: 'Entitled: a deactivated person acted' };
+  if ('to' in action && isGone(memory, action.to)) return { ifAccepted: 'Entitled: a deactivated person got a place' };
   const target = targetOf(setup, memory, action);
   const act = actOf(target, action);
   if (act === undefined) return target.acted ? expectedAnswer(target, target.acted, action) : {};
@@ -151,7 +152,7 @@ function expectedWithRight(target: Target, action: OnApproval): Expected {
   if (action.do === 'move-due-date' || action.do === 'shorten-due-date')
     return { must: minutesGained(target, acted, action) > 0 };
   if (action.do === 'remove')
-    return { must: target.setup.isDirect || canPass(acted.defined, memory, withoutPlace(acted.step, action.from)) };
+    return { must: action.by !== 'ada' || canPass(acted.defined, memory, withoutPlace(acted.step, action.from)) };
   if (action.do === 'close-vote') return expectedClosing(target, acted, action.by);
   return 'to' in action ? expectedGift(acted, action.to) : { must: true };
 }

@@ -1,4 +1,5 @@
 /** Judges one action: whether Baton was right to accept or refuse it, and whether what it shows then has grounds. */
+import { isPastDeadline } from './deadline';
 import { expected, isHeldUp } from './expect';
 import {
   type Cause,
@@ -33,7 +34,7 @@ import {
   setupOf,
 } from './memory';
 import { passes } from './quorum';
-import { isDecision, isPastDeadline, isRequest, mayBeSilent, noteAction, noteShown, reachesClock } from './remember';
+import { isDecision, isRequest, mayBeSilent, noteAction, noteShown, reachesClock } from './remember';
 import { DAY, type Person, type Setup } from './setups';
 import type { Action, Shown, ShownStep, ShownVerdict } from './story';
 
@@ -207,6 +208,11 @@ function faultOfOpenStep(scene: Scene, { approval, step, former, defined, shown 
     isMisled(place.who, place.knows) || (seatOf(memory, step, 'tom') === place && isMisled('tom', place.delegateKnows));
   if (setup.onChange !== 'ignore' && awaited.some(misleads))
     return 'Seen: a request hides that the content has changed';
+  return faultOfStayingOpen(memory, defined, step);
+}
+
+function faultOfStayingOpen(memory: Memory, defined: Defined, step: Step): Fault {
+  if (defined.deadline?.counts && isPastDeadline(memory, defined, step)) return 'Honest: a deadline came too late';
   if (memory.on.includes('hide')) return undefined;
   // With an empty place, it may count as stuck instead.
   if (memory.ben !== 'leave' && isRejected(defined, memory, step))

@@ -49,6 +49,14 @@ const edits = (onChange: Setup['onChange'], more: Pick<Setup, 'edits' | 'ignores
   most: 2,
 });
 
+const deadline = (due: StepSetup['deadline']): Narrow => ({
+  ...one,
+  steps: [{ ...ben, deadline: due }],
+  onChange: 'ask-again',
+  plays: ['start', 'approve', 'edit', 'away', 'back', 'wait', 'wait-almost'],
+  depth: 5,
+});
+
 export const NARROW = {
   'beside-direct': {
     steps: [either],
@@ -125,6 +133,17 @@ export const NARROW = {
     depth: 5,
     most: 2,
   },
+  'direct-removal': {
+    ...direct,
+    steps: [both],
+    plays: ['start', 'approve', 'leave', 'remove', 'add', 'restart'],
+    gifts: [
+      ['rita', 'tom'],
+      ['ada', 'ben'],
+    ],
+    depth: 4,
+    most: 2,
+  },
   extension: {
     ...one,
     steps: [silent],
@@ -192,16 +211,8 @@ export const NARROW = {
     plays: [...DECIDE, 'upgrade', 'edit', 'undo', 'wait'],
     depth: 6,
   },
-  calendar: {
-    ...one,
-    steps: [
-      { ...ben, deadline: { after: 600, does: 'approve', counts: 'working-hours' } },
-      { ...cleo, deadline: { after: 7_200, does: 'expire', counts: 'working-days' } },
-    ],
-    onChange: 'ask-again',
-    plays: ['start', 'approve', 'edit', 'away', 'back', 'wait', 'wait-almost'],
-    depth: 5,
-  },
+  calendar: deadline({ after: 600, does: 'approve', counts: 'working-hours' }),
+  'working-days': deadline({ after: 7_200, does: 'expire', counts: 'working-days' }),
   'rejection-label': {
     steps: [{ ...ben, deadline: { after: 240, does: 'reject' } }],
     onChange: 'ignore',

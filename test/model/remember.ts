@@ -1,4 +1,5 @@
 /** How the memory follows what people did, and then what they saw. */
+import { isPastDeadline } from './deadline';
 import { applies, isHeldUp, minutesGivenBy, rolesIn } from './expect';
 import {
   type Approval,
@@ -220,11 +221,15 @@ function changePeople(setup: Setup, memory: Memory, action: Giving | Of<'remove'
   if (action.do === 'remove') remove(setup, step, action);
   else give(setup, memory, action);
   if (setup.isDirect && action.by === approval.requester)
-    approval.chosen = step.places.flatMap(({ who, kind }) => (kind === 'own' ? [who] : []));
+    approval.chosen = [
+      ...step.places.flatMap(({ who, kind }) => (kind === 'own' ? [who] : [])),
+      ...(step.removed ?? []),
+    ];
 }
 
+/** A role doesn't ask those again who had handed the place on. */
 function remove({ isDirect }: Setup, step: Step, { from, by }: Of<'remove'>): void {
-  const { handedOnBy = [] } = placeOf(step, from) ?? {};
+  const { handedOnBy = [] } = (!isDirect && placeOf(step, from)) || {};
   step.places = step.places.filter(({ who }) => who !== from);
   if (!isDirect || by === 'ada') step.removed = [...(step.removed ?? []), from, ...handedOnBy].sort();
 }
@@ -247,7 +252,7 @@ function replace(setup: Setup, memory: Memory, { n, from, to }: Of<'replace'>): 
 
 function passToHeirs(step: Step): void {
   step.places = step.places.map((former) => {
-    if (former.heir === undefined || former.answer) return former;
+    if (former.heir === undefined || former.answer || placeOf(step, former.heir)) return former;
     const place: Place = { who: former.heir, named: former.named, kind: former.kind, had: 0 };
     inherit(place, former);
     return place;
@@ -270,6 +275,7 @@ function give(setup: Setup, memory: Memory, action: Giving): void {
   const { delegateKnows, delegateHad = 0 } = seatOf(memory, step, action.to) ?? {};
   [place.knows, place.had] = [delegateKnows, delegateHad];
   step.places = [...step.places.filter((each) => each !== former), place];
+  step.removed = step.removed?.filter((who) => who !== action.to);
   if (action.to === 'tom') takeDelegatesTime(placeOf(step, 'ben'));
 }
 
@@ -456,20 +462,6 @@ function followEscalation(defined: StepSetup, step: Step, { awaited }: ShownStep
   if (!isEscalated(defined, step)) step.places = step.places.filter(({ kind }) => kind !== 'escalation');
   else if (awaited.includes('tom') && !placeOf(step, 'tom'))
     step.places.push({ who: 'tom', kind: 'escalation', had: 0 });
-}
-
-/** The minutes of work from midnight on a Monday until `now`. */
-function workedUntil(now: number, counts: 'working-hours' | 'working-days'): number {
-  const [begin, length] = counts === 'working-hours' ? [9 * 60, 8 * 60] : [0, DAY];
-  const days = Math.floor(now / DAY);
-  const today = days % 7 < 5 ? Math.min(length, Math.max(0, (now % DAY) - begin)) : 0;
-  return (5 * Math.floor(days / 7) + Math.min(5, days % 7)) * length + today;
-}
-
-export function isPastDeadline({ now }: Memory, { deadline }: StepSetup, { age, extendedTo = 0 }: Step): boolean {
-  if (deadline === undefined || now < extendedTo) return false;
-  const { after, counts } = deadline;
-  return (counts ? workedUntil(now, counts) - workedUntil(now - age, counts) : age) >= after;
 }
 
 function noteSilences(setup: Setup, memory: Memory, approval: Approval, index: number): void {

@@ -122,8 +122,8 @@ expectTypeOf({
   expire: 'escalation',
   wait: 'direct',
   remindBeforeMinutes: WORDS,
-  inWorkingDays: 'calendar',
-  timeZone: 'calendar',
+  inWorkingDays: 'working-days',
+  timeZone: 'working-days',
 } satisfies Defined<keyof Deadline | Deadline['onExpiry']>);
 
 expectTypeOf({

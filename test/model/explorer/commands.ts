@@ -8,7 +8,13 @@ import type { Action } from '../story';
 import { idOf } from './site';
 
 /** `seen` identifies the content that requests show now, and `unseen` the other content. */
-type Context = { readonly at: number; readonly seen: string; readonly unseen: string; readonly vote?: Vote };
+type Context = {
+  readonly at: number;
+  readonly seen: string;
+  readonly unseen: string;
+  readonly vote?: Vote;
+  readonly isBenGone: boolean;
+};
 
 function optionsFor({ options }: Vote, action: { readonly do: string; readonly option?: 'second' }): number[] {
   const fitting = [...options.keys()].filter((n) => options[n]?.rejects === (action.do === 'reject'));
@@ -17,12 +23,12 @@ function optionsFor({ options }: Vote, action: { readonly do: string; readonly o
 
 export function commandOf(
   action: Extract<Action, { n: number }>,
-  { at, seen, unseen, vote }: Context,
+  { at, seen, unseen, vote, isBenGone }: Context,
 ): ApprovalPersonCommand {
   const by = { id: toAccountId(action.by) };
   const via = action.by === 'oli' || action.by === 'pat' ? 'email' : 'api';
   const decision = { type: 'decide', by: idOf(action.by), via, comment: '-', seen } as const;
-  const gift = { by, active: true, reason: '-' };
+  const gift = { by, active: !(isBenGone && 'to' in action && action.to === 'ben'), reason: '-' };
   switch (action.do) {
     case 'approve':
     case 'reject':

@@ -168,7 +168,7 @@ export function createWorld(played: Played, core: Core) {
         ? site.read({ ...facts, content: facts.content ^ EDITS.title }).content.digest
         : '';
     const vote = 'step' in action ? at(state.steps, action.step).vote : undefined;
-    return commandOf(action, { at: facts.at, seen: seenOf(state), unseen, vote });
+    return commandOf(action, { at: facts.at, seen: seenOf(state), unseen, vote, isBenGone: facts.isBenGone });
   }
 
   function run(facts: Facts, stored: Stored, { action, click }: Work) {
