@@ -1,6 +1,9 @@
 /** What anyone might try. */
-import { type Approval, at, type Memory, type Step, setupOf } from './memory';
-import type { Extra, Person, Setup } from './setups';
+
+import type { Person } from './company';
+import { type Approval, at, type Memory, setupOf } from './memory';
+import type { Extra, Setup } from './setups';
+import type { Step } from './step';
 import { type Action, SWITCHES } from './story';
 
 const plays = (setup: Setup, name: Action['do']): boolean => setup.plays?.includes(name) === true;

@@ -1,6 +1,9 @@
 /** When a round's time is up. Times are the minutes since midnight on a Monday. */
-import type { Memory, Step } from './memory';
-import { DAY, type StepSetup } from './setups';
+
+import { DAY } from './company';
+import type { Memory } from './memory';
+import type { StepSetup } from './setups';
+import type { Step } from './step';
 
 const HOUR = 60;
 const HOURS = { 'working-hours': [9 * HOUR, 8 * HOUR], 'working-days': [0, DAY] } as const;

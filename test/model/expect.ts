@@ -1,4 +1,6 @@
 /** Whether Baton has to accept an action, or to refuse it. */
+
+import { DAY, inField, type Person } from './company';
 import {
   type Acted,
   type Approval,
@@ -16,13 +18,12 @@ import {
   type Memory,
   placeOf,
   requestOf,
-  type Step,
   seatOf,
   setupOf,
 } from './memory';
-import { awaitsVoterOnTop, hasQuorumVoted, leadersIn, winnerOf } from './quorum';
 import { type Act, countsIn, type Role, rolesFor } from './rights';
-import { DAY, inField, type Person, type Setup } from './setups';
+import type { Setup } from './setups';
+import { awaitsVoterOnTop, hasQuorumVoted, leadersIn, type Step, winnerOf } from './step';
 import type { Action } from './story';
 
 type OnApproval = Extract<Action, { n: number }>;

@@ -1,4 +1,6 @@
 /** Judges one action: whether Baton was right to accept or refuse it, and whether what it shows then has grounds. */
+
+import { DAY, type Person } from './company';
 import { isPastDeadline } from './deadline';
 import { expected, isHeldUp } from './expect';
 import {
@@ -27,15 +29,13 @@ import {
   isRejected,
   lineIn,
   type Memory,
-  type Place,
   placeOf,
-  type Step,
   seatOf,
   setupOf,
 } from './memory';
-import { passes } from './quorum';
 import { isDecision, isRequest, mayBeSilent, noteAction, noteShown, reachesClock } from './remember';
-import { DAY, type Person, type Setup } from './setups';
+import type { Setup } from './setups';
+import { type Place, passes, type Step } from './step';
 import type { Action, Shown, ShownStep, ShownVerdict } from './story';
 
 /** A fault begins with the invariant that it breaks, or with "Honest" if Baton holds up people who did nothing wrong. */

@@ -1,4 +1,16 @@
 /** How the memory follows what people did, and then what they saw. */
+
+import {
+  type Content,
+  DAY,
+  EDITS,
+  type EditKind,
+  inField,
+  otherSpace,
+  PEOPLE,
+  type Person,
+  type Space,
+} from './company';
 import { isPastDeadline } from './deadline';
 import { applies, isHeldUp, minutesGivenBy, rolesIn } from './expect';
 import {
@@ -13,26 +25,13 @@ import {
   isObjection,
   isOpenToOutsiders,
   type Memory,
-  type Place,
   placeOf,
-  type Step,
   seatOf,
   setupOf,
 } from './memory';
 import { isSilenceConsent, type Role } from './rights';
-import {
-  type Content,
-  DAY,
-  EDITS,
-  type EditKind,
-  inField,
-  otherSpace,
-  PEOPLE,
-  type Person,
-  type Setup,
-  type Space,
-  type StepSetup,
-} from './setups';
+import type { Setup, StepSetup } from './setups';
+import type { Place, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
 
 /** After an edit, the new request waits for this long. */

@@ -1,37 +1,6 @@
-/** The people, spaces, and definitions that are explored. */
+/** The definitions that are explored. */
+import type { EditKind, INVOLVED, Person, Space } from './company';
 import type { Action } from './story';
-
-/**
- * Rita requests. Ben and Cleo approve. Tom is a colleague, Ben's delegate, and the target of escalations. Sam administers
- * the space OTHER, and Ada administers Jira. Eve is an email address. Oli has an account without access, and Pat is an
- * address without an account. Both are at a domain from which a step may ask outsiders.
- */
-export const PEOPLE = ['rita', 'ben', 'cleo', 'tom', 'sam', 'ada', 'eve', 'oli', 'pat'] as const;
-export type Person = (typeof PEOPLE)[number];
-export type Space = 'HOME' | 'OTHER';
-
-export const ROLE: Record<Space, readonly Person[]> = { HOME: ['ben', 'cleo'], OTHER: ['tom'] };
-export const DAY = 1_440;
-
-/** What the subject's fields say about people. */
-export const INVOLVED = { reporter: 'ben', assignee: 'tom', 'last-editor': 'cleo' } as const;
-/** The owner of a definition for the portal. */
-export const OWNER = 'sam';
-
-/**
- * The kinds of edit: of the title, of a page's text without notifying watchers, of white space, of a custom field, and
- * of an attached file. Each flips one bit of the content, so a second edit of a kind goes back.
- */
-export const EDITS = { title: 1, minor: 2, spaces: 4, field: 8, file: 16 } as const;
-export type EditKind = keyof typeof EDITS;
-export type Content = number;
-
-/** The title says whether the amount is small or large. */
-export const sizeOf = (content: Content): 'small' | 'large' => (content & EDITS.title ? 'large' : 'small');
-
-/** The address in the text field. The field is watched, so an edit of the content is an edit of the address. */
-export const inField = (content: Content): Person => (sizeOf(content) === 'small' ? 'oli' : 'pat');
-export const otherSpace = (space: Space): Space => (space === 'HOME' ? 'OTHER' : 'HOME');
 
 export type Rule =
   | 'all'

@@ -1,5 +1,5 @@
 /** What people do, and what they see afterward. The model knows nothing else. */
-import type { EditKind, Person } from './setups';
+import type { EditKind, Person } from './company';
 
 /** `n` is the approval's position among the subject's approvals. */
 type On = { readonly n: number; readonly by: Person };

@@ -11,7 +11,8 @@ import { directDefinition } from '../../../src/approvals/core/direct';
 import { toAccountId, toDefinitionId } from '../../../src/base/shared/brand';
 import { officeHoursIn } from '../../../src/base/time/office-hours';
 import * as build from '../../support/builders';
-import { OWNER, type Rule, type Setup, type Space, type StepSetup } from '../setups';
+import { OWNER, type Space } from '../company';
+import type { Rule, Setup, StepSetup } from '../setups';
 
 export const SPACE_IDS: Record<Space, string> = { HOME: '1', OTHER: '2' };
 /** Far enough from UTC that a deadline which ignores it falls on another day. */

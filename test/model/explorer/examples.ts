@@ -3,8 +3,9 @@ import type { DefinitionDraft, Quorum, StepDefinition } from '../../../src/appro
 import { kindsOf } from '../../../src/approvals/core/scope';
 import { type Blank, GALLERY } from '../../../src/approvals/definition/gallery';
 import * as build from '../../support/builders';
+import type { EditKind } from '../company';
 import type { Narrow } from '../narrow';
-import type { EditKind, Rule, StepSetup } from '../setups';
+import type { Rule, StepSetup } from '../setups';
 import { personOf } from './site';
 
 const ANSWERS: Record<Blank['needs'], unknown> = {

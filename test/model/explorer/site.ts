@@ -14,7 +14,6 @@ import type { DelegationRule } from '../../../src/site/people/core/delegation';
 import { fingerprintOf } from '../../../src/site/subjects/content/fingerprint';
 import type { SubjectContent, SubjectState } from '../../../src/site/subjects/core/model';
 import * as build from '../../support/builders';
-import { at } from '../memory';
 import {
   type Content,
   EDITS,
@@ -23,10 +22,11 @@ import {
   inField,
   type Person,
   ROLE,
-  type Setup,
   type Space,
   sizeOf,
-} from '../setups';
+} from '../company';
+import { at } from '../memory';
+import type { Setup } from '../setups';
 import type { Switch } from '../story';
 import { CUSTOM_FIELD, DOMAIN, definitionOf, SPACE_IDS, START_LABEL } from './definition';
 

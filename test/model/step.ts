@@ -1,6 +1,61 @@
-/** What the answers in a step add up to. */
-import type { Answer, Place, Step } from './memory';
+/** The places of a step, and what their answers add up to. */
+import type { Content, Person, Space } from './company';
 import type { Rule, StepSetup, Vote } from './setups';
+import type { Decision, ShownStep } from './story';
+
+export type Answer = {
+  kind: Decision | 'silence';
+  option?: 'second';
+  by: Person;
+  content: Content;
+  /** The number of rejections that came before the decision, or before the silence began. */
+  since: number;
+  isAlone?: true;
+};
+
+export type Place = {
+  who: Person;
+  /** A person on top is needed besides the quorum. An escalation's decision closes the step alone. */
+  kind: 'own' | 'on-top' | 'escalation';
+  /** The space whose role or admin gave the place. */
+  space?: Space;
+  /** The person for whom the definition has this place. Missing if it was added, or comes from a role. */
+  named?: Person;
+  /** Set if the definition or an admin gave the place, in a step that asks outsiders. */
+  admitsOutsider?: boolean;
+  /** A role needn't ask these people again while the place exists. */
+  handedOnBy?: Person[];
+  /** Who had the place before a space's admin gave it away. */
+  formerly?: Person[];
+  /** Who has replaced the person everywhere, and takes the place whenever it has no decision. */
+  heir?: Person;
+  /** The content that the person was last asked about, or decided on. */
+  knows?: Content;
+  /** The minutes since they were asked in which they, or their delegate, could have decided on that content. */
+  had: number;
+  /** The same for their delegate alone. */
+  delegateKnows?: Content;
+  delegateHad?: number;
+  answer?: Answer;
+};
+
+export type Step = {
+  status: ShownStep['status'];
+  places: Place[];
+  /** The space whose role the step has asked. */
+  roleOf?: Space;
+  /** Those whose last cleared decision was an objection. */
+  objectors: Person[];
+  /** Those whom a Jira admin has removed. */
+  removed?: Person[];
+  isClosedByHand?: true;
+  /** The due date that an admin has set. No round of the step is due before it. */
+  extendedTo?: number;
+  /** The minutes for which the round has been open since its notification. Negative while that waits. */
+  age: number;
+  /** The number of rejections before the round began. */
+  since: number;
+};
 
 /** The answer that counts for a place. */
 type Reading = (place: Place) => Answer['kind'] | undefined;
