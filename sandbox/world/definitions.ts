@@ -52,7 +52,7 @@ export const DEFINITIONS: readonly ExampleDefinition[] = [
       ],
       terms: {
         calendar: { timeZone: 'Etc/UTC', hours: OFFICE_HOURS, holidays: [] },
-        changes: { onChange: 'ask-again', ignoreMinorEdits: true },
+        changes: { onChange: 'ask-again' },
         undoMinutes: 5,
         validity: { days: 365, renewDaysBefore: 30 },
         onApproved: [{ type: 'add-label', label: 'approved' }],

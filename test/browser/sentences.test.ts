@@ -210,6 +210,7 @@ it('reaches every setting of a step and of the whole approval', async () => {
   await choose(page, 'Details to show', 'Priority');
   await page.getByTitle('Content to watch').press('Enter');
   for (const label of ['Ignore minor edits of a page', 'Ignore white space']) await input(label).press('Space');
+  await whole().getByText('unless the author doesn’t notify watchers').waitFor();
   await press(page, 'notify approvers');
   await pressKeys(page, 'ArrowDown', 'End', 'Enter');
   for (const [outcome, label] of [

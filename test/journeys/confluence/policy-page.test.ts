@@ -101,15 +101,13 @@ it('adds a comment, a label and a property to the page once the decision can no 
   expect(await story.history('dead')).toEqual([]);
 });
 
-it('marks an approved page as outdated after an edit, but not after a minor edit', async () => {
+it('marks an approved page as outdated after an edit, even a minor one', async () => {
   const story = await openApproval();
   await story.decide('ben', 'approve', { place });
   await story.decide('cleo', 'approve', { place });
   await story.settle(FINAL_MINUTES);
 
-  await edit(story, 'Customers may return goods within 30 days.', true);
-  expect(await story.approval('ada', place)).toMatchObject({ state: 'approved', outdated: false, changes: [] });
-  await edit(story, 'Customers may return goods within ten days.');
+  await edit(story, 'Customers may return goods within ten days.', true);
 
   expect(await story.approval('ada', place)).toMatchObject({
     state: 'approved',

@@ -278,9 +278,9 @@ export const definitionTexts = {
   },
   terms: {
     title: 'The whole approval',
-    sentence: <Part>(details: Part, watched: Part, policy: Part): (string | Part)[] => [
+    sentence: <Part>(details: Part, watched: Part, policy: Part, skipsMinorEdits: boolean): (string | Part)[] => [
       ...['Requests show ', details, '. '],
-      ...['If ', watched, ' changes, ', policy, '.'],
+      ...['If ', watched, ' changes, ', policy, skipsMinorEdits ? ', unless the author doesn’t notify watchers.' : '.'],
     ],
     delivery: 'Slack workspace and channel',
     calendar: 'Working hours and holidays',

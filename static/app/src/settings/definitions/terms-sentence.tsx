@@ -30,10 +30,13 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
   const fields = useFields().list;
   const terms = member(part, 'terms');
   const changes = member(terms, 'changes');
+  const source = useSource();
+  const { ignoreMinorEdits, onChange } = changes.value;
   const parts = texts.sentence(
     detailsSetting(part, fields),
-    watchedSetting(changes, fields, useSource()),
+    watchedSetting(changes, fields, source),
     policySetting(changes),
+    ignoreMinorEdits && onChange !== 'ignore' && isOffered('ignoreMinorEdits', source),
   );
   const calendar = optional(member(terms, 'calendar'), {
     label: texts.calendar,
@@ -44,7 +47,7 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
   const portal = member(terms, 'portal');
   const inPortal = flag(
     { ...portal, value: portal.value === true, onChange: (isOn) => portal.onChange(isOn || undefined) },
-    { ...texts.portal, applies: isOffered('portal', useSource()) },
+    { ...texts.portal, applies: isOffered('portal', source) },
   );
   const options = [
     [...effectOptions(terms, 'onApproved', fields), ...effectOptions(terms, 'onRejected', fields)],
