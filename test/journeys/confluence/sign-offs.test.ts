@@ -4,8 +4,9 @@ import { MACRO_LINE } from '../../../sandbox/confluence/macro';
 import type { MacroExport } from '../../../sandbox/forge/macro-export';
 import { DAY_MS } from '../../../src/base/shared/durations';
 import { validateAdf } from '../../support/adf-schema';
+import { fillStore } from '../../support/fill-store';
 import { openMacro } from '../../support/sign-offs';
-import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
 
 const { ada, ben, cleo, dev } = PEOPLE;
 const place = RETURN_POLICY;
@@ -390,5 +391,56 @@ describe('CQL', () => {
     await story.sandbox.drain();
     expect(await pagesWith(story, 'batonPageState = approved')).toEqual([place.id]);
     expect(story.sandbox.confluence.page(id)?.properties['baton-approval']).toMatchObject({ title: 'Approvals' });
+  });
+});
+
+describe('a request that is cancelled after an objection', () => {
+  /** One of two from Legal rejects, a colleague approves a direct request, and the requester cancels Legal's. */
+  async function bypassed(place: typeof SHOP_1): Promise<Story> {
+    const story = await openStory();
+    await story.define('Legal', [step(['ben', 'dev'], { quorum: { type: 'any' } })]);
+    const { id: approvalId } = await story.start('Legal', { place });
+    accepted(await story.decide('ben', 'reject', { place, comment: 'No.' }));
+    await story.settle(1);
+    const chosen = [{ step: 0, people: [cleo.accountId] }];
+    accepted(
+      await story.at(place, 'approvals/start', 'ada', { definitionId: 'def-direct', chosen, requestId: 'direct-1' }),
+    );
+    accepted(await story.decide('cleo', 'approve', { place }));
+    accepted(
+      await story.at(place, 'approvals/act', 'ada', { approvalId, action: { type: 'cancel' }, requestId: 'cancel-1' }),
+    );
+    await story.settle(11);
+    return story;
+  }
+
+  it('keeps the page from reading as approved in the byline, in CQL, and in the macro', async () => {
+    const story = await bypassed(place);
+
+    expect(story.sandbox.confluence.page(place.id)?.properties).toMatchObject({
+      'baton-approval': { title: 'Approval cancelled' },
+      baton_approval: { state: 'cancelled' },
+    });
+    expect((await openMacro(story, 'dev')).signOffs.map(({ tone }) => tone)).toEqual(['warning', 'good']);
+  });
+
+  it('is corrected without a message where an earlier version wrote "approved"', async () => {
+    const story = await bypassed(SHOP_1);
+    const { sandbox } = story;
+    const url = `${sandbox.world.site.url}/rest/api/3/issue/SHOP-1/properties/baton-approval`;
+    const put = { method: 'PUT', headers: { 'content-type': 'application/json' }, body: '{"state":"approved"}' };
+    await sandbox.jira.fetch(new Request(url, put), { type: 'user', accountId: ada.accountId });
+    const done = { 'lists-by-space-id': 0, 'page-state': 0, 'overdue-stages': 0, verdicts: 0 };
+    const value = { version: 9, data: { v: 1, done, nextAt: 0 } };
+    await fillStore(sandbox, [{ entityName: 'lease', key: 'approval-backfill', value }]);
+    const countMessages = () =>
+      (['ada', 'ben', 'cleo', 'dev'] as const).flatMap(story.messages).length + sandbox.mail.all().length;
+    const before = countMessages();
+    expect(story.property()).toEqual({ state: 'approved' });
+
+    await story.hours(25);
+
+    expect([story.property(), countMessages()]).toMatchObject([{ state: 'cancelled' }, before]);
+    expect(accepted(await story.admin('approvals/corrected'))).toEqual({ subjects: 1, isRunning: false });
   });
 });
