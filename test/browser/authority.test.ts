@@ -92,3 +92,27 @@ it('warns a voter that voting to reject would also end an earlier approval', asy
 
   await dialogOn(page).getByText('A rejection also ends the approval from').waitFor();
 });
+
+it('lets a Jira admin remove an approver with a reason, and extend a definition’s due date', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Budget', [step(['ben', 'dev'], { deadline: { dueInMinutes: 60 } })]);
+  await story.start('Budget', { by: 'cleo' });
+  await page.goto(addressOf('approval-context', sandbox, 'ada', { issueKey: 'SHOP-1' }));
+  const dialog = dialogOn(page);
+  const twoDaysOn = sandbox.clock.now() + 2 * 86_400_000;
+
+  await chooseAction('Remove an approver');
+  await choose(dialog, 'Approver', 'Dev');
+  await press(dialog, 'Remove');
+  await dialog.getByText('Enter a reason.').waitFor();
+  await dialog.getByLabel('Reason').fill('Changed teams');
+  await press(dialog, 'Remove');
+  await page.getByText('Removed by Ada Brook: “Changed teams”').waitFor();
+  await chooseAction('Extend the due date');
+  await dialog.getByLabel('New due date').fill(new Date(twoDaysOn + 86_400_000).toISOString().slice(0, 10));
+  await press(dialog, 'Extend');
+  await page.getByText('You changed the due date').waitFor();
+
+  expect((await story.approval()).steps[0]?.dueAt).toBeGreaterThan(twoDaysOn);
+});

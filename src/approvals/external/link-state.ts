@@ -111,10 +111,11 @@ function undecidedState(
   };
 }
 
-/** A link contains the deadline from when it was sent, but a pause may have extended it since. */
+/** A link contains the deadline from when it was sent, but a pause or an admin may have extended it since. */
 function extendedDeadlineOf({ steps }: Approval, index: number): Instant {
   const step = steps[index];
-  return step?.status === 'open' && step.clock?.extendedFor !== undefined ? step.clock.dueAt : 0;
+  if (step?.status !== 'open' || step.clock === undefined) return 0;
+  return (step.clock.extendedFor ?? step.extendedTo) === undefined ? 0 : step.clock.dueAt;
 }
 
 const BLOCKED_BY: Partial<Record<string, BlockedState>> = {

@@ -19,6 +19,7 @@ const MAX_UNDECIDED = 5;
 export const rowsOf = (approval: Approval, digest: string): readonly SignOffRow[] =>
   approval.steps.flatMap((step) => [
     ...step.approvers.flatMap((approver) => decisionRow(step, approver, digest)),
+    ...removedRows(step),
     ...undecidedRows(approval, step),
     ...closingRow(step),
   ]);
@@ -36,6 +37,11 @@ function decisionText({ vote }: Step, { kind, options = [] }: Decision): string 
   const names = options.flatMap((option) => vote?.options[option] ?? []).map(({ name }) => `“${name}”`);
   return names.length === 0 ? DECISIONS[kind] : `Voted for ${list(names)}`;
 }
+
+const removedRows = ({ name, approvers }: Step): readonly SignOffRow[] =>
+  approvers.flatMap(({ id, left }) =>
+    left?.reason === 'removed' ? [{ step: name, person: id, decision: 'Removed by an admin', at: left.at }] : [],
+  );
 
 function undecidedRows({ status, due }: Approval, step: Step): readonly SignOffRow[] {
   const decision = undecidedText(step);

@@ -1,5 +1,6 @@
 import type { PersonId } from '../../base/shared/brand';
 import { entryOf } from '../../base/shared/parse';
+import { oneLine } from '../../clients/mail/text';
 import { CLOSING_EMAIL, type PlannedNotification } from '../../messaging/core/model';
 import { failureLines } from '../../messaging/delivery/failures/failure-text';
 import { phrase } from '../../messaging/templates/phrase';
@@ -332,8 +333,11 @@ const NOTICES = {
     isSettled: ({ steps }, { step, recipient }) =>
       !steps[step]?.approvers.some(({ id, left }) => id === recipient && left !== undefined),
     content: withStepName((source, { approvers }) => {
-      const to = approvers.find(({ id }) => id === source.row.recipient)?.left?.to;
-      return say(source, 'place-taken', { to, person: approvers.find(({ id }) => id === to)?.called?.by });
+      const { left, removal } = approvers.find(({ id }) => id === source.row.recipient) ?? {};
+      const to = left?.to;
+      const person = removal?.by ?? approvers.find(({ id }) => id === to)?.called?.by;
+      const quotes = removal?.reason ? [[`Reason: ${oneLine(removal.reason)}`]] : undefined;
+      return { ...say(source, 'place-taken', { to, person }), quotes };
     }),
   },
 } satisfies Record<string, NoticeType>;

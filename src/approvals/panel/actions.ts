@@ -55,7 +55,7 @@ export const approvalAction = z.discriminatedUnion('type', [
     asksFirst: z.optional(z.boolean()),
   }),
   z.object({ type: z.literal('add-approver'), step, who: person, reason }),
-  z.object({ type: z.literal('remove-approver'), step, who: shownPerson }),
+  z.object({ type: z.literal('remove-approver'), step, who: shownPerson, reason: optionalReason }),
   z.object({ type: z.literal('move-due-date'), dueOn: z.optional(z.string()), timeZone: z.optional(z.string()) }),
   z.object({ type: z.literal('answer'), question: z.int(), comment: reason }),
   z.object({ type: z.literal('close-vote'), step, option: z.optional(option), seen: z.optional(z.string()) }),
@@ -114,7 +114,7 @@ export function createActionCalls(deps: PanelContext) {
     visible: VisibleApproval,
     input: Extract<Action, { type: 'move-due-date' }> & { readonly requestId: string },
   ): Promise<Answer<ApprovalView>> {
-    const due = await dueOf({ ...input, definitionId: visible.stored.state.definition.id }, clock.now());
+    const due = await dueOf(input, clock.now());
     if (!due.ok) return refused(due.error, 'dueOn');
     return run(viewer, visible, { type: input.type, by: { id: viewer.accountId }, due: due.value }, input);
   }
@@ -131,8 +131,9 @@ export function createActionCalls(deps: PanelContext) {
         return { type: 'shelve', by, as: SHELF_BY_ACTION[what.type] };
       case 'resubmit':
       case 'remind':
-      case 'remove-approver':
         return { ...what, by };
+      case 'remove-approver':
+        return { ...what, by, reason: what.reason || undefined };
       case 'reassign': {
         const { id: to, active } = await people.resolvePerson(what.to, kindsIn(what.step));
         return { ...what, by, to, active };
@@ -239,9 +240,19 @@ export function createActionCalls(deps: PanelContext) {
   };
 }
 
+/** The usual texts of these refusals speak to the approver. */
+const REMOVAL_REFUSALS: Partial<Record<RefusedCall['code'], string>> = {
+  'already-decided': 'This person has decided in the meantime, so they stay an approver.',
+  'not-an-approver': 'This person is no longer an approver.',
+  'step-returned': 'Changes were requested. Try again once the requester has submitted them.',
+};
+
 function toRefusal({ code, approval }: RefusedCall, what: ApprovalPersonCommand, viewer: Viewer): RefusedAnswer {
   if (code === 'content-changed' && 'seen' in what) return refused(staleText(approval, what.seen), 'seen');
   if (code === 'second-step') return refused(refusedText(code), 'asksFirst');
+  if (code === 'due-date-not-later') return refused(refusedText(code), 'dueOn');
+  const ofRemoval = what.type === 'remove-approver' ? REMOVAL_REFUSALS[code] : undefined;
+  if (ofRemoval !== undefined) return refused(ofRemoval);
   const because = code === 'person-excluded' ? exclusionOf(approval, what) : undefined;
   return refused(because === undefined ? refusedText(code, kindOf(viewer)) : excludedRefusal(because));
 }

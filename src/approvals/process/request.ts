@@ -105,7 +105,7 @@ export async function checkRequest(
   );
   const accounts = await loadAccounts(deps, [...new Set(chosen.flatMap(({ people }) => people))]);
   const comment = noteIn(input);
-  const due = await dueOf(input, deps.clock.now());
+  const due = await requestedDueOf(input, deps.clock.now());
   return ok({
     definition,
     choices: {
@@ -197,11 +197,10 @@ const noteIn = ({ note = '' }: RequestInput): string | undefined =>
 const MAX_DUE_MS = 367 * DAY_MS;
 
 export async function dueOf(
-  { definitionId: id, dueOn: on = '', timeZone = 'UTC' }: RequestInput,
+  { dueOn: on = '', timeZone = 'UTC' }: Pick<RequestInput, 'dueOn' | 'timeZone'>,
   now: Instant,
 ): Promise<Result<RequesterChoices['due'], string>> {
   if (on === '') return ok(undefined);
-  if (!isDirect({ id })) return err('The definition sets the due date.');
   if (!isDate(on)) return err('Enter a date that exists.');
   const clock = await loadWallClock();
   if (!clock.isTimeZone(timeZone)) return err('Baton doesn’t know your time zone. Remove the due date.');
@@ -210,3 +209,6 @@ export async function dueOf(
   if (at + MINUTE_MS <= now) return err('Choose today or a later date.');
   return at - now > MAX_DUE_MS ? err('Choose a date within a year.') : ok({ at, timeZone });
 }
+
+const requestedDueOf = async (input: RequestInput, now: Instant): ReturnType<typeof dueOf> =>
+  input.dueOn && !isDirect({ id: input.definitionId }) ? err('The definition sets the due date.') : dueOf(input, now);

@@ -219,7 +219,7 @@ function toApproverView(
   { step, index }: { readonly step: Step; readonly index: number },
   context: StepContext,
 ): ApproverView {
-  const { id, decision, delegates, added, onTop, called } = approver;
+  const { id, decision, delegates, added, onTop, called, removal } = approver;
   const row = context.noticeOf(index, id);
   return {
     id,
@@ -228,6 +228,7 @@ function toApproverView(
     decision: decision && toDecisionView(decision, step, context),
     notice: row && toNoticeView(row, context.words),
     left: notAskedText(step, approver),
+    removal,
     added,
     onTop,
     called,

@@ -51,6 +51,8 @@ export type ApproverView = {
   delegates: readonly { id: string; until: number }[];
   /** Why this person is no longer asked or cannot answer. */
   left?: string;
+  /** The Jira admin who removed this approver, and the reason. */
+  removal?: { by: string; reason?: string };
   added?: 'by-hand' | 'escalation';
   /** Set if this person's approval is required in addition to the quorum. */
   onTop?: true;
@@ -126,8 +128,10 @@ export type AllowedActionsView = {
   remind: readonly number[];
   reassign: readonly { step: number; from: string }[];
   addTo: readonly number[];
-  /** These two are only for the requester of a direct request. */
+  /** Removing and moving the due date are only for Jira admins, and for the requester of a direct request. */
   remove?: readonly { step: number; from: string }[];
+  /** Set if the viewer would remove as a Jira admin. */
+  removalNeedsReason?: true;
   moveDueDate?: true;
   /** Whether a person without an account can be added. */
   askByAddress: boolean;
@@ -321,7 +325,7 @@ export type ApprovalAction =
   /** With `asksFirst`, giving someone a say in a second step is refused with an error on that field. */
   | { type: 'reassign'; step: number; from: string; to: string; reason: string; asksFirst?: boolean }
   | { type: 'add-approver'; step: number; who: string; reason: string }
-  | { type: 'remove-approver'; step: number; who: string }
+  | { type: 'remove-approver'; step: number; who: string; reason?: string }
   /** Without `dueOn`, the request has no due date. */
   | { type: 'move-due-date'; dueOn?: string; timeZone?: string }
   | { type: 'remind'; step: number }

@@ -149,7 +149,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'approver.removed':
       return [person(event.by), ' removed ', person(event.who), ` from ${step}`];
     case 'due-date.moved':
-      return [person(event.by), event.due ? ` moved the due date to ${dateIn(event.due)}` : ' removed the due date'];
+      return [person(event.by), dueDateText(approval, event)];
     case 'step.reminded':
       return remindedText(event, step);
     case 'step.escalated':
@@ -254,6 +254,12 @@ function startedText({ by, automatic, changedBy }: EventOf<'approval.started'>):
   const after: HistoryText =
     changedBy === undefined || changedBy === by ? [] : [', after a change by ', person(changedBy)];
   return ['The approval started automatically, for ', person(by), ...after];
+}
+
+function dueDateText(approval: Approval, { due, steps }: EventOf<'due-date.moved'>): string {
+  if (due === undefined) return ' removed the due date';
+  if (steps === undefined) return ` moved the due date to ${dateIn(due)}`;
+  return ` extended the due date of ${stepNames(approval, steps)} to ${dateIn(due)}`;
 }
 
 const dateIn = ({ at, timeZone }: NonNullable<Approval['due']>): string =>

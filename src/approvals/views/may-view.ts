@@ -50,6 +50,7 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
     remind: stepsFor((step) => ({ type: 'remind', by, step })),
     reassign: placesFor((step, from) => ({ type: 'reassign', by, step, from, to: PLACEHOLDER, ...CHOSEN })),
     remove: remove.length === 0 ? undefined : remove,
+    removalNeedsReason: (remove.length > 0 && !may(approval, { id: by.id }, 'remove')) || undefined,
     moveDueDate: accepts({ type: 'move-due-date', by, due: LATER_DATE }) || undefined,
     addTo: stepsFor((step) => ({ type: 'add-approver', by, step, who: PLACEHOLDER, ...CHOSEN })),
     askByAddress: steps.some(({ index }) =>

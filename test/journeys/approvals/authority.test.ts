@@ -3,7 +3,8 @@ import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { defaultWorld, type World } from '../../../sandbox/world/world';
 import type { Answer, ApprovalAction, ApprovalView, BulkResult, DefinitionView } from '../../../src/app/contract';
 import { openApi } from '../../support/api-client';
-import { wordsOf } from '../../support/slack-reading';
+import { openMacro } from '../../support/sign-offs';
+import { choicesOf, wordsOf } from '../../support/slack-reading';
 import { inJiraSpace, SPACE_ADMINS } from '../../support/space-admins';
 import {
   accepted,
@@ -73,11 +74,11 @@ describe('an admin of a space', () => {
 
     expect((await story.approval('ben', place)).may).toMatchObject({ reassign: [], addTo: [], askByAddress: false });
     for (const action of [reassign('cleo', PRIVATE), reassign('cleo', 'dev'), add(PRIVATE), add('dev')])
-      expect(errorOf(await story.act('ben', action, place))).toContain('Ask an admin');
+      expect(errorOf(await story.act('ben', action, place))).toContain('Ask a Jira admin');
     expect(askedIn(await story.approval('ben', place))).toEqual([cleo.accountId]);
 
     accepted(await story.cancel('ben', place));
-    expect(errorOf(await story.act('ben', { type: 'delete' }, place))).toContain('Ask an admin');
+    expect(errorOf(await story.act('ben', { type: 'delete' }, place))).toContain('Ask a Jira admin');
   });
 
   it('gives a place to a colleague, but not to themselves, the requester or an email address', async () => {
@@ -241,11 +242,11 @@ describe('the requester of a direct request', () => {
     accepted(await story.decide('ada', 'approve'));
 
     expect((await story.approval('cleo')).may.remove).toEqual([{ step: 0, from: ben.accountId }]);
-    expect((await story.approval('ada')).may.remove).toBeUndefined();
-    expect((await story.act('ada', remove('ben'))).ok).toBe(false);
+    expect((await story.approval('dev')).may.remove).toBeUndefined();
+    expect((await story.act('dev', remove('ben'))).ok).toBe(false);
     expect((await story.act('cleo', remove('ada'))).ok).toBe(false);
     expect(accepted(await story.act('cleo', remove('ben'))).state).toBe('approved');
-    expect(wordsTo('ben')).toContain('removed you as an approver');
+    expect(wordsTo('ben')).toContain(`<@${cleo.slack}> removed you as an approver`);
   });
 
   it('keeps a removed person from deciding, and can’t remove the last approver', async () => {
@@ -324,7 +325,88 @@ describe('the requester of a direct request', () => {
     await givenApproval([step(['ada', 'cleo'])]);
 
     for (const action of [add('ben'), reassign('ada', 'ben'), remove('ada'), { type: 'move-due-date' }] as const)
-      expect(errorOf(await story.act('dev', action))).toContain('Ask an admin');
+      expect(errorOf(await story.act('dev', action))).toContain('Ask a Jira admin');
+  });
+});
+
+describe('a Jira admin', () => {
+  const REASON = 'Finance no longer signs these.';
+  const removal = (who: string): ApprovalAction => ({
+    type: 'remove-approver',
+    step: 0,
+    who: idOf(who),
+    reason: REASON,
+  });
+  const dayIn = (days: number) => new Date(story.sandbox.clock.now() + days * 86_400_000).toISOString().slice(0, 10);
+  const extension = (days: number): ApprovalAction => ({ type: 'move-due-date', dueOn: dayIn(days) });
+  const byEmail = { asks: { type: 'external', emails: [PRIVATE, 'eve@partner.example'] } };
+  const mails = () => story.sandbox.mail.all().filter(({ to }) => to.address === PRIVATE);
+
+  it('removes an approver, which closes their request and is named in the outcome and the audit log', async () => {
+    await givenApproval([step(['ben', 'cleo'])]);
+    accepted(await story.decide('cleo', 'approve'));
+
+    expect((await story.approval('ben')).may.remove).toBeUndefined();
+    expect(errorOf(await story.act('ben', removal('ben')))).toContain('Ask a Jira admin');
+    expect(errorOf(await story.act('ada', removal('cleo')))).toContain('This person has decided');
+    const after = accepted(await story.act('ada', removal('ben')));
+
+    expect(after).toMatchObject({ state: 'approved', steps: [{ approvers: [{ removal: { reason: REASON } }, {}] }] });
+    expect(story.messages('ben').flatMap(choicesOf)).not.toContain('approve');
+    expect(wordsTo('ben')).toContain(`<@${ada.slack}> removed you as an approver`);
+    expect(wordsTo('ben')).toContain(REASON);
+    expect(story.mailsTo('dev').at(-1)?.text).toContain('Ada Brook removed Ben Castle as an approver');
+    expect(JSON.stringify(story.comments())).toContain('as an approver');
+    expect(JSON.stringify(story.audited())).toContain(REASON);
+
+    story.sandbox.closeAccount(ada.accountId);
+    await story.hours(72);
+    const stored = JSON.stringify(['approval', 'audit', 'notification'].map(story.stored));
+    expect([stored.includes(REASON), stored.includes(ada.accountId)]).toEqual([false, false]);
+  });
+
+  it('removes an approver from a page until the approval is restarted', async () => {
+    const place = RETURN_POLICY;
+    await givenApproval([step(['ben', 'cleo'], EXCLUDES_REQUESTER)], { place });
+
+    accepted(await story.act('ada', remove('ben'), place));
+    await story.hours(25);
+
+    expect(askedIn(await story.approval('ada', place))).toEqual([cleo.accountId]);
+    expect((await openMacro(story, 'dev')).signOffs[0]?.rows).toMatchObject([
+      { person: ben.accountId, decision: 'Removed by an admin' },
+      { person: cleo.accountId },
+    ]);
+    accepted(await story.act('dev', { type: 'restart' }, place));
+    expect(askedIn(await story.approval('ada', place))).toEqual([ben.accountId, cleo.accountId]);
+  });
+
+  it('has the moderator told after removing the last person who hasn’t voted', async () => {
+    const vote = { options: [{ name: 'Monday' }, { name: 'Friday' }], moderator: dev.accountId };
+    await givenApproval([step(['ben', 'cleo'], { vote })]);
+    accepted(await story.decide('cleo', 'vote', { options: [0] }));
+
+    accepted(await story.act('ada', removal('ben')));
+
+    expect(story.mailsTo('dev').at(-1)?.text).toMatch(/close the vote/i);
+  });
+
+  it('extends a due date, and an external approver’s link with it, until they are removed', async () => {
+    await givenApproval([step([], { ...byEmail, deadline: { dueInMinutes: 60 } })]);
+    const link = /https:\S+\/public\/\S+/.exec(mails()[0]?.text ?? '')?.[0] ?? '';
+    const canDecide = async () =>
+      (await (await story.sandbox.webTrigger(link, { method: 'GET' })).text()).includes('<form');
+
+    expect((await story.approval('ben')).may.moveDueDate).toBeUndefined();
+    expect(errorOf(await story.act('ben', extension(3)))).toContain('Ask a Jira admin');
+    accepted(await story.act('ada', extension(3)));
+    expect(await story.act('ada', extension(2))).toMatchObject({ ok: false, field: 'dueOn' });
+    await story.hours(3);
+    expect(await canDecide()).toBe(true);
+
+    accepted(await story.act('ada', removal(`mailto:${PRIVATE}`)));
+    expect(await canDecide()).toBe(false);
+    expect(mails().at(-1)?.text).toContain('no longer an approver');
   });
 });
 

@@ -5,7 +5,7 @@ import { VIA } from '../../core/words';
 import { missingText } from '../words/conditions';
 import { basisText, closingReason } from '../words/status';
 import { type ApprovalMessage, decisionPhrase, decisionsIn, type MessageSource, say } from './message';
-import { changedSinceNotes, overruledNotes, stepResult } from './outcome';
+import { changedSinceNotes, overruledNotes, removalNotes, stepResult } from './outcome';
 
 const CANCELLED: Record<CancelReason, string> = {
   'by-requester': 'cancelled by the requester',
@@ -21,10 +21,12 @@ export function outcomeComment(source: MessageSource): ApprovalMessage {
   const until = approval.status === 'approved' ? approval.validUntil : undefined;
   return {
     ...say(source, 'comment', { outcome: outcomeOf(approval), until }),
-    notes:
-      approval.outdatedAt === undefined
+    notes: [
+      ...removalNotes(approval),
+      ...(approval.outdatedAt === undefined
         ? [...changedSinceNotes(approval), ...closedNotes(approval), ...overruledNotes(approval)]
-        : [[changedText(approval)]],
+        : [[changedText(approval)]]),
+    ],
     facts: approval.steps.flatMap((step) => linesOf(approval, step)),
   };
 }

@@ -43,7 +43,12 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
   return {
     ...message,
     page: cardIn(source),
-    notes: [...(missing === undefined ? [] : [[missing]]), ...changedSinceNotes(approval), ...overruledNotes(approval)],
+    notes: [
+      ...(missing === undefined ? [] : [[missing]]),
+      ...removalNotes(approval, row.recipient),
+      ...changedSinceNotes(approval),
+      ...overruledNotes(approval),
+    ],
     quotes: approval.cancellation && [[`Reason: ${oneLine(approval.cancellation.reason)}`]],
     details: only === undefined ? decisionLines(source, all) : [],
   };
@@ -64,6 +69,16 @@ export function outcomeInRequest(source: MessageSource, approval: ClosedApproval
  */
 export const changedSinceNotes = (approval: Approval): readonly Phrase[] =>
   hasChangedSinceDecision(approval) ? [[CHANGED_SINCE]] : [];
+
+/** Names the approvers whom a Jira admin removed, because the outcome was reached without them. */
+export const removalNotes = ({ steps }: Approval, reader?: PersonId): readonly Phrase[] =>
+  steps.flatMap(({ name, approvers }) =>
+    approvers.flatMap(({ id, removal }) => {
+      if (removal === undefined) return [];
+      const from = steps.length > 1 ? `from “${name}”` : 'as an approver';
+      return [phrase`${nameFor(reader, removal.by, 'You')} removed ${nameFor(reader, id)} ${from}.`];
+    }),
+  );
 
 export const overruledNotes = ({ status, listing, subject }: Approval): readonly Phrase[] =>
   status === 'approved' && listing?.setAside === 'overruled'

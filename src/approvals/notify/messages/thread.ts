@@ -12,7 +12,7 @@ import {
   type StepDecision,
   say,
 } from './message';
-import { approvalResult } from './outcome';
+import { approvalResult, removalNotes } from './outcome';
 
 const MAX_IN_REPLY = 5;
 /** Earlier versions of Baton wrote one reply for every five minutes, with the topic `progress-<number>`. */
@@ -47,7 +47,11 @@ export const hasNothingToReport = (approval: Approval, step: Step, topic: string
 export function threadReply(source: MessageSource, step: Step): ApprovalMessage {
   const { approval, row } = source;
   if (row.topic === undefined && approval.status !== 'pending') {
-    return { ...say(source, 'channel-outcome', { result: approvalResult(approval) }), facts: [] };
+    return {
+      ...say(source, 'channel-outcome', { result: approvalResult(approval) }),
+      notes: removalNotes(approval),
+      facts: [],
+    };
   }
   const made = reportedIn(approval, step, row.topic);
   const sentences =

@@ -105,7 +105,8 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'approver.removed': {
     steps: ownStep,
     startsNewRound: isOwnStep,
-    notice: ({ step, who, by }) => placeTaken(step, who, by),
+    // The vote may have been waiting only for this person.
+    notice: ({ step, who, by }, approval) => [placeTaken(step, who, by), voteTurn(approval, step)],
   },
   'due-date.moved': { steps: allOpened },
   // Each reminder to the moderator is a separate notice.

@@ -44,9 +44,10 @@ export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefine
     standIn,
     may.decide?.inPlaceOf,
     ...steps.flatMap(({ approvers, excluded, vote }) => [
-      ...approvers.flatMap(({ id, decision, delegates, called }) => [
+      ...approvers.flatMap(({ id, decision, delegates, called, removal }) => [
         id,
         called?.by,
+        removal?.by,
         decision?.by,
         ...delegates.map((delegate) => delegate.id),
       ]),

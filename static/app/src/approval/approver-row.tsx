@@ -12,7 +12,7 @@ import { approverBadge, awayText } from './steps';
 type Props = { approver: ApproverView; state: StepView['state']; people: PeopleNames; isViewer: boolean };
 
 export function ApproverRow({ approver, state, people, isViewer }: Props): ReactElement {
-  const { id, away, decision, notice, delegates, left, onTop } = approver;
+  const { id, away, decision, notice, delegates, left, removal, onTop } = approver;
   const badge = approverBadge(approver, state);
   const isAwaited = badge.tone === 'waiting';
   return (
@@ -22,7 +22,7 @@ export function ApproverRow({ approver, state, people, isViewer }: Props): React
       <Facts
         items={[
           ...(decision === undefined ? [] : decisionFacts(decision, people)),
-          left,
+          removal ? texts.removedBy(people.nameOf(removal.by), removal.reason) : left,
           away && awayText(away),
           ...originFacts(approver, people),
           onTop && left === undefined && (decision?.kind === 'vote' ? texts.voteOnTop : texts.onTop),

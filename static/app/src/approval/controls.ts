@@ -106,7 +106,10 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
       may.reassign.length > 0 && withPerson('reassign'),
       may.addTo.length > 0 && withPerson('add-approver'),
       may.remove && withApproval('remove-approver'),
-      may.moveDueDate && withApproval('move-due-date'),
+      may.moveDueDate && {
+        ...withApproval('move-due-date'),
+        ...(!approval.isDirect && { label: texts.extendDueDate }),
+      },
       control('history', () => openDialog('history', { approvalId, definitionName })),
       ...(['archive', 'unarchive'] as const).filter((type) => may[type]).map(direct),
       ...(['restart', 'cancel', 'delete'] as const).filter((type) => may[type]).map((type) => confirmed({ type })),

@@ -41,7 +41,8 @@ export function Timeline({ steps, ...props }: Props & { steps: readonly StepView
 
 function Step({ step, people, viewer, startedAt }: Props & { step: StepView }): ReactElement {
   const { name, state, asks, quorum, vote, openedAt, dueAt, deadlock, closedBy, approvers } = step;
-  const removed = approvers.filter(({ left }) => left !== undefined);
+  // An admin's removal stays in view, because the step needs fewer approvals than its definition says.
+  const removed = approvers.filter(({ left, removal }) => left !== undefined && removal === undefined);
   const asked = approvers.filter(({ left }) => left === undefined);
   const toRow = (approver: ApproverView): ReactElement => (
     <ApproverRow
@@ -74,7 +75,7 @@ function Step({ step, people, viewer, startedAt }: Props & { step: StepView }): 
         </Message>
       )}
       {vote === undefined ? null : <VoteBars vote={vote} people={people} />}
-      <FoldedList items={asked}>{toRow}</FoldedList>
+      <FoldedList items={approvers.filter((each) => !removed.includes(each))}>{toRow}</FoldedList>
       {removed.length === 0 ? null : (
         <Fold title={texts.removed(removed.length)}>
           <ul className={styles.approvers}>{removed.map(toRow)}</ul>
