@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { z } from 'zod';
 import { handleOf } from './cast';
 import type { Operation } from './scheduler';
@@ -76,8 +77,10 @@ const writes = z.union([
 export function startPolling(stage: Stage, { url, secret }: ApiAccess): Polls {
   const polls = new Map<string, readonly Poll[]>();
   const texts = new Map<string, string>();
-  /** The approvals to poll. Each stays here until the store's rate limit lets its poll through. */
+  /** The approvals to poll. Each stays here until a poll gets through, which a rate limit or a pause can prevent. */
   const due = new Map<string, Cause>();
+  /** A poll can write too, and must not poll again for that. */
+  const polling = new AsyncLocalStorage<true>();
   const request = { method: 'GET', headers: { authorization: `Bearer ${secret}` } };
 
   function approvedBeside(id: string): readonly string[] {
@@ -105,18 +108,20 @@ export function startPolling(stage: Stage, { url, secret }: ApiAccess): Polls {
   }
 
   async function pollDue(): Promise<void> {
-    for (const [id, change] of [...due]) await pollOne(id, change);
+    for (const [id, change] of due) await pollOne(id, change);
+  }
+
+  function markDue(key: string, change: Cause): void {
+    // What the web API says of an approved approval also depends on the others of its line.
+    for (const id of approvedBeside(key)) due.set(id, due.get(id) ?? change);
+    due.set(key, change);
   }
 
   stage.afterWrite(async (body, run) => {
     const change = { at: stage.now(), readFrom: run?.begunAt ?? stage.now(), operation: run?.operation };
-    for (const { entityName, key } of writes.safeParse(body).data ?? []) {
-      if (entityName !== 'approval') continue;
-      // What the web API says of an approved approval also depends on the others of its line.
-      for (const id of approvedBeside(key)) due.set(id, due.get(id) ?? change);
-      due.set(key, change);
-    }
-    await stage.scheduler.aside(pollDue);
+    for (const { entityName, key } of writes.safeParse(body).data ?? [])
+      if (entityName === 'approval') markDue(key, change);
+    if (!polling.getStore()) await stage.scheduler.aside(() => polling.run(true, pollDue));
   });
   return polls;
 }

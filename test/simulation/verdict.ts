@@ -204,9 +204,12 @@ async function playAndCheck(
 }
 
 async function verdictsAtRest(day: Day): Promise<string[]> {
-  await waitUntilIdle(day);
-  day.stage.sandbox.clock.advance(INDEX_LAG_MS);
-  return verdictPromises(day, () => waitUntilIdle(day));
+  async function rest(): Promise<void> {
+    await waitUntilIdle(day);
+    day.stage.sandbox.clock.advance(INDEX_LAG_MS);
+  }
+  await rest();
+  return verdictPromises(day, rest);
 }
 
 /** Whether an approval was approved, or an approved one has changed. */

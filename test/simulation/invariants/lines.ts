@@ -4,7 +4,7 @@ import type { Plan } from '../plan';
 import type { Poll, PolledStep } from '../polling';
 import { commandsOn, hasUndone } from './commands';
 import { hasConsentHere } from './complete';
-import { factsDuring, isBoundToContent, isSameContent, missingSteps } from './facts';
+import { factsDuring, isBoundToContent, isReadable, isSameContent, missingSteps } from './facts';
 import { type Applied, approvalsOf, type Observed, observedOn } from './observed';
 
 /** Tells the model in `test/model` what happened to each line, and asks it what that means. */
@@ -90,11 +90,15 @@ function toTold(observed: Observed, moment: Moment, doubt: Doubt): Told | undefi
 function isUpToDate(observed: Observed, poll: Poll, { at, trustsRecord }: Moment, doubt: Doubt): boolean {
   const close = approvalsOf(observed).at(-1);
   if (poll.state !== 'approved' || close === undefined) return true;
-  if (trustsRecord && doubt === 'best') return !poll.outdated;
-  const now = { readFrom: at, at };
   if (doubt === 'worst') return isUntouched(observed, close, at) && !(trustsRecord && poll.outdated);
-  const isUnchanged = !isBoundToContent(observed) || isSameContent(observed, close, now);
-  return isUnchanged && missingSteps(observed, poll, now).length === 0 && hasConsentHere(observed, close, at);
+  const isUpToDateAt = (time: number): boolean => {
+    const now = { readFrom: time, at: time };
+    const isUnchanged = !isBoundToContent(observed) || isSameContent(observed, close, now);
+    return isUnchanged && missingSteps(observed, poll, now).length === 0 && hasConsentHere(observed, close, time);
+  };
+  if (!trustsRecord) return isUpToDateAt(at);
+  // The web API reads the subject itself. It is ahead of the record if that is hidden, or was edited during the write.
+  return !poll.outdated || !isReadable(observed, poll) || isUpToDateAt(poll.readFrom);
 }
 
 /** Whether the subject has never moved, and is as it was throughout the invocation that approved it. */

@@ -35,32 +35,56 @@ type Asked = Judged & { readonly answers: ReadonlyMap<string, ApiAnswer>; readon
 
 /**
  * Once Baton is idle, every surface gives the model's verdict for each line. After a lost event, stored copies may lag until
- * the workflow rule or the macro has read the subject. `rest` lets Baton finish its work.
+ * the web API, the workflow rule, or the macro has read the subject. `rest` lets Baton finish its work.
  */
 export async function verdictPromises(day: Day, rest: () => Promise<unknown>): Promise<string[]> {
-  const { world, stage } = day;
-  const all = observedOn(day).filter(({ plan }) => !world.gone.has(plan.place.id));
+  const all = observedOn(day).filter(({ plan }) => !day.world.gone.has(plan.place.id));
   const hasClosed = all.some(({ polls }) => polls.at(-1)?.state === 'approved');
-  const rows = hasClosed ? await askClosedList(day) : [];
+  const askList = async () => (hasClosed ? askClosedList(day) : []);
+  const rows = await askList();
   const broken: string[] = [];
   for (const place of new Set(all.map(({ plan }) => plan.place))) {
-    const isReadable = isOpenToApp(world, place, stage.now(), stage.now());
     const lags = all.some((each) => each.plan.place === place && mayLag(each));
-    const lines = await askLines(day, place, lags);
-    const texts = lines.flatMap((line) => [...apiPromises(line), ...rowPromises('All approvals', rows, line)]);
-    if (isReadable)
-      texts.push(
-        ...(await copyPromises(day, place, lines)),
-        ...(await readerPromises(day, place, lags ? undefined : lines)),
-      );
-    if (isReadable && lags) {
-      await rest();
-      const read = (await askLines(day, place, false)).filter(({ plan }) => place.kind === 'page' || !plan.direct);
-      texts.push(...read.flatMap(apiPromises).map((text) => `after a read, ${text}`));
-    }
+    const texts = await (lags ? laggingPromises(day, place, { rest, askList }) : currentPromises(day, place, rows));
     broken.push(...texts.map((text) => `One verdict: ${nameOfPlace(place)}: ${text}`));
   }
   return broken;
+}
+
+async function currentPromises(day: Day, place: Place, rows: readonly ListRow[]): Promise<string[]> {
+  const lines = await askLines(day, linesOn(day, place, false));
+  return [
+    ...lines.flatMap((line) => [...apiPromises(line), ...rowPromises('All approvals', rows, line)]),
+    ...(await copyPromises(day, place, lines)),
+    ...(await readerPromises(day, place, lines)),
+  ];
+}
+
+type Waiting = { rest(): Promise<unknown>; askList(): Promise<readonly ListRow[]> };
+
+/** The web API never says that something holds without grounds, and nothing holds while its subject is hidden. */
+async function laggingPromises(day: Day, place: Place, { rest, askList }: Waiting): Promise<string[]> {
+  const { world, stage } = day;
+  const isReadable = isOpenToApp(world, place, stage.now(), stage.now());
+  const askDoubting = () => askLines(day, doubtedOn(day, place));
+  if (!isReadable) {
+    const holding = (await askDoubting()).filter(({ answers }) =>
+      [...answers.values()].some(({ holds, verdict }) => holds || verdict.holds),
+    );
+    return holding.map(({ plan }) => `in the web API, ${plan.name} holds on a subject that Baton cannot read`);
+  }
+  const broken = [...(await askDoubting()).flatMap(apiPromises), ...(await readerPromises(day, place, undefined))];
+  await rest();
+  const [rows, lines] = [await askList(), await askDoubting()];
+  const strict = (await askLines(day, linesOn(day, place, false))).filter(
+    ({ plan }) => place.kind === 'page' || !plan.direct,
+  );
+  const later = [
+    ...strict.flatMap(apiPromises),
+    ...lines.flatMap((line) => rowPromises('All approvals', rows, line)),
+    ...(await copyPromises(day, place, lines)),
+  ];
+  return [...broken, ...later.map((text) => `after a read, ${text}`)];
 }
 
 const linesOn = (day: Day, place: Place, trustsRecord: boolean): readonly Judged[] =>
@@ -68,9 +92,15 @@ const linesOn = (day: Day, place: Place, trustsRecord: boolean): readonly Judged
     .filter((plan) => plan.place === place)
     .flatMap((plan) => linesOf(day, plan, { at: day.stage.now(), trustsRecord }));
 
-async function askLines(day: Day, place: Place, trustsRecord: boolean): Promise<readonly Asked[]> {
+/** The web API reads a subject only if the record says that something holds, so it can miss that an edit was undone. */
+function doubtedOn(day: Day, place: Place): readonly Judged[] {
+  const recorded = linesOn(day, place, true);
+  return linesOn(day, place, false).map((line, index) => ({ ...line, worst: recorded[index]?.worst ?? [] }));
+}
+
+async function askLines(day: Day, lines: readonly Judged[]): Promise<readonly Asked[]> {
   const asked: Asked[] = [];
-  for (const line of linesOn(day, place, trustsRecord)) {
+  for (const line of lines) {
     const answers = new Map<string, ApiAnswer>();
     for (const { id } of line.approvals) {
       const answer = await askWebApi(day, id);
@@ -176,15 +206,20 @@ function propertyPromises(day: Day, place: Place, lines: readonly Asked[]): stri
   ];
 }
 
-/** One state for all lines shows an open approval first, and "approved" only while every definition's line holds. */
+/**
+ * One state for all lines shows an open approval first, and "approved" only while every definition's line holds. A line
+ * with only cancelled approvals is left out, unless someone objected in one.
+ */
 function overallPromises(surface: string, isApproved: boolean, all: readonly Asked[]): string[] {
   if (all.some(isLapsing)) return [];
-  const lines = all.filter(({ best }) => best.some(({ end }) => end !== 'cancelled'));
+  const countingAt = (doubt: 'best' | 'worst') =>
+    all.filter((line) => line[doubt].some(({ end, hasObjection }) => end !== 'cancelled' || hasObjection));
+  const lines = countingAt('best');
   const holds = (line: Asked) => line.verdict?.holds ?? mayHold(line);
   const mayBe = !lines.some(isOpen) && lines.some(holds) && lines.every((line) => line.plan.direct || holds(line));
   return brokenOf({
     [`${surface} says approved, although a line is open or does not hold`]: isApproved && !mayBe,
-    [`every line holds, and ${surface} does not say so`]: !isApproved && mayBe && lines.every(holds),
+    [`every line holds, and ${surface} does not say so`]: !isApproved && mayBe && countingAt('worst').every(holds),
   });
 }
 
