@@ -11,6 +11,7 @@ import * as outsiders from './actions/outsiders';
 import * as panel from './actions/panel';
 import * as products from './actions/products';
 import * as reading from './actions/reading';
+import * as repairs from './actions/repairs';
 import * as replay from './actions/replay';
 import * as requests from './actions/requests';
 import * as scripts from './actions/scripts';
@@ -57,6 +58,7 @@ const ACTIONS = [
   outsiders,
   products,
   reading,
+  repairs,
   replay,
   scripts,
   slack,

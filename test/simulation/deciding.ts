@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { handleOf, PEOPLE } from './cast';
 import { finishOperations } from './catch-up';
-import { type Day, requestIdOf } from './day-log';
+import { type Day, latestPolls, requestIdOf } from './day-log';
 import { ask, call } from './panel';
 import type { Plan } from './plan';
 import type { Poll } from './polling';
@@ -17,6 +17,11 @@ export const awaitedIn = ({ steps }: Poll): readonly Seat[] =>
     approvers.flatMap(({ id, decision }) =>
       state === 'open' && !decision && PEOPLE.includes(id) ? [{ handle: id, step }] : [],
     ),
+  );
+
+export const openSeats = (day: Day): readonly { known: Known; seat: Seat }[] =>
+  latestPolls(day).flatMap((known) =>
+    known.poll.isDeleted ? [] : awaitedIn(known.poll).map((seat) => ({ known, seat })),
   );
 
 /** The approval as the web API shows it now. */

@@ -52,6 +52,7 @@ const logged = z.object({
   asked: z.array(z.string()).default([]),
   excluded: z.array(z.object({ id: z.string() })).default([]),
   dueAt: z.number().optional(),
+  due: z.object({ at: z.number() }).optional(),
   status: z.string().default(''),
   outcome: z.string().default(''),
   meaning: id,
@@ -170,6 +171,7 @@ const CHANGES: Readonly<Record<string, (entry: Entry) => void>> = {
   'step.extended'({ step, event }) {
     step.dueAt = event.dueAt;
   },
+  'due-date.moved': (entry) => update(entry, { dueAt: entry.event.due?.at }),
   'approver.reassigned'({ step, event: { from = '', to = '' } }) {
     const before = step.approvers.get(from);
     if (before !== undefined) before.isAsked = false;

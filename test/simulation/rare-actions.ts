@@ -1,9 +1,10 @@
 import type { Action } from './actions/action';
-import { closeOrReopen } from './actions/facts';
+import { approveAfterLeaving, closeOrReopen } from './actions/facts';
 import { readAfterEdits } from './actions/outsiders';
 import { start } from './actions/panel';
 import { attachOrDetach, remove } from './actions/products';
 import { readAndDecide } from './actions/reading';
+import { extendDueDate, removeApprover } from './actions/repairs';
 import { changeDirectRequest } from './actions/requests';
 import { runRule } from './actions/scripts';
 import { answerConsent, beginConsent } from './actions/slack-app';
@@ -18,6 +19,9 @@ const RARE_ACTIONS: Readonly<Record<string, readonly Action[]>> = {
   'deleted subject': [start, remove],
   'workspace connected by consent': [beginConsent, answerConsent],
   'due date that the requester moved': [start, changeDirectRequest],
+  'approver whom an admin removed': [start, removeApprover],
+  'due date that an admin extended': [start, extendDueDate],
+  'decision of a person who has left the group': [start, approveAfterLeaving],
   'work item that was closed': [closeOrReopen],
 };
 

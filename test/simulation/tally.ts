@@ -3,6 +3,7 @@ import { isInDialog, type SentClick } from './clicking';
 import type { Day } from './day-log';
 import { acceptedTexts, isApplied, storedClicks } from './invariants/answered';
 import { passedInSilence } from './invariants/asked';
+import { commandsOn } from './invariants/commands';
 import { hasLabel } from './invariants/current';
 import { couldOpen, isSameContent } from './invariants/facts';
 import { approvalsOf, type Observed, observedOn } from './invariants/observed';
@@ -155,6 +156,9 @@ const INVARIANT_KINDS: readonly Kind[] = [
   ['approved approval that lacks a step', 1, (evidence) => eventsOf(evidence, 'steps.missing').length],
   ['added approver', 8, (evidence) => eventsOf(evidence, 'approver.added').length],
   ['reassigned place', 3, (evidence) => eventsOf(evidence, 'approver.reassigned').length],
+  ['approver whom an admin removed', 5, repaired('remove-approver')],
+  ['due date that an admin extended', 3, repaired('move-due-date')],
+  ['decision of a person who has left the group', 3, ({ day }) => day.asked.filter(isAfterLeaving(day)).length],
   ['stored click', 35, ({ day }) => storedClicks(day).length],
   ['click that must get an answer', 10, ({ day }) => clicksOwedAnswer(day).length],
   [
@@ -358,6 +362,13 @@ function polled(listOf: (observed: Observed) => readonly unknown[]): Kind[2] {
   return ({ day }) => observedOn(day).flatMap(listOf).length;
 }
 
+/** Counts the commands of this type that were accepted on a definition's approval. */
+function repaired(type: string): Kind[2] {
+  return polled((each) =>
+    each.plan.direct ? [] : commandsOn(each).filter((command) => command.type === type && command.isConfirmed),
+  );
+}
+
 /** Counts the genuine clicks on approvals. */
 function clicked(fits: (observed: Observed, sent: SentClick) => boolean): Kind[2] {
   return ({ day }) => {
@@ -433,6 +444,10 @@ function isStale({ click: { on, action }, sentAt, answer }: SentClick, { message
   return answer === 200 && versions?.findLast(({ from }) => from <= sentAt)?.text.includes(`"${action}"`) === false;
 }
 
+const isAfterLeaving =
+  ({ world }: Day) =>
+  ({ handle, shown, sentAt }: Day['asked'][number]) =>
+    world.members.some((each) => shown && each.at(shown.from).includes(handle) && !each.at(sentAt).includes(handle));
 const isAcceptedOn = (day: Day) => (sent: SentClick) =>
   sent.click.action.startsWith('accept') && confirmationsOf(day, sent).length > 0;
 const statesOf = <T>(timeline: Timeline<T> | undefined): readonly T[] =>

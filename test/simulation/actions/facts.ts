@@ -1,7 +1,8 @@
 import { LANGUAGES } from '../../../sandbox/jira/languages';
 import { accountOf, FUTURE_ADMIN, ITEMS, isAdmin, PEOPLE, PLACES, PROJECTS } from '../cast';
 import type { Day } from '../day-log';
-import { editFields, here, likelyOf, moveElsewhere, present, setActive, toggleClosed } from '../happening';
+import { decideOnPanel, openSeats } from '../deciding';
+import { editFields, here, likelyOf, moveElsewhere, present, setActive, setMembers, toggleClosed } from '../happening';
 import { noteReaders } from '../world-log';
 import type { Action } from './action';
 
@@ -86,5 +87,31 @@ export const closeAccount: Action = {
     day.world.closing.add(handle);
     day.stage.story.tell(`${handle} closes their account`);
     setActive(day, handle, false);
+  },
+};
+
+const seatsOfGroups = (day: Day) =>
+  openSeats(day).flatMap(({ known, seat }) => {
+    const asks = known.plan.steps[seat.step]?.asks;
+    return asks?.type === 'group' && present(day).includes(seat.handle) ? [{ known, seat, group: asks.group }] : [];
+  });
+
+/** An approver leaves the step's group while their panel is open, and approves some minutes later. */
+export const approveAfterLeaving: Action = {
+  weight: 3,
+  isPossible: (day) => seatsOfGroups(day).length > 0,
+  async run(day) {
+    const { stage, world } = day;
+    const { known, seat, group } = stage.random.pick(seatsOfGroups(day));
+    async function meanwhile(): Promise<void> {
+      const members = world.members[group]?.at(stage.now()) ?? [];
+      setMembers(
+        day,
+        group,
+        members.filter((each) => each !== seat.handle),
+      );
+      await stage.jump(stage.random.int(6, 30) * 60_000);
+    }
+    await decideOnPanel(day, known, { ...seat, kind: 'approve', meanwhile });
   },
 };

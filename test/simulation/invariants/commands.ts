@@ -1,13 +1,14 @@
 import { z } from 'zod';
 import { type Act, type Role, rolesFor } from '../../model/rights';
 import { CALM_ORDER } from '../bursts';
-import { handleOf, isAdmin, OUTSIDERS } from '../cast';
+import { accountOf, handleOf, isAdmin, OUTSIDERS } from '../cast';
+import { wasExcluded } from '../outside';
 import { type Order, outcomesOf } from '../oversight/log';
 import { isFault } from '../panel';
 import type { Poll } from '../polling';
 import type { Operation } from '../scheduler';
 import { couldOpen, factsDuring, isSpaceAdmin } from './facts';
-import { type Observed, type ReadPeriod, standingFor } from './observed';
+import { type Change, type Observed, type ReadPeriod, standingFor } from './observed';
 
 const person = z.string().transform(handleOf).optional();
 const action = z.object({ type: z.string(), step: z.number().default(-1), from: person, to: person, who: person });
@@ -19,6 +20,8 @@ export type Command = z.infer<typeof action> &
     readonly operation: Operation;
     /** `by` is then the token's creator. */
     readonly isByToken?: boolean;
+    /** It closed a vote as approved before the quorum had voted. */
+    readonly approvesEarly?: boolean;
   };
 
 /** Returns the commands other than decisions that weren't refused. */
@@ -86,7 +89,14 @@ export function rolesOf(observed: Observed, command: Command, isApprover = wasLi
   const roles = day.world.admins.between(readFrom, at).flatMap((admins) =>
     factsDuring(observed, command).flatMap(({ space }) =>
       [...requesters].flatMap((requester) => {
-        const actor = { id, hasAccess, isToken, isApprover, isModerator: isModerator(observed, command) };
+        const actor = {
+          id,
+          hasAccess,
+          isToken,
+          isApprover,
+          isModerator: isModerator(observed, command),
+          isExcluded: isExcluded(observed, command, requester),
+        };
         const belongsToSpace = plan.owner !== undefined && space === plan.place.space;
         const isSiteAdmin = admins.includes(id) || (plan.place.kind === 'page' && isAdmin(id));
         return rolesFor(
@@ -100,16 +110,29 @@ export function rolesOf(observed: Observed, command: Command, isApprover = wasLi
   return [...new Set(roles)];
 }
 
+function isExcluded(
+  { day, plan }: Observed,
+  { by, step: index, readFrom: from, at: to }: Command,
+  requester: string,
+): boolean {
+  const step = plan.steps[index];
+  if (step === undefined) return false;
+  return (
+    (by === requester && step.exclude.includes('requester')) ||
+    wasExcluded(day, { plan, step, person: accountOf(by), from, to })
+  );
+}
+
 const lastBefore = (polls: readonly Poll[], time: number): number => polls.findLastIndex(({ at }) => at < time);
 
 const wasListed = ({ polls }: Observed, { by, step, at }: Command): boolean =>
   polls.some((poll) => poll.at <= at && poll.steps[step]?.approvers.some(({ id }) => id === by));
 
-const PLAIN_ACTS = ['cancel', 'restart', 'resubmit', 'remind', 'delete', 'close-vote', 'move-due-date'] as const;
+const PLAIN_ACTS = ['cancel', 'restart', 'resubmit', 'remind', 'delete'] as const;
 
 function actOf(
-  { applied, polls }: Observed,
-  { type, step, from = '', who = '', to = who, readFrom, at }: Command,
+  { applied, polls, changes }: Observed,
+  { type, step, from = '', who = '', to = who, readFrom, at, operation, approvesEarly }: Command,
 ): Act {
   const giving = { to, isAddress: OUTSIDERS.includes(to) };
   const later = polls.slice(Math.max(0, lastBefore(polls, readFrom)));
@@ -127,10 +150,17 @@ function actOf(
       return { do: 'reassign', ...taking(from), ...giving };
     case 'remove-approver':
       return { do: 'remove', ...taking(who), isLast };
+    case 'close-vote':
+      return { do: type, approvesEarly };
+    case 'move-due-date':
+      return { do: type, isEarlier: changes.some((each) => each.after.operation === operation && bringsForward(each)) };
     default:
       return { do: PLAIN_ACTS.find((each) => each === type) ?? 'archive' };
   }
 }
+
+const bringsForward = ({ before, after }: Change): boolean =>
+  after.steps.some(({ dueAt = Number.POSITIVE_INFINITY }, index) => dueAt < (before.steps[index]?.dueAt ?? 0));
 
 /** Whether the command gives this person a place. */
 export const givesTo = ({ type, to, who }: Command, person: string): boolean =>

@@ -99,12 +99,12 @@ export function hasQuorum(observed: Observed, passed: Passed, consents: (who: st
   );
 }
 
-/** Whether a moderator, an admin or an auto-approving deadline closed the vote based on the votes cast so far. */
+/** Whether a deadline that approves, or a person who needn't wait for the quorum, closed the vote on the votes so far. */
 function isClosedVote(observed: Observed, passed: Passed): boolean {
   const { index, step, poll } = passed;
   const isClosedByHand = commandsOn(observed)
     .filter((each) => each.type === 'close-vote' && each.step === index && each.operation === poll.operation)
-    .some((each) => rolesOf(observed, each).length > 0);
+    .some((each) => rolesOf(observed, { ...each, approvesEarly: true }).length > 0);
   const hasVotes = step.approvers.some(({ decision }) => decision === 'vote');
   return hasVotes && (isClosedByHand || maySilenceApprove(observed, passed));
 }

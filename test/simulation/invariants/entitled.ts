@@ -17,6 +17,7 @@ const CACHED_MS = 300_000;
  */
 export const entitled = (observed: Observed): string[] => [
   ...unentitledStart(observed),
+  ...returnsOfRemoved(observed),
   ...observed.applied.flatMap((decision) => unentitledDecision(observed, decision)),
   ...commandsOn(observed).flatMap((command) => (command.isConfirmed ? unentitledCommand(observed, command) : [])),
 ];
@@ -30,6 +31,22 @@ function unentitledStart(observed: Observed): string[] {
   return start && isByToken && !couldOpen(observed, start.requester, start)
     ? [`a token requests for ${start.requester}, who has no access`]
     : [];
+}
+
+/** A removal survives lookups, new rounds, and escalations. Only a person can give the removed one a place again. */
+function returnsOfRemoved(observed: Observed): string[] {
+  const commands = commandsOn(observed);
+  const removals = commands.filter(({ type, isConfirmed }) => type === 'remove-approver' && isConfirmed);
+  return removals.flatMap(({ who = '', step, at }) => {
+    const isBack = observed.polls.some(
+      (poll) =>
+        poll.at > at &&
+        poll.steps[step]?.approvers.some(({ id }) => id === who) &&
+        standingFor(observed, who, poll.at).length === 1,
+    );
+    const isCalled = commands.some((each) => each.step === step && givesTo(each, who) && each.at >= at);
+    return isBack && !isCalled ? [`${who} was removed from step ${step}, and is asked again`] : [];
+  });
 }
 
 function unentitledDecision(observed: Observed, { step, approver, by, poll }: Applied): string[] {

@@ -32,13 +32,16 @@ function isWithdrawn({ plan, polls }: Observed, index: number, until: number, at
   return !since.every(isEdit);
 }
 
-/** Plans with escalations have no office hours, so a round's start can be derived from its first deadline. */
+/**
+ * Plans with escalations have no office hours, so a round's start can be derived from its first deadline. If an admin has
+ * extended an earlier round, that deadline is later, and the round began when the web API showed it.
+ */
 function roundsOf({ polls }: Observed, index: number, { dueInMinutes }: PlannedDeadline): readonly Round[] {
   const dueAts = polls.map(({ steps }) => steps[index]?.dueAt);
   return dueAts.flatMap((dueAt, position) => {
     if (dueAt === undefined || dueAts[position - 1] !== undefined) return [];
     const until = polls[dueAts.indexOf(undefined, position)]?.at ?? Number.POSITIVE_INFINITY;
-    return [{ openedAt: dueAt - dueInMinutes * MINUTE_MS, until }];
+    return [{ openedAt: Math.min(dueAt - dueInMinutes * MINUTE_MS, polls[position]?.readFrom ?? dueAt), until }];
   });
 }
 

@@ -51,8 +51,8 @@ export const isBoundToContent = ({ plan }: Observed): boolean => ['mark', 'ask-a
 
 /**
  * Whether labels and the API may be out of date, hours after the last edit. They are while Baton can't see the subject.
- * An approved work item that came back without an event lags until Baton next reads it, and so does a page whose event was
- * lost. The hourly search makes up for a work item's lost event.
+ * An approved work item that came back without an event lags until Baton next reads it, and so does a moved page whose
+ * event was lost, for a day. The hourly search makes up for other lost events.
  */
 export function mayLag(observed: Observed): boolean {
   const { stage, world } = observed.day;
@@ -60,7 +60,10 @@ export function mayLag(observed: Observed): boolean {
   if (!isOpenToApp(world, place, stage.now(), stage.now())) return true;
   const shownAt = observed.polls.at(-1)?.state === 'approved' ? world.shownQuietly.get(place.id) : undefined;
   if (shownAt !== undefined) return !wasReadAfter(observed, shownAt);
-  return place.kind === 'page' && lostEventsOf(stage, place).some((sentAt) => !wasReadAfter(observed, sentAt));
+  const hasMoved = factsDuring(observed, { readFrom: 0, at: stage.now() }).some(({ space }) => space !== place.space);
+  return (
+    place.kind === 'page' && hasMoved && lostEventsOf(stage, place).some((sentAt) => !wasReadAfter(observed, sentAt))
+  );
 }
 
 /**

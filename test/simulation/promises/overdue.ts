@@ -63,7 +63,7 @@ function isUnanswered({ kept: { approval } }: Case, index: number): boolean {
 
 /** A return starts the reminders over only if no delegate stood in, so one choice of the returns has to explain them. */
 function stepPromises(each: Case, index: number, day: Day): string[] {
-  const entries = each.entries.filter(({ event }) => event.step === index || event.type === 'due-date.moved');
+  const entries = each.entries.filter(({ event }) => event.step === index || movesDueDateOf(index, event));
   const approvers = each.kept.approval.steps[index]?.approvers ?? [];
   const returns = approvers.flatMap(({ id }) => returnsOf(day, handleOf(id)));
   const choices = [...new Set(returns)].reduce<number[][]>(
@@ -109,7 +109,10 @@ function periodPromises(
 /** `reminders` has times, and `notices` has sequence numbers. */
 type Period = { readonly reminders: number[]; readonly notices: number[] };
 
-const moved = z.object({ due: z.object({ at: z.number() }).optional() });
+const moved = z.object({ due: z.object({ at: z.number() }).optional(), steps: z.array(z.number()).optional() });
+
+const movesDueDateOf = (index: number, event: StoredEntry['event']): boolean =>
+  event.type === 'due-date.moved' && (moved.parse(event).steps?.includes(index) ?? true);
 
 function dueAtIn(event: StoredEntry['event']): number | undefined {
   if (event.type === 'due-date.moved') return moved.parse(event).due?.at ?? Number.POSITIVE_INFINITY;
