@@ -2,17 +2,17 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, inject, it, onTestFinished } from 'vitest';
-import { judgeBulkDay } from './bulk-day';
 import { judgeDeskDay } from './desk/day';
 import { judgeExistingDay } from './existing-day';
 import { LINE_KINDS, SPACE_KINDS } from './line-tally';
 import { BURST_KINDS } from './message-tally';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
-import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS } from './own-site-tally';
+import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS, START_KINDS } from './own-site-tally';
 import { createDayRandom } from './random';
 import { rareActionsFor } from './rare-actions';
 import { REQUEST_KINDS } from './request-tally';
 import { rareDayFor } from './routing/rare-days';
+import { judgeStartDay } from './starts/day';
 import { lacksRouting, MONTH_KINDS, missingIn, type Tally, VOTE_KINDS, WITH_MONTH } from './tally';
 import { type DayOptions, judgeDay, type Verdict } from './verdict';
 
@@ -31,6 +31,9 @@ const ROUTES_EVERY = 7;
 const QUOTA_EVERY = 5;
 /** Every 53rd day also has a bulk change that exceeds the site's share. */
 const BULK_EVERY = 53;
+const judgeBulkDay = (seed: number) => judgeStartDay(seed, { hasBulkChange: true });
+/** Every 23rd day also has automatic starts whose events are late, repeated, or lost. */
+const STARTS_EVERY = 23;
 /** Every 29th day also has a run over a space's existing pages. */
 const EXISTING_EVERY = 29;
 /** Every 19th day also has a service desk, with customers and outsiders. */
@@ -112,6 +115,8 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
 
   async function makeUpOnOwnSites(lacks: (kinds: Parameters<typeof missingIn>[2]) => boolean): Promise<void> {
     if (lacks(SHARE_KINDS)) await playOnOwnSite(judgeBulkDay, EXTRA_SEED * BULK_EVERY);
+    for (let more = 0; lacks(START_KINDS) && more < EXTRA_DAYS_BY_CHANCE; more += 1)
+      await playOnOwnSite(judgeStartDay, (EXTRA_SEED + more) * STARTS_EVERY);
     for (let more = 0; lacks(EXISTING_KINDS) && more < EXTRA_DAYS_BY_CHANCE; more += 1)
       await playOnOwnSite(judgeExistingDay, (EXTRA_SEED + more) * EXISTING_EVERY);
     for (let more = 0; lacks(DESK_KINDS) && more < EXTRA_DAYS_BY_CHANCE; more += 1)
@@ -120,6 +125,9 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
 
   it.for(seeds.filter((seed) => seed % BULK_EVERY === 0))('stays within the site’s share on day %i', (seed) =>
     playOnOwnSite(judgeBulkDay, seed),
+  );
+  it.for(seeds.filter((seed) => seed % STARTS_EVERY === 0))('starts what is due on day %i', (seed) =>
+    playOnOwnSite(judgeStartDay, seed),
   );
   it.for(seeds.filter((seed) => seed % EXISTING_EVERY === 0))('starts each existing page once on day %i', (seed) =>
     playOnOwnSite(judgeExistingDay, seed),

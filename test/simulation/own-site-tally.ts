@@ -3,6 +3,22 @@
 export const SHARE_KINDS = [
   ['start that waited for the site’s share', 5],
   ['routing that waited for the site’s share', 2],
+  ['single change during a bulk change', 1],
+] as const;
+export const START_KINDS = [
+  ['start whose event was prompt', 20],
+  ['start whose event was repeated', 3],
+  ['start whose event was late', 5],
+  ['start whose event was lost', 4],
+  ['request while a start was due', 1],
+  ['start that stopped being due', 2],
+  ['amount that was entered after the label', 5],
+  ['two labels at once on an older page', 4],
+  ['refused start while Slack fails', 1],
+  ['question of a script about edited content', 5],
+  ['question of a script while a start is due', 1],
+  ['script that was told to ask again', 3],
+  ['lost edit of an approved page', 3],
 ] as const;
 export const EXISTING_KINDS = [
   ['existing page that was skipped', 2],

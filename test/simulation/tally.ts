@@ -11,7 +11,7 @@ import { LINE_KINDS, SPACE_KINDS } from './line-tally';
 import { BURST_KINDS, MESSAGE_KINDS, sentToSlack } from './message-tally';
 import type { LinkUse } from './outsiders';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
-import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS } from './own-site-tally';
+import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS, START_KINDS } from './own-site-tally';
 import type { Facts } from './plan';
 import type { Poll } from './polling';
 import { awaitsAbsentee, FORWARDED } from './promises/absent';
@@ -323,7 +323,14 @@ const LATER_KINDS: readonly Kind[] = [
 export const WITH_MONTH = 1 / 3;
 const perAllDays = ([name, least]: Minimum): Minimum => [name, least * WITH_MONTH];
 export const MONTH_KINDS = [...RETENTION_KINDS, EVIDENCED, ...LATER_KINDS].map(perAllDays);
-const ALL: readonly Minimum[] = [...KINDS, ...MONTH_KINDS, ...SHARE_KINDS, ...EXISTING_KINDS, ...DESK_KINDS];
+const ALL: readonly Minimum[] = [
+  ...KINDS,
+  ...MONTH_KINDS,
+  ...SHARE_KINDS,
+  ...START_KINDS,
+  ...EXISTING_KINDS,
+  ...DESK_KINDS,
+];
 
 /** How often each kind happened, by name. */
 export type Tally = ReadonlyMap<string, number>;
