@@ -165,6 +165,24 @@ export const NARROW = {
     depth: 4,
     most: 2,
   },
+  'moved-replacement': {
+    ...one,
+    steps: [{ asks: 'role', quorum: 'all' }],
+    plays: ['start', 'approve', 'replace', 'move'],
+    gifts: [['ada', 'sam']],
+    depth: 5,
+  },
+  'replaced-gift': {
+    ...one,
+    steps: [both],
+    beginsIn: 'OTHER',
+    plays: ['start', 'approve', 'reassign', 'replace', 'move'],
+    gifts: [
+      ['sam', 'tom'],
+      ['ada', 'sam'],
+    ],
+    depth: 5,
+  },
   slack: {
     ...one,
     steps: [both],

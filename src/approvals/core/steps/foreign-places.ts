@@ -74,11 +74,12 @@ function withoutForeignPlaces(approval: Approval, step: Step, at: Instant): Step
   return withoutForeignPlaces(approval, { ...step, approvers, quorum }, at);
 }
 
-const withoutPlace = ({ id, round, delegates, hasObjected, successor }: Approver, at: Instant): Approver => ({
+/** A successor inherits only a place that didn't come from a space. */
+const withoutPlace = ({ id, round, delegates, hasObjected, successor, space }: Approver, at: Instant): Approver => ({
   id,
   round,
   delegates,
   hasObjected,
-  successor,
+  successor: space === undefined ? successor : undefined,
   left: { reason: 'no-longer-named', at },
 });
