@@ -85,6 +85,13 @@ export function createWaitingStarts({ store, clock, queue, log, quota, jira, wai
     }
   }
 
+  /** Unless all have failed, a failed turn is repeated at once. By the next run, the hour's share may be gone. */
+  async function takeTurns(subjects: readonly SubjectKey[]): Promise<readonly (number | 'failed')[]> {
+    const costs = await inParallel(MAX_CONCURRENT, subjects, takeTurn);
+    const failed = subjects.filter((_, index) => costs[index] === 'failed');
+    return failed.length === subjects.length ? costs : [...costs, ...(await inParallel(1, failed, takeTurn))];
+  }
+
   async function rest(after: string | undefined): Promise<void> {
     const seconds = Math.ceil((nextHour(clock.now()) - clock.now()) / 1_000);
     await queueRun(Math.min(seconds, MAX_DELAY_SECONDS), after);
@@ -140,7 +147,7 @@ export function createWaitingStarts({ store, clock, queue, log, quota, jira, wai
       const turns = await waitingRows.inTurns('starts', Math.min(Math.max(shared, 1), PER_RUN), after);
       if (turns.length === 0) return finish();
       if (shared === 0) return rest(after);
-      const costs = await inParallel(MAX_CONCURRENT, turns, ({ subject }) => takeTurn(subject));
+      const costs = await takeTurns(turns.map(({ subject }) => subject));
       await quota.spend({
         points: costs.reduce<number>((all, each) => all + (each === 'failed' ? READ_POINTS : each), 0),
       });

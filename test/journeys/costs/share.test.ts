@@ -185,6 +185,17 @@ describe('automatic starts', () => {
     expect((await share())?.starts).toBeGreaterThan(25);
   });
 
+  it('do not lose their hour to one failed read', async () => {
+    await withWaitingStart();
+    await importItems(story, 20, LEGAL);
+    await story.sandbox.travel(at(11) - story.sandbox.clock.now() - 1);
+    story.sandbox.faults.add([{ at: 'jira:GET /rest/api/3/issue/{id}', kind: 'server-error', times: 2 }]);
+
+    await story.sandbox.travel(2_000);
+
+    expect(await statesOn()).toEqual(['pending']);
+  });
+
   it('wait while the quota is low, although the share has room', async () => {
     await open();
     await spendShare(0);
