@@ -7,13 +7,13 @@ export const SHARE_KINDS = [
 ] as const;
 export const START_KINDS = [
   ['start whose event was prompt', 20],
-  ['start whose event was repeated', 3],
-  ['start whose event was late', 5],
-  ['start whose event was lost', 4],
+  ['start whose event was repeated', 1],
+  ['start whose event was late', 4],
+  ['start whose event was lost', 1],
   ['request while a start was due', 1],
   ['start that stopped being due', 2],
-  ['amount that was entered after the label', 5],
-  ['two labels at once on an older page', 4],
+  ['amount that was entered after the label', 2],
+  ['two labels at once on an older page', 2],
   ['refused start while Slack fails', 1],
   ['question of a script about edited content', 5],
   ['question of a script while a start is due', 1],

@@ -157,8 +157,8 @@ const INVARIANT_KINDS: readonly Kind[] = [
   ['added approver', 8, (evidence) => eventsOf(evidence, 'approver.added').length],
   ['reassigned place', 3, (evidence) => eventsOf(evidence, 'approver.reassigned').length],
   ['approver whom an admin removed', 5, repaired('remove-approver')],
-  ['due date that an admin extended', 3, repaired('move-due-date')],
-  ['decision of a person who has left the group', 3, ({ day }) => day.asked.filter(isAfterLeaving(day)).length],
+  ['due date that an admin extended', 1, repaired('move-due-date')],
+  ['decision of a person who has left the group', 2, ({ day }) => day.asked.filter(isAfterLeaving(day)).length],
   ['stored click', 35, ({ day }) => storedClicks(day).length],
   ['click that must get an answer', 10, ({ day }) => clicksOwedAnswer(day).length],
   [

@@ -23,7 +23,7 @@ const withDeadline = (day: Day) => openSeats(day).filter(({ known, seat }) => kn
 
 /** The end of today can be earlier than the deadline. */
 export const extendDueDate: Action = {
-  weight: 2,
+  weight: 5,
   isPossible: (day) => withDeadline(day).length > 0,
   async run(day) {
     const { random, now } = day.stage;
