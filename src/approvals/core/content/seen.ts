@@ -5,7 +5,7 @@ import type { ContentChange } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, DecisionSurface, Step } from '../model';
-import { currentApprovers, isUndecided } from '../steps/steps';
+import { isUndecided } from '../steps/steps';
 import { isWatchingFiles, listedMark } from './attachments';
 import { baselineBetween, digestIn } from './baselines';
 import { detailFields, fieldsRevision } from './fields';
@@ -75,7 +75,9 @@ export function withEdit(before: Approval, after: Approval, events: readonly App
 /** Records the pre-edit content for everyone who had already been asked. */
 function withAskedContent(step: Step, before: Step | undefined, { from, to }: { from: string; to: string }): Step {
   if (before === undefined || !('openedAt' in before) || before.openedAt === undefined) return step;
-  const wasAsked = ({ id }: Approver) => currentApprovers(before).some((each) => each.id === id);
+  // A person who has left may get a place again, and decide from their old message. An outsider must not learn more.
+  const wasAsked = ({ id }: Approver) =>
+    before.approvers.some((each) => each.id === id && (!each.left || !(each.outside || isExternal(id))));
   // Reverting to the original content is also a change for anyone who was asked again, and for delegates who joined in
   // between.
   const isNews = ({ round, delegates }: Approver) => round > 0 || delegates.length > 0;

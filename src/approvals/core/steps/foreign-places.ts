@@ -75,11 +75,15 @@ function withoutForeignPlaces(approval: Approval, step: Step, at: Instant): Step
 }
 
 /** A successor inherits only a place that didn't come from a space. */
-const withoutPlace = ({ id, round, delegates, hasObjected, successor, space }: Approver, at: Instant): Approver => ({
+const withoutPlace = (
+  { id, round, delegates, hasObjected, askedAbout, successor, space }: Approver,
+  at: Instant,
+): Approver => ({
   id,
   round,
   delegates,
   hasObjected,
+  askedAbout,
   successor: space === undefined ? successor : undefined,
   left: { reason: 'no-longer-named', at },
 });

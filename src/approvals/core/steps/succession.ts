@@ -43,8 +43,15 @@ export function withApprover(
 ): readonly Approver[] {
   const known = approvers.find(({ id }) => id === who);
   if (known === undefined) return [...approvers, { id: who, round, delegates: [], ...how }];
-  const { hasObjected } = known;
-  const again: Approver = { id: who, round: Math.max(known.round + 1, round), delegates: [], hasObjected, ...how };
+  const { hasObjected, askedAbout } = known;
+  const again: Approver = {
+    id: who,
+    round: Math.max(known.round + 1, round),
+    delegates: [],
+    hasObjected,
+    askedAbout,
+    ...how,
+  };
   return approvers.map((each) => (each === known ? again : forwardReassignment(known, each)));
 }
 

@@ -181,6 +181,17 @@ describe('the changes since an approver was asked', () => {
   const changesFor = (story: Story, reader = BEN) =>
     changedSinceAsked(story.approval(), 0, reader)?.changes.map(({ before, after }) => `${before} ${after}`);
 
+  it.each(['before', 'after'])(
+    'are kept for a person who gives their place away %s an edit, and gets one again',
+    async (when) => {
+      const story = await under('tell', step());
+      if (when === 'before') story.do(reassignment(BEN, CLEO)).edit('First.');
+      else story.edit('First.').do(reassignment(BEN, CLEO));
+
+      expect(changesFor(story.do(reassignment(CLEO, BEN)))).toEqual(['On Monday. First.']);
+    },
+  );
+
   it('start from the content each approver was asked about, after any number of edits', async () => {
     const story = (await under('tell', step())).edit('First.').do(addition(CLEO));
     for (let draft = 0; draft < 12; draft += 1) story.edit(`Draft ${draft}.`);
