@@ -87,7 +87,7 @@ function checkSpell(day: StartDay, line: Line, spell: Spell, own: readonly Liste
 
 /**
  * Confluence keeps no history of labels. Without an event, or with several at once, Baton can't always tell that they are
- * new: see "A lost start on an older page" in docs/reference/limits.md.
+ * new: see "A lost start on an older page" and "Two labels at once" in docs/reference/limits.md.
  */
 function isUnknowable(day: StartDay, { subject }: Line, spell: Spell, own: readonly Listed[]): boolean {
   const isLost = subject.kind === 'page' && spell.fate === 'lost';
