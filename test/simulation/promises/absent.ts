@@ -63,7 +63,7 @@ export const awayPromises = ({ cases, day }: Evidence): string[] =>
     }).map((text) => `away: ${nameOf(each)}: the requester ${text}`);
   });
 
-/** Whether a step is still open that waits for someone who has been away for a day, and won't be back in time. */
+/** Whether a step waits for someone other than the requester who has been away for a day, and won't be back in time. */
 export function awaitsAbsentee({ kept: { approval } }: Case, day: Day): boolean {
   const now = day.stage.now();
   const hasDelegated = (id: string) =>
@@ -78,7 +78,10 @@ export function awaitsAbsentee({ kept: { approval } }: Case, day: Day): boolean 
       status === 'open' &&
       approvers
         .filter(canAnswer)
-        .some(({ id }) => !hasDelegated(id) && isAwayAt(id, clock?.dueAt ?? now + WORKING_DAY_MS)),
+        .some(
+          ({ id }) =>
+            id !== approval.requester && !hasDelegated(id) && isAwayAt(id, clock?.dueAt ?? now + WORKING_DAY_MS),
+        ),
   );
 }
 

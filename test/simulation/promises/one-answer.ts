@@ -98,8 +98,12 @@ const isCutShort = ({ answer, operation: { faults } }: SentClick): boolean =>
 const RESPONSE_URL_MS = 30 * 60_000;
 
 /** Slack allows no update once the app has lost the channel and the click's response URL has expired. */
-const isBeyondRepair = ({ world }: Day, { click, sentAt }: SentClick): boolean =>
-  world.shut.some(({ channel, at }) => channel === click.on.channel && at >= sentAt + RESPONSE_URL_MS);
+function isBeyondRepair({ world, stage }: Day, { click, sentAt }: SentClick): boolean {
+  const expiresAt = sentAt + RESPONSE_URL_MS;
+  const next = stage.runs.find(({ operation, begunAt }) => operation.name.startsWith('delivery') && begunAt > sentAt);
+  const isQueueLate = next !== undefined && next.begunAt >= expiresAt;
+  return world.shut.some(({ channel, at }) => channel === click.on.channel && (at >= expiresAt || isQueueLate));
+}
 
 const leftSaving = (day: Day): string[] =>
   TEAMS.filter((team) => !day.connectionChanges.some((each) => each.type === 'lost' && each.team === team))
