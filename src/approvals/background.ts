@@ -3,9 +3,9 @@ import type { TaskHandler } from '../base/ledger/task';
 import type { ApprovalId } from '../base/shared/brand';
 import { inParallel } from '../base/shared/parallel';
 import type { ProductListener } from '../features/module';
-import type { KnownSubjectEvent, SubjectKey } from '../site/subjects/core/model';
+import type { KnownSubjectEvent } from '../site/subjects/core/model';
 import { subjectTask } from '../site/subjects/events/product-event';
-import { PACE_REF } from './events/event-backlog';
+import { backlogRefsOf } from './events/event-backlog';
 import type { ApprovalServices } from './services';
 import { fillRequestTask, submitRequestTask } from './slack/request/tasks';
 import {
@@ -59,7 +59,7 @@ async function readSubjectOf(
 export const listenToProducts =
   (services: ApprovalServices): ProductListener =>
   async (event) => ({
-    refs: [...(await services.changes.refsOf(event)), PACE_REF, ...reprioritized(event).map(waitingRef)],
+    refs: [...(await services.changes.refsOf(event)), ...backlogRefsOf(event)],
     async handle(rows) {
       const { queue, changes, backlog, waitingStarts } = services;
       await recheckUrgency(services, event, rows);
@@ -71,16 +71,13 @@ export const listenToProducts =
   });
 
 /** The event's subject, if its priority has changed. A start that is waiting there may have become urgent. */
-const reprioritized = (event: KnownSubjectEvent): readonly SubjectKey[] =>
-  event.type === 'subject-changed' && event.edit?.fields?.includes('priority') ? [event.subject] : [];
-
 async function recheckUrgency(
   { waitingStarts }: ApprovalServices,
   event: KnownSubjectEvent,
   rows: ReadonlyMap<string, unknown>,
 ): Promise<void> {
-  const [subject] = reprioritized(event);
-  if (subject && rows.has(waitingRef(subject).key)) await waitingStarts.queueUrgent([subject.id]);
+  if (event.type !== 'subject-changed' || !event.edit?.fields?.includes('priority')) return;
+  if (rows.has(waitingRef(event.subject).key)) await waitingStarts.queueUrgent([event.subject.id]);
 }
 
 const openWorkItemSearch = async (services: ApprovalServices) =>

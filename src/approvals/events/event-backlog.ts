@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
 import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
 import { taskDelaySeconds } from '../../base/ledger/judge';
-import type { Ports } from '../../base/ports';
+import type { Ports, StoreRef } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { describeError, PausedError } from '../../base/shared/errors';
@@ -11,7 +11,7 @@ import { readOrThrow } from '../../base/shared/parse';
 import type { KnownSubjectEvent, SubjectKey } from '../../site/subjects/core/model';
 import { subjectTask } from '../../site/subjects/events/product-event';
 import { backlogTask } from '../store/tasks';
-import type { Waiting } from '../store/waiting-row';
+import { type Waiting, waitingRef } from '../store/waiting-row';
 import type { SubjectChanges } from './subject-changes';
 import { causedBy, nextSerial, resting, type WaitingRows, without } from './waiting-rows';
 
@@ -20,10 +20,12 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & {
   changes: Pick<SubjectChanges, 'onEvent'>;
 };
 
+type Rows = ReadonlyMap<string, unknown>;
+
 /** An event that starts an approval uses about 35 of the 1,000 calls that the store allows in a second. */
 const INLINE_PER_MINUTE = 25;
 const READS_PER_RUN = 20;
-const SUBJECTS_PER_RUN = 100;
+const EVENTS_PER_RUN = 100;
 const PAUSE_SECONDS = 20;
 const MAX_CONCURRENT = 4;
 const TTL_SECONDS = 3_600;
@@ -34,12 +36,16 @@ const POSTPONED_SECONDS = 60;
 const EDITS_PER_ROW = 10;
 
 /** The number of events that were handled inline in the current minute. */
-export const PACE_REF = { key: 'events:pace' } as const;
+const PACE_REF = { key: 'events:pace' } as const;
 const PAUSE_REF = { key: 'events:pause' } as const;
+
+/** The waiting row is read with the rest, because a bulk change can't afford a second read for each event. */
+export const backlogRefsOf = (event: KnownSubjectEvent): readonly StoreRef[] =>
+  event.type === 'project-deleted' ? [PACE_REF] : [PACE_REF, waitingRef(event.subject)];
 
 const pace = z.object({ minute: z.number(), count: z.number() });
 /** Earlier versions stored each event in a row of its own. */
-const EARLIER_ROWS = { entity: 'subject', index: 'by-key', prefix: 'event:', limit: SUBJECTS_PER_RUN } as const;
+const EARLIER_ROWS = { entity: 'subject', index: 'by-key', prefix: 'event:', limit: EVENTS_PER_RUN } as const;
 const earlierRow = z.object({ data: z.object({ v: z.literal(1), event: subjectTask.schema }) });
 
 /**
@@ -50,9 +56,12 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
   const queueRun = (seconds: number, after?: string) =>
     queue.push('commands', backlogTask.of({ type: 'event-backlog', after }), seconds);
 
-  async function add(event: KnownSubjectEvent, then = (waiting: Waiting) => waiting): Promise<void> {
+  async function add(
+    event: KnownSubjectEvent,
+    { finish = (waiting) => waiting, rows }: { finish?: (waiting: Waiting) => Waiting; rows?: Rows } = {},
+  ): Promise<void> {
     if (event.type === 'project-deleted') return;
-    await waitingRows.change(event.subject, (waiting) => then(withEvent(waiting, event, clock.now())));
+    await waitingRows.change(event.subject, (waiting) => finish(withEvent(waiting, event, clock.now())), rows);
   }
 
   const strike = (subject: SubjectKey, done: Waiting['events']): Promise<void> =>
@@ -63,11 +72,11 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
     }));
 
   /** Concurrent events can be counted as one, which only lets a few more through. */
-  async function admit(event: KnownSubjectEvent, rows: ReadonlyMap<string, unknown>): Promise<boolean> {
+  async function admit(event: KnownSubjectEvent, rows: Rows): Promise<boolean> {
     const minute = Math.floor(clock.now() / MINUTE_MS);
     const known = pace.safeParse(rows.get(PACE_REF.key)).data;
     const count = known?.minute === minute ? known.count : 0;
-    if (count >= INLINE_PER_MINUTE) await add(event);
+    if (count >= INLINE_PER_MINUTE) await add(event, { rows });
     // The run starts after the minute has ended, so that it finds all events of this minute.
     if (count === INLINE_PER_MINUTE) await queueRun(MINUTE_MS / 1_000 + INDEX_LAG_SECONDS);
     if (count <= INLINE_PER_MINUTE) {
@@ -80,34 +89,31 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
   async function postpone(event: KnownSubjectEvent, error: unknown): Promise<void> {
     const warn = (cause: unknown) => log.warn('event-postponed', { eventType: event.type, ...describeError(cause) });
     warn(error);
-    await add(event, (waiting) => resting(waiting, clock.now())).catch(warn);
+    await add(event, { finish: (waiting) => resting(waiting, clock.now()) }).catch(warn);
     const delaySeconds = taskDelaySeconds(error, POSTPONED_SECONDS, { isBackground: true });
     await queue.push('commands', subjectTask.of(event), delaySeconds);
   }
 
-  /** Handles a subject's waiting events in order. Returns whether the subject had to be read. */
-  async function handleNow(
-    { subject, events }: Pick<Waiting, 'subject' | 'events'>,
-    until?: Instant,
-  ): Promise<boolean> {
+  /** Handles a subject's waiting events in order. Returns how often the subject had to be read. */
+  async function handleNow({ subject, events }: Pick<Waiting, 'subject' | 'events'>, until?: Instant): Promise<number> {
     const reads = await inParallel(1, events, ({ event, since }) =>
       changes.onEvent(event, { until, waitingSince: since }),
     );
     if (events.length > 0) await strike(subject, events);
-    return reads.includes(true);
+    return reads.filter(Boolean).length;
   }
 
-  /** A pause holds up all events. */
-  async function takeTurn(subject: SubjectKey): Promise<boolean> {
+  /** Returns what the turn has used of its run. A pause holds up all events. */
+  async function takeTurn(subject: SubjectKey): Promise<{ events: number; reads: number }> {
     const { events = [] } = (await waitingRows.load(subject))?.data ?? {};
     const last = events.at(-1);
-    if (last === undefined) return false;
+    if (last === undefined) return { events: 0, reads: 0 };
     try {
-      return await handleNow({ subject, events }, clock.now() + EVENT_MS);
+      return { events: events.length, reads: await handleNow({ subject, events }, clock.now() + EVENT_MS) };
     } catch (error) {
       if (error instanceof PausedError) throw error;
       await postpone(last.event, error);
-      return true;
+      return { events: events.length, reads: 1 };
     }
   }
 
@@ -123,8 +129,8 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
   return {
     handleNow,
 
-    /** `rows` must have been read with `PACE_REF`. */
-    async receive(event: KnownSubjectEvent, rows: ReadonlyMap<string, unknown>): Promise<void> {
+    /** `rows` must have been read with `backlogRefsOf`. */
+    async receive(event: KnownSubjectEvent, rows: Rows): Promise<void> {
       try {
         if (await admit(event, rows)) await changes.onEvent(event, { until: clock.now() + EVENT_MS });
       } catch (error) {
@@ -153,14 +159,16 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
       // Each minute of a bulk change queues a run. A run that arrives during the pause leaves the work to the next one.
       if (clock.now() < Number((await store.getMany([PAUSE_REF])).get(PAUSE_REF.key) ?? 0)) return;
       const hasAdopted = await adoptEarlierRows();
-      const turns = await waitingRows.inTurns('events', SUBJECTS_PER_RUN, after);
+      const turns = await waitingRows.inTurns('events', EVENTS_PER_RUN, after);
       if (turns.length === 0 && !hasAdopted) return;
-      let reads = 0;
+      const used = { events: 0, reads: 0 };
       let last = after;
       await inParallel(MAX_CONCURRENT, turns, async ({ lane, subject }) => {
-        if (reads >= READS_PER_RUN) return;
+        if (used.reads >= READS_PER_RUN || used.events >= EVENTS_PER_RUN) return;
         last = lane;
-        if (await takeTurn(subject)) reads += 1;
+        const { events, reads } = await takeTurn(subject);
+        used.events += events;
+        used.reads += reads;
       });
       const pausedUntil = clock.now() + (PAUSE_SECONDS - INDEX_LAG_SECONDS) * 1_000;
       await queueRun(PAUSE_SECONDS, last);

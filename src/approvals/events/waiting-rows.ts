@@ -25,17 +25,26 @@ const END = '~';
 
 /** Keeps one row for each subject that Baton is behind on, and lets the rows take turns by who caused them. */
 export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock'>) {
-  async function load(subject: SubjectKey): Promise<WaitingRow | undefined> {
-    const value = await store.getEntity('subject', waitingRef(subject).key);
+  async function load(subject: SubjectKey, rows?: ReadonlyMap<string, unknown>): Promise<WaitingRow | undefined> {
+    const { key } = waitingRef(subject);
+    const value = rows === undefined ? await store.getEntity('subject', key) : rows.get(key);
     return value === undefined ? undefined : parseWaiting(value);
   }
 
-  /** Deletes the row once it is empty, but never while another invocation adds to it. */
-  async function change({ kind, id }: SubjectKey, to: (waiting: Waiting) => Waiting): Promise<void> {
+  /**
+   * Deletes the row once it is empty, but never while another invocation adds to it. `rows`, if read with `waitingRef`,
+   * saves the first attempt a read.
+   */
+  async function change(
+    { kind, id }: SubjectKey,
+    to: (waiting: Waiting) => Waiting,
+    rows?: ReadonlyMap<string, unknown>,
+  ): Promise<void> {
     const ref = waitingRef({ kind, id });
+    const known = [rows];
     await retryOnConflict(ref.key, async () => {
       const { version = 0, data = { v: 1, subject: { kind, id }, events: [], starts: [] } } =
-        (await load({ kind, id })) ?? {};
+        (await load({ kind, id }, known.pop())) ?? {};
       const next = to(data);
       if (next === data) return true;
       if (next.events.length + next.starts.length === 0)

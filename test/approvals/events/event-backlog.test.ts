@@ -84,6 +84,17 @@ it('needs as many queries for a run among 1,000 rows as among 200', async () => 
   expect(await queriesAmong(1_000)).toBe(await queriesAmong(200));
 });
 
+it('counts every read of a subject against its run', async () => {
+  const { backlog, handled, run } = given();
+  for (const field of ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'])
+    await backlog.addAll(many(30, ADA).map((each) => ({ ...each, edit: { fields: [field] } })));
+
+  await run();
+
+  // Four subjects are handled at a time, and each is finished.
+  expect(handled.length).toBeLessThanOrEqual(20 + 4 * 8);
+});
+
 it('merges many edits of one subject into an edit of anything, and keeps its labels', async () => {
   const { backlog, handled, run } = given();
   const told = { id: 'label-1', at: 1, added: { label: ['legal'] }, removed: {} };
