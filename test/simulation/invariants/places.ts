@@ -7,7 +7,9 @@ import { type Observed, type Passed, type ReadPeriod, standingFor } from './obse
 /** Whether the consent that `who` gave to a step, or their silence, may count in the subject's space at this time. */
 export function countsHere(observed: Observed, passed: Passed, who: string, at: number): boolean {
   const { index, poll } = passed;
-  const decided = observed.applied.findLast((each) => each.step === index && each.approver === who);
+  const decided = observed.applied.findLast(
+    (each) => each.step === index && each.approver === who && each.poll.at <= poll.at,
+  );
   const hasDecided = passed.step.approvers.some(({ id, decision }) => id === who && decision !== undefined);
   const origins = originsOf(observed, index, who, hasDecided && decided ? decided.poll : poll);
   return spacesDuring(observed, { readFrom: at, at }).some((space) =>
