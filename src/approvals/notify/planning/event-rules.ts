@@ -219,7 +219,9 @@ export const noticesFor = (approval: Approval, event: ApprovalEvent): readonly N
 
 /** Steps that have sent requests to their approvers, including steps that have since gone back to waiting. */
 export const openedSteps = ({ steps }: Approval): readonly number[] =>
-  steps.flatMap((step, index) => (isOpened(step) || step.approvers.some(({ round }) => round > 0) ? [index] : []));
+  steps.flatMap((step, index) =>
+    isOpened(step) || step.approvers.some(({ round, left }) => round > 0 || left) ? [index] : [],
+  );
 
 /** Whether the requests for the current round have been sent. */
 export const isOpened = (step: Step) => 'openedAt' in step && step.openedAt !== undefined;

@@ -109,12 +109,19 @@ function requestsOf(
   return [...inChannel, ...direct];
 }
 
-/** An approver who left gets no new round. In a step that has gone back to waiting, their latest round was sent. */
+/**
+ * An approver who left gets no new round. In a step that has gone back to waiting, their latest round was sent, also to
+ * the channel.
+ */
 function requestsOfLeavers(approval: Approval, index: number): readonly PlannedNotification[] {
   const step = approval.steps[index];
   if (step === undefined || isOpened(step)) return [];
-  const readers = readersOf({ approvers: step.approvers.filter(({ left }) => left !== undefined) });
-  return [...readers].map(([recipient, round]) => ({ kind: 'request', step: index, recipient, round }));
+  const approvers = step.approvers.filter(({ left }) => left !== undefined);
+  const direct = [...readersOf({ approvers })].map(
+    ([recipient, round]): PlannedNotification => ({ kind: 'request', step: index, recipient, round }),
+  );
+  const hasLatestRound = approvers.some(({ round }) => round === roundOf(step));
+  return hasLatestRound ? [...direct, { kind: 'channel-request', step: index, round: roundOf(step) }] : direct;
 }
 
 /**

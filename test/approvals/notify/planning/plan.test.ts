@@ -555,3 +555,25 @@ describe('the plan for channels', () => {
     );
   });
 });
+
+it.each([
+  ['goes back to waiting', []],
+  ['is skipped after that', [cancelBy(RITA)]],
+])('updates the messages of a step whose approvers have all left when it %s', (_what, more) => {
+  const steps = [userStep([ADA]), userStep([BEN])];
+  const first = startedApproval({ ...watching('ask-again'), steps });
+  const commands = [
+    staffing([ADA]),
+    decision(ADA),
+    staffing([BEN], { step: 1 }),
+    staffing([], { step: 1, excluded: [inactive(BEN)] }),
+    observation(NEW),
+    ...more,
+  ];
+  const from = replayed(first, commands.slice(0, -1)).events.length;
+  const { next, events } = replayed(first, commands);
+
+  const { updated } = planned(next, numbered(events.slice(from), from + 1));
+
+  expect(updated.map(named)).toEqual(expect.arrayContaining(['channel-request 1', `request 1 ${BEN}`]));
+});
