@@ -14,6 +14,9 @@ export const clockOf = async (approval: Approval, step: Step, now: Instant): Pro
 
 const isAsked = (step: Step): step is OpenStep => step.status === 'open' && step.nextRequest === undefined;
 
+/** Whether a step asks its approvers, but has no clock yet. A step without a deadline never gets one. */
+export const lacksClock = (step: Step): boolean => isAsked(step) && step.clock === undefined;
+
 /** A running clock, or one for the date that the requester chose. Neither needs time zones to be loaded. */
 export function fixedClockOf({ due }: Approval, step: Step): StepClock | undefined {
   if (isAsked(step) && step.clock !== undefined) return step.clock;

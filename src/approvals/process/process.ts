@@ -8,6 +8,7 @@ import { inParallel } from '../../base/shared/parallel';
 import type { Quota } from '../../clients/atlassian/quota';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
+import { startClock } from '../core/commands/staff';
 import { isExpired, isLookupDue, isReadDue, needsSubject } from '../core/deadlines/due';
 import { extendDeadlines, mayBeExtended } from '../core/deadlines/extend';
 import type { FreshApprovalFacts } from '../core/fresh';
@@ -20,12 +21,12 @@ import {
   refuseUnchecked,
   runRoutineWork,
 } from '../core/process';
-import { type ApprovalRun, eventsOf, startRun } from '../core/run';
+import { type ApprovalRun, append, eventsOf, startRun } from '../core/run';
 import type { ClickAnswers } from '../notify/slack/click-answers';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { emptyStateOf } from './approver-lookup';
-import { workdaysOf } from './deadline-times';
+import { clockOf, lacksClock, workdaysOf } from './deadline-times';
 import { type CommandCall, createReadFresh, type FreshDeps, roleFor } from './read-fresh';
 
 export type ProcessDeps = FreshDeps & {
@@ -62,10 +63,27 @@ const CALL_ATTEMPTS = 15;
 
 /** Makes no product calls, so it also works during the pause. Returns undefined if another write got there first. */
 export async function extendForPause(deps: ProcessDeps, stored: StoredApproval): Promise<StoredApproval | undefined> {
-  const { clock, correlation, quota, approvals } = deps;
+  const { clock, quota } = deps;
   const pause = mayBeExtended(stored.state, clock.now()) ? await quota.lastPause() : undefined;
   const run = pause && extendDeadlines(startRun(stored, clock.now()), pause);
-  if (run === undefined || run.transitions.length === 0) return stored;
+  return run === undefined ? stored : saveRun(deps, stored, run);
+}
+
+/**
+ * Starts the clocks that a failed or postponed lookup would have started. Makes no product calls. Returns undefined if
+ * another write got there first.
+ */
+export async function startClocks(deps: ProcessDeps, stored: StoredApproval): Promise<StoredApproval | undefined> {
+  let run = startRun(stored, deps.clock.now());
+  for (const [index, step] of stored.state.steps.entries()) {
+    const clock = lacksClock(step) ? await clockOf(stored.state, step, run.now.at) : undefined;
+    if (clock !== undefined) run = append(run, startClock(run.approval, index, clock, run.now.at));
+  }
+  return saveRun(deps, stored, run);
+}
+
+async function saveRun({ correlation, approvals }: ProcessDeps, stored: StoredApproval, run: ApprovalRun) {
+  if (run.transitions.length === 0) return stored;
   const cause = { correlation: correlationAfter(stored, correlation) };
   const changes = run.transitions.map((each) => ({ ...each, cause }));
   return approvals.records.save(stored, changes, run.now.at);

@@ -25,7 +25,14 @@ import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { upkeepTask } from '../store/tasks';
 import type { ApproverLookup } from './approver-lookup';
-import { createProcess, extendForPause, type Process, type ProcessDeps, type ProcessRequest } from './process';
+import {
+  createProcess,
+  extendForPause,
+  type Process,
+  type ProcessDeps,
+  type ProcessRequest,
+  startClocks,
+} from './process';
 import type { CommandCall } from './read-fresh';
 import { isRenewing, type RenewalDeps, renew } from './renewal';
 
@@ -101,7 +108,9 @@ export function createApprovalUpkeep(deps: Deps) {
     // Read the subject again: an edit made while the approval was starting is missed, because its event finds no
     // approval yet.
     const reads = followsEdits(stored.state) && stored.owed.some(({ event }) => event.type === 'approval.started');
-    const current = await planPrompts(await advance(stored, { reads }));
+    const advanced = await planPrompts(await advance(stored, { reads }));
+    // A request must show its due date. If this write fails, the events stay owed, and no request goes out.
+    const current = await approvals.records.untilSaved(advanced, (each) => startClocks(deps, each));
     await queueNextRequest(current);
     try {
       return isRenewing(current) ? await renew(deps, current) : current;

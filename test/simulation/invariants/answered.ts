@@ -8,8 +8,6 @@ import { askSettings } from '../settings';
 import { answersTo, kindOfChoice, NOT_SAVED, stepNameIn } from '../slack-message';
 import { clicksFor, decisionsOnlyIn, isClickOn, type Observed } from './observed';
 
-const MINUTE_MS = 60_000;
-
 /**
  * Checks that each stored click is applied once or refused with a reason, that no deadline preempts a stored click, and
  * that typed text is never lost.
@@ -88,15 +86,11 @@ const isReplaced = ({ clicks, forms }: Day, { click, sentAt }: SentClick): boole
 function isBeforeDeadline({ plan, polls }: Observed, { click, sentAt, answeredAt = sentAt }: SentClick): boolean {
   const steps = polls.findLast(({ at }) => at <= answeredAt)?.steps ?? [];
   const isOpen = steps.some(({ state }, index) => state === 'open' && stepNameIn(plan, index) === click.on.step);
-  // A step shows its due date after the first lookup of its approvers. Until then, the definition says when it is due.
-  const plannedDueAt = (index: number) =>
-    (polls.find((poll) => poll.steps[index]?.state === 'open')?.at ?? sentAt) +
-    (plan.steps[index]?.deadline?.dueInMinutes ?? Number.POSITIVE_INFINITY) * MINUTE_MS;
   return (
     isOpen &&
     steps.every(
       ({ state, dueAt }, index) =>
-        state !== 'open' || keepsWaiting(plan.steps[index]) || answeredAt < (dueAt ?? plannedDueAt(index)),
+        state !== 'open' || keepsWaiting(plan.steps[index]) || dueAt === undefined || answeredAt < dueAt,
     )
   );
 }

@@ -4,7 +4,7 @@ import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
 import { dueNoEarlier, hasDelegationEnded, nextApproverLookupAt } from '../deadlines/clock';
 import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadlines/escalate';
 import type { ApprovalEvent } from '../event';
-import type { Approver, OpenStep, PendingApproval, ResolvingStep } from '../model';
+import type { Approval, Approver, OpenStep, PendingApproval, ResolvingStep, StepClock } from '../model';
 import { eligibleStaffing } from '../steps/eligibility';
 import { addressOwnersOf } from '../steps/outsiders';
 import { countPlaces, placesOnOpening } from '../steps/quorum';
@@ -46,6 +46,14 @@ export function staff(
     return ok({ next: withStep(approval, command.step, { ...step, staffedAt: at }), events: [] });
   }
   return updateStep(approval, step, command, at);
+}
+
+/** Starts the clock of a step that is open without one, and leaves its lookup due. */
+export function startClock(approval: Approval, index: number, clock: StepClock, at: Instant): ApprovalTransition {
+  const step = approval.steps[index];
+  if (step?.status !== 'open') return { next: approval, events: [] };
+  const started = { ...step, clock: dueNoEarlier(clock, step.extendedTo ?? 0, at) };
+  return { next: withStep(approval, index, started), events: [staffedEvent(index, step, started)] };
 }
 
 /** The lookup comes last, so that a person whom it adds gets only one request. */
