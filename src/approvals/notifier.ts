@@ -13,6 +13,7 @@ import type { RecordNotifier } from '../messaging/delivery/services';
 import { readableFields } from '../site/subjects/reading/field-names';
 import type { Approval } from './core/model';
 import { hasOutsidePlace } from './core/steps/outsiders';
+import { withDelegationsAt } from './core/steps/seat';
 import { undecidedIn } from './core/steps/waiting';
 import { APPROVER_TOPICS } from './notify/hidden';
 import { createLinks } from './notify/link';
@@ -31,7 +32,7 @@ const statesOf = (stored: readonly StoredApproval[]): readonly Approval[] => sto
 export async function createApprovalNotifier(given: ApprovalServices, shared: Services): Promise<RecordNotifier> {
   const delivery = await given.delivery();
   const services = { ...given, store: delivery.store };
-  const { log, jira, connections, people, directory, subjects } = services;
+  const { clock, log, jira, connections, people, directory, subjects } = services;
   const { approvals, storedOn, remarks, linkKey } = services;
   const listeners = await Promise.all(services.modules.flatMap((each) => each.approvalChanges?.(shared) ?? []));
 
@@ -51,7 +52,9 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
 
   const contacts = lazily(async () => (await services.workspaceMaintenance.contacts()).accounts);
 
-  function snapshot({ state, sequence, submitted }: StoredApproval, read = storedOn): Snapshot {
+  function snapshot({ state: stored, sequence, submitted }: StoredApproval, read = storedOn): Snapshot {
+    // A message that was held up can go out after a delegation has ended, and before the lookup that notices it.
+    const state = withDelegationsAt(stored, clock.now());
     const quoteOf = async (approval: Approval, reader: PersonId): Promise<Quote | undefined> =>
       (await import('./external/quote')).readQuote(services, approval, reader).catch((error: unknown) => {
         // A message has to say that its click is delayed while Jira is down.

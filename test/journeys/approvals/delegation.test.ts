@@ -50,3 +50,58 @@ it('asks the delegate only for as long as the delegation lasts', async () => {
   expect(await story.decide('cleo', 'approve')).toMatchObject({ ok: false });
   expect(await story.decide('ben', 'approve')).toMatchObject({ ok: true, value: { state: 'approved' } });
 });
+
+/** Cleo's delegation ends in 36 seconds, and the next sweep comes minutes after that. */
+async function nearTheEnd(before: (story: Story) => Promise<unknown>): Promise<Story> {
+  const story = await openStory();
+  await story.define('Ben alone', [step(['ben'], { allow: { requestChanges: true } })]);
+  await benDelegatesToCleo(story, 0, 1.01);
+  await before(story);
+  await story.settle(60);
+  return story;
+}
+
+const holdUpPosts = (story: Story) =>
+  story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'rate-limited', retryAfterSeconds: 100, times: 2 }]);
+const start = (story: Story) => story.start('Ben alone');
+const nothing = async () => {};
+
+it.each<[string, (story: Story) => Promise<unknown>, (story: Story) => Promise<unknown>]>([
+  ['request', nothing, start],
+  ['reminder', start, (story) => story.act('ada', { type: 'remind', step: 0 })],
+  [
+    'second request',
+    (story) => start(story).then(() => story.decide('ben', 'request-changes', 'Add the dates')),
+    (story) => story.act('ada', { type: 'resubmit', step: 0 }),
+  ],
+])('drops a %s that is held up until the delegation has ended', async (_what, before, send) => {
+  const story = await nearTheEnd(before);
+  const [toBen, toCleo] = [story.messages('ben').length, story.messages('cleo').length];
+
+  holdUpPosts(story);
+  await send(story);
+  await story.settle(12);
+
+  expect([story.messages('ben').length, story.messages('cleo').length]).toEqual([toBen + 1, toCleo]);
+});
+
+it('sends no email in place of a request that fails after the delegation has ended', async () => {
+  const story = await nearTheEnd(nothing);
+
+  holdUpPosts(story);
+  story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'slack-error', error: 'cannot_dm_bot', times: 9 }]);
+  await start(story);
+  await story.settle(12);
+
+  expect([story.mailsTo('ben').length, story.mailsTo('cleo').length]).toEqual([1, 0]);
+});
+
+it('sends a request that is held up if another delegation follows the one that has ended', async () => {
+  const story = await nearTheEnd((each) => benDelegatesToCleo(each, 1.01, 8));
+
+  holdUpPosts(story);
+  await start(story);
+  await story.settle(12);
+
+  expect(story.messages('cleo').map(choicesOf)).toEqual([expect.arrayContaining(['approve'])]);
+});

@@ -159,3 +159,14 @@ export function readerSeat(approval: Approval, reader: PersonId, only: number): 
   const step = approval.steps[only];
   return seatOf(approval, reader, { only, at: step?.status === 'open' ? step.staffedAt : undefined });
 }
+
+/**
+ * Messages treat a delegation as running if it ran at the step's last lookup. This view also ends those that have run
+ * out since. It must never be stored, because that would postpone the next lookup.
+ */
+export const withDelegationsAt = (approval: Approval, at: Instant): Approval => ({
+  ...approval,
+  steps: approval.steps.map((step) =>
+    step.status === 'open' ? { ...step, staffedAt: Math.max(step.staffedAt, at) } : step,
+  ),
+});
