@@ -17,6 +17,8 @@ export const answerTo = z.object({
   channel: z.optional(z.string()),
   /** The key of the clicked message's notification, if that message can show the click's progress. */
   row: z.optional(z.string()),
+  /** The clicked message's timestamp, if it is in a channel, which Baton can lose. */
+  sharedTs: z.optional(z.string()),
   /** The dialog that had the button, and also shows the reply. */
   dialog: z.optional(
     z.object({

@@ -25,7 +25,7 @@ type Deps = Parameters<typeof sendTaskList>[0] & {
   engines: readonly SlackEngine[];
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'post'>;
-  progress: Pick<ClickProgress, 'begin'>;
+  progress: Pick<ClickProgress, 'begin' | 'clearIfStranded'>;
   answers: Pick<ReturnType<typeof createLateAnswers>, 'refuse' | 'sendRefusal' | 'sendOnce'>;
   forms: Pick<Forms, 'fill'>;
   home: Pick<AppHome, 'publish' | 'showDelay'>;
@@ -53,6 +53,8 @@ export function createTaskRunner(deps: Deps) {
         );
       case 'refusal':
         return answers.sendRefusal(task);
+      case 'stranded-progress':
+        return progress.clearIfStranded(task);
       case 'fill':
         return inWorkspace(task.sender.team, (connection) => forms.fill(withSender(task), connection));
       case 'home':

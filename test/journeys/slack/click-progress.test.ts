@@ -7,6 +7,7 @@ import { openWorkStory } from '../../support/work-story';
 
 const SAVING = 'Saving your decision…';
 const DELAYED = `${SAVING} Jira isn’t responding. Baton keeps trying.`;
+const OUT_OF_DATE = 'This message can’t be updated anymore.';
 const APPROVED = 'You approved SHOP-1.';
 const { slack: user, accountId: BEN } = PEOPLE.ben;
 
@@ -110,6 +111,65 @@ describe('a click in a message', () => {
     await story.settle(0.6);
 
     expect(updates()).toBe(before + 1);
+  });
+});
+
+describe('a click in a private channel that Baton has lost', () => {
+  const place = { team: TEAM, channel: 'C0BUDGET1', user: 'U0BATON01' };
+  const inChannel = () => story.sandbox.slack.messages(TEAM).find(({ channel }) => channel === place.channel);
+  const words = () => JSON.stringify(inChannel()?.blocks);
+  const removeBaton = () => story.sandbox.slack.leave(place);
+
+  async function askedInChannel(): Promise<void> {
+    story = await openStory();
+    story.sandbox.slack.invite({ ...place, user: PEOPLE.ada.slack });
+    const delivery = { mode: 'channel', channel: { id: place.channel, name: 'budget' } };
+    await story.define('Check', [step(['cleo'], { delivery })]);
+    await story.start('Check');
+  }
+
+  const cleoClicks = () =>
+    story.sandbox.slack.click({ ...place, ts: inChannel()?.ts ?? '', user: PEOPLE.cleo.slack, actionId: 'approve' });
+
+  it('leaves no progress if Baton was removed before the click', async () => {
+    await askedInChannel();
+    removeBaton();
+    await cleoClicks();
+    expect(words()).toContain('Saving');
+
+    await story.settle(2);
+    expect([words(), (await story.approval()).state]).toEqual([expect.stringContaining(OUT_OF_DATE), 'approved']);
+  });
+
+  it('leaves no progress if Baton is removed while the click waits for Jira', async () => {
+    await askedInChannel();
+    takeDown();
+    await cleoClicks();
+    await story.settle(10);
+    removeBaton();
+    await recover();
+
+    expect(words()).toContain(OUT_OF_DATE);
+  });
+
+  it('leaves no progress if the click is refused', async () => {
+    await askedInChannel();
+    removeBaton();
+    await cleoClicks();
+    story.sandbox.jira.setActive(PEOPLE.cleo.accountId, false);
+    await story.settle(2);
+
+    expect(words()).toContain(OUT_OF_DATE);
+  });
+
+  it('keeps the result if Baton is removed only after it', async () => {
+    await askedInChannel();
+    await cleoClicks();
+    await story.sandbox.drain();
+    removeBaton();
+    await story.settle(2);
+
+    expect(words()).toContain('Approved');
   });
 });
 

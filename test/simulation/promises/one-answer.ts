@@ -1,4 +1,4 @@
-import { slackOf, TEAMS } from '../cast';
+import { CHANNELS, slackOf, TEAMS } from '../cast';
 import type { ClickResponse } from '../click-responses';
 import { answerAddressOf, isCommand, type SentClick } from '../clicking';
 import type { Day, SentForm } from '../day-log';
@@ -97,12 +97,16 @@ const isCutShort = ({ answer, operation: { faults } }: SentClick): boolean =>
 
 const RESPONSE_URL_MS = 30 * 60_000;
 
-/** Slack allows no update once the app has lost the channel and the click's response URL has expired. */
+/** In an archived channel, or a private one without the app, only the click's response URL can change a message. */
 function isBeyondRepair({ world, stage }: Day, { click, sentAt }: SentClick): boolean {
   const expiresAt = sentAt + RESPONSE_URL_MS;
   const next = stage.runs.find(({ operation, begunAt }) => operation.name.startsWith('delivery') && begunAt > sentAt);
   const isQueueLate = next !== undefined && next.begunAt >= expiresAt;
-  return world.shut.some(({ channel, at }) => channel === click.on.channel && (at >= expiresAt || isQueueLate));
+  const isPrivate = CHANNELS.some((each) => each.id === click.on.channel && each.private);
+  return world.shut.some(
+    ({ channel, at, isArchived }) =>
+      channel === click.on.channel && (isArchived || isPrivate) && (at >= expiresAt || isQueueLate),
+  );
 }
 
 const leftSaving = (day: Day): string[] =>

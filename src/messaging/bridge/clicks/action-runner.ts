@@ -142,7 +142,9 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const { button, commandId } = request;
     const channel = button === undefined ? message?.slack?.posted?.channel : undefined;
     const to = { ...request.to, channel };
-    const outcome = await runOrQueue(record.id, command, { ...request, to: { ...to, row } });
+    const isShared = message?.kind === 'channel-request';
+    const sharedTs = sharedTsOf(button, isShared);
+    const outcome = await runOrQueue(record.id, command, { ...request, to: { ...to, row, sharedTs } });
     if (typeof outcome === 'string') return answerWhileQueued(outcome, request);
     if (!outcome.ok) {
       await found.refresh(outcome.error);
@@ -150,7 +152,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     }
     // The clicked copy may be older, and still show a subject that the message now hides.
     const screen = message?.hidden ? undefined : button;
-    await progress.begin(outcome.value, screen && { ...screen, isShared: message?.kind === 'channel-request' });
+    await progress.begin(outcome.value, screen && { ...screen, isShared });
     if (outcome.value.text !== undefined) await confirm({ id: commandId, answerTo: to }, outcome.value.text);
     return {};
   }
@@ -283,3 +285,6 @@ function refusedIn({ message }: ClickTarget, code: SlackRefusal): RefusedClick {
       `These buttons belong to ${nameOf(recipient)}, so nothing was changed. If you are asked too, use the message that Baton sent to you; if you got none, type \`${APP_COMMAND} link\` in any channel to link your account.`,
   };
 }
+
+const sharedTsOf = (button: ReceivedRequest['button'], isShared: boolean): string | undefined =>
+  isShared && button?.click.kind === 'button' ? button.click.message.ts : undefined;

@@ -33,7 +33,7 @@ type Deps = {
   post: (to: ReplyTarget, text: string, refusal: RefusalTask) => Promise<void>;
   enqueue: Enqueue;
   followUp: FollowUp;
-  progress: Pick<ClickProgress, 'redraw'>;
+  progress: Pick<ClickProgress, 'redraw' | 'checkRedraw'>;
   dialogs: Pick<Dialogs, 'answer'>;
 };
 
@@ -54,8 +54,9 @@ export function createLateAnswers(deps: Deps) {
     expected.add(row);
   }
 
-  async function redraw({ row }: ReplyTarget): Promise<void> {
-    if (row !== undefined && !expected.has(row)) await progress.redraw(row);
+  async function redraw(to: ReplyTarget): Promise<void> {
+    if (to.row !== undefined && !expected.has(to.row)) await progress.redraw(to.row);
+    await progress.checkRedraw(to);
   }
 
   /** Never throws. `isUrgent` means that Slack is waiting, so there is no time to end a refusal in Health. */

@@ -1,7 +1,9 @@
+import type { ReplyTarget } from '../../../base/ledger/submission';
 import type { Log, TaskQueue } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
 import { progressBlock, withProgress } from '../../blocks/click-progress';
+import { renderNote } from '../../blocks/render';
 import type { WaitingClick } from '../../core/notifier';
 import { recordOfToken } from '../../delivery/due';
 import type { Connection } from '../../workspaces/model';
@@ -9,13 +11,16 @@ import type { ClickConfirmation } from '../engine';
 import type { Enqueue } from '../requests/enqueue';
 import type { HomeClick, MessageClick } from '../requests/parse';
 import { REPLY_TIMEOUT_MS, type ReplaceOriginal } from '../requests/reply';
+import type { SlackTask } from '../requests/tasks';
 import { REPLACED } from '../words';
+import type { Targets } from './target';
 
 export type ClickProgressDeps = {
   log: Log;
   queue: Pick<TaskQueue, 'push'>;
   enqueue: Enqueue;
   replaceOriginal: ReplaceOriginal;
+  find: Targets['find'];
   clientOf: (connection: Connection) => Pick<SlackClient, 'publishHome'>;
   /** Leaves the redraw of a row to the sweep. */
   oweRedraw: (row: string) => Promise<void>;
@@ -31,7 +36,15 @@ export type ClickProgress = {
   begin(accepted: ClickConfirmation, screen?: Screen): Promise<void>;
   /** Has a clicked message redrawn. Never throws. */
   redraw(row: string, delaySeconds?: number): Promise<void>;
+  /** Has a clicked message in a channel checked once its redraw is over. Never throws. */
+  checkRedraw(to: ReplyTarget): Promise<void>;
+  /** Replaces a message that Slack refused to redraw. A response URL works without membership in the channel. */
+  clearIfStranded(task: StrandedTask): Promise<void>;
 };
+
+type StrandedTask = Extract<SlackTask, { type: 'stranded-progress' }>;
+
+const STRANDED = 'This message can’t be updated anymore. Anyone who still has to act gets a new one.';
 
 /** By then, an update that timed out has arrived if it ever does. */
 const LATE_UPDATE_SECONDS = 30;
@@ -41,6 +54,7 @@ export function createClickProgress({
   queue,
   enqueue,
   replaceOriginal,
+  find,
   clientOf,
   oweRedraw,
 }: ClickProgressDeps): ClickProgress {
@@ -81,6 +95,17 @@ export function createClickProgress({
   const redraw = (row: string, delaySeconds?: number): Promise<void> =>
     orLeaveToSweep(queue.push('delivery', { record: recordOfToken(row) ?? '', clicked: row }, delaySeconds), row);
 
+  async function checkRedraw({ row, sharedTs: ts, responseUrl }: ReplyTarget): Promise<void> {
+    if (row === undefined || ts === undefined || responseUrl === undefined) return;
+    await orLeaveToSweep(enqueue({ type: 'stranded-progress', row, ts, responseUrl }, LATE_UPDATE_SECONDS), row);
+  }
+
+  async function clearIfStranded({ row, ts, responseUrl }: StrandedTask): Promise<void> {
+    const { lost = [] } = (await find(row))?.message ?? {};
+    if (lost.some((each) => each.ts === ts))
+      await replaceOriginal(responseUrl, renderNote(STRANDED, { title: 'Out of date' }));
+  }
+
   /** The sweep finds a stored click by itself, but a message only if its row is due. */
   async function orLeaveToSweep(push: Promise<void> | undefined, row: string | undefined): Promise<void> {
     const warn = (error: unknown): void => log.warn('relay-not-queued', { notification: row, ...describeError(error) });
@@ -92,5 +117,5 @@ export function createClickProgress({
     }
   }
 
-  return { begin, redraw };
+  return { begin, redraw, checkRedraw, clearIfStranded };
 }

@@ -43,6 +43,7 @@ const task = z.discriminatedUnion('type', [
     written: z.optional(z.string()),
     isStale: z.optional(z.boolean()),
   }),
+  z.object({ type: z.literal('stranded-progress'), row: z.string(), ts: z.string(), responseUrl: z.string() }),
   z.object({
     type: z.literal('fill'),
     sender,
