@@ -167,3 +167,26 @@ it('counts rate-limited writes to Jira, and reruns a failed action from History'
 
   await expect.poll(() => sandbox.jira.workItem('SHOP-1')?.status, { timeout: 20_000 }).toBe('Done');
 });
+
+it('cancels the approval of a work item that an admin says was deleted, and keeps the other', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [step(['ben'])]);
+  await story.start('Launch');
+  await story.start('Launch', { place: SHOP_2 });
+  sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 2 }]);
+  for (const key of ['SHOP-1', 'SHOP-2']) sandbox.jira.delete(key, PEOPLE.ada.accountId);
+  sandbox.clock.advance(8 * 86_400_000);
+  await story.hours(1);
+
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
+  await activate(page, 'It was deleted…');
+  await page.getByRole('checkbox', { name: /SHOP-2/ }).check();
+  expect(await seriousFaults(page)).toEqual([]);
+  await activate(page, 'Cancel approval');
+
+  await page.getByText('Approval cancelled').waitFor();
+  expect(await story.admin('approvals/stuck', {})).toMatchObject({
+    value: { rows: [{ subject: { url: expect.stringMatching(/SHOP-1$/) } }] },
+  });
+});

@@ -208,6 +208,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'choices/spaces': true,
   'approvals/attention': true,
   'approvals/stuck': true,
+  'approvals/confirm-deletion': true,
   'approvals/corrected': true,
   'approvals/without-access': true,
   'approvals/history': true,

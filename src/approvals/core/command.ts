@@ -75,7 +75,12 @@ export type ApprovalCommand =
       readonly baselines?: Approval['baselines'];
       readonly comment?: string;
     }
-  | { readonly type: 'cancel'; readonly by: CommandCaller; readonly reason?: 'restarted'; readonly comment?: string }
+  | {
+      readonly type: 'cancel';
+      readonly by: CommandCaller;
+      readonly reason?: 'restarted' | 'subject-deleted';
+      readonly comment?: string;
+    }
   | {
       readonly type: 'cancel';
       readonly by: { readonly type: 'system' };

@@ -5,11 +5,13 @@ import { call } from '../../features/call';
 import { HIDDEN_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import { subjectRef } from '../../site/subjects/core/model';
 import { hiddenSubject } from '../../site/subjects/core/view';
+import { JIRA_ADMIN } from '../core/authority';
 import type { Approval } from '../core/model';
 import { lacksRequester } from '../core/steps/stand-in';
 import { isRunning } from '../core/steps/waiting';
 import { requesterGoneText, stuckText, UNREADABLE } from '../core/words';
 import type { MessageHistoryLoader } from '../history/messages';
+import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import { readHistory } from '../store/entries';
 import type { ApprovalQueries } from '../store/store';
@@ -17,7 +19,8 @@ import type { AttentionEntry, HistoryView } from '../views/contract';
 import { historyInput, toHistoryView } from '../views/history-view';
 
 export type AttentionDeps = {
-  approvals: Pick<Approvals, 'load'>;
+  approvals: Pick<Approvals, 'load' | 'note' | 'queueRelay'>;
+  upkeep: Pick<ApprovalUpkeep, 'readCurrent'>;
   queries: Pick<ApprovalQueries, 'inList'>;
   audit: Pick<Audit, 'read'>;
   messagesOf: MessageHistoryLoader;
@@ -26,9 +29,10 @@ export type AttentionDeps = {
 
 export const pageInput = z.object({ cursor: z.optional(z.string()) });
 const NO_APPROVAL = refused('Baton can’t find this approval.');
+const STILL_THERE = refused('The work item or page still exists. Open it, and cancel the approval there.');
 
 /** Calls for approvals that need an administrator, and for the history of any approval. */
-export function createAttentionCalls({ approvals, queries, audit, messagesOf, names }: AttentionDeps) {
+export function createAttentionCalls({ approvals, upkeep, queries, audit, messagesOf, names }: AttentionDeps) {
   async function stuck(
     cursor?: string,
     withoutTitles = false,
@@ -55,6 +59,26 @@ export function createAttentionCalls({ approvals, queries, audit, messagesOf, na
       input: z.extend(pageInput, { withoutTitles: z.optional(z.boolean()) }),
       run: async ({ cursor, withoutTitles }): Promise<Answer<{ rows: readonly AttentionEntry[]; cursor?: string }>> =>
         answered(await stuck(cursor, withoutTitles)),
+    }),
+
+    /** The products answer alike for a deleted subject and a hidden one, so an admin stands in for a lost event. */
+    'approvals/confirm-deletion': call({
+      access: 'admin',
+      input: z.pick(historyInput, { approvalId: true }),
+      async run({ approvalId }, { accountId }): Promise<Answer<undefined>> {
+        const loaded = await approvals.load(approvalId);
+        if (loaded === undefined) return NO_APPROVAL;
+        if (loaded.state.status !== 'pending') return answered(undefined);
+        const { stored, state } = await upkeep.readCurrent(loaded);
+        if (state !== undefined || (await names.of([stored.state.subject])).size > 0) return STILL_THERE;
+        await approvals.note(stored, {
+          type: 'cancel',
+          by: { id: accountId, role: JIRA_ADMIN },
+          reason: 'subject-deleted',
+        });
+        await approvals.queueRelay(approvalId);
+        return answered(undefined);
+      },
     }),
 
     /** The history of any approval, including deleted ones. */
@@ -89,7 +113,8 @@ function toEntries(approval: Approval, isVisible: boolean): readonly AttentionEn
   const entry = headingOf(approval, isVisible);
   if (approval.unreadable !== undefined) {
     const waiting = approval.steps.find(({ status }) => status === 'open' || status === 'resolving');
-    return [{ ...entry, step: waiting?.name ?? '', problem: UNREADABLE[kind], since: approval.unreadable.since }];
+    const { since } = approval.unreadable;
+    return [{ ...entry, step: waiting?.name ?? '', problem: UNREADABLE[kind], since, mayBeDeleted: !isVisible }];
   }
   const since = lacksRequester(approval) ? approval.requesterCheck?.goneSince : undefined;
   if (since !== undefined)

@@ -13,7 +13,7 @@ import type { ApprovalCommand, ApprovalRefusal } from '../core/command';
 import type { StartRefusal } from '../core/commands/start';
 import type { DecisionAttempt } from '../core/deadlines/silence';
 import type { Definition } from '../core/definition';
-import type { Approval } from '../core/model';
+import type { Approval, CommandCaller } from '../core/model';
 import type { ApprovalClick } from '../core/person-command';
 import type { CarriedOver } from '../core/steps/chosen';
 import { refusalEvent, submit } from '../core/submit';
@@ -53,7 +53,8 @@ type Note =
       readonly type: 'cancel';
       readonly by: { readonly type: 'system' };
       readonly reason: 'subject-deleted' | 'overruled';
-    };
+    }
+  | { readonly type: 'cancel'; readonly by: CommandCaller; readonly reason: 'subject-deleted' };
 
 /** `approval` is the state that the click was checked against. */
 type SubmitResult = {

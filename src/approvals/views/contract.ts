@@ -370,6 +370,8 @@ export type AttentionEntry = {
   step: string;
   problem: string;
   since: number;
+  /** Neither Baton nor the admin can open the subject. */
+  mayBeDeleted?: boolean;
   /** The approvers who can't open the subject. */
   withoutAccess?: readonly string[];
   /** The approvers whose access Baton can't confirm, for each cause. */

@@ -29,10 +29,9 @@ export async function change(day: StartDay, subject: Subject, next: Change, how:
 function note(day: StartDay, subject: Subject, next: Change, how: Required<How>): void {
   const before = { ...subject };
   Object.assign(subject, next, { changedAt: day.now() });
-  const isByLabels = subject.kind === 'page' && without(subject.labels, before.labels).length > 1;
   for (const { definition, spells } of linesOf(day, subject)) {
     const [did, does, last] = [APPLIES[definition](before), APPLIES[definition](subject), spells.at(-1)];
-    if (does && !did) spells.push({ from: day.now(), until: Number.POSITIVE_INFINITY, isByLabels, ...how });
+    if (does && !did) spells.push({ from: day.now(), until: Number.POSITIVE_INFINITY, ...how });
     if (did && !does && last !== undefined) last.until = day.now();
   }
 }

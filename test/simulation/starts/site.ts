@@ -38,8 +38,6 @@ export type Spell = {
   until: number;
   readonly by: Requester;
   readonly fate: Fate;
-  /** The change put several labels on a page, which Confluence reports one by one. */
-  readonly isByLabels?: boolean;
   /** The time by which it must have started, if a bulk change puts it off. */
   putOffUntil?: number;
 };

@@ -32,17 +32,19 @@ export function isReadDue(approval: Approval, at: Instant): boolean {
   const { status, unreadable, steps, subject } = approval;
   if (status !== 'pending') return false;
   if (unreadable !== undefined) return at >= readAgainAt(unreadable);
-  return followsEdits(approval) && steps.some((step) => mayHaveMissedEvent(step, subject.kind, at));
+  // Even if edits don't matter, a deletion does.
+  const isDaily = subject.kind === 'page' && followsEdits(approval);
+  return steps.some((step) => mayHaveMissedEvent(step, isDaily, at));
 }
 
 /**
  * Assumes that an event may have been missed once a day for pages, because restricted pages send no events, and once a
  * week for work items. Checks are infrequent because each read counts toward a rate limit shared by all customers.
  */
-function mayHaveMissedEvent(step: Step, kind: Approval['subject']['kind'], at: Instant): boolean {
+function mayHaveMissedEvent(step: Step, isDaily: boolean, at: Instant): boolean {
   if (step.status !== 'open' || step.staffedAt === 0 || at < step.staffedAt + APPROVER_LOOKUP_INTERVAL_MS) return false;
   const weekAt = (instant: Instant) => Math.floor((instant - step.openedAt) / WEEK_MS);
-  return kind === 'page' || weekAt(at) > weekAt(step.staffedAt);
+  return isDaily || weekAt(at) > weekAt(step.staffedAt);
 }
 
 /**

@@ -66,6 +66,17 @@ export const healthTexts = {
     more: (count: number): string => `and ${count} more`,
   },
 
+  deletion: {
+    open: 'It was deleted…',
+    title: 'Cancel approvals of deleted work',
+    lead: 'Baton can’t tell a deleted work item or page from a hidden one. Select those that you know were deleted.',
+    entry: (id: string, since: string): string => `${/^\d+$/.test(id) ? `Page ${id}` : id}, missing since ${since}`,
+    confirm: (count: number): string => (count > 1 ? `Cancel ${count} approvals` : 'Cancel approval'),
+    keep: 'Keep waiting',
+    done: (count: number): string => plural(count, 'Approval cancelled', '# approvals cancelled'),
+    failed: 'Couldn’t cancel the approval',
+  },
+
   findings: {
     lacksPermission: (name: string): string => `Baton needs the “${name}” permission`,
     accessUnknown:

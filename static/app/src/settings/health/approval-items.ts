@@ -36,7 +36,8 @@ export const stuckItems = (entries: readonly AttentionEntry[]): AttentionItem[] 
       const [first] = group;
       const subjects = subjectsOf(group);
       const context = texts.step(first.definitionName, first.step);
-      const item = { id, context, since: earliestOf(group), text: first.problem };
+      const lost = group.filter(({ mayBeDeleted }) => mayBeDeleted);
+      const item = { id, context, since: earliestOf(group), text: first.problem, lost };
       if (subjects.length === 1) return { ...item, title: labelOf(first), link: { url: first.subject.url } };
       const link = { to: to.allApprovals({ state: 'stuck' }), label: texts.openStuck };
       return { ...item, title: texts.stuck(subjects.length), subjects, link };

@@ -1,3 +1,4 @@
+import type { AttentionEntry } from '../../../../../src/app/contract';
 import type { PageDestination } from '../../frame/destinations';
 
 /** Where to fix the problem: a settings page, another page of Baton, or the affected work item or page. */
@@ -17,6 +18,8 @@ export type AttentionItem = {
   link?: Link;
   /** Set for a refusal by Slack, which an admin can dismiss. */
   refusal?: { team: string; code: string };
+  /** Approvals whose work item or page may have been deleted. */
+  lost?: readonly AttentionEntry[];
   /** Offers to send the open requests that were emailed since this time to Slack. */
   emailedFrom?: number;
 };

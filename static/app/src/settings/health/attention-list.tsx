@@ -10,6 +10,7 @@ import { Outcome } from '../../ui/feedback';
 import { OutsideLink } from '../../ui/outside-link';
 import { ResendDialog } from '../history/replay';
 import type { AttentionItem } from './attention-item';
+import { ConfirmDeletion } from './confirm-deletion';
 import styles from './health.module.css';
 
 const texts = healthTexts.attention;
@@ -38,6 +39,7 @@ function Item({
   link,
   refusal,
   emailedFrom,
+  lost = [],
 }: AttentionItem): ReactElement {
   const facts = [context, since && texts.since(formatInstant(since))].filter(Boolean).join(' · ');
   return (
@@ -52,6 +54,7 @@ function Item({
       </div>
       {refusal && <Dismiss refusal={refusal} />}
       {emailedFrom !== undefined && <SendToSlack from={emailedFrom} />}
+      {lost.length > 0 && <ConfirmDeletion entries={lost} />}
       {link && <OpenButton title={title} link={link} />}
     </li>
   );

@@ -213,7 +213,9 @@ async function loadStuck(cursor: string | undefined): Promise<Answer<CallValue<'
   if (!page.ok) return page;
   const titles = await lookUpTitles(page.value.rows).catch(() => undefined);
   if (titles === undefined) return askBatched('approvals/stuck', { cursor });
-  const rows = page.value.rows.map((row, index) => ({ ...row, subject: { ...row.subject, ...titles[index] } }));
+  const rows = page.value.rows.map((row, index) =>
+    titles[index] ? { ...row, subject: { ...row.subject, ...titles[index] }, mayBeDeleted: false } : row,
+  );
   return { ...page, value: { ...page.value, rows } };
 }
 
