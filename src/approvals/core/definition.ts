@@ -23,7 +23,11 @@ export type Definition = Omit<DefinitionDraft, 'id'> & {
   readonly space?: OwningSpace;
   /** When this scope and start condition took effect. Earlier changes to a subject don't start an approval. */
   readonly startsSince?: Instant;
+  /** What applied before, newest first. An edit must not drop a start that was due but whose event is late or lost. */
+  readonly formerStarts?: readonly FormerStart[];
 };
+
+type FormerStart = Pick<DefinitionDraft, 'scope' | 'startWhen'> & { readonly startsSince?: Instant };
 
 /** Keeps an approval's record well under 240 KiB. */
 export const MAX_PEOPLE = 100;

@@ -10,6 +10,7 @@ import { FILE_MARK } from '../schema/definition-draft';
 
 const id = z.pipe(z.string(), z.transform(toDefinitionId));
 const { name, ...details } = definitionParts;
+const startsSince = z.optional(z.number());
 
 const record = z.object({
   version: z.number(),
@@ -19,7 +20,8 @@ const record = z.object({
     v: z.literal(1),
     id,
     owner: z.pipe(z.string(), z.transform(toAccountId)),
-    startsSince: z.optional(z.number()),
+    startsSince,
+    formerStarts: z.optional(z.array(z.object({ scope: details.scope, startWhen: details.startWhen, startsSince }))),
     space: owningSpace,
     ...details,
   }),
@@ -38,14 +40,14 @@ export function exportDefinition(definition: Omit<DefinitionDraft, 'id'>): Reado
 
 export function toStored(definition: Definition, state: DefinitionState): EntityValue {
   const { name, ...details } = partsOf(definition);
-  const { id, version, owner, startWhen, startsSince, space } = definition;
+  const { id, version, owner, startWhen, startsSince, formerStarts, space } = definition;
   const trigger = state === 'active' && startWhen !== undefined ? 'automatic' : 'manual';
   return {
     version,
     name,
     state,
     trigger,
-    data: { v: 1, id, owner, startsSince, space, ...details },
+    data: { v: 1, id, owner, startsSince, formerStarts, space, ...details },
   };
 }
 

@@ -35,6 +35,9 @@ type Offer<T> = Readonly<T> & { readonly allowsDirect: boolean };
 type Ownership = { readonly space?: OwningSpace; readonly owner?: AccountId };
 type Actor = AccountId | 'system';
 
+const MAX_FORMER_STARTS = 20;
+const MAX_FORMER_BYTES = 100_000;
+
 export type Definitions = ReturnType<typeof createDefinitions>;
 
 export function createDefinitions(
@@ -103,8 +106,10 @@ export function createDefinitions(
 
   async function replace(present: Definition, draft: Omit<Definition, 'id' | 'version'>, by: AccountId) {
     if (present.space === undefined && draft.name !== present.name) await names.remember(present);
-    const startsSince = hasSameStart(draft, present) ? present.startsSince : clock.now();
-    const next: Definition = { ...draft, id: present.id, version: present.version + 1, startsSince };
+    const { startsSince, formerStarts = [] } = hasSameStart(draft, present)
+      ? present
+      : { startsSince: clock.now(), formerStarts: draft.startWhen && startsUpTo(await resolve(present)) };
+    const next: Definition = { ...draft, id: present.id, version: present.version + 1, startsSince, formerStarts };
     return put(next, 'active', by, { definition: present, state: 'active' });
   }
 
@@ -153,7 +158,7 @@ export function createDefinitions(
         const { definition } = present;
         if (present.state === state) return ok(definition);
         const next = { ...definition, owner: owner ?? definition.owner, version: definition.version + 1 };
-        return put({ ...next, startsSince: clock.now() }, state, by, present);
+        return put({ ...next, startsSince: clock.now(), formerStarts: [] }, state, by, present);
       });
 
   /** Returns the given definitions that are active, ready to start and sorted by name. */
@@ -305,6 +310,13 @@ async function faultsOf(draft: DefinitionDraft, present: Definition | undefined)
  */
 const hasSameStart = (draft: DefinitionDraft, present: Definition) =>
   startOf(draft) === startOf(present) || startOf(withIdsAsKeys(draft)) === startOf(withIdsAsKeys(present));
+
+/** The latest start conditions, as many as fit beside the definition. */
+function startsUpTo({ scope, startWhen, startsSince, formerStarts = [] }: Definition): Definition['formerStarts'] {
+  if (startWhen === undefined) return undefined;
+  const all = [{ scope, startWhen, startsSince }, ...formerStarts].slice(0, MAX_FORMER_STARTS);
+  return all.filter((_, index) => Buffer.byteLength(JSON.stringify(all.slice(0, index + 1))) <= MAX_FORMER_BYTES);
+}
 
 const draftWithoutIds = (draft: DefinitionDraft): DefinitionDraft => withoutIds(draft, mapDefinitionIds);
 

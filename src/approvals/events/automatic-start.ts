@@ -4,13 +4,17 @@ import { DAY_MS } from '../../base/shared/durations';
 import type { Profiles } from '../../site/people/profiles';
 import { type ReportedChange, type SubjectWithHistory, subjectRef } from '../../site/subjects/core/model';
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
+import { factsBefore } from '../../site/subjects/reading/confluence-page';
 import {
   anyStepCondition,
+  appliesTo,
   type FactHistory,
+  historyUntil,
   isChangedOnlyByBaton,
   isLabelFor,
   type Trigger,
   triggerOf,
+  withEachStart,
 } from '../core/content/trigger';
 import type { Definition } from '../core/definition';
 import type { ReportRefusedStart } from '../notify/starts/refusals';
@@ -134,32 +138,47 @@ export function createAutomaticStart(deps: StartDeps) {
 }
 
 /** The change that made the definition apply, unless it is too old or has been handled. */
-function unhandledTrigger(
-  definition: Definition,
-  own: readonly StoredApproval[],
-  look: SubjectLook,
-): Trigger | undefined {
-  const { story, entry, told } = look;
-  const found = triggerOf(definition, story);
-  if (found === undefined) return undefined;
-  // Without a history of labels, each one counts unless the definition has run since it last came to apply.
-  const endedAt = lastHandled(entry, definition)?.endedAt ?? 0;
-  const isFirst = own.every(({ state }) => state.startedAt < endedAt);
-  const label = told && isFirst && isLabelFor(definition, told) && story.past.find(({ id }) => id === told.id);
-  const cause = label || found;
-  return isUnhandled(cause, definition, look) ? cause : undefined;
+const unhandledTrigger = (definition: Definition, own: readonly StoredApproval[], look: SubjectLook) =>
+  dueTrigger(definition, look, (terms, story) => {
+    const { told } = look;
+    const found = triggerOf(terms, story);
+    const isByLabel = found && told && isLabelFor(terms, told) && hasYetToRun(terms, own, { ...look, story });
+    return (isByLabel && story.past.find(({ id }) => id === told.id)) || found;
+  });
+
+/**
+ * Whether the definition hasn't run on the page since it last came to apply. Confluence keeps no history of labels, so
+ * this goes by what Baton has seen, and by the changes that were reported since.
+ */
+function hasYetToRun(definition: Definition, own: readonly StoredApproval[], { story, entry }: Look): boolean {
+  const { at: handledAt = 0, endedAt = 0 } = lastHandled(entry, definition) ?? {};
+  const starts = own.map(({ state }) => state.startedAt);
+  if (starts.every((at) => at < endedAt)) return true;
+  const since = Math.max(handledAt, ...starts);
+  const recent = (entry.reported ?? []).filter(({ at }) => at > since);
+  return factsBefore(story.state.facts, recent).some((facts) => !appliesTo(definition, 'page', facts));
 }
 
 /** For a search, whose results don't say whether a step's field is missing. In that case, the step applies. */
 export const mayBeDue = (definition: Definition, look: Look): boolean =>
-  [definition, { ...definition, steps: [] }].some((terms) => {
-    const cause = triggerOf(terms, look.story);
-    return cause !== undefined && isUnhandled(cause, definition, look);
-  });
+  [definition, { ...definition, steps: [] }].some((terms) => dueTrigger(terms, look, triggerOf) !== undefined);
 
-const isUnhandled = (cause: Trigger, definition: Definition, look: Look): boolean =>
-  cause.at >= Math.max(countsSince(definition, look), look.missedSince ?? 0) &&
-  !isHandled(cause, lastHandled(look.entry, definition));
+/** A change is judged by the start condition of its time, and counts only if the definition has applied ever since. */
+function dueTrigger(
+  definition: Definition,
+  look: Look,
+  find: (terms: Definition, story: FactHistory) => Trigger | undefined,
+): Trigger | undefined {
+  let { story } = look;
+  for (const terms of withEachStart(definition)) {
+    const cause = find(terms, story);
+    if (cause === undefined) return undefined;
+    const isOpen = cause.at >= (look.missedSince ?? 0) && !isHandled(cause, lastHandled(look.entry, terms));
+    if (cause.at >= countsSince(terms, look)) return isOpen ? cause : undefined;
+    story = historyUntil(story, terms.startsSince ?? 0);
+  }
+  return undefined;
+}
 
 /** A definition ignores changes from before its start was last edited, unless Baton had already put them off. */
 function countsSince({ startsSince, version }: Definition, { lookedAt, waitingSince, isAdmitted }: Look): Instant {

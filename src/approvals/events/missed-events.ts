@@ -9,7 +9,7 @@ import { toWorkItemState } from '../../site/subjects/reading/work-item';
 import { workItemHistory } from '../../site/subjects/reading/work-item-history';
 import { isConcernedBy } from '../core/content/concern';
 import { type Jql, join, startJql } from '../core/content/condition-jql';
-import { factsReadAtStart } from '../core/content/trigger';
+import { factsReadAtStart, firstStartsSince, withEachStart } from '../core/content/trigger';
 import type { Definition } from '../core/definition';
 import type { Definitions } from '../definition/definitions';
 import type { ApprovalQueries } from '../store/store';
@@ -66,7 +66,7 @@ export function createMissedEventSearch(deps: Deps) {
     // JQL reads a number without quotes as milliseconds since 1970.
     const isUnread = createdFrom === undefined || `created >= ${createdFrom}`;
     const jql = `${join('AND', [`updated >= ${ago(from)}`, isUnread, wanted])} ORDER BY created ASC`;
-    const read = automatic.flatMap(factsReadAtStart);
+    const read = automatic.flatMap(withEachStart).flatMap(factsReadAtStart);
     const fields = [...new Set(['created', 'creator', 'project', ...read.flatMap((fact) => fieldOf(fact) ?? [])])];
     const { items, cursor } = await jira.searchWorkItems({
       jql,
@@ -116,7 +116,7 @@ export function createMissedEventSearch(deps: Deps) {
 
 const toClause = (definition: Definition): Clause => ({
   key: `${SHARED_MARK.key}:${definition.id}`,
-  since: definition.startsSince,
+  since: firstStartsSince(definition),
   definition,
   forms: [() => startJql(definition, 'strict'), () => startJql(definition, 'lenient')],
 });

@@ -13,6 +13,7 @@ import { lastComparedVersion } from '../core/approval';
 import { followConditions } from '../core/commands/follow-conditions';
 import { isConcernedBy } from '../core/content/concern';
 import { type Jql, join, startCql } from '../core/content/condition-jql';
+import { firstStartsSince } from '../core/content/trigger';
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
 import type { Definitions } from '../definition/definitions';
@@ -75,14 +76,14 @@ const LIVE_OR_COPIED: Clause = {
 /** Only a page that is newer than the definition is known to have come to meet its condition since. */
 const toClause = (definition: Definition, firstFrom?: Instant): Clause => ({
   key: `${SHARED_MARK.key}:${definition.id}`,
-  since: definition.startsSince,
+  since: firstStartsSince(definition),
   firstFrom,
   definition,
   forms: [
     (window) =>
       join('AND', [
         join('OR', [since('lastmodified', window.from, window), since('created', window.from - NEW_PAGE_MS, window)]),
-        since('created', definition.startsSince ?? window.from - DAY_MS, window),
+        since('created', firstStartsSince(definition) ?? window.from - DAY_MS, window),
         startCql(definition),
       ]),
   ],

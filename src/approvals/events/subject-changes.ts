@@ -115,6 +115,8 @@ export function createSubjectChanges(deps: Deps) {
     await notePageChange(subject, told, known);
     const affected = known.filter(({ state }) => isConcernedBy(state, edit));
     const possible = listed.filter((each) => isCandidate(each, { kind: subject.kind, container, containerId }, edit));
+    const hasRun = possible.some(({ id }) => known.some(({ state }) => state.definition.id === id));
+    const { reported } = told && hasRun ? await subjectIndex.noteReported(subject, told) : entry;
     const candidates = startsNothing ? [] : await admit(possible, change, known, waitingSince);
     const isMoved = known.some(({ state }) => isListedElsewhere(state, { container, containerId }));
     const trashed = known.filter(({ state }) => awaitsRestore(state));
@@ -134,7 +136,8 @@ export function createSubjectChanges(deps: Deps) {
     await inParallel(1, trashed, (each) => noteAndRelay(each, { type: 'note-access', isReadable: true }, 'restored'));
     await followMove(story.state.subject, known);
     const { missedSince } = change;
-    await startAmong(candidates, { story, entry, known, lookedAt, missedSince, told, waitingSince }, until);
+    const look = { story, entry: { ...entry, reported }, known, lookedAt, missedSince, told, waitingSince };
+    await startAmong(candidates, look, until);
     return true;
   }
 

@@ -60,7 +60,14 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
     const { from, by } = replacement;
     // Names in conditions are read in the owner's language, so their IDs are stored before the owner changes.
     const resolved = present.owner === from ? await definitions.resolve(present) : present;
-    const { version, owner, space, startsSince: _, ...draft } = substituteInDefinition(resolved, replacement);
+    const {
+      version,
+      owner,
+      space,
+      startsSince: _,
+      formerStarts: _former,
+      ...draft
+    } = substituteInDefinition(resolved, replacement);
     const saved = await definitions.save(draft, by, version, { space, owner });
     if (saved.ok) return 'replaced';
     return saved.error.type === 'changed' || saved.error.type === 'gone' ? undefined : 'invalid';

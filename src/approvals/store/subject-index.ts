@@ -8,8 +8,10 @@ import {
   toApprovalId,
   toDefinitionId,
 } from '../../base/shared/brand';
+import { DAY_MS } from '../../base/shared/durations';
 import { readOrThrow } from '../../base/shared/parse';
-import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
+import { type ReportedChange, type SubjectKey, subjectRef } from '../../site/subjects/core/model';
+import { reportedChange } from '../../site/subjects/events/product-event';
 import { LABEL_STATES, type LabelRecord } from '../core/verdict/label-state';
 import { approvalsToKeep } from '../core/verdict/verdict';
 import { createApprovalQueries } from './store';
@@ -23,6 +25,8 @@ export type SubjectEntry = {
   readonly labels?: readonly LabelRecord[];
   /** When someone other than Baton last labeled or moved the page. Confluence keeps no history of these changes. */
   readonly touchedAt?: Instant;
+  /** The page's recent changes that concern a definition which has run on it, newest first and without their authors. */
+  readonly reported?: readonly ReportedChange[];
 };
 
 /** The last change that was handled, whether or not it started an approval. All changes before `at` are handled too. */
@@ -42,6 +46,7 @@ const row = z.object({
     approvals: z.array(z.pipe(z.string(), z.transform(toApprovalId))),
     labels: z.optional(z.array(z.object({ name: z.string(), state: z.enum(LABEL_STATES), at: z.number() }))),
     touchedAt: z.optional(z.number()),
+    reported: z.optional(z.array(reportedChange)),
     matches: z.array(
       z.object({
         definition: z.pipe(z.string(), z.transform(toDefinitionId)),
@@ -60,6 +65,7 @@ const EMPTY_ENTRY: SubjectEntry = { version: 0, approvals: [], starts: [] };
  * gate.
  */
 const MAX_SETTLED = 100;
+const MAX_REPORTED = 50;
 /** Enough for many approvals that start on one subject at the same moment. */
 const ATTEMPTS = 20;
 const FIRST_WAIT_MS = 50;
@@ -70,7 +76,8 @@ export const entryRef = (subject: SubjectKey) => ({ entity: 'subject', key: subj
 export function parseEntry(value: unknown): SubjectEntry {
   if (value === undefined) return EMPTY_ENTRY;
   const { version, data } = readOrThrow(row, value, 'stored subject');
-  return { version, approvals: data.approvals, starts: data.matches, labels: data.labels, touchedAt: data.touchedAt };
+  const { v: _, matches, ...rest } = data;
+  return { ...rest, version, starts: matches };
 }
 
 /**
@@ -135,6 +142,16 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
   const noteTouch = (subject: SubjectKey, at: Instant): Promise<void> =>
     change(subject, async (entry) => (at > (entry.touchedAt ?? 0) ? { ...entry, touchedAt: at } : entry));
 
+  /** Returns the entry with all that was reported so far, so that of two events at once, one sees both. */
+  async function noteReported(subject: SubjectKey, { by: _, ...told }: ReportedChange): Promise<SubjectEntry> {
+    await change(subject, async (entry) => {
+      const recent = (entry.reported ?? []).filter(({ at }) => at > told.at - DAY_MS);
+      if (recent.some(({ id }) => id === told.id)) return entry;
+      return { ...entry, reported: [told, ...recent].sort((one, other) => other.at - one.at).slice(0, MAX_REPORTED) };
+    });
+    return load(subject);
+  }
+
   async function change(subject: SubjectKey, to: (entry: SubjectEntry) => Promise<SubjectEntry>): Promise<void> {
     const key = subjectRef(subject);
     const pause = (attempt: number) => wait(Math.min(FIRST_WAIT_MS * 2 ** (attempt - 1), LONGEST_WAIT_MS));
@@ -142,20 +159,15 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
       const current = await load(subject);
       const next = await to(current);
       if (next === current) return true;
-      const data = {
-        v: 1,
-        approvals: next.approvals,
-        matches: next.starts,
-        labels: next.labels,
-        touchedAt: next.touchedAt,
-      };
+      const { version: _, starts, ...rest } = next;
+      const data = { ...rest, v: 1, matches: starts };
       const isWritten = await writeNext(store, { entity: 'subject', key, version: current.version }, { data });
       return isWritten || undefined;
     };
     await retryOnConflict(`subject ${key}`, attempt, { attempts: ATTEMPTS, pause });
   }
 
-  return { load, enter, remember, noteEnded, noteLabel, noteTouch };
+  return { load, enter, remember, noteEnded, noteLabel, noteTouch, noteReported };
 }
 
 export const isHandled = (

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AMOUNT } from '../../../sandbox/world/definitions';
-import { openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
+import { createPage } from '../../support/filled-space';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
 
 const [ada, cleo, dev] = [PEOPLE.ada.accountId, PEOPLE.cleo.accountId, PEOPLE.dev.accountId];
 const label = (...values: string[]) => ({ op: 'is', fact: 'label', values });
@@ -117,6 +118,46 @@ describe('several labels at once on an older page', () => {
     expect(started()).toBe(2);
   });
 
+  it('start on a page that has had the approval on request', async () => {
+    await define(EITHER);
+    await story.start('Legal', { place: RETURN_POLICY });
+    await story.decide('ben', 'approve', { place: RETURN_POLICY });
+    await story.settle(20);
+
+    await change('POST', 'legal', 'contract');
+
+    expect(started()).toBe(2);
+  });
+
+  it('start again if their removal was not reported, but not for a third label', async () => {
+    await define(label('legal', 'contract', 'nda'));
+    await change('POST', 'legal', 'contract');
+    await story.decide('ben', 'approve', { place: RETURN_POLICY });
+    await story.settle(20);
+    story.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 2 }]);
+    await change('DELETE', 'legal', 'contract');
+
+    await change('POST', 'legal', 'contract');
+    await story.decide('ben', 'approve', { place: RETURN_POLICY });
+    await story.settle(20);
+    await change('POST', 'nda');
+
+    expect(started()).toBe(2);
+  });
+
+  it('start nothing if one label takes over from another', async () => {
+    await define(EITHER);
+    await change('POST', 'legal');
+    await story.decide('ben', 'approve', { place: RETURN_POLICY });
+    await story.settle(20);
+
+    await change('POST', 'contract');
+    await change('DELETE', 'legal');
+    await change('POST', 'legal');
+
+    expect(started()).toBe(1);
+  });
+
   it('start when two labels that rule it out are removed', async () => {
     await change('POST', 'draft', 'secret');
     await define({ op: 'not', of: label('draft', 'secret') });
@@ -135,5 +176,57 @@ describe('several labels at once on an older page', () => {
     await change('POST', 'other');
 
     expect(started()).toBe(0);
+  });
+});
+
+describe('a start whose event is lost before its definition is edited', () => {
+  const draft = (startWhen: object) => ({ name: 'Spending', steps: [step(['ben'])], startWhen });
+  const define = async (startWhen: object, id?: string) =>
+    accepted(await story.admin('definitions/save', { id, definition: draft(startWhen) })).id;
+
+  /** Saves each condition in turn, and lets the search run. */
+  async function startedAfter(id: string, ...conditions: object[]): Promise<number> {
+    for (const startWhen of conditions) {
+      story.sandbox.clock.advance(60_000);
+      await define(startWhen, id);
+    }
+    await story.settle(130);
+    return story.stored('approval').length;
+  }
+
+  async function withLostLabel(name: string, startWhen: object = label('purchase')): Promise<string> {
+    const id = await define(startWhen);
+    await story.settle(180);
+    story.sandbox.faults.add([{ at: 'event:*', kind: 'lost' }]);
+    await story.labelItem('SHOP-1', dev, { add: name });
+    return id;
+  }
+
+  it.each<[string, string, object[], number]>([
+    ['happens if the condition gets wider', 'purchase', [label('purchase', 'order')], 1],
+    ['happens after two edits', 'purchase', [label('purchase', 'order'), label('purchase', 'bill')], 1],
+    ['is dropped if the definition no longer applies', 'purchase', [label('order')], 0],
+    ['is dropped if the definition did not apply for a while', 'purchase', [label('order'), label('purchase')], 0],
+    ['was never due if only the edit makes the definition apply', 'order', [label('purchase', 'order')], 0],
+  ])('%s', async (_, name, conditions, started) => {
+    expect(await startedAfter(await withLostLabel(name), ...conditions)).toBe(started);
+  });
+
+  it('happens if the new condition no longer reads the field that made it due', async () => {
+    await story.editItem('SHOP-1', dev, { [AMOUNT]: 5_000 });
+    const id = await withLostLabel('purchase', { op: 'all', of: [label('purchase'), from(1_000)] });
+
+    expect(await startedAfter(id, from(1_000))).toBe(1);
+  });
+
+  it('happens on a new page', async () => {
+    const id = await define(label('terms'));
+    await story.settle(180);
+    const page = createPage(story, 'Terms');
+    await story.settle(1);
+    story.sandbox.faults.add([{ at: 'event:*', kind: 'lost' }]);
+    await story.labelPage(page.id, ada, 'terms');
+
+    expect(await startedAfter(id, label('terms', 'rule'))).toBe(1);
   });
 });

@@ -71,7 +71,7 @@ function checkSpell(day: StartDay, line: Line, spell: Spell, own: readonly Liste
   const [first, ...later] = own.filter((each) => isIn(spell, each)).sort((a, b) => a.startedAt - b.startedAt);
   const deadline = deadlineOf(day, spell);
   const wasOpen = own.some(({ startedAt, closedAt }) => startedAt < spell.from && spell.from <= closedAt);
-  const isOwed = !wasOpen && spell.until > deadline && !isUnknowable(day, line, spell, own);
+  const isOwed = !wasOpen && spell.until > deadline && !isBeyondSearch(day, line, spell, own);
   const refusals = line.subject.isTooLarge ? refusalsOf(day, line, spell) : 0;
   if (first !== undefined && isAutomatic(line, first)) day.count(`start whose event was ${spell.fate}`);
   if (first !== undefined && !isAutomatic(line, first)) day.count('request while a start was due');
@@ -85,15 +85,11 @@ function checkSpell(day: StartDay, line: Line, spell: Spell, own: readonly Liste
   }).map((text) => `${text} (due since ${new Date(spell.from).toISOString()})`);
 }
 
-/**
- * Confluence keeps no history of labels. Without an event, or with several at once, Baton can't always tell that they are
- * new: see "A lost start on an older page" and "Two labels at once" in docs/reference/limits.md.
- */
-function isUnknowable(day: StartDay, { subject }: Line, spell: Spell, own: readonly Listed[]): boolean {
-  const isLost = subject.kind === 'page' && spell.fate === 'lost';
-  const hasRun = own.some(({ startedAt }) => startedAt < spell.from);
-  return hasRun ? isLost || spell.isByLabels === true : isLost && day.olderPages.includes(subject);
-}
+/** "A lost start on an older page" in docs/reference/limits.md. */
+const isBeyondSearch = (day: StartDay, { subject }: Line, { fate, from }: Spell, own: readonly Listed[]): boolean =>
+  fate === 'lost' &&
+  subject.kind === 'page' &&
+  (day.olderPages.includes(subject) || own.some(({ startedAt }) => startedAt < from));
 
 /** Counts the messages that tell the requester what didn't start. An email counts if Slack has none. */
 function refusalsOf({ story }: StartDay, { subject, definition }: Line, { by }: Spell): number {

@@ -46,6 +46,27 @@ export function triggerOf(definition: StartTerms, { state, past }: FactHistory):
   return applies(state.facts) ? past.find(({ facts }) => facts === undefined || !applies(facts)) : undefined;
 }
 
+/** The history as it was just before the given time. */
+export function historyUntil({ state, past }: FactHistory, at: Instant): FactHistory {
+  const facts = past.findLast((each) => each.at >= at)?.facts ?? state.facts;
+  return { state: { ...state, facts }, past: past.filter((each) => each.at < at) };
+}
+
+/** The definition with its present start condition, and then with each former one. */
+export const withEachStart = (definition: Definition): readonly Definition[] => [
+  definition,
+  ...(definition.formerStarts ?? []).map(({ scope, startWhen, startsSince }) => ({
+    ...definition,
+    scope,
+    startWhen,
+    startsSince,
+  })),
+];
+
+/** Since when changes can start the definition, under any of its start conditions. */
+export const firstStartsSince = (definition: Definition): Instant | undefined =>
+  withEachStart(definition).at(-1)?.startsSince;
+
 /**
  * Whether the change added a label that the definition asks for, or removed one that it rules out. Confluence reports
  * labels one by one, so of two that were set together, neither looks like the one that made the condition true.

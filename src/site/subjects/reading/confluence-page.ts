@@ -92,6 +92,16 @@ export function pageHistory(
   return [{ ...change, facts: undoChange(facts, added, removed) }, creation];
 }
 
+/** A page's facts before each of the changes, which come newest first. */
+export function factsBefore(
+  facts: SubjectFacts,
+  [last, ...earlier]: readonly ReportedChange[],
+): readonly SubjectFacts[] {
+  if (last === undefined) return [];
+  const before = undoChange(facts, last.added, last.removed);
+  return [before, ...factsBefore(before, earlier)];
+}
+
 function undoChange(facts: SubjectFacts, added: SubjectFacts, removed: SubjectFacts): SubjectFacts {
   const changed = new Set([...Object.keys(added), ...Object.keys(removed)]);
   const before = [...changed].map((fact) => {
