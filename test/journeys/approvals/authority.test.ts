@@ -342,6 +342,18 @@ describe('a Jira admin', () => {
   const byEmail = { asks: { type: 'external', emails: [PRIVATE, 'eve@partner.example'] } };
   const mails = () => story.sandbox.mail.all().filter(({ to }) => to.address === PRIVATE);
 
+  it.each([
+    ['restart', 'restarting'],
+    ['cancel', 'cancelling'],
+  ] as const)('gives a reason to %s that can’t be taken for that of an earlier removal', async (type, doing) => {
+    await givenApproval([step(['ben', 'cleo'])]);
+    accepted(await story.act('ada', removal('ben')));
+
+    accepted(await story.act('ada', { type, reason: 'New quote.' }));
+
+    expect(wordsTo('cleo')).toContain(`as an approver.\nReason for ${doing}: New quote.`);
+  });
+
   it('removes an approver, which closes their request and is named in the outcome and the audit log', async () => {
     await givenApproval([step(['ben', 'cleo'])]);
     accepted(await story.decide('cleo', 'approve'));

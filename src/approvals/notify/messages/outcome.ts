@@ -40,16 +40,20 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     isRequester: row.recipient === approval.requester,
   });
   const missing = missingNote(approval);
+  const notes = [
+    ...(missing === undefined ? [] : [[missing]]),
+    ...removalNotes(approval, row.recipient),
+    ...changedSinceNotes(approval),
+    ...overruledNotes(approval),
+  ];
+  // The reason follows the notes, and would seem to explain the last of them.
+  const doing = approval.cancelled === 'restarted' ? 'restarting' : 'cancelling';
+  const label = notes.length === 0 ? 'Reason' : `Reason for ${doing}`;
   return {
     ...message,
     page: cardIn(source),
-    notes: [
-      ...(missing === undefined ? [] : [[missing]]),
-      ...removalNotes(approval, row.recipient),
-      ...changedSinceNotes(approval),
-      ...overruledNotes(approval),
-    ],
-    quotes: approval.cancellation && [[`Reason: ${oneLine(approval.cancellation.reason)}`]],
+    notes,
+    quotes: approval.cancellation && [[`${label}: ${oneLine(approval.cancellation.reason)}`]],
     details: only === undefined ? decisionLines(source, all) : [],
   };
 }
