@@ -55,3 +55,20 @@ it('names the special cases that keep the default text when a request is reworde
 
   await hint.waitFor();
 });
+
+it('stops saying how long an approval is valid once it is outdated', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  const terms = { undoMinutes: 0, changes: { onChange: 'ask-again' }, validity: { days: 365 } };
+  await story.define('Go', [step(['ben'])], { terms });
+  await story.start('Go');
+  await story.decide('ben', 'approve');
+  await page.goto(addressOf('approval-context', sandbox, 'ada', { issueKey: 'SHOP-1' }));
+  await page.getByText('Valid until').waitFor();
+
+  await story.editItem('SHOP-1', PEOPLE.ada.accountId, { summary: 'Twice the price' });
+  await page.reload();
+
+  await page.getByText('Outdated', { exact: true }).waitFor();
+  expect(await page.getByText('Valid until').count()).toBe(0);
+});

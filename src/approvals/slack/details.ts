@@ -96,10 +96,11 @@ const textBlock = (text: string): KnownBlock => ({
 });
 
 function outcomeOf(approval: Approval) {
-  const { status, outdatedAt } = approval;
+  const { status, outdatedAt, listing } = approval;
+  const counts = outdatedAt === undefined && listing?.setAside === undefined;
   return [
     ...(status === 'pending' ? [] : [mrkdwn(`${OUTCOME_LABEL[status]} ${slackDate(approval.closedAt)}`)]),
-    ...(status === 'pending' || approval.validUntil === undefined
+    ...(status === 'pending' || approval.validUntil === undefined || !counts
       ? []
       : [mrkdwn(`Valid until ${slackDate(approval.validUntil)}`)]),
     ...(outdatedAt === undefined ? [] : [mrkdwn(`Outdated since ${slackDate(outdatedAt)}`)]),

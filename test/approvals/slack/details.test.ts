@@ -30,6 +30,7 @@ import { START } from '../../support/fake-ports';
 import {
   approvalAfter,
   approvalOf,
+  closedApproval,
   DEV,
   inFull,
   later,
@@ -156,6 +157,13 @@ describe('the timeline of an approval', () => {
 });
 
 describe('the details modal', () => {
+  it('says how long an approval is valid only while it counts', () => {
+    const valid = closedApproval({ validUntil: START + DAY_MS });
+
+    expect(shown(valid)).toContain('Valid until');
+    expect(shown({ ...valid, outdatedAt: START })).not.toContain('Valid until');
+  });
+
   const crowd = Array.from({ length: 100 }, (_, n) => toAccountId(`person-${n}`));
   const names = Object.fromEntries(crowd.map((id) => [id, '<&'.repeat(60)]));
   const wordy = namedOnly(peopleOf(crowd, names));

@@ -137,7 +137,9 @@ const linksOf = ({ approvedVersion, changesUrl, may }: ApprovalView): readonly {
   ...(changesUrl && may.decide === undefined ? [{ label: texts.seeChanges, url: changesUrl }] : []),
 ];
 
-const validityFacts = ({ final, may, validUntil, lapsed }: ApprovalView): readonly Fact[] => [
+const validityFacts = ({ final, may, validUntil, lapsed, outdated, setAside }: ApprovalView): readonly Fact[] => [
   final && (may.withdraw === undefined ? texts.final : texts.undoUntil)(formatInstant(final.at)),
-  validUntil !== undefined && (lapsed ? texts.wasValidUntil : texts.validUntil)(formatInstant(validUntil)),
+  validUntil !== undefined &&
+    (lapsed || (!outdated && setAside === undefined)) &&
+    (lapsed ? texts.wasValidUntil : texts.validUntil)(formatInstant(validUntil)),
 ];
