@@ -72,3 +72,17 @@ it('stops saying how long an approval is valid once it is outdated', async () =>
   await page.getByText('Outdated', { exact: true }).waitFor();
   expect(await page.getByText('Valid until').count()).toBe(0);
 });
+
+it('keeps an objection in view after the approval is cancelled', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Legal', [step(['ben', 'cleo'], { quorum: { type: 'any' }, comment: 'on-reject' })]);
+  await story.start('Legal');
+  await story.decide('ben', 'reject', 'Clause 7 makes us liable.');
+  await story.cancel('ada');
+
+  await page.goto(addressOf('approval-context', sandbox, 'ada', { issueKey: 'SHOP-1' }));
+
+  await page.getByText('Cancelled', { exact: true }).waitFor();
+  await expect.poll(() => page.getByText('Clause 7 makes us liable.').isVisible()).toBe(true);
+});

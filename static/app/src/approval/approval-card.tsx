@@ -113,7 +113,13 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
       ))}
       <Outcome change={mutation} what={failureOf(mutation)} />
       <Suspense>{approval.questions && <Questions approval={approval} people={people} />}</Suspense>
-      <Timeline steps={steps} people={people} viewer={viewer} startedAt={approval.startedAt} />
+      <Timeline
+        steps={steps}
+        people={people}
+        viewer={viewer}
+        startedAt={approval.startedAt}
+        isCancelled={approval.state === 'cancelled'}
+      />
       {approval.closedAt === undefined ? null : (
         <footer className={styles.note}>
           <Facts items={[texts.closed(formatInstant(approval.closedAt)), ...validityFacts(approval)]} />

@@ -19,8 +19,10 @@ type Props = {
   startedAt?: number;
 };
 
+type TimelineProps = Props & { steps: readonly StepView[]; isCancelled?: boolean };
+
 /** Shows the running steps and collapses the others. A step that closes while it is on screen stays visible. */
-export function Timeline({ steps, ...props }: Props & { steps: readonly StepView[] }): ReactElement {
+export function Timeline({ steps, isCancelled, ...props }: TimelineProps): ReactElement {
   const groups = toGroups(steps, ({ together }) => together);
   const [firstSeen] = useState(() => splitAtRunningGroup(groups).before.length);
   const { before, shown, after } = splitAtRunningGroup(groups, firstSeen);
@@ -31,13 +33,22 @@ export function Timeline({ steps, ...props }: Props & { steps: readonly StepView
   return (
     <>
       {before.length === 0 ? null : (
-        <Fold title={shown.length === 0 ? texts.decisions : texts.earlier(before.flat().length)}>{toList(before)}</Fold>
+        <Fold
+          title={shown.length === 0 ? texts.decisions : texts.earlier(before.flat().length)}
+          startsOpen={isCancelled && steps.some(hasObjection)}
+        >
+          {toList(before)}
+        </Fold>
       )}
       {shown.length === 0 ? null : toList(shown)}
       {next === undefined ? null : <Fold title={texts.next(next)}>{toList(after)}</Fold>}
     </>
   );
 }
+
+/** An objection outlasts a cancellation, which "Cancelled" alone doesn't show. */
+const hasObjection = ({ approvers }: StepView): boolean =>
+  approvers.some(({ decision }) => decision?.kind === 'reject' || decision?.kind === 'request-changes');
 
 function Step({ step, people, viewer, startedAt }: Props & { step: StepView }): ReactElement {
   const { name, state, asks, quorum, vote, openedAt, dueAt, deadlock, closedBy, approvers } = step;
