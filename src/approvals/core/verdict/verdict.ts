@@ -230,9 +230,13 @@ export function overallVerdictOf(
   return against.find(({ state }) => state !== 'provisional') ?? against[0] ?? newest;
 }
 
-/** A definition's line that doesn't hold, or another direct request in which the same content was rejected. */
+/**
+ * A definition's line that doesn't hold, or another direct request about the same content that was rejected, or
+ * cancelled after an objection.
+ */
 function contradicts({ approval: other, state }: DecidingApproval, approved: Approval): boolean {
   if (!isDirect(other.definition)) return state !== 'approved';
   const isSame = isSameContent(currentContent(other), currentContent(approved));
-  return isDirect(approved.definition) && state === 'rejected' && isSame && rejectsFilesOf(other, approved);
+  const isOpposed = state === 'rejected' || isCancelledAfterObjection(other);
+  return isDirect(approved.definition) && isOpposed && isSame && rejectsFilesOf(other, approved);
 }

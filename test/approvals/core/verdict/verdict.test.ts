@@ -277,6 +277,16 @@ it.each<[string, readonly Approval[]]>([
   expect(overallVerdictOf([...line, of(DIRECT, APPROVED)], NOW)?.state).toBe('cancelled');
 });
 
+it.each<[string, Approval, string, string]>([
+  ['after an objection to the same content', objected(0, CANCEL), APPROVED.basis.digest, 'cancelled'],
+  ['after an objection to other content', objected(0, CANCEL), 'other', 'approved'],
+  ['without an objection', run(0, { 1: CANCEL }), APPROVED.basis.digest, 'approved'],
+])('summarizes an approved direct request and one that was cancelled %s', (_what, cancelled, digest, state) => {
+  const approved = { ...APPROVED, basis: { ...APPROVED.basis, digest } };
+
+  expect(overallVerdictOf([of(DIRECT, cancelled), of(DIRECT, approved)], NOW)?.state).toBe(state);
+});
+
 it.each([
   ['the same', APPROVED.basis.digest, 'rejected'],
   ['other', 'other', 'approved'],
