@@ -209,7 +209,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Approver',
     variables: [...COMMON, 'person', 'to'],
     label: 'No decision needed',
-    body: '{{#to}}{{person}}{{^person}}Someone{{/person}} reassigned this approval from you to {{to}}.{{/to}}{{^to}}{{person}}{{^person}}{{requester}}{{/person}} removed you as an approver.{{/to}}',
+    body: '{{#to}}{{person}}{{^person}}Someone{{/person}} reassigned this approval from you to {{to}}.{{/to}}{{^to}}{{requester}} removed you as an approver.{{/to}}',
     example: OPEN,
   },
   'no-access': {

@@ -12,7 +12,7 @@ import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
 import { changeRequestIn, isUndecided } from '../core/steps/steps';
 import { lastAnswerIn } from '../core/steps/vote';
 import { actionFailed, notDelivered, wrongMark } from './messages/failure';
-import { type ApprovalMessage, type MessageSource, say, stepFacts } from './messages/message';
+import { type ApprovalMessage, type MessageSource, nameFor, say, stepFacts } from './messages/message';
 import {
   answer,
   askedAgain,
@@ -335,9 +335,14 @@ const NOTICES = {
     content: withStepName((source, { approvers }) => {
       const { left, removal } = approvers.find(({ id }) => id === source.row.recipient) ?? {};
       const to = left?.to;
-      const person = removal?.by ?? approvers.find(({ id }) => id === to)?.called?.by;
-      const quotes = removal?.reason ? [[`Reason: ${oneLine(removal.reason)}`]] : undefined;
-      return { ...say(source, 'place-taken', { to, person }), quotes };
+      if (removal === undefined)
+        return say(source, 'place-taken', { to, person: approvers.find(({ id }) => id === to)?.called?.by });
+      // A site's own text for `place-taken` may attribute every removal to the requester.
+      return {
+        ...say(source, 'removed'),
+        notes: [phrase`${nameFor(source.row.recipient, removal.by)} removed you as an approver.`],
+        quotes: removal.reason ? [[`Reason: ${oneLine(removal.reason)}`]] : undefined,
+      };
     }),
   },
 } satisfies Record<string, NoticeType>;

@@ -377,6 +377,17 @@ describe('a Jira admin', () => {
     expect([stored.includes(REASON), stored.includes(ada.accountId)]).toEqual([false, false]);
   });
 
+  it('is named for a removal, although a customized template expects the requester', async () => {
+    await givenApproval([step(['ben', 'cleo'])]);
+    const text = { label: 'Not yours', body: '{{#to}}Ask {{to}}.{{/to}}{{^to}}{{requester}} took you off.{{/to}}' };
+    accepted(await story.admin('templates/save', { id: 'approval.place-taken', text }));
+
+    accepted(await story.act('ada', removal('ben')));
+
+    expect(wordsTo('ben')).not.toContain('took you off');
+    expect(wordsTo('ben')).toContain(`<@${ada.slack}> removed you as an approver`);
+  });
+
   it('removes an approver from a page until the approval is restarted', async () => {
     const place = RETURN_POLICY;
     await givenApproval([step(['ben', 'cleo'], EXCLUDES_REQUESTER)], { place });
