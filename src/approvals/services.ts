@@ -6,6 +6,7 @@ import type { PortalSection } from './definition/portal-section';
 import type { Pass } from './events/backfill/backfill';
 import type { WaitingStarts } from './events/waiting-starts';
 import type { DryRunner } from './process/dry-run';
+import type { Outsiders } from './process/outsiders';
 import { type Approvals, createApprovals } from './store/approvals';
 import { createApprovalQueries } from './store/store';
 
@@ -36,12 +37,16 @@ export function createApprovalServices(services: Services) {
   const directSettings = onDemand(async () =>
     (await import('./definition/direct-settings')).createDirectSettings(services),
   );
-  const outsiders = onDemand(async () =>
-    (await import('./process/outsiders')).createOutsiders({ ...services, confinement }),
+  const outsiders: Outsiders = onDemand(async () =>
+    (await import('./process/outsiders')).createOutsiders({
+      ...services,
+      confinement,
+      isFormerMember: approverLookup.isFormerMember,
+    }),
   );
   const managers = onDemand(async () => (await import('../messaging/workspaces/managers')).createManagers(services));
   const namedPeople = onDemand(async () =>
-    (await import('./process/named-person')).createNamedPeople({ ...services, managers, outsiders }),
+    (await import('./process/named-person')).createNamedPeople({ ...services, managers, outsiders, storedOn }),
   );
   const approverLookup = onDemand(async () =>
     (await import('./process/approver-lookup')).createApproverLookup({

@@ -32,8 +32,8 @@ export const adfOf = (text: string): object => ({
   content: [{ type: 'paragraph', content: [{ type: 'text', text }] }],
 });
 
-export async function openOutsiders(options: SandboxOptions = {}) {
-  const world = withServiceSpace(worldWith(['ana', 'eva', 'lea', 'olga', 'uma', 'pat']));
+export async function openOutsiders(options: SandboxOptions = {}, colleagues: readonly string[] = []) {
+  const world = withServiceSpace(worldWith(['ana', 'eva', 'lea', 'olga', 'uma', 'pat', ...colleagues]));
   const people = world.people.filter(({ accountId }) => ![account('uma'), account('pat')].includes(accountId));
   const actors = [{ projectId: SERVICE_SPACE.id, groupId: SUPPORT_GROUP.id }];
   const roles = [...world.roles, { ...SUPPORT_ROLE, id: Number(SUPPORT_ROLE.id), actors }];
@@ -52,12 +52,16 @@ export type Asking = {
   later?: readonly object[];
   terms?: object;
   fields?: object;
+  colleagues?: readonly string[];
   before?: (desk: Awaited<ReturnType<typeof openOutsiders>>) => unknown;
 };
 
 /** Ben asks for approval of a request that Eva has reported, and whose field has the outsider's address. */
-export async function askOutsider(name: OutsiderName, { step, later = [], terms, fields, before }: Asking = {}) {
-  const desk = await openOutsiders();
+export async function askOutsider(
+  name: OutsiderName,
+  { step, later = [], terms, fields, colleagues, before }: Asking = {},
+) {
+  const desk = await openOutsiders({}, colleagues);
   const { story, sandbox, after } = desk;
   const [{ email }, user] = [OUTSIDERS[name], slackUser(name)];
   await before?.(desk);

@@ -66,7 +66,7 @@ type Principals = {
 /** How old a group or role may be. With `only`, that applies just to the membership of these people. */
 type ListAge = { readonly maxAgeMs: number; readonly only?: readonly PersonId[] };
 
-/** The age of a membership that lets a person act, or passes a step. */
+/** The age of a membership that lets a person act or an outsider read, or passes a step. */
 const MEMBERSHIP_MS = 5 * MINUTE_MS;
 
 const NO_PEOPLE: Principals = { users: [], groups: [] };
@@ -326,7 +326,21 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     return named.some((each) => each.ok && each.value?.includes(person));
   }
 
-  return { lookUp, lookUpRequester, isGone, confirm, isNewcomer, principalsOf };
+  /** Whether the person is no longer in the groups or the role that the step asks. False if Baton can't read them. */
+  async function isFormerMember(
+    approval: Approval,
+    step: Step,
+    state: SubjectState,
+    person: PersonId,
+  ): Promise<boolean> {
+    const { asks } = step;
+    const hasGroups = asks.type === 'field' && state.peopleFields[asks.field.id]?.groups.length;
+    if (!hasGroups && !MEMBER_LIST_TYPES.includes(asks.type)) return false;
+    const named = await namedIn(approval, step, state, { maxAgeMs: MEMBERSHIP_MS, only: [person] });
+    return named.ok && named.value?.includes(person) === false;
+  }
+
+  return { lookUp, lookUpRequester, isGone, confirm, isNewcomer, isFormerMember, principalsOf };
 }
 
 /** For lookups that don't depend on the subject's fields. */

@@ -6,7 +6,7 @@ import type { Managers } from '../../messaging/workspaces/managers';
 import type { ResolvePerson } from '../../site/people/account-search';
 import type { Profiles } from '../../site/people/profiles';
 import type { SubjectAccess } from '../../site/subjects/access/access';
-import type { SubjectState } from '../../site/subjects/core/model';
+import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/model';
 import { excludedDeciders } from '../core/steps/eligibility';
 import type { NamingProblem } from '../core/steps/naming-problems';
@@ -14,6 +14,7 @@ import { addressOwnersOf, addressProblem } from '../core/steps/outsiders';
 import { barredBy, withoutPlusTag } from '../core/steps/staffing';
 import { currentApprovers } from '../core/steps/steps';
 import { unlessRefused } from '../definition/space/spaces';
+import type { StoredApproval } from '../store/store';
 import { addressesOfPeople, type Outsiders } from './outsiders';
 import { addressIn, addressKeyOf } from './typed-address';
 
@@ -25,6 +26,7 @@ type Deps = {
   access: Pick<SubjectAccess, 'accessOf'>;
   outsiders: Pick<Outsiders, 'among'>;
   managers: Pick<Managers, 'managerOf'>;
+  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
 };
 /** The step asks `named` only if there is no `problem`. */
 export type Naming = { readonly named?: Step['named']; readonly problem?: NamingProblem };
@@ -33,7 +35,13 @@ export type NamedPeople = ReturnType<typeof createNamedPeople>;
 const WITH_CUSTOMERS = { withCustomers: true };
 
 /** Finds the one person whom a text field or the requester's Slack profile names. */
-export function createNamedPeople({ clock, jira, profiles, people, access, outsiders, managers }: Deps) {
+export function createNamedPeople({ clock, jira, profiles, people, access, outsiders, managers, storedOn }: Deps) {
+  /** The account that an approval of this subject last found for the address. */
+  async function earlierOwnerOf(key: string, approval: Approval): Promise<PersonId | undefined> {
+    const others = (await storedOn(approval.subject)).map(({ state }) => state).toReversed();
+    return [approval, ...others].flatMap((each) => addressOwnersOf(each) ?? []).find((each) => each.key === key)?.id;
+  }
+
   /** Searches once for each address. Jira finds only active accounts, so an account that was found earlier stays. */
   async function personAt(
     address: string,
@@ -44,8 +52,8 @@ export function createNamedPeople({ clock, jira, profiles, people, access, outsi
     const key = addressKeyOf(address);
     if (named?.key === key) return named;
     const found = account ?? (await people.resolvePerson(toExternalId(address), WITH_CUSTOMERS)).id;
-    const known = isExternal(found) ? addressOwnersOf(approval)?.find((each) => each.key === key) : undefined;
-    return { id: known?.id ?? found, key, at: clock.now() };
+    const known = isExternal(found) ? await earlierOwnerOf(key, approval) : undefined;
+    return { id: known ?? found, key, at: clock.now() };
   }
 
   async function inField(address: string, approval: Approval, step: Step): Promise<Naming> {

@@ -28,6 +28,7 @@ type Deps = {
   rights: Pick<RightsCheck, 'outsiderRightsOf'>;
   subjects: Pick<Subjects, 'read'>;
   confinement: Pick<Confinement, 'bansExternal' | 'refusalOn'>;
+  isFormerMember: (approval: Approval, step: Step, state: SubjectState, person: PersonId) => Promise<boolean>;
 };
 export type Outsiders = ReturnType<typeof createOutsiders>;
 
@@ -50,8 +51,8 @@ export async function addressesOfPeople(
   return all;
 }
 
-/** Asks Jira who is an outsider. Nothing is cached. */
-export function createOutsiders({ jira, access, rights, subjects, confinement }: Deps) {
+/** Asks Jira who is an outsider. Only memberships are cached. */
+export function createOutsiders({ jira, access, rights, subjects, confinement, isFormerMember }: Deps) {
   /** The rights of a person without access, apart from their place and the state of the work item. */
   async function rightsOf({ definition, subject }: Approval, person: PersonId): Promise<ActorRights> {
     const isBanned = (await confinement.bansExternal(definition)) || (await confinement.refusalOn(definition, subject));
@@ -64,6 +65,17 @@ export function createOutsiders({ jira, access, rights, subjects, confinement }:
     return state && sharing && !sharingOf(sharing.scope, state).isStopped ? state : undefined;
   }
 
+  /** The approval with the person's places as they are now. Events can be late or lost, and groups send none. */
+  async function withCurrentPlaces(approval: Approval, state: SubjectState, person: PersonId): Promise<Approval> {
+    const asRead = withUnnamedPlaces(approval, state, addressKeysIn(approval, state));
+    const steps = await inParallel(1, asRead.steps, async (step) => {
+      const place = step.approvers.find(({ id, added, left }) => id === person && !added && !left);
+      if (place === undefined || !(await isFormerMember(approval, step, state, person))) return step;
+      return { ...step, approvers: step.approvers.with(step.approvers.indexOf(place), { ...place, isUnnamed: true }) };
+    });
+    return { ...asRead, steps };
+  }
+
   return {
     rightsOf,
     readShared,
@@ -74,9 +86,9 @@ export function createOutsiders({ jira, access, rights, subjects, confinement }:
       if (own !== 'no') return own;
       const state = (await rightsOf(approval, person)).ok ? await readShared(approval) : undefined;
       if (state === undefined) return 'no';
-      // The event of an edit can be late or lost. Once the record has the loss, its readers are told only that.
-      const asRead = withUnnamedPlaces(approval, state, addressKeysIn(approval, state));
-      return hasLostPlace(asRead, person) && !hasLostPlace(approval, person) ? 'no' : 'outside';
+      // Once the record has the loss, its readers are told only that.
+      if (hasLostPlace(approval, person)) return 'outside';
+      return hasLostPlace(await withCurrentPlaces(approval, state, person), person) ? 'no' : 'outside';
     },
 
     /** The approvers who may be outsiders. While Jira withholds addresses, accounts stay as they were. */

@@ -24,7 +24,7 @@ export const namedPerson = optionalLazy(() =>
   }),
 );
 
-/** The accounts that were found for earlier addresses, also by the approvals that this one follows. */
+/** The accounts that were found for addresses that the approval's steps no longer name. */
 export const addressOwners = optionalLazy(() => z.array(z.object({ id: person, key: z.string() })));
 
 /** Only if a step asks outsiders. `isStopped` is set while the work item has a security level or is out of `scope`. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { slackUser } from '../../support/help-desk';
+import { account, SUPPORT_GROUP, slackUser } from '../../support/help-desk';
 import {
   ADDRESS_FIELD,
   type AskedOutsider,
@@ -10,6 +10,7 @@ import {
   OUTSIDE_STEP,
   OUTSIDERS,
   type OutsiderName,
+  SUPPORT_ROLE,
 } from '../../support/outsiders';
 import { accepted, PEOPLE, TEAM, users } from '../../support/story';
 
@@ -147,12 +148,59 @@ it.each<[string, OutsiderName, Asking, Loss]>([
   expect(await newsFor(asked)).toEqual([]);
 });
 
+describe.each([
+  { type: 'role', role: SUPPORT_ROLE },
+  { type: 'group', groups: [SUPPORT_GROUP] },
+])('an outsider who left the step’s $type six minutes ago', (asks) => {
+  it.each(['ask-again', 'tell', 'ignore'])('learns nothing if the policy for changes is "%s"', async (onChange) => {
+    const others = [cleo.accountId, account('ana')];
+    const asked = await askOutsider('olga', {
+      step: { asks, quorum: { type: 'any' } },
+      terms: { changes: { onChange } },
+      before: ({ sandbox }) => sandbox.jira.setMembers(SUPPORT_GROUP.id, [OUTSIDERS.olga.id, ...others]),
+    });
+    asked.sandbox.jira.setMembers(SUPPORT_GROUP.id, others);
+    await asked.story.settle(6);
+
+    await asked.edit({ summary: 'SECRET laptop', description: adfOf('SECRET') });
+
+    expect(await asked.everything()).not.toContain('SECRET');
+    expect(await newsFor(asked)).toEqual([]);
+  });
+});
+
+it('tells an outsider who has left a large group nothing in answer to a form that was still open', async () => {
+  const colleagues = [...'abcdefghij'].map((letter) => `member${letter}`);
+  const others = [cleo.accountId, ...colleagues.map(account)];
+  const asked = await askOutsider('olga', {
+    colleagues,
+    step: { asks: { type: 'group', groups: [SUPPORT_GROUP] }, quorum: { type: 'any' } },
+    terms: { changes: { onChange: 'ignore' } },
+    before: ({ sandbox }) => sandbox.jira.setMembers(SUPPORT_GROUP.id, [OUTSIDERS.olga.id, ...others]),
+  });
+  await asked.click('approve-with-comment');
+  asked.sandbox.jira.setMembers(SUPPORT_GROUP.id, others);
+
+  await asked.story.settle(6);
+
+  expect(await newsFor(asked, () => asked.submit('olga', {}))).toEqual([]);
+});
+
 describe('the address of a deactivated account', () => {
   const { id: olga, email } = OUTSIDERS.olga;
 
   it.each<[string, Asking, (asked: AskedOutsider) => Promise<unknown>]>([
     ['a restart', {}, restart],
     ['two restarts', {}, (asked) => restart(asked).then(() => restart(asked))],
+    [
+      'a new request on the same work item',
+      {},
+      async ({ story, place, definitionId }) => {
+        accepted(await story.act('ben', { type: 'cancel' }, place));
+        accepted(await story.at(place, 'approvals/start', 'ben', { definitionId, requestId: 'start-0002' }));
+      },
+    ],
+    ['it is typed again in another form', {}, ({ edit }) => edit({ [ADDRESS_FIELD]: `Olga <${email.toUpperCase()}>` })],
     [
       'an edit that is undone',
       {},

@@ -67,7 +67,6 @@ export function start(
     formerRequesters: about.formerRequesters,
     ownerStandsIn: about.ownerStandsIn,
     objectors: about.objectors,
-    addressOwners: about.addressOwners,
     startedAt: at,
     startedClosed: about.isClosed || undefined,
     basis,

@@ -5,7 +5,6 @@ import { isDirect } from '../direct';
 import type { Approval } from '../model';
 import { canHold, scopeOfOne } from '../scope';
 import { lineOf } from '../verdict/verdict';
-import { addressOwnersOf } from './outsiders';
 import { isObjection } from './steps';
 import { latestOf } from './succession';
 
@@ -13,7 +12,7 @@ import { latestOf } from './succession';
 export type RequesterChoices = Pick<Approval, 'chosen' | 'note' | 'due'>;
 
 export type CarriedOver = RequesterChoices &
-  Pick<Approval, 'follows' | 'restart' | 'line' | 'formerRequesters' | 'ownerStandsIn' | 'objectors' | 'addressOwners'>;
+  Pick<Approval, 'follows' | 'restart' | 'line' | 'formerRequesters' | 'ownerStandsIn' | 'objectors'>;
 
 export const chosenFor = ({ chosen = [] }: Pick<Approval, 'chosen'>, index: number): readonly AccountId[] =>
   chosen.find(({ step }) => step === index)?.people ?? [];
@@ -35,7 +34,6 @@ export function carriedOver(former: Approval, { steps }: Pick<Definition, 'steps
     ownerStandsIn: former.ownerStandsIn,
     line: isDirect(former.definition) ? lineOf(former) : undefined,
     objectors: objectors.length === 0 ? undefined : objectors,
-    addressOwners: addressOwnersOf(former),
     chosen: chosen.length === 0 ? undefined : chosen,
     note: former.note,
     due: former.due !== undefined && former.due.at > at ? former.due : undefined,

@@ -108,8 +108,17 @@ function refusalSentence(refusal: ClickRefusal, about?: ClickContext): Sentence 
   const isOutsider = hasOutsidePlace(approval, by);
   if ((isOutsider || isExternal(by)) && hasLostPlace(approval, by)) return () => refusedText('no-longer-asked');
   if (!isOutsider) return said;
-  if (approval.sharing?.isStopped) return () => refusedText(refusal);
+  if (approval.sharing?.isStopped || mayTellFormerMember(refusal, about)) return () => refusedText(refusal);
   return (nameOf, quote) => said((id) => (isExternal(id) ? 'an external approver' : nameOf(id)), quote);
+}
+
+const TELLS_OUTCOME: ReadonlySet<ClickRefusal> = new Set(['approval-closed', 'step-closed', 'step-expired']);
+
+/** An answer can't wait for Jira, so it doesn't know whether an outsider is still in the step's group or role. */
+function mayTellFormerMember(refusal: ClickRefusal, { approval, step: index }: ClickContext): boolean {
+  const { asks, named } = approval.steps[index] ?? {};
+  const mayAskGroup = asks?.type === 'group' || asks?.type === 'role' || (asks?.type === 'field' && !named);
+  return mayAskGroup && TELLS_OUTCOME.has(refusal);
 }
 
 const DETAILED_TEXTS: Partial<Record<ClickRefusal, (about: ClickContext) => Sentence | undefined>> = {
