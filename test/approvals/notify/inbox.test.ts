@@ -96,3 +96,20 @@ it('hides the subject and offers no decision if the reader has no access', async
   expect(task?.subject).toMatchObject({ key: '', title: 'a work item you can’t open' });
   expect(task?.buttons(DEFAULT_BEHAVIOR).map(({ action_id }) => action_id)).toEqual(['open']);
 });
+
+it.each([
+  ['shows an outsider their task', undefined, true],
+  ['hides the task from an outsider whom the step’s field no longer names', true, false],
+] as const)('%s', async (_what, isUnnamed, isShown) => {
+  const asked = approvalOf();
+  const steps = asked.steps.map((each) => ({
+    ...each,
+    outsiders: { domains: ['lighthouse.example'] },
+    approvers: each.approvers.map((place) => ({ ...place, outside: true as const, isUnnamed })),
+  }));
+  const inbox = await given(BEN, { approval: { ...asked, steps } })(BEN);
+
+  const [task] = inboxItems(inbox, BEN, { accessOf: async () => 'outside' }).tasks;
+
+  expect((await task?.shownOutside?.()) !== undefined).toBe(isShown);
+});

@@ -92,6 +92,14 @@ describe.each([SMALL, LARGE])('a group of %i', (size) => {
   });
 });
 
+it('gives a former member of a large group no place six minutes after their last check', async () => {
+  const { clock, members, askedAt } = await given(LARGE);
+  await askedAt(BEN);
+  members.delete(BEN);
+  clock.advance(6 * MINUTE_MS);
+  expect(await askedAt(BEN)).not.toContain(BEN);
+});
+
 it('gives a person who has lost their role no place', async () => {
   const { holders, askedAt } = await given(SMALL, { asks: ROLE });
   holders.users.pop();

@@ -75,6 +75,7 @@ async function openWithGrants(): Promise<{ story: Story; api: ApiClient; id: str
 
 it.each<[string, (story: Story) => Promise<unknown>]>([
   ['the panel', ({ act }) => act('ada', { type: 'reassign', ...REASSIGN })],
+  ['a panel that she only opens', ({ approval }) => approval('ada')],
   ['the pools', ({ own }) => own('pools/list', 'ada')],
   [
     'an automation rule',

@@ -102,6 +102,7 @@ describe('closing a vote before its quorum has voted', () => {
     ['a moderator who is the assignee', OLGA, asker(OLGA), 'too-few-votes'],
     ['an excluded moderator who is a Jira admin', RITA, { ...ADMIN, id: RITA }, 'accepted'],
     ['a space’s admin', DEV, spaceAdmin(ADA), 'too-few-votes'],
+    ['a token', DEV, TOKEN, 'too-few-votes'],
   ])('answers %s, and offers only what it accepts', (_who, moderator, by, answer) => {
     const { next } = played(poll(moderator), OPENED, voteFor(ADA, 0));
 
@@ -114,6 +115,12 @@ describe('closing a vote before its quorum has voted', () => {
 
     expect(played(poll(RITA), OPENED, voteFor(ADA, 1), voteClosing(RITA)).next.status).toBe('rejected');
     expect(played(poll(RITA), OPENED, ...votes, voteClosing(RITA)).next.status).toBe('approved');
+  });
+
+  it('doesn’t let an excluded moderator approve through a tie that the first option wins', () => {
+    const steps = poll(RITA, { vote: vote({ moderator: RITA, tie: 'first' }) });
+
+    expect(lastAnswer(steps, OPENED, voteFor(ADA, 0), voteFor(BEN, 1), voteClosing(RITA))).toBe('too-few-votes');
   });
 
   it('offers a space’s admin only the rejecting side of a tie', () => {
@@ -142,6 +149,12 @@ describe('the admin of a run', () => {
 
     expect(replayed(inRun, commands).answers).toEqual(['not-allowed', 'not-allowed', 'accepted']);
     expect(allowedActionsOf(inRun.next, by, START)).toMatchObject({ reassign: [], addTo: [0] });
+  });
+
+  it('can’t change a step again once it is repaired', () => {
+    const commands = [addition(BEN, by, 0), reassignment(BEN, CLEO, by, 0), addition(CLEO, by, 0)];
+
+    expect(replayed(inRun, commands).answers).toEqual(['accepted', 'not-allowed', 'not-allowed']);
   });
 });
 
