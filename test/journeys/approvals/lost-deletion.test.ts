@@ -38,7 +38,6 @@ it.each([
 ])('ends the approval of a %s once an admin confirms its deletion', async (_, place, remove) => {
   const id = await afterLostEvent(remove, place);
   expect(await stuck()).toMatchObject([{ approvalId: id, mayBeDeleted: true }]);
-  const failed = await story.history('dead');
 
   accepted(await confirm(id));
   accepted(await confirm(id));
@@ -48,7 +47,7 @@ it.each([
   expect(story.audited().filter((entry) => JSON.stringify(entry).includes('approval.closed'))).toMatchObject([
     { actor: ada },
   ]);
-  expect(await story.history('dead')).toHaveLength(failed.length);
+  expect((await story.history()).map(({ kind }) => kind)).not.toContain('outcome-comment');
 });
 
 it('notices the deletion even if the definition ignores edits', async () => {
