@@ -45,7 +45,7 @@ export const dialogTexts = {
 
   closeVote: {
     title: (step: string) => `Close the vote in “${step}”?`,
-    effect: 'Voting ends, and the result counts.',
+    effect: 'Voting ends, even for people who haven’t voted yet, and the result counts.',
     tie: 'It’s a tie. Which option wins?',
   },
 
@@ -56,7 +56,8 @@ export const dialogTexts = {
     },
     restart: {
       title: (name: string) => `Restart “${name}”?`,
-      effect: 'A new approval asks everyone about the content as it is now. If this one is still open, it’s cancelled.',
+      effect:
+        'A new approval asks everyone about the content as it is now. If this one is still open, it’s cancelled. An admin’s removals and extensions don’t carry over.',
     },
     cancel: {
       title: (name: string) => `Cancel “${name}”?`,
@@ -91,8 +92,9 @@ export const dialogTexts = {
     title: 'Remove an approver',
     confirm: 'Remove',
     person: 'Approver',
-    effect: 'Baton tells them. If everyone who remains has approved, the request is approved.',
-    effectInStep: 'Baton tells them. The step goes on without them, and passes if it has enough approvals.',
+    effect: 'Baton tells them, if it can reach them. If everyone who remains has approved, the request is approved.',
+    effectInStep:
+      'Baton tells them, if it can reach them. The step goes on without them, and passes if it has enough approvals.',
     reasonHint: 'Everyone who can see the approval can read it.',
   },
   dueDate: { title: 'Change the due date', confirm: 'Save' },
