@@ -32,6 +32,7 @@ export const startsWithEmail = (row: Notification): boolean =>
 
 /** The reason stored when Slack or the email service never confirmed a message. */
 export const NOT_SEEN: Reason = 'answer-not-seen';
+export const JIRA_FORBIDS: Reason = 'jira-403';
 export const TOO_MANY: Reason = 'too-many-attempts';
 /** An update can hit a revoked token before Slack's revocation event arrives. */
 const DISCONNECTED: readonly Reason[] = ['not-connected', 'token_revoked', 'account_inactive'];
@@ -92,7 +93,11 @@ function operationFor(row: Notification): Operation | undefined {
 }
 
 const isStillRetried = (row: Notification): boolean =>
-  isUpdateLate(row) || (isPropertyLate(row) && row.attempts < PROPERTY_RETRY.attempts);
+  isUpdateLate(row) || (isPropertyLate(row) && row.attempts < PROPERTY_RETRY.attempts && !isRefusedForGood(row));
+
+/** Jira is asked once for each state, unless what it still shows wrongly says "approved". */
+const isRefusedForGood = ({ progress, shown, wanted, reported }: Notification): boolean =>
+  'reason' in progress && progress.reason === JIRA_FORBIDS && shown >= wanted && reported?.mark === undefined;
 
 /** A message that asks for something is updated when the request ends. Other messages don't change once sent. */
 const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>): boolean =>
