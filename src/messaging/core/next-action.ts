@@ -1,6 +1,6 @@
 import { isHeld } from '../../base/ledger/claim';
 import { type Instant, isExternal } from '../../base/shared/brand';
-import { CLOSING_EMAIL, type Notification, type Operation, type Reason, SLACK_COPY } from './model';
+import { CLOSING_EMAIL, isShownInSlack, type Notification, type Operation, type Reason, SLACK_COPY } from './model';
 
 /** The next action for a notification, based only on its row. */
 export type NextAction =
@@ -20,6 +20,7 @@ const FIRST_ROUTE: Record<Notification['kind'], Operation | undefined> = {
   effect: 'effect',
   webhook: undefined,
   digest: undefined,
+  list: 'post',
 };
 
 /** A row for a person without an account has a single route: email, or Slack if it is the Slack copy. */
@@ -62,11 +63,15 @@ export const isPropertyLate = ({ kind, progress }: Notification): boolean =>
   kind === 'state-property' && progress.status === 'dead';
 
 /** Whether the message was posted, but Slack was unreachable when it needed an update. */
-export const isUpdateLate = ({ progress, slack }: Notification): boolean =>
-  progress.status === 'dead' && UNREACHABLE.includes(progress.reason) && slack?.posted !== undefined;
+export const isUpdateLate = (row: Notification): boolean =>
+  row.progress.status === 'dead' && UNREACHABLE.includes(row.progress.reason) && isShownInSlack(row);
+
+/** A list whose post wasn't confirmed may have arrived, so its rows report to it too. */
+const hasCopyToUpdate = (row: Notification): boolean =>
+  isKeptUpToDate(row) && (row.slack?.posted ?? row.listedIn) !== undefined;
 
 export const canBeRedrawn = (row: Notification): boolean =>
-  isKeptUpToDate(row) && row.slack?.posted !== undefined && (row.progress.status !== 'dead' || isUpdateLate(row));
+  hasCopyToUpdate(row) && (row.progress.status !== 'dead' || isUpdateLate(row));
 
 export const needsRedraw = ({ redraw }: Notification): boolean => redraw === 'owed' || redraw === 'begun';
 
@@ -101,18 +106,18 @@ const isRefusedForGood = ({ progress, shown, wanted, reported }: Notification): 
 
 /** A message that asks for something is updated when the request ends. Other messages don't change once sent. */
 const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>): boolean =>
-  kind === 'request' || kind === 'channel-request' || kind === 'reminder' || isKept === true;
+  kind === 'request' || kind === 'channel-request' || kind === 'reminder' || kind === 'list' || isKept === true;
 
 /** Whether the notification is in the reader's inbox or in Slack, or may still be posted there. */
 export const mayNeedUpdate = (row: Notification): boolean =>
   row.asks ||
   row.lost !== undefined ||
-  (isKeptUpToDate(row) && row.progress.status === 'fallen-back' && row.slack?.posted !== undefined) ||
+  (hasCopyToUpdate(row) && row.progress.status === 'fallen-back') ||
   (row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(row.progress.status));
 
 function updateOperation(row: Notification): Operation | undefined {
   if (row.kind === 'state-property') return 'property';
-  if (isKeptUpToDate(row) && row.slack?.posted !== undefined) return 'update';
+  if (hasCopyToUpdate(row)) return 'update';
   // People who were added to the step later need a direct message too.
   return row.kind === 'channel-request' && row.progress.status === 'fallen-back' ? 'direct' : undefined;
 }

@@ -250,7 +250,7 @@ const EXCLUDED: Record<ExcludedPerson['because'], string> = {
   'earlier-deciders': 'they decided another step',
   inactive: 'their account was deactivated',
 };
-const NOT_RENEWED: Record<RenewalFault, string> = {
+export const NOT_RENEWED: Record<RenewalFault, string> = {
   'definition-archived': 'the definition was archived',
   'out-of-scope': 'the definition no longer applied here',
   'page-too-large': 'the page was too large',

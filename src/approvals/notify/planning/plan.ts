@@ -55,6 +55,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
     ],
     updated: [
       ...(isLate ? requests : []),
+      ...[...steps].flatMap((index) => earlierRequestsOf(approval, index)),
       ...[...steps].flatMap((index) => requestsOfLeavers(approval, index)),
       ...questionUpdates(approval, events),
       ...approval.steps.flatMap((step, index) => updatesOf(approval, { step, index }, events)),
@@ -115,6 +116,14 @@ function requestsOf(
   );
   return [...inChannel, ...direct];
 }
+
+/** A line in a list goes on following its approval after its reader was asked again. */
+const earlierRequestsOf = ({ steps }: Approval, step: number): readonly PlannedNotification[] =>
+  [...readersOf(steps[step] ?? { approvers: [] })].flatMap(([recipient, newest]) =>
+    range(0, newest - 1).map(
+      (round): PlannedNotification => ({ kind: 'request', step, recipient, round, isOnlyForList: true }),
+    ),
+  );
 
 /**
  * An approver who left gets no new round. In a step that has gone back to waiting, their latest round was sent, also to
