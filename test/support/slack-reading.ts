@@ -14,7 +14,6 @@ const block = z.looseObject({
   text: text.optional(),
   fields: z.array(text).optional(),
   elements: z.array(z.union([button, text, z.looseObject({})])).optional(),
-  accessory: z.looseObject({}).optional(),
 });
 
 export type Button = z.infer<typeof button>;
@@ -24,7 +23,7 @@ const elementsOf = ({ blocks }: Message) =>
   z
     .array(block)
     .parse(blocks)
-    .flatMap(({ elements = [], accessory }) => (accessory === undefined ? elements : [accessory]));
+    .flatMap(({ elements = [] }) => elements);
 
 export const buttonsOf = (message: Message): Button[] =>
   elementsOf(message).flatMap((element) => {

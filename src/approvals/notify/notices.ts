@@ -296,7 +296,7 @@ const NOTICES = {
   lapsed: {
     label: 'an approval that is no longer valid',
     isKept: false,
-    isSettled: ({ listing }) => listing?.isRenewed === true,
+    isSettled: never,
     asks: theRequester,
     content: lapsed,
   },

@@ -31,7 +31,6 @@ export function settledReason(approval: Approval, planned: PlannedNotification):
     case 'effect':
     case 'webhook':
     case 'digest':
-    case 'list':
       return undefined;
   }
 }

@@ -50,10 +50,11 @@ export function sectionsFor(
   { id, isOutside }: { readonly id: PersonId; readonly isOutside?: boolean },
 ): readonly ChangeSection[] {
   if (isOutside) return change?.isSinceAsked ? [headingOnly(change)] : [];
-  const { version } = currentContent(approval);
+  const { digest, version } = currentContent(approval);
+  const baseline = approvedBaselineFor(approval, id);
   const both = withoutRepeats(
     change && sinceAsked(approval, change, { baseline: baselineBetween(approval, change.from), version }),
-    sinceLastApproval(approval, id),
+    baseline?.to === digest ? sinceApproved(approval, { baseline, version }) : undefined,
   );
   const shown = topLines(both.flatMap(({ lines }) => lines));
   return both.map(({ changes, lines, unlisted, next: _, notes, ...section }) => {
@@ -67,13 +68,6 @@ export function sectionsFor(
       notes: more > 0 ? [rest, ...notes] : notes,
     };
   });
-}
-
-/** Undefined if the record has no comparison of its current content with an earlier approval. */
-export function sinceLastApproval(approval: Approval, reader: PersonId): ChangesSince | undefined {
-  const { digest, version } = currentContent(approval);
-  const baseline = approvedBaselineFor(approval, reader);
-  return baseline?.to === digest ? sinceApproved(approval, { baseline, version }) : undefined;
 }
 
 /** For places that have no small print for the version. */

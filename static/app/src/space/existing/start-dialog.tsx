@@ -1,6 +1,6 @@
 import { skipToken, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useId, useState } from 'react';
-import type { Answer, ExistingPreview, FirstStepView } from '../../../../../src/app/contract';
+import type { Answer, ExistingPage, ExistingPreview, FirstStepView } from '../../../../../src/app/contract';
 import { RUN_LIMITS } from '../../../../../src/base/shared/size';
 import { ask, outdate, useChange } from '../../api';
 import { existingTexts } from '../../texts/existing';
@@ -11,7 +11,7 @@ import { FormDialog } from '../../ui/form-dialog';
 import { SelectBox } from '../../ui/selection';
 import { TextField } from '../../ui/text-field';
 import styles from './existing.module.css';
-import { Plan, type PreviewedPage, Problems } from './plan';
+import { Plan } from './plan';
 
 const texts = existingTexts.dialog;
 
@@ -21,7 +21,7 @@ type Props = { space: string; definitions: readonly Choice[]; close: () => void 
 export function StartDialog({ space, definitions, close }: Props): ReactElement {
   const [definition, setDefinition] = useState(definitions.length === 1 ? definitions[0] : undefined);
   const [typed, setTyped] = useState('5');
-  const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const [leftOut, setLeftOut] = useState<ReadonlySet<string>>(new Set());
   // Each page costs a REST point, so a definition's pages are read once while the dialog is open.
   const preview = useQuery({
     queryKey: ['existing/preview', useId(), definition?.id],
@@ -31,12 +31,13 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
   const start = useChange('existing/start', { done: texts.done, updates: 'existing/progress' });
 
   const perDay = /^[1-9]\d*$/.test(typed.trim()) && Number(typed) <= RUN_LIMITS.perDay ? Number(typed) : undefined;
-  const pages = preview.data?.ok ? preview.data.value.pages : [];
-  const isSelected = ({ id, problem }: PreviewedPage): boolean => choices.get(id) ?? problem === undefined;
+  const pages = preview.data?.ok ? preview.data.value.pages.slice(0, RUN_LIMITS.pages) : [];
+  const isSelected = ({ id }: ExistingPage): boolean => !leftOut.has(id);
   const selected = pages.filter(isSelected);
 
-  function select(changed: readonly PreviewedPage[], isOn: boolean): void {
-    setChoices(new Map([...choices, ...changed.map(({ id }) => [id, isOn] as const)]));
+  function select(changed: readonly ExistingPage[], isOn: boolean): void {
+    const ids = new Set(changed.map(({ id }) => id));
+    setLeftOut(new Set(isOn ? [...leftOut].filter((id) => !ids.has(id)) : [...leftOut, ...ids]));
   }
 
   function send(): void {
@@ -49,7 +50,7 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
     );
   }
 
-  const boxFor = (key: string, label: string, rows: readonly PreviewedPage[]): ReactElement => (
+  const boxFor = (key: string, label: string, rows: readonly ExistingPage[]): ReactElement => (
     // biome-ignore lint/a11y/noLabelWithoutControl: SelectBox is the input.
     <label key={key}>
       <SelectBox label={label} rows={rows} isSelected={isSelected} select={select} />
@@ -62,7 +63,7 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
       title={texts.title(space)}
       confirm={texts.confirm}
       width="medium"
-      isReady={perDay !== undefined && selected.length > 0 && selected.length <= RUN_LIMITS.pages}
+      isReady={perDay !== undefined && selected.length > 0}
       isSending={start.isPending}
       send={send}
       close={close}
@@ -90,10 +91,8 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
                 <Empty title={texts.noPages}>{texts.noPagesHint}</Empty>
               ) : (
                 <>
-                  <Plan pages={selected} perDay={perDay} />
-                  <Problems title={texts.leftOut} pages={pages.filter((page) => !isSelected(page))} />
-                  <Problems title={texts.selectedAnyway} pages={selected} />
-                  {(found.isCut || selected.length > RUN_LIMITS.pages) && <p>{texts.cut(RUN_LIMITS.pages)}</p>}
+                  <Plan pages={selected} step={definition} perDay={perDay} />
+                  {found.pages.length > pages.length && <p>{texts.cut(RUN_LIMITS.pages)}</p>}
                   <Fold title={texts.pages} note={texts.selected(selected.length, pages.length)} isLazy>
                     <div className={styles.pages}>
                       {boxFor('all', texts.all, pages)}
@@ -111,25 +110,16 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
   );
 }
 
-const withForecasts = ({ pages, forecasts }: ExistingPreview): readonly PreviewedPage[] =>
-  forecasts.flatMap(({ ids, ...forecast }) =>
-    pages.filter(({ id }) => ids.includes(id)).map((page) => ({ ...page, ...forecast })),
-  );
-
-/** Reads until more pages can start than a run takes. Pages with a problem don't count. Sorted by title. */
-async function readPages(definitionId: string): Promise<Answer<{ pages: readonly PreviewedPage[]; isCut: boolean }>> {
-  const found = new Map<string, PreviewedPage>();
-  const ready = () => [...found.values()].filter(({ problem }) => problem === undefined);
+/** Reads until there are more pages than a run takes. Sorted by title. */
+async function readPages(definitionId: string): Promise<Answer<ExistingPreview>> {
+  const found = new Map<string, ExistingPage>();
   let cursor: string | undefined;
   do {
     const answer = await ask('existing/preview', { definitionId, cursor });
     if (!answer.ok) return answer;
-    for (const page of withForecasts(answer.value)) found.set(page.id, page);
+    for (const page of answer.value.pages) found.set(page.id, page);
     ({ cursor } = answer.value);
-  } while (cursor !== undefined && ready().length <= RUN_LIMITS.pages);
-  const surplus = ready().slice(RUN_LIMITS.pages);
-  for (const { id } of surplus) found.delete(id);
+  } while (cursor !== undefined && found.size <= RUN_LIMITS.pages);
   const { compare } = new Intl.Collator('en', { numeric: true });
-  const pages = [...found.values()].sort((one, other) => compare(one.title, other.title));
-  return { ok: true, value: { pages, isCut: surplus.length > 0 } };
+  return { ok: true, value: { pages: [...found.values()].sort((one, other) => compare(one.title, other.title)) } };
 }
