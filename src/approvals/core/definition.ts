@@ -23,7 +23,7 @@ export type Definition = Omit<DefinitionDraft, 'id'> & {
   readonly space?: OwningSpace;
   /** When this scope and start condition took effect. Earlier changes to a subject don't start an approval. */
   readonly startsSince?: Instant;
-  /** What applied before, newest first. An edit must not drop a start that was due but whose event is late or lost. */
+  /** Earlier scopes and start conditions, newest first, so that an edit doesn't drop a start whose event is late or lost. */
   readonly formerStarts?: readonly FormerStart[];
 };
 

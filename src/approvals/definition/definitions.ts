@@ -108,7 +108,7 @@ export function createDefinitions(
     if (present.space === undefined && draft.name !== present.name) await names.remember(present);
     const { startsSince, formerStarts = [] } = hasSameStart(draft, present)
       ? present
-      : { startsSince: clock.now(), formerStarts: draft.startWhen && startsUpTo(await resolve(present)) };
+      : { startsSince: clock.now(), formerStarts: draft.startWhen && asFormerStarts(await resolve(present)) };
     const next: Definition = { ...draft, id: present.id, version: present.version + 1, startsSince, formerStarts };
     return put(next, 'active', by, { definition: present, state: 'active' });
   }
@@ -311,8 +311,8 @@ async function faultsOf(draft: DefinitionDraft, present: Definition | undefined)
 const hasSameStart = (draft: DefinitionDraft, present: Definition) =>
   startOf(draft) === startOf(present) || startOf(withIdsAsKeys(draft)) === startOf(withIdsAsKeys(present));
 
-/** The latest start conditions, as many as fit beside the definition. */
-function startsUpTo({ scope, startWhen, startsSince, formerStarts = [] }: Definition): Definition['formerStarts'] {
+/** The definition's start condition and its earlier ones, limited to what fits into its row. */
+function asFormerStarts({ scope, startWhen, startsSince, formerStarts = [] }: Definition): Definition['formerStarts'] {
   if (startWhen === undefined) return undefined;
   const all = [{ scope, startWhen, startsSince }, ...formerStarts].slice(0, MAX_FORMER_STARTS);
   return all.filter((_, index) => Buffer.byteLength(JSON.stringify(all.slice(0, index + 1))) <= MAX_FORMER_BYTES);

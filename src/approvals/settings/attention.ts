@@ -61,7 +61,7 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
         answered(await stuck(cursor, withoutTitles)),
     }),
 
-    /** The products answer alike for a deleted subject and a hidden one, so an admin stands in for a lost event. */
+    /** A deleted subject looks the same as a hidden one, so an admin has to confirm a deletion whose event was lost. */
     'approvals/confirm-deletion': call({
       access: 'admin',
       input: z.pick(historyInput, { approvalId: true }),

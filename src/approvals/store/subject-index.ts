@@ -25,7 +25,7 @@ export type SubjectEntry = {
   readonly labels?: readonly LabelRecord[];
   /** When someone other than Baton last labeled or moved the page. Confluence keeps no history of these changes. */
   readonly touchedAt?: Instant;
-  /** The page's recent changes that concern a definition which has run on it, newest first and without their authors. */
+  /** Recent label changes and moves, newest first. Kept only for definitions that have already run on the page. */
   readonly reported?: readonly ReportedChange[];
 };
 
@@ -142,7 +142,7 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
   const noteTouch = (subject: SubjectKey, at: Instant): Promise<void> =>
     change(subject, async (entry) => (at > (entry.touchedAt ?? 0) ? { ...entry, touchedAt: at } : entry));
 
-  /** Returns the entry with all that was reported so far, so that of two events at once, one sees both. */
+  /** Reads the entry again after the write, so that the later of two simultaneous events sees both. */
   async function noteReported(subject: SubjectKey, { by: _, ...told }: ReportedChange): Promise<SubjectEntry> {
     await change(subject, async (entry) => {
       const recent = (entry.reported ?? []).filter(({ at }) => at > told.at - DAY_MS);

@@ -93,7 +93,11 @@ describe('several labels at once on an older page', () => {
     }
     await story.sandbox.drain();
   }
-  const define = (startWhen: object) => story.define('Legal', [step(['ben'])], { startWhen });
+  /** A page that is as old as the definition would start it through its creation. */
+  function define(startWhen: object): Promise<string> {
+    story.sandbox.clock.advance(60_000);
+    return story.define('Legal', [step(['ben'])], { startWhen });
+  }
   const started = () => story.stored('approval').length;
 
   it.each([EITHER, label('legal', 'contract'), { op: 'all', of: EITHER.of }])('start once: %j', async (startWhen) => {
@@ -169,7 +173,6 @@ describe('several labels at once on an older page', () => {
 
   it('start nothing if one that was there before the definition is removed', async () => {
     await change('POST', 'legal', 'contract');
-    story.sandbox.clock.advance(60_000);
     await define(EITHER);
 
     await change('DELETE', 'legal');
@@ -217,6 +220,17 @@ describe('a start whose event is lost before its definition is edited', () => {
     const id = await withLostLabel('purchase', { op: 'all', of: [label('purchase'), from(1_000)] });
 
     expect(await startedAfter(id, from(1_000))).toBe(1);
+  });
+
+  it('happens if a label that only the new condition names replaces the first one', async () => {
+    const id = await withLostLabel('purchase');
+    story.sandbox.clock.advance(60_000);
+    await define(label('purchase', 'order'), id);
+    story.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 2 }]);
+    await story.labelItem('SHOP-1', dev, { add: 'order' });
+    await story.labelItem('SHOP-1', dev, { remove: 'purchase' });
+
+    expect(await startedAfter(id)).toBe(1);
   });
 
   it('happens on a new page', async () => {
