@@ -1181,7 +1181,7 @@ components:
               not-yet
             ]
         jiraWrite:
-          description: "Whether Jira has the assignee. `forbidden`: Baton lacks the permission to assign, and keeps trying."
+          description: "Whether Jira has the assignee. `forbidden`: Baton lacks the permission to assign. The daily comparison tries again."
           type: string
           enum: [ owed, done, forbidden ]
         releasedAt: { type: string, format: date-time }

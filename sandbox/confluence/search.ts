@@ -46,7 +46,9 @@ export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexe
       status,
       title,
       ...(expanded.includes('content.space') && { space: { id: Number(page.spaceId), key: spaceKeyOf(page) } }),
-      ...(expanded.includes('content.version') && { version: { number: page.version.number } }),
+      ...(expanded.includes('content.version') && {
+        version: { number: page.version.number, by: { type: 'known', accountId: page.version.by } },
+      }),
       ...(expanded.includes('content.history') && {
         history: {
           latest: true,

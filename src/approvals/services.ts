@@ -96,7 +96,13 @@ export function createApprovalServices(services: Services) {
       );
     const addSpaceIds = async (approval: Approval) =>
       (await import('./events/backfill/space-ids')).addSpaceIds(services, approval);
-    return createBackfill(services, passesOf({ marks, pageProperties, followVerdicts, addSpaceIds }));
+    const reindex: Pass['visit'] = async ({ id }) => {
+      const { records } = approvals;
+      const stored = await records.load(id);
+      if (stored) await records.untilSaved(stored, (each) => records.save(each, [], services.clock.now()));
+      return undefined;
+    };
+    return createBackfill(services, passesOf({ marks, pageProperties, followVerdicts, addSpaceIds, reindex }));
   });
   const waitingRows = onDemand(async () => (await import('./events/waiting-rows')).createWaitingRows(services));
   const waitingStarts: WaitingStarts = onDemand(async () =>

@@ -3,7 +3,7 @@ import type { ReadAhead } from '../base/ledger/read-ahead';
 import { createRecords, type OwedEvent } from '../base/ledger/record';
 import { createRelay } from '../base/ledger/relay';
 import type { Ports } from '../base/ports';
-import { describeError, UnreadableError } from '../base/shared/errors';
+import { describeError, PermanentError, UnreadableError } from '../base/shared/errors';
 import { lazilyFor } from '../base/shared/lazily';
 import type { Publish } from '../features/webhooks/publish';
 import { createPublisher } from '../features/webhooks/publish';
@@ -12,7 +12,7 @@ import type { LateAnswers } from '../messaging/bridge/clicks/late-answers';
 import type { PlannedNotification } from '../messaging/core/model';
 import type { Notifier, Notify, Snapshot } from '../messaging/core/notifier';
 import { withCause } from '../messaging/core/trace';
-import { saveRefusedWrite } from '../messaging/delivery/failures/refused-writes';
+import { endPropertyFailures, saveRefusedWrite } from '../messaging/delivery/failures/refused-writes';
 import { writeProperty } from '../messaging/delivery/sending/surfaces';
 import type { Directory } from '../site/people/directory';
 import type { Subjects } from '../site/subjects/subjects';
@@ -54,6 +54,8 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
     if (events.some(({ event }) => 'refusal' in event && event.refusal !== undefined))
       await saveRefusedWrite(deps, { record: stored.id, subjectKey: stored.state.item.key });
     if (changesProperty(stored.state, events)) await updateProperty(snapshot);
+    if (events.some(({ event }) => event.type === 'assignment.repaired' && event.cause === 'property-changed'))
+      await endPropertyFailures(deps, stored.id);
   }
 
   async function reportRefusals({ state }: StoredAssignment, events: Events): Promise<void> {
@@ -75,7 +77,9 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
     } catch (error) {
       log.warn('property-not-written', { record: snapshot.record, ...snapshot.logFields, ...describeError(error) });
       const row: PlannedNotification = { kind: 'state-property', step: 0, round: snapshot.sequence };
-      await notify(snapshot, { created: [row], updated: [] });
+      // The row fails with the same refusal, so that Jira isn't asked twice.
+      const refused = { ...snapshot, texts: { ...snapshot.texts, properties: () => Promise.reject(error) } };
+      await notify(error instanceof PermanentError ? refused : snapshot, { created: [row], updated: [] });
     }
   }
 

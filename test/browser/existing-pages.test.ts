@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createSandbox } from '../../sandbox/sandbox';
-import { OWNER_STEP, worldWithHandbook } from '../support/handbook';
-import { storyOf } from '../support/story';
+import { OWNER_STEP, pageIdAt, worldWithHandbook } from '../support/handbook';
+import { PEOPLE, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { countOn, wordsOn } from './budget';
 import { focusOn, openChapter, openInConfluence, pageForEach, press, pressKeys } from './page';
@@ -55,6 +55,22 @@ describe('a space’s Approvals page', () => {
     }
     expect(counts).toBeLessThan(12);
     await expect.poll(() => counts).toBeGreaterThan(0);
+  }, 90_000);
+
+  it('leaves out a page that has nobody to ask, and says why', async () => {
+    const { page, sandbox } = opened;
+    const story = storyOf(sandbox);
+    await story.define('Handbook', [{ ...OWNER_STEP, exclude: ['requester'] }]);
+    await story.editPage(pageIdAt(0), PEOPLE.ada.accountId, { owner: PEOPLE.cleo.accountId });
+    await openInConfluence(opened, 'space-approvals', 'cleo');
+
+    await press(page, 'Start approvals…');
+    await page.getByText('259 pages go to 1 person').waitFor();
+    await page.getByText('1 page is left out').waitFor();
+    await page.getByText('You’re the owner, and the requester can’t approve.').waitFor();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start approvals' }).click();
+
+    await page.getByText('5 of 259 approvals have started').waitFor();
   }, 90_000);
 
   it('offers the start without a count if the search fails', async () => {

@@ -87,6 +87,7 @@ const USER_CALLS: Record<keyof UserApi, true> = {
   'assignments/view': true,
   'assignments/act': true,
   'assignments/pools': true,
+  'assignments/retry-write': true,
   'assignments/offers': true,
   'space-definitions/space': true,
   'space-definitions/list': true,

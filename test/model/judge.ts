@@ -106,20 +106,32 @@ function faultOfStarts(scene: Scene): Fault {
   return started.length > due.length && 'Entitled: an approval started by itself';
 }
 
-/** If a newer approval has taken its place when a renewal is due, it is due again at the lapse. */
+/**
+ * If a newer approval has taken its place when a renewal is due, it is due again at the lapse. If its page is archived,
+ * it is due when the page leaves the archive.
+ */
 function renewalsDue({ setup, which, before, memory, action }: Scene): number[] {
-  if (setup.renewDaysBefore === undefined || !reachesClock(action)) return [];
+  const { renewDaysBefore: days } = setup;
+  if (days === undefined) return [];
   const line = lineIn(setup, { ...memory, approvals: memory.approvals.slice(0, before.approvals.length) }, which);
-  const times = [setup.renewDaysBefore * DAY, 0];
+  const isArchived = setup.isPage && memory.on.includes('close');
   const due = line.filter((told) => {
-    const { minutesValid: left, hasRenewed } = at(memory.approvals, told.id);
+    const approval = at(memory.approvals, told.id);
+    const { minutesValid: left, hasRenewed, hasMissedRenewal } = approval;
     const { minutesValid: had = 0 } = at(before.approvals, told.id);
-    const isTime = left !== undefined && times.some((time) => had > time && left <= time);
-    return isTime && !hasRenewed && !told.isDeleted && !isOverruled(line, told) && newerThan(line, told).length === 0;
+    const times = days === 0 ? [0] : [days * DAY + minuteOfUtcDay(before.now + had), 0];
+    const isTime = reachesClock(action) && left !== undefined && times.some((time) => had > time && left <= time);
+    if (!isTime && (isArchived || !hasMissedRenewal)) return false;
+    const isNeeded = !hasRenewed && !told.isDeleted && !isOverruled(line, told) && newerThan(line, told).length === 0;
+    approval.hasMissedRenewal = (isNeeded && isArchived) || undefined;
+    return isNeeded && !isArchived;
   });
   for (const { id } of due) at(memory.approvals, id).hasRenewed = true;
   return isInScope(setup, memory) ? due.map(({ id }) => id) : [];
 }
+
+/** The company's midnight is at 10:00 UTC. */
+const minuteOfUtcDay = (now: number): number => (now + 10 * 60) % DAY;
 
 function faultOfOutcome(scene: Scene, n: number): Fault {
   const { before, memory, action, line } = scene;

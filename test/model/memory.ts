@@ -32,6 +32,8 @@ export type Approval = {
   minutesValid?: number;
   /** Whether its renewal has started, or was refused. */
   hasRenewed?: true;
+  /** Whether its page was archived when its renewal was last due. */
+  hasMissedRenewal?: true;
   shelved?: 'archive' | 'delete';
 };
 

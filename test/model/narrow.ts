@@ -95,6 +95,16 @@ export const NARROW = {
     depth: 7,
     most: 2,
   },
+  'archived-renewal': {
+    steps: [ben],
+    onChange: 'ignore',
+    isPage: true,
+    validDays: 2,
+    renewDaysBefore: 1,
+    plays: ['start', 'approve', 'cancel', 'close', 'wait'],
+    depth: 7,
+    most: 2,
+  },
   renewal: {
     steps: [ben],
     onChange: 'ignore',

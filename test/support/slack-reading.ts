@@ -14,6 +14,7 @@ const block = z.looseObject({
   text: text.optional(),
   fields: z.array(text).optional(),
   elements: z.array(z.union([button, text, z.looseObject({})])).optional(),
+  accessory: z.looseObject({}).optional(),
 });
 
 export type Button = z.infer<typeof button>;
@@ -23,7 +24,7 @@ const elementsOf = ({ blocks }: Message) =>
   z
     .array(block)
     .parse(blocks)
-    .flatMap(({ elements = [] }) => elements);
+    .flatMap(({ elements = [], accessory }) => (accessory === undefined ? elements : [accessory]));
 
 export const buttonsOf = (message: Message): Button[] =>
   elementsOf(message).flatMap((element) => {

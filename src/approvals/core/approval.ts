@@ -1,4 +1,5 @@
 import { type Instant, toDefinitionId } from '../../base/shared/brand';
+import { DAY_MS } from '../../base/shared/durations';
 import { withoutFiles } from '../../site/subjects/core/attachments';
 import type { Effect } from '../../site/subjects/core/model';
 import type { Approval, Decision, Step } from './model';
@@ -83,3 +84,15 @@ export function hasConsentToOtherContent({ steps, terms, basis }: Approval, dige
 
 /** Whether Baton starts a new approval when this one's validity ends. */
 export const renews = ({ terms }: Approval): boolean => terms.validity?.renewDaysBefore !== undefined;
+
+/** A day's renewals start together, at its beginning in UTC. With no days before, a renewal waits for the lapse. */
+export function renewalTimeOf({ terms }: Pick<Approval, 'terms'>, validUntil: Instant): Instant {
+  const days = terms.validity?.renewDaysBefore ?? 0;
+  return days === 0 ? validUntil : (Math.floor(validUntil / DAY_MS) - days) * DAY_MS;
+}
+
+export const isRenewal = ({ automatic, follows }: Approval): boolean => automatic === true && follows !== undefined;
+
+/** Whether the renewal was put off until the page leaves the archive. */
+export const awaitsUnarchiving = (approval: Approval): boolean =>
+  approval.status === 'approved' && approval.notRenewed === 'page-archived' && !isDeleted(approval);

@@ -9,7 +9,7 @@ import type { KnownSubjectEvent } from '../../site/subjects/core/model';
 import { isInSpace } from '../../site/subjects/core/spaces';
 import type { SearchPage, SearchWindow } from '../../site/subjects/events/lost-event-search';
 import { pageFacts, pageHistory } from '../../site/subjects/reading/confluence-page';
-import { lastComparedVersion } from '../core/approval';
+import { awaitsUnarchiving, lastComparedVersion } from '../core/approval';
 import { followConditions } from '../core/commands/follow-conditions';
 import { isConcernedBy } from '../core/content/concern';
 import { type Jql, join, startCql } from '../core/content/condition-jql';
@@ -206,6 +206,8 @@ function isBehind(page: KnownPage, at: Instant): boolean {
     .filter((each) => isConcernedBy(each, {}))
     .some(
       (each) =>
+        // A search finds no archived pages.
+        awaitsUnarchiving(each) ||
         title !== each.subject.title ||
         (isWatching(each) && version !== lastComparedVersion(each)) ||
         !isInSpace(each.subject, { kind: 'page', container, containerId }) ||

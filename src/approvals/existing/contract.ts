@@ -1,7 +1,14 @@
 export type ExistingPage = { id: string; title: string; url: string; owner?: string };
 
-/** A part of the list can be empty although more follow. */
-export type ExistingPreview = { pages: readonly ExistingPage[]; cursor?: string };
+/** What a start would do on these pages: whom it asks first, and why it can't be approved, with a remedy. */
+export type ExistingForecast = { ids: readonly string[]; approvers: readonly string[]; problem?: string };
+
+/** A part of the list can be empty although more follow. Each page is in one forecast. */
+export type ExistingPreview = {
+  pages: readonly ExistingPage[];
+  forecasts: readonly ExistingForecast[];
+  cursor?: string;
+};
 
 export type ExistingProgress = {
   state: 'running' | 'done' | 'stopped';

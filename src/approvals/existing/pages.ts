@@ -1,4 +1,4 @@
-import type { Instant } from '../../base/shared/brand';
+import type { AccountId, Instant } from '../../base/shared/brand';
 import { HOUR_MS } from '../../base/shared/durations';
 import { describeError, TransientError, UnreadableError } from '../../base/shared/errors';
 import { holds } from '../../site/subjects/core/condition';
@@ -14,6 +14,7 @@ import { approvalId } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { entryRef, parseEntry } from '../store/subject-index';
 import type { ExistingPreview } from './contract';
+import { forecastsFor } from './forecast';
 import type { ExistingRun } from './stored-run';
 
 const PREVIEW_SIZE = 250;
@@ -29,15 +30,17 @@ function needsApproval({ id }: Definition, onPage: readonly StoredApproval[], at
 
 /** The pages that qualify, among those that the viewer can open. */
 export async function previewPages(
-  { store, clock, confluence, queries }: ApprovalServices,
+  services: ApprovalServices,
   definition: Definition,
   space: OwningSpace,
+  viewer: AccountId,
   cursor?: string,
 ): Promise<ExistingPreview> {
+  const { store, clock, confluence, queries } = services;
   const { startWhen } = definition;
   const condition = startWhen === undefined || startCql({ scope: { type: 'global' }, startWhen });
   const cql = join('AND', [`space = ${JSON.stringify(space.key)}`, condition]);
-  if (cql === false) return { pages: [] };
+  if (cql === false) return { pages: [], forecasts: [] };
   const found = await confluence.searchPagesAsUser({
     cql: `${cql} ORDER BY created DESC`,
     limit: PREVIEW_SIZE,
@@ -46,11 +49,20 @@ export async function previewPages(
   const matching = found.pages.filter((page) => meetsCondition(definition, pageFacts(page)));
   const entries = await store.getMany(matching.map(({ id }) => entryRef({ kind: 'page', id })));
   const approvals = await queries.byIds([...entries.values()].flatMap((each) => parseEntry(each).approvals));
-  const pages = matching.flatMap(({ id, title, url, owner }) => {
+  const pages = matching.filter(({ id }) => {
     const onPage = approvals.filter(({ state }) => state.subject.id === id);
-    return needsApproval(definition, onPage, clock.now()) ? [{ id, title, url, owner }] : [];
+    return needsApproval(definition, onPage, clock.now());
   });
-  return { pages, cursor: found.cursor };
+  return {
+    pages: pages.map(({ id, title, url, owner }) => ({ id, title, url, owner })),
+    forecasts: await forecastsFor(
+      services,
+      definition,
+      viewer,
+      pages.map((page) => ({ ...page, spaceId: space.id })),
+    ),
+    cursor: found.cursor,
+  };
 }
 
 type Portion = { spaceId: string; run: ExistingRun; definition: Definition; isBulk: boolean };

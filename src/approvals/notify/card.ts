@@ -1,6 +1,7 @@
 import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import type { PersonId } from '../../base/shared/brand';
 import { readsFromOutside } from '../../messaging/core/stored-access';
+import type { Phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
 import { type ChangeSection, listsChanges } from '../../site/subjects/core/comparison/change-section';
 import { closingContent } from '../core/content/page-versions';
@@ -11,6 +12,7 @@ import type { OfferedActions } from './slack/buttons';
 import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
 import { fieldEntries } from './words/conditions';
 import { shownFiles } from './words/files';
+import { renewalSentence } from './words/renewal';
 import { sectionsFor } from './words/sections';
 
 type CardReader = {
@@ -33,6 +35,8 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
   readonly change?: ShownChange;
   /** What changed since the reader was asked, and since the last approval. */
   readonly sections: readonly ChangeSection[];
+  /** When the approval that this one renews ends. */
+  readonly renewal?: Phrase;
   readonly fields: ReturnType<typeof fieldEntries>;
   readonly attachments?: ShownFiles;
   /** The approver for whom the reader decides as a delegate. */
@@ -72,6 +76,7 @@ export function cardOf(approval: Approval, { id, outside, seat, comments, maxCom
     change,
     attachments: shownFiles(approval, isOutside),
     sections,
+    renewal: isOutside ? undefined : renewalSentence(approval, id),
     // An approver who is asked again has read the note, and gets the newer remarks instead.
     note: approver.round > 0 && remarks.some(({ isOwnExchange }) => isOwnExchange) ? undefined : card.note,
     noteLabel: noteLabel(approval, change),

@@ -271,7 +271,7 @@ export const NOTICE_ENTRIES = {
     example: OPEN,
   },
   'renewal-started': {
-    name: 'Renewal started',
+    name: 'Renewal started (no longer sent)',
     reader: 'Requester',
     variables: [...COMMON, 'until'],
     label: 'Renewal started',

@@ -296,7 +296,7 @@ const NOTICES = {
   lapsed: {
     label: 'an approval that is no longer valid',
     isKept: false,
-    isSettled: never,
+    isSettled: ({ listing }) => listing?.isRenewed === true,
     asks: theRequester,
     content: lapsed,
   },

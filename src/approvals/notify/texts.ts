@@ -37,6 +37,8 @@ import { showsRemarks } from './messages/review';
 import { unlessShelved } from './messages/shelved';
 import { threadReply } from './messages/thread';
 import { noticeMessage, noticeTypeOf } from './notices';
+import { listEntryIn } from './planning/list-entry';
+import { asLatestRequest, closedLine, openLine } from './slack/line';
 import { renderMessage } from './slack/message';
 import { toSubjectProperties } from './subject/state-property';
 
@@ -125,6 +127,14 @@ export const createTexts =
           ends: approval.listing?.ends,
           page: link?.url,
         });
+      },
+      async line(context, behavior) {
+        const row = asLatestRequest(approval, context.row);
+        const view = shownTo(row);
+        if (!row.hidden && !row.isResolved && listEntryIn(approval, context.row))
+          return openLine(view.subject, row, behavior);
+        const source = { approval: view, row, comments: row.hidden ? undefined : await commentsFor(row) };
+        return closedLine(view.subject, unlessShelved(messageOf(source), source), { ...context, row }, behavior);
       },
       async email(context) {
         const { message, reading, link, company } = await prepare(context, true);

@@ -118,7 +118,7 @@ export function createDryRun({
 export type DryRunner = ReturnType<typeof createDryRun>;
 
 /** Also reports a quorum that these approvers could never reach. */
-function problemOf(step: Step, { people, excluded, problem }: Staffing): DryRunProblem | undefined {
+export function problemOf(step: Step, { people, excluded, problem }: Staffing): DryRunProblem | undefined {
   if (problem !== undefined) return problem;
   const approvers = people.map(({ id, delegates }) => ({ id, delegates, round: 0 }));
   const opening = { ...step, approvers, excluded };

@@ -3,6 +3,7 @@ import type { AccountId } from '../../base/shared/brand';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
 import { renews } from '../core/approval';
+import { isPutOff } from '../core/commands/renewal';
 import type { Approval, RenewalFault } from '../core/model';
 import { isPortalRequest, withRequester } from '../core/steps/stand-in';
 import { needsRenewal, renewalOf } from '../core/verdict/follow-up';
@@ -24,20 +25,19 @@ export type RenewalDeps = {
 };
 
 /**
- * Whether a renewal is due. A renewal that was skipped because of a newer approval becomes due again when the old
- * approval lapses, because the newer one may have been canceled since. One that never renews is checked then too,
- * because its requester is told only if there is no newer one.
+ * Whether a renewal is due. One that was put off is due again when the old approval lapses, because its reason may
+ * have ended. One that never renews is checked then too, because its requester is told only if there is no newer one.
  */
 export function isRenewing({ state, owed }: StoredApproval): boolean {
   const notRenewed = state.status === 'pending' ? undefined : state.notRenewed;
-  const due = notRenewed === 'succeeded' || !renews(state) ? 'approval.lapsed' : 'approval.renewing';
-  return (notRenewed === undefined || notRenewed === 'succeeded') && owed.some(({ event }) => event.type === due);
+  const due = isPutOff(notRenewed) || !renews(state) ? 'approval.lapsed' : 'approval.renewing';
+  return (notRenewed === undefined || isPutOff(notRenewed)) && owed.some(({ event }) => event.type === due);
 }
 
 /** Starts an approval's renewal, or records on the old approval why the renewal can't start. */
 export async function renew(deps: RenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
   const because = await startRenewal(deps, stored.state);
-  if (because !== undefined && renews(stored.state))
+  if (because !== undefined && because !== 'page-archived' && renews(stored.state))
     deps.log.warn('renewal-failed', { record: stored.id, reason: because });
   return deps.approvals.note(stored, { type: 'give-up-renewal', because });
 }
@@ -55,10 +55,8 @@ async function startRenewal(deps: RenewalDeps, approval: Approval): Promise<Rene
   ]);
   if (definition === undefined) return 'definition-archived';
   if (state === undefined) return 'subject-gone';
-  const carried = renewalOf(approval, definition, state.subject, deps.clock.now());
+  const carried = renewalOf(approval, definition, state, deps.clock.now());
   if (!carried.ok) return carried.error;
-  // Pages that started together tend to be renewed together.
-  const isBulk = approval.runBy !== undefined || undefined;
   const begun = await approvals.begin(
     definition,
     {
@@ -67,7 +65,7 @@ async function startRenewal(deps: RenewalDeps, approval: Approval): Promise<Rene
       ...(await requesterOf(deps, approval, definition.owner)),
       requestId,
       automatic: true,
-      isBulk,
+      runBy: approval.runBy,
     },
     correlation,
   );

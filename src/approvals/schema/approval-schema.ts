@@ -278,8 +278,12 @@ const listing = optionalLazy(() => {
     setAside: z.optional(z.enum(['overruled', 'replaced'])),
     /** How many approvals would be overruled if this open approval were rejected, and the newest of them. */
     ends: z.optional(z.object({ count: anyNumber, id: approvalId, startedAt: instant })),
-    /** The newest approved approval that this one has replaced. */
-    earlier: z.optional(z.object({ id: approvalId, validUntil: optionalInstant })),
+    /** The newest approved approval that this one has replaced. The last two are noted only while this one is open. */
+    earlier: z.optional(
+      z.object({ id: approvalId, validUntil: optionalInstant, hasEnded: optionalTrue, version: optionalNumber }),
+    ),
+    /** Set if this approval has an end, and a newer one is approved and final. */
+    isRenewed: optionalTrue,
     /** The approvals among the baselines that no longer count. */
     voidBaselines: z.optional(z.array(approvalId)),
     /** Where the subject is now, if it has moved since the approval stopped following it. */
@@ -328,7 +332,7 @@ const terms = {
   startedAt: instant,
   /** Whether a change to the subject or a renewal started the approval, rather than a person. */
   automatic: z.optional(z.boolean()),
-  /** The admin whose run over a space's existing pages started the approval. */
+  /** The admin whose run over a space's existing pages started the approval, or the one that it renews. */
   runBy: z.optional(account),
   /** A due date that was chosen at the start. It replaces the steps' deadlines, and they keep waiting after it. */
   due: optionalLazy(() => z.object({ at: instant, timeZone: anyText })),
@@ -433,6 +437,8 @@ const renewalFault = z.enum([
   'needs-people',
   /** A newer approval is already in force, so the requester is not notified. */
   'succeeded',
+  /** The renewal starts when the page leaves the archive, so the requester is not notified. */
+  'page-archived',
 ]);
 const cancelReason = z.enum(['by-requester', 'by-admin', 'subject-deleted', 'restarted', 'overruled']);
 export const approval = z.discriminatedUnion('status', [

@@ -47,10 +47,10 @@ export function createExistingPageCalls(services: ApprovalServices) {
     'existing/preview': call({
       access: 'user',
       input: previewInput,
-      run: forAdmins(async (input, { admin: { space } }): Promise<Answer<ExistingPreview>> => {
+      run: forAdmins(async (input, { accountId, admin: { space } }): Promise<Answer<ExistingPreview>> => {
         const definition = await usableDefinition(services, input.definitionId, space);
         if (!definition.ok) return refused(definition.error, 'definitionId');
-        return answered(await previewPages(services, definition.value, space, input.cursor));
+        return answered(await previewPages(services, definition.value, space, accountId, input.cursor));
       }),
     }),
 

@@ -1,7 +1,8 @@
-import { type Instant, toAccountId, toApprovalId } from '../../base/shared/brand';
+import { type Instant, toAccountId, toApprovalId, toSlackTeamId } from '../../base/shared/brand';
 import type { SlackExample } from '../../features/module';
 import { renderHome } from '../../messaging/bridge/home/render';
-import { listContent, renderListMessage } from '../../messaging/digest/list-message';
+import { renderList } from '../../messaging/digest/list-blocks';
+import { listOpening, noteOf } from '../../messaging/digest/list-message';
 import { renderDigest } from '../../messaging/digest/slack';
 import { DEFAULT_SETTINGS } from '../../messaging/workspaces/settings';
 import type { People } from '../../site/people/core/model';
@@ -12,6 +13,7 @@ import { DECISION_LABEL } from '../core/verdict/labels';
 import { cardOf } from '../notify/card';
 import { approvalView } from '../notify/hidden';
 import { waitingView } from '../notify/inbox';
+import { reviewButton } from '../notify/slack/buttons';
 import { DECISION_KINDS } from '../schema/submission-schema';
 import { renderDetails } from './details';
 import { answerView, decisionForm, reassignForm } from './forms';
@@ -129,10 +131,17 @@ function lists(approval: Approval, step: OpenStep, at: Instant): readonly SlackE
     groups: [{ due: 'whenever', tasks }],
     pageUrl: LINK,
   });
-  const list = renderListMessage(
-    listContent('request', [{ reader: account, kind: 'request', subject: approval.subject, dueAt: at }], at),
+  const { subject } = approval;
+  const entries = [{ reader: account, kind: 'request', subject, dueAt: at }] as const;
+  const list = renderList(
+    {
+      key: approval.id,
+      opening: listOpening({ kind: 'request' }, { entries, left: 1, isAboutPages: false }),
+      lines: [{ subject, note: noteOf(entries[0], at), button: reviewButton(subject, approval.id, DEFAULT_SETTINGS) }],
+      more: 1,
+      home: { team: toSlackTeamId('T0EXAMPLE'), appId: 'A0EXAMPLE' },
+    },
     { row: { recipient: account }, people },
-    { team: 'T0EXAMPLE', appId: 'A0EXAMPLE' },
   );
   return [
     { name: 'Home tab', view: renderHome({ ...reader, ...settings, linked: true, trust: 'verified', inbox }) },

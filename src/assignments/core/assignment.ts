@@ -79,6 +79,10 @@ export const nomineeOf = ({ search }: Assignment): AccountId | undefined =>
 /** Whether the holder still has to be written to Jira as the assignee. */
 export const isUnwritten = ({ write }: Assignment): boolean => write !== undefined && write.status !== 'done';
 
+/** Jira answered 403, so only a comparison with Jira writes the assignee again. */
+export const isWriteRefused = ({ write }: Assignment): boolean =>
+  write?.status === 'forbidden' && write.retryAt === undefined;
+
 /** Whether the work item was moved to an in-progress status while someone held it. A flag alone doesn't count. */
 export const hasBegun = ({ item: { progress }, unstarted }: Assignment): boolean =>
   unstarted === undefined && progress !== 'to-do' && progress !== 'closed';

@@ -281,7 +281,7 @@ const ENTRIES = {
     reader: 'Admin',
     variables: ['space'],
     label: 'Access needed',
-    body: 'Baton couldn’t change assignees in {{space}}. Give Baton the “Assign issues” permission.',
+    body: 'Baton couldn’t change assignees in {{space}}. Give Baton the “Assign issues” permission. Then select Try again in the work item, or wait for the daily comparison.',
     example: { ...OPEN, about: 'DEMO' },
   },
   'cannot-browse': {

@@ -38,6 +38,8 @@ export type AssignmentView = {
   details: readonly Phrase[];
   /** Describes what went wrong and how to fix it. */
   problem?: Phrase;
+  /** Jira refused the assignee, and `assignments/retry-write` asks it again. */
+  canRetry?: boolean;
   /** Baton is looking for a person or updating Jira, so the view will change within seconds. */
   isBusy: boolean;
   /** The work item is offered, suggested, or waiting for an assignee. */

@@ -24,12 +24,13 @@ import type { AssignmentCommands } from '../router/commands';
 import type { Assignment } from '../schema/assignment-schema';
 import type { Assignments } from '../store/assignments';
 import type { AssignmentQueries, StoredAssignment } from '../store/store';
+import { routingTask } from '../store/tasks';
 import type { AcceptedWork, AssignmentView, OfferView } from './contract';
 import { loadLatestChoice } from './explanation';
-import { toOffer, toView, untrackedAssignment } from './view';
+import { canRetryWrite, toOffer, toView, untrackedAssignment } from './view';
 
 type Deps = ReaderZoneDeps &
-  Pick<Ports, 'store' | 'clock' | 'correlation'> & {
+  Pick<Ports, 'store' | 'clock' | 'correlation' | 'queue'> & {
     jira: Pick<Jira, 'workItemAsUser' | 'workItemsAsUser' | 'rightsOn' | 'isAssignable' | 'mayView'>;
     profiles: Pick<Profiles, 'load'>;
 
@@ -175,6 +176,19 @@ export function createPanelCalls(deps: Deps) {
         if (refusal === undefined) return (await checkTarget(found.state, command)) ?? act(found, command, requestId);
         // This may be a retry of a request that succeeded. Only the stored record shows that, so go ahead anyway.
         return found.stored ? act(found, command, requestId) : explain(refusal, found.state, viewer.accountId);
+      },
+    }),
+
+    /** Compares one work item with Jira now. That decides nothing, so anyone who can open the work item may ask. */
+    'assignments/retry-write': call({
+      access: 'user',
+      async run(_input, viewer): Promise<Answer<{ queued: number }>> {
+        const { stored } = (await find(viewer)) ?? {};
+        if (stored === undefined) return refused(NOT_ROUTED);
+        if (!canRetryWrite(stored.state)) return answered({ queued: 0 });
+        const task = routingTask.of({ type: 'review-assignments', ids: [stored.id], reads: true, tries: 0 });
+        await deps.queue.push('commands', task);
+        return answered({ queued: 1 });
       },
     }),
 

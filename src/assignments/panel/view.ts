@@ -67,6 +67,7 @@ export function toView(state: Assignment, { actor, at, resolved }: ViewContext):
     round: pageFor(state, actor.by)?.round ?? (phase !== undefined && 'round' in phase ? phase.round : undefined),
     ...(isShadow ? SHADOW : summaryOf(state, actor)),
     problem: problemOf(state),
+    canRetry: canRetryWrite(state),
     isBusy: postponed === undefined && (isNew || phase?.type === 'due' || write?.status === 'owed'),
     isSearching: search !== undefined,
     actions: actionsOf(state, actor),
@@ -211,6 +212,9 @@ const WITHDRAWN: Partial<Record<Withdrawal, string>> = {
   'not-accepted': 'The hand-over wasn’t accepted.',
   'not-yet': 'A routing rule said not yet, so Baton didn’t look for someone else.',
 };
+
+export const canRetryWrite = ({ write, postponed, closed }: Assignment): boolean =>
+  write?.status === 'forbidden' && postponed === undefined && closed === undefined;
 
 function problemOf(state: Assignment): Phrase | undefined {
   const { postponed, write, escalation, holder } = state;

@@ -8,8 +8,9 @@ import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { explanationOf } from '../../messaging/core/explanation';
+import { JIRA_FORBIDS } from '../../messaging/core/next-action';
 import { idOf } from '../../site/subjects/reading/field-value';
-import { holderAndNominee, isResting, isStarted, isUnwritten, spaceKeyOf } from '../core/assignment';
+import { holderAndNominee, isResting, isStarted, isUnwritten, isWriteRefused, spaceKeyOf } from '../core/assignment';
 import { isPassedOn } from '../core/choose/resolve';
 import { followsFacts } from '../core/jira/change';
 import { confirmWrite, forbidWrite } from '../core/jira/observe';
@@ -61,6 +62,12 @@ const FRESH_READ_MS = 2_000;
 /** Jira's refusal quotes the person's name. The name isn't stored, because erasure wouldn't be able to find it. */
 const QUOTED_NAME = /(?<=^|\s)['"“„«].*['"“”»](?=$|[\s.,])/;
 
+const needsWrite = (state: Assignment, isComparison: boolean): boolean =>
+  isUnwritten(state) && (isComparison || !isWriteRefused(state));
+
+/** While events are waiting to be relayed, the property hasn't been written yet. */
+const checksProperty = ({ owed }: StoredAssignment, isComparison: boolean): boolean => isComparison && owed.length === 0;
+
 /** Reads work items and writes their assignees. If time runs out, the remaining ones are left out of the result. */
 export function createSync(run: RouterRun): Sync {
   const { jira, at } = run;
@@ -83,7 +90,7 @@ export function createSync(run: RouterRun): Sync {
     const until = postponedUntil(state);
     if (until !== undefined) return until <= at;
     if (unread !== undefined) return (unread.notBefore ?? at) <= at;
-    if (isUnwritten(state) && (write?.retryAt ?? at) <= at) return true;
+    if (needsWrite(state, false) && (write?.retryAt ?? at) <= at) return true;
     return (await hasNewTable(state)) || needsNextStep(state);
   }
 
@@ -148,11 +155,9 @@ export function createSync(run: RouterRun): Sync {
 
     await inParallel(MAX_CONCURRENT, all, async (stored) => {
       const before = reread.has(stored.id) ? withAccessRecheck(unchanged(stored)) : unchanged(stored);
-      // While events are waiting to be relayed, the property hasn't been written yet.
-      const checksProperty = reread.has(stored.id) && stored.owed.length === 0;
       await finish(before, async () => {
         const workItem = (await fetched).get(stored.state.item.id);
-        return syncOne(before, workItem && (await withTestedApprovals(workItem, stored.state)), checksProperty);
+        return syncOne(before, workItem && (await withTestedApprovals(workItem, stored.state)), reread.has(stored.id));
       });
     });
   }
@@ -191,7 +196,7 @@ export function createSync(run: RouterRun): Sync {
   async function syncOne(
     { stored, transition }: SyncedAssignment,
     workItem: WorkItem | undefined,
-    checksProperty: boolean,
+    isComparison: boolean,
   ): Promise<SyncedAssignment> {
     const { item: known, postponed } = stored.state;
     if (workItem === undefined) return { stored, transition: run.hide(transition, postponed?.since) };
@@ -199,8 +204,8 @@ export function createSync(run: RouterRun): Sync {
     if (lagsBehind(item, stored.state)) throw new TransientError('jira lags');
 
     const read = await compareItem(run, transition, item);
-    const seen = checksProperty ? await compareProperty(run, read, workItem) : read;
-    const written = isUnwritten(seen.next) && !run.isLate() ? await write(seen, postponed?.since) : seen;
+    const seen = checksProperty(stored, isComparison) ? await compareProperty(run, read, workItem) : read;
+    const written = needsWrite(seen.next, isComparison) && !run.isLate() ? await write(seen, postponed?.since) : seen;
     return {
       stored,
       transition: written,
@@ -244,8 +249,10 @@ export function createSync(run: RouterRun): Sync {
         // The refusal may apply only to this work item, so recheck whether the holder can be assigned in the space.
         if (holder !== undefined) await run.assignable.among(spaceKeyOf(item), [holder.id], 0);
         return refuseHolder(t, 'not-assignable', { explanation: explanation?.replace(QUOTED_NAME, '[name]') });
-      case 'forbidden':
-        return forbidWrite(t, retryAt(owed?.since ?? at, at, { longestMs: DAY_MS }), { explanation });
+      case 'forbidden': {
+        const next = retryAt(owed?.since ?? at, at, { longestMs: DAY_MS });
+        return forbidWrite(t, refusal?.code === JIRA_FORBIDS ? undefined : next, { explanation });
+      }
       case 'not-found':
         return run.hide(t, failingSince);
     }
@@ -280,7 +287,8 @@ export function createSync(run: RouterRun): Sync {
     const toRead: StoredAssignment[] = [];
     for (const stored of all.filter((each) => !done.has(keyOf(each)))) {
       if (!(await needsRead(stored, reread))) done.set(keyOf(stored), unchanged(stored));
-      else if (!isUnwritten(stored.state) || mayWrite()) toRead.push(stored);
+      else if (!needsWrite(stored.state, reread.has(stored.id)) || mayWrite())
+        toRead.push(stored);
       else deferWrite(stored);
     }
     const due = toRead.filter(({ id }) => !reread.has(id));

@@ -4,7 +4,7 @@ import { PermanentError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { confirmByCounts } from '../../clients/atlassian/counting';
 import { OVERLAP_MS } from '../../site/subjects/events/lost-event-search';
-import { assignmentId, nomineeOf, spaceKeyOf } from '../core/assignment';
+import { assignmentId, isWriteRefused, nomineeOf, spaceKeyOf } from '../core/assignment';
 import { followsFacts } from '../core/jira/change';
 import { isHeldOutsideRules } from '../core/waiting/stranded';
 import { hasProperty, propertyOf } from '../notify/state-property';
@@ -47,7 +47,7 @@ function hasTurn({ item }: Assignment, since: Instant, now: Instant): boolean {
 async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean> {
   const { item, holder, routing, matched, search, postponed } = state;
   const { space } = await run.tableIn(item.space);
-  if (space?.key !== spaceKeyOf(item) || postponed !== undefined) return true;
+  if (space?.key !== spaceKeyOf(item) || postponed !== undefined || isWriteRefused(state)) return true;
   if (nomineeOf(state) !== undefined || search?.hiddenFrom?.length) return true;
   // The members of a security level change without an event.
   const isSecured = item.security !== undefined;

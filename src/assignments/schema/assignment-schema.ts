@@ -301,7 +301,7 @@ const ask = z.object({
 const write = z.object({
   status: z.enum(['owed', 'done', 'forbidden']),
   since: instant,
-  /** Set while Jira forbids the write, or while it is queued behind other writes. */
+  /** Set while the write is queued behind others, or waits after a refusal other than 403. */
   retryAt: z.optional(instant),
   /** The assignees that the write may replace (null means unassigned). Any other assignee was chosen by a person. */
   replaces: z.array(z.nullable(account)),

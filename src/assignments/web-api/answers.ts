@@ -30,7 +30,7 @@ export const assignmentAnswer = z.object({
   withdrawn: withDescription(z.optional(withdrawal), 'Why routing ended without a new assignee.'),
   jiraWrite: withDescription(
     z.optional(z.enum(['owed', 'done', 'forbidden'])),
-    'Whether Jira has the assignee. `forbidden`: Baton lacks the permission to assign, and keeps trying.',
+    'Whether Jira has the assignee. `forbidden`: Baton lacks the permission to assign. The daily comparison tries again.',
   ),
   releasedAt: z.optional(time),
   closedAt: z.optional(time),

@@ -1,6 +1,8 @@
-import { DIGEST_RECORD } from '../../messaging/core/model';
+import { DIGEST_RECORD, LIST_PREFIX } from '../../messaging/core/model';
 import type { Module } from '../module';
 import { inboxesOf } from '../module';
+
+const lists = () => import('../../messaging/digest/list-notifier');
 
 /** The daily digest of a person's open requests, and the list that replaces many messages at once. */
 export const digest = {
@@ -15,6 +17,18 @@ export const digest = {
         return { describe: async (rows) => describeDigestRows(rows) };
       },
       closedAt: async () => 0,
+      onStaleMessage: null,
+    },
+    {
+      prefix: LIST_PREFIX,
+      entity: null,
+      slack: null,
+      async notifier(services) {
+        const { loadSnapshot } = await services.delivery();
+        return (await lists()).createListNotifier({ ...services, loadSnapshot });
+      },
+      history: async () => ({ describe: async (rows) => (await lists()).describeLists(rows) }),
+      closedAt: async (services, record) => (await lists()).listClosedAt(services, record),
       onStaleMessage: null,
     },
   ],

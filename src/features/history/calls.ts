@@ -304,7 +304,7 @@ export function createHistoryCalls(deps: Deps) {
       },
     }),
 
-    /** Runs a failed action again. Repeating the call queues nothing more. */
+    /** Runs a failed action, or writes a label or a value for searches, again. Repeating the call queues nothing more. */
     'notifications/retry-action': call({
       access: 'admin',
       input: getInput,
@@ -342,7 +342,7 @@ const untitled = ({ kind, id }: SubjectKey, isChecked: boolean): Pick<Notificati
 
 const canRetry = ({ kind, progress }: Notification, { subjectFilter }: NotificationRow): boolean =>
   subjectFilter !== undefined &&
-  kind === 'effect' &&
+  (kind === 'effect' || kind === 'state-property') &&
   progress.status === 'dead' &&
   progress.reason !== 'outcome-taken-back';
 

@@ -40,6 +40,7 @@ const TYPES: Record<Kind, NotificationFilter['type']> = {
   'outcome-comment': 'comment',
   effect: 'change',
   digest: 'digest',
+  list: 'notice',
   webhook: 'webhook',
   'state-property': 'change',
 };
@@ -51,7 +52,7 @@ export const statusesOf = ({ result }: HistoryFilter): readonly Status[] | undef
 export const toRowFilter =
   ({ type, product, workspace, result, technical = false }: HistoryFilter, productOf: EngineHistory['productOf']) =>
   (row: Notification): boolean =>
-    (technical || row.kind !== 'state-property' || row.progress.status === 'dead') &&
+    (technical || (row.kind !== 'state-property' && row.kind !== 'list') || row.progress.status === 'dead') &&
     (type === undefined || type === (row.topic === NOT_ASKED ? 'request' : TYPES[row.kind])) &&
     (result === undefined || row.progress.status !== 'fallen-back' || isBypassed(row) === (result === 'suppressed')) &&
     (product === undefined || product === productOf(row)) &&

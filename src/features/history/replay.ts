@@ -4,6 +4,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import { MAX_SINGLE_MESSAGES, type Notification } from '../../messaging/core/model';
+import { isPropertyLate } from '../../messaging/core/next-action';
 import type { Notifier } from '../../messaging/core/notifier';
 import {
   findReplayObstacle,
@@ -39,6 +40,8 @@ export type Replay = {
   send(keys: readonly string[], by: AccountId): Promise<number>;
   /** Like `send`, but for open requests and offers that were emailed because their post failed. */
   sendToSlack(keys: readonly string[], by: AccountId, withUnconfirmed?: boolean): Promise<number>;
+  /** Like `send`, but for a value for searches or a label. It shows the present state, so it is never too late. */
+  rewrite(key: string, by: AccountId): Promise<number>;
 };
 
 export const canSendToSlack = ({ missingPost }: ReplayCheck, withUnconfirmed = false): boolean =>
@@ -74,6 +77,11 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
     return handBack(emailed, markOwedInSlack, by);
   }
 
+  async function rewrite(key: string, by: AccountId): Promise<number> {
+    const failed = (await check([key])).filter(({ row }) => isPropertyLate(row) && row.claim === undefined);
+    return handBack(failed, markReplayed, by);
+  }
+
   async function handBack(missed: readonly ReplayCheck[], mark: typeof markReplayed, by: AccountId): Promise<number> {
     const written = await inParallel(MAX_CONCURRENT, missed, ({ row, on }) => {
       const at = clock.now();
@@ -93,5 +101,5 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
     return owed.length;
   }
 
-  return { check, send, sendToSlack };
+  return { check, send, sendToSlack, rewrite };
 }

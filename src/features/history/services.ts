@@ -1,3 +1,4 @@
+import { ok } from '../../base/shared/result';
 import { byPrefix } from '../../messaging/bridge/engine';
 import type { EngineHistory } from '../../messaging/delivery/describe';
 import { searchRows } from '../../messaging/delivery/history/search';
@@ -49,6 +50,7 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
     resolve: createUnconfirmedResolver({ ...services, loadSnapshot, replay }),
     async retryAction(key, by) {
       const row = await services.rows.load(key);
+      if (row?.kind === 'state-property') return ok((await replay.rewrite(key, by)) > 0 ? 'queued' : 'running');
       if (row?.kind !== 'effect') return undefined;
       return (await byPrefix(services.recordTypes, row.record)?.history(services))?.retryAction?.(row, by);
     },

@@ -2,7 +2,7 @@ import { POST_FAILED } from '../../base/ledger/judge';
 import { asDirect } from '../../clients/slack/remedies';
 import { TOLD_IN_CHANNEL } from '../../messaging/core/channel';
 import { isSlackCode, quoteRefusal } from '../../messaging/core/explanation';
-import type { Notification } from '../../messaging/core/model';
+import { isShownInSlack, type Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';
 import { isSlackFailure } from '../../messaging/core/replay';
 import type { NotificationDetails } from '../../messaging/delivery/describe';
@@ -96,6 +96,7 @@ function surfaceOf(row: Notification): NotificationView['surface'] {
     case 'reminder':
     case 'notice':
     case 'digest':
+    case 'list':
       return personalSurface(row);
     case 'outcome-comment':
       return 'comment';
@@ -141,12 +142,10 @@ const OUTAGE_REASONS = [POST_FAILED, 'too-many-attempts'];
 const isEmailedInOutage = ({ progress, slack }: Notification): boolean =>
   progress.status === 'fallen-back' && OUTAGE_REASONS.includes(progress.reason) && slack?.channel === undefined;
 
-function reasonOf(
-  { progress, directly, slack, waitsFor, mailRefused, unanswered, recipient }: Notification,
-  words: ReasonTexts,
-): string | undefined {
+function reasonOf(row: Notification, words: ReasonTexts): string | undefined {
+  const { progress, directly, waitsFor, mailRefused, unanswered, recipient } = row;
   const explain = (code: string): string => words.reason(recipient === undefined ? code : asDirect(code));
-  if (progress.status === 'dead' && slack?.posted !== undefined) {
+  if (progress.status === 'dead' && isShownInSlack(row)) {
     return `The message was sent, but couldn’t be updated. ${explain(progress.reason)}`;
   }
   const ending = 'reason' in progress ? explain(progress.reason) : '';

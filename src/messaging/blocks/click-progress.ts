@@ -18,7 +18,7 @@ const ACTIVITIES: Readonly<Record<string, (whose: string) => string>> = {
 
 const MAX_SHOWN_CLICKS = 5;
 
-const activityOf = ({ command }: WaitingClick, whose = 'your'): string =>
+export const activityOf = ({ command }: WaitingClick, whose = 'your'): string =>
   ACTIVITIES[command.type]?.(whose) ?? `Saving ${whose} decision…`;
 
 /** Slack shows the time in the reader's zone. */
@@ -50,6 +50,13 @@ export function withProgress(
 ): Message {
   const activities = clicks.map((each) => activityOf(each, isShared ? `<@${each.answerTo?.user}>’s` : undefined));
   const status = statusOf(activities, delay);
-  const kept = blocks.filter(({ type }) => isShared || type !== 'actions');
+  const kept = isShared ? blocks : blocks.flatMap((each) => withoutButtons(each, clicks));
   return withStatus(text, [...kept, statusBlock(status)], status);
+}
+
+/** In a list, only the clicked line loses its button. */
+function withoutButtons(block: KnownBlock, clicks: readonly WaitingClick[]): readonly KnownBlock[] {
+  if (block.type !== 'section' || block.accessory?.type !== 'button') return block.type === 'actions' ? [] : [block];
+  const { value } = block.accessory;
+  return [clicks.some(({ answerTo }) => answerTo?.row === value) ? { ...block, accessory: undefined } : block];
 }

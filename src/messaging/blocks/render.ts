@@ -91,7 +91,7 @@ export function shareOf(sizes: readonly number[], budget: number): number {
 /** A link, mention, date, entity or character; none is ever cut in half. */
 const MRKDWN_UNIT = /<[^<>]*>|&(?:amp|lt|gt);|./gsu;
 
-function clipMrkdwn(text: string, max: number, sizeOf = (each: string): number => each.length): string {
+export function clipMrkdwn(text: string, max: number, sizeOf = (each: string): number => each.length): string {
   if (sizeOf(text) <= max) return text;
   let left = max - sizeOf('…');
   let end = 0;

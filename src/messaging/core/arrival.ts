@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/shared/brand';
 import { SAME_BATCH_MS } from './channel';
 import { LINKED_SINCE } from './misdelivered';
-import type { Notification } from './model';
+import { isShownInSlack, type Notification } from './model';
 
 /** When Slack, a product or the email service accepted the message with its subject visible. Undefined if none has. */
 export function arrivalOf(row: Notification): Instant | undefined {
@@ -10,11 +10,12 @@ export function arrivalOf(row: Notification): Instant | undefined {
   return !row.hidden && isAccepted(row) ? Math.max(sentAt, row.revealedAt ?? 0) : undefined;
 }
 
-function isAccepted({ kind, progress, slack, misdelivered }: Notification): boolean {
+function isAccepted(row: Notification): boolean {
+  const { kind, progress, misdelivered } = row;
   // A channel request falls back to direct messages, which have their own rows.
   if (progress.status === 'fallen-back' && kind !== 'channel-request') return true;
   // A posted message has arrived, even if its last update failed.
-  return !misdelivered && (progress.status === 'sent' || slack?.posted !== undefined);
+  return !misdelivered && (progress.status === 'sent' || isShownInSlack(row));
 }
 
 /** Whether the post in a channel notified the reader of this request. A later edit notifies no one. */

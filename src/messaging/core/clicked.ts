@@ -1,4 +1,4 @@
-import type { DeliveryProgress, Notification, SlackMessage } from './model';
+import { type DeliveryProgress, isShownInSlack, type Notification, type SlackMessage } from './model';
 import { NOT_SEEN } from './next-action';
 
 /**
@@ -30,7 +30,7 @@ function progressAfterClick({ progress, claim }: Notification): DeliveryProgress
 
 /** Forces an update of the message, for example after a click on a button that should have been removed. */
 export const markOutOfDate = (row: Notification): Notification =>
-  row.slack?.posted === undefined ? row : { ...row, shown: 0, attempts: 0, retryAt: 0 };
+  isShownInSlack(row) ? { ...row, shown: 0, attempts: 0, retryAt: 0 } : row;
 
 /** A redraw that was asked for during a delivery is still owed after it. */
 export function redrawAfterDelivery({ redraw }: Notification, showsClick: boolean): Notification['redraw'] {

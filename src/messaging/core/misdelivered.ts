@@ -14,9 +14,10 @@ export function markMisdelivered(row: Notification, at: Instant): Notification {
   if (progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL) {
     return requireDirectMessage(row, LINKED_SINCE, at);
   }
-  // A list has no buttons, so it isn't retracted.
-  if (row.list?.posted && progress.status === 'sent')
-    return { ...row, slack: undefined, list: undefined, listTries: 1, retryAt: at, progress: { status: 'pending' } };
+  if (row.list?.posted && (progress.status === 'sent' || progress.status === 'updated')) {
+    const unlisted = { ...row, slack: undefined, list: undefined, listedIn: undefined };
+    return { ...unlisted, listTries: 1, retryAt: at, progress: { status: 'pending' } };
+  }
   return slack.posted === undefined ? row : { ...row, misdelivered: true, attempts: 0, retryAt: at };
 }
 

@@ -21,13 +21,30 @@ export const KINDS = [
   'webhook',
   /** Records how one digest ended. `digest/` sends the digest itself. */
   'digest',
+  /** The Slack message that stands for many requests, reminders or notices. Their own rows say what was sent. */
+  'list',
 ] as const;
 export type Kind = (typeof KINDS)[number];
 
 /** A reader who would get more messages of one kind at once gets one list instead. */
 export const MAX_SINGLE_MESSAGES = 3;
 export const LIST_KINDS = ['request', 'reminder', 'notice'] as const satisfies Kind[];
-export type ListRef = { readonly reader: AccountId; readonly kind: (typeof LIST_KINDS)[number] };
+/** Notices of different topics get separate lists. Overdue notices have none. */
+export const LIST_TOPICS = ['deadlock', 'renewing', 'lapsed'] as const;
+export type ListRef = {
+  readonly reader: AccountId;
+  readonly kind: (typeof LIST_KINDS)[number];
+  readonly topic?: (typeof LIST_TOPICS)[number];
+};
+
+/** The prefix of the record IDs of lists. A list has no record apart from its row. */
+export const LIST_PREFIX = 'lst-';
+
+/** What a list stands for. Each member is a row's key, and whether its line is still open. The most urgent come first. */
+export type ListLines = Omit<ListRef, 'reader'> & {
+  readonly appId: string;
+  readonly members: readonly (readonly [key: string, isOpen: boolean])[];
+};
 
 /**
  * The operations that a row can be claimed for. If a claim expires, the operation determines whether a retry is safe.
@@ -102,6 +119,8 @@ export type PlannedNotification = {
   readonly isCopy?: true;
   /** It comes from a schedule or a bulk action, so it waits for others of its kind. Not part of the row's key. */
   readonly isOneOfMany?: true;
+  /** The row needs this update only if a list shows it. Not part of the row's key. */
+  readonly isOnlyForList?: true;
   /** Only for a notice that reports a failure. It is not part of the row's key. */
   readonly failure?: FailureDetails;
 };
@@ -183,8 +202,12 @@ export type Notification = PlannedNotification & {
   readonly listTries?: number;
   /** The row no longer waits for a list, on any route. */
   readonly goesAlone?: true;
-  /** Set if the row was sent in a list. `posted` is that list in Slack, which is never updated. */
+  /** Set if the row was sent in a list. `posted` is where that list was first posted in Slack. */
   readonly list?: { readonly size: number; readonly posted?: SlackPost['posted'] };
+  /** The key of the list whose line follows this row. Lists from earlier versions have none, and stay as they are. */
+  readonly listedIn?: string;
+  /** Only for a list. */
+  readonly lines?: ListLines;
   readonly slack?: SlackMessage;
   /** The message went to the wrong Slack user and still has to be retracted. */
   readonly misdelivered?: true;
@@ -256,10 +279,15 @@ const REPORTED_KINDS: readonly Kind[] = [
 ];
 
 /** Whether the row has failed on every route, or is waiting for an admin to upgrade the email plan. */
-export const hasFailed = ({ kind, progress, waitsFor, slack, misdelivered }: Notification): boolean =>
-  REPORTED_KINDS.includes(kind) &&
-  (progress.status === 'dead' || (progress.status === 'pending' && waitsFor === 'mail-plan-used')) &&
-  (slack?.posted === undefined || misdelivered === true);
+export function hasFailed(row: Notification): boolean {
+  const { kind, progress, waitsFor, misdelivered } = row;
+  const isStopped = progress.status === 'dead' || (progress.status === 'pending' && waitsFor === 'mail-plan-used');
+  return REPORTED_KINDS.includes(kind) && isStopped && (!isShownInSlack(row) || misdelivered === true);
+}
+
+/** Whether the row has a message of its own, or a line in a list that was posted. */
+export const isShownInSlack = ({ slack, list, listedIn }: Notification): boolean =>
+  slack?.posted !== undefined || (listedIn !== undefined && list?.posted !== undefined);
 
 /** The write that stores a failure also makes the row due, so the sweep sends the notice after a crash. */
 export const awaitsReport = (row: Notification): boolean =>

@@ -1,6 +1,6 @@
 import { isHeld } from '../../base/ledger/claim';
 import { type Instant, isExternal } from '../../base/shared/brand';
-import { CLOSING_EMAIL, type Notification, type Operation, type Reason, SLACK_COPY } from './model';
+import { CLOSING_EMAIL, isShownInSlack, type Notification, type Operation, type Reason, SLACK_COPY } from './model';
 
 /** The next action for a notification, based only on its row. */
 export type NextAction =
@@ -20,6 +20,7 @@ const FIRST_ROUTE: Record<Notification['kind'], Operation | undefined> = {
   effect: 'effect',
   webhook: undefined,
   digest: undefined,
+  list: 'post',
 };
 
 /** A row for a person without an account has a single route: email, or Slack if it is the Slack copy. */
@@ -32,6 +33,7 @@ export const startsWithEmail = (row: Notification): boolean =>
 
 /** The reason stored when Slack or the email service never confirmed a message. */
 export const NOT_SEEN: Reason = 'answer-not-seen';
+export const JIRA_FORBIDS: Reason = 'jira-403';
 export const TOO_MANY: Reason = 'too-many-attempts';
 /** An update can hit a revoked token before Slack's revocation event arrives. */
 const DISCONNECTED: readonly Reason[] = ['not-connected', 'token_revoked', 'account_inactive'];
@@ -61,11 +63,15 @@ export const isPropertyLate = ({ kind, progress }: Notification): boolean =>
   kind === 'state-property' && progress.status === 'dead';
 
 /** Whether the message was posted, but Slack was unreachable when it needed an update. */
-export const isUpdateLate = ({ progress, slack }: Notification): boolean =>
-  progress.status === 'dead' && UNREACHABLE.includes(progress.reason) && slack?.posted !== undefined;
+export const isUpdateLate = (row: Notification): boolean =>
+  row.progress.status === 'dead' && UNREACHABLE.includes(row.progress.reason) && isShownInSlack(row);
+
+/** A list whose post wasn't confirmed may have arrived, so its rows report to it too. */
+const hasCopyToUpdate = (row: Notification): boolean =>
+  isKeptUpToDate(row) && (row.slack?.posted ?? row.listedIn) !== undefined;
 
 export const canBeRedrawn = (row: Notification): boolean =>
-  isKeptUpToDate(row) && row.slack?.posted !== undefined && (row.progress.status !== 'dead' || isUpdateLate(row));
+  hasCopyToUpdate(row) && (row.progress.status !== 'dead' || isUpdateLate(row));
 
 export const needsRedraw = ({ redraw }: Notification): boolean => redraw === 'owed' || redraw === 'begun';
 
@@ -92,22 +98,26 @@ function operationFor(row: Notification): Operation | undefined {
 }
 
 const isStillRetried = (row: Notification): boolean =>
-  isUpdateLate(row) || (isPropertyLate(row) && row.attempts < PROPERTY_RETRY.attempts);
+  isUpdateLate(row) || (isPropertyLate(row) && row.attempts < PROPERTY_RETRY.attempts && !isRefusedForGood(row));
+
+/** Jira is asked once for each state, unless what it still shows wrongly says "approved". */
+const isRefusedForGood = ({ progress, shown, wanted, reported }: Notification): boolean =>
+  'reason' in progress && progress.reason === JIRA_FORBIDS && shown >= wanted && reported?.mark === undefined;
 
 /** A message that asks for something is updated when the request ends. Other messages don't change once sent. */
 const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>): boolean =>
-  kind === 'request' || kind === 'channel-request' || kind === 'reminder' || isKept === true;
+  kind === 'request' || kind === 'channel-request' || kind === 'reminder' || kind === 'list' || isKept === true;
 
 /** Whether the notification is in the reader's inbox or in Slack, or may still be posted there. */
 export const mayNeedUpdate = (row: Notification): boolean =>
   row.asks ||
   row.lost !== undefined ||
-  (isKeptUpToDate(row) && row.progress.status === 'fallen-back' && row.slack?.posted !== undefined) ||
+  (hasCopyToUpdate(row) && row.progress.status === 'fallen-back') ||
   (row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(row.progress.status));
 
 function updateOperation(row: Notification): Operation | undefined {
   if (row.kind === 'state-property') return 'property';
-  if (isKeptUpToDate(row) && row.slack?.posted !== undefined) return 'update';
+  if (hasCopyToUpdate(row)) return 'update';
   // People who were added to the step later need a direct message too.
   return row.kind === 'channel-request' && row.progress.status === 'fallen-back' ? 'direct' : undefined;
 }

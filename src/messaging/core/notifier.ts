@@ -1,3 +1,4 @@
+import type { Button } from '@slack/types';
 import type { Submission } from '../../base/ledger/submission';
 import type { LogFields } from '../../base/ports';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
@@ -10,6 +11,7 @@ import type { Start } from '../../site/subjects/core/closure';
 import type { Effect, Subject } from '../../site/subjects/core/model';
 import type { Delivery, SlackBehavior } from './delivery';
 import type { ListRef, Notification, NotificationCause, PlannedNotification, Reason } from './model';
+import type { Phrase } from './phrase';
 import type { Wording } from './wording';
 
 /** A record's state at one point in time, with everything needed to deliver its notifications. */
@@ -43,7 +45,7 @@ export type Snapshot = {
   accountsIn(all: readonly PlannedNotification[]): readonly AccountId[];
   /** Whether the notification is sent even during the reader's quiet hours. */
   isUrgent?(planned: PlannedNotification): boolean;
-  /** Undefined unless the notification may be part of a list. */
+  /** Undefined unless the notification may join a list, or stay an open line of one. */
   listEntryOf?(planned: PlannedNotification): ListEntry | undefined;
   /** The time by which the reader has to act. */
   deadlineOf?(planned: PlannedNotification): Instant | undefined;
@@ -98,9 +100,18 @@ export type ListEntry = ListRef & {
   readonly dueAt?: Instant;
   /** Shown instead of `dueAt` for a due date without a time. */
   readonly dueDay?: string;
+  /** What else the reader needs to choose among the lines. */
+  readonly note?: Phrase;
   readonly sender?: PersonId;
   readonly reason?: string;
   readonly inPlaceOf?: PersonId;
+};
+
+/** `state` is what the row's own message would say. It is left out while the line is open. */
+export type ListLine = {
+  readonly subject: Subject;
+  readonly state?: { readonly title: Phrase; readonly lines: readonly Phrase[] };
+  readonly button?: Button;
 };
 
 export type WaitingClick = Pick<Submission<{ readonly type: string }>, 'command' | 'answerTo' | 'isDelayed'>;
@@ -146,6 +157,8 @@ export type Texts = {
    * Jira can send a notification for.
    */
   email(context: RenderContext): Promise<Mail & { readonly workItem?: string }>;
+  /** How a row that was sent in a list reads there now. */
+  line?(context: RenderContext, behavior: SlackBehavior): Promise<ListLine>;
   /** One line for a comment that mentions the reader. Everyone who can see the page can read it. */
   mention?(context: RenderContext): string;
   comment?(context: RenderContext): AdfDocument;

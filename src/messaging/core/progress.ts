@@ -12,6 +12,7 @@ import {
   isPropertyLate,
   isToExternal,
   isUpdateLate,
+  JIRA_FORBIDS,
   NOT_SEEN,
   PROPERTY_RETRY,
   startsWithEmail,
@@ -222,10 +223,14 @@ function afterUpdateFailure(row: Notification, reason: Reason, at: Instant, isAw
   return lost.length > MAX_REPLACED ? giveUpRoute(reposted, reason, at, isAwaited) : reposted;
 }
 
-/** Shows the failure to admins but keeps retrying, because searches return stale data until the write succeeds. */
+/**
+ * Shows the failure to admins but keeps retrying, because searches return stale data until the write succeeds. After
+ * Jira's 403, nothing is left to show, so only a newer state or a wrong mark leads to another write.
+ */
 function afterPropertyFailure(row: Notification, reason: Reason, at: Instant): Notification {
   const delayMs = Math.min(PROPERTY_RETRY.firstMs * 2 ** (row.attempts - 1), PROPERTY_RETRY.longestMs);
-  return { ...row, retryAt: at + delayMs, progress: { status: 'dead', reason } };
+  const shown = reason === JIRA_FORBIDS ? row.wanted : row.shown;
+  return { ...row, shown, retryAt: at + delayMs, progress: { status: 'dead', reason } };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { POST_FAILED } from '../../base/ledger/judge';
 import { type AccountId, type Instant, isExternal } from '../../base/shared/brand';
 import { isSlackCode } from './explanation';
-import { type Kind, type Notification, type Reason, WITHHELD } from './model';
+import { isShownInSlack, type Kind, type Notification, type Reason, WITHHELD } from './model';
 import { NOT_SEEN, startsWithEmail } from './next-action';
 import type { Snapshot } from './notifier';
 import { MAX_REPLACED } from './progress';
@@ -18,6 +18,7 @@ const NEVER_REPLAYED: Partial<Record<Kind, ReplayObstacle>> = {
   'state-property': 'not-a-message',
   effect: 'not-a-message',
   digest: 'digest',
+  list: 'not-a-message',
 };
 
 /** Why a row must not be sent again. Undefined only if its reader is known to have missed it, and still needs it. */
@@ -30,7 +31,7 @@ export function findReplayObstacle(
   if (progress.status !== 'dead') return 'not-failed';
   // A webhook event never becomes outdated, and the receiver can detect duplicates by ID.
   if (row.kind === 'webhook') return undefined;
-  if (row.slack?.posted !== undefined || row.lost !== undefined) return 'arrived';
+  if (isShownInSlack(row) || row.lost !== undefined) return 'arrived';
   if (row.kind in NEVER_REPLAYED) return NEVER_REPLAYED[row.kind];
   if (row.unanswered || progress.reason === NOT_SEEN || progress.fallback === NOT_SEEN) return 'may-have-arrived';
   if (progress.fallback === undefined && !startsWithEmail(row) && mayHideAnAttempt(row)) return 'may-have-arrived';

@@ -15,6 +15,7 @@ import { isInShadow, mayReadTitles } from '../workspaces/confirmed-channels';
 import { createMembership } from '../workspaces/membership';
 import { defaultOf, isUsable } from '../workspaces/model';
 import { createOutages, type Outages } from './failures/outages';
+import { createListRows } from './lists/list-rows';
 import { createPreferences } from './preferences';
 import { createDelivery } from './sending/deliver';
 import type { Pauses } from './sending/deliver-batch';
@@ -79,6 +80,7 @@ export function createDeliveryServices(
     quota: deps.quota,
     behavior: async () => (await connections.all()).settings,
   });
+  const listRows = createListRows(deps);
   const updated = new Set<string>();
   const email = createEmailSurface({ jira, mail, subjects });
   const onSubject = createSubjectSurface(subjects);
@@ -97,8 +99,10 @@ export function createDeliveryServices(
     surfaces: {
       ...slack,
       async update(context) {
-        await slack.update(context);
-        updated.add(context.row.key);
+        const { row, snapshot } = context;
+        if (row.listedIn === undefined || row.slack?.posted !== undefined) await slack.update(context);
+        await listRows.follow(row, snapshot);
+        updated.add(row.key);
       },
       email: async (context) => email({ ...context, pagePath: await pagePathFor(context) }),
       ...onSubject,

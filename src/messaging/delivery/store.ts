@@ -27,6 +27,8 @@ import {
   awaitsReport,
   isInOutbox,
   KINDS,
+  LIST_KINDS,
+  LIST_TOPICS,
   type ListRef,
   type Notification,
   OPERATIONS,
@@ -40,7 +42,7 @@ import { IN_OUTBOX } from './due';
 
 const OPEN = 'open';
 const DONE = 'done';
-/** Digests have a separate list, because daily rows would crowd a person's decisions out of `DONE`. */
+/** Digests and lists are kept apart, because their rows would crowd a person's decisions out of `DONE`. */
 const DIGESTS = 'digests';
 /** Each webhook has two lists in the inbox index, so that new events never wait behind events that keep failing. */
 export const OUTBOXES = { fresh: 'unsent', tried: 'retried' } as const;
@@ -124,6 +126,15 @@ const data = z.object({
   listTries: optionalNumber,
   goesAlone: optionalTrue,
   list: optionalLazy(() => z.object({ size: anyNumber, posted: z.optional(posted) })),
+  listedIn: optionalText,
+  lines: optionalLazy(() =>
+    z.object({
+      kind: z.enum(LIST_KINDS),
+      topic: z.optional(z.enum(LIST_TOPICS)),
+      appId: anyText,
+      members: z.array(z.tuple([anyText, z.boolean()])),
+    }),
+  ),
   slack: z.optional(z.union([direct, inChannel])),
   astray: optionalTrue,
   former: z.optional(z.array(direct)),
@@ -164,7 +175,9 @@ const row = z.object({ version: anyNumber, createdAt: anyNumber, data });
  */
 export function notificationKey(record: string, planned: PlannedNotification): string {
   const { kind: each, step, recipient, round, topic, isCopy } = planned;
-  const name = [record, toStoredKind(each), step, recipient ?? '', round, topic ?? '', ...(isCopy ? ['copy'] : [])];
+  // A list's row must be found by its record alone.
+  const reader = each === 'list' ? undefined : recipient;
+  const name = [record, toStoredKind(each), step, reader ?? '', round, topic ?? '', ...(isCopy ? ['copy'] : [])];
   const digest = createHash('sha256').update(JSON.stringify(name));
   return `${record}:${digest.digest('hex').slice(0, 24)}`;
 }
@@ -206,7 +219,7 @@ export function createNotificationStore(store: Store) {
         const query = { entity: 'notification', index: 'by-inbox', partition: [list.reader, inbox] } as const;
         for await (const page of pagesOf(store, { ...query, range: { from, to: NEVER } })) {
           const found = page.map(({ key, value }) => parseRow(key, value));
-          for (const { key } of found.filter((each) => each.kind === list.kind && isUnsent(each))) keys.add(key);
+          for (const { key } of found.filter((each) => isOfList(each, list) && isUnsent(each))) keys.add(key);
         }
       }
       return loadAll([...keys]);
@@ -295,6 +308,9 @@ export function createNotificationStore(store: Store) {
   };
 }
 
+const isOfList = ({ kind: each, topic }: Notification, list: ListRef): boolean =>
+  each === list.kind && (each !== 'notice' || topic === (list.topic ?? 'overdue'));
+
 export function toWrite(notification: Notification): EntityWrite {
   const { key, version, createdAt, record, misdelivered, ...rest } = notification;
   return {
@@ -320,7 +336,7 @@ function dueAtOf(each: Notification): number {
 
 function listOf(each: Notification): string {
   if (isInOutbox(each)) return each.attempts === 0 ? OUTBOXES.fresh : OUTBOXES.tried;
-  if (each.kind === 'digest') return DIGESTS;
+  if (each.kind === 'digest' || each.kind === 'list') return DIGESTS;
   return each.asks ? OPEN : DONE;
 }
 

@@ -4,12 +4,10 @@ import type { MessageContent, ReaderContext } from '../templates/content';
 import { variable } from '../templates/variables';
 import type { DigestContent } from './content';
 
-const LIST_EXAMPLE = {
-  about: '',
-  facts: ['The list follows here.'],
-  buttons: ['Open in Home'],
-  link: 'Open My work',
-};
+const LIST_EXAMPLE = { about: '', facts: ['The list follows here.'], link: 'Open My work' };
+const LIST = { isForPages: true, example: LIST_EXAMPLE };
+const TO_REVIEW = { ...LIST, example: { ...LIST_EXAMPLE, buttons: ['Review'] } };
+const counted = (one: string, many: string): string => `{{size}} {{#isOne}}${one}{{/isOne}}{{^isOne}}${many}{{/isOne}}`;
 const AS_DELEGATE = '{{#approver}}You decide in place of {{approver}}.{{/approver}}';
 
 export const digestCatalog = defineCatalog(
@@ -19,7 +17,8 @@ export const digestCatalog = defineCatalog(
     started: variable.english('The reader’s own requests that are waiting for others', '2 approvals'),
     total: variable.count('How many approvals and work items are waiting for the reader', 4),
     startedTotal: variable.count('How many of the reader’s requests are waiting for others, if any', 2),
-    size: variable.count('How many approvals are in the list', 12),
+    size: variable.count('How many approvals in the list are left', 12),
+    isOne: variable.flag('Only one approval is left'),
     sender: variable.person('The person who asked, if all approvals have the same', 'Ada Brook'),
     reason: variable.comment('The reason for asking the reader, if all approvals have the same', 'Cleo has left.'),
     approver: variable.person('The approver for whom the reader decides, if all approvals have the same', 'Cleo Dale'),
@@ -41,26 +40,68 @@ export const digestCatalog = defineCatalog(
     requests: {
       name: 'List of requests',
       reader: 'Approver',
-      label: '{{size}} approvals need your decision',
+      label: `${counted('approval needs', 'approvals need')} your decision`,
       body: `{{#sender}}{{sender}} asked you to decide.{{/sender}}\n{{#reason}}Reason: “{{reason}}”{{/reason}}\n${AS_DELEGATE}`,
-      variables: ['size', 'sender', 'reason', 'approver'],
-      example: LIST_EXAMPLE,
+      variables: ['size', 'isOne', 'sender', 'reason', 'approver'],
+      ...TO_REVIEW,
     },
     reminders: {
       name: 'List of reminders',
       reader: 'Approver',
-      label: '{{size}} approvals still need your decision',
+      label: `${counted('approval still needs', 'approvals still need')} your decision`,
       body: `{{#sender}}Requested by {{sender}}.{{/sender}}\n${AS_DELEGATE}`,
-      variables: ['size', 'sender', 'approver'],
-      example: LIST_EXAMPLE,
+      variables: ['size', 'isOne', 'sender', 'approver'],
+      ...TO_REVIEW,
     },
     overdue: {
       name: 'List of overdue requests',
       reader: 'Requester',
-      label: '{{size}} of your requests are overdue',
+      label: `${counted('of your requests is', 'of your requests are')} overdue`,
       body: 'Baton has stopped sending reminders. You can send one yourself, ask an admin to reassign a request, or cancel it.',
-      variables: ['size'],
-      example: LIST_EXAMPLE,
+      variables: ['size', 'isOne'],
+      ...LIST,
+    },
+    deadlock: {
+      name: 'List of stuck approvals',
+      reader: 'Requester, definition owner',
+      label: `${counted('approval is', 'approvals are')} stuck`,
+      body: 'Open each one to see why. An admin can add or reassign an approver.',
+      variables: ['size', 'isOne'],
+      ...LIST,
+    },
+    renewing: {
+      name: 'List of approvals that need a renewal',
+      reader: 'Requester',
+      label: `${counted('approval needs', 'approvals need')} a renewal`,
+      body: 'Baton couldn’t start a new approval for these.',
+      variables: ['size', 'isOne'],
+      ...LIST,
+    },
+    lapsed: {
+      name: 'List of approvals that are no longer valid',
+      reader: 'Requester',
+      label: `${counted('approval is', 'approvals are')} no longer valid`,
+      body: 'Start a new approval where you still need one.',
+      variables: ['size', 'isOne'],
+      ...LIST,
+    },
+    decided: {
+      name: 'List of requests that has ended',
+      reader: 'Approver',
+      label: 'Nothing left to decide',
+      body: '',
+      variables: [],
+      only: 'slack',
+      ...LIST,
+    },
+    resolved: {
+      name: 'List of problems that has ended',
+      reader: 'Requester, definition owner',
+      label: 'Nothing left to do',
+      body: '',
+      variables: [],
+      only: 'slack',
+      ...LIST,
     },
   },
   { main: { daily: {} } },

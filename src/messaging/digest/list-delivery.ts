@@ -7,17 +7,19 @@ import { inParallel } from '../../base/shared/parallel';
 import { err, type Result } from '../../base/shared/result';
 import { UnansweredMailError } from '../../clients/mail/mail-api';
 import type { SlackMessageRef } from '../../clients/slack/client';
-import { type ListRef, MAX_SINGLE_MESSAGES, type Notification, type Transcript } from '../core/model';
+import { LIST_PREFIX, type ListRef, MAX_SINGLE_MESSAGES, type Notification, type Transcript } from '../core/model';
 import { nextAction } from '../core/next-action';
 import { markClaimed, markDelivered, markFailed } from '../core/progress';
 import { newNotification } from '../core/settled';
 import { toStoredAccess } from '../core/stored-access';
 import { type CollectorDeps, createCollector, type ListMember, ROWS_AT_ONCE } from '../delivery/lists/collect';
+import { createListRows, listKeyOf } from '../delivery/lists/list-rows';
 import { awaitsList, holdForList, releaseFromList } from '../delivery/lists/rows';
 import { attempt } from '../delivery/sending/attempt';
 import { copyOf } from '../delivery/sending/email-copies';
 import { createOutcomeStorage } from '../delivery/sending/store-outcome';
 import { notificationKey, toWrite } from '../delivery/store';
+import { soonestFirst } from './list-message';
 
 type Route = 'post' | 'email';
 type SentList = { readonly transcript: Transcript; readonly posted?: SlackMessageRef };
@@ -26,10 +28,17 @@ type SentList = { readonly transcript: Transcript; readonly posted?: SlackMessag
 export type ListReader = {
   readonly quietUntil: Instant | undefined;
   address(row: Notification): Notification;
-  post(members: readonly ListMember[]): Promise<SentList>;
+  /** `record` is the list's own. */
+  post(members: readonly ListMember[], record: string): Promise<SentList>;
   /** The email service sends only one email for each `key`. */
   email(members: readonly ListMember[], key: string): Promise<SentList>;
 };
+
+/**
+ * `copies` has the email copy for a reader who gets both. `toFollow` is the row if it has changed during the post, or is
+ * a notice whose end delivery has to watch for.
+ */
+type StoredMember = { readonly copies: readonly ListMember[]; readonly toFollow?: Notification };
 
 type Failure = Exclude<RetryDecision, { type: 'again' }>;
 /** `toEmail` has the rows that now need an email: copies, or the fallback of an unconfirmed post. */
@@ -40,10 +49,12 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
   const { clock, log } = deps;
   const { collect, changeWaiting, sendSingly, queueDelivery } = createCollector(deps);
   const storeOutcome = createOutcomeStorage(deps);
+  const listRows = createListRows(deps);
 
   /** Returns when to continue, if rows are left. */
   async function deliver(oldest: Instant): Promise<Instant | undefined> {
-    const { members, hasMore } = await collect(list, { oldest, quietUntil: reader.quietUntil });
+    const { members: found, hasMore } = await collect(list, { oldest, quietUntil: reader.quietUntil });
+    const members = found.toSorted((one, other) => soonestFirst(one.entry, other.entry));
     const by = (route: Route | undefined) => members.filter(({ row }) => routeOf(row) === route);
 
     await sendSingly(by(undefined).map(({ row }) => row));
@@ -62,33 +73,50 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
       await sendSingly(members.map(({ row }) => row));
       return { toEmail: [] };
     }
-    const claimed = (await inParallel(ROWS_AT_ONCE, members, (each) => claim(each, route))).flat();
+    const record = `${LIST_PREFIX}${hashOf([clock.now(), ...members.map(({ row }) => row.key)])}`;
+    const listedIn = route === 'post' ? listKeyOf(record) : undefined;
+    const claimed = (await inParallel(ROWS_AT_ONCE, members, (each) => claim(each, route, listedIn))).flat();
     // Some rows were settled in the meantime.
     if (sizeOf(claimed) <= MAX_SINGLE_MESSAGES) return storeFailure(claimed, { type: 'give-up', reason: 'too-few' });
 
-    const sent = await trySending(route, claimed);
+    const sent = await trySending(route, claimed, record);
     if (!sent.ok) return storeFailure(claimed, sent.error);
+    const { posted } = sent.value;
+    // If this fails, the rows must still be stored as sent. The first click then finds the list.
+    if (listedIn && posted) await listRows.markPosted(listedIn, posted).catch(warnAbout(listedIn));
     const size = sizeOf(claimed);
-    return { toEmail: (await inParallel(ROWS_AT_ONCE, claimed, (each) => storeSent(each, sent.value, size))).flat() };
+    const stored = await inParallel(ROWS_AT_ONCE, claimed, (each) => storeSent(each, sent.value, size));
+    await queueDelivery(stored.flatMap(({ toFollow }) => toFollow ?? []));
+    return { toEmail: stored.flatMap(({ copies }) => copies) };
   }
 
+  const warnAbout = (notification: string) => (error: unknown) =>
+    log.warn('list-failed', { notification, ...describeError(error) });
+
   /** A row whose claim fails keeps waiting. Throwing would leave the other claims looking like an unconfirmed post. */
-  async function claim(member: ListMember, route: Route): Promise<readonly ListMember[]> {
+  async function claim(member: ListMember, route: Route, listedIn?: string): Promise<readonly ListMember[]> {
     const row = await changeWaiting(member.row, (present) =>
-      routeOf(present) === route ? markClaimed(reader.address(present), route, clock.now()) : undefined,
-    ).catch((error: unknown) => log.warn('list-failed', { notification: member.row.key, ...describeError(error) }));
+      routeOf(present) === route
+        ? markClaimed({ ...reader.address(present), listedIn: listedIn ?? present.listedIn }, route, clock.now())
+        : undefined,
+    ).catch(warnAbout(member.row.key));
     return row ? [{ ...member, row }] : [];
   }
 
-  async function trySending(route: Route, members: readonly ListMember[]): Promise<Result<SentList, Failure>> {
+  async function trySending(
+    route: Route,
+    members: readonly ListMember[],
+    record: string,
+  ): Promise<Result<SentList, Failure>> {
     const rows = members.map(({ row }) => row);
-    const hash = createHash('sha256').update(rows.map(({ key }) => key).join());
-    const key = `list-${hash.digest('hex').slice(0, 24)}`;
+    const key = `list-${hashOf(rows.map(({ key }) => key))}`;
     const message = { key, createdAt: clock.now(), claim: rows[0]?.claim, rateLimits: 'not-counted' } as const;
     let mayHaveArrived = false;
 
     for (let attempts = 1; ; attempts += 1) {
-      const tried = await attempt(clock, { ...message, attempts }, () => reader[route](members, key));
+      const tried = await attempt(clock, { ...message, attempts }, () =>
+        reader[route](members, route === 'post' ? record : key),
+      );
       if (tried.ok) return tried;
       const { error, verdict } = tried.error;
       log.warn('list-failed', { account: list.reader, doing: route, attempts, verdict, ...describeError(error) });
@@ -98,21 +126,21 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
     }
   }
 
-  /** Returns the email copy, for a reader who gets both. */
-  async function storeSent(member: ListMember, sent: SentList, size: number): Promise<readonly ListMember[]> {
+  async function storeSent(member: ListMember, sent: SentList, size: number): Promise<StoredMember> {
     const { row, snapshot } = member;
     const at = clock.now();
     const copies = sent.posted && row.route === 'both' && !row.isOwedInSlack ? [waitingCopyOf(member, at)] : [];
     log.info('message-sent', { notification: row.key, doing: row.claim?.doing, cause: row.cause?.correlation });
 
-    await storeOutcome({ row, snapshot, along: copies.map(toWrite) }, (present) => ({
+    const stored = await storeOutcome({ row, snapshot, along: copies.map(toWrite) }, (present) => ({
       ...markDelivered(present, { shown: snapshot.sequence, asks: present.asks }),
       ...toStoredAccess('yes'),
       list: { size, posted: sent.posted },
       // An emailed request keeps the email's time, because that is when its reader was reached.
       sent: present.isOwedInSlack ? present.sent : { ...sent.transcript, at, attempts: 1 },
     }));
-    return copies.map((copy) => ({ ...member, row: copy }));
+    const needsLook = stored && sent.posted && (stored.shown < stored.wanted || snapshot.endCheckOf?.(stored));
+    return { copies: copies.map((copy) => ({ ...member, row: copy })), toFollow: needsLook ? stored : undefined };
   }
 
   async function storeFailure(members: readonly ListMember[], failure: Failure): Promise<RouteResult> {
@@ -131,6 +159,9 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
   return deliver;
 }
 
+const hashOf = (parts: readonly (string | number)[]): string =>
+  createHash('sha256').update(parts.join()).digest('hex').slice(0, 24);
+
 /** A reader can be asked in two steps of one record, which the list names once. */
 const sizeOf = (members: readonly ListMember[]): number => new Set(members.map(({ row }) => row.record)).size;
 
@@ -142,7 +173,7 @@ function waitingCopyOf({ row, snapshot }: ListMember, at: Instant): Notification
 
 /** A list that may have arrived is never repeated by the same route. The rows of a refused one go singly. */
 function afterFailure(row: Notification, failure: Failure, at: Instant): Notification {
-  const unclaimed = { ...row, claim: undefined, attempts: 0 };
+  const unclaimed = { ...row, claim: undefined, attempts: 0, listedIn: undefined };
   switch (failure.type) {
     case 'give-up':
       return releaseFromList(unclaimed, at);

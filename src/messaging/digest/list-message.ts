@@ -1,55 +1,65 @@
 import type { Instant } from '../../base/shared/brand';
 import type { Mail } from '../../clients/mail/mail-api';
-import type { OneOffMessage } from '../../clients/slack/client';
-import { actions, label } from '../blocks/elements';
-import { renderOneOff } from '../blocks/render';
+import { MAX_LINES } from '../core/list';
 import type { ListRef, Transcript } from '../core/model';
 import type { ListEntry } from '../core/notifier';
 import { toTranscript } from '../delivery/history/transcript';
 import type { MessageContent, ReaderContext } from '../templates/content';
 import { mailOpening, renderMail } from '../templates/mail';
-import { type Phrase, phrase } from '../templates/phrase';
-import { draftSlackMessage } from '../templates/slack';
+import { joinPhrases, type Phrase, phrase } from '../templates/phrase';
 import { digestCatalog } from './catalog';
 
-const MAX_NAMED = 40;
 const TEMPLATES = { request: 'requests', reminder: 'reminders', notice: 'overdue' } as const;
 
-/** Names the most urgent entries, and says once what all of them share. */
-export function listContent(kind: ListRef['kind'], entries: readonly ListEntry[], at: Instant): MessageContent {
+/** `entries` are those of the open lines that the reader may see, and `left` counts all open lines. */
+type Opening = { readonly entries: readonly ListEntry[]; readonly left: number; readonly isAboutPages: boolean };
+
+/** Counts what is left, and says once what all of it shares. */
+export function listOpening(
+  { kind, topic }: Omit<ListRef, 'reader'>,
+  { entries, left, isAboutPages }: Opening,
+): MessageContent {
   const shared = <Name extends keyof ListEntry>(name: Name): ListEntry[Name] | undefined =>
     entries.every((each) => each[name] === entries[0]?.[name]) ? entries[0]?.[name] : undefined;
-  const named = entries.toSorted(soonestFirst).slice(0, MAX_NAMED);
-
-  return {
-    ...digestCatalog.say(TEMPLATES[kind], {
-      size: entries.length,
-      sender: shared('sender'),
-      reason: shared('reason'),
-      approver: shared('inPlaceOf'),
-    }),
-    list: named.map((each) => ({ subject: each.subject, note: dueNote(each, at) })),
-    facts: entries.length > MAX_NAMED ? [`… and ${entries.length - MAX_NAMED} more`] : [],
+  const values = {
+    size: left,
+    isOne: left === 1,
+    sender: shared('sender'),
+    reason: shared('reason'),
+    approver: shared('inPlaceOf'),
   };
+  const ended = kind === 'notice' ? 'resolved' : 'decided';
+  return { ...digestCatalog.say(left === 0 ? ended : (topic ?? TEMPLATES[kind]), values), isAboutPages };
 }
 
-const soonestFirst = (one: ListEntry, other: ListEntry): number =>
+/** The content of an emailed list, whose entries are in the order to show. */
+export const listContent = (
+  list: Omit<ListRef, 'reader'>,
+  entries: readonly ListEntry[],
+  at: Instant,
+): MessageContent => ({
+  ...listOpening(list, {
+    entries,
+    left: entries.length,
+    isAboutPages: entries.every(({ subject }) => subject.kind === 'page'),
+  }),
+  list: entries.slice(0, MAX_LINES).map((each) => ({ subject: each.subject, note: noteOf(each, at) })),
+  facts: restOf(entries.length - MAX_LINES),
+});
+
+export const restOf = (count: number): readonly string[] => (count > 0 ? [`… and ${count} more`] : []);
+
+export const soonestFirst = (one: ListEntry, other: ListEntry): number =>
   (one.dueAt ?? Number.MAX_SAFE_INTEGER) - (other.dueAt ?? Number.MAX_SAFE_INTEGER) ||
-  one.subject.key.localeCompare(other.subject.key, 'en', { numeric: true });
+  one.subject.key.localeCompare(other.subject.key, 'en', { numeric: true }) ||
+  one.subject.title.localeCompare(other.subject.title, 'en', { numeric: true });
 
-const dueNote = ({ dueAt, dueDay }: ListEntry, at: Instant): Phrase =>
-  dueAt === undefined ? [] : phrase`${dueAt < at ? 'Was due' : 'Due'} ${{ at: dueAt, day: dueDay }}`;
-
-/** A list is never updated, so its only button is a link. */
-export function renderListMessage(
-  content: MessageContent,
-  reading: ReaderContext,
-  { team, appId }: { team: string; appId: string },
-): OneOffMessage {
-  // https://docs.slack.dev/interactivity/deep-linking
-  const url = `slack://app?team=${team}&id=${appId}&tab=home`;
-  const button = actions([{ type: 'button', action_id: 'open', text: label('Open in Home'), url, style: 'primary' }]);
-  return renderOneOff(draftSlackMessage(content, reading, [button]));
+export function noteOf({ dueAt, dueDay, note = [] }: ListEntry, at: Instant): Phrase {
+  const due = dueAt === undefined ? [] : phrase`${dueAt < at ? 'Was due' : 'Due'} ${{ at: dueAt, day: dueDay }}`;
+  return joinPhrases(
+    [note, due].filter((each) => each.length > 0),
+    ' · ',
+  );
 }
 
 export const renderListMail = (content: MessageContent, reading: ReaderContext, pageUrl: string): Mail =>

@@ -1,13 +1,15 @@
 import type { Config } from '../../base/config';
 import type { SlackTeamId } from '../../base/shared/brand';
 import { findAppId } from '../../clients/slack/app-configuration';
-import { peopleInWorkspace } from '../blocks/elements';
+import { linesOf, shownLines } from '../core/list';
 import { routeFor } from '../core/mechanism';
 import type { ListRef } from '../core/model';
 import { withRoute, withSlackUser } from '../core/progress';
+import { toStoredAccess } from '../core/stored-access';
 import { createOutages } from '../delivery/failures/outages';
 import { createBursts } from '../delivery/lists/bursts';
 import type { CollectorDeps, ListMember } from '../delivery/lists/collect';
+import { createListRows } from '../delivery/lists/list-rows';
 import { createPreferences, quietHoursEnd } from '../delivery/preferences';
 import { createEmailSender, createSlackSender } from '../delivery/sending/senders';
 import { type MessageContent, partsIn, type ReaderContext } from '../templates/content';
@@ -15,7 +17,8 @@ import { accountsNamed } from '../templates/phrase';
 import { WORDING, wordingIn } from '../templates/store';
 import { createClientFor } from '../workspaces/connections';
 import { createListDelivery, type ListReader } from './list-delivery';
-import { listContent, listTranscript, renderListMail, renderListMessage } from './list-message';
+import { drawList } from './list-drawing';
+import { listContent, listTranscript, renderListMail } from './list-message';
 import type { DigestServices } from './services';
 import { requireSlackUser } from './slack';
 
@@ -28,7 +31,8 @@ export const sendList = (deps: Deps, list: ListRef): Promise<void> =>
   );
 
 /** Looks the reader up again, because their Slack user and their settings may have changed while the rows waited. */
-async function openReader(deps: Deps, { reader, kind }: ListRef): Promise<ListReader> {
+async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
+  const { reader, kind, topic } = list;
   const { store, clock, log, directory, connections, homes } = deps;
   const [outages, preferences] = [createOutages(deps, 'slack'), createPreferences(deps)];
   const values = await store.getMany([WORDING, outages.ref, ...preferences.refs([reader])]);
@@ -39,7 +43,7 @@ async function openReader(deps: Deps, { reader, kind }: ListRef): Promise<ListRe
 
   async function compose(members: readonly ListMember[]): Promise<[MessageContent, ReaderContext]> {
     const entries = new Map(members.map(({ row, entry }) => [row.record, entry]));
-    const content = listContent(kind, [...entries.values()], clock.now());
+    const content = listContent(list, [...entries.values()], clock.now());
     const deadlineZone = members.map(({ row, snapshot }) => snapshot.timeZoneOf?.(row)).find(Boolean);
     return [
       content,
@@ -56,13 +60,22 @@ async function openReader(deps: Deps, { reader, kind }: ListRef): Promise<ListRe
     quietUntil: own && quietHoursEnd(own, clock.now()),
     address: (row) => withSlackUser(withRoute(row, route), person),
 
-    async post(members) {
+    async post(members, record) {
       const to = requireSlackUser(person);
       const [content, reading] = await compose(members);
-      const app = { team: to.team, appId: await appIdOf(deps, to.team) };
-      const render = () =>
-        renderListMessage(content, { ...reading, people: peopleInWorkspace(to.team, reading.people) }, app);
-      const posted = await createSlackSender({ ...deps, outages }).sendDirect(to, render, 'list');
+      const appId = await appIdOf(deps, to.team);
+      const stored = { kind, topic, appId, members: members.map(({ row }) => [row.key, true] as const) };
+      const row = await createListRows(deps).reserve(record, {
+        reader,
+        slack: { team: to.team, user: to.user },
+        lines: stored,
+      });
+      const shown = new Set(shownLines(linesOf(stored.members)).map(([key]) => key));
+      const lines = members
+        .filter((each) => shown.has(each.row.key))
+        .map((each) => ({ ...each, row: { ...each.row, ...toStoredAccess('yes') } }));
+      const message = await drawList(deps, { stored, lines }, { ...reading, row }, (await connections.all()).settings);
+      const posted = await createSlackSender({ ...deps, outages }).sendDirect(to, () => message, 'list');
       return { posted, transcript: listTranscript(content, reading) };
     },
 

@@ -8,6 +8,8 @@ type Entry<Name> = TemplateText & {
   /** The audience shown in the editor, such as "Approver". */
   readonly reader: string;
   readonly variables: readonly Name[];
+  /** Overrides the catalog's setting. */
+  readonly isForPages?: boolean;
   /**
    * Restricts the message to one surface. By default it is used for direct messages and email. Replies and comments
    * have no label.
@@ -31,7 +33,6 @@ type Entry<Name> = TemplateText & {
 export type Template = Omit<Entry<string>, 'variables'> & {
   readonly id: string;
   readonly variables: Readonly<Record<string, Variable>>;
-  readonly isForPages?: boolean;
   readonly fields?: readonly FieldVariable[];
   /** Set for a main message, which the editor lists first. */
   readonly main?: { readonly rank: number; readonly cases: readonly SpecialCase[] };
@@ -81,7 +82,7 @@ export function defineCatalog<V extends Variables, Type extends string>(
   const toTemplate = (type: string, entry: Entry<string>): Template => ({
     ...entry,
     id: `${prefix}.${type}`,
-    isForPages,
+    isForPages: entry.isForPages ?? isForPages,
     fields,
     variables: Object.fromEntries(Object.entries(variables).filter(([name]) => entry.variables.includes(name))),
   });

@@ -24,6 +24,8 @@ export type LabeledFact = { readonly label: Phrase; readonly value: Phrase; read
 export type MessageContent = Statement & {
   /** Shown after the label: the subject, or another name such as that of a schedule. */
   readonly about?: Subject | string;
+  /** Set for a list of nothing but pages, which gets Confluence's text. */
+  readonly isAboutPages?: boolean;
   /** The values of the variables for the subject's fields. */
   readonly fieldValues?: FieldValues;
   /** Names the subject by its title alone. */
@@ -100,9 +102,9 @@ type ComposeContext = Omit<ReaderContext, 'people'> & Partial<Pick<ReaderContext
 
 /** The site's own text for a message, if it has one. */
 export const customTextFor = (
-  { template, about }: MessageContent,
+  { template, about, isAboutPages = typeof about === 'object' && about.kind === 'page' }: MessageContent,
   wording: Wording | undefined,
-): CustomText | undefined => customTextIn(wording, template.id, typeof about === 'object' && about.kind === 'page');
+): CustomText | undefined => customTextIn(wording, template.id, isAboutPages);
 
 export function compose(content: MessageContent, reading: ComposeContext, surface: Surface): ComposedMessage {
   const { row, wording, commentsInChannels } = reading;

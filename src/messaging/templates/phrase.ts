@@ -2,16 +2,9 @@ import { type AccountId, type Instant, isExternal, type PersonId, toPersonId } f
 import type { People } from '../../site/people/core/model';
 import { spokenName } from '../blocks/elements';
 import type { Sentence } from '../core/inbox';
+import type { Phrase, PhrasePart } from '../core/phrase';
 
-export type PhrasePart =
-  | string
-  /** `isByName` keeps Slack from showing the person as a mention in small print. */
-  | { readonly person: string; readonly isByName?: boolean }
-  /** `day` is shown instead of the time. A text in another language shows `date`, which is `YYYY-MM-DD`. */
-  | { readonly at: Instant; readonly slackFormat?: string; readonly day?: string; readonly date?: string };
-
-/** Plain text with people and times, which each surface formats in its own way. */
-export type Phrase = readonly PhrasePart[];
+export type { Phrase, PhrasePart };
 
 /** Builds a phrase from a template literal: phrase`${{ person }} accepted on ${{ at }}.` */
 export const phrase = (literals: TemplateStringsArray, ...holes: readonly (Phrase | PhrasePart)[]): Phrase =>

@@ -139,7 +139,7 @@ const fieldBlocks = ({ fields }: ComposedMessage, people: People): KnownBlock[] 
   }));
 
 /** Styles, emoji codes and quotes, for which mrkdwn has no escapes. */
-const MARKUP = /[*_~`>]|:[\w+-]+:/;
+export const MARKUP = /[*_~`>]|:[\w+-]+:/;
 
 /** Doesn't bold the label if Slack would treat the field's text as markup. */
 function fieldText({ label, value }: ComposedMessage['fields'][number], people: People): TextObject {

@@ -153,7 +153,7 @@ describe('writing the assignee', () => {
     expect(ids.filter(desk.assignee)).toHaveLength(45);
   });
 
-  it('reports a missing permission once, and writes the assignee once the permission is granted', async () => {
+  it('reports a missing permission once, and writes the assignee in the daily comparison', async () => {
     const desk = await givenDesk();
     desk.jira.deny('SHOP', 'ASSIGN_ISSUES', [APP]);
     const id = await desk.held();
@@ -162,7 +162,7 @@ describe('writing the assignee', () => {
     expect(desk.told('lea')).toEqual([expect.stringMatching(/^Access needed/)]);
 
     desk.jira.deny('SHOP', 'ASSIGN_ISSUES', []);
-    await desk.story.settle(25);
+    await desk.story.hours(25);
 
     expect(desk.assignee(id)).toBe('ana');
   });

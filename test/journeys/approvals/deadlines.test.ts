@@ -118,15 +118,13 @@ it('requests a renewal before an approval lapses', async () => {
   expect((await story.approval()).validUntil).toBe(story.sandbox.clock.now() + 240 * HOUR_MS);
   const states = async () => (await story.panel()).approvals.map(({ state, lapsed }) => (lapsed ? 'lapsed' : state));
 
-  await story.hours(160);
+  await story.hours(140);
   expect(await states()).toEqual(['approved']);
-  await story.hours(20);
+  await story.hours(40);
   expect(await states()).toEqual(['pending', 'approved']);
   await story.hours(70);
 
   expect(await states()).toEqual(['pending', 'lapsed']);
-  expect(story.headlines('ada')).toEqual(
-    expect.arrayContaining([`Renewal started: ${SHOP_1_NAME}`, `No longer valid: ${SHOP_1_NAME}`]),
-  );
+  expect(story.headlines('ada')).toEqual([`Approved: ${SHOP_1_NAME}`, `No longer valid: ${SHOP_1_NAME}`]);
   expect(story.property()).toMatchObject({ state: 'pending', states: ['pending'], approved: [] });
 });

@@ -83,7 +83,7 @@ it('previews 250 pages a call, with their owners', async () => {
   const { pages, cursor } = await book.preview();
 
   expect(pages).toHaveLength(250);
-  expect(await book.preview({ cursor })).toEqual({ pages: [expect.anything()] });
+  expect(await book.preview({ cursor })).toEqual({ pages: [expect.anything()], forecasts: [expect.anything()] });
   expect([...pages, ...(await book.preview({ cursor })).pages]).toContainEqual({
     id: pageIdAt(0),
     title: 'Policy 1',
@@ -91,6 +91,52 @@ it('previews 250 pages a call, with their owners', async () => {
     owner: DEV,
   });
   expect(await book.ask('preview', { definitionId: book.definitionId, cursor: 'x' })).toMatchObject({ ok: false });
+});
+
+describe('the preview’s forecast', () => {
+  const ownedBy = (owner: string) => () => book.editPage(pageIdAt(0), ADA, { owner });
+  const withoutRequester = { ...OWNER_STEP, exclude: ['requester'] };
+
+  it.each([
+    { when: 'the requester owns the page', steps: [withoutRequester], act: ownedBy(CLEO), says: 'You’re the owner' },
+    {
+      when: 'the owner is deactivated',
+      steps: [OWNER_STEP],
+      act: () => ownedBy(DEV)().then(() => book.sandbox.jira.setActive(DEV, false)),
+      says: 'The owner is deactivated',
+    },
+    {
+      when: 'the approver made the last edit',
+      steps: [step(['ada'], { exclude: ['last-editor'] })],
+      act: () => book.editPage(pageIdAt(0), ADA, { text: 'Changed.' }),
+      says: 'made the last edit',
+    },
+    {
+      when: 'a later step has nobody to ask',
+      steps: [step(['dev'], { name: 'First' }), withoutRequester],
+      act: ownedBy(CLEO),
+      says: 'You’re the owner',
+    },
+    {
+      when: 'no step applies',
+      steps: [{ ...OWNER_STEP, when: label('policy') }],
+      act: () => book.unlabelPage(pageIdAt(0), ADA, 'policy'),
+      says: 'None of the definition’s steps',
+    },
+  ])('names the problem, and whom a start asks on the other pages, if $when', async ({ steps, act, says }) => {
+    book = await openHandbook(2, {}, { steps });
+    await act();
+    const { forecasts } = await book.preview();
+    const [ready, ...others] = forecasts.filter(({ problem }) => problem === undefined);
+
+    expect(forecasts.filter(({ problem }) => problem)).toMatchObject([
+      { ids: [pageIdAt(0)], problem: expect.stringContaining(says) },
+    ]);
+    expect([ready?.ids, others]).toEqual([[pageIdAt(1)], []]);
+    await book.begin(2, { ids: ready?.ids });
+    const [first] = (await book.approval('cleo', page(1))).steps;
+    expect(first?.approvers.map(({ id }) => id)).toEqual(ready?.approvers);
+  });
 });
 
 it('leaves out pages that don’t qualify, in the preview and on their turn', async () => {

@@ -138,7 +138,7 @@ describe('a property that Jira refuses', () => {
   const PROPERTY = 'jira:PUT /rest/api/3/issue/{id}/properties*';
   const SUMMARY = /1 approval or assignment is out of date in searches.*Jira doesn’t allow/;
 
-  it('appears in one summary, although Baton keeps trying', async () => {
+  it('appears in one summary', async () => {
     await story.define('Go', [step(['ben'])]);
     refuse(PROPERTY, 403);
     await story.start('Go');

@@ -51,20 +51,22 @@ const singles = (count: number) => Array(count).fill('Approval requested');
 const listOf = (count: number) => `${count} approvals need your decision`;
 
 describe('one action on many approvals', () => {
-  it('reminds with one list that leads to App Home, replaces no request, and is never updated', async () => {
+  it('reminds with one list that leads to each request and to App Home, and replaces no request', async () => {
     const all = await request(12, 'ben');
     await remind(all);
     await story.settle(2);
 
     expect(titles('ben')).toEqual([...singles(12), '12 approvals still need your decision']);
     expect(wordsOf(story.message('ben')).match(/Order \d+/g)).toHaveLength(12);
-    expect(buttonsOf(story.message('ben')).map(({ url }) => url)).toEqual([
+    expect(buttonsOf(story.message('ben')).map(({ url, action_id }) => url ?? action_id)).toEqual([
+      ...Array(12).fill('read'),
       expect.stringMatching(/^slack:\/\/app\?team=T0LIGHT01&id=A\w+&tab=home$/),
     ]);
     expect((await story.history('sent')).filter(({ reason }) => reason === 'Sent in a list of 12.')).toHaveLength(12);
 
     accepted(await story.decide('ben', 'approve', { place: all[0]?.place }));
-    expect(story.message('ben').history).toEqual([]);
+    await story.settle(1);
+    expect(titles('ben').at(-1)).toBe('11 approvals still need your decision');
   });
 
   it('says the sender and the reason once, and lets the reader decide in App Home', async () => {

@@ -247,8 +247,9 @@ export function createWorld(played: Played, core: Core) {
     const all = statesOf(play);
     if (!needsRenewal(state, all, idAt(all.length)))
       return successorsOf(state, all).length > 0 ? 'succeeded' : undefined;
-    const carried = renewalOf(state, site.definition, site.read(play).state.subject, play.at);
-    if (carried.ok) begin(play, site, { ...carried.value, requester: state.requester, automatic: true });
+    const carried = renewalOf(state, site.definition, site.read(play).state, play.at);
+    const { requester, runBy } = state;
+    if (carried.ok) begin(play, site, { ...carried.value, requester, runBy, automatic: true });
     return carried.ok ? undefined : carried.error;
   }
 

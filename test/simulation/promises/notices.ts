@@ -153,7 +153,10 @@ function mayAnswer(
 function topicPromises(each: Case): string[] {
   const { plan, entries, rows, kept } = each;
   return entries.flatMap(({ event, sequence, actor }) => {
-    if (kept.approval.notRenewed === 'succeeded' && /renewing|lapsed/.test(event.type)) return [];
+    const { notRenewed } = kept.approval;
+    if (/succeeded|page-archived/.test(notRenewed ?? '') && /renewing|lapsed/.test(event.type)) return [];
+    // The requester hears of a renewal only if it couldn't start.
+    if (event.type === 'approval.renewing' && notRenewed === undefined) return [];
     const returnedBy = entries.findLast(
       (one) => one.sequence < sequence && one.event.step === event.step && one.event.kind === 'request-changes',
     );

@@ -1,7 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isClosedAfter } from '../../../site/subjects/core/closure';
-import { awaitsRestore } from '../approval';
+import { awaitsRestore, awaitsUnarchiving } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval } from '../model';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
@@ -60,7 +60,10 @@ export function noteClosed(
   closure: Extract<ApprovalCommand, { type: 'note-closed' }>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  if (approval.status !== 'pending' && approval.settled) return err('unchanged');
+  if (approval.status !== 'pending' && approval.settled) {
+    if (closure.isClosed || !awaitsUnarchiving(approval)) return err('unchanged');
+    return ok({ next: { ...approval, notRenewed: undefined }, events: [{ type: 'approval.renewing' }] });
+  }
   const { startedClosed, subjectClosedAt, ...open } = approval;
   if (closure.isClosed) {
     if (subjectClosedAt !== undefined || !isClosedAfter(approval, closure)) return err('unchanged');

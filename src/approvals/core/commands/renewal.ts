@@ -1,17 +1,16 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { renews } from '../approval';
+import { renewalTimeOf, renews } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { ApprovalEvent } from '../event';
-import type { Approval, ClosedApproval } from '../model';
+import type { Approval, ClosedApproval, RenewalFault } from '../model';
 import type { ApprovalTransition } from '../transition';
 
 /** Requests the renewal before the approval lapses. */
 export function renewOrLapse(approval: ClosedApproval, at: Instant): ApprovalTransition {
-  const { validUntil, validity, terms, shelved } = approval;
+  const { validUntil, validity, shelved } = approval;
   if (validUntil === undefined || !approval.settled || shelved?.as === 'deleted') return { next: approval, events: [] };
-  const renewAt = validUntil - (terms.validity?.renewDaysBefore ?? 0) * 86_400_000;
-  if (validity === 'valid' && at >= renewAt && at < validUntil) {
+  if (validity === 'valid' && at >= renewalTimeOf(approval, validUntil) && at < validUntil) {
     return { next: { ...approval, validity: 'renewing' }, events: [{ type: 'approval.renewing' }] };
   }
   if (validity !== 'lapsed' && at >= validUntil) {
@@ -21,16 +20,17 @@ export function renewOrLapse(approval: ClosedApproval, at: Instant): ApprovalTra
   return { next: approval, events: [] };
 }
 
-/**
- * Records why the renewal did not start. The reason is reported in a notice, so it can't change later. The exception is
- * `succeeded`, because the newer approval may be canceled.
- */
+/** These reasons are no fault, and can end: a newer approval may be canceled, and a page may leave the archive. */
+export const isPutOff = (because: RenewalFault | undefined): boolean =>
+  because === 'succeeded' || because === 'page-archived';
+
+/** Records why the renewal did not start. A fault is reported in a notice, so it can't change later. */
 export function giveUpRenewal(
   approval: Approval,
   { because }: Extract<ApprovalCommand, { type: 'give-up-renewal' }>,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if (approval.status === 'pending') return err('not-closed');
   const { notRenewed, ...rest } = approval;
-  if (notRenewed === because || (notRenewed !== undefined && notRenewed !== 'succeeded')) return err('unchanged');
+  if (notRenewed === because || (notRenewed !== undefined && !isPutOff(notRenewed))) return err('unchanged');
   return ok({ next: because === undefined ? rest : { ...rest, notRenewed: because }, events: [] });
 }

@@ -1,5 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
+import { renewalTimeOf } from '../approval';
 import type { Deadline } from '../definition';
 import {
   APPROVER_LOOKUP_INTERVAL_MS,
@@ -161,8 +162,7 @@ function dueTimesAfterClosing({
   if (shelved?.as === 'deleted') return [];
   if (!settled) return [finalAt];
   if (validUntil === undefined || validity === undefined || validity === 'lapsed') return [];
-  const renewBeforeMs = validity === 'valid' ? (terms.validity?.renewDaysBefore ?? 0) * DAY_MS : 0;
-  return [validUntil - renewBeforeMs];
+  return [validity === 'valid' ? renewalTimeOf({ terms }, validUntil) : validUntil];
 }
 
 /** The requester is reminded on the step's remaining reminder dates, or once a working day if there are none. */

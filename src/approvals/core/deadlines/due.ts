@@ -1,6 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
-import { lastComparedVersion } from '../approval';
+import { awaitsUnarchiving, lastComparedVersion } from '../approval';
 import { checksSeen } from '../content/seen';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../model';
 import { nextApproverLookupAt, readAgainAt } from './clock';
@@ -58,4 +58,4 @@ export function hasNewerPageVersion(approval: Approval, version: number): boolea
 }
 
 export const needsReadAtVisit = (approval: Approval, pageVersion = 0): boolean =>
-  approval.unreadable !== undefined || hasNewerPageVersion(approval, pageVersion);
+  approval.unreadable !== undefined || awaitsUnarchiving(approval) || hasNewerPageVersion(approval, pageVersion);

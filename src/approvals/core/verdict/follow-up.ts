@@ -1,6 +1,6 @@
 import type { ApprovalId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import type { Subject } from '../../../site/subjects/core/model';
+import type { SubjectState } from '../../../site/subjects/core/model';
 import { renews } from '../approval';
 import { lacksPeople } from '../check-request';
 import type { Definition } from '../definition';
@@ -20,9 +20,10 @@ export const needsRenewal = (approval: Approval, onSubject: readonly Approval[],
 export function renewalOf(
   approval: Approval,
   definition: Definition,
-  subject: Subject,
+  { subject, isClosed }: Pick<SubjectState, 'subject' | 'isClosed'>,
   at: Instant,
 ): Result<CarriedOver, RenewalFault> {
+  if (subject.kind === 'page' && isClosed) return err('page-archived');
   if (!inScope(definition.scope, subject)) return err('out-of-scope');
   const carried = carriedOver(approval, definition, at);
   // A chosen person who has left doesn't stop the renewal: the step reports that it is stuck, and can be repaired.

@@ -2,7 +2,7 @@ import { currentContent, isDeleted, isSameContent } from '../approval';
 import { rejectsFilesOf } from '../content/attachments';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
-import type { Approval } from '../model';
+import type { Approval, ClosedApproval } from '../model';
 import { voidBaselinesOf } from './earlier-approvals';
 import { newestFirst } from './order';
 import { AS_RECORDED, endedByRejecting, holdsIn, lineIn, overrulerOf, successorsOf, verdictOf } from './verdict';
@@ -15,7 +15,9 @@ export type Listing = NonNullable<Approval['listing']>;
  */
 export function placesInLine(
   onSubject: readonly Approval[],
-): (approval: Approval) => Pick<Listing, 'replacedBy' | 'earlier' | 'setAside' | 'ends' | 'voidBaselines'> {
+): (
+  approval: Approval,
+) => Pick<Listing, 'replacedBy' | 'earlier' | 'isRenewed' | 'setAside' | 'ends' | 'voidBaselines'> {
   const present = onSubject.toSorted(newestFirst);
   const successors = new Map(present.map((each) => [each.id, listedInsteadOf(each, present)]));
 
@@ -31,10 +33,23 @@ export function placesInLine(
       setAside: setAsideReasonOf(approval, present),
       ends: rejectionImpactOf(approval, present),
       voidBaselines: voidBaselinesOf(approval, present),
-      earlier: earlier?.status === 'approved' ? { id: earlier.id, validUntil: earlier.validUntil } : undefined,
+      earlier: earlier?.status === 'approved' ? earlierNote(approval, earlier, present) : undefined,
+      isRenewed: isRenewed(approval, present) || undefined,
     };
   };
 }
+
+function earlierNote(approval: Approval, earlier: ClosedApproval, onSubject: readonly Approval[]): Listing['earlier'] {
+  const { id, validUntil } = earlier;
+  if (approval.status !== 'pending' || validUntil === undefined) return { id, validUntil };
+  const { holds } = verdictOf(lineIn(onSubject, approval), AS_RECORDED);
+  return { id, validUntil, hasEnded: !holds || undefined, version: closingContent(earlier).version };
+}
+
+const isRenewed = (approval: Approval, onSubject: readonly Approval[]): boolean =>
+  approval.status === 'approved' &&
+  approval.validUntil !== undefined &&
+  successorsOf(approval, onSubject).some((each) => each.status === 'approved' && each.settled && !isDeleted(each));
 
 function setAsideReasonOf(approval: Approval, onSubject: readonly Approval[]): Listing['setAside'] {
   if (approval.status !== 'pending' && approval.status !== 'approved') return undefined;
@@ -78,7 +93,7 @@ export function isRetracted(approval: Approval, onSubject: readonly Approval[]):
 /** Whether the stored listings of a subject's approvals are out of date. */
 export function isListedWrongly(onSubject: readonly Approval[]): boolean {
   const placeOf = placesInLine(onSubject);
-  const textOf = ({ replacedBy, earlier, setAside, ends, voidBaselines }: Listing = {}) =>
-    [replacedBy, earlier?.id, setAside, ends?.id, ends?.count, voidBaselines].join();
+  const textOf = ({ replacedBy, earlier, isRenewed, setAside, ends, voidBaselines }: Listing = {}) =>
+    [replacedBy, earlier?.id, earlier?.hasEnded, isRenewed, setAside, ends?.id, ends?.count, voidBaselines].join();
   return onSubject.some((each) => textOf(placeOf(each)) !== textOf(each.listing));
 }

@@ -12,6 +12,8 @@ type Deps = {
   followVerdicts: Pass['visit'];
   /** Returns whether any IDs were added. */
   addSpaceIds: (approval: Approval) => Promise<boolean>;
+  /** Writes the approval again, so that the sweep finds it when it is due by today's rules. */
+  reindex: Pass['visit'];
 };
 
 /** The pass that makes older approvals appear in lists, under the ID of their space. */
@@ -23,7 +25,7 @@ export const VERDICT_PASSES = [VERDICT_PASS, OBJECTION_PASS];
 const OVERDUE_PASS = 'overdue-stages';
 
 /** The passes of the backfill, in the order in which they run. A pass with a new name runs once on every site. */
-export const passesOf = ({ marks, pageProperties, followVerdicts, addSpaceIds }: Deps): readonly Pass[] => [
+export const passesOf = ({ marks, pageProperties, followVerdicts, addSpaceIds, reindex }: Deps): readonly Pass[] => [
   {
     name: LISTS_PASS,
     covers: OVERDUE_PASS,
@@ -64,4 +66,13 @@ export const passesOf = ({ marks, pageProperties, followVerdicts, addSpaceIds }:
     concerns: (approval) => !approval.subjectDeleted && isCancelledAfterObjection(approval),
     visit: followVerdicts,
   },
+  {
+    name: 'renewal-days',
+    pace: { visits: 100, pauseSeconds: 20 },
+    concerns: awaitsEarlyRenewal,
+    visit: reindex,
+  },
 ];
+
+const awaitsEarlyRenewal = (approval: Approval): boolean =>
+  approval.status === 'approved' && approval.validity === 'valid' && Boolean(approval.terms.validity?.renewDaysBefore);

@@ -50,6 +50,7 @@ export function contentChanged(source: MessageSource): ApprovalMessage {
   return sayChanged(source, mayDecide ? 'changed-undecided' : 'changed', changesIn(source));
 }
 
+/** Only rows from earlier versions report a renewal that has started. */
 export function renewing(source: MessageSource): ApprovalMessage {
   const { validUntil: until, notRenewed } = closed(source) ?? {};
   return say(source, notRenewed ? 'renewal-needed' : 'renewal-started', {
@@ -249,7 +250,7 @@ const EXCLUDED: Record<ExcludedPerson['because'], string> = {
   'earlier-deciders': 'they decided another step',
   inactive: 'their account was deactivated',
 };
-const NOT_RENEWED: Record<RenewalFault, string> = {
+export const NOT_RENEWED: Record<RenewalFault, string> = {
   'definition-archived': 'the definition was archived',
   'out-of-scope': 'the definition no longer applied here',
   'page-too-large': 'the page was too large',
@@ -261,6 +262,7 @@ const NOT_RENEWED: Record<RenewalFault, string> = {
   'owner-without-access': 'Baton couldn’t confirm that the definition’s owner had access',
   'external-not-allowed': 'the definition named external approvers, which weren’t allowed',
   succeeded: 'a newer one already counted',
+  'page-archived': 'the page was archived',
 };
 
 export const resolved = (source: MessageSource): ApprovalMessage =>

@@ -117,6 +117,7 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
     notes: [
       ...overdueNotes(source),
       ...(message.notes ?? []),
+      ...(card.renewal ? [card.renewal] : []),
       ...(isOutside ? restartNotes(approval) : []),
       ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
       ...(card.isOwnRequest ? [['This is your own request.']] : []),

@@ -1,6 +1,7 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { isDenial } from '../../../site/subjects/core/rights';
 import { olderContentOf } from '../../core/approval';
+import { isPutOff } from '../../core/commands/renewal';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { seatOf } from '../../core/steps/seat';
@@ -192,7 +193,10 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   // Removes the buttons that withdraw a decision.
   'approval.settled': { steps: (_event, approval) => (approval.terms.undoMinutes === 0 ? [] : openedSteps(approval)) },
   'approval.renewing': {
-    notice: (_event, approval) => ({ topic: 'renewing', step: 0, to: affectedRequester(approval) }),
+    notice: (_event, approval) =>
+      approval.status !== 'pending' && approval.notRenewed !== undefined
+        ? { topic: 'renewing', step: 0, to: affectedRequester(approval) }
+        : undefined,
   },
   'approval.lapsed': { notice: (_event, approval) => ({ topic: 'lapsed', step: 0, to: affectedRequester(approval) }) },
   // Notify the owner, because only they can fix the definition.
@@ -294,9 +298,6 @@ const decidersOnOlderContent = (approval: Approval): readonly PersonId[] =>
     ),
   );
 
-/**
- * Returns the requester, unless a newer approval has superseded this one, in which case they aren't told that it is
- * ending.
- */
+/** The requester isn't told that an approval is ending if a newer one has superseded it, or its page is archived. */
 const affectedRequester = (approval: Approval): readonly PersonId[] =>
-  approval.status !== 'pending' && approval.notRenewed === 'succeeded' ? [] : [approval.requester];
+  approval.status !== 'pending' && isPutOff(approval.notRenewed) ? [] : [approval.requester];

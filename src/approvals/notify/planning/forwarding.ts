@@ -76,7 +76,7 @@ export function withStandIn(
 }
 
 function forwardedRow(approval: Approval, dropped: PlannedNotification, recipient: PersonId): PlannedNotification {
-  const { topic, step, round, failure } = dropped;
+  const { topic, step, round, isOneOfMany, failure } = dropped;
   const cause = noticeTypeOf(dropped)?.causeOf?.(approval, dropped) ?? round;
-  return { kind: 'notice', topic: `${FORWARDED}${topic}`, step, recipient, round: cause, failure };
+  return { kind: 'notice', topic: `${FORWARDED}${topic}`, step, recipient, round: cause, isOneOfMany, failure };
 }

@@ -1,32 +1,75 @@
-import { isExternal } from '../../../base/shared/brand';
+import { type AccountId, isExternal } from '../../../base/shared/brand';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { ListEntry } from '../../../messaging/core/notifier';
-import type { Approver } from '../../core/model';
+import { phrase } from '../../../messaging/templates/phrase';
+import type { Approver, ClosedApproval, OpenStep, Step } from '../../core/model';
 import { hasOutsidePlace } from '../../core/steps/outsiders';
 import { readerSeat } from '../../core/steps/seat';
 import { isPortalRequest } from '../../core/steps/stand-in';
+import { deadlockCauseText } from '../../core/words';
 import type { Approval } from '../../schema/approval-schema';
+import { NOT_RENEWED } from '../messages/notice';
 import { isPersonalFor } from '../messages/request';
+import { changeFor, SINCE_ASKED } from '../words/changed';
 import { dueDayOf } from '../words/due';
 
-/** How a request, a reminder or an overdue notice appears in a list. Undefined if it has to go alone. */
+/** How a request, a reminder or a notice appears in a list. Undefined if it has to go alone, or its line has closed. */
 export function listEntryIn(approval: Approval, planned: PlannedNotification): ListEntry | undefined {
-  const { kind, topic, recipient: reader } = planned;
-  const step = approval.steps[planned.step];
-  if (reader === undefined || isExternal(reader) || step?.status !== 'open') return undefined;
-  if (hasOutsidePlace(approval, reader, planned.step)) return undefined;
-  const dueAt = step.clock?.dueAt;
-  const entry = { reader, subject: approval.subject, dueAt, dueDay: dueDayOf(approval, dueAt) };
-  // A list would still reach a requester who has lost their access.
-  const needsAccess = isPortalRequest(approval) && reader === approval.requester;
-  if (kind === 'notice') return topic === 'overdue' && !needsAccess ? { ...entry, kind } : undefined;
+  const { kind, recipient: reader } = planned;
+  if (reader === undefined || isExternal(reader) || hasOutsidePlace(approval, reader, planned.step)) return undefined;
+  if (kind === 'notice') return noticeEntryIn(approval, planned, reader);
 
+  const step = approval.steps[planned.step];
   const seat = readerSeat(approval, reader, planned.step);
   // Silence is consent only from a person who has had the whole request.
-  const mayJoin = kind === 'reminder' || (kind === 'request' && step.deadline?.onExpiry !== 'approve');
-  if (!mayJoin || !seat.ok || approval.outdatedAt !== undefined) return undefined;
-  return { ...entry, kind, ...originOf(approval, seat.value.approver, planned) };
+  const mayJoin = kind === 'reminder' || (kind === 'request' && step?.deadline?.onExpiry !== 'approve');
+  if (step?.status !== 'open' || !mayJoin || !seat.ok || approval.outdatedAt !== undefined) return undefined;
+  const note = changeFor(approval, seat.value, reader)?.isSinceAsked ? [SINCE_ASKED] : undefined;
+  return {
+    reader,
+    kind,
+    subject: approval.subject,
+    note,
+    ...dueIn(approval, step),
+    ...originOf(approval, seat.value.approver, planned),
+  };
 }
+
+type NoticeLine = Pick<ListEntry, 'topic' | 'note' | 'dueAt' | 'dueDay'>;
+
+function noticeEntryIn(
+  approval: Approval,
+  { topic, step }: PlannedNotification,
+  reader: AccountId,
+): ListEntry | undefined {
+  // A list would still reach a requester who has lost their access.
+  if (isPortalRequest(approval) && reader === approval.requester) return undefined;
+  const line =
+    approval.status === 'pending' ? stepLine(approval, approval.steps[step], topic) : validityLine(approval, topic);
+  return line && { ...line, reader, kind: 'notice', subject: approval.subject };
+}
+
+function stepLine(approval: Approval, step: Step | undefined, topic: string | undefined): NoticeLine | undefined {
+  if (step?.status !== 'open') return undefined;
+  if (topic === 'overdue') return dueIn(approval, step);
+  if (topic !== 'deadlock' || step.deadlock === undefined) return undefined;
+  return { topic, note: [`“${step.name}” has ${deadlockCauseText(step.deadlock.reason, step.excluded)}`] };
+}
+
+function validityLine(
+  { validUntil: at, notRenewed, shelved }: ClosedApproval,
+  topic: string | undefined,
+): NoticeLine | undefined {
+  if (at === undefined || shelved !== undefined) return undefined;
+  if (topic === 'lapsed') return { topic, note: phrase`Was valid until ${{ at }}` };
+  if (topic !== 'renewing' || notRenewed === undefined) return undefined;
+  return { topic, note: phrase`Valid until ${{ at }}. Not renewed because ${NOT_RENEWED[notRenewed]}` };
+}
+
+const dueIn = (approval: Approval, { clock }: OpenStep): Pick<ListEntry, 'dueAt' | 'dueDay'> => ({
+  dueAt: clock?.dueAt,
+  dueDay: dueDayOf(approval, clock?.dueAt),
+});
 
 function originOf(
   approval: Approval,

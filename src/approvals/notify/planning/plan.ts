@@ -2,7 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { range } from '../../../base/shared/range';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
-import { awaitsRestore, effectsOf } from '../../core/approval';
+import { awaitsRestore, effectsOf, isRenewal } from '../../core/approval';
 import { isSecondCause } from '../../core/content/outdated';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
@@ -35,10 +35,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
   const notices = events
     .filter((each) => !isSecondCause(each, events))
     .flatMap((each) =>
-      asOneOfManyIf(each.isBulk || isScheduled(each.event), [
-        ...remindersOf(approval, each.event),
-        ...noticesOf(approval, each),
-      ]),
+      asOneOfManyIf(isAmongMany(approval, each), [...remindersOf(approval, each.event), ...noticesOf(approval, each)]),
     );
   const requests = [...steps].flatMap((index) => requestsOf(approval, index, events));
   const isLate = areAfterOutcome(approval, events);
@@ -47,7 +44,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
       ...(isLate
         ? []
         : asOneOfManyIf(
-            events.some(({ isBulk }) => isBulk),
+            events.some((each) => each.isBulk || isRenewalStep(approval, each.event)),
             requests,
           )),
       ...events.flatMap((each) => progressReplies(approval, each)),
@@ -58,6 +55,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
     ],
     updated: [
       ...(isLate ? requests : []),
+      ...[...steps].flatMap((index) => earlierRequestsOf(approval, index)),
       ...[...steps].flatMap((index) => requestsOfLeavers(approval, index)),
       ...questionUpdates(approval, events),
       ...approval.steps.flatMap((step, index) => updatesOf(approval, { step, index }, events)),
@@ -65,8 +63,18 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
   };
 }
 
+const isAmongMany = (approval: Approval, { isBulk, event }: NumberedEvent): boolean =>
+  isBulk || isScheduled(event) || isRenewalStep(approval, event);
+
 const isScheduled = (event: ApprovalEvent): boolean =>
-  event.type === 'step.reminders-ended' || (event.type === 'step.reminded' && event.by.type === 'system');
+  event.type === 'step.reminders-ended' ||
+  event.type === 'approval.renewing' ||
+  event.type === 'approval.lapsed' ||
+  (event.type === 'step.reminded' && event.by.type === 'system');
+
+/** A day's renewals reach their steps together, also if an outage delays the lookup of their approvers. */
+const isRenewalStep = (approval: Approval, { type }: ApprovalEvent): boolean =>
+  isRenewal(approval) && (type === 'step.opened' || type === 'step.staffed' || type === 'step.deadlocked');
 
 const asOneOfManyIf = (isTrue: boolean, all: readonly PlannedNotification[]): readonly PlannedNotification[] =>
   isTrue ? all.map((each) => ({ ...each, isOneOfMany: true })) : all;
@@ -108,6 +116,14 @@ function requestsOf(
   );
   return [...inChannel, ...direct];
 }
+
+/** A line in a list goes on following its approval after its reader was asked again. */
+const earlierRequestsOf = ({ steps }: Approval, step: number): readonly PlannedNotification[] =>
+  [...readersOf(steps[step] ?? { approvers: [] })].flatMap(([recipient, newest]) =>
+    range(0, newest - 1).map(
+      (round): PlannedNotification => ({ kind: 'request', step, recipient, round, isOnlyForList: true }),
+    ),
+  );
 
 /**
  * An approver who left gets no new round. In a step that has gone back to waiting, their latest round was sent, also to

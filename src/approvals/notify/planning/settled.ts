@@ -31,6 +31,7 @@ export function settledReason(approval: Approval, planned: PlannedNotification):
     case 'effect':
     case 'webhook':
     case 'digest':
+    case 'list':
       return undefined;
   }
 }

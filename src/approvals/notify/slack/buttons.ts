@@ -85,7 +85,7 @@ export function messageButtons(
       ends,
       timeZone,
     });
-  const undoButtons = undo ? [button('withdraw', token, `Undo your decision on ${shortNameOf(subject)}`)] : [];
+  const undoButtons = undo ? [undoButton(subject, token)] : [];
   if (outside)
     return [...offered.map(toButton), ...undoButtons, ...commentButtons(step, token).map((each) => menuOf([each]))];
   const rest = [...commentButtons(step, token), ...(reassign ? [button('reassign-approval', token)] : [])];
@@ -141,6 +141,15 @@ export const checkAccessButton = (token: string): Button => ({
   value: token,
 });
 
+export const undoButton = (subject: Subject, token: string): Button =>
+  button('withdraw', token, `Undo your decision on ${shortNameOf(subject)}`);
+
+/** Opens the dialog from a list, or the subject if people have to sign in before they decide. */
+export const reviewButton = (subject: Subject, token: string, behavior: SlackBehavior): Button => ({
+  ...(canDecideInSlack(behavior) ? button('read', token, `Review ${shortNameOf(subject)}`) : openButton(subject)),
+  text: label('Review'),
+});
+
 export const remindButton = (subject: Subject, token: string): Button =>
   button('remind', token, `Remind everyone who hasn’t decided on ${shortNameOf(subject)}`);
 
@@ -153,7 +162,7 @@ const decisionLink = (subject: Subject, kind: DecisionKind): Button => ({
   accessibility_label: plain(`${DECISION_LABEL[kind]} ${shortNameOf(subject)} in ${productOf(subject)}`, 75).text,
 });
 
-const approvalLink = (subject: Subject): Button => ({
+export const approvalLink = (subject: Subject): Button => ({
   ...openButton(subject),
   text: label('View approval'),
   accessibility_label: plain(`View approval of ${shortNameOf(subject)} in ${productOf(subject)}`, 75).text,

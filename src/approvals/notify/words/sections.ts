@@ -50,11 +50,10 @@ export function sectionsFor(
   { id, isOutside }: { readonly id: PersonId; readonly isOutside?: boolean },
 ): readonly ChangeSection[] {
   if (isOutside) return change?.isSinceAsked ? [headingOnly(change)] : [];
-  const { digest, version } = currentContent(approval);
-  const baseline = approvedBaselineFor(approval, id);
+  const { version } = currentContent(approval);
   const both = withoutRepeats(
     change && sinceAsked(approval, change, { baseline: baselineBetween(approval, change.from), version }),
-    baseline?.to === digest ? sinceApproved(approval, { baseline, version }) : undefined,
+    sinceLastApproval(approval, id),
   );
   const shown = topLines(both.flatMap(({ lines }) => lines));
   return both.map(({ changes, lines, unlisted, next: _, notes, ...section }) => {
@@ -68,6 +67,13 @@ export function sectionsFor(
       notes: more > 0 ? [rest, ...notes] : notes,
     };
   });
+}
+
+/** Undefined if the record has no comparison of its current content with an earlier approval. */
+export function sinceLastApproval(approval: Approval, reader: PersonId): ChangesSince | undefined {
+  const { digest, version } = currentContent(approval);
+  const baseline = approvedBaselineFor(approval, reader);
+  return baseline?.to === digest ? sinceApproved(approval, { baseline, version }) : undefined;
 }
 
 /** For places that have no small print for the version. */

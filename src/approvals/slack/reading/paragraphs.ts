@@ -26,13 +26,14 @@ export function cardParagraphs(card: ApprovalCard, timeZone: string | undefined)
   const { principal, formerHolder, isOwnRequest, note, noteLabel = 'Note', remarks, fields, attachments } = card;
   const labeled = (name: string, text: string | undefined): ModalParagraph =>
     text === undefined ? paragraph({ text: name }) : paragraph(bold(`${name}: `), { text });
-  const roles = [
+  const sentences = [
+    card.renewal && textOf(card.renewal, timeZone),
     principal && `You decide for ${person(principal)}.`,
     formerHolder && `You decide in place of ${person(formerHolder)}.`,
     isOwnRequest && 'This is your own request.',
   ];
   return inOneBlock([
-    ...roles.flatMap((text) => (text ? [paragraph({ text })] : [])),
+    ...sentences.flatMap((text) => (text ? [paragraph({ text })] : [])),
     ...fields.map(({ name, text }) => labeled(name, text)),
     ...(attachments ? [filesParagraph(attachments)] : []),
     ...(note ? [labeled(noteLabel, note)] : []),

@@ -161,7 +161,11 @@ export function confirmWrite(t: AssignmentTransition): AssignmentTransition {
 }
 
 /** Records that Jira does not let Baton assign. The event is emitted only once. */
-export function forbidWrite(t: AssignmentTransition, retryAt: Instant, refusal: WriteRefusal): AssignmentTransition {
+export function forbidWrite(
+  t: AssignmentTransition,
+  retryAt: Instant | undefined,
+  refusal: WriteRefusal,
+): AssignmentTransition {
   const { write, holder } = t.next;
   const forbidden = set(t, { write: write && { ...write, status: 'forbidden', retryAt } });
   return write?.status === 'owed'

@@ -6,6 +6,8 @@ import type { ProductCalls } from '../calls';
 import type { PageLink } from './lists';
 import { cursorOf } from './pages';
 
+const account = z.nullish(z.object({ accountId: z.nullish(z.string()) }));
+
 const found = z.object({
   results: z.array(
     z.object({
@@ -14,10 +16,10 @@ const found = z.object({
         id: z.string(),
         title: z.string(),
         space: z.object({ key: z.string(), id: z.optional(z.union([z.string(), z.number()])) }),
-        version: z.optional(z.object({ number: z.number() })),
+        version: z.optional(z.object({ number: z.number(), by: account })),
         history: z.object({
           createdDate: z.string(),
-          ownedBy: z.nullish(z.object({ accountId: z.nullish(z.string()) })),
+          ownedBy: account,
         }),
         metadata: z.object({ labels: z.object({ results: z.array(z.object({ name: z.string() })) }) }),
       }),
@@ -28,6 +30,7 @@ const found = z.object({
 
 export type FoundPage = PageLink & {
   readonly owner?: AccountId;
+  readonly lastEditor?: AccountId;
   readonly spaceKey: string;
   readonly spaceId?: string;
   readonly version?: number;
@@ -51,7 +54,7 @@ export const confluenceSearch = (calls: ProductCalls) => ({
 
   /** Finds only what the current person can open, and adds each page's owner. */
   searchPagesAsUser: async (search: Search): Promise<Found> =>
-    toFound(await calls.asUser(toRequest(search, `${FACTS},content.history.ownedBy`))),
+    toFound(await calls.asUser(toRequest(search, `${FACTS},content.version,content.history.ownedBy`))),
 });
 
 const toRequest = ({ cql, limit, cursor }: Search, expand: string): ProductRequest => ({
@@ -73,6 +76,7 @@ function toFound(body: unknown): Found {
     title,
     url: `/wiki${url}`,
     owner: history.ownedBy?.accountId ? toAccountId(history.ownedBy.accountId) : undefined,
+    lastEditor: version?.by?.accountId ? toAccountId(version.by.accountId) : undefined,
     spaceKey: space.key,
     spaceId: space.id?.toString(),
     version: version?.number,

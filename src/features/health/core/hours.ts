@@ -17,7 +17,13 @@ export type CountedRow = Pick<Notification, 'kind' | 'createdAt' | 'progress' | 
   readonly sent?: { readonly at: Instant };
 };
 
-const NOT_MESSAGES: readonly Notification['kind'][] = ['state-property', 'outcome-comment', 'effect', 'webhook'];
+const NOT_MESSAGES: readonly Notification['kind'][] = [
+  'state-property',
+  'outcome-comment',
+  'effect',
+  'webhook',
+  'list',
+];
 
 const isMessage = ({ kind, progress }: CountedRow): boolean =>
   !NOT_MESSAGES.includes(kind) && !('reason' in progress && progress.reason === IN_SHADOW);

@@ -97,7 +97,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const request = { ...given, receivedAt: clock.now() };
     const { sender, token, message, commandId } = request;
     try {
-      const found = await find(token);
+      const found = await find(token, request.block);
       if (found === undefined) return await refuse(refusedBy('message-unknown'), request);
       const actor = await actorOf(found, sender, message);
       return actor.ok ? await actAs(found, actor.value, request) : await refuse(refusedIn(found, actor.error), request);
@@ -117,7 +117,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     if (actor.heal !== undefined) await found.heal(actor.heal);
     const answer = await answerTo(attempt, found, actor, request);
     if (answer.refused !== undefined) await record.noteRefused?.(attempt);
-    return { ...answer, channel: message?.slack?.posted?.channel };
+    return { ...answer, channel: channelOf(message) };
   }
 
   async function answerTo(
@@ -140,7 +140,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
   async function perform(found: ClickTarget, command: ButtonCommand, request: ReceivedRequest): Promise<ClickAnswer> {
     const { record, message, row } = found;
     const { button, commandId } = request;
-    const channel = button === undefined ? message?.slack?.posted?.channel : undefined;
+    const channel = button === undefined ? channelOf(message) : undefined;
     const to = { ...request.to, channel };
     const isShared = message?.kind === 'channel-request';
     const sharedTs = sharedTsOf(button, isShared);
@@ -190,7 +190,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
    */
   async function formFor(request: FormRequest): Promise<ModalView | undefined> {
     const { sender, token, message, title } = request;
-    const found = await find(token);
+    const found = await find(token, request.block);
     if (found === undefined) return textView(title, await inWords(refusedBy('message-unknown').text, sender));
     const actor = await actorOf(found, sender, message);
     if (!actor.ok) return textView(title, await reasonOf(refusedIn(found, actor.error), sender));
@@ -209,7 +209,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     if (view.ok) return view.value;
     await record.noteRefused?.(attempt);
     if (isUrgent && view.error.isTemporary) return undefined;
-    if (!isReadOnly || barred === 'log-in-to-decide') await found.refresh(view.error);
+    if (!isReadOnly || found.list || barred === 'log-in-to-decide') await found.refresh(view.error);
     return textView(title, await reasonOf(view.error, sender));
   }
 
@@ -285,6 +285,9 @@ function refusedIn({ message }: ClickTarget, code: SlackRefusal): RefusedClick {
       `These buttons belong to ${nameOf(recipient)}, so nothing was changed. If you are asked too, use the message that Baton sent to you; if you got none, type \`${APP_COMMAND} link\` in any channel to link your account.`,
   };
 }
+
+const channelOf = (message: ClickTarget['message']): string | undefined =>
+  (message?.slack?.posted ?? message?.list?.posted)?.channel;
 
 const sharedTsOf = (button: ReceivedRequest['button'], isShared: boolean): string | undefined =>
   isShared && button?.click.kind === 'button' ? button.click.message.ts : undefined;

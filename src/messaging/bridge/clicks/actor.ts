@@ -26,10 +26,11 @@ type ClickSource = { readonly sender: SlackOrigin; readonly message: SlackMessag
  */
 export function createActorOf(senders: Pick<Senders, 'linkOf' | 'askedAccount'>) {
   return async function actorOf(
-    { message: row, record }: Pick<ClickTarget, 'message' | 'record'>,
+    { list, message: own, record }: Pick<ClickTarget, 'list' | 'message' | 'record'>,
     sender: SlackOrigin,
     message?: SlackMessageRef,
   ): Promise<Result<ClickActor, SlackRefusal>> {
+    const row = list ?? own;
     if (row === undefined) return linked(sender);
     if (isLost(row, message)) return err(row.slack?.posted === undefined ? 'message-unknown' : 'message-replaced');
     const { slack } = row;

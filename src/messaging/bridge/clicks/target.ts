@@ -1,6 +1,7 @@
 import type { Log, LogFields, Store } from '../../../base/ports';
 import { markOutOfDate, withClickedMessage } from '../../core/clicked';
-import type { Notification, SlackMessage } from '../../core/model';
+import { listOfBlock } from '../../core/list';
+import { isShownInSlack, type Notification, type SlackMessage } from '../../core/model';
 import { canBeRedrawn } from '../../core/next-action';
 import { recordOfToken } from '../../delivery/due';
 import type { NotificationStore } from '../../delivery/store';
@@ -19,6 +20,8 @@ export type TargetDeps = {
 export type ClickTarget = {
   readonly record: SlackRecord;
   readonly message?: Notification;
+  /** Set if the button is in a line of this list. `message` is then the line's row. */
+  readonly list?: Notification;
   /** The key of the message's row, if Baton can update that message. */
   readonly row?: string;
   /** The part of the record that the button is about. */
@@ -49,22 +52,43 @@ export function createTargets({ log, store, engines, rows, refreshRow }: TargetD
     return { info: naming('info'), warn: naming('warn'), error: naming('error') };
   }
 
-  async function find(token: string): Promise<ClickTarget | undefined> {
+  /** `block` is the ID of the button's block. */
+  async function find(token: string, block?: string): Promise<ClickTarget | undefined> {
     const part = readPartToken(token);
     const key = recordOf(token);
     logFields.set(key, undefined);
     const engine = byPrefix(engines, key);
     if (engine === undefined) return undefined;
 
-    const refs = [{ entity: engine.entity, key }, ...(part === undefined ? [rows.ref(token)] : [])];
+    const rowKeys = part === undefined ? [token, listOfBlock(block) ?? []].flat() : [];
+    const refs = [{ entity: engine.entity, key }, ...rowKeys.map(rows.ref)];
     const stored = await store.getMany(refs);
     if (stored.size < refs.length) return undefined;
     const record = await engine.parse(stored.get(key));
     logFields.set(key, record.logFields);
-    if (part !== undefined) return { record, step: part.step, ...WITHOUT_MESSAGE };
-    const message = rows.parse(token, stored.get(token));
-    return { record, message, row: canBeRedrawn(message) ? token : undefined, step: message.step, ...repairs(message) };
+    const [message, list] = rowKeys.map((each) => rows.parse(each, stored.get(each)));
+    return message === undefined
+      ? part && { record, step: part.step, ...WITHOUT_MESSAGE }
+      : inMessage(record, message, list);
   }
+
+  function inMessage(record: SlackRecord, message: Notification, list?: Notification): ClickTarget | undefined {
+    const { key, step } = message;
+    const target = { record, message, row: canBeRedrawn(message) ? key : undefined, step };
+    if (list === undefined) return { ...target, ...repairs(message) };
+    return list.lines?.members.some(([each]) => each === key)
+      ? { ...target, list, ...lineRepairs(message, list) }
+      : undefined;
+  }
+
+  /** A row whose list wasn't confirmed doesn't know that it has a line. */
+  const lineRepairs = (row: Notification, list: Notification): Pick<ClickTarget, 'heal' | 'refresh'> => ({
+    refresh: repairs(isShownInSlack(row) && row.listedIn === list.key ? row : list).refresh,
+    async heal(message) {
+      await repairs(list).heal(message);
+      await refreshRow(list);
+    },
+  });
 
   const repairs = (row: Notification): Pick<ClickTarget, 'heal' | 'refresh'> => ({
     async refresh({ forEveryone }) {

@@ -1,6 +1,10 @@
 import * as z from 'zod/mini';
+import { pagesOf } from '../../../base/ledger/paging';
 import type { Ports, Store } from '../../../base/ports';
 import { DAY_MS } from '../../../base/shared/durations';
+import { isPropertyLate } from '../../core/next-action';
+import { markDelivered } from '../../core/progress';
+import { createNotificationStore } from '../store';
 
 const refusedWrite = z.object({ at: z.number(), record: z.string(), subjectKey: z.string() });
 
@@ -29,4 +33,13 @@ export async function refusedWritesIn(store: Pick<Store, 'listPlain'>): Promise<
     if (cursor === undefined) break;
   }
   return found;
+}
+
+/** Takes a record's failed property writes off Health, once the comparison with Jira has written the property. */
+export async function endPropertyFailures({ store }: Pick<Ports, 'store'>, record: string): Promise<void> {
+  const rows = createNotificationStore(store);
+  for await (const page of pagesOf(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
+    const failed = page.map(({ key, value }) => rows.parse(key, value)).filter(isPropertyLate);
+    for (const row of failed) await rows.replace(markDelivered(row, { shown: row.wanted, asks: false }));
+  }
 }

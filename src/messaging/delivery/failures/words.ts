@@ -22,6 +22,7 @@ const REASON_TEXTS: Record<string, string> = {
   'too-many-attempts': 'All attempts failed.',
   'post-failed': 'Baton tried four times and couldn’t post in Slack.',
   'slack-stalled': 'Slack kept asking Baton to wait, and accepted no messages.',
+  'list-not-posted': 'Slack didn’t confirm this list. The rows of its approvals say how they were sent.',
   'settled-before-sent': 'The matter was settled before this could be sent.',
   'settled-while-sending': 'It was settled while Baton was still trying to send this, so it may have arrived.',
   'outdated-before-sent': 'The content changed before this could be sent.',

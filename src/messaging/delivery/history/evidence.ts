@@ -97,9 +97,9 @@ const wasInSlack = (row: Notification): boolean =>
 const wasEmailed = (row: Notification): boolean =>
   row.recipient !== undefined && (row.progress.status === 'fallen-back' || (isSent(row) && startsWithEmail(row)));
 
-function reasonsOf({ progress, directly, mailRefused, slack, lost }: Notification): Reason[] {
+function reasonsOf({ progress, directly, mailRefused, slack, list, lost }: Notification): Reason[] {
   // Once a message is in Slack, a failure concerns only its updates.
-  const isAboutUpdate = progress.status !== 'fallen-back' && (slack?.posted ?? lost) !== undefined;
+  const isAboutUpdate = progress.status !== 'fallen-back' && (slack?.posted ?? list?.posted ?? lost) !== undefined;
   const own = [
     'fallback' in progress ? progress.fallback : undefined,
     'reason' in progress ? progress.reason : undefined,

@@ -26,10 +26,10 @@ type Burst = z.output<typeof burstSchema>;
 type Waiting = NonNullable<Burst['waiting']>;
 
 /** The entity `request` is the one whose rows expire. */
-const documentOf = ({ reader, kind }: ListRef) =>
+const documentOf = ({ reader, kind, topic }: ListRef) =>
   defineDocument({
     entity: 'request',
-    key: `burst:${kind}:${keyPart(reader)}`,
+    key: `burst:${topic ?? kind}:${keyPart(reader)}`,
     schema: burstSchema,
     initial: { v: 1, sent: [] },
   });
@@ -50,7 +50,7 @@ export function createBursts({ store, clock, queue }: { store: DocumentStore; cl
       return isStored ? decided : undefined;
     });
     if (taskAt !== undefined) {
-      const task = listTask.of({ type: 'message-list', reader: list.reader, kind: list.kind });
+      const task = listTask.of({ type: 'message-list', reader: list.reader, kind: list.kind, topic: list.topic });
       await queue.push('commands', task, Math.max(0, Math.ceil((taskAt - clock.now()) / 1_000)));
     }
     return result;

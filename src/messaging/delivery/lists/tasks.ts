@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { defineTask } from '../../../base/ledger/task';
 import { toAccountId } from '../../../base/shared/brand';
-import { LIST_KINDS } from '../../core/model';
+import { LIST_KINDS, LIST_TOPICS } from '../../core/model';
 
 /** Sends the rows of one kind that wait for a reader. */
 export const listTask = defineTask(
@@ -9,5 +9,6 @@ export const listTask = defineTask(
     type: z.literal('message-list'),
     reader: z.pipe(z.string(), z.transform(toAccountId)),
     kind: z.enum(LIST_KINDS),
+    topic: z.optional(z.enum(LIST_TOPICS)),
   }),
 );

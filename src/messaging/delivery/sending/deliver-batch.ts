@@ -31,6 +31,7 @@ import {
 } from '../../core/channel';
 import { preferredWorkspace, type Site } from '../../core/delivery';
 import { withDisconnectedReason } from '../../core/disconnected';
+import { nextListUpdateAt } from '../../core/list';
 import { type Mechanism, routeFor } from '../../core/mechanism';
 import type { Audience, ChannelMessage, Notification, Operation, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
@@ -307,7 +308,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     { at, people: known }: { at: Instant; people: People },
   ): Instant {
     if (doing !== 'post' && doing !== 'update') return at;
-    if (row.slack !== undefined) return pauses.until(row.slack.team, doing);
+    if (row.slack !== undefined) return Math.max(pauses.until(row.slack.team, doing), nextListUpdateAt(row));
     const [account] = accountsIn([row.recipient]);
     const reach = account === undefined ? undefined : known.get(account)?.slack;
     return reach?.type === 'unresolved' ? at + reach.retryAfterMs : at;

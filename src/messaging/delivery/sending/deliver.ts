@@ -61,6 +61,7 @@ export function createDelivery(deps: Deps) {
     const existing = rows.existing(record, await store.getMany(rows.refsTo(record, all)));
     return all.filter((each) => {
       const row = existing(each);
+      if (each.isOnlyForList && row?.listedIn === undefined) return false;
       return row !== undefined && mayNeedUpdate(row) && replacementOf(row) === undefined;
     });
   }

@@ -11,7 +11,7 @@ import type { NotificationStore } from '../store';
 type Deps = {
   clock: Clock;
   queue: TaskQueue;
-  rows: Pick<NotificationStore, 'inboxOf' | 'replace'>;
+  rows: Pick<NotificationStore, 'inboxOf' | 'loadAll' | 'replace'>;
   /** Whether the Slack user may still act for the account. */
   isTheirs: (account: AccountId, team: SlackTeamId, user: SlackUserId) => Promise<boolean>;
 };
@@ -22,7 +22,9 @@ const MAX_CONCURRENT = 4;
 export function createRedirect({ clock, queue, rows, isTheirs }: Deps) {
   return async function redirect(accounts: readonly AccountId[]): Promise<void> {
     await inParallel(MAX_CONCURRENT, accounts, async (account) => {
-      const wrong = await misdeliveredTo(account, await rows.inboxOf(account));
+      const asked = await misdeliveredTo(account, await rows.inboxOf(account));
+      // Lists come first, because their rows forget them.
+      const wrong = [...(await rows.loadAll([...new Set(asked.flatMap(({ listedIn }) => listedIn ?? []))])), ...asked];
       const marked = await inParallel(MAX_CONCURRENT, wrong, mark);
       await queue.pushAll(
         'delivery',

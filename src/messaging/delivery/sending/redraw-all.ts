@@ -2,6 +2,7 @@ import { pagesOf } from '../../../base/ledger/paging';
 import type { Store, TaskQueue } from '../../../base/ports';
 import { ConflictError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
+import { isShownInSlack } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { toDeliveryTasks } from '../due';
 import type { NotificationStore } from '../store';
@@ -14,7 +15,7 @@ const MAX_CONCURRENT = 4;
 export async function redrawAll({ store, rows, queue }: Deps, { record, sequence }: Snapshot): Promise<void> {
   for await (const page of pagesOf(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
     const behind = (await rows.loadAll(page.map(({ key }) => key))).filter(
-      ({ kind, slack, shown }) => kind !== 'channel-outcome' && slack?.posted !== undefined && shown < sequence,
+      (row) => row.kind !== 'channel-outcome' && isShownInSlack(row) && row.shown < sequence,
     );
     await inParallel(MAX_CONCURRENT, behind, async (row) => {
       const stored = await rows.replace({ ...row, isKept: true, wanted: Math.max(row.wanted, sequence) });

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { Store, StoreRef } from '../../../base/ports';
 import { markOutOfDate } from '../../core/clicked';
-import type { Notification, PlannedNotification } from '../../core/model';
+import { isShownInSlack, type Notification, type PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { type NotificationStore, notificationKey } from '../store';
 
@@ -33,7 +33,7 @@ export async function followStateNotices(
   const { record, endCheckOf } = snapshot;
   const listed = storedKeys.safeParse(values.get(listKey(record))).data ?? [];
   const added = delivered.flatMap((row) =>
-    row?.slack?.posted && endCheckOf?.(row) && !listed.includes(row.key) ? [row.key] : [],
+    row && isShownInSlack(row) && endCheckOf?.(row) && !listed.includes(row.key) ? [row.key] : [],
   );
   const keys = [...listed, ...added].slice(-MAX_LISTED);
   if (keys.length === 0) return { changed: [], unsure: [] };

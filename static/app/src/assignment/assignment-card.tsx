@@ -1,13 +1,17 @@
 import CheckIcon from '@atlaskit/icon/core/check-circle';
+import { useMutation } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { AssignmentView, Explanation, Names } from '../../../../src/app/contract';
-import { query } from '../api';
+import { ask, query } from '../api';
 import { useCheckedRights } from '../panel/checked-rights';
 import { Avatar } from '../people/avatar';
 import { type PeopleNames, usePeople } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { assignmentTexts as texts } from '../texts/assignment';
+import { Outcome } from '../ui/feedback';
 import { Fold } from '../ui/fold';
+import { PlainButton } from '../ui/plain-button';
+import { showAssignment } from './act';
 import { AssignmentActions } from './actions';
 import styles from './assignment.module.css';
 import { DetailLines, PhraseText } from './phrase-text';
@@ -36,6 +40,7 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
           <PhraseText phrase={problem} people={people} />
         </p>
       )}
+      {view.canRetry ? <TryAgain /> : null}
       <AssignmentActions view={view} checked={checked} />
       {explanation === undefined ? null : (
         <ExplanationSection
@@ -45,6 +50,23 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
         />
       )}
     </article>
+  );
+}
+
+function TryAgain(): ReactElement {
+  const retry = useMutation({
+    mutationFn: () => ask('assignments/retry-write'),
+    onSuccess: () => showAssignment(undefined),
+  });
+  return (
+    <>
+      <div className="actions">
+        <PlainButton isBusy={retry.isPending} onClick={() => retry.mutate()}>
+          {texts.tryAgain}
+        </PlainButton>
+      </div>
+      {retry.data?.ok ? <p role="status">{texts.retrying}</p> : <Outcome change={retry} what={texts.failed} />}
+    </>
   );
 }
 

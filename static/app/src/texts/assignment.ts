@@ -11,6 +11,8 @@ export const assignmentTexts = {
     'route-again': 'Route again',
   },
   chooseOther: 'Choose someone else',
+  tryAgain: 'Try again',
+  retrying: 'Baton is asking Jira again. If this warning stays, Jira has refused again.',
   failed: 'Couldn’t change the assignment',
   why: (name: string) => `Why ${name}?`,
   whyWaiting: 'Why is it waiting?',

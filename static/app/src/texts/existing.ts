@@ -30,8 +30,12 @@ export const existingTexts = {
     noPages: 'No page needs this approval',
     noPagesHint: 'Each page already has one, or doesn’t meet the definition’s start condition.',
     noneSelected: 'Select at least one page',
-    people: (count: number) => plural(count, '# person', '# people'),
-    answer(pages: number, to: string, days: number): string {
+    leftOut: (count: number) => plural(count, '# page is left out', '# pages are left out'),
+    selectedAnyway: (count: number) =>
+      plural(count, '# selected page will be stuck or skipped', '# selected pages will be stuck or skipped'),
+    problem: (count: number, text: string) => `${plural(count, '# page', '# pages')}: ${text}`,
+    answer(pages: number, people: number, days: number): string {
+      const to = people === 0 ? 'nobody' : plural(people, '# person', '# people');
       const spread = days > 10 ? `${Math.ceil(days / 5)} weeks` : `${days} days`;
       return `${plural(pages, '# page goes', '# pages go')} to ${to}${days > 1 ? `, spread over ${spread}` : ''}`;
     },

@@ -92,6 +92,7 @@ export const historyTexts = {
       effect: 'Action after the outcome',
       webhook: 'Event',
       digest: 'Daily digest',
+      list: 'List',
     },
     surfaces: {
       'slack-message': 'Direct message',

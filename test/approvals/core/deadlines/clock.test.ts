@@ -132,7 +132,11 @@ describe('nextTickAt for a closed approval', () => {
       START + HOUR_MS,
     ],
     ['undefined once the outcome is settled', {}, undefined],
-    ['the start of the renewal', { ...valid, validity: 'valid' }, validUntil - 10 * DAY_MS],
+    [
+      'the beginning of the renewal’s day in UTC',
+      { ...valid, validity: 'valid' },
+      validUntil - 10 * DAY_MS - (START % DAY_MS),
+    ],
     ['the end of the validity period once the renewal has started', { ...valid, validity: 'renewing' }, validUntil],
     [
       'the end of the validity period if there is no renewal',
@@ -145,7 +149,7 @@ describe('nextTickAt for a closed approval', () => {
     [
       'the start of the renewal even if the approval is archived',
       { ...valid, validity: 'valid', shelved: { as: 'archived', at: START } },
-      validUntil - 10 * DAY_MS,
+      validUntil - 10 * DAY_MS - (START % DAY_MS),
     ],
     ['undefined after deletion', { ...valid, validity: 'valid', shelved: { as: 'deleted', at: START } }, undefined],
   ])('returns %s', (_name, more, at) => {

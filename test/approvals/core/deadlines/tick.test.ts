@@ -202,6 +202,8 @@ describe('the validity period', () => {
     terms: terms({ validity: { days: 365, renewDaysBefore: 14 } }),
   });
 
+  const renewalDay = 351 * DAY_MS - (START % DAY_MS);
+
   it('starts when the approval is approved', () => {
     expect(played(yearly, decision(ADA)).next).toMatchObject({ validity: 'valid', validUntil: START + 365 * DAY_MS });
   });
@@ -211,7 +213,7 @@ describe('the validity period', () => {
   });
 
   it('triggers a renewal before it ends, and then lapses', () => {
-    const { next, events } = played(yearly, decision(ADA), tickAt(351 * DAY_MS), tickAt(365 * DAY_MS));
+    const { next, events } = played(yearly, decision(ADA), tickAt(renewalDay), tickAt(365 * DAY_MS));
 
     expect(events.slice(-2).map(({ type }) => type)).toEqual(['approval.renewing', 'approval.lapsed']);
     expect(next).toMatchObject({ status: 'approved', validity: 'lapsed' });
@@ -219,10 +221,10 @@ describe('the validity period', () => {
   });
 
   it.each([
-    ['does not trigger the renewal a millisecond early', 351 * DAY_MS - 1],
+    ['does not trigger the renewal a millisecond early', renewalDay - 1],
     ['triggers the renewal only once', 352 * DAY_MS],
   ])('%s', (_name, ms) => {
-    const before = ms < 351 * DAY_MS ? [] : [tickAt(351 * DAY_MS)];
+    const before = ms < renewalDay ? [] : [tickAt(renewalDay)];
 
     expect(lastAnswer(yearly, decision(ADA), ...before, tickAt(ms))).toBe('unchanged');
   });

@@ -25,9 +25,12 @@ async function given(approvals: number) {
   const log = fakeLog();
 
   function on(store: Store = lists.store, change: (pass: Pass) => Pass = (pass) => pass) {
-    const passes = passesOf({ marks: marksOn(store), ...others, addSpaceIds: async () => false }).filter(
-      ({ name }) => name === LISTS_PASS,
-    );
+    const passes = passesOf({
+      marks: marksOn(store),
+      ...others,
+      addSpaceIds: async () => false,
+      reindex: async () => undefined,
+    }).filter(({ name }) => name === LISTS_PASS);
     return createBackfill({ store, clock, queue, log }, passes.map(change));
   }
 

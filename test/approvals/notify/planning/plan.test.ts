@@ -265,10 +265,10 @@ describe('plan', () => {
     ],
     ['writes nothing on a deleted subject', full(), [SUBJECT_DELETED], [...asked, notice(RITA, 'outcome')]],
     [
-      'reports a renewal',
+      'notifies no one of a renewal that starts',
       full({ validity: { days: 3, renewDaysBefore: 1 } }),
       [...approved, later(2 * DAY_MS, TICK)],
-      [notice(RITA, 'renewing')],
+      [],
     ],
     [
       'reports a lapsed approval',

@@ -77,8 +77,9 @@ function Content({ row }: RowProps): ReactElement {
   );
 }
 
-function adviceOf({ canRetry, obstacle, advice, needsLink, status, reason }: NotificationDetail): string | undefined {
-  if (canRetry) return texts.actionFailed;
+function adviceOf(row: NotificationDetail): string | undefined {
+  const { canRetry, canResend, kind, obstacle, advice, needsLink, status, reason } = row;
+  if (canRetry || (canResend && kind === 'outcome-comment')) return texts.actionFailed;
   const given = [obstacle, !needsLink && advice].filter(Boolean).join(' ');
   if (given !== '') return given;
   if (status === 'suppressed') return reason === undefined ? texts.leftOut : undefined;
@@ -107,7 +108,7 @@ function Fixes({ row, name }: RowProps & { name?: string }): ReactElement {
         )}
         {row.canResend && (
           <Button appearance={appearance} isLoading={replay.isPending} onClick={() => replay.mutate([row.key])}>
-            {texts.resend}
+            {row.kind === 'outcome-comment' ? texts.tryAgain : texts.resend}
           </Button>
         )}
         {row.canSendToSlack && (

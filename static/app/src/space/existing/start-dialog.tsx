@@ -1,6 +1,6 @@
 import { skipToken, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useId, useState } from 'react';
-import type { Answer, ExistingPage, ExistingPreview, FirstStepView } from '../../../../../src/app/contract';
+import type { Answer, ExistingPreview, FirstStepView } from '../../../../../src/app/contract';
 import { RUN_LIMITS } from '../../../../../src/base/shared/size';
 import { ask, outdate, useChange } from '../../api';
 import { existingTexts } from '../../texts/existing';
@@ -11,7 +11,7 @@ import { FormDialog } from '../../ui/form-dialog';
 import { SelectBox } from '../../ui/selection';
 import { TextField } from '../../ui/text-field';
 import styles from './existing.module.css';
-import { Plan } from './plan';
+import { Plan, type PreviewedPage, Problems } from './plan';
 
 const texts = existingTexts.dialog;
 
@@ -21,7 +21,7 @@ type Props = { space: string; definitions: readonly Choice[]; close: () => void 
 export function StartDialog({ space, definitions, close }: Props): ReactElement {
   const [definition, setDefinition] = useState(definitions.length === 1 ? definitions[0] : undefined);
   const [typed, setTyped] = useState('5');
-  const [leftOut, setLeftOut] = useState<ReadonlySet<string>>(new Set());
+  const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
   // Each page costs a REST point, so a definition's pages are read once while the dialog is open.
   const preview = useQuery({
     queryKey: ['existing/preview', useId(), definition?.id],
@@ -31,13 +31,12 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
   const start = useChange('existing/start', { done: texts.done, updates: 'existing/progress' });
 
   const perDay = /^[1-9]\d*$/.test(typed.trim()) && Number(typed) <= RUN_LIMITS.perDay ? Number(typed) : undefined;
-  const pages = preview.data?.ok ? preview.data.value.pages.slice(0, RUN_LIMITS.pages) : [];
-  const isSelected = ({ id }: ExistingPage): boolean => !leftOut.has(id);
+  const pages = preview.data?.ok ? preview.data.value.pages : [];
+  const isSelected = ({ id, problem }: PreviewedPage): boolean => choices.get(id) ?? problem === undefined;
   const selected = pages.filter(isSelected);
 
-  function select(changed: readonly ExistingPage[], isOn: boolean): void {
-    const ids = new Set(changed.map(({ id }) => id));
-    setLeftOut(new Set(isOn ? [...leftOut].filter((id) => !ids.has(id)) : [...leftOut, ...ids]));
+  function select(changed: readonly PreviewedPage[], isOn: boolean): void {
+    setChoices(new Map([...choices, ...changed.map(({ id }) => [id, isOn] as const)]));
   }
 
   function send(): void {
@@ -50,7 +49,7 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
     );
   }
 
-  const boxFor = (key: string, label: string, rows: readonly ExistingPage[]): ReactElement => (
+  const boxFor = (key: string, label: string, rows: readonly PreviewedPage[]): ReactElement => (
     // biome-ignore lint/a11y/noLabelWithoutControl: SelectBox is the input.
     <label key={key}>
       <SelectBox label={label} rows={rows} isSelected={isSelected} select={select} />
@@ -63,7 +62,7 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
       title={texts.title(space)}
       confirm={texts.confirm}
       width="medium"
-      isReady={perDay !== undefined && selected.length > 0}
+      isReady={perDay !== undefined && selected.length > 0 && selected.length <= RUN_LIMITS.pages}
       isSending={start.isPending}
       send={send}
       close={close}
@@ -91,8 +90,10 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
                 <Empty title={texts.noPages}>{texts.noPagesHint}</Empty>
               ) : (
                 <>
-                  <Plan pages={selected} step={definition} perDay={perDay} />
-                  {found.pages.length > pages.length && <p>{texts.cut(RUN_LIMITS.pages)}</p>}
+                  <Plan pages={selected} perDay={perDay} />
+                  <Problems title={texts.leftOut} pages={pages.filter((page) => !isSelected(page))} />
+                  <Problems title={texts.selectedAnyway} pages={selected} />
+                  {(found.isCut || selected.length > RUN_LIMITS.pages) && <p>{texts.cut(RUN_LIMITS.pages)}</p>}
                   <Fold title={texts.pages} note={texts.selected(selected.length, pages.length)} isLazy>
                     <div className={styles.pages}>
                       {boxFor('all', texts.all, pages)}
@@ -110,16 +111,25 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
   );
 }
 
-/** Reads until there are more pages than a run takes. Sorted by title. */
-async function readPages(definitionId: string): Promise<Answer<ExistingPreview>> {
-  const found = new Map<string, ExistingPage>();
+const withForecasts = ({ pages, forecasts }: ExistingPreview): readonly PreviewedPage[] =>
+  forecasts.flatMap(({ ids, ...forecast }) =>
+    pages.filter(({ id }) => ids.includes(id)).map((page) => ({ ...page, ...forecast })),
+  );
+
+/** Reads until more pages can start than a run takes. Pages with a problem don't count. Sorted by title. */
+async function readPages(definitionId: string): Promise<Answer<{ pages: readonly PreviewedPage[]; isCut: boolean }>> {
+  const found = new Map<string, PreviewedPage>();
+  const ready = () => [...found.values()].filter(({ problem }) => problem === undefined);
   let cursor: string | undefined;
   do {
     const answer = await ask('existing/preview', { definitionId, cursor });
     if (!answer.ok) return answer;
-    for (const page of answer.value.pages) found.set(page.id, page);
+    for (const page of withForecasts(answer.value)) found.set(page.id, page);
     ({ cursor } = answer.value);
-  } while (cursor !== undefined && found.size <= RUN_LIMITS.pages);
+  } while (cursor !== undefined && ready().length <= RUN_LIMITS.pages);
+  const surplus = ready().slice(RUN_LIMITS.pages);
+  for (const { id } of surplus) found.delete(id);
   const { compare } = new Intl.Collator('en', { numeric: true });
-  return { ok: true, value: { pages: [...found.values()].sort((one, other) => compare(one.title, other.title)) } };
+  const pages = [...found.values()].sort((one, other) => compare(one.title, other.title));
+  return { ok: true, value: { pages, isCut: surplus.length > 0 } };
 }

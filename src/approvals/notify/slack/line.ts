@@ -1,0 +1,50 @@
+import type { Button } from '@slack/types';
+import { canDecideInSlack, type SlackBehavior } from '../../../messaging/core/delivery';
+import type { Notification } from '../../../messaging/core/model';
+import type { ListLine, RenderContext } from '../../../messaging/core/notifier';
+import { compose } from '../../../messaging/templates/content';
+import { partsOf } from '../../../messaging/templates/fill';
+import { joinPhrases } from '../../../messaging/templates/phrase';
+import type { Subject } from '../../../site/subjects/core/model';
+import type { Approval } from '../../core/model';
+import { readersOf } from '../../core/steps/steps';
+import { pageFactsOf } from '../card';
+import type { ApprovalMessage } from '../messages/message';
+import { approvalLink, checkAccessButton, reviewButton, undoButton } from './buttons';
+
+/** A line stands for its reader's place in the step, whichever round or reminder put it into the list. */
+export function asLatestRequest({ steps }: Approval, row: Notification): Notification {
+  const step = steps[row.step];
+  if (row.kind === 'notice' || step === undefined || row.recipient === undefined) return row;
+  return { ...row, kind: 'request', round: readersOf(step).get(row.recipient) ?? 0, replaced: undefined };
+}
+
+export function openLine(subject: Subject, { kind, key }: Notification, behavior: SlackBehavior): ListLine {
+  if (!behavior.actionButtons) return { subject, button: approvalLink(subject) };
+  return { subject, button: kind === 'notice' ? undefined : reviewButton(subject, key, behavior) };
+}
+
+/** Says what the row's own message would, without its content and its note. */
+export function closedLine(
+  subject: Subject,
+  message: ApprovalMessage,
+  context: RenderContext,
+  behavior: SlackBehavior,
+): ListLine {
+  const { title, body, details, facts } = compose(message, context, 'slack');
+  const version = pageFactsOf({ version: message.page?.version }).map((each) => [each]);
+  // The first fact is the definition's name.
+  const smallPrint = joinPhrases([...version, ...facts.slice(1)], ' · ');
+  const lines = [...body.map(partsOf), ...details, smallPrint].filter((each) => each.length > 0);
+  return { subject, state: { title, lines }, button: buttonOf(subject, message, context.row.key, behavior) };
+}
+
+function buttonOf(
+  subject: Subject,
+  { offers }: ApprovalMessage,
+  token: string,
+  behavior: SlackBehavior,
+): Button | undefined {
+  if (offers?.checkAccess) return checkAccessButton(token);
+  return offers?.undo && canDecideInSlack(behavior) ? undoButton(subject, token) : undefined;
+}

@@ -1,0 +1,25 @@
+import type { PersonId } from '../../../base/shared/brand';
+import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { currentContent } from '../../core/approval';
+import type { Approval } from '../../core/model';
+import { sinceLastApproval } from './sections';
+
+/** The approval that an open one renews, if it was approved for a limited time. */
+function renewedBy(approval: Approval, reader: PersonId) {
+  const { validUntil, hasEnded, version = Number.POSITIVE_INFINITY } = approval.listing?.earlier ?? {};
+  if (approval.follows === undefined || validUntil === undefined) return undefined;
+  const compared = sinceLastApproval(approval, reader);
+  // An approval that ignored edits can't be compared with, but a page's version still shows an edit.
+  const isEdited = compared === undefined && (currentContent(approval).version ?? 0) > version;
+  return { validUntil, hasEnded, compared, isEdited };
+}
+
+/** For a request, whose sections say what changed. */
+export function renewalSentence(approval: Approval, reader: PersonId): Phrase | undefined {
+  const renewed = renewedBy(approval, reader);
+  if (renewed === undefined) return undefined;
+  const end: Phrase = renewed.hasEnded
+    ? ['The last approval is no longer valid.']
+    : phrase`The current approval is valid until ${{ at: renewed.validUntil }}.`;
+  return renewed.isEdited ? phrase`${end} The page has been edited since the last review.` : end;
+}

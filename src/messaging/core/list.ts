@@ -1,0 +1,59 @@
+import type { Instant } from '../../base/shared/brand';
+import type { ListLines, Notification } from './model';
+
+/** Slack allows 50 blocks in a message, and each line takes one. */
+export const MAX_LINES = 40;
+/** Changes that come together share one update. */
+export const GATHER_MS = 2_000;
+const BETWEEN_UPDATES_MS = 20_000;
+
+type Members = ListLines['members'];
+
+const recordOf = (key: string): string => key.slice(0, key.lastIndexOf(':'));
+
+/** A reader can be asked in two steps of one record, which the list names once. */
+export function linesOf(members: Members): Members {
+  const byRecord = new Map<string, Members[number]>();
+  for (const member of members) {
+    const [key, isOpen] = member;
+    const known = byRecord.get(recordOf(key));
+    if (known === undefined || (isOpen && !known[1])) byRecord.set(recordOf(key), member);
+  }
+  return [...byRecord.values()];
+}
+
+/** Lines keep their order. If there are too many, open ones take the place of closed ones. */
+export function shownLines(lines: Members): Members {
+  const shown = new Set(lines.toSorted(([, one], [, other]) => Number(other) - Number(one)).slice(0, MAX_LINES));
+  return lines.filter((each) => shown.has(each));
+}
+
+/** The key of the open line after this row's, starting over at the top. */
+export function nextOpenLine({ lines }: Notification, key: string): string | undefined {
+  const members = lines?.members ?? [];
+  const index = members.findIndex(([each]) => each === key);
+  return [...members.slice(index + 1), ...members.slice(0, Math.max(index, 0))].find(([, isOpen]) => isOpen)?.[0];
+}
+
+/** Notes that a line has changed. Returns the same row if an update that will show it hasn't begun yet. */
+export function withChangedLine(list: Notification, [key, isOpen]: Members[number], at: Instant): Notification {
+  const { lines, shown, wanted, claim, retryAt } = list;
+  const before = lines?.members.find(([each]) => each === key);
+  if (lines === undefined || before === undefined) return list;
+  if (shown < wanted && claim === undefined && before[1] === isOpen) return list;
+  const members = lines.members.map((each) => (each === before ? ([key, isOpen] as const) : each));
+  return {
+    ...list,
+    lines: { ...lines, members },
+    wanted: wanted + 1,
+    retryAt: shown < wanted ? retryAt : at + GATHER_MS,
+  };
+}
+
+export const nextListUpdateAt = ({ kind, updatedAt }: Notification): Instant =>
+  kind === 'list' && updatedAt !== undefined ? updatedAt + BETWEEN_UPDATES_MS : 0;
+
+/** A line's buttons act for its row. Their block says which list they are in. */
+export const lineBlockId = (list: string, index: number): string => `line ${index} ${list}`;
+export const listOfBlock = (block: string | undefined): string | undefined =>
+  /^line \d+ (lst-[0-9a-f]+:[0-9a-f]{24})$/.exec(block ?? '')?.[1];

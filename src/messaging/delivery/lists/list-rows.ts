@@ -1,0 +1,78 @@
+import { retryOnConflict } from '../../../base/ledger/document';
+import type { Clock, TaskQueue } from '../../../base/ports';
+import type { AccountId } from '../../../base/shared/brand';
+import type { SlackMessageRef } from '../../../clients/slack/client';
+import { GATHER_MS, withChangedLine } from '../../core/list';
+import type { ListLines, Notification, PlannedNotification } from '../../core/model';
+import type { Snapshot } from '../../core/notifier';
+import { type NotificationStore, notificationKey } from '../store';
+
+type Deps = { clock: Clock; queue: Pick<TaskQueue, 'push'>; rows: NotificationStore };
+
+const LIST: PlannedNotification = { kind: 'list', step: 0, round: 0 };
+/** All rows of a list may report to it at the same time, and only one succeeds in each attempt. */
+const ATTEMPTS = 25;
+
+export const listKeyOf = (record: string): string => notificationKey(record, LIST);
+
+export const isOpenLine = (row: Notification, snapshot: Snapshot): boolean =>
+  !row.isResolved && snapshot.listEntryOf?.(row) !== undefined;
+
+/** A posted list has a row of its own, which delivery updates like any other message. */
+export function createListRows({ clock, queue, rows }: Deps) {
+  async function change(key: string, to: (list: Notification) => Notification): Promise<Notification | undefined> {
+    const attempt = async (): Promise<{ before?: Notification } | undefined> => {
+      const before = await rows.load(key);
+      const next = before && to(before);
+      return next === before || (next && (await rows.replace(next))) ? { before } : undefined;
+    };
+    return (await retryOnConflict(`notification ${key}`, attempt, { attempts: ATTEMPTS })).before;
+  }
+
+  return {
+    /** Call this before the post, so that a click finds the list even if Slack never confirms it. Nothing sends the row. */
+    async reserve(
+      record: string,
+      { reader, slack, lines }: { reader: AccountId; slack: Notification['slack']; lines: ListLines },
+    ): Promise<Notification> {
+      const row: Notification = {
+        ...LIST,
+        key: listKeyOf(record),
+        version: 1,
+        record,
+        recipient: reader,
+        subjectKey: '',
+        asks: false,
+        createdAt: clock.now(),
+        progress: { status: 'suppressed', reason: 'list-not-posted' },
+        attempts: 0,
+        retryAt: 0,
+        shown: 1,
+        wanted: 1,
+        slack,
+        lines,
+      };
+      await rows.ensure(row);
+      return row;
+    },
+
+    async markPosted(key: string, posted: SlackMessageRef): Promise<void> {
+      await change(key, (list) => ({
+        ...list,
+        asks: true,
+        progress: { status: 'sent' },
+        slack: list.slack && { ...list.slack, posted },
+      }));
+    },
+
+    /** Has the list that shows this row updated. The row is due by then, so the sweep finds it if the task is lost. */
+    async follow(row: Notification, snapshot: Snapshot): Promise<void> {
+      if (row.listedIn === undefined) return;
+      const line = [row.key, isOpenLine(row, snapshot)] as const;
+      const before = await change(row.listedIn, (list) => withChangedLine(list, line, clock.now()));
+      if (before?.slack?.posted === undefined) return;
+      if (before.shown >= before.wanted || before.progress.status === 'dead')
+        await queue.push('delivery', { record: before.record, rows: [before.key] }, GATHER_MS / 1_000);
+    },
+  };
+}

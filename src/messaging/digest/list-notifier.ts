@@ -1,0 +1,67 @@
+import type { Instant } from '../../base/shared/brand';
+import { isExternal } from '../../base/shared/brand';
+import { PermanentError } from '../../base/shared/errors';
+import { NEVER } from '../../base/time/instant';
+import type { ListLines, Notification } from '../core/model';
+import type { Notifier, Snapshot, Texts } from '../core/notifier';
+import type { DescribedRow, NotificationDetails } from '../delivery/describe';
+import { listKeyOf } from '../delivery/lists/list-rows';
+import { withNamedPeople } from '../templates/named-people';
+import { drawList, entriesOf, type ListDrawingDeps, loadLines } from './list-drawing';
+import { listContent, renderListMail } from './list-message';
+import type { DigestServices } from './services';
+
+type Deps = ListDrawingDeps & { homes: DigestServices['homes'] };
+
+/** Keeps a posted list up to date. If Slack loses it while a line is open, it is sent again like any other message. */
+export function createListNotifier(deps: Deps): Notifier {
+  function textsOf(stored: ListLines): Texts {
+    return {
+      slack: async (context, behavior) =>
+        drawList(deps, { stored, lines: await loadLines(deps, context.row, stored) }, context, behavior),
+      async email(context) {
+        const entries = entriesOf(await loadLines(deps, context.row, stored));
+        const [first] = entries;
+        if (first === undefined) throw new PermanentError('reader-without-access');
+        const content = listContent(stored, entries, deps.clock.now());
+        const workItem = entries.find(({ subject }) => subject.kind === 'work-item')?.subject.id;
+        const { url } = await deps.homes.homeOf(first.reader, workItem === undefined ? 'page' : 'work-item');
+        return { ...renderListMail(content, await withNamedPeople(deps.directory, content, context), url), workItem };
+      },
+    };
+  }
+
+  function snapshotOf(
+    { record, wanted, recipient, progress, former, misdelivered }: Notification,
+    lines: ListLines,
+  ): Snapshot {
+    const isOpen = lines.members.some(([, each]) => each);
+    return {
+      record,
+      sequence: wanted,
+      groupOf: () => undefined,
+      // The rows of a list that went to the wrong person are sent again by themselves.
+      settledReason: () => (misdelivered || former?.length ? 'list-not-posted' : undefined),
+      isAwaited: () => isOpen && progress.status !== 'suppressed' && !misdelivered && !former?.length,
+      accountsIn: () => (recipient === undefined || isExternal(recipient) ? [] : [recipient]),
+      texts: textsOf(lines),
+    };
+  }
+
+  return {
+    async snapshot(record) {
+      const row = await deps.rows.load(listKeyOf(record));
+      return row?.lines && snapshotOf(row, row.lines);
+    },
+    relayFor: async () => async () => {},
+  };
+}
+
+/** A list is kept for as long as one of its rows is. */
+export async function listClosedAt({ rows }: Pick<Deps, 'rows'>, record: string): Promise<Instant> {
+  const members = (await rows.load(listKeyOf(record)))?.lines?.members ?? [];
+  return (await rows.loadAll(members.map(([key]) => key))).length > 0 ? NEVER : 0;
+}
+
+export const describeLists = (rows: readonly DescribedRow[]): ReadonlyMap<string, NotificationDetails> =>
+  new Map(rows.map(({ key }) => [key, { subject: 'Several approvals', label: 'List' }]));
