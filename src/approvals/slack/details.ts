@@ -32,8 +32,8 @@ import { dueDayOf } from '../notify/words/due';
 import { withVersion } from '../notify/words/sections';
 import { closingReason, OUTCOME_LABEL, progressText } from '../notify/words/status';
 
-/** Slack's limit for a modal. */
-const MAX_BLOCKS = 100;
+/** A modal holds 100 blocks, and the dialog adds one that leads back to it. */
+const MAX_BLOCKS = 99;
 /** The maximum number of people to look up. No realistic approval has this many. */
 const MAX_PEOPLE_NAMED = 250;
 

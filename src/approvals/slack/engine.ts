@@ -1,6 +1,5 @@
 import type { CommandId } from '../../base/ledger/record';
 import type { Receipt } from '../../base/ledger/submission';
-import type { Clock } from '../../base/ports';
 import { type AccountId, type ApprovalId, isExternal } from '../../base/shared/brand';
 import { err, ok } from '../../base/shared/result';
 import type { ClickOutcome, SlackClicks, SlackRecord, UserAction } from '../../messaging/bridge/engine';
@@ -21,7 +20,6 @@ import type { DialogServices } from './reading/load';
 type Deps = DialogServices & {
   approvals: Pick<Approvals, 'load' | 'submit' | 'queueCheck'>;
   upkeep: Pick<ApprovalUpkeep, 'followPause'>;
-  clock: Clock;
   access: Pick<SubjectAccess, 'accessOf'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
@@ -92,6 +90,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
           return (await import('./reading/load')).loadDialog({ ...deps, ...context }, stored, action);
         return (await import('./forms')).formFor(approval, action, context);
       },
+      onwardButtons: async (action) => (await import('./reading/onward')).onwardButtons(approval, action, clock.now()),
     };
   }
 

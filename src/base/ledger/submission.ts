@@ -13,6 +13,8 @@ export const answerTo = z.object({
   responseUrl: z.optional(z.string()),
   /** Set for an action in App Home. Baton then republishes App Home to show the reply. */
   atHome: z.optional(z.boolean()),
+  /** The token of an action in App Home, for the Undo beside its reply. */
+  token: z.optional(z.string()),
   /** For a form, which has no response URL: the conversation in which it was opened. */
   channel: z.optional(z.string()),
   /** The key of the clicked message's notification, if that message can show the click's progress. */

@@ -124,7 +124,7 @@ export function createBridge(deps: BridgeDeps) {
   );
   const home = onDemand(async () => {
     const { createHome } = await import('./home/home');
-    return createHome({ ...deps, senders, knownIn, followUp, forms, ownForms, away });
+    return createHome({ ...deps, senders, actionRunner, knownIn, followUp, forms, ownForms, away });
   });
   const commands = lazily(async () => {
     const { createCommands } = await import('./commands');

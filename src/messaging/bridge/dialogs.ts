@@ -29,7 +29,7 @@ type DialogRequest = Omit<ModalRequest, 'click'> & { readonly click: DialogClick
 export type Dialogs = {
   clicked(action: Action, request: DialogRequest): Promise<void>;
   /** Shows the answer to a command or, without one, the dialog's current content. Never throws. */
-  answer(to: ReplyTarget, said: string | undefined): Promise<void>;
+  answer(to: ReplyTarget, said: string | undefined, how?: Pick<LoadingForm, 'isFinal'>): Promise<void>;
 };
 
 export function createDialogs({ logOf, connections, clientOf, actionRunner, forms, followUp }: Deps): Dialogs {
@@ -72,13 +72,13 @@ export function createDialogs({ logOf, connections, clientOf, actionRunner, form
 
   return {
     clicked: (action, request) => (action.type === 'form' ? showForm(action.form, request) : runCommand(request)),
-    async answer({ team, user, userTeam, dialog }, said) {
+    async answer({ team, user, userTeam, dialog }, said, how) {
       if (dialog === undefined) return;
       const { enterprise, ...form } = dialog;
       try {
         const connection = await connections.byTeam(team);
         if (connection)
-          await forms.fillLater({ ...form, sender: { team, user, userTeam, enterprise }, said }, connection);
+          await forms.fillLater({ ...form, ...how, sender: { team, user, userTeam, enterprise }, said }, connection);
       } catch (error) {
         const log = await logOf(form.token);
         log.warn('modal-not-filled', describeError(error));

@@ -1,4 +1,4 @@
-import type { ModalView } from '@slack/types';
+import type { Button, ModalView } from '@slack/types';
 import type { CommandId } from '../../base/ledger/record';
 import type { Receipt, Submission } from '../../base/ledger/submission';
 import type { EntityName, LogFields } from '../../base/ports';
@@ -112,6 +112,8 @@ export type UserAction = {
   readonly seen?: string;
   /** The id of the block with the button that was clicked. */
   readonly block?: string;
+  /** In a dialog, the token of the list's next open line. */
+  readonly next?: string;
   /** The workspace of the users who were chosen in the form. */
   readonly team?: SlackTeamId;
 };
@@ -131,7 +133,11 @@ export type SlackRecord = {
     action: UserAction,
     known: (ids: readonly PersonId[]) => Promise<People>,
   ): Promise<Result<ModalView, RefusedClick>>;
+  onwardButtons?(action: Pick<UserAction, 'by' | 'message' | 'step' | 'next'>): Promise<OnwardButtons>;
 };
+
+/** What a person can do after reading a result or a refusal. */
+export type OnwardButtons = { readonly next?: Button; readonly undo?: Button; readonly again?: Button };
 
 export type ButtonCommand = {
   /** Queued as JSON and later passed to `run`. */
@@ -187,6 +193,13 @@ export const formOf = (
   id: string,
   token: string,
 ): FormDeclaration | undefined => findInEngines(engines, token, ({ forms }) => forms.get(id));
+
+/** The callback ID of the engine's dialog. */
+export const dialogOf = (
+  engines: readonly Pick<SlackEngine, 'prefix' | 'forms'>[],
+  token: string,
+): string | undefined =>
+  findInEngines(engines, token, ({ forms }) => [...forms].find(([, { isDialog }]) => isDialog)?.[0]);
 
 /**
  * If the token belongs to no engine, falls back to the first engine that has a match, so that the person still gets an

@@ -7,15 +7,15 @@ import { isOwnForm, OWN_FORMS, REQUEST_FORM } from '../blocks/actions';
 import type { Connection } from '../workspaces/model';
 import type { ActionRunner } from './clicks/action-runner';
 import type { Targets } from './clicks/target';
-import { type FormDeclaration, formOf, type RequestForm, type SlackEngine } from './engine';
+import { dialogOf, type FormDeclaration, formOf, type RequestForm, type SlackEngine } from './engine';
 import type { OwnForms } from './home/forms';
 import type { PauseTexts } from './pause';
 import type { Enqueue, FollowUp } from './requests/enqueue';
 import type { FormSubmission, HomeClick, MessageClick, SlackOrigin } from './requests/parse';
 import { addressOf } from './requests/reply';
-import { answer, type SlackAnswer } from './requests/requests';
-import { formWithError, isGone, loadingView, textView } from './views';
-import { CLICK_AGAIN, NO_FORM } from './words';
+import { answer, jsonAnswer, type SlackAnswer } from './requests/requests';
+import { formWithError, isGone, loadingView, textView, withOnwardButtons } from './views';
+import { CLICK_AGAIN, NO_FORM, SAVING } from './words';
 
 /** A click that opens a modal. */
 export type ModalRequest = {
@@ -37,6 +37,8 @@ export type LoadingForm = {
   readonly block?: string;
   /** An answer in mrkdwn, which is shown instead of the form. */
   readonly said?: string;
+  /** Set if `said` is a command's last word, so the person can go on from there. */
+  readonly isFinal?: boolean;
 };
 
 type Deps = {
@@ -44,7 +46,7 @@ type Deps = {
   logOf: Targets['logOf'];
   requestForm: Pick<RequestForm, 'respond'>;
   engines: readonly Pick<SlackEngine, 'prefix' | 'forms'>[];
-  actionRunner: Pick<ActionRunner, 'act' | 'formFor'>;
+  actionRunner: Pick<ActionRunner, 'act' | 'formFor' | 'onwardButtons'>;
   ownForms: Pick<OwnForms, 'load' | 'submit'>;
   enqueue: Enqueue;
   followUp: FollowUp;
@@ -148,11 +150,14 @@ export function createForms(deps: Deps) {
   }
 
   async function contentOf(
-    { sender, form, token, message, block, said }: LoadingForm,
+    { sender, form, token, message, block, said, isFinal }: LoadingForm,
     isUrgent: boolean,
   ): Promise<ModalView | undefined> {
     const title = titleOf(form, token);
-    if (said !== undefined) return textView(title, said);
+    if (said !== undefined) {
+      const onward = isFinal ? await actionRunner.onwardButtons(sender, token) : {};
+      return { ...withOnwardButtons(textView(title, said), onward), callback_id: form };
+    }
     try {
       if (isOwnForm(form)) return await ownForms.load(sender, form);
       const action = form.replace(AT_HOME, '');
@@ -177,17 +182,21 @@ export function createForms(deps: Deps) {
     return form === undefined || form.isReadOnly ? answer(200) : runSubmission(submission, deadline);
   }
 
-  /** Closes the form, unless the submission is refused at once. The form then stays open with the reason. */
+  /** A form that is refused at once stays open with the reason. Any other closes, or gives way to its list's dialog. */
   async function runSubmission(submission: FormSubmission, deadline: Instant): Promise<SlackAnswer> {
-    const { team, user, entries, submissionId: commandId } = submission;
+    const { team, user, enterprise, entries, viewId, submissionId: commandId } = submission;
     const [token = '', seen] = submission.token.split(' ');
     const action = submission.form.replace(AT_HOME, '');
     const atHome = action !== submission.form;
     const to = { ...addressOf(submission), atHome };
-    const request = { sender: submission, token, action, entries, seen, commandId, deadline, to };
-    const { refused, text } = await actionRunner.act(request);
+    const form = atHome ? undefined : dialogOf(engines, token);
+    const modal = form === undefined ? undefined : { view: { id: viewId }, form, token, block: seen, enterprise };
+    const request = { sender: submission, token, action, entries, seen, commandId, deadline, to, modal };
+    const { refused, text, dialog } = await actionRunner.act(request);
     if (atHome && refused !== undefined && !refused.isTemporary) await followUp({ type: 'home', team, user });
-    return text === undefined ? answer(200) : formWithError(submission, text, refused?.input);
+    if (text !== undefined) return formWithError(submission, text, refused?.input);
+    if (dialog === undefined) return answer(200);
+    return jsonAnswer({ response_action: 'update', view: textView(titleOf(dialog.form, token), SAVING) });
   }
 
   return { openForm, openFilled, fill, fillLater, titleOf, submitted };
@@ -196,7 +205,7 @@ export function createForms(deps: Deps) {
 /** Adds what the bridge needs to handle a form's submission, or a click in a dialog. */
 function withCallback(view: ModalView, form: string, token: string): ModalView {
   if (view.submit === undefined)
-    return { ...view, callback_id: view.callback_id && callbackAfter(form, view.callback_id) };
+    return { ...view, callback_id: view.callback_id === undefined ? form : callbackAfter(form, view.callback_id) };
   const metadata = view.private_metadata === undefined ? token : `${token} ${view.private_metadata}`;
   return { ...view, callback_id: form, private_metadata: metadata };
 }

@@ -58,7 +58,7 @@ export function createTaskRunner(deps: Deps) {
       case 'fill':
         return inWorkspace(task.sender.team, (connection) => forms.fill(withSender(task), connection));
       case 'home':
-        return task.showsDelay ? home.showDelay(task.team, task.user) : home.publish(task.team, task.user, task.said);
+        return task.showsDelay ? home.showDelay(task.team, task.user) : home.publish(task.team, task.user, task);
       case 'list':
         return task.id ? answers.sendOnce(task.id, task, () => sendTaskList(deps, task)) : sendTaskList(deps, task);
       case 'delegations':

@@ -1,7 +1,8 @@
 import type { InputBlock, KnownBlock, ModalView } from '@slack/types';
 import { PermanentError } from '../../base/shared/errors';
-import { label, mrkdwn, plain, section } from '../blocks/elements';
+import { actions, label, mrkdwn, plain, section } from '../blocks/elements';
 import { clip, LIMITS } from '../blocks/limits';
+import type { OnwardButtons } from './engine';
 import type { FormEntry, FormSubmission } from './requests/parse';
 import { jsonAnswer, type SlackAnswer } from './requests/requests';
 
@@ -27,6 +28,12 @@ export const textView = (name: string, text: string, kept?: string): ModalView =
     ...(kept === undefined || kept.trim() === '' ? [] : unsavedBlocks(kept)),
   ],
 });
+
+/** None of these buttons decides, so a double tap can't decide the next request. */
+export function withOnwardButtons(view: ModalView, { next, undo, again }: OnwardButtons): ModalView {
+  const buttons = [again, next, undo].filter((each) => each !== undefined);
+  return buttons.length === 0 ? view : { ...view, blocks: [...view.blocks, actions(buttons)] };
+}
 
 /**
  * Keeps the form's values and shows the text as an error on `block` or the first input, where Slack renders no markup.

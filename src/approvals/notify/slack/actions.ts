@@ -56,6 +56,7 @@ export const BUTTONS = {
   'retry-action': { label: 'Try again', style: 'primary', action: COMMAND },
   remind: { label: 'Remind', action: COMMAND },
   read: { label: 'Read', action: opensForm('read') },
+  'next-request': { label: 'Next request', style: 'primary', action: opensForm('read') },
   'read-text': { label: 'Whole text', action: opensForm('read-text') },
   'read-changes': { label: 'Changes', action: opensForm('read-changes') },
   'read-previous': { label: 'Previous', action: opensForm('read-previous') },

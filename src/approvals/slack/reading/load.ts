@@ -1,4 +1,5 @@
 import type { ModalView } from '@slack/types';
+import type { Ports } from '../../../base/ports';
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { TransientError } from '../../../base/shared/errors';
 import { entryOf } from '../../../base/shared/parse';
@@ -6,24 +7,31 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import { firstKnownZone } from '../../../base/time/instant';
 import { productOf } from '../../../messaging/blocks/elements';
 import { partToken, type RefusedClick, type UserAction } from '../../../messaging/bridge/engine';
+import { withOnwardButtons } from '../../../messaging/bridge/views';
+import type { Notification } from '../../../messaging/core/model';
+import { type ComposedMessage, compose } from '../../../messaging/templates/content';
+import { createTemplateStore } from '../../../messaging/templates/store';
 import type { People } from '../../../site/people/core/model';
 import { fingerprintWithSameScheme } from '../../../site/subjects/content/fingerprint';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { hasSeen, seenInRequest } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
-import { seatOf } from '../../core/steps/seat';
+import { type Seat, seatOf } from '../../core/steps/seat';
 import { cardOf } from '../../notify/card';
+import { requestMessage } from '../../notify/messages/request';
 import { showsRemarks } from '../../notify/messages/review';
 import { refused } from '../../notify/slack/answers';
+import { asLatestRequest } from '../../notify/slack/line';
 import { type Bookmark, bookmarkIn, seenIn } from '../../notify/slack/seen';
 import { itemOf } from '../../notify/words/status';
 import type { ApprovalServices } from '../../services';
 import type { StoredApproval } from '../../store/store';
 import { attemptIn } from '../commands';
 import { detailsView, type FormContext, formFor } from '../forms';
+import { onwardButtons } from './onward';
 import { type DialogContent, type DialogPosition, dialogPart, namedInDialog, renderDialog } from './render';
 
-export type DialogServices = {
+export type DialogServices = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   approvals: Pick<ApprovalServices['approvals'], 'noteRefused'>;
   upkeep: Pick<ApprovalServices['upkeep'], 'readCurrent'>;
   reading: ApprovalServices['reading'];
@@ -45,6 +53,8 @@ export async function loadDialog(
   if (current?.state === undefined) return err(unreadable(stored.state));
 
   const { state: approval } = current.stored;
+  if (click.action === 'reassign-approval') return formFor(approval, click, deps);
+  if (click.action === 'details') return withWayOn(await formFor(approval, click, deps), approval, click, deps);
   const attempt = attemptIn(click);
   if (attempt !== undefined) {
     const { digest } = fingerprintWithSameScheme(approval.basis, current.state.content, approval.terms.changes);
@@ -56,8 +66,17 @@ export async function loadDialog(
   }
   const content = await contentOf(deps, approval, current.state, click);
   const part = dialogPart(content, positionAfter(click, content));
-  return ok(renderDialog(content, part, await lookUp(deps, namedInDialog(content, part))));
+  const view = ok(renderDialog(content, part, await lookUp(deps, namedInDialog(content, part))));
+  return content.refusal === undefined ? view : withWayOn(view, approval, click, deps);
 }
+
+const withWayOn = (
+  view: Result<ModalView, RefusedClick>,
+  approval: Approval,
+  click: UserAction,
+  { at }: Deps,
+): Result<ModalView, RefusedClick> =>
+  view.ok ? ok(withOnwardButtons(view.value, onwardButtons(approval, click, at))) : view;
 
 /** The bridge replaces the text if a pause is the cause. */
 const unreadable = ({ subject }: Approval): RefusedClick => ({
@@ -89,11 +108,25 @@ async function contentOf(
     isTooLarge: state.content.isTooLarge,
     reading,
     card: cardOf(approval, { id: by, seat, comments, maxComments: Number.POSITIVE_INFINITY }),
+    request: seat && message?.listedIn !== undefined ? await requestIn(deps, approval, seat, message) : undefined,
     token: message?.key ?? partToken(approval.id, step),
     seen: seenInRequest(approval),
     timeZone: firstKnownZone(reader?.timeZone),
     refusal: refusal && refused(refusal, { approval, step, by }).text,
   };
+}
+
+/** What the request would say if it had gone out alone. The reader's access has just been confirmed. */
+async function requestIn(
+  deps: Deps,
+  approval: Approval,
+  { step }: Seat,
+  listed: Notification,
+): Promise<ComposedMessage | undefined> {
+  const row = { ...asLatestRequest(approval, listed), hidden: undefined };
+  if (row.recipient === undefined) return undefined;
+  const { wording } = await createTemplateStore(deps).load();
+  return compose(requestMessage({ approval, row }, step, row.recipient), { row, wording }, 'slack');
 }
 
 const MOVES: Readonly<Record<string, (from: Bookmark) => DialogPosition>> = {

@@ -4,7 +4,9 @@ import { calendarDay, dayAndTime } from '../../../base/time/instant';
 import type { ModalParagraph } from '../../../messaging/blocks/parts';
 import { passageSpans, type Span } from '../../../messaging/blocks/passages';
 import { approvedBy } from '../../../messaging/templates/changes';
-import { formatPhrase, type Phrase } from '../../../messaging/templates/phrase';
+import type { ComposedMessage } from '../../../messaging/templates/content';
+import { partsOf } from '../../../messaging/templates/fill';
+import { formatPhrase, joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { ChangeSection } from '../../../site/subjects/core/comparison/change-section';
 import { personToken } from '../../../site/subjects/core/person-token';
 import type { ApprovalCard } from '../../notify/card';
@@ -22,18 +24,27 @@ const person = (id: PersonId): string => (isExternal(id) ? emailOf(id) : personT
 const textOf = (parts: Phrase, timeZone: string | undefined): string =>
   formatPhrase(parts, { text: String, person, time: (at) => dayAndTime(at, timeZone) });
 
-export function cardParagraphs(card: ApprovalCard, timeZone: string | undefined): readonly ModalParagraph[] {
-  const { principal, formerHolder, isOwnRequest, note, noteLabel = 'Note', remarks, fields, attachments } = card;
+const sentencesOf = ({ renewal, principal, formerHolder, isOwnRequest }: ApprovalCard): readonly Phrase[] => [
+  ...(renewal ? [renewal] : []),
+  ...(principal ? [phrase`You decide for ${{ person: principal }}.`] : []),
+  ...(formerHolder ? [phrase`You decide in place of ${{ person: formerHolder }}.`] : []),
+  ...(isOwnRequest ? [['This is your own request.']] : []),
+];
+
+/** The body of a request has the card's sentences. */
+export function cardParagraphs(
+  card: ApprovalCard,
+  request: ComposedMessage | undefined,
+  timeZone: string | undefined,
+): readonly ModalParagraph[] {
+  const { note, noteLabel = 'Note', remarks, fields, attachments } = card;
   const labeled = (name: string, text: string | undefined): ModalParagraph =>
     text === undefined ? paragraph({ text: name }) : paragraph(bold(`${name}: `), { text });
-  const sentences = [
-    card.renewal && textOf(card.renewal, timeZone),
-    principal && `You decide for ${person(principal)}.`,
-    formerHolder && `You decide in place of ${person(formerHolder)}.`,
-    isOwnRequest && 'This is your own request.',
-  ];
+  const sentences = request
+    ? [...request.body.map(partsOf), joinPhrases(request.facts, ' · '), ...request.details]
+    : sentencesOf(card);
   return inOneBlock([
-    ...sentences.flatMap((text) => (text ? [paragraph({ text })] : [])),
+    ...sentences.map((each) => paragraph({ text: textOf(each, timeZone) })),
     ...fields.map(({ name, text }) => labeled(name, text)),
     ...(attachments ? [filesParagraph(attachments)] : []),
     ...(note ? [labeled(noteLabel, note)] : []),

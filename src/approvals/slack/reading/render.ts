@@ -19,6 +19,7 @@ import {
 } from '../../../messaging/blocks/parts';
 import { title } from '../../../messaging/bridge/views';
 import { namedIn, type Sentence } from '../../../messaging/core/inbox';
+import type { ComposedMessage } from '../../../messaging/templates/content';
 import { nameIn } from '../../../messaging/templates/phrase';
 import type { People } from '../../../site/people/core/model';
 import { listsChanges } from '../../../site/subjects/core/comparison/change-section';
@@ -26,7 +27,7 @@ import type { Subject } from '../../../site/subjects/core/model';
 import { peopleIn } from '../../../site/subjects/core/person-token';
 import { type ApprovalCard, pageFactsOf } from '../../notify/card';
 import { READING_FORMS } from '../../notify/slack/actions';
-import { button, decisionButtons } from '../../notify/slack/buttons';
+import { button, decisionButtons, messageButtons } from '../../notify/slack/buttons';
 import { type Bookmark, dialogBlockId } from '../../notify/slack/seen';
 import { itemOf } from '../../notify/words/status';
 import type { Reading } from '../../process/reading';
@@ -39,6 +40,8 @@ export type DialogContent = {
   readonly isTooLarge?: boolean;
   readonly reading: Reading;
   readonly card: ApprovalCard;
+  /** Set if the request is only a line of a list, so that the dialog has to say all that it would. */
+  readonly request?: ComposedMessage;
   readonly token: string;
   readonly seen: string;
   readonly timeZone?: string;
@@ -61,10 +64,10 @@ export function dialogPart(content: DialogContent, { part, ...wanted }: DialogPo
 
 /** The card comes first, because a decision also counts for its fields. */
 function* paragraphsOf(
-  { subject, card, reading, timeZone, isTooLarge }: DialogContent,
+  { subject, card, request, reading, timeZone, isTooLarge }: DialogContent,
   side: Bookmark['side'],
 ): Generator<ModalParagraph> {
-  yield* cardParagraphs(card, timeZone);
+  yield* cardParagraphs(card, request, timeZone);
   if (side === 'changes' || !listsChanges(reading.sections))
     for (const section of reading.sections) yield* sectionParagraphs(section, timeZone);
   if (side === 'changes') return;
@@ -80,7 +83,7 @@ export const namedInDialog = ({ refusal }: DialogContent, { paragraphs }: Dialog
 ];
 
 export function renderDialog(content: DialogContent, part: DialogPart, people: People): ModalView {
-  const { subject, reading, card, token, seen, timeZone, refusal } = content;
+  const { subject, reading, card, request, token, seen, timeZone, refusal } = content;
   const { side, index, count } = part;
   const bookmark = { side, part: index, digest: reading.digest, seen };
   const row = (name: string, elements: ActionsBlock['elements']): KnownBlock[] =>
@@ -103,7 +106,7 @@ export function renderDialog(content: DialogContent, part: DialogPart, people: P
       ]),
       { type: 'divider' },
       ...(refusal === undefined
-        ? row('decisions', decisionButtons(subject, token, { ...card.offers, timeZone }))
+        ? row('decisions', (request ? messageButtons : decisionButtons)(subject, token, { ...card.offers, timeZone }))
         : [{ type: 'section', text: mrkdwn(sentenceIn(peopleInWorkspace(undefined, people), refusal)) } as const]),
     ],
   };

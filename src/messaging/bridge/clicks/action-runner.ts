@@ -12,12 +12,12 @@ import { peopleInWorkspace, sentenceIn } from '../../blocks/elements';
 import type { SlackBehavior } from '../../core/delivery';
 import { canDecideInSlack } from '../../core/delivery';
 import { namedIn, type Sentence } from '../../core/inbox';
-import type { ButtonCommand, ClickOutcome, RefusedClick, UserAction } from '../engine';
+import type { ButtonCommand, ClickOutcome, OnwardButtons, RefusedClick, SlackRecord, UserAction } from '../engine';
 import type { PauseTexts } from '../pause';
 import type { Enqueue } from '../requests/enqueue';
 import type { FormEntry, SlackOrigin } from '../requests/parse';
 import { withTimeout } from '../requests/timeout';
-import { textView } from '../views';
+import { textView, withOnwardButtons } from '../views';
 import { FAILED, NOT_SAVED_YET, refusedBy, type SlackRefusal, UNREADABLE } from '../words';
 import { type ClickActor, createActorOf, identifiedAs } from './actor';
 import type { ClickedButton, ClickProgress } from './progress';
@@ -41,12 +41,17 @@ export type ActionRequest = {
   readonly to: ReplyTarget;
   /** Undefined for a form or dialog. */
   readonly button?: ClickedButton;
+  /** The modal of a submitted form. It stays open for the answer if the request is a line of a list. */
+  readonly modal?: ReplyTarget['dialog'];
 };
 
 type ReceivedRequest = ActionRequest & { readonly receivedAt: Instant };
 
 /** `text` says in mrkdwn why the request was refused, has failed, or isn't stored yet. Any other is answered separately. */
-export type ClickAnswer = Pick<ReplyTarget, 'channel'> & { readonly refused?: RefusedClick; readonly text?: string };
+export type ClickAnswer = Pick<ReplyTarget, 'channel' | 'dialog'> & {
+  readonly refused?: RefusedClick;
+  readonly text?: string;
+};
 
 /** A request for the content of a form. */
 export type FormRequest = {
@@ -115,9 +120,10 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const attempt = { action, by: actor.by, message, step, entries, seen, block, team: sender.team };
     // Even a click that is refused reveals where its message is.
     if (actor.heal !== undefined) await found.heal(actor.heal);
-    const answer = await answerTo(attempt, found, actor, request);
+    const to = replyTargetOf(request, found);
+    const answer = await answerTo(attempt, found, actor, { ...request, to });
     if (answer.refused !== undefined) await record.noteRefused?.(attempt);
-    return { ...answer, channel: channelOf(message) };
+    return { ...answer, channel: channelOf(message), dialog: to.dialog };
   }
 
   async function answerTo(
@@ -203,14 +209,31 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const { message, step, record } = found;
     const { by } = actor;
     const barred = await checkFor(request)(identifiedAs(sender, actor), by);
-    const attempt = { action, by, message, step, block, isUrgent, isAtHome: request.message === undefined };
+    const isAtHome = request.message === undefined;
+    const next = isUrgent ? undefined : await found.nextLine();
+    const attempt = { action, by, message, step, block, isUrgent, isAtHome, next };
     const view =
       barred === undefined ? await record.formFor(attempt, (ids) => knownIn(sender.team, ids)) : err(refusedBy(barred));
     if (view.ok) return view.value;
     await record.noteRefused?.(attempt);
     if (isUrgent && view.error.isTemporary) return undefined;
     if (!isReadOnly || found.list || barred === 'log-in-to-decide') await found.refresh(view.error);
-    return textView(title, await reasonOf(view.error, sender));
+    return refusalView(title, await reasonOf(view.error, sender), record, attempt);
+  }
+
+  /** Never throws, because an answer is worth showing without its buttons. */
+  async function onwardButtons(sender: SlackOrigin, token: string): Promise<OnwardButtons> {
+    try {
+      const found = await find(token);
+      const actor = found?.record.onwardButtons && (await actorOf(found, sender));
+      if (!found || !actor?.ok) return {};
+      const { by } = actor.value;
+      if ((await refusalToDecide(identifiedAs(sender, actor.value), by)) !== undefined) return {};
+      return (await found.record.onwardButtons?.({ ...found, by, next: await found.nextLine() })) ?? {};
+    } catch (error) {
+      log.warn('modal-not-filled', describeError(error));
+      return {};
+    }
   }
 
   const checkFor = ({ isReadOnly, isDialog }: FormRequest): typeof distrustReason =>
@@ -271,7 +294,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     return (isUnanswered ? await pause.refusal() : undefined) ?? inWords(text, sender, read);
   }
 
-  return { act, formFor, actorOf, refusalToAct, inWords };
+  return { act, formFor, onwardButtons, actorOf, refusalToAct, inWords };
 }
 
 export type ActionRunner = ReturnType<typeof createActionRunner>;
@@ -285,6 +308,16 @@ function refusedIn({ message }: ClickTarget, code: SlackRefusal): RefusedClick {
       `These buttons belong to ${nameOf(recipient)}, so nothing was changed. If you are asked too, use the message that Baton sent to you; if you got none, type \`${APP_COMMAND} link\` in any channel to link your account.`,
   };
 }
+
+/** One refused request mustn't end the way through a list. */
+const refusalView = async (title: string, text: string, record: SlackRecord, attempt: UserAction): Promise<ModalView> =>
+  withOnwardButtons(textView(title, text), { next: (await record.onwardButtons?.(attempt))?.next });
+
+const replyTargetOf = ({ to, modal, token }: ActionRequest, { message }: ClickTarget): ReplyTarget => ({
+  ...to,
+  dialog: to.dialog ?? (message?.listedIn === undefined ? undefined : modal),
+  token: to.atHome ? token : undefined,
+});
 
 const channelOf = (message: ClickTarget['message']): string | undefined =>
   (message?.slack?.posted ?? message?.list?.posted)?.channel;

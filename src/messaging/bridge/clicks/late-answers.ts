@@ -64,7 +64,7 @@ export function createLateAnswers(deps: Deps) {
     if (to === undefined) return;
     await redraw(to);
     const text = await inWords(sentence, to);
-    if (to.dialog) await deps.dialogs.answer(to, text);
+    if (to.dialog) await deps.dialogs.answer(to, text, { isFinal: true });
     if (!(await showInPlace(to, text, { isUrgent }))) await tell(addressOf(to), text);
   }
 
@@ -96,7 +96,7 @@ export function createLateAnswers(deps: Deps) {
   const sendRefusal = (task: RefusalTask): Promise<void> =>
     sendOnce(task.id, task, async () => {
       await redraw(task.to);
-      if (task.to.dialog) await deps.dialogs.answer(task.to, task.isStale ? undefined : task.text);
+      if (task.to.dialog) await deps.dialogs.answer(task.to, task.isStale ? undefined : task.text, { isFinal: true });
       await showRefusal(task);
     });
 
@@ -128,9 +128,9 @@ export function createLateAnswers(deps: Deps) {
     text: string,
     { mustArrive = false, isUrgent = false },
   ): Promise<boolean> {
-    const { team, user, responseUrl, atHome, channel } = to;
+    const { team, user, responseUrl, atHome, channel, token } = to;
     if (atHome === true) {
-      await followUp({ type: 'home', team, user, said: text });
+      await followUp({ type: 'home', team, user, said: text, token });
       return true;
     }
     const surface = channel === undefined ? 'reply' : 'ephemeral';

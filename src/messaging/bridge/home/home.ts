@@ -10,6 +10,7 @@ import { type Inbox, type InboxLoader, peopleIn } from '../../core/inbox';
 import { createOutages } from '../../delivery/failures/outages';
 import type { Connections } from '../../workspaces/connections';
 import type { Connection } from '../../workspaces/model';
+import type { ActionRunner } from '../clicks/action-runner';
 import type { Senders } from '../clicks/senders';
 import type { Forms, ModalRequest } from '../forms';
 import type { PauseTexts } from '../pause';
@@ -21,6 +22,9 @@ import { delegationRefused, type HomeFormDeps, type OwnForms } from './forms';
 import { type HomeContent, renderHome, SHOWN_REQUESTS, SHOWN_TASKS } from './render';
 
 type Client = Pick<SlackClient, 'publishHome'>;
+
+/** The outcome of the last action, and the token that it was about. */
+type Reply = { readonly said?: string; readonly token?: string };
 
 const CORRECTIONS = 3;
 
@@ -36,6 +40,7 @@ export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'preferences' | 'kn
   clientOf: (connection: Connection) => Client;
   followUp: FollowUp;
   pause: Pick<PauseTexts, 'hiddenItems' | 'until'>;
+  actionRunner: Pick<ActionRunner, 'onwardButtons'>;
   forms: Pick<Forms, 'openForm' | 'openFilled'>;
   ownForms: Pick<OwnForms, 'decidingAccount'>;
 };
@@ -45,13 +50,12 @@ export function createHome(deps: AppHomeDeps) {
   const { clock, log, senders, behavior, knownIn, inboxOf, rulesOf, connections, clientOf, followUp, forms } = deps;
   const { delegations, preferences, ownForms, away, pause } = deps;
 
-  /** `said` reports the outcome of the last action. */
-  async function publish(team: SlackTeamId, user: SlackUserId, said?: string): Promise<void> {
+  async function publish(team: SlackTeamId, user: SlackUserId, reply?: Reply): Promise<void> {
     const connection = await connections.byTeam(team);
     if (connection === undefined) return;
     try {
       await createOutages(deps, 'slack').watchRefusals({ team, surface: 'home' }, () =>
-        show(clientOf(connection), user, async () => renderHome(await contentFor({ team, user }, said))),
+        show(clientOf(connection), user, async () => renderHome(await contentFor({ team, user }, reply))),
       );
     } catch (error) {
       // Don't retry: after a conflict, the other writer corrects the page, and other permanent errors would recur.
@@ -78,10 +82,14 @@ export function createHome(deps: AppHomeDeps) {
     }
   }
 
-  async function contentFor({ team, user }: Pick<SlackOrigin, 'team' | 'user'>, said?: string): Promise<HomeContent> {
+  async function contentFor(
+    { team, user }: Pick<SlackOrigin, 'team' | 'user'>,
+    { said, token }: Reply = {},
+  ): Promise<HomeContent> {
     const linked = await senders.linkOf(team, user);
     if (linked === undefined) return { linked: false, said };
     const { account, trust } = linked;
+    const sender = { team, user, userTeam: team, enterprise: undefined };
     const [inbox, rules, settings, how] = await Promise.all([
       inboxOf(account, { tasks: SHOWN_TASKS, requests: SHOWN_REQUESTS }),
       rulesOf([account]),
@@ -92,6 +100,7 @@ export function createHome(deps: AppHomeDeps) {
     return {
       linked: true,
       said,
+      undo: token === undefined ? undefined : (await deps.actionRunner.onwardButtons(sender, token)).undo,
       account,
       trust,
       at: clock.now(),

@@ -1,4 +1,4 @@
-import type { Button, HomeView, KnownBlock } from '@slack/types';
+import type { Button, HomeView, KnownBlock, SectionBlock } from '@slack/types';
 import { APP_COMMAND } from '../../../base/app-names';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { isActiveAbsence } from '../../../site/people/core/absence';
@@ -34,6 +34,7 @@ export type HomeContent =
       readonly linked: true;
       /** The outcome of the last action, in mrkdwn. */
       readonly said?: string;
+      readonly undo?: Button;
       /** Explains, in mrkdwn, that a pause hides the titles. */
       readonly paused?: string;
       /** The end of the pause for which a click waits. */
@@ -57,11 +58,12 @@ const SHOWN_DELEGATIONS = 5;
 
 /** Always renders the same page for the same content. */
 export function renderHome(content: HomeContent): HomeView {
-  const said = content.said === undefined ? [] : [text(content.said)];
+  const accessory = content.linked ? content.undo : undefined;
+  const said = content.said === undefined ? [] : [{ ...text(content.said), accessory }];
   return { type: 'home', blocks: [...said, ...(content.linked ? personBlocks(content) : linkPromptBlocks())] };
 }
 
-const text = (mrkdwnText: string): KnownBlock => ({
+const text = (mrkdwnText: string): SectionBlock => ({
   type: 'section',
   text: mrkdwn(clip(mrkdwnText, LIMITS.sectionText)),
 });

@@ -53,12 +53,14 @@ const task = z.discriminatedUnion('type', [
     message: z.optional(message),
     block: z.optional(z.string()),
     said: z.optional(z.string()),
+    isFinal: z.optional(z.boolean()),
   }),
   z.object({
     type: z.literal('home'),
     team,
     user,
     said: z.optional(z.string()),
+    token: z.optional(z.string()),
     showsDelay: z.optional(z.literal(true)),
   }),
   // Earlier versions queued lists without an `id`.
