@@ -141,7 +141,7 @@ describe('the dialog of a list', () => {
     await story.sandbox.webTrigger(second.url, { ...second, method: 'POST' });
     await story.sandbox.drain();
 
-    expect(story.whispers('ben').at(-1)).toMatch(/already/);
+    expect(story.whispers('ben').at(-1)).toMatch(/^Too late/);
     expect([await stateOf(numberAt(0)), await stateOf(numberAt(1)), shown()]).toEqual(['approved', 'pending', next]);
   });
 
