@@ -22,12 +22,16 @@ export async function playBurst(day: Day): Promise<void> {
   const { stage } = day;
   const plan = stage.plans.find(suitsBurst);
   if (plan === undefined) return;
-  for (let n = stage.random.int(5, 8); n > 0; n -= 1)
-    day.asked.push(await startPlan(day, { ...plan, requestId: `${plan.requestId}-burst-${n}` }));
-  await catchUp(day);
+  await requestMany(day, plan, stage.random.int(5, 8));
   await actOnAll(day, 'order-burst');
   await catchUp(day);
   await stage.jump(61_000);
+}
+
+export async function requestMany(day: Day, plan: Plan, count: number): Promise<void> {
+  for (let n = count; n > 0; n -= 1)
+    day.asked.push(await startPlan(day, { ...plan, requestId: `${plan.requestId}-burst-${n}` }));
+  await catchUp(day);
 }
 
 /** The same action once the faults are over, when nothing keeps its messages apart. */

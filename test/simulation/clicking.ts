@@ -44,8 +44,8 @@ export function clickBy(
   stage: Stage,
   { on, action, user, kind }: Pick<Click, 'on' | 'action' | 'kind'> & { user: string },
 ): Click {
-  const { team, channel, ts } = on;
-  const request = stage.sandbox.slack.requestOfClick({ team, channel, ts, user, actionId: action });
+  const { team, channel, ts, blockId } = on;
+  const request = stage.sandbox.slack.requestOfClick({ team, channel, ts, user, blockId, actionId: action });
   return toClick(kind, { on, action, request, madeAt: stage.now() });
 }
 

@@ -4,6 +4,7 @@ import * as channels from './actions/channels';
 import * as delegations from './actions/delegations';
 import * as facts from './actions/facts';
 import * as lines from './actions/lines';
+import * as lists from './actions/lists';
 import * as mechanism from './actions/mechanism';
 import * as messages from './actions/messages';
 import * as outcomes from './actions/outcomes';
@@ -146,7 +147,13 @@ async function playAtRandom(day: Day, { routes, oversees, hasBursts, often = [] 
   if (hasBursts) await playBurst(day);
   if (beginsWithOutage(stage, routes)) await messages.askDuringOutage.run(day);
   const frequent = often.map((action) => ({ ...action, weight: 15 }));
-  const ofApprovals = [...actionsOn(stage), ...choices, ...ofOversight, ...frequent];
+  const ofApprovals = [
+    ...actionsOn(stage),
+    ...choices,
+    ...ofOversight,
+    ...(hasBursts ? Object.values(lists) : []),
+    ...frequent,
+  ];
   if (routes) await liveWithRouting(day, ofApprovals);
   else await live(day, [...ofApprovals, ...Object.values(outcomes)], stage.random.int(20, 50));
   await endDay(day, { routes, hasBursts });
@@ -172,6 +179,10 @@ async function playAfterCalm(day: Day): Promise<void> {
   for (const action of [slack.click, slack.click, slack.click, slack.sendForm]) {
     await day.stage.sandbox.travel(1_000);
     if (action.isPossible(day)) await action.run(day);
+  }
+  for (const action of [lists.reviewLine, lists.reviewLine, lists.undoLine]) {
+    if (action.isPossible(day)) await action.run(day);
+    await day.stage.sandbox.travel(60_000);
   }
 }
 

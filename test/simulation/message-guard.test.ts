@@ -1,11 +1,14 @@
 import type { Action } from './actions/action';
+import { reviewLine } from './actions/lists';
 import { commentInChannel, requestChanges, sendToSlack } from './actions/messages';
 import { start } from './actions/panel';
+import { requestMany } from './bursts';
 import { APP, accountOf, ITEMS, PEOPLE } from './cast';
 import { forgetting, pretended, showAllWorkItems, tampered } from './defects';
 import { testDefects } from './guarding';
 import { here, limit } from './happening';
 import type { Plan } from './plan';
+import type { Scenario } from './routing/scenario';
 
 /** On most days, Dev and Gail have no Slack user, so a refused email leaves them unasked. */
 const askingByEmail = (plan: Plan): Plan => ({
@@ -47,7 +50,19 @@ const hideFromBen: Action = {
   },
 };
 
+/** The first three requests go singly, and the others as a list. */
+const REVIEW_IN_LIST: Scenario = {
+  steps: [{ run: (day) => requestMany(day, day.stage.random.pick(day.stage.plans), 8) }, reviewLine],
+};
+
 testDefects([
+  {
+    name: 'never updates a list',
+    scenario: REVIEW_IN_LIST,
+    replan: askingInSlack,
+    sign: /list to \w+: the line of .* is open, and its reader has nothing to decide/,
+    change: { calls: pretended(/chat\.update$/, /"line \d/) },
+  },
   {
     name: 'tells no one that an approver wasn’t reached',
     often: [start],

@@ -1,9 +1,11 @@
 import { isEmailedInOutage } from './promises/after-outage';
 import { commentsInChannels, readingsOf, roundsWithNote } from './promises/details';
 import { isResentToSlack, type Kind, postsOf } from './promises/evidence';
-import { bulkActionsIn, emailedLists, listsInSlack } from './promises/many-at-once';
+import { currentLists, isOpen } from './promises/lists';
+import { bulkActionsIn, emailedLists } from './promises/many-at-once';
 import { formsOwedAnswer } from './promises/one-answer';
 import type { StoredRow } from './records';
+import type { SeenLine } from './seen-lists';
 
 /** The lines of the tally that the days which stress messages must fill. */
 export const MESSAGE_KINDS: readonly Kind[] = [
@@ -24,11 +26,25 @@ export const MESSAGE_KINDS: readonly Kind[] = [
 
 /** The lines that the days with many messages at once must fill. */
 export const BURST_KINDS: readonly Kind[] = [
-  ['list in Slack', 4, (evidence) => listsInSlack(evidence).length],
+  ['list in Slack', 4, ({ lists }) => lists.length],
+  ['open line of a list', 10, lines(isOpen)],
+  ['line that shows its reader’s decision', 1, lines(({ headline }) => headline.startsWith('You '))],
+  ['line that shows an outcome', 2, lines(({ headline }) => /^(Approved|Rejected|Expired|Cancelled)$/.test(headline))],
+  ['line that has lost its title', 0.3, lines(({ isHidden }) => isHidden)],
+  ['decision after Review in a list', 3, clicksOnLines(/^(approve|reject|request-changes|abstain|vote)/)],
+  ['Undo in a list', 1, clicksOnLines(/^withdraw$/)],
   ['list by email', 1, (evidence) => emailedLists(evidence).length],
   ['action on more than four approvals', 1, (evidence) => bulkActionsIn(evidence).length],
   ['form that must get an answer', 1, ({ day }) => formsOwedAnswer(day).length],
 ];
+
+function lines(fits: (line: SeenLine) => boolean): Kind[2] {
+  return (evidence) => currentLists(evidence).flatMap((list) => list.lines.filter(fits)).length;
+}
+
+function clicksOnLines(action: RegExp): Kind[2] {
+  return ({ day }) => day.clicks.filter(({ click }) => click.on.blockId && action.test(click.action)).length;
+}
 
 function postsFailedWith(answer: string): Kind[2] {
   return ({ day }) =>

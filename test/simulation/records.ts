@@ -90,6 +90,7 @@ const row = z.object({
     audience: z.object({ members: z.array(z.string()) }).optional(),
     lost: z.array(posted).default([]),
     list: z.object({ posted: posted.optional() }).optional(),
+    lines: z.object({ members: z.array(z.tuple([z.string(), z.boolean()])) }).optional(),
     isCopy: z.boolean().default(false),
     hidden: z.boolean().default(false),
     unanswered: z.boolean().default(false),

@@ -18,6 +18,8 @@ export type SeenMessage = {
   readonly team: string;
   readonly channel: string;
   readonly ts: string;
+  /** Set for a line of a list. */
+  readonly blockId?: string;
   readonly postedAt: number;
   /** The number of log entries that the message shows; zero for notices. */
   readonly shown: number;

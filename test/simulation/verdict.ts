@@ -18,6 +18,7 @@ import { erasurePromises } from './promises/erasure';
 import { type Evidence, gather, nameOf } from './promises/evidence';
 import { summaryPromises, unaskedPromises } from './promises/failures';
 import { invocationPromises } from './promises/invocations';
+import { linesOfUnconfirmedLists, listTruthPromises } from './promises/lists';
 import { manyAtOncePromises } from './promises/many-at-once';
 import { mechanismPromises } from './promises/mechanism';
 import { isCutOff, messagePromises, unconfirmedMessages } from './promises/messages';
@@ -179,6 +180,7 @@ async function playAndCheck(
     ...clickPromises(evidence),
     ...oneAnswerPromises(evidence),
     ...manyAtOncePromises(evidence),
+    ...listTruthPromises(evidence),
     ...(await homePromises(evidence)),
     ...(await replacementPromises(evidence)),
     ...orderPromises(evidence),
@@ -328,6 +330,10 @@ async function clickUnknown(day: Day, evidence: Evidence): Promise<void> {
     if (choice === undefined || handle === undefined) continue;
     day.stage.sandbox.clock.advance(1_000);
     day.clicks.push(await send(day.stage, makeClick(day.stage, { ...seen, handle }, choice.id)));
+  }
+  for (const line of linesOfUnconfirmedLists(evidence)) {
+    day.stage.sandbox.clock.advance(1_000);
+    day.clicks.push(await send(day.stage, makeClick(day.stage, line, 'read')));
   }
 }
 

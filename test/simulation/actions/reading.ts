@@ -1,57 +1,17 @@
-import type { SlackView } from '../../../sandbox/slack/model';
-import { actionsOf, choicesOf } from '../../support/slack-reading';
-import { slackOf } from '../cast';
 import { catchUp } from '../catch-up';
-import { clickInDialog, makeClick, send } from '../clicking';
 import { type Day, latestPolls } from '../day-log';
-import { editText, here } from '../happening';
-import { messagesIn, type SeenMessage } from '../slack-message';
+import { decideInDialog } from '../dialog';
+import { messagesIn } from '../slack-message';
 import type { Action } from './action';
-import { sendForm } from './slack';
 
 const readable = ({ stage }: Day) => messagesIn(stage.sandbox).filter(({ buttons }) => buttons.includes('read'));
 
-/** Reads the changes and the text in the dialog, and decides there. Now and then, someone edits meanwhile. */
 export const readAndDecide: Action = {
   weight: 3,
   isPossible: (day) => latestPolls(day).some(({ poll }) => poll.state === 'pending'),
   async run(day) {
-    const { stage } = day;
-    const { random } = stage;
     if (readable(day).length === 0) await catchUp(day);
     if (readable(day).length === 0) return;
-    const on = random.pick(readable(day));
-    const screens = await read(day, on);
-    const view = screens.at(-1);
-    if (view === undefined || choicesOf(view).length === 0) return;
-
-    const shown = { from: stage.now(), text: JSON.stringify(screens.map(({ blocks }) => blocks)) };
-    const action = random.pick(choicesOf(view).slice(0, random.chance(0.6) ? 1 : undefined));
-    stage.sandbox.clock.advance(1);
-    const click = clickInDialog(stage, { ...on, versions: () => [shown] }, view.id, action);
-    const [place] = here(
-      day,
-      stage.plans.flatMap(({ name, place }) => (name === on.plan ? [place] : [])),
-    );
-    if (place !== undefined && random.chance(0.3)) await editText(day, place);
-    day.clicks.push(await send(stage, click));
-    if (!action.endsWith('-form')) return;
-    await catchUp(day);
-    if (sendForm.isPossible(day)) await sendForm.run(day);
+    await decideInDialog(day, day.stage.random.pick(readable(day)));
   },
 };
-
-/** Returns what the dialog showed after each click. */
-async function read(day: Day, on: SeenMessage): Promise<readonly SlackView[]> {
-  const { stage } = day;
-  const views = () => stage.sandbox.slack.open({ team: on.team, user: slackOf(on.handle, on.team) }).views;
-  const before = views().map(({ id }) => id);
-  const dialog = () => views().filter(({ id, callback_id }) => callback_id === 'read' && !before.includes(id));
-  day.clicks.push(await send(stage, makeClick(stage, on, 'read')));
-  await catchUp(day);
-  const [first] = dialog();
-  if (first === undefined || !actionsOf(first).includes('read-text')) return dialog();
-  day.clicks.push(await send(stage, clickInDialog(stage, on, first.id, 'read-text')));
-  await catchUp(day);
-  return dialog().flatMap((second) => [first, second]);
-}

@@ -8,21 +8,26 @@ import { type Case, type Evidence, nameOf, rowAt } from './evidence';
 
 /** Checks that a message reveals a subject only to people who may see it, and hides it only from people who may not. */
 export function accessPromises(evidence: Evidence): string[] {
-  const { cases, messages, day } = evidence;
-  const direct = messages.flatMap((seen) => {
+  const { cases, messages, lists, day } = evidence;
+  const readings = [
+    ...messages.map((seen) => ({ seen, approvalId: rowAt(evidence, seen)?.approvalId })),
+    ...lists.flatMap(({ lines }) => lines.map((seen) => ({ seen, approvalId: seen.approvalId }))),
+  ];
+  const direct = readings.flatMap(({ seen, approvalId }) => {
     const versions = seen.versions();
     const leaks = PLACES.flatMap((place) => {
-      const naming = versions.find(({ text }) => isNamedIn(text, place));
-      return naming === undefined ||
-        mayHaveSeen(day.world, { place, ...seen, at: naming.from }) ||
+      // A reader keeps a name that they have, but one that was taken away needs access to come back.
+      const namings = versions.filter(
+        ({ text }, index) => isNamedIn(text, place) && !isNamedIn(versions[index - 1]?.text ?? '', place),
+      );
+      return namings.flatMap(({ from, text }) =>
+        mayHaveSeen(day.world, { place, ...seen, at: from }) ||
         isReplyOn(place, seen, evidence) ||
-        isOwnTrashedPage(evidence, place, seen.handle, naming.text)
-        ? []
-        : [
-            `access: ${seen.handle}, who may not see it, is told the name of ${place.title}: ${naming.text.slice(0, 100)}`,
-          ];
+        isOwnTrashedPage(evidence, place, seen.handle, text)
+          ? []
+          : [`access: ${seen.handle}, who may not see it, is told the name of ${place.title}: ${text.slice(0, 100)}`],
+      );
     });
-    const approvalId = rowAt(evidence, seen)?.approvalId;
     const each = cases.find(({ kept }) => kept.approval.id === approvalId);
     return each === undefined
       ? leaks

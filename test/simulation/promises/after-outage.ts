@@ -1,11 +1,12 @@
 import type { Day } from '../day-log';
 import { recordsIn, type StoredRow } from '../records';
+import { firstTextOf, isFirstPost, LIST_TITLE } from '../seen-lists';
 import { accepted } from '../settings';
 import type { SeenMessage } from '../slack-message';
 import { type Evidence, postsOf, rowAt } from './evidence';
 import { failedIn } from './replay';
 
-const ASKS = /"action_id":"(approve|vote|accept|confirm|assign|check-access)/;
+const ASKS = /"action_id":"(approve|vote|read|accept|confirm|assign|check-access)/;
 
 /** "Send to Slack" posts a request or offer at most once, and only while it is open. */
 export const afterOutagePromises = (evidence: Evidence): string[] =>
@@ -26,10 +27,16 @@ const selectedIn = ({ records, day }: Evidence): readonly { row: StoredRow; at: 
     return first === undefined || row.kind !== 'approval-request' ? [] : [{ row, at: first.at }];
   });
 
-const messagesOf = (row: StoredRow, { messages, work }: Evidence): readonly SeenMessage[] =>
-  [...messages, ...work.messages]
-    .filter((seen) => rowAt({ records: { rows: [row] } }, seen) || seen.versions()[0]?.text.includes(row.key))
-    .toSorted((one, other) => one.postedAt - other.postedAt);
+/** The row's own messages, and its lines in lists. */
+const messagesOf = (row: StoredRow, { messages, lists, work }: Evidence): readonly SeenMessage[] =>
+  [
+    ...[...messages, ...work.messages]
+      .filter((seen) => !LIST_TITLE.test(firstTextOf(seen)))
+      .filter((seen) => rowAt({ records: { rows: [row] } }, seen) || firstTextOf(seen).includes(row.key)),
+    ...lists
+      .filter(isFirstPost)
+      .flatMap(({ lines }) => lines.filter(({ rows }) => rows.some(({ key }) => key === row.key))),
+  ].toSorted((one, other) => one.postedAt - other.postedAt);
 
 /** Once the faults are over, sends what Health offers. That must include each open request that an outage emailed. */
 export async function sendAllToSlack(day: Day): Promise<readonly string[]> {

@@ -4,6 +4,7 @@ import { type History, historyOf, type Start } from '../history';
 import type { Plan } from '../plan';
 import { type Records, recordsIn, type StoredApproval, type StoredEntry, type StoredRow } from '../records';
 import { gatherWork, type WorkEvidence } from '../routing/evidence';
+import { listsIn, type SeenList } from '../seen-lists';
 import { inChannels, messagesIn, type SeenMessage, type SeenReply, stepNameIn } from '../slack-message';
 
 /** A stored approval with its audit log and the state that is rebuilt from that log. */
@@ -22,6 +23,8 @@ export type Evidence = {
   readonly records: Records;
   readonly cases: readonly Case[];
   readonly messages: readonly SeenMessage[];
+  /** The messages that are lists, with their lines. */
+  readonly lists: readonly SeenList[];
   readonly channels: { readonly requests: readonly SeenMessage[]; readonly replies: readonly SeenReply[] };
   readonly work: WorkEvidence;
 };
@@ -39,7 +42,8 @@ export function gather(day: Day): Evidence {
     return { ...start, kept, entries, rows, history: historyOf(start, entries) };
   });
   const messages = messagesIn(sandbox).map((seen) => (seen.isHidden ? named(seen, { cases, records }) : seen));
-  return { day, records, cases, messages, channels: inChannels(sandbox), work: gatherWork(day, records) };
+  const lists = listsIn(day.stage);
+  return { day, records, cases, messages, lists, channels: inChannels(sandbox), work: gatherWork(day, records) };
 }
 
 /** The log doesn't list the approvers that a definition names. After a replacement, the first poll tells them. */

@@ -2,20 +2,15 @@ import { CALM_ORDER, LIST_WAIT_MS } from '../bursts';
 import { accountOf, emailOf, PEOPLE } from '../cast';
 import type { Order } from '../oversight/log';
 import type { StoredRow } from '../records';
-import { HIDDEN, type SeenMessage } from '../slack-message';
+import { firstTextOf, isFirstPost, LIST_TITLE } from '../seen-lists';
+import { HIDDEN } from '../slack-message';
 import type { Evidence } from './evidence';
 import { countPromise, isUnsure } from './notices';
 
-const LIST = /^(\d+) (approvals (still )?need your decision|of your requests are overdue)/;
 const REQUEST = /^(Approval|Vote) (requested|still needed|overdue)/;
 
-const firstTextOf = (seen: SeenMessage): string => seen.versions()[0]?.text ?? '';
-
-export const listsInSlack = ({ messages }: Evidence): readonly SeenMessage[] =>
-  messages.filter((seen) => LIST.test(firstTextOf(seen)));
-
 export const emailedLists = ({ day }: Evidence) =>
-  day.stage.sandbox.mail.all().filter(({ subject }) => LIST.test(subject));
+  day.stage.sandbox.mail.all().filter(({ subject }) => LIST_TITLE.test(subject));
 
 /** Actions that no fault has met, and that changed more than four approvals. */
 export const bulkActionsIn = ({ day }: Evidence): readonly Order[] =>
@@ -24,12 +19,13 @@ export const bulkActionsIn = ({ day }: Evidence): readonly Order[] =>
       id === CALM_ORDER && (sends[0]?.answer ?? []).filter(({ outcome }) => outcome === 'done').length > 4,
   );
 
-/** One action sends no one more than four messages. A list never changes, and History agrees with what arrived. */
+/** One action sends no one more than four messages. A list has more than three lines, and History agrees with what arrived. */
 export const manyAtOncePromises = (evidence: Evidence): string[] => [
   ...bulkActionsIn(evidence).flatMap((order) => PEOPLE.flatMap((handle) => actionPromise(evidence, order, handle))),
-  ...listsInSlack(evidence)
-    .filter((seen) => seen.versions().length > 1 || seen.choices.length > 0 || sizeIn(firstTextOf(seen)) <= 3)
-    .map(({ handle }) => `many at once: a list to ${handle} was updated, has deciding buttons, or is too short`),
+  ...evidence.lists
+    .filter(isFirstPost)
+    .filter((seen) => sizeIn(firstTextOf(seen)) <= 3)
+    .map(({ handle }) => `many at once: a list to ${handle} is too short`),
   ...PEOPLE.flatMap((handle) => listedPromises(evidence, handle)),
 ];
 
@@ -39,7 +35,7 @@ function actionPromise({ messages, day }: Evidence, { sends, id }: Order, handle
   const texts = (all: readonly { at: number; text: string }[]) =>
     all.filter(
       ({ at, text }) =>
-        from <= at && at <= from + LIST_WAIT_MS && (LIST.test(text) || REQUEST.test(text)) && !HIDDEN.test(text),
+        from <= at && at <= from + LIST_WAIT_MS && (LIST_TITLE.test(text) || REQUEST.test(text)) && !HIDDEN.test(text),
     );
   const inSlack = messages.flatMap((seen) =>
     seen.handle === handle ? [{ at: seen.postedAt, text: firstTextOf(seen) }] : [],
@@ -54,7 +50,7 @@ function actionPromise({ messages, day }: Evidence, { sends, id }: Order, handle
 const isTo = (to: { address?: string; accountId?: string }, handle: string): boolean =>
   to.address === emailOf(handle) || to.accountId === accountOf(handle);
 
-const sizeIn = (title: string): number => Number(LIST.exec(title)?.[1]);
+const sizeIn = (title: string): number => Number(LIST_TITLE.exec(title)?.[1]);
 
 function listedPromises(evidence: Evidence, handle: string): string[] {
   const rows = evidence.records.rows.filter(({ recipient }) => recipient === accountOf(handle));
@@ -66,7 +62,7 @@ function listedPromises(evidence: Evidence, handle: string): string[] {
     const named = titles.reduce((sum, title) => sum + sizeIn(title), 0);
     return countPromise(named, { sure, unsure, what: `approvals in lists ${what} to ${handle}` });
   };
-  const posted = listsInSlack(evidence).filter((seen) => seen.handle === handle);
+  const posted = evidence.lists.filter(isFirstPost).filter((seen) => seen.handle === handle);
   const emailed = emailedLists(evidence).filter(({ to }) => isTo(to, handle));
   return [
     ...promise(posted.map(firstTextOf), ({ list }) => list?.posted !== undefined, 'in Slack'),

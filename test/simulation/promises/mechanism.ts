@@ -27,7 +27,9 @@ function routePromises(row: StoredRow, handle: string, evidence: Evidence): stri
   const isPosted = postsOf(row) > 0;
   const mayUseSlack =
     row.mailRefused !== undefined && choices.some(({ allowed }) => allowed.some((each) => each !== 'email'));
-  const owesCopy = isSent && isPosted && !row.hidden && !row.unanswered && !mayUseSlack && !isSoonObsolete(row, cases);
+  // The copy of a list is owed by the rows of its lines.
+  const isOwnPost = isSent && isPosted && row.kind !== 'list';
+  const owesCopy = isOwnPost && !row.hidden && !row.unanswered && !mayUseSlack && !isSoonObsolete(row, cases);
   return brokenOf({
     'is an email, unasked': isSent && isMailed(row) && !chose('email') && !chose('both'),
     'is in Slack, unasked': isPosted && !chose('slack') && !chose('both') && !mayUseSlack,

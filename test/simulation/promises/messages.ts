@@ -48,7 +48,7 @@ export const isCutOff = (
 export const unconfirmedMessages = (evidence: Evidence) =>
   [...evidence.messages, ...evidence.channels.requests].filter((seen) => rowAt(evidence, seen) === undefined);
 
-const HEADLINES: Readonly<Record<string, string>> = {
+export const HEADLINES: Readonly<Record<string, string>> = {
   approved: 'Approved',
   rejected: 'Rejected',
   expired: 'Expired',

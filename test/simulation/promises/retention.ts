@@ -39,7 +39,8 @@ export async function passRetention({
     return left.has(key) ? [`retention: ${kind} ${key} of a closed record is still there`] : [];
   });
   const deleted = before.rows.filter(({ key }) => !left.has(key));
-  const messages = deleted.filter(({ kind, recipient }) => recipient !== undefined && kind !== 'digest');
+  // The audit log tells of a list once for each of its approvals.
+  const messages = deleted.filter(({ kind, recipient }) => recipient && !['digest', 'list'].includes(kind));
   return {
     deleted: deleted.map(({ key }) => key),
     evidenced: messages.length,
