@@ -69,6 +69,7 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
       ...snapshotOf(state, sequence, texts),
       submitted,
       ...forwardingOf({ profiles: services.profiles, contacts }, state),
+      restDueBy: async (row) => (await import('./notify/planning/rest-of-day')).restDueBy(given, state, row),
       wrongMarkOf: async (failed) =>
         (await import('./notify/subject/wrong-marks')).wrongMarkOf(given, { approval: state, texts }, failed),
       outsiderCheckOf({ kind, topic = '', step, recipient }) {

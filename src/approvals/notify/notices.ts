@@ -1,7 +1,7 @@
 import type { PersonId } from '../../base/shared/brand';
 import { entryOf } from '../../base/shared/parse';
 import { oneLine } from '../../clients/mail/text';
-import { CLOSING_EMAIL, type PlannedNotification } from '../../messaging/core/model';
+import { CLOSING_EMAIL, FORWARDED, type PlannedNotification } from '../../messaging/core/model';
 import { failureLines } from '../../messaging/delivery/failures/failure-text';
 import { phrase } from '../../messaging/templates/phrase';
 import { questionAt } from '../core/commands/questions';
@@ -349,9 +349,6 @@ const NOTICES = {
 
 export type Topic = keyof typeof NOTICES;
 
-/** The topic prefix for notices forwarded to a deactivated person's stand-in. Like the topics, it is stored. */
-export const FORWARDED = 'forwarded-';
-
 export const isForwarded = ({ topic }: Pick<PlannedNotification, 'topic'>): boolean =>
   topic?.startsWith(FORWARDED) === true;
 
@@ -360,6 +357,12 @@ export function noticeTypeOf(row: Pick<PlannedNotification, 'topic'>): NoticeTyp
   const type = entryOf<NoticeType>(NOTICES, row.topic?.replace(FORWARDED, ''));
   return type && isForwarded(row) ? forwarded(type) : type;
 }
+
+/** Whose notice was forwarded. Of several people, the last is the owner, who would have received it if they were active. */
+export const meantFor = (approval: Approval, notice: PlannedNotification): PersonId =>
+  noticeTypeOf({ topic: notice.topic?.replace(FORWARDED, '') })
+    ?.asks?.(approval, notice)
+    .at(-1) ?? approval.requester;
 
 /** The stand-in gets the same message, without the buttons that only the original recipient could use. */
 function forwarded({
@@ -389,8 +392,7 @@ function forwarded({
     content(source, step) {
       const { approval, row } = source;
       const message = content({ ...source, row: { ...row, ...asSent(approval, row) } }, step);
-      // If there are several people, the last is the owner, who would have received the notice if they were active.
-      const person = asks?.(approval, row).at(-1) ?? approval.requester;
+      const person = meantFor(approval, row);
       const remedy =
         approval.status === 'pending' ? ' A Jira admin can replace them in Baton’s settings, under People.' : '';
       const why =

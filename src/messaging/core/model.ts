@@ -119,6 +119,8 @@ export type PlannedNotification = {
   readonly isCopy?: true;
   /** It comes from a schedule or a bulk action, so it waits for others of its kind. Not part of the row's key. */
   readonly isOneOfMany?: true;
+  /** It is one of a day's renewals or lapses, whose list waits for the rest of them. Not part of the row's key. */
+  readonly isDaily?: true;
   /** The row needs this update only if a list shows it. Not part of the row's key. */
   readonly isOnlyForList?: true;
   /** Only for a notice that reports a failure. It is not part of the row's key. */
@@ -139,6 +141,8 @@ export type FailureDetails = {
 export const SLACK_COPY = 'slack-copy';
 /** The topic of the notice telling a person who was asked by email that they no longer need to act. */
 export const CLOSING_EMAIL = 'closing-email';
+/** The topic prefix for notices forwarded to a deactivated person's stand-in. Like the topics, it is stored. */
+export const FORWARDED = 'forwarded-';
 /** The topic of a row that only records why a person wasn't sent a request. */
 export const NOT_ASKED = 'not-asked';
 

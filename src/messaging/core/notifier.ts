@@ -47,6 +47,8 @@ export type Snapshot = {
   isUrgent?(planned: PlannedNotification): boolean;
   /** Undefined unless the notification may join a list, or stay an open line of one. */
   listEntryOf?(planned: PlannedNotification): ListEntry | undefined;
+  /** For a daily row: until when it waits for the rest of its day's, if any are still to come. */
+  restDueBy?(row: Notification): Promise<Instant | undefined>;
   /** The time by which the reader has to act. */
   deadlineOf?(planned: PlannedNotification): Instant | undefined;
   /** The time zone of the deadline, for readers whose own zone is unknown. */

@@ -25,6 +25,7 @@ import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 import { ROUTES } from '../core/mechanism';
 import {
   awaitsReport,
+  FORWARDED,
   isInOutbox,
   KINDS,
   LIST_KINDS,
@@ -88,6 +89,7 @@ const data = z.object({
   isKept: optionalTrue,
   isCopy: optionalTrue,
   isOneOfMany: optionalTrue,
+  isDaily: optionalTrue,
   route: z.optional(z.enum(ROUTES)),
   mailRefused: z.optional(reason),
   directly: z.optional(reason),
@@ -309,7 +311,7 @@ export function createNotificationStore(store: Store) {
 }
 
 const isOfList = ({ kind: each, topic }: Notification, list: ListRef): boolean =>
-  each === list.kind && (each !== 'notice' || topic === (list.topic ?? 'overdue'));
+  each === list.kind && (each !== 'notice' || topic?.replace(FORWARDED, '') === (list.topic ?? 'overdue'));
 
 export function toWrite(notification: Notification): EntityWrite {
   const { key, version, createdAt, record, misdelivered, ...rest } = notification;

@@ -2,29 +2,38 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
 import { fillStore } from '../../support/fill-store';
 import { type Handbook, openHandbook, pageIdAt } from '../../support/handbook';
+import { lineAbout, listTo } from '../../support/lists';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, PEOPLE, type PersonName, type Place } from '../../support/story';
+import { accepted, PEOPLE, type PersonName, type Place, step } from '../../support/story';
 
-const { ada } = PEOPLE;
+const { ada, ben, cleo, dev } = PEOPLE;
 /** The approvals are valid across the night in which Europe's clocks go back. */
 const APPROVED_AT = Date.UTC(2026, 9, 20, 9);
 const RENEWAL_DAY = Date.UTC(2026, 9, 24);
 const LAPSE_AT = APPROVED_AT + 7 * DAY_MS;
 const page = (index: number): Place => ({ kind: 'page', id: pageIdAt(index) });
 const listOf = (count: number) => `${count} approvals need your decision`;
+const PER_DAY = 50;
+const UNCHANGED = /^Unchanged · Valid until .*(10-|Oct )27/;
+const CHANGED = /Changed since it was approved/;
 
 let book: Handbook;
 let earlier: Map<PersonName, number>;
 afterEach(() => book.sandbox.close());
 
-/** Cleo puts the pages under review, and Ben approves them ten minutes apart. */
-async function approved(pages: number, terms: object = {}): Promise<void> {
+/** Cleo puts the pages under review, and Ben approves them one after the other. */
+async function approved(pages: number, terms: object = {}, minutesApart = 10): Promise<void> {
   const validity = { days: 7, renewDaysBefore: 3 };
-  book = await openHandbook(pages, { startAt: APPROVED_AT - HOUR_MS }, { terms: { validity, ...terms } });
-  await book.begin(pages);
+  book = await openHandbook(
+    pages,
+    { startAt: APPROVED_AT - Math.ceil(pages / PER_DAY) * DAY_MS },
+    { terms: { validity, ...terms } },
+  );
+  await book.begin(Math.min(pages, PER_DAY));
   await book.settle(10);
+  if (pages > PER_DAY) await pass(APPROVED_AT - DAY_MS);
   for (const index of book.ids.keys()) {
-    jumpTo(APPROVED_AT + index * 10 * MINUTE_MS);
+    jumpTo(APPROVED_AT + index * minutesApart * MINUTE_MS);
     accepted(await book.decide('ben', 'approve', { place: page(index) }));
   }
   await book.settle(20);
@@ -44,6 +53,23 @@ const news = (to: PersonName) =>
     .headlines(to)
     .slice(earlier.get(to))
     .map((each) => each?.split(':')[0]);
+const notes = (to: PersonName) => listTo(book, to).lines.map(({ text }) => text.split(' · ').slice(1).join(' · '));
+const edit = (index: number) => book.editPage(pageIdAt(index), ada.accountId, { text: 'How we play.' });
+const refuseSlack = () =>
+  book.sandbox.faults.add([
+    { at: 'slack:chat.postMessage', kind: 'slack-error', error: 'channel_not_found', times: 99 },
+  ]);
+function deactivate(accountId: string): void {
+  for (const product of [book.sandbox.jira, book.sandbox.confluence]) product.setActive(accountId, false);
+}
+
+/** The approval of the page that was approved last stays due, and never gets any further. */
+async function stallLast(): Promise<void> {
+  const [last] = book.stored('approval').toSorted((one, other) => validUntil(other) - validUntil(one));
+  const data = { ...Object(last?.value.data), pausedUntil: LAPSE_AT + 7 * DAY_MS };
+  await fillStore(book.sandbox, [{ entityName: 'approval', key: last?.key ?? '', value: { ...last?.value, data } }]);
+}
+const validUntil = ({ value }: { value: { data?: unknown } }): number => Object(value.data).approval.validUntil;
 const renewals = () => book.startedPages().length - book.ids.length;
 
 async function archive(isArchived: boolean): Promise<void> {
@@ -52,8 +78,8 @@ async function archive(isArchived: boolean): Promise<void> {
 }
 
 describe('the renewals of one day', () => {
-  it.each([12, 50])('start together at its beginning, and %i make one list', async (count) => {
-    await approved(count);
+  it.each([12, 100])('start together at its beginning, and %i make one list', async (count) => {
+    await approved(count, {}, 5);
     await pass(RENEWAL_DAY - 16 * MINUTE_MS);
     expect(renewals()).toBe(0);
 
@@ -89,6 +115,73 @@ describe('the renewals of one day', () => {
     expect([news('ben'), news('cleo')]).toEqual([[listOf(6)], []]);
   });
 
+  it.each(['commands', 'relay'])(
+    'make one list if a lost task of the %s queue leaves some to the next sweep',
+    async (queue) => {
+      await approved(7);
+      jumpTo(RENEWAL_DAY - 6 * MINUTE_MS);
+      await book.settle(5);
+      book.sandbox.faults.add([{ at: `queue:deliver:${queue}`, kind: 'lost' }]);
+
+      await book.settle(25);
+
+      expect(news('ben')).toEqual([listOf(7)]);
+    },
+  );
+
+  it.each([20, 45, 70])('make one list if the quota has only %i points left', async (points) => {
+    await approved(12);
+    jumpTo(RENEWAL_DAY);
+    book.sandbox.quota.leave(points);
+
+    await book.settle(100);
+
+    expect([news('ben'), news('cleo')]).toEqual([[listOf(12)], []]);
+  });
+
+  it('wait two hours at most for one that doesn’t start', async () => {
+    await approved(5);
+    await stallLast();
+    await pass(RENEWAL_DAY);
+    await book.settle(100);
+    expect(news('ben')).toEqual([]);
+
+    await book.settle(15);
+
+    expect(news('ben')).toEqual([listOf(4)]);
+  });
+
+  it('don’t hold up another request while they wait for the rest', async () => {
+    await approved(5);
+    await book.define('Sign-off', [step(['ben'])]);
+    await stallLast();
+    await pass(RENEWAL_DAY);
+
+    await book.start('Sign-off');
+    await book.settle(1);
+
+    expect(news('ben')).toEqual(['Approval requested']);
+  });
+
+  it('reach a delegate as one list', async () => {
+    await approved(5);
+    const rule = { from: RENEWAL_DAY - DAY_MS, until: LAPSE_AT, definitions: 'all', to: [ada.accountId] };
+    accepted(await book.own('delegations/save', 'ben', rule));
+
+    await pass(RENEWAL_DAY);
+
+    expect([news('ada'), notes('ada')]).toEqual([[listOf(5)], Array(5).fill(expect.stringMatching(UNCHANGED))]);
+  });
+
+  it('are one list of stuck approvals if their owner has left', async () => {
+    await approved(5);
+    deactivate(ben.accountId);
+
+    await pass(RENEWAL_DAY);
+
+    expect(news('cleo')).toEqual(['5 approvals are stuck']);
+  });
+
   it('tell the admin of the run only of a rejection, also when the old approvals end', async () => {
     await approved(3);
     await pass(RENEWAL_DAY);
@@ -101,6 +194,174 @@ describe('the renewals of one day', () => {
     expect(news('cleo')).toEqual(['Rejected', 'No longer valid']);
     expect(book.headlines('cleo').at(-1)).toContain('Policy 3');
   });
+});
+
+describe('the list of renewals', () => {
+  const changedLines = () => notes('ben').flatMap((each, index) => (CHANGED.test(each) ? [index] : []));
+
+  it('says when each approval ends, and which two of twelve pages changed', async () => {
+    await approved(12);
+    for (const index of [3, 8]) await edit(index);
+
+    await pass(RENEWAL_DAY);
+
+    expect(changedLines()).toEqual([3, 8]);
+    expect(notes('ben').filter((each) => UNCHANGED.test(each))).toHaveLength(10);
+  });
+
+  it.each(['tell', 'mark', 'ask-again'])('follows a later edit if the definition says "%s"', async (onChange) => {
+    await approved(4, { changes: { onChange } });
+    await pass(RENEWAL_DAY);
+    expect(changedLines()).toEqual([]);
+
+    await edit(2);
+    await book.settle(20);
+
+    expect(lineAbout(book, 'ben', 'Policy 3').text).toMatch(/changed/i);
+    expect(lineAbout(book, 'ben', 'Policy 3').text).not.toContain('Unchanged');
+  });
+
+  it('never says "Unchanged" if the definition ignores edits', async () => {
+    await approved(4, { changes: { onChange: 'ignore' } });
+    await edit(1);
+
+    await pass(RENEWAL_DAY);
+
+    expect([changedLines(), notes('ben').join().includes('Unchanged')]).toEqual([[1], false]);
+  });
+
+  it('says when an approval has lapsed since', async () => {
+    await approved(4);
+    await pass(RENEWAL_DAY);
+
+    await pass(LAPSE_AT);
+
+    expect(notes('ben').map((each) => each.includes('No longer valid'))).toEqual([true, true, false, false]);
+  });
+
+  it('leaves out an archived page', async () => {
+    await approved(5);
+    await archive(true);
+
+    await pass(RENEWAL_DAY);
+
+    expect([news('ben'), news('cleo')]).toEqual([[listOf(4)], []]);
+  });
+
+  it('closes the line of a restarted renewal, whose new request says that the last approval has ended', async () => {
+    await approved(4);
+    await pass(RENEWAL_DAY);
+
+    accepted(await book.act('ada', { type: 'restart' }, page(1)));
+    await book.settle(5);
+
+    expect(listTo(book, 'ben').title).toBe(listOf(3));
+    expect(wordsOf(book.message('ben'))).toContain('The last approval is no longer valid');
+  });
+
+  it('says the same in an email', async () => {
+    await approved(4);
+    await edit(1);
+    accepted(await book.own('own-mechanism/save', 'ben', { mechanism: 'email', timeZone: 'UTC' }));
+    const before = book.sandbox.mail.all().length;
+
+    await pass(RENEWAL_DAY);
+
+    const [mail, ...others] = book.sandbox.mail.all().slice(before);
+    expect([mail?.text?.match(/Unchanged · Valid until [^\n]*Oct 27/g)?.length, others]).toEqual([3, []]);
+    expect(mail?.text).toMatch(/Policy 2\s+Changed since it was approved/);
+  });
+});
+
+describe('the lapses of one day', () => {
+  const NO_RENEWAL = { validity: { days: 7 } };
+  const lapsedList = (count: number) => `${count} approvals are no longer valid`;
+  const hasLapsed = async (index: number) => (await book.approval('cleo', page(index))).lapsed === true;
+
+  it('happen at their exact times, and are one list after the last', async () => {
+    await approved(8, NO_RENEWAL);
+    jumpTo(LAPSE_AT - 5 * MINUTE_MS);
+    await book.settle(70);
+    expect([await hasLapsed(6), await hasLapsed(7), news('cleo')]).toEqual([true, false, []]);
+
+    await book.settle(12);
+
+    expect(news('cleo')).toEqual([lapsedList(8)]);
+  });
+
+  it('go singly if there are three', async () => {
+    await approved(3, NO_RENEWAL);
+    await pass(LAPSE_AT);
+    expect(news('cleo')).toEqual([]);
+
+    await book.settle(12);
+
+    expect(news('cleo')).toEqual(Array(3).fill('No longer valid'));
+  });
+
+  it('are still one list if the last is renewed while they wait', async () => {
+    await approved(6);
+    await pass(RENEWAL_DAY);
+    await pass(LAPSE_AT);
+    accepted(await book.decide('ben', 'approve', { place: page(5) }));
+
+    await book.settle(32);
+
+    expect(news('cleo')).toEqual([lapsedList(5)]);
+  });
+
+  it('are told if the last is renewed after all the others have lapsed', async () => {
+    await approved(5);
+    await pass(RENEWAL_DAY);
+    jumpTo(LAPSE_AT - 5 * MINUTE_MS);
+    await book.settle(42);
+    accepted(await book.decide('ben', 'approve', { place: page(4) }));
+
+    await book.settle(20);
+
+    expect(news('cleo')).toEqual([lapsedList(4)]);
+  });
+
+  it('don’t wait for those of the next day', async () => {
+    await approved(5, NO_RENEWAL, 4 * 60);
+    await pass(LAPSE_AT + 8 * HOUR_MS);
+    expect(news('cleo')).toEqual([]);
+
+    await pass(LAPSE_AT + 12 * HOUR_MS);
+
+    expect(news('cleo')).toEqual([lapsedList(4)]);
+  });
+
+  it('are told when the day is over, even if the last is late', async () => {
+    await approved(5, NO_RENEWAL);
+    await stallLast();
+    await pass(LAPSE_AT + HOUR_MS);
+    expect(news('cleo')).toEqual([]);
+
+    await pass(LAPSE_AT + 15 * HOUR_MS - 9 * MINUTE_MS);
+
+    expect(news('cleo')).toEqual([lapsedList(4)]);
+  });
+
+  it('reach the stand-in of a requester who has left as one list', async () => {
+    await approved(5, NO_RENEWAL);
+    deactivate(cleo.accountId);
+    jumpTo(LAPSE_AT - 5 * MINUTE_MS);
+
+    await book.settle(60);
+
+    expect([news('ada'), notes('ada')]).toEqual([[lapsedList(5)], Array(5).fill(expect.stringContaining('Meant for'))]);
+  });
+});
+
+it('reports the stuck approvals of one run in one list', async () => {
+  book = await openHandbook(12, {}, { steps: [step(['dev'])] });
+  deactivate(dev.accountId);
+
+  await book.begin(12);
+  await book.settle(20);
+
+  expect(book.headlines('cleo').filter((each) => /stuck/i.test(each ?? ''))).toEqual(['12 approvals are stuck']);
 });
 
 describe('an archived page', () => {
@@ -174,9 +435,7 @@ describe('the request of a renewal', () => {
 
   it('says the same in an email', async () => {
     await approved(1);
-    book.sandbox.faults.add([
-      { at: 'slack:chat.postMessage', kind: 'slack-error', error: 'channel_not_found', times: 9 },
-    ]);
+    refuseSlack();
     await pass(RENEWAL_DAY);
 
     expect(book.sandbox.mail.all().at(-1)?.text).toMatch(/(?=.*is valid until [^\n]*Oct 27)(?=.*Unchanged since)/s);

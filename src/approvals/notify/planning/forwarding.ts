@@ -1,13 +1,13 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
 import { DEACTIVATED } from '../../../messaging/core/digest/digest';
-import type { PlannedNotification } from '../../../messaging/core/model';
+import { FORWARDED, type PlannedNotification } from '../../../messaging/core/model';
 import type { Snapshot } from '../../../messaging/core/notifier';
 import { ONLY_PORTAL } from '../../../messaging/core/settled';
 import type { Profiles } from '../../../site/people/profiles';
 import type { Approval } from '../../core/model';
 import { isPortalRequest, standInsFor } from '../../core/steps/stand-in';
-import { FORWARDED, noticeTypeOf } from '../notices';
+import { noticeTypeOf } from '../notices';
 import { accessNoticeFor } from './access-notices';
 
 type Deps = { profiles: Pick<Profiles, 'activeOf'>; contacts: () => Promise<readonly AccountId[]> };
@@ -76,7 +76,16 @@ export function withStandIn(
 }
 
 function forwardedRow(approval: Approval, dropped: PlannedNotification, recipient: PersonId): PlannedNotification {
-  const { topic, step, round, isOneOfMany, failure } = dropped;
+  const { topic, step, round, isOneOfMany, isDaily, failure } = dropped;
   const cause = noticeTypeOf(dropped)?.causeOf?.(approval, dropped) ?? round;
-  return { kind: 'notice', topic: `${FORWARDED}${topic}`, step, recipient, round: cause, isOneOfMany, failure };
+  return {
+    kind: 'notice',
+    topic: `${FORWARDED}${topic}`,
+    step,
+    recipient,
+    round: cause,
+    isOneOfMany,
+    isDaily,
+    failure,
+  };
 }

@@ -1,7 +1,7 @@
 import { type AccountId, isExternal } from '../../../base/shared/brand';
-import type { PlannedNotification } from '../../../messaging/core/model';
+import { FORWARDED, type PlannedNotification } from '../../../messaging/core/model';
 import type { ListEntry } from '../../../messaging/core/notifier';
-import { phrase } from '../../../messaging/templates/phrase';
+import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Approver, ClosedApproval, OpenStep, Step } from '../../core/model';
 import { hasOutsidePlace } from '../../core/steps/outsiders';
 import { readerSeat } from '../../core/steps/seat';
@@ -10,8 +10,10 @@ import { deadlockCauseText } from '../../core/words';
 import type { Approval } from '../../schema/approval-schema';
 import { NOT_RENEWED } from '../messages/notice';
 import { isPersonalFor } from '../messages/request';
+import { isForwarded, meantFor } from '../notices';
 import { changeFor, SINCE_ASKED } from '../words/changed';
 import { dueDayOf } from '../words/due';
+import { renewalFacts } from '../words/renewal';
 
 /** How a request, a reminder or a notice appears in a list. Undefined if it has to go alone, or its line has closed. */
 export function listEntryIn(approval: Approval, planned: PlannedNotification): ListEntry | undefined {
@@ -24,29 +26,34 @@ export function listEntryIn(approval: Approval, planned: PlannedNotification): L
   // Silence is consent only from a person who has had the whole request.
   const mayJoin = kind === 'reminder' || (kind === 'request' && step?.deadline?.onExpiry !== 'approve');
   if (step?.status !== 'open' || !mayJoin || !seat.ok || approval.outdatedAt !== undefined) return undefined;
-  const note = changeFor(approval, seat.value, reader)?.isSinceAsked ? [SINCE_ASKED] : undefined;
+  const sinceAsked = changeFor(approval, seat.value, reader)?.isSinceAsked ? [[SINCE_ASKED]] : [];
   return {
     reader,
     kind,
     subject: approval.subject,
-    note,
+    note: noteOf([...sinceAsked, ...renewalFacts(approval, reader)]),
     ...dueIn(approval, step),
     ...originOf(approval, seat.value.approver, planned),
   };
 }
 
+const noteOf = (facts: readonly Phrase[]): Phrase | undefined =>
+  facts.length > 0 ? joinPhrases(facts, ' · ') : undefined;
+
 type NoticeLine = Pick<ListEntry, 'topic' | 'note' | 'dueAt' | 'dueDay'>;
 
-function noticeEntryIn(
-  approval: Approval,
-  { topic, step }: PlannedNotification,
-  reader: AccountId,
-): ListEntry | undefined {
+function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader: AccountId): ListEntry | undefined {
   // A list would still reach a requester who has lost their access.
   if (isPortalRequest(approval) && reader === approval.requester) return undefined;
+  const topic = planned.topic?.replace(FORWARDED, '');
   const line =
-    approval.status === 'pending' ? stepLine(approval, approval.steps[step], topic) : validityLine(approval, topic);
-  return line && { ...line, reader, kind: 'notice', subject: approval.subject };
+    approval.status === 'pending'
+      ? stepLine(approval, approval.steps[planned.step], topic)
+      : validityLine(approval, topic);
+  if (line === undefined) return undefined;
+  const forwarded = isForwarded(planned) ? [phrase`Meant for ${{ person: meantFor(approval, planned) }}`] : [];
+  const note = noteOf([...(line.note ? [line.note] : []), ...forwarded]);
+  return { ...line, note, reader, kind: 'notice', subject: approval.subject };
 }
 
 function stepLine(approval: Approval, step: Step | undefined, topic: string | undefined): NoticeLine | undefined {

@@ -1,4 +1,5 @@
 import type { Instant } from '../../../base/shared/brand';
+import { DAY_MS } from '../../../base/shared/durations';
 import { range } from '../../../base/shared/range';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
@@ -32,21 +33,19 @@ export type NumberedEvent = {
 export function plan(approval: Approval, events: readonly NumberedEvent[]): NotificationPlan {
   if (events.length === 0) return { created: [], updated: [] };
   const steps = new Set(events.flatMap(({ event }) => stepsChangedBy(approval, event)));
+  // What follows from a bulk action, such as a step that is stuck from the start, is relayed along with it.
+  const bulk = events.filter(({ isBulk }) => isBulk);
   const notices = events
     .filter((each) => !isSecondCause(each, events))
     .flatMap((each) =>
-      asOneOfManyIf(isAmongMany(approval, each), [...remindersOf(approval, each.event), ...noticesOf(approval, each)]),
+      withOthers(approval, [each, ...bulk], [...remindersOf(approval, each.event), ...noticesOf(approval, each)]),
     );
   const requests = [...steps].flatMap((index) => requestsOf(approval, index, events));
+  const renewed = events.filter(({ event }) => isRenewalStep(approval, event));
   const isLate = areAfterOutcome(approval, events);
   return {
     created: [
-      ...(isLate
-        ? []
-        : asOneOfManyIf(
-            events.some((each) => each.isBulk || isRenewalStep(approval, each.event)),
-            requests,
-          )),
+      ...(isLate ? [] : withOthers(approval, [...renewed, ...bulk], requests)),
       ...events.flatMap((each) => progressReplies(approval, each)),
       ...channelOutcomes(approval, events),
       ...notices,
@@ -63,21 +62,34 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
   };
 }
 
-const isAmongMany = (approval: Approval, { isBulk, event }: NumberedEvent): boolean =>
-  isBulk || isScheduled(event) || isRenewalStep(approval, event);
+/** Marks the rows that wait for others of their kind, going by the events that caused them. */
+function withOthers(
+  approval: Approval,
+  causes: readonly NumberedEvent[],
+  rows: readonly PlannedNotification[],
+): readonly PlannedNotification[] {
+  const isDaily = causes.some(({ event }) => endsValidity(event) || isRenewalStep(approval, event));
+  if (!isDaily && !causes.some(({ isBulk, event }) => isBulk || isScheduled(event))) return rows;
+  return rows.map((each) => ({
+    ...each,
+    isOneOfMany: true,
+    isDaily: (isDaily && !isDueWithinADay(approval, each)) || undefined,
+  }));
+}
+
+const endsValidity = ({ type }: ApprovalEvent): boolean => type === 'approval.renewing' || type === 'approval.lapsed';
 
 const isScheduled = (event: ApprovalEvent): boolean =>
-  event.type === 'step.reminders-ended' ||
-  event.type === 'approval.renewing' ||
-  event.type === 'approval.lapsed' ||
-  (event.type === 'step.reminded' && event.by.type === 'system');
+  event.type === 'step.reminders-ended' || (event.type === 'step.reminded' && event.by.type === 'system');
+
+function isDueWithinADay({ steps }: Approval, { step }: PlannedNotification): boolean {
+  const found = steps[step];
+  return found?.status === 'open' && found.clock?.dueAt !== undefined && found.clock.dueAt - found.openedAt < DAY_MS;
+}
 
 /** A day's renewals reach their steps together, also if an outage delays the lookup of their approvers. */
 const isRenewalStep = (approval: Approval, { type }: ApprovalEvent): boolean =>
   isRenewal(approval) && (type === 'step.opened' || type === 'step.staffed' || type === 'step.deadlocked');
-
-const asOneOfManyIf = (isTrue: boolean, all: readonly PlannedNotification[]): readonly PlannedNotification[] =>
-  isTrue ? all.map((each) => ({ ...each, isOneOfMany: true })) : all;
 
 /**
  * Detects events that follow the final outcome. Retention may have deleted the requests by then, and they must not be

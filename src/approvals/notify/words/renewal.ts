@@ -23,3 +23,14 @@ export function renewalSentence(approval: Approval, reader: PersonId): Phrase | 
     : phrase`The current approval is valid until ${{ at: renewed.validUntil }}.`;
   return renewed.isEdited ? phrase`${end} The page has been edited since the last review.` : end;
 }
+
+/** For a line of a list. A change comes first, so that it stands out among the lines that have none. */
+export function renewalFacts(approval: Approval, reader: PersonId): readonly Phrase[] {
+  const renewed = renewedBy(approval, reader);
+  if (renewed === undefined) return [];
+  const { validUntil, hasEnded, compared, isEdited } = renewed;
+  const end: Phrase = hasEnded ? ['No longer valid'] : phrase`Valid until ${{ at: validUntil }}`;
+  if (isEdited || compared?.isUnchanged === false) return [['Changed since it was approved'], end];
+  // A note says that the comparison has a gap.
+  return compared?.isUnchanged && compared.notes.length === 0 ? [['Unchanged'], end] : [end];
+}

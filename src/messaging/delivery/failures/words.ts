@@ -36,6 +36,7 @@ const REASON_TEXTS: Record<string, string> = {
     'Baton couldn’t confirm that this person can open the page, so it turned to the definition’s owner.',
   'quiet-hours': 'The message waits until this person’s quiet hours end.',
   list: 'The message waits a few minutes at most, so that many at once can become one list.',
+  'rest-of-day': 'The message waits for the day’s other renewals or lapses, so that they can become one list.',
   'excluded-requester': 'This person is the requester, and the step excludes the requester.',
   'excluded-assignee': 'This person was the assignee, and the step excludes the assignee.',
   'excluded-reporter': 'This person was the reporter, and the step excludes the reporter.',

@@ -13,7 +13,7 @@ import { unlessNearDeadline } from '../../core/quiet';
 import { toDeliveryTasks } from '../due';
 import { accessOfReaders } from '../hiding/hide-subject';
 import type { NotificationStore } from '../store';
-import { awaitsList, listEntryOf, releaseFromList } from './rows';
+import { awaitsList, holdForRest, listEntryOf, releaseFromList } from './rows';
 
 export type CollectorDeps = {
   clock: Clock;
@@ -40,7 +40,7 @@ export function createCollector({ clock, queue, rows, access, loadSnapshot }: Co
     const at = clock.now();
     // Quiet hours hold a row for less than a day.
     const unsent = await rows.unsentTo(list, Math.min(oldest, at) - DAY_MS);
-    const waiting = unsent.filter((row) => awaitsList(row, at));
+    const waiting = await holdEarlyRows(unsent.filter((row) => awaitsList(row, at)));
     if (waiting.length <= MAX_SINGLE_MESSAGES) {
       await sendSingly(waiting);
       return { members: [], hasMore: false };
@@ -53,6 +53,18 @@ export function createCollector({ clock, queue, rows, access, loadSnapshot }: Co
       members: found.filter((each) => typeof each === 'object'),
       hasMore: waiting.length > CHECKED.rows || found.includes('unchecked'),
     };
+  }
+
+  /** Holds a day's rows back while more are to come, and returns those that go now. The oldest speaks for all. */
+  async function holdEarlyRows(waiting: readonly Notification[]): Promise<readonly Notification[]> {
+    const daily = waiting.filter(({ isDaily }) => isDaily).toSorted((one, other) => one.createdAt - other.createdAt);
+    const [oldest] = daily;
+    const until = oldest && (await (await loadSnapshot(oldest.record))?.restDueBy?.(oldest));
+    if (until === undefined) return waiting;
+
+    const unheld = daily.filter(({ waitsFor, retryAt }) => waitsFor !== 'rest-of-day' || retryAt <= clock.now());
+    await inParallel(ROWS_AT_ONCE, unheld, (row) => changeWaiting(row, (each) => holdForRest(each, until)));
+    return waiting.filter(({ isDaily }) => !isDaily);
   }
 
   /** A late failure ends the list early. Starting over would pay for each check again, and meet the same rate limit. */

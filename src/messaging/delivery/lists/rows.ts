@@ -30,11 +30,19 @@ export const holdForList = (row: Notification, at: Instant): Notification => ({
   listTries: (row.listTries ?? 0) + 1,
 });
 
+/** The rest usually release the row with their own list. At `until`, the sweep does. */
+export const holdForRest = (row: Notification, until: Instant): Notification => ({
+  ...row,
+  waitsFor: 'rest-of-day',
+  retryAt: until,
+  listTries: undefined,
+});
+
 /** Whether the next list may take the row. */
 export const awaitsList = (row: Notification, at: Instant): boolean =>
   isUnsent(row) &&
   row.claim === undefined &&
-  (row.waitsFor === 'list' || (row.waitsFor === 'quiet-hours' && row.retryAt <= at));
+  (row.waitsFor === 'list' || row.waitsFor === 'rest-of-day' || (row.waitsFor === 'quiet-hours' && row.retryAt <= at));
 
 export const releaseFromList = (row: Notification, at: Instant): Notification => ({
   ...row,

@@ -112,9 +112,9 @@ const distinctPlanned = (all: readonly PlannedNotification[]): readonly PlannedN
   ...new Map(
     all
       .filter(({ recipient }) => !isFormer(recipient))
-      .map(({ kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany }) => [
+      .map(({ kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany, isDaily }) => [
         JSON.stringify([kind, step, recipient, round, topic, isCopy]),
-        { kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany },
+        { kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany, isDaily },
       ]),
   ).values(),
 ];
