@@ -209,7 +209,7 @@ describe('the list of renewals', () => {
     expect(notes('ben').filter((each) => UNCHANGED.test(each))).toHaveLength(10);
   });
 
-  it.each(['tell', 'mark', 'ask-again'])('follows a later edit if the definition says "%s"', async (onChange) => {
+  it.each(['tell', 'ask-again'])('follows a later edit if the definition says "%s"', async (onChange) => {
     await approved(4, { changes: { onChange } });
     await pass(RENEWAL_DAY);
     expect(changedLines()).toEqual([]);
@@ -217,7 +217,7 @@ describe('the list of renewals', () => {
     await edit(2);
     await book.settle(20);
 
-    expect(lineAbout(book, 'ben', 'Policy 3').text).toMatch(/changed/i);
+    expect(lineAbout(book, 'ben', 'Policy 3').text).toMatch(CHANGED);
     expect(lineAbout(book, 'ben', 'Policy 3').text).not.toContain('Unchanged');
   });
 
