@@ -65,7 +65,13 @@ function TryAgain(): ReactElement {
           {texts.tryAgain}
         </PlainButton>
       </div>
-      {retry.data?.ok ? <p role="status">{texts.retrying}</p> : <Outcome change={retry} what={texts.failed} />}
+      {retry.data?.ok ? (
+        <p role="status" className={styles.retrying}>
+          {texts.retrying}
+        </p>
+      ) : (
+        <Outcome change={retry} what={texts.failed} />
+      )}
     </>
   );
 }
