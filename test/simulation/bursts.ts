@@ -20,12 +20,15 @@ const suitsBurst = ({ steps, direct }: Plan): boolean =>
 /** Requests one definition many times, and then reminds or reassigns all at once. Faults are injected as usual. */
 export async function playBurst(day: Day): Promise<void> {
   const { stage } = day;
-  const plan = stage.plans.find(suitsBurst);
+  const plan = stage.plans.findLast(suitsBurst);
   if (plan === undefined) return;
-  await requestMany(day, plan, stage.random.int(5, 8));
+  // The first three requests go singly, and a list takes four more.
+  await requestMany(day, plan, stage.random.int(8, 10));
   await actOnAll(day, 'order-burst');
   await catchUp(day);
   await stage.jump(61_000);
+  // The lists go out now, so that the rest of the day happens to them.
+  await catchUp(day);
 }
 
 export async function requestMany(day: Day, plan: Plan, count: number): Promise<void> {
@@ -46,7 +49,9 @@ export const CALM_ORDER = 'order-calm';
 
 async function actOnAll(day: Day, id: string): Promise<void> {
   const { random, plans } = day.stage;
-  const own = knownApprovals(day).flatMap((each) => (each.plan.name === plans.find(suitsBurst)?.name ? [each.id] : []));
+  const own = knownApprovals(day).flatMap((each) =>
+    each.plan.name === plans.findLast(suitsBurst)?.name ? [each.id] : [],
+  );
   const waiting = waitingPolls(day).filter(
     ({ approval, steps }) => own.includes(approval) && steps[0]?.state === 'open',
   );

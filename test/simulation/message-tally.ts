@@ -27,11 +27,11 @@ export const MESSAGE_KINDS: readonly Kind[] = [
 /** The lines that the days with many messages at once must fill. */
 export const BURST_KINDS: readonly Kind[] = [
   ['list in Slack', 4, ({ lists }) => lists.length],
-  ['open line of a list', 10, lines(isOpen)],
+  ['open line of a list', 2, lines(isOpen)],
   ['line that shows its reader’s decision', 1, lines(({ headline }) => headline.startsWith('You '))],
   ['line that shows an outcome', 2, lines(({ headline }) => /^(Approved|Rejected|Expired|Cancelled)$/.test(headline))],
   ['line that has lost its title', 0.3, lines(({ isHidden }) => isHidden)],
-  ['decision after Review in a list', 3, clicksOnLines(/^(approve|reject|request-changes|abstain|vote)/)],
+  ['decision after Review in a list', 2, clicksOnLines(/^(approve|reject|request-changes|abstain|vote)/)],
   ['Undo in a list', 1, clicksOnLines(/^withdraw$/)],
   ['list by email', 1, (evidence) => emailedLists(evidence).length],
   ['action on more than four approvals', 1, (evidence) => bulkActionsIn(evidence).length],

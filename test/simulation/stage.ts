@@ -1,5 +1,6 @@
 import type { Invocation } from '../../sandbox/forge/meter';
 import { createSandbox, type Sandbox, type SandboxOptions, START } from '../../sandbox/sandbox';
+import { withListedRequests } from './burst-plans';
 import { createWorld, TEAMS } from './cast';
 import { type ClickResponse, createClickResponses } from './click-responses';
 import { inSpaces, withShortLine } from './line-plans';
@@ -81,6 +82,8 @@ export type StageOptions = {
   readonly stressesSpaces?: boolean;
   /** The day begins with a vote that has a moderator. */
   readonly hasVote?: boolean;
+  /** The last definition leads to lists. */
+  readonly hasBursts?: boolean;
   /** Requesters choose approvers, and add a note. */
   readonly choosesPeople?: boolean;
   readonly app?: SandboxOptions['app'];
@@ -121,6 +124,7 @@ export async function openStage({
   stressesSpaces = false,
   choosesPeople = false,
   hasVote = false,
+  hasBursts = false,
   ...rest
 }: StageOptions): Promise<Stage> {
   const random = createDayRandom(seed);
@@ -203,6 +207,7 @@ export async function openStage({
 
   const changes = [
     ...(hasVote ? [withModeratedVote] : []),
+    ...(hasBursts ? [withListedRequests] : []),
     ...(choosesPeople ? [withChosenPeople] : []),
     ...(stressesLines ? [withShortLine] : []),
     ...(stressesSpaces ? [inSpaces] : []),
