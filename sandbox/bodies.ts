@@ -16,7 +16,11 @@ const effect = z.enum(['before', 'after']);
 
 const faultKind = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('rate-limited'), retryAfterSeconds: z.number().int().min(0).optional() }),
-  z.object({ kind: z.literal('server-error'), status: z.number().int().min(500).max(599).optional() }),
+  z.object({
+    kind: z.literal('server-error'),
+    status: z.number().int().min(500).max(599).optional(),
+    effect: effect.optional(),
+  }),
   z.object({ kind: z.literal('timeout'), effect }),
   z.object({ kind: z.literal('slack-error'), error: name, effect: effect.optional() }),
   z.object({ kind: z.literal('conflict') }),

@@ -15,7 +15,8 @@ export type Fault = {
 
 export type FaultKind =
   | { kind: 'rate-limited'; retryAfterSeconds?: number }
-  | { kind: 'server-error'; status?: number }
+  /** `after`: the call took effect all the same. */
+  | { kind: 'server-error'; status?: number; effect?: 'before' | 'after' }
   /** The caller sees a timeout. `after`: the call took effect, and only its response is lost. */
   | { kind: 'timeout'; effect: 'before' | 'after' }
   /** Slack answers `{ok: false, error}`, as for a revoked token. `after`: the call took effect all the same. */

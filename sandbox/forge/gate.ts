@@ -83,7 +83,7 @@ export function createGate({ clock, manualClock, faults, turnstile }: Deps): Gat
 }
 
 async function refuse(call: HostCall, fault: RefusalFault): Promise<Response> {
-  if (fault.kind === 'slack-error' && fault.effect === 'after') await call.effect();
+  if (fault.kind !== 'rate-limited' && fault.effect === 'after') await call.effect();
   return call.refuse(fault);
 }
 

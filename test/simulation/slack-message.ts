@@ -79,7 +79,7 @@ export const stepNameIn = ({ steps }: Plan, index: number): string =>
   steps.length > 1 ? (steps[index]?.name ?? '') : '';
 
 /** A reply in the thread of a channel message. */
-export type SeenReply = Pick<SlackMessage, 'channel' | 'ts' | 'threadTs' | 'postedAt' | 'text'>;
+export type SeenReply = Pick<SlackMessage, 'team' | 'channel' | 'ts' | 'threadTs' | 'postedAt' | 'text'>;
 
 /** Returns the app's messages in channels. Unlike direct messages, they don't belong to any one person. */
 export function inChannels(sandbox: Sandbox): {

@@ -32,6 +32,7 @@ import { CHANGE_KINDS } from './routing/tally';
 import type { ScriptCall } from './scripts';
 import { isDone } from './slack-log';
 import type { Run } from './stage';
+import { straysIn } from './strays';
 import type { Timeline } from './world-log';
 
 type Minimum = readonly [name: string, least: number, ...unknown[]];
@@ -98,6 +99,7 @@ const APPROVAL_KINDS: readonly Kind[] = [
   ['message in the second workspace', 20, ({ messages }) => messages.filter(({ team }) => team === OTHER_TEAM).length],
   ['rate limit of Slack', 15, ({ day }) => day.stage.sandbox.slack.counts().ratelimited ?? 0],
   ['message whose posting was not confirmed', 6, ({ records }) => records.rows.filter(isUnconfirmed).length],
+  ['post that arrived despite HTTP 5xx', 3, ({ day }) => straysIn(day.stage.sandbox)],
   ['time-out after the effect', 60, ({ day }) => faultsOn(day).filter((each) => each.endsWith('timeout after')).length],
   ['death of an invocation', 50, ({ day }) => day.stage.runs.filter(isDead).length],
   [

@@ -4,6 +4,7 @@ import type { Random } from './random';
 import type { Operation, Scheduler, Waiter } from './scheduler';
 import type { SlackTrouble } from './slack-trouble';
 import type { Story } from './story';
+import { noteStray } from './strays';
 import { createFaultProfile, deathAt, faultForCall, faultText, latency } from './weather';
 
 type Deps = { random: Random; story: Story; scheduler: Scheduler; slackTrouble: SlackTrouble; sandbox: () => Sandbox };
@@ -12,6 +13,8 @@ function kindText(fault: Fault): string {
   if (fault.kind === 'timeout') return `timeout ${fault.effect}`;
   return fault.kind === 'server-error' || fault.kind === 'slack-error' ? faultText(fault) : fault.kind;
 }
+
+const leavesStray = (fault: Fault | undefined): boolean => fault?.kind === 'server-error' && fault.effect === 'after';
 
 /** Injects faults into single calls and records which of them were triggered. */
 export function createFaultInjector({ random, story, scheduler, slackTrouble, sandbox }: Deps) {
@@ -55,7 +58,7 @@ export function createFaultInjector({ random, story, scheduler, slackTrouble, sa
       // On Forge, this call would overlap with the operation's own parallel calls too.
       const others = scheduler.underWay().filter((other) => other !== operation || scheduler.hasWaitingCall(other));
       clock.advance(latency(weather, random));
-      const struck = await under(fault, work);
+      const struck = await under(fault, leavesStray(fault) ? () => noteStray(sandbox(), work) : work);
       // A call that times out delays all other operations by the same time.
       for (const other of others) other.heldMs += clock.now() - from;
       const what = `${operation?.name ?? 'a person'}: ${label}`;

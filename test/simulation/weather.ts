@@ -17,6 +17,8 @@ export type FaultProfile = {
 const SERVICES = ['slack:chat.', 'slack:', 'jira:', 'confluence:', 'egress:', 'kvs:', 'queue:'];
 const NO_POST: Refusal = [/^slack:chat\.postMessage$/, { kind: 'slack-error', error: 'restricted_action' }];
 const NO_EMAIL: Refusal = [/\/notify$|^egress:/, { kind: 'server-error', status: 403 }];
+const POST = 'slack:chat.postMessage';
+const arrivesDespite = (status: number): FaultKind => ({ kind: 'server-error', status, effect: 'after' });
 const MINUTE = 60_000;
 
 export function createFaultProfile(random: Random, now: number): FaultProfile {
@@ -61,6 +63,7 @@ function kindsFor(label: string, random: Random): FaultKind[] {
     { kind: 'timeout', effect: 'before' },
     { kind: 'timeout', effect: 'after' },
   ];
+  if (label === POST) return [...kinds, ...[500, 503, 504].map(arrivesDespite)];
   const conditional = label === 'kvs:transaction' || label === 'kvs:entity/set';
   return conditional ? [...kinds, { kind: 'conflict' }, { kind: 'conflict' }] : kinds;
 }
@@ -77,7 +80,7 @@ export const faultText = (fault: FaultKind): string => {
     case 'rate-limited':
       return `429 retry after ${fault.retryAfterSeconds ?? 1} s`;
     case 'server-error':
-      return `${fault.status ?? 503}`;
+      return `${fault.status ?? 503}${fault.effect === 'after' ? ' after the effect' : ''}`;
     case 'timeout':
       return `time-out ${fault.effect} the effect`;
     case 'delay':

@@ -19,7 +19,7 @@ const LONGEST_DELAY_MS = 900_000;
 /** A new Slack message can fall back to email, so Baton gives up on it much sooner than on other work. */
 const POST = { retries: 3, firstDelayMs: 2_000, longestDelayMs: 5_000, longestStallMs: 900_000 };
 
-/** The reason code for a new Slack message that ran out of retries. None of the attempts was delivered. */
+/** The reason code for a new Slack message that ran out of retries. Slack accepted none of the attempts. */
 export const POST_FAILED = 'post-failed';
 
 /**

@@ -11,7 +11,7 @@ import {
   retryAfterMs,
 } from '../../base/shared/http-answer';
 import { asRecord } from '../../base/shared/parse';
-import { classOf, type Repeatability, toFault, unanswered } from './errors';
+import { classOf, MaybePostedError, type Repeatability, toFault, unanswered } from './errors';
 import { PacedError, type Pacing } from './rate-pacing';
 import { TIMEOUT_MS } from './timeouts';
 
@@ -161,6 +161,7 @@ const success = z.object({ ok: z.literal(true) });
 async function ask({ effect, ...call }: HttpCall & { readonly effect: Repeatability }): Promise<Answer | Error> {
   try {
     const { response, text } = await readAnswer(call, MAX_ANSWER_BYTES);
+    if (effect === 'post' && response.status >= 500) return serverErrorOfPost(response);
     if (text === undefined) return unanswered('answer-too-large', effect);
     return errorOfResponse(response, text, effect) ?? { body: text, scopes: response.headers.get('x-oauth-scopes') };
   } catch (error) {
@@ -170,6 +171,12 @@ async function ask({ effect, ...call }: HttpCall & { readonly effect: Repeatabil
       : unanswered('no-answer', effect, { cause });
   }
 }
+
+/** Only a 503 may ask for a wait. That uses up no attempt, so other errors could leave any number of copies. */
+const serverErrorOfPost = (response: Response): Error =>
+  new MaybePostedError(`http-${response.status}`, {
+    retryAfterMs: response.status === 503 ? retryAfterMs(response) : undefined,
+  });
 
 function errorOfResponse(response: Response, text: string, effect: Repeatability): Error | undefined {
   const { status, ok } = response;

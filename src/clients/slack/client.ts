@@ -166,7 +166,7 @@ function messagesOf(call: SlackApiCall) {
     async post(to: string, message: OneOffMessage, { threadTs }: { threadTs?: string } = {}): Promise<SlackMessageRef> {
       const args = { channel: to, thread_ts: threadTs, unfurl_links: false, unfurl_media: false };
       const posted = shapes.postedMessage.safeParse(
-        await call('chat.postMessage', { ...args, ...toArguments(message) }, 'once-only'),
+        await call('chat.postMessage', { ...args, ...toArguments(message) }, 'post'),
       );
       // Slack accepted the message, so it must not be posted again.
       if (!posted.success) throw unanswered('answer-unreadable', 'once-only');

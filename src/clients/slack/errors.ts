@@ -105,7 +105,11 @@ export const CODES: Readonly<Record<SlackErrorClass, readonly string[]>> = {
   `),
 };
 
-export type Repeatability = 'once-only' | 'repeatable';
+/** A `post` is like `once-only`, except that it is repeated after an HTTP 5xx. */
+export type Repeatability = 'once-only' | 'post' | 'repeatable';
+
+/** Slack answered a post with an HTTP 5xx. The post is retried, although it may have arrived. */
+export class MaybePostedError extends TransientError {}
 
 const CLASS_OF: ReadonlyMap<string, SlackErrorClass> = new Map(
   Object.entries(CODES).flatMap(([name, codes]) => codes.map((code) => [code, name as SlackErrorClass] as const)),
@@ -177,5 +181,5 @@ export function unanswered(
   effect: Repeatability,
   options?: { cause?: unknown; retryAfterMs?: number | undefined },
 ): Error {
-  return effect === 'once-only' ? new UnknownOutcomeError(code, options) : new TransientError(code, options);
+  return effect === 'repeatable' ? new TransientError(code, options) : new UnknownOutcomeError(code, options);
 }

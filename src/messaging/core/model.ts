@@ -215,6 +215,8 @@ export type Notification = PlannedNotification & {
   readonly slack?: SlackMessage;
   /** The message went to the wrong Slack user and still has to be retracted. */
   readonly misdelivered?: true;
+  /** Slack answered a post with an HTTP 5xx, so a stray copy of the message may exist. */
+  readonly mayHaveCopy?: true;
   /** The messages that were retracted. */
   readonly former?: readonly DirectMessage[];
   /** Messages that Slack no longer lets Baton update. Clicks on their buttons are refused. */

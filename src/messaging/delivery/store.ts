@@ -139,6 +139,7 @@ const data = z.object({
   ),
   slack: z.optional(z.union([direct, inChannel])),
   astray: optionalTrue,
+  mayHaveCopy: optionalTrue,
   former: z.optional(z.array(direct)),
   lost: z.optional(z.array(posted)),
   asking: optionalNumber,

@@ -22,7 +22,7 @@ import {
 import { fakeClock, fakeLog } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
 
-/** The expected error classes: first for a once-only call, then for a repeatable call. */
+/** The expected error classes: first for a post, then for a repeatable call. */
 const TRANSIENT = [TransientError, TransientError] as const;
 const PERMANENT = [PermanentError, PermanentError] as const;
 const UNKNOWN = [UnknownOutcomeError, TransientError] as const;
@@ -39,12 +39,12 @@ const oversizedBody = () => text(JSON.stringify({ ok: true, ...PLACE, filler: 'x
 
 describe('error handling', () => {
   it.each([
-    ['500', text('oops', { status: 500 }), UNKNOWN, 'http-500'],
+    ['500', text('oops', { status: 500 }), TRANSIENT, 'http-500'],
     ['503', text('', { status: 503 }), TRANSIENT, 'http-503'],
-    ['503 with fatal_error', json({ ok: false, error: 'fatal_error' }, { status: 503 }), UNKNOWN, 'http-503'],
-    ['504', text('', { status: 504 }), UNKNOWN, 'http-504'],
-    ['500 with a reason', json({ ok: false, error: 'channel_not_found' }, { status: 500 }), UNKNOWN, 'http-500'],
-    ['500 that says ok', json({ ok: true, ...PLACE }, { status: 500 }), UNKNOWN, 'http-500'],
+    ['503 with fatal_error', json({ ok: false, error: 'fatal_error' }, { status: 503 }), TRANSIENT, 'http-503'],
+    ['504', text('', { status: 504 }), TRANSIENT, 'http-504'],
+    ['500 with a reason', json({ ok: false, error: 'channel_not_found' }, { status: 500 }), TRANSIENT, 'http-500'],
+    ['500 that says ok', json({ ok: true, ...PLACE }, { status: 500 }), TRANSIENT, 'http-500'],
     ['403 with a reason', json({ ok: false, error: 'accesslimited' }, { status: 403 }), PERMANENT, 'accesslimited'],
     ['403 from a proxy', text('<html>', { status: 403 }), UNKNOWN, 'http-403'],
     ['404 that says ok', json({ ok: true, ...PLACE }, { status: 404 }), UNKNOWN, 'http-404'],

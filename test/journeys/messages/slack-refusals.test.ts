@@ -102,7 +102,9 @@ it.each([
 });
 
 it.each(['Send anyway', 'Send to Slack'])('repeats a post that got 502 only through %s, and once', async (way) => {
-  story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'server-error', status: 502, times: 999 }]);
+  story.sandbox.faults.add([
+    { at: 'slack:chat.postMessage', kind: 'slack-error', error: 'internal_error', times: 999 },
+  ]);
   await story.start('Launch');
   await story.settle(15);
   story.sandbox.faults.clear();

@@ -2,6 +2,7 @@ import { handleOf, OUTSIDERS, TEAM } from '../cast';
 import type { StoredRow } from '../records';
 import type { SeenMessage } from '../slack-message';
 import { stepNameIn } from '../slack-message';
+import { isStray, straysAmong } from '../strays';
 import { type Case, type Evidence, isReplaced, nameOf, postsOf, rowAt } from './evidence';
 import { buttonPromises, headlinePromises, isAsking, isCutOff, kindsOf } from './messages';
 
@@ -94,13 +95,15 @@ const isUnsure = ({ status, progress }: StoredRow) =>
   status === 'dead' || JSON.stringify(progress).includes('answer-not-seen');
 
 /** Each request has one row, and each row has one message. An unconfirmed post may have succeeded. */
-function countPromises({ rows, plan }: Case, { channels, cases }: Evidence): string[] {
+function countPromises({ rows, plan }: Case, { channels, cases, day }: Evidence): string[] {
   if (cases.filter((each) => each.plan === plan).length > 1) return [];
   const requests = rows.filter(({ kind }) => kind === 'channel-request');
   const askings = new Set(requests.map(({ step, round }) => `${step} ${round}`));
-  const seen = channels.requests.filter((message) => message.plan === plan.name).length;
+  const posts = channels.requests.filter((message) => message.plan === plan.name);
+  const seen = posts.length;
   const sure = requests.reduce((sum, row) => sum + postsOf(row), 0);
-  const most = sure + requests.filter((row) => row.slack?.posted === undefined && isUnsure(row)).length;
+  const unsure = requests.filter((row) => row.slack?.posted === undefined && isUnsure(row)).length;
+  const most = sure + unsure + straysAmong(day.stage.sandbox, posts);
   return [
     ...(askings.size < requests.length ? [`${requests.length} rows for ${askings.size} askings`] : []),
     ...(seen < sure || seen > most ? [`${seen} messages in channels, and ${sure} to ${most} rows say so`] : []),
@@ -111,12 +114,14 @@ function countPromises({ rows, plan }: Case, { channels, cases }: Evidence): str
 export const PROGRESS = /\. (\d+ of \d+ \w+|\d+ approvals?|Decided after escalation)\.$/;
 
 /** Each reply about progress has a row, and decisions that were made or undone together have at most one. */
-function progressPromises({ rows, entries }: Case, { channels }: Evidence): string[] {
+function progressPromises({ rows, entries }: Case, { channels, day }: Evidence): string[] {
   const threads = rows.flatMap(({ kind, slack }) => (kind === 'channel-request' ? (slack?.posted ?? []) : []));
-  const seen = channels.replies.filter(
-    ({ channel, threadTs, text }) =>
-      PROGRESS.test(text) && threads.some((each) => each.channel === channel && each.ts === threadTs),
-  ).length;
+  const seen = channels.replies
+    .filter((each) => !isStray(day.stage.sandbox, each))
+    .filter(
+      ({ channel, threadTs, text }) =>
+        PROGRESS.test(text) && threads.some((each) => each.channel === channel && each.ts === threadTs),
+    ).length;
   const replies = rows.filter(({ kind, topic }) => kind === 'channel-outcome' && topic !== undefined);
   const most = replies.reduce((sum, row) => sum + postsOf(row) + (isUnsure(row) ? 1 : 0), 0);
   const { size: decisions } = new Set(
@@ -172,9 +177,10 @@ function endPromises({ rows, kept: { approval } }: Case, { channels, day }: Evid
   const isFinal = approval.settled;
   return [...places].flatMap(([channel, requests]) => {
     const threads = requests.map(({ slack }) => slack?.posted?.ts);
-    const ends = channels.replies.filter(
+    const said = channels.replies.filter(
       (each) => each.channel === channel && threads.includes(each.threadTs) && !PROGRESS.test(each.text),
-    ).length;
+    );
+    const [ends, strays] = [said.length, straysAmong(day.stage.sandbox, said)];
     if (!isFinal) return ends === 0 ? [] : [`its end is said in ${channel} before it is final`];
     const outcomes = rows.filter(
       (row) => row.kind === 'channel-outcome' && row.topic === undefined && row.slack?.channel?.id === channel,
@@ -183,7 +189,7 @@ function endPromises({ rows, kept: { approval } }: Case, { channels, day }: Evid
     const isShut = requests.some(({ createdAt: postedAt }) => isCutOff(day, { team: TEAM, channel, postedAt }));
     const hasMovedOn = requests.every((request) => rows.some((row) => leavesChannel(request, row, day)));
     const isMissing = ends === 0 && !isLost && !isShut && !hasMovedOn;
-    return isMissing || ends > 1 ? [`its end is said in ${channel} ${ends} times`] : [];
+    return isMissing || ends - strays > 1 ? [`its end is said in ${channel} ${ends} times`] : [];
   });
 }
 

@@ -1,6 +1,7 @@
 import { accountOf, handleOf, OUTSIDERS } from '../cast';
 import { isDue, type StoredApprover, type StoredEntry, type StoredRow, type StoredStep } from '../records';
 import { isEmailAbout } from '../requests';
+import { straysAmong } from '../strays';
 import { OWNER } from '../world-log';
 import { closingPromises } from './closing';
 import {
@@ -228,14 +229,15 @@ function recipientPromises({ cases, records, messages, day }: Evidence): string[
     const mailed = own.filter((row) => isMailed(row) && !isUnsure(row) && row.list === undefined).length;
     const unsure = own.filter(isUnsure).length;
     const maybeMailed = own.filter((row) => mayBeMailed(row) || (isMailed(row) && row.list?.posted)).length;
-    const seen = messages.filter((message) => message.plan === plan && message.handle === handle).length;
+    const seen = messages.filter((message) => message.plan === plan && message.handle === handle);
+    const strays = straysAmong(day.stage.sandbox, seen);
     const sent = mails.filter(
       ({ to, text }) =>
         (to.accountId === recipient || to.address === `${handle}@lighthouse.example` || to.address === handle) &&
         isEmailAbout(plan, text, day.stage.plans),
     ).length;
     return [
-      ...countPromise(seen, { sure: posted, unsure, what: `messages on ${plan} to ${handle}` }),
+      ...countPromise(seen.length, { sure: posted, unsure: unsure + strays, what: `messages on ${plan} to ${handle}` }),
       // Jira sends nothing if the reader lost access after the app checked.
       ...countPromise(sent, {
         sure: sawAll(day, plan, handle) ? mailed : 0,

@@ -4,6 +4,7 @@ import type { Clock, Log, Wait } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { ConflictError, describeError, UnknownOutcomeError } from '../../../base/shared/errors';
 import { UnansweredMailError, waitReasonOf } from '../../../clients/mail/mail-api';
+import { MaybePostedError } from '../../../clients/slack/errors';
 import type { People } from '../../../site/people/core/model';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { revealedAt } from '../../core/arrival';
@@ -84,6 +85,7 @@ type Attempt =
       readonly explanation: string | undefined;
       readonly unanswered: true | undefined;
       readonly isRateLimited: boolean;
+      readonly mayHaveCopy: true | undefined;
     };
 
 export type RowDeliveryDeps = {
@@ -250,6 +252,7 @@ export function createRowDelivery({
           explanation,
           slackExplanation: row.claim?.doing === 'post' ? explanation : present.slackExplanation,
           unanswered,
+          mayHaveCopy: present.mayHaveCopy ?? tried.mayHaveCopy,
         };
         return limitWait(markFailed(counted, verdict, at, snapshot.isAwaited(row)), limit, at);
       });
@@ -326,6 +329,7 @@ export function createRowDelivery({
       explanation: explanationOf(error),
       unanswered,
       isRateLimited,
+      mayHaveCopy: mayHaveLeftCopy(error),
     };
   }
 
@@ -356,6 +360,8 @@ export function createRowDelivery({
 
   return deliverRow;
 }
+
+const mayHaveLeftCopy = (error: unknown): true | undefined => error instanceof MaybePostedError || undefined;
 
 /** Such an update reveals nothing new, so it needs no access check, which would fail while the product is down. */
 const addsOnlyProgress = (row: Notification, snapshot: Snapshot): boolean =>

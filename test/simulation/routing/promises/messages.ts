@@ -5,6 +5,7 @@ import { countPromise, isUnsure, mayBeMailed } from '../../promises/notices';
 import type { StoredRow } from '../../records';
 import { linkOf } from '../../slack-log';
 import { ABOUT_WORK, type SeenMessage } from '../../slack-message';
+import { straysAmong } from '../../strays';
 import {
   brokenOf,
   inEachCase,
@@ -33,7 +34,8 @@ export const workMessagePromises = (work: WorkEvidence, { isFinal }: { isFinal: 
     ),
   ...PEOPLE.flatMap((handle) => [...countPromises(handle, work), ...mailPromises(handle, work)]),
   ...work.rows.flatMap((row) => {
-    const copies = work.messages.filter((seen) => seen.versions()[0]?.text.includes(`"${row.key}"`)).length;
+    const posts = work.messages.filter((seen) => seen.versions()[0]?.text.includes(`"${row.key}"`));
+    const copies = posts.length - straysAmong(work.day.stage.sandbox, posts);
     return copies > Math.max(1, postsOf(row)) ? [`asks: ${row.key} is in Slack ${copies} times`] : [];
   }),
 ];
@@ -122,11 +124,12 @@ function titlePromises(each: WorkCase, seen: SeenMessage, { day }: WorkEvidence)
 /**
  * Checks that the person received as many messages as the rows record. Unconfirmed ones may or may not have arrived.
  */
-function countPromises(handle: string, { rows, messages }: WorkEvidence): string[] {
+function countPromises(handle: string, { rows, messages, day }: WorkEvidence): string[] {
   const own = rows.filter(({ recipient }) => recipient === accountOf(handle));
-  return countPromise(messages.filter((seen) => seen.handle === handle).length, {
+  const seen = messages.filter((each) => each.handle === handle);
+  return countPromise(seen.length, {
     sure: own.reduce((sum, row) => sum + postsOf(row), 0),
-    unsure: own.filter(isUnsure).length,
+    unsure: own.filter(isUnsure).length + straysAmong(day.stage.sandbox, seen),
     what: `messages about work to ${handle}`,
   });
 }
