@@ -4,6 +4,7 @@ import { lazily, lazilyFor, onDemand } from '../base/shared/lazily';
 import type { Engine } from '../features/engine';
 import { gather, type Module, type RecordType, type Services } from '../features/module';
 import { byPrefix } from '../messaging/bridge/engine';
+import { createEnqueue, followCopy } from '../messaging/bridge/requests/enqueue';
 import { createPeople } from '../messaging/delivery/people';
 import { createNotificationStore } from '../messaging/delivery/store';
 import type { SlackClients } from '../messaging/workspaces/clients';
@@ -87,10 +88,14 @@ export function createServices(ports: Ports, { engines, ...given }: Deps): Servi
       }),
     ),
     delivery: lazily(async () =>
-      (await import('../messaging/delivery/services')).createDeliveryServices(services, async (record) => {
-        const type = byPrefix(recordTypes, record);
-        return type && notifierOf(type);
-      }),
+      (await import('../messaging/delivery/services')).createDeliveryServices(
+        services,
+        async (record) => {
+          const type = byPrefix(recordTypes, record);
+          return type && notifierOf(type);
+        },
+        (copy) => followCopy(createEnqueue(ports.queue), copy),
+      ),
     ),
     checkOwners: owners.checkOwners,
     async delegationsChanged(whose: PersonId) {

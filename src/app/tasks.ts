@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { clickedRow, rowOf } from '../base/ledger/clicked';
 import { runEach } from '../base/ledger/run-each';
 import { lazily } from '../base/shared/lazily';
 import { inParallel } from '../base/shared/parallel';
@@ -13,7 +14,7 @@ import { causeOf, causeOfRecord } from './usage';
  * A task queued by the sweep lists several records, and the next sweep picks up any that fail. A task for a single
  * record is retried by Forge.
  */
-const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]), clicked: z.optional(z.string()) });
+const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]), clicked: z.optional(clickedRow) });
 
 /** Version 0.1.0 queued these tasks without `type`. Each body has a single key, which is used as the type. */
 const UNTAGGED_TYPES = ['upkeep', 'digests', 'relinked', 'slack'];
@@ -54,7 +55,7 @@ export function createDispatch(services: Services) {
     async runRelay(task: unknown): Promise<void> {
       const { id, clicked } = parseOrThrow(relayTask, task, 'relay task');
       const { notifierOf, redraw } = await services.delivery();
-      if (clicked !== undefined) await services.bridge.answers.expectRedraw(clicked);
+      if (clicked !== undefined) await services.bridge.answers.expectRedraw(rowOf(clicked));
       const relays = recordTypes.map(({ prefix }) => {
         const records = [id].flat().filter((record) => record.startsWith(prefix));
         return { prefix, load: lazily(async () => (await notifierOf(prefix))?.relayFor(records)) };

@@ -1,3 +1,4 @@
+import { rowOf } from '../base/ledger/clicked';
 import type { TaskHandler } from '../base/ledger/task';
 import { toAccountId } from '../base/shared/brand';
 import { MAX_DELAY_SECONDS } from '../base/shared/durations';
@@ -51,7 +52,7 @@ export const handleTasks = ({
       await workspaceMaintenance.repairMessages();
       await changes.refreshAll();
     }
-    if (task.type === 'route' && task.clicked !== undefined) await answers.expectRedraw(task.clicked);
+    if (task.type === 'route' && task.clicked !== undefined) await answers.expectRedraw(rowOf(task.clicked));
     await upkeep.run(task);
     if (task.type !== 'review-routing' || task.scope.person === undefined) return;
     await changes.refreshFor(task.scope.person);

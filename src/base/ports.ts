@@ -145,16 +145,21 @@ declare const defined: unique symbol;
 /** Only a task definition (`ledger/task.ts`) can create this type, so a misspelled task doesn't compile. */
 export type CommandTask = { readonly [defined]: true };
 
+/** A message as it was clicked. Never log it, because anyone with the response URL can post. */
+export type ClickedCopy = { readonly row: string; readonly ts: string; readonly responseUrl: string };
+
+/** The key of the row to redraw after a click. A form has no copy. In a list, the copy is that of the list's row. */
+export type ClickedRow = string | { readonly row: string; readonly copy: ClickedCopy };
+
 /** The task type of each queue. */
 export type QueuedTasks = {
   readonly commands: CommandTask;
-  /** `clicked` is the key of a notification whose message has to be redrawn after a click. */
-  readonly relay: { readonly id: string | readonly string[]; readonly clicked?: string };
+  readonly relay: { readonly id: string | readonly string[]; readonly clicked?: ClickedRow };
   readonly delivery: {
     readonly record: string;
     readonly planned?: readonly object[];
     readonly rows?: readonly string[];
-    readonly clicked?: string;
+    readonly clicked?: ClickedRow;
   };
 };
 export type QueueName = keyof QueuedTasks;

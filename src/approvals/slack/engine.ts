@@ -1,3 +1,4 @@
+import type { ClickedRow } from '../../base/ledger/clicked';
 import type { CommandId } from '../../base/ledger/record';
 import type { Receipt } from '../../base/ledger/submission';
 import { type AccountId, type ApprovalId, isExternal } from '../../base/shared/brand';
@@ -50,7 +51,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
     const click = { id, correlation, receivedAt, answerTo, by, command };
     const { approval, refusal, isRepeated, replaced, isDone } = await store(stored, click, attempts);
     if (refusal === undefined) {
-      const queueCheck = (clicked?: string) => approvals.queueCheck(approval.id, clicked);
+      const queueCheck = (clicked?: ClickedRow) => approvals.queueCheck(approval.id, clicked);
       if (isDone && replaced?.command.type === 'decide')
         return ok({ queueCheck, text: undoneText(replaced.command.kind) });
       return ok({ queueCheck, stored: isRepeated ? undefined : click });

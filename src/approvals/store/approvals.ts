@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import type { ClickedRow } from '../../base/ledger/clicked';
 import { type CommandId, correlationAfter, createRecords } from '../../base/ledger/record';
 import { storeClick } from '../../base/ledger/stored-clicks';
 import { bodyOf } from '../../base/ledger/task';
@@ -174,7 +175,7 @@ export function createApprovals(deps: Deps) {
     begin,
     refusalToStart,
     submit: submitClick,
-    queueCheck: (id: ApprovalId, clicked?: string): Promise<void> => queue.push('relay', { id, clicked }),
+    queueCheck: (id: ApprovalId, clicked?: ClickedRow): Promise<void> => queue.push('relay', { id, clicked }),
     note,
     noteRefused,
     queueRelay,

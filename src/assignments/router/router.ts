@@ -1,4 +1,5 @@
 import { createAlarm, LOOK_AHEAD_MS } from '../../base/ledger/alarm';
+import { type ClickedRow, rowOf } from '../../base/ledger/clicked';
 import { createLease, LEASE_MS, ROUTER_LEASE } from '../../base/ledger/lease';
 import { observe } from '../../base/ledger/observations';
 import { causedBy } from '../../base/ledger/tracing';
@@ -31,7 +32,7 @@ export type RunRequest = {
   /** Limits the reads to work items that may have changed since this time. */
   readonly since?: Instant;
   /** The row of a clicked message, which is redrawn after the run. */
-  readonly clicked?: string;
+  readonly clicked?: ClickedRow;
 };
 
 export type Router = {
@@ -198,8 +199,8 @@ function peopleIn({ transition: { next }, roster }: StoredJob): readonly Account
 }
 
 /** Relays bundles and on-call work first. A bundle is urgent because it notifies a person of many work items. */
-async function relay(deps: RouterDeps, steps: readonly StoredStep[], clicked: string | undefined): Promise<void> {
-  const own = clicked && recordOfToken(clicked);
+async function relay(deps: RouterDeps, steps: readonly StoredStep[], clicked: ClickedRow | undefined): Promise<void> {
+  const own = clicked && recordOfToken(rowOf(clicked));
   if (own !== undefined) await deps.queue.push('relay', { id: own, clicked });
   const owing = steps.filter(({ stored, transition }) => stored.owed.length + transition.events.length > 0);
   // A write that is queued behind others is relayed once, when it is done.

@@ -1,4 +1,5 @@
 import { createAlarm, INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
+import type { ClickedRow } from '../../base/ledger/clicked';
 import { createRecords } from '../../base/ledger/record';
 import type { Ports } from '../../base/ports';
 import { describeError } from '../../base/shared/errors';
@@ -27,7 +28,7 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
 
   const wakeRouter = (ids: readonly string[]): Promise<void> => queued(alarm.now(ids));
 
-  const queueCheck = (ids: readonly string[], clicked?: string): Promise<void> =>
+  const queueCheck = (ids: readonly string[], clicked?: ClickedRow): Promise<void> =>
     queue.push('commands', routingTask.of({ type: 'route', ids, clicked }));
 
   /** Makes the router review open work after a pool, a schedule, a table or an absence has changed. With `reads`, it reads the work items from Jira again. */

@@ -1,10 +1,11 @@
 import * as z from 'zod/mini';
+import { clickedRow } from '../../base/ledger/clicked';
 import { defineTask } from '../../base/ledger/task';
 
 const maybeText = z.optional(z.string());
 
 const routing = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('route'), ids: z.optional(z.array(z.string())), clicked: maybeText }),
+  z.object({ type: z.literal('route'), ids: z.optional(z.array(z.string())), clicked: z.optional(clickedRow) }),
   z.object({
     type: z.literal('review-routing'),
     scope: z.object({ pool: maybeText, space: maybeText, person: maybeText }),

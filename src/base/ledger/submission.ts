@@ -21,6 +21,8 @@ export const answerTo = z.object({
   row: z.optional(z.string()),
   /** The clicked message's timestamp, if it is in a channel, which Baton can lose. */
   sharedTs: z.optional(z.string()),
+  /** The clicked message, and the row that it shows. Baton may be unable to update it. */
+  shownIn: z.optional(z.object({ row: z.string(), ts: z.string() })),
   /** The dialog that had the button, and also shows the reply. */
   dialog: z.optional(
     z.object({

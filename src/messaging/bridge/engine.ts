@@ -1,4 +1,5 @@
 import type { Button, ModalView } from '@slack/types';
+import type { ClickedRow } from '../../base/ledger/clicked';
 import type { CommandId } from '../../base/ledger/record';
 import type { Receipt, Submission } from '../../base/ledger/submission';
 import type { EntityName, LogFields } from '../../base/ports';
@@ -157,7 +158,7 @@ export type ClickConfirmation = {
   /** The person's earlier click, if this one took its place and no event reports that. */
   readonly replaced?: Pick<Submission<unknown>, 'id' | 'answerTo'>;
   /** Queues the run that checks the record's clicks, and then redraws the row `clicked`. */
-  readonly queueCheck?: (clicked: string | undefined) => Promise<void>;
+  readonly queueCheck?: (clicked: ClickedRow | undefined) => Promise<void>;
 };
 
 /** Why an action was refused without changing anything. */

@@ -1,3 +1,4 @@
+import { type ClickedCopy, type ClickedRow, copyOf, rowOf } from '../../base/ledger/clicked';
 import { createReadAhead } from '../../base/ledger/read-ahead';
 import type { Host } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
@@ -17,6 +18,7 @@ import { defaultOf, isUsable } from '../workspaces/model';
 import { createOutages, type Outages } from './failures/outages';
 import { createListRows } from './lists/list-rows';
 import { createPreferences } from './preferences';
+import { createCopyContent } from './sending/clicked-copies';
 import { createDelivery } from './sending/deliver';
 import type { Pauses } from './sending/deliver-batch';
 import {
@@ -46,6 +48,7 @@ type Deps = Host &
 export function createDeliveryServices(
   deps: Deps,
   notifierOf: (record: string) => Promise<RecordNotifier | undefined>,
+  followCopy: (copy: ClickedCopy) => Promise<void>,
 ) {
   const { clock, log, jira, mail, subjects, connections, clientOf, pacing } = deps;
   const readAhead = createReadAhead(deps.store);
@@ -81,7 +84,8 @@ export function createDeliveryServices(
     behavior: async () => (await connections.all()).settings,
   });
   const listRows = createListRows(deps);
-  const updated = new Set<string>();
+  /** The timestamps of the messages that this invocation has updated, by row. */
+  const updated = new Map<string, string | undefined>();
   const email = createEmailSurface({ jira, mail, subjects });
   const onSubject = createSubjectSurface(subjects);
   const surfacesOf = async (record: string) => (await notifierOf(record))?.surfaces ?? onSubject;
@@ -94,15 +98,17 @@ export function createDeliveryServices(
     preferences: createPreferences({ ...deps, store }),
     pauses: pausesOf(pacing, outages),
     loadSnapshot,
+    afterRedraw,
     linkTo: createLinkTo({ connections, clientOf }),
     membersIn: createMembership({ connections, clientOf }),
     surfaces: {
       ...slack,
       async update(context) {
         const { row, snapshot } = context;
+        updated.delete(row.key);
         if (row.listedIn === undefined || row.slack?.posted !== undefined) await slack.update(context);
         await listRows.follow(row, snapshot);
-        updated.add(row.key);
+        updated.set(row.key, row.slack?.posted?.ts);
       },
       email: async (context) => email({ ...context, pagePath: await pagePathFor(context) }),
       ...onSubject,
@@ -111,13 +117,19 @@ export function createDeliveryServices(
     },
   });
 
+  async function afterRedraw(clicked: ClickedRow): Promise<void> {
+    const copy = copyOf(clicked);
+    if (copy !== undefined && updated.get(copy.row) !== copy.ts) await followCopy(copy);
+  }
+
   return {
     notify,
     runTask,
     /** Redraws a clicked message, unless this invocation has already updated it. */
-    async redraw(record: string, clicked: string): Promise<void> {
-      if (!updated.has(clicked)) await runTask({ record, clicked });
+    async redraw(record: string, clicked: ClickedRow): Promise<void> {
+      await (updated.has(rowOf(clicked)) ? afterRedraw(clicked) : runTask({ record, clicked }));
     },
+    copyContent: createCopyContent({ ...deps, store, people: deps.directory, loadSnapshot, render: slack.render }),
     loadSnapshot,
     notifierOf,
     /**

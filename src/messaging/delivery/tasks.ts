@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { clickedRow } from '../../base/ledger/clicked';
 import { toPersonId } from '../../base/shared/brand';
 import { kind } from './store';
 
@@ -19,7 +20,7 @@ export const deliveryTask = z.pipe(
       approvalId: z.optional(z.string()),
       planned: z._default(z.array(planned), []),
       rows: z._default(z.array(z.string()), []),
-      clicked: z.optional(z.string()),
+      clicked: z.optional(clickedRow),
     })
     .check(
       z.refine(({ record, approvalId }) => (record ?? approvalId) !== undefined, {

@@ -1,3 +1,4 @@
+import { clickedIn } from '../../../base/ledger/clicked';
 import { hasSubmissions } from '../../../base/ledger/stored-clicks';
 import type { Submission } from '../../../base/ledger/submission';
 import type { Ports } from '../../../base/ports';
@@ -101,7 +102,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
   async function passOn(bundle: StoredBundle): Promise<void> {
     for (const { command, ...click } of bundle.submitted ?? []) {
       const outcome = await submitAll(bundle.id, command, click);
-      if (outcome.ok) await outcome.value.queueCheck?.(click.answerTo?.row);
+      if (outcome.ok) await outcome.value.queueCheck?.(clickedIn(click.answerTo));
       else await answers.refuse(click, outcome.error);
       if (outcome.ok && outcome.value.replaced) await answers.refuse(outcome.value.replaced, { text: () => REPLACED });
       await records.untilSaved(bundle, (current) => {

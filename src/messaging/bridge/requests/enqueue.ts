@@ -1,3 +1,4 @@
+import type { ClickedCopy } from '../../../base/ledger/clicked';
 import { bodyOf } from '../../../base/ledger/task';
 import type { Log, TaskQueue } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
@@ -9,6 +10,15 @@ export const createEnqueue =
   (queue: TaskQueue): Enqueue =>
   (each, delaySeconds) =>
     queue.push('commands', bodyOf<typeof slackTask>({ type: 'slack', slack: each }), delaySeconds);
+
+/** The first look comes after any progress has been shown. A response URL works for 30 minutes. */
+const LOOK_SECONDS = [2, 30, 120, 600];
+
+/** Queues a look at a clicked message that delivery hasn't updated. `looks` counts the earlier ones. */
+export async function followCopy(enqueue: Enqueue, copy: ClickedCopy, looks = 0): Promise<void> {
+  const delaySeconds = LOOK_SECONDS[looks];
+  if (delaySeconds !== undefined) await enqueue({ ...copy, type: 'stranded-progress', looks }, delaySeconds);
+}
 
 /**
  * Queues follow-up work after a successful action. A failed follow-up must not make the action look as if it failed. If

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { clickedCopy } from '../../../base/ledger/clicked';
 import { answerTo, waitingModal } from '../../../base/ledger/submission';
 import { defineTask } from '../../../base/ledger/task';
 import { toAccountId, toSlackTeamId, toSlackUserId } from '../../../base/shared/brand';
@@ -43,7 +44,7 @@ const task = z.discriminatedUnion('type', [
     written: z.optional(z.string()),
     isStale: z.optional(z.boolean()),
   }),
-  z.object({ type: z.literal('stranded-progress'), row: z.string(), ts: z.string(), responseUrl: z.string() }),
+  z.extend(clickedCopy, { type: z.literal('stranded-progress'), looks: z.optional(z.number()) }),
   z.object({
     type: z.literal('fill'),
     sender,
@@ -51,6 +52,7 @@ const task = z.discriminatedUnion('type', [
     token: z.string(),
     view: waitingModal,
     message: z.optional(message),
+    responseUrl: z.optional(z.string()),
     block: z.optional(z.string()),
     said: z.optional(z.string()),
     isFinal: z.optional(z.boolean()),

@@ -1,3 +1,4 @@
+import { type ClickedRow, rowOf } from '../../../base/ledger/clicked';
 import type { DocumentStore } from '../../../base/ledger/document';
 import { isFormer } from '../../../base/shared/brand';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
@@ -24,7 +25,10 @@ import { deliveryTask } from '../tasks';
 import { type BatchDeliveryDeps, createBatchDelivery } from './deliver-batch';
 import { createDirectFallback } from './direct-fallback';
 
-type Deps = Omit<BatchDeliveryDeps, 'sendDirectly' | 'askUnmentioned' | 'bursts'> & { store: DocumentStore };
+type Deps = Omit<BatchDeliveryDeps, 'sendDirectly' | 'askUnmentioned' | 'bursts'> & {
+  store: DocumentStore;
+  afterRedraw?: (clicked: ClickedRow) => Promise<void>;
+};
 
 /** Up to this many rows are delivered in the current invocation. Larger plans are split into queued tasks. */
 const MAX_INLINE_ROWS = 12;
@@ -95,13 +99,14 @@ export function createDelivery(deps: Deps) {
 
   async function runTask(body: unknown): Promise<void> {
     const { record, planned, rows: listed, clicked } = parseOrThrow(deliveryTask, body, 'delivery task');
-    if (clicked !== undefined) await oweRedraw(rows, clicked);
-    const keys = listed.concat(clicked ?? []);
+    if (clicked !== undefined) await oweRedraw(rows, rowOf(clicked));
+    const keys = clicked === undefined ? listed : [...listed, rowOf(clicked)];
     const snapshot = await loadSnapshot(record);
     if (snapshot === undefined) return log.error('delivery-without-record', { record });
 
     const existing = keys.length === 0 ? [] : await rows.loadAll(keys);
     await deliverBatch(snapshot, distinctPlanned([...planned, ...existing]), { mayCreate: false });
+    if (clicked !== undefined) await deps.afterRedraw?.(clicked);
   }
 
   return { notify, runTask };

@@ -44,17 +44,18 @@ const THREAD_WAIT_MS = 15_000;
 /** Does not name the subject, which this reader may not be allowed to see. */
 const RETRACTION = renderNote('Please ignore this message.', { title: 'Sent by mistake' });
 
+export type SlackSurface = Pick<Surfaces, 'post' | 'draft' | 'update' | 'retract'> & {
+  render(context: DeliveryContext, team: SlackTeamId | undefined): Promise<Message>;
+};
+
 /** Posts and updates direct messages and channel messages in Slack. */
 export function createSlackSurface({
   behavior,
   quota,
   ...deps
-}: SlackSenderDeps & { behavior: () => Promise<SlackBehavior>; quota: Pick<Quota, 'pausedUntil'> }): Pick<
-  Surfaces,
-  'post' | 'draft' | 'update' | 'retract'
-> {
+}: SlackSenderDeps & { behavior: () => Promise<SlackBehavior>; quota: Pick<Quota, 'pausedUntil'> }): SlackSurface {
   const { clientFor, sendDirect } = createSlackSender(deps);
-  const renderFor = async ({ snapshot, ...rendering }: DeliveryContext, team: SlackTeamId) =>
+  const renderFor = async ({ snapshot, ...rendering }: DeliveryContext, team: SlackTeamId | undefined) =>
     snapshot.texts.slack({ ...rendering, people: peopleInWorkspace(team, rendering.people) }, await behavior());
 
   async function withClicks(message: Message, { row, snapshot }: DeliveryContext): Promise<Message> {
@@ -66,6 +67,8 @@ export function createSlackSurface({
   }
 
   return {
+    render: renderFor,
+
     async post(context) {
       const { slack } = context.row;
       if (slack === undefined) throw notAddressed(context);
