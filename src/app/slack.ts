@@ -48,6 +48,7 @@ export function createSlackBridge(ports: Ports, { services, connections, clientO
     clientOf,
     reply,
     replaceOriginal: given.replaceOriginal,
+    copyContent: async (copy) => (await (await services()).delivery()).copyContent(copy),
     oweRedraw: async (row) => (await import('../messaging/delivery/redraw')).oweRedraw((await services()).rows, row),
     engines,
     inboxOf: async (...about) => (await inboxOf())(...about),

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import type { ClickedCopy, ClickedRow } from '../ports';
+import type { ReplyTarget } from './submission';
 
 export type { ClickedCopy, ClickedRow };
 
@@ -11,11 +12,12 @@ export const rowOf = (clicked: ClickedRow): string => (typeof clicked === 'strin
 export const copyOf = (clicked: ClickedRow): ClickedCopy | undefined =>
   typeof clicked === 'string' ? undefined : clicked.copy;
 
-type Reply = {
-  readonly row?: string;
-  readonly responseUrl?: string;
-  readonly shownIn?: Omit<ClickedCopy, 'responseUrl'>;
-};
+export type ClickedPlace = Pick<ReplyTarget, 'row' | 'shownIn' | 'responseUrl'>;
 
-export const clickedIn = ({ row, shownIn, responseUrl }: Reply = {}): ClickedRow | undefined =>
-  row && shownIn && responseUrl ? { row, copy: { ...shownIn, responseUrl } } : row;
+export const copyIn = ({ shownIn, responseUrl }: ClickedPlace): ClickedCopy | undefined =>
+  shownIn && responseUrl ? { ...shownIn, responseUrl } : undefined;
+
+export function clickedIn(to: ClickedPlace = {}): ClickedRow | undefined {
+  const copy = copyIn(to);
+  return to.row && copy ? { row: to.row, copy } : to.row;
+}

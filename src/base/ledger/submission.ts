@@ -19,8 +19,6 @@ export const answerTo = z.object({
   channel: z.optional(z.string()),
   /** The key of the clicked message's notification, if that message can show the click's progress. */
   row: z.optional(z.string()),
-  /** The clicked message's timestamp, if it is in a channel, which Baton can lose. */
-  sharedTs: z.optional(z.string()),
   /** The clicked message, and the row that it shows. Baton may be unable to update it. */
   shownIn: z.optional(z.object({ row: z.string(), ts: z.string() })),
   /** The dialog that had the button, and also shows the reply. */

@@ -49,6 +49,7 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'preferences' | 'rule
   clientOf: (connection: Connection) => SlackClient;
   reply: SlackReply;
   replaceOriginal: ClickProgressDeps['replaceOriginal'];
+  copyContent: ClickProgressDeps['copyContent'];
   oweRedraw: ClickProgressDeps['oweRedraw'];
   queue: ClickProgressDeps['queue'];
   enqueue: Enqueue;

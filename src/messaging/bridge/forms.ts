@@ -34,6 +34,7 @@ export type LoadingForm = {
   readonly view: Pick<OpenedView, 'id'> & Partial<OpenedView>;
   /** The message that was clicked. */
   readonly message?: SlackMessageRef;
+  readonly responseUrl?: string;
   readonly block?: string;
   /** An answer in mrkdwn, which is shown instead of the form. */
   readonly said?: string;
@@ -79,8 +80,8 @@ export function createForms(deps: Deps) {
     const view = await open(click, connection, loadingView(titleOf(form, token)));
     if (view === undefined) return CLICK_AGAIN;
 
-    const message = click.kind === 'button' ? click.message : undefined;
-    const loading = { sender: { team, user, userTeam, enterprise }, form, token, view, message, block };
+    const { message, responseUrl } = click.kind === 'button' ? click : {};
+    const loading = { sender: { team, user, userTeam, enterprise }, form, token, view, message, responseUrl, block };
     const isSlow = engineForm(form, token)?.isSlow === true || form.endsWith(AT_HOME) || clock.now() >= deadline;
     if (isSlow || !(await tryToFillNow(loading, connection))) await fillLater(loading, connection);
     return undefined;
@@ -150,7 +151,7 @@ export function createForms(deps: Deps) {
   }
 
   async function contentOf(
-    { sender, form, token, message, block, said, isFinal }: LoadingForm,
+    { sender, form, token, message, responseUrl, block, said, isFinal }: LoadingForm,
     isUrgent: boolean,
   ): Promise<ModalView | undefined> {
     const title = titleOf(form, token);
@@ -161,7 +162,17 @@ export function createForms(deps: Deps) {
     try {
       if (isOwnForm(form)) return await ownForms.load(sender, form);
       const action = form.replace(AT_HOME, '');
-      const request = { ...engineForm(form, token), sender, action, title, isUrgent, token, message, block };
+      const request = {
+        ...engineForm(form, token),
+        sender,
+        action,
+        title,
+        isUrgent,
+        token,
+        message,
+        responseUrl,
+        block,
+      };
       const view = await actionRunner.formFor(request);
       return view && withCallback(view, form, token);
     } catch (error) {

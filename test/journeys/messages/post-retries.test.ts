@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { FaultKind } from '../../../sandbox/faults';
-import { openStory, type Story, step } from '../../support/story';
+import { accepted, openStory, RELEASES, type Story, step } from '../../support/story';
 
 let story: Story;
 beforeEach(async () => {
@@ -27,6 +27,44 @@ it.each<[string, FaultKind, number, messages: number, emails: number]>([
 
   await story.start('Go');
   await story.settle(0.5);
+
+  expect([story.messages('ben').length, story.mailsTo('ben').length]).toEqual([messages, emails]);
+});
+
+const failPosts = (times: number) => story.sandbox.faults.add([{ ...http(502), at: 'slack:chat.postMessage', times }]);
+
+it('repeats a reply in a thread', async () => {
+  await story.define('Ask', [
+    step(['ben'], { delivery: { mode: 'channel', channel: { id: RELEASES, name: 'releases' } } }),
+  ]);
+  await story.start('Ask');
+  await story.decide('ben', 'approve');
+  failPosts(3);
+  await story.settle(30);
+
+  expect(story.messages('ben').filter(({ threadTs }) => threadTs !== undefined)).toHaveLength(1);
+  expect(await story.history('dead')).toEqual([]);
+});
+
+it.each([
+  [3, 2, 0],
+  [4, 1, 1],
+])('settles a digest after %i server errors', async (times, messages, emails) => {
+  await story.start('Go');
+  accepted(await story.own('digest/save', 'ben', { at: '08:03', days: [1], timeZone: 'UTC' }));
+  failPosts(times);
+  await story.settle(21);
+
+  expect([story.messages('ben').length, story.mailsTo('ben').length]).toEqual([messages, emails]);
+});
+
+it.each([
+  [2, 4, 0],
+  [999, 3, 4],
+])('settles a list within a minute after %i server errors', async (times, messages, emails) => {
+  for (let n = 0; n < 7; n += 1) await story.start('Go');
+  failPosts(times);
+  await story.settle(2);
 
   expect([story.messages('ben').length, story.mailsTo('ben').length]).toEqual([messages, emails]);
 });

@@ -101,7 +101,7 @@ it.each([
   expect(await slack()).toEqual(WORKING);
 });
 
-it.each(['Send anyway', 'Send to Slack'])('repeats a post that got 502 only through %s, and once', async (way) => {
+it.each(['Send anyway', 'Send to Slack'])('repeats an unconfirmed post only through %s, and once', async (way) => {
   story.sandbox.faults.add([
     { at: 'slack:chat.postMessage', kind: 'slack-error', error: 'internal_error', times: 999 },
   ]);

@@ -302,6 +302,7 @@ export function givenBridge(setting: Setting = {}) {
       return 'sent';
     },
     queue: { push: async () => void did.push('queue redraw') },
+    copyContent: async () => undefined,
     oweRedraw: async () => {},
     store: {
       ...store,

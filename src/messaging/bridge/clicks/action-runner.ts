@@ -64,6 +64,7 @@ export type FormRequest = {
   readonly token: string;
   readonly block?: string;
   readonly message?: SlackMessageRef;
+  readonly responseUrl?: string;
 };
 
 export type ActionRunnerDeps = {
@@ -77,7 +78,7 @@ export type ActionRunnerDeps = {
   /** Reads only what Baton has stored, because a click must not wait for Jira or Confluence. */
   knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   enqueue: Enqueue;
-  progress: Pick<ClickProgress, 'begin'>;
+  progress: Pick<ClickProgress, 'begin' | 'follow' | 'followForm'>;
   confirm: (click: Pick<Submission<unknown>, 'id' | 'answerTo'>, text: Sentence) => Promise<void>;
   pause: Pick<PauseTexts, 'refusal'>;
 };
@@ -122,6 +123,8 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     if (actor.heal !== undefined) await found.heal(actor.heal);
     const to = replyTargetOf(request, found);
     const answer = await answerTo(attempt, found, actor, { ...request, to });
+    if (await mayShowCopy(sender, actor))
+      await progress.follow({ ...request.to, shownIn: shownIn(found, request.message) });
     if (answer.refused !== undefined) await record.noteRefused?.(attempt);
     return { ...answer, channel: channelOf(message), dialog: to.dialog };
   }
@@ -149,8 +152,10 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const channel = button === undefined ? channelOf(message) : undefined;
     const to = { ...request.to, channel };
     const isShared = message?.kind === 'channel-request';
-    const sharedTs = sharedTsOf(button, isShared);
-    const outcome = await runOrQueue(record.id, command, { ...request, to: { ...to, row, sharedTs } });
+    const outcome = await runOrQueue(record.id, command, {
+      ...request,
+      to: { ...to, row, shownIn: shownIn(found, request.message) },
+    });
     if (typeof outcome === 'string') return answerWhileQueued(outcome, request);
     if (!outcome.ok) {
       await found.refresh(outcome.error);
@@ -201,6 +206,8 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const actor = await actorOf(found, sender, message);
     if (!actor.ok) return textView(title, await reasonOf(refusedIn(found, actor.error), sender));
     if (actor.value.heal !== undefined) await found.heal(actor.value.heal);
+    if (await mayShowCopy(sender, actor.value))
+      await progress.followForm({ responseUrl: request.responseUrl, shownIn: shownIn(found, message) });
     return formAs(found, actor.value, request);
   }
 
@@ -255,6 +262,10 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     if (trusted.ok) return undefined;
     return isExternal(by) ? 'address-not-trusted' : trusted.error;
   }
+
+  /** A stray copy gets nothing new if its Slack user has turned out to be someone else. */
+  const mayShowCopy = async (sender: SlackOrigin, actor: ClickActor): Promise<boolean> =>
+    actor.isStray === true && (await distrustReason(identifiedAs(sender, actor), actor.by)) === undefined;
 
   /** Renders the sentence, leaving out people's names if they can't be loaded. */
   async function inWords(sentence: Sentence, { team }: Pick<SlackOrigin, 'team'>, read = knownIn): Promise<string> {
@@ -322,5 +333,7 @@ const replyTargetOf = ({ to, modal, token }: ActionRequest, { message }: ClickTa
 const channelOf = (message: ClickTarget['message']): string | undefined =>
   (message?.slack?.posted ?? message?.list?.posted)?.channel;
 
-const sharedTsOf = (button: ReceivedRequest['button'], isShared: boolean): string | undefined =>
-  isShared && button?.click.kind === 'button' ? button.click.message.ts : undefined;
+function shownIn({ list, message }: ClickTarget, clicked: SlackMessageRef | undefined): ReplyTarget['shownIn'] {
+  const row = list ?? message;
+  return row && clicked && { row: row.key, ts: clicked.ts };
+}

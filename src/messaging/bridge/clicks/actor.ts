@@ -11,7 +11,13 @@ import type { ClickTarget } from './target';
  * The person that a click is attributed to. `heal` is the location of the clicked message, set if Slack's response to
  * posting it was lost. `knownIn` is the workspace in which the account was found, for a click in a channel.
  */
-export type ClickActor = { readonly by: PersonId; readonly heal?: SlackMessage; readonly knownIn?: SlackTeamId };
+export type ClickActor = {
+  readonly by: PersonId;
+  readonly heal?: SlackMessage;
+  readonly knownIn?: SlackTeamId;
+  /** The click was on a post that arrived although Slack answered with an HTTP 5xx, and that Baton has repeated. */
+  readonly isStray?: true;
+};
 
 /** The sender as a member of the workspace that identified them, so that no other workspace can vouch for the match. */
 export const identifiedAs = (sender: SlackOrigin, { knownIn }: ClickActor): SlackOrigin =>
@@ -33,10 +39,29 @@ export function createActorOf(senders: Pick<Senders, 'linkOf' | 'askedAccount'>)
     const row = list ?? own;
     if (row === undefined) return linked(sender);
     if (isLost(row, message)) return err(row.slack?.posted === undefined ? 'message-unknown' : 'message-replaced');
-    const { slack } = row;
-    if (slack?.channel !== undefined) return inChannel(slack, record.accountsAsked(row), { sender, message });
-    return asked({ slack, recipient: row.recipient }, { sender, message });
+    const source = { sender, message };
+    return isStrayCopy(row, own, message) ? onStray(row, record, source) : inRow(row, record, source);
   };
+
+  async function onStray(
+    row: Notification,
+    record: ClickTarget['record'],
+    { sender, message }: ClickSource,
+  ): Promise<Result<ClickActor, SlackRefusal>> {
+    const actor = await inRow(row, record, { sender, message: row.slack?.posted ?? message });
+    return actor.ok ? ok({ ...actor.value, heal: undefined, isStray: true }) : actor;
+  }
+
+  function inRow(
+    row: Notification,
+    record: ClickTarget['record'],
+    source: ClickSource,
+  ): Promise<Result<ClickActor, SlackRefusal>> {
+    const { slack, recipient } = row;
+    return slack?.channel === undefined
+      ? asked({ slack, recipient }, source)
+      : inChannel(slack, record.accountsAsked(row), source);
+  }
 
   async function asked(
     { slack, recipient }: { slack: DirectMessage | undefined; recipient: PersonId | undefined },
@@ -97,6 +122,14 @@ function isAt({ posted, channel }: ChannelMessage, message: SlackMessageRef | un
   if (message === undefined) return true;
   // Compare timestamps where possible: Slack can change a channel's ID, but not its message timestamps.
   return posted === undefined ? channel.id === message.channel : posted.ts === message.ts;
+}
+
+/** All posts of a row go to one conversation. A list is repeated under a new row, which its lines then follow. */
+function isStrayCopy(row: Notification, line: Notification | undefined, message: SlackMessageRef | undefined): boolean {
+  if (message === undefined) return false;
+  const posted = row.slack?.posted;
+  if (posted === undefined) return row.kind === 'list' && line?.listedIn !== row.key;
+  return row.mayHaveCopy === true && posted.channel === message.channel && posted.ts !== message.ts;
 }
 
 const isLost = ({ lost = [] }: Notification, message: SlackMessageRef | undefined): boolean =>

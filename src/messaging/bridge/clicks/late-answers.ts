@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
+import { clickedIn, rowOf } from '../../../base/ledger/clicked';
 import { writeNext } from '../../../base/ledger/document';
 import type { ReplyTarget, Submission } from '../../../base/ledger/submission';
 import type { Clock, Log, Store } from '../../../base/ports';
@@ -33,7 +34,7 @@ type Deps = {
   post: (to: ReplyTarget, text: string, refusal: RefusalTask) => Promise<void>;
   enqueue: Enqueue;
   followUp: FollowUp;
-  progress: Pick<ClickProgress, 'redraw' | 'checkRedraw'>;
+  progress: Pick<ClickProgress, 'redraw' | 'follow'>;
   dialogs: Pick<Dialogs, 'answer'>;
 };
 
@@ -55,8 +56,9 @@ export function createLateAnswers(deps: Deps) {
   }
 
   async function redraw(to: ReplyTarget): Promise<void> {
-    if (to.row !== undefined && !expected.has(to.row)) await progress.redraw(to.row);
-    await progress.checkRedraw(to);
+    const clicked = clickedIn(to);
+    if (clicked === undefined) await progress.follow(to);
+    else if (!expected.has(rowOf(clicked))) await progress.redraw(clicked);
   }
 
   /** Never throws. `isUrgent` means that Slack is waiting, so there is no time to end a refusal in Health. */

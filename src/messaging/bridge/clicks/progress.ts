@@ -1,26 +1,32 @@
-import type { ReplyTarget } from '../../../base/ledger/submission';
+import {
+  type ClickedCopy,
+  type ClickedPlace,
+  type ClickedRow,
+  clickedIn,
+  copyIn,
+  rowOf,
+} from '../../../base/ledger/clicked';
 import type { Log, TaskQueue } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
 import { progressBlock, withProgress } from '../../blocks/click-progress';
-import { renderNote } from '../../blocks/render';
 import type { WaitingClick } from '../../core/notifier';
 import { recordOfToken } from '../../delivery/due';
+import type { CopyContent } from '../../delivery/sending/clicked-copies';
 import type { Connection } from '../../workspaces/model';
 import type { ClickConfirmation } from '../engine';
-import type { Enqueue } from '../requests/enqueue';
+import { type Enqueue, followCopy, LOOK_SECONDS } from '../requests/enqueue';
 import type { HomeClick, MessageClick } from '../requests/parse';
 import { REPLY_TIMEOUT_MS, type ReplaceOriginal } from '../requests/reply';
 import type { SlackTask } from '../requests/tasks';
 import { REPLACED } from '../words';
-import type { Targets } from './target';
 
 export type ClickProgressDeps = {
   log: Log;
   queue: Pick<TaskQueue, 'push'>;
   enqueue: Enqueue;
   replaceOriginal: ReplaceOriginal;
-  find: Targets['find'];
+  copyContent: (copy: ClickedCopy) => Promise<CopyContent>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'publishHome'>;
   /** Leaves the redraw of a row to the sweep. */
   oweRedraw: (row: string) => Promise<void>;
@@ -35,16 +41,16 @@ export type ClickProgress = {
   /** Shows that a click is being saved, and only then queues its check, so that the result comes last. Never throws. */
   begin(accepted: ClickConfirmation, screen?: Screen): Promise<void>;
   /** Has a clicked message redrawn. Never throws. */
-  redraw(row: string, delaySeconds?: number): Promise<void>;
-  /** Has a clicked message in a channel checked once its redraw is over. Never throws. */
-  checkRedraw(to: ReplyTarget): Promise<void>;
-  /** Replaces a message that Slack refused to redraw. A response URL works without membership in the channel. */
+  redraw(clicked: ClickedRow, delaySeconds?: number): Promise<void>;
+  /** Has a clicked message turned into the present state, unless delivery updates it. Never throws. */
+  follow(to: ClickedPlace): Promise<void>;
+  /** The same for a button that opens a form, which may be submitted at any time, and has no response URL. */
+  followForm(to: ClickedPlace): Promise<void>;
+  /** Replaces a message that Baton can't update. A response URL works without membership in the channel. */
   clearIfStranded(task: StrandedTask): Promise<void>;
 };
 
 type StrandedTask = Extract<SlackTask, { type: 'stranded-progress' }>;
-
-const STRANDED = 'This message can’t be updated anymore. Anyone who still has to act gets a new one.';
 
 /** By then, an update that timed out has arrived if it ever does. */
 const LATE_UPDATE_SECONDS = 30;
@@ -54,12 +60,12 @@ export function createClickProgress({
   queue,
   enqueue,
   replaceOriginal,
-  find,
+  copyContent,
   clientOf,
   oweRedraw,
 }: ClickProgressDeps): ClickProgress {
   async function begin({ stored, replaced, queueCheck }: ClickConfirmation, screen?: Screen): Promise<void> {
-    const row = stored?.answerTo?.row;
+    const row = clickedIn(stored?.answerTo);
     const mayArriveLate = stored !== undefined && screen !== undefined && (await show(stored, screen));
     await orLeaveToSweep(queueCheck?.(row), row);
     if (mayArriveLate && row !== undefined) await redraw(row, LATE_UPDATE_SECONDS);
@@ -92,22 +98,31 @@ export function createClickProgress({
     }
   }
 
-  const redraw = (row: string, delaySeconds?: number): Promise<void> =>
-    orLeaveToSweep(queue.push('delivery', { record: recordOfToken(row) ?? '', clicked: row }, delaySeconds), row);
+  const redraw = (clicked: ClickedRow, delaySeconds?: number): Promise<void> =>
+    orLeaveToSweep(
+      queue.push('delivery', { record: recordOfToken(rowOf(clicked)) ?? '', clicked }, delaySeconds),
+      clicked,
+    );
 
-  async function checkRedraw({ row, sharedTs: ts, responseUrl }: ReplyTarget): Promise<void> {
-    if (row === undefined || ts === undefined || responseUrl === undefined) return;
-    await orLeaveToSweep(enqueue({ type: 'stranded-progress', row, ts, responseUrl }, LATE_UPDATE_SECONDS), row);
+  async function follow(to: ClickedPlace, looks = 0): Promise<void> {
+    const copy = copyIn(to);
+    if (copy !== undefined) await orLeaveToSweep(followCopy(enqueue, copy, looks), undefined);
   }
 
-  async function clearIfStranded({ row, ts, responseUrl }: StrandedTask): Promise<void> {
-    const { lost = [] } = (await find(row))?.message ?? {};
-    if (lost.some((each) => each.ts === ts))
-      await replaceOriginal(responseUrl, renderNote(STRANDED, { title: 'Out of date' }));
+  async function followForm(to: ClickedPlace): Promise<void> {
+    await Promise.all(LOOK_SECONDS.map((_, looks) => follow(to, looks)));
+  }
+
+  async function clearIfStranded({ type: _, looks = 0, ...copy }: StrandedTask): Promise<void> {
+    const content = await copyContent(copy);
+    if (content === undefined) return;
+    const isReplaced = content !== 'undecided' && (await replaceOriginal(copy.responseUrl, content)) === 'sent';
+    if (!isReplaced) await followCopy(enqueue, copy, looks + 1);
   }
 
   /** The sweep finds a stored click by itself, but a message only if its row is due. */
-  async function orLeaveToSweep(push: Promise<void> | undefined, row: string | undefined): Promise<void> {
+  async function orLeaveToSweep(push: Promise<void> | undefined, clicked: ClickedRow | undefined): Promise<void> {
+    const row = clicked && rowOf(clicked);
     const warn = (error: unknown): void => log.warn('relay-not-queued', { notification: row, ...describeError(error) });
     try {
       await push;
@@ -117,5 +132,5 @@ export function createClickProgress({
     }
   }
 
-  return { begin, redraw, checkRedraw, clearIfStranded };
+  return { begin, redraw, follow, followForm, clearIfStranded };
 }

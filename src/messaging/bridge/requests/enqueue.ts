@@ -12,7 +12,7 @@ export const createEnqueue =
     queue.push('commands', bodyOf<typeof slackTask>({ type: 'slack', slack: each }), delaySeconds);
 
 /** The first look comes after any progress has been shown. A response URL works for 30 minutes. */
-const LOOK_SECONDS = [2, 30, 120, 600];
+export const LOOK_SECONDS = [2, 30, 120, 600];
 
 /** Queues a look at a clicked message that delivery hasn't updated. `looks` counts the earlier ones. */
 export async function followCopy(enqueue: Enqueue, copy: ClickedCopy, looks = 0): Promise<void> {

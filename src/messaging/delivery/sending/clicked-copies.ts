@@ -5,7 +5,7 @@ import { mrkdwn } from '../../blocks/elements';
 import { renderNote, withStatus } from '../../blocks/render';
 import type { Notification } from '../../core/model';
 import { needsRedraw } from '../../core/next-action';
-import { clicksOn, type Snapshot } from '../../core/notifier';
+import type { Snapshot } from '../../core/notifier';
 import { toStoredAccess } from '../../core/stored-access';
 import { WORDING, wordingIn } from '../../templates/store';
 import { accessOfReaders } from '../hiding/hide-subject';
@@ -29,15 +29,15 @@ export function createCopyContent({ log, store, rows, access, people, loadSnapsh
     return isBehind(row) ? 'undecided' : undefined;
   };
 
-  async function replacementOf(row: Notification, { ts, responseUrl }: ClickedCopy): Promise<Message | undefined> {
+  async function replacementOf(row: Notification, { ts }: ClickedCopy): Promise<Message | undefined> {
     const snapshot = await loadSnapshot(row.record);
     // The row may have gone to another Slack user since the click.
     if (snapshot === undefined || row.misdelivered || row.former)
       return renderNote(OUT_OF_DATE, { title: 'Out of date' });
     // The end of that click leads here again.
-    if (clicksOn(snapshot, row).some(({ answerTo }) => answerTo?.responseUrl === responseUrl)) return undefined;
+    if (snapshot.submitted?.some(({ answerTo }) => answerTo?.shownIn?.ts === ts)) return undefined;
     const message = await present(row, snapshot);
-    return row.lost?.some((each) => each.ts === ts) ? withoutButtons(message, row.asks) : message;
+    return row.lost?.some((each) => each.ts === ts) ? withoutButtons(message) : message;
   }
 
   async function present(row: Notification, snapshot: Snapshot): Promise<Message> {
@@ -56,12 +56,8 @@ export function createCopyContent({ log, store, rows, access, people, loadSnapsh
 const isBehind = (row: Notification): boolean => row.claim !== undefined || row.shown < row.wanted || needsRedraw(row);
 
 /** Clicks on a lost message are refused, so only its links stay. */
-function withoutButtons(message: Message, isOpen: boolean): Message {
-  const blocks = message.blocks.flatMap(onlyLinks);
-  return isOpen
-    ? withStatus(message.text, [...blocks, { type: 'section', text: mrkdwn(OUT_OF_DATE) }], OUT_OF_DATE)
-    : withStatus(message.text, blocks, '');
-}
+const withoutButtons = ({ text, blocks }: Message): Message =>
+  withStatus(text, [...blocks.flatMap(onlyLinks), { type: 'section', text: mrkdwn(OUT_OF_DATE) }], OUT_OF_DATE);
 
 function onlyLinks(block: KnownBlock): readonly KnownBlock[] {
   if (block.type === 'section' && block.accessory?.type === 'button' && block.accessory.url === undefined)
