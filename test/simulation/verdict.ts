@@ -21,7 +21,7 @@ import { invocationPromises } from './promises/invocations';
 import { linesOfUnconfirmedLists, listTruthPromises } from './promises/lists';
 import { manyAtOncePromises } from './promises/many-at-once';
 import { mechanismPromises } from './promises/mechanism';
-import { isCutOff, messagePromises, unconfirmedMessages } from './promises/messages';
+import { isCutOff, isRedrawnCopy, messagePromises, unconfirmedMessages } from './promises/messages';
 import { noticePromises } from './promises/notices';
 import { oneAnswerPromises } from './promises/one-answer';
 import { overduePromises, passOverdueDays } from './promises/overdue';
@@ -129,6 +129,7 @@ async function playAndCheck(
   if (isEnough(atRest)) return stoppedEarly(atRest);
   stage.sandbox.clock.advance(INDEX_LAG_MS);
   const missed = [...(await replayAll(day)), ...(stage.stressesMessages ? await sendAllToSlack(day) : [])];
+  const clickedAt = stage.now();
   await clickUnknown(day, before);
   await waitUntilIdle(day);
   await (day.routing.tickets.length > 0 ? watchWork(day, watch, isEnough) : passHours(day, playsMonth));
@@ -144,6 +145,7 @@ async function playAndCheck(
   const unhealed = unconfirmedMessages(evidence).filter(
     (each) =>
       clicked.has(each.token) &&
+      !isRedrawnCopy(each, evidence, clickedAt) &&
       each.choices.length > 0 &&
       !isCutOff(day, each) &&
       clickerOf(each, evidence) !== undefined,

@@ -55,13 +55,13 @@ it.each([
   failPosts(times);
   await story.settle(21);
 
-  expect([story.messages('ben').length, story.mailsTo('ben').length]).toEqual([messages, emails]);
+  expect([story.messages('ben').length, story.sandbox.mail.all().length]).toEqual([messages, emails]);
 });
 
 it.each([
   [2, 4, 0],
   [999, 3, 4],
-])('settles a list within a minute after %i server errors', async (times, messages, emails) => {
+])('settles a list after %i server errors', async (times, messages, emails) => {
   for (let n = 0; n < 7; n += 1) await story.start('Go');
   failPosts(times);
   await story.settle(2);

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { measured, sum } from '../../../bench/usage';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import type { Fault } from '../../../sandbox/faults';
 import { actionsOf, choicesOf, clickFor, wordsOf } from '../../support/slack-reading';
@@ -65,7 +66,7 @@ async function offered(count: number, faults: Fault[]): Promise<void> {
 /** Ben gets three single requests, and then a list of four. */
 async function listed(faults: Fault[]): Promise<void> {
   story = await openStory();
-  await story.define('Check', [step(['ben'])]);
+  await story.define('Check', [step(['ben', 'dev'])]);
   for (let n = 1; n <= 7; n += 1) {
     const id = await story.createItem(ada.accountId, { summary: `Order ${n}` });
     await story.start('Check', { place: { kind: 'work-item', id } });
@@ -134,6 +135,27 @@ describe('a click on a stray copy', () => {
     await click(0, 'approve');
 
     expect(JSON.stringify(story.messages('ben'))).not.toMatch(/Leeds|Saving/);
+  });
+
+  it('changes nothing if the Slack user is no longer trusted', async () => {
+    await asked([strays()]);
+    accepted(await story.admin('people/save-settings', { actTrust: 'verified' }));
+    await story.decide('ben', 'approve');
+    await click(0, 'approve');
+
+    expect(wordsOf(nth(0))).toMatch(/^Approval requested/);
+  });
+
+  it('is acknowledged with as few reads as one on the real message', async () => {
+    const reads: number[] = [];
+    for (const index of [0, 1]) {
+      await asked([strays()]);
+      const { invocations } = await measured(story.sandbox, () => click(index, 'approve'));
+      reads.push(sum(invocations.filter((each) => each.function === 'slack-interactivity')).reads);
+      if (index === 0) await story.sandbox.close();
+    }
+
+    expect(reads[0]).toBe(reads[1]);
   });
 
   it('of a list leads to the decision, and follows it', async () => {

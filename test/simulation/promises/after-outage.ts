@@ -3,6 +3,7 @@ import { recordsIn, type StoredRow } from '../records';
 import { firstTextOf, isFirstPost, LIST_TITLE } from '../seen-lists';
 import { accepted } from '../settings';
 import type { SeenMessage } from '../slack-message';
+import { straysAmong } from '../strays';
 import { type Evidence, postsOf, rowAt } from './evidence';
 import { failedIn } from './replay';
 
@@ -12,10 +13,11 @@ const ASKS = /"action_id":"(approve|vote|read|accept|confirm|assign|check-access
 export const afterOutagePromises = (evidence: Evidence): string[] =>
   selectedIn(evidence).flatMap(({ row, at }) => {
     const posts = messagesOf(row, evidence);
+    const copies = posts.length - straysAmong(evidence.day.stage.sandbox, posts);
     const late = posts.find(({ postedAt }) => postedAt >= at);
     const isNew = late !== undefined && late === posts[0];
     return [
-      ...(posts.length > 1 + row.lost.length ? [`is in Slack ${posts.length} times`] : []),
+      ...(copies > 1 + row.lost.length ? [`is in Slack ${copies} times`] : []),
       ...(isNew && !ASKS.test(late.versions()[0]?.text ?? '') ? ['was posted, although it was closed'] : []),
     ].map((text) => `send to Slack: ${row.key} ${text}`);
   });

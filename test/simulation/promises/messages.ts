@@ -2,6 +2,7 @@ import { personOf } from '../cast';
 import type { PlannedStep } from '../plan';
 import type { StoredApproval, StoredRow } from '../records';
 import { kindOfChoice, type SeenMessage, stepNameIn } from '../slack-message';
+import { straysAmong } from '../strays';
 import { askingOf, askingsOf, type Case, type Evidence, isReplaced, nameOf, rowAt } from './evidence';
 
 /** A direct message shows the current state and the right buttons. */
@@ -47,6 +48,16 @@ export const isCutOff = (
 /** Returns the messages that Slack never confirmed posting. The app learns of them only when they are clicked. */
 export const unconfirmedMessages = (evidence: Evidence) =>
   [...evidence.messages, ...evidence.channels.requests].filter((seen) => rowAt(evidence, seen) === undefined);
+
+/** The app keeps only one copy of a message up to date. A click on another one redraws it once. */
+export function isRedrawnCopy(seen: SeenMessage, evidence: Evidence, clickedAt: number): boolean {
+  const copies = unconfirmedMessages(evidence).filter(({ token }) => token === seen.token);
+  const known = [...evidence.messages, ...evidence.channels.requests].filter(
+    (each) => rowAt(evidence, each)?.key === seen.token,
+  );
+  const hasStray = straysAmong(evidence.day.stage.sandbox, [...copies, ...known]) > 0;
+  return hasStray && seen.versions().some(({ from }) => from > clickedAt);
+}
 
 export const HEADLINES: Readonly<Record<string, string>> = {
   approved: 'Approved',

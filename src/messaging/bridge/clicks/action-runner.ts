@@ -123,7 +123,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     if (actor.heal !== undefined) await found.heal(actor.heal);
     const to = replyTargetOf(request, found);
     const answer = await answerTo(attempt, found, actor, { ...request, to });
-    if (await mayShowCopy(sender, actor))
+    if (await mayShowCopy(sender, actor, answer.refused === undefined))
       await progress.follow({ ...request.to, shownIn: shownIn(found, request.message) });
     if (answer.refused !== undefined) await record.noteRefused?.(attempt);
     return { ...answer, channel: channelOf(message), dialog: to.dialog };
@@ -206,9 +206,8 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const actor = await actorOf(found, sender, message);
     if (!actor.ok) return textView(title, await reasonOf(refusedIn(found, actor.error), sender));
     if (actor.value.heal !== undefined) await found.heal(actor.value.heal);
-    if (await mayShowCopy(sender, actor.value))
-      await progress.followForm({ responseUrl: request.responseUrl, shownIn: shownIn(found, message) });
-    return formAs(found, actor.value, request);
+    // Only the queued task follows a stray copy, because a response URL can be used just five times.
+    return actor.value.isStray && request.isUrgent ? undefined : formAs(found, actor.value, request);
   }
 
   async function formAs(found: ClickTarget, actor: ClickActor, request: FormRequest): Promise<ModalView | undefined> {
@@ -216,6 +215,8 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const { message, step, record } = found;
     const { by } = actor;
     const barred = await checkFor(request)(identifiedAs(sender, actor), by);
+    if (await mayShowCopy(sender, actor, barred === undefined))
+      await progress.followForm({ responseUrl: request.responseUrl, shownIn: shownIn(found, request.message) });
     const isAtHome = request.message === undefined;
     const next = isUrgent ? undefined : await found.nextLine();
     const attempt = { action, by, message, step, block, isUrgent, isAtHome, next };
@@ -264,8 +265,9 @@ export function createActionRunner(deps: ActionRunnerDeps) {
   }
 
   /** A stray copy gets nothing new if its Slack user has turned out to be someone else. */
-  const mayShowCopy = async (sender: SlackOrigin, actor: ClickActor): Promise<boolean> =>
-    actor.isStray === true && (await distrustReason(identifiedAs(sender, actor), actor.by)) === undefined;
+  const mayShowCopy = async (sender: SlackOrigin, actor: ClickActor, isChecked: boolean): Promise<boolean> =>
+    actor.isStray === true &&
+    (isChecked || (await distrustReason(identifiedAs(sender, actor), actor.by)) === undefined);
 
   /** Renders the sentence, leaving out people's names if they can't be loaded. */
   async function inWords(sentence: Sentence, { team }: Pick<SlackOrigin, 'team'>, read = knownIn): Promise<string> {

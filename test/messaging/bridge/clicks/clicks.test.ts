@@ -166,7 +166,13 @@ describe('a click that is slow or fails to save', () => {
     record: 'apr-1',
     command: { id: CLICK_ID, correlation: 'correlation-1' },
     what: { type: 'decide', by: BEN, kind: 'approve', via: 'slack', step: 0, round: 0 },
-    to: { team: TEAM, user: PERSON, responseUrl: RESPONSE_URL, row: TOKEN },
+    to: {
+      team: TEAM,
+      user: PERSON,
+      responseUrl: RESPONSE_URL,
+      row: TOKEN,
+      shownIn: { row: TOKEN, ts: posted.posted.ts },
+    },
   };
 
   it.each<[string, Setting, readonly string[]]>([
