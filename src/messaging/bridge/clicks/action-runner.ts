@@ -207,7 +207,10 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     if (!actor.ok) return textView(title, await reasonOf(refusedIn(found, actor.error), sender));
     if (actor.value.heal !== undefined) await found.heal(actor.value.heal);
     // Only the queued task follows a stray copy, because a response URL can be used just five times.
-    return actor.value.isStray && request.isUrgent ? undefined : formAs(found, actor.value, request);
+    if (actor.value.isStray && request.isUrgent) return undefined;
+    if (await mayShowCopy(sender, actor.value))
+      await progress.followForm({ responseUrl: request.responseUrl, shownIn: shownIn(found, message) });
+    return formAs(found, actor.value, request);
   }
 
   async function formAs(found: ClickTarget, actor: ClickActor, request: FormRequest): Promise<ModalView | undefined> {
@@ -215,8 +218,6 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const { message, step, record } = found;
     const { by } = actor;
     const barred = await checkFor(request)(identifiedAs(sender, actor), by);
-    if (await mayShowCopy(sender, actor, barred === undefined))
-      await progress.followForm({ responseUrl: request.responseUrl, shownIn: shownIn(found, request.message) });
     const isAtHome = request.message === undefined;
     const next = isUrgent ? undefined : await found.nextLine();
     const attempt = { action, by, message, step, block, isUrgent, isAtHome, next };
@@ -265,7 +266,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
   }
 
   /** A stray copy gets nothing new if its Slack user has turned out to be someone else. */
-  const mayShowCopy = async (sender: SlackOrigin, actor: ClickActor, isChecked: boolean): Promise<boolean> =>
+  const mayShowCopy = async (sender: SlackOrigin, actor: ClickActor, isChecked = false): Promise<boolean> =>
     actor.isStray === true &&
     (isChecked || (await distrustReason(identifiedAs(sender, actor), actor.by)) === undefined);
 
