@@ -38,8 +38,8 @@ it('repeats a reply in a thread', async () => {
     step(['ben'], { delivery: { mode: 'channel', channel: { id: RELEASES, name: 'releases' } } }),
   ]);
   await story.start('Ask');
-  await story.decide('ben', 'approve');
   failPosts(3);
+  await story.decide('ben', 'approve');
   await story.settle(30);
 
   expect(story.messages('ben').filter(({ threadTs }) => threadTs !== undefined)).toHaveLength(1);
