@@ -11,6 +11,7 @@ export function listTo(story: Story, to: PersonName) {
   const list = story.messages(to).findLast((each) => linesIn(each).length > 0);
   if (list === undefined) throw new Error(`${to} has no list`);
   const lines = linesIn(list).map((block) => ({
+    block,
     blockId: block.block_id,
     text: wordsOf({ blocks: [block] }),
     button: buttonsOf({ blocks: [block] })[0],

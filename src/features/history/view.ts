@@ -96,8 +96,9 @@ function surfaceOf(row: Notification): NotificationView['surface'] {
     case 'reminder':
     case 'notice':
     case 'digest':
-    case 'list':
       return personalSurface(row);
+    case 'list':
+      return 'slack-message';
     case 'outcome-comment':
       return 'comment';
     case 'state-property':

@@ -52,7 +52,9 @@ export function createRetention(
   async function finishedAt(key: string, value: unknown, closedAtOf: CloseTimeLookup): Promise<Instant> {
     try {
       const row = rows.parse(key, value);
-      const isInUse = row.asks || isInOutbox(row) || (nextDueAt(row) ?? NEVER) < WHEN_CONNECTED;
+      // Some lines of a list never close, so its rows decide how long it is kept.
+      const asks = row.asks && row.kind !== 'list';
+      const isInUse = asks || isInOutbox(row) || (nextDueAt(row) ?? NEVER) < WHEN_CONNECTED;
       return isInUse ? NEVER : await closedAtOf(row.record);
     } catch (error) {
       if (!(error instanceof UnreadableError)) throw error;

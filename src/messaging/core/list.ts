@@ -1,5 +1,7 @@
 import type { Instant } from '../../base/shared/brand';
-import type { ListLines, Notification } from './model';
+import type { ListLines, Notification, Reason } from './model';
+import { NOT_SEEN } from './next-action';
+import { MAX_REPLACED } from './progress';
 
 /** Slack allows 50 blocks in a message, and each line takes one. */
 export const MAX_LINES = 40;
@@ -48,6 +50,21 @@ export function withChangedLine(list: Notification, [key, isOpen]: Members[numbe
     wanted: wanted + 1,
     retryAt: shown < wanted ? retryAt : at + GATHER_MS,
   };
+}
+
+/**
+ * Has a row sent by itself, because its list couldn't be posted again. It goes by email if the list may have arrived, or
+ * was replaced too often. Returns the same row if it has left that list.
+ */
+export function withoutLostList(row: Notification, list: Notification, reason: Reason, at: Instant): Notification {
+  if (row.listedIn !== list.key || row.list?.posted === undefined) return row;
+  const mayHaveArrived = reason === NOT_SEEN;
+  const unlisted = { ...row, list: undefined, listedIn: mayHaveArrived ? list.key : undefined };
+  if (row.progress.status === 'fallen-back') return unlisted;
+  const unsent = { ...unlisted, attempts: 0, retryAt: at };
+  return mayHaveArrived || (list.lost?.length ?? 0) > MAX_REPLACED
+    ? { ...unsent, listTries: 1, progress: { status: 'pending', fallback: reason } }
+    : { ...unsent, goesAlone: true, progress: { status: 'pending' } };
 }
 
 export const nextListUpdateAt = ({ kind, updatedAt }: Notification): Instant =>

@@ -85,7 +85,7 @@ function operationFor(row: Notification): Operation | undefined {
   switch (progress.status) {
     case 'pending':
       if (progress.fallback === undefined && !startsWithEmail(row)) return FIRST_ROUTE[row.kind];
-      return row.kind === 'channel-request' ? 'direct' : 'email';
+      return standsForOthers(row) ? 'direct' : 'email';
     case 'sent':
     case 'updated':
     case 'fallen-back':
@@ -96,6 +96,9 @@ function operationFor(row: Notification): Operation | undefined {
       return isStillRetried(row) ? updateOperation(row) : undefined;
   }
 }
+
+/** If Slack doesn't take such a message, the rows that it stands for are sent instead. */
+const standsForOthers = ({ kind }: Notification): boolean => kind === 'channel-request' || kind === 'list';
 
 const isStillRetried = (row: Notification): boolean =>
   isUpdateLate(row) || (isPropertyLate(row) && row.attempts < PROPERTY_RETRY.attempts && !isRefusedForGood(row));
@@ -118,6 +121,6 @@ export const mayNeedUpdate = (row: Notification): boolean =>
 function updateOperation(row: Notification): Operation | undefined {
   if (row.kind === 'state-property') return 'property';
   if (hasCopyToUpdate(row)) return 'update';
-  // People who were added to the step later need a direct message too.
-  return row.kind === 'channel-request' && row.progress.status === 'fallen-back' ? 'direct' : undefined;
+  // People who were added to the step later need a direct message too, and so does a line that opens again.
+  return standsForOthers(row) && row.progress.status === 'fallen-back' ? 'direct' : undefined;
 }

@@ -129,7 +129,9 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
   async function storeSent(member: ListMember, sent: SentList, size: number): Promise<StoredMember> {
     const { row, snapshot } = member;
     const at = clock.now();
-    const copies = sent.posted && row.route === 'both' && !row.isOwedInSlack ? [waitingCopyOf(member, at)] : [];
+    // A row that was in another list before already has its copy.
+    const copies =
+      sent.posted && row.route === 'both' && !row.isOwedInSlack && !row.sent ? [waitingCopyOf(member, at)] : [];
     log.info('message-sent', { notification: row.key, doing: row.claim?.doing, cause: row.cause?.correlation });
 
     const stored = await storeOutcome({ row, snapshot, along: copies.map(toWrite) }, (present) => ({

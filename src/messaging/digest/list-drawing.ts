@@ -63,7 +63,7 @@ async function withAccess(
 }
 
 /** The entries of the open lines that the reader may see. */
-export const entriesOf = (lines: readonly CheckedLine[]): readonly ListEntry[] =>
+const entriesOf = (lines: readonly CheckedLine[]): readonly ListEntry[] =>
   lines.flatMap(({ row, snapshot }) => (!row.hidden && isOpenLine(row, snapshot) && snapshot.listEntryOf?.(row)) || []);
 
 /** Draws the list of `context.row`. Lines that aren't shown count as they last reported. */

@@ -1,32 +1,20 @@
 import type { Instant } from '../../base/shared/brand';
 import { isExternal } from '../../base/shared/brand';
-import { PermanentError } from '../../base/shared/errors';
 import { NEVER } from '../../base/time/instant';
 import type { ListLines, Notification } from '../core/model';
 import type { Notifier, Snapshot, Texts } from '../core/notifier';
 import type { DescribedRow, NotificationDetails } from '../delivery/describe';
 import { listKeyOf } from '../delivery/lists/list-rows';
-import { withNamedPeople } from '../templates/named-people';
-import { drawList, entriesOf, type ListDrawingDeps, loadLines } from './list-drawing';
-import { listContent, renderListMail } from './list-message';
-import type { DigestServices } from './services';
-
-type Deps = ListDrawingDeps & { homes: DigestServices['homes'] };
+import { drawList, type ListDrawingDeps, loadLines } from './list-drawing';
 
 /** Keeps a posted list up to date. If Slack loses it while a line is open, it is sent again like any other message. */
-export function createListNotifier(deps: Deps): Notifier {
+export function createListNotifier(deps: ListDrawingDeps): Notifier {
   function textsOf(stored: ListLines): Texts {
     return {
       slack: async (context, behavior) =>
         drawList(deps, { stored, lines: await loadLines(deps, context.row, stored) }, context, behavior),
-      async email(context) {
-        const entries = entriesOf(await loadLines(deps, context.row, stored));
-        const [first] = entries;
-        if (first === undefined) throw new PermanentError('reader-without-access');
-        const content = listContent(stored, entries, deps.clock.now());
-        const workItem = entries.find(({ subject }) => subject.kind === 'work-item')?.subject.id;
-        const { url } = await deps.homes.homeOf(first.reader, workItem === undefined ? 'page' : 'work-item');
-        return { ...renderListMail(content, await withNamedPeople(deps.directory, content, context), url), workItem };
+      async email() {
+        throw new TypeError('a list that Slack has lost falls back to its rows');
       },
     };
   }
@@ -58,7 +46,7 @@ export function createListNotifier(deps: Deps): Notifier {
 }
 
 /** A list is kept for as long as one of its rows is. */
-export async function listClosedAt({ rows }: Pick<Deps, 'rows'>, record: string): Promise<Instant> {
+export async function listClosedAt({ rows }: Pick<ListDrawingDeps, 'rows'>, record: string): Promise<Instant> {
   const members = (await rows.load(listKeyOf(record)))?.lines?.members ?? [];
   return (await rows.loadAll(members.map(([key]) => key))).length > 0 ? NEVER : 0;
 }

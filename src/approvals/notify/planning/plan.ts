@@ -17,7 +17,7 @@ import { decidedTopic, undoneTopic } from '../messages/thread';
 import { noticeRow } from '../notices';
 import { isOpened, noticesFor, openedSteps, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
 import { withStandIn } from './forwarding';
-import { moderatorReminderRound, recentReminders } from './reminder-rounds';
+import { moderatorReminderRound, olderReminders, recentReminders } from './reminder-rounds';
 
 /** An event with its sequence number. */
 export type NumberedEvent = {
@@ -292,9 +292,12 @@ function updatesOf(
 
   const readers = [...readersOf(step).keys()];
   const numbers = recentReminders(step);
-  const reminded = numbers.flatMap((round) =>
-    readers.map((recipient): PlannedNotification => ({ kind: 'reminder', step: index, recipient, round })),
-  );
+  const toReaders = (round: number, isOnlyForList?: true): readonly PlannedNotification[] =>
+    readers.map((recipient) => ({ kind: 'reminder', step: index, recipient, round, isOnlyForList }));
+  const reminded = [
+    ...olderReminders(step).flatMap((round) => toReaders(round, true)),
+    ...numbers.flatMap((round) => toReaders(round)),
+  ];
   const moderator = step.vote?.moderator;
   if (moderator === undefined || !changing.some(({ event }) => mayChangeTurn(event))) return reminded;
   const ended = changing.flatMap(({ event }) => turnsEndedBy(event));

@@ -6,6 +6,13 @@ import type { Step } from '../../core/model';
 export const recentReminders = ({ reminders = 0 }: Step): readonly number[] =>
   range(Math.max(1, reminders - MAX_REMINDERS + 1), reminders);
 
+/** Bounds what an event reads if a script reminds again and again. */
+const MAX_LISTED_REMINDERS = 50;
+
+/** The numbers before the recent ones. Only a list still shows those, because no later reminder replaces its lines. */
+export const olderReminders = ({ reminders = 0 }: Step): readonly number[] =>
+  range(Math.max(1, reminders - MAX_LISTED_REMINDERS + 1), reminders - MAX_REMINDERS);
+
 /** Other notices to the moderator use an event's sequence number as their round, which never gets this high. */
 const FIRST_REMINDER_ROUND = 1_000_000;
 

@@ -70,7 +70,7 @@ export function createListRows({ clock, queue, rows }: Deps) {
       if (row.listedIn === undefined) return;
       const line = [row.key, isOpenLine(row, snapshot)] as const;
       const before = await change(row.listedIn, (list) => withChangedLine(list, line, clock.now()));
-      if (before?.slack?.posted === undefined) return;
+      if (before === undefined || before.progress.status === 'suppressed') return;
       if (before.shown >= before.wanted || before.progress.status === 'dead')
         await queue.push('delivery', { record: before.record, rows: [before.key] }, GATHER_MS / 1_000);
     },

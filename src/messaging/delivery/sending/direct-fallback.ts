@@ -1,8 +1,10 @@
+import { isHeld } from '../../../base/ledger/claim';
 import type { Clock, Store, TaskQueue } from '../../../base/ports';
 import type { PersonId } from '../../../base/shared/brand';
 import { TransientError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import { NOT_MENTIONED, requireDirectMessage, unmentionedMembers } from '../../core/channel';
+import { withoutLostList } from '../../core/list';
 import type { Notification, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { toDeliveryTasks } from '../due';
@@ -18,8 +20,9 @@ const MAX_CONCURRENT = 4;
  * with stale channel data can't treat them as already notified.
  */
 export function createDirectFallback({ clock, store, queue, rows }: Deps) {
-  /** Replaces a failed channel request. Throws if any person's row doesn't exist yet. */
+  /** Replaces a failed channel request or list. Throws if any person's row doesn't exist yet. */
   async function sendDirectly({ snapshot, row }: DeliveryContext): Promise<void> {
+    if (row.kind === 'list') return sendOpenLines(row);
     const keys = keysOf(snapshot, row, () => true);
     if (keys.length === 0) return;
     const stored = await store.getMany(keys.map(rows.ref));
@@ -28,6 +31,16 @@ export function createDirectFallback({ clock, store, queue, rows }: Deps) {
       keys.map((key) => rows.parse(key, stored.get(key))),
       reasonOf(row),
     );
+  }
+
+  async function sendOpenLines(list: Notification): Promise<void> {
+    const open = await rows.loadAll((list.lines?.members ?? []).flatMap(([key, isOpen]) => (isOpen ? [key] : [])));
+    const released = await inParallel(MAX_CONCURRENT, open, async (row) => {
+      // The outcome of a running update would mark the row as sent.
+      if (isHeld(row.claim, clock.now())) throw new TransientError('row-held');
+      return replace(row, withoutLostList(row, list, reasonOf(list), clock.now()));
+    });
+    await queuePending(released);
   }
 
   /** Covers people who were routed to the channel before the post's text was known. */
@@ -40,16 +53,21 @@ export function createDirectFallback({ clock, store, queue, rows }: Deps) {
   }
 
   async function markAndQueue(all: readonly Notification[], reason: string): Promise<void> {
-    const marked = await inParallel(MAX_CONCURRENT, all, (each) => mark(each, reason));
-    const pending = marked.filter(({ progress, directly }) => directly !== undefined && progress.status === 'pending');
+    const marked = await inParallel(MAX_CONCURRENT, all, (each) =>
+      replace(each, requireDirectMessage(each, reason, clock.now())),
+    );
+    await queuePending(marked.filter(({ directly }) => directly !== undefined));
+  }
+
+  async function queuePending(all: readonly Notification[]): Promise<void> {
+    const pending = all.filter(({ progress }) => progress.status === 'pending');
     await queue.pushAll(
       'delivery',
       toDeliveryTasks(pending).map((task) => ({ task })),
     );
   }
 
-  async function mark(row: Notification, reason: string): Promise<Notification> {
-    const next = requireDirectMessage(row, reason, clock.now());
+  async function replace(row: Notification, next: Notification): Promise<Notification> {
     if (next === row) return row;
     const stored = await rows.replace(next);
     if (stored === undefined) throw new TransientError('row-changed');
