@@ -284,11 +284,12 @@ export const countPromise = (count: number, { sure, unsure, what }: { sure: numb
 const TELLS = ['approval-request', 'channel-request', 'channel-outcome', 'reminder', 'notice'];
 
 /** A row is posted at most once, and a row that was sent to a channel records its message. */
-function postPromises({ cases, records, messages, channels }: Evidence): string[] {
+function postPromises({ cases, records, messages, channels, day }: Evidence): string[] {
   const standing = [...messages, ...channels.requests];
   return records.rows.flatMap((row) => {
     const { key, kind, status, slack, recipient } = row;
-    const copies = standing.filter(({ token }) => token === key).length;
+    const posts = standing.filter(({ token }) => token === key);
+    const copies = posts.length - straysAmong(day.stage.sandbox, posts);
     const isTold = TELLS.includes(kind) && ['sent', 'updated'].includes(status);
     const isPlaceless = isTold && slack?.posted === undefined && recipient === undefined;
     return [
