@@ -32,8 +32,11 @@ export async function playBurst(day: Day): Promise<void> {
 }
 
 export async function requestMany(day: Day, plan: Plan, count: number): Promise<void> {
-  for (let n = count; n > 0; n -= 1)
+  for (let n = count; n > 0; n -= 1) {
+    // In a scenario no time passes by itself, and the promises tell the order of approvals by their start.
+    if (day.isScenario) day.stage.sandbox.clock.advance(100);
     day.asked.push(await startPlan(day, { ...plan, requestId: `${plan.requestId}-burst-${n}` }));
+  }
   await catchUp(day);
 }
 
