@@ -222,6 +222,8 @@ export const approvalEvent = z.lazy(() =>
     /** A decision was taken back after the approval had closed. */
     z.object({
       type: z.literal('approval.reopened'),
+      /** Set if a run's approval was approved, which its admin isn't told. */
+      wasUntold: z.optional(z.literal(true)),
       by: person,
       because: z.optional(z.enum([...revokedBecause.options, 'unreadable'])),
     }),

@@ -80,8 +80,12 @@ function shortened(lines: readonly DrawnLine[], people: People, room: number): r
     ),
     LIMITS.sectionText,
   );
-  return texts.map((each) => clipMrkdwn(each, share));
+  return texts.map((each) => withCodeClosed(clipMrkdwn(each, share - 1)));
 }
+
+/** Without its closing backtick, Slack would style a person's text that was cut. */
+const withCodeClosed = (text: string): string =>
+  text.replace(/<.*?>/g, '').split('`').length % 2 === 1 ? text : `${text}\``;
 
 function textOf({ subject, state, note = [] }: DrawnLine, people: People, titleChars?: number): string {
   const write = (parts: Phrase): string =>

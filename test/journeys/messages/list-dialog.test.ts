@@ -53,7 +53,7 @@ describe('the dialog of a list', () => {
   it('says all that a single request would, in the site’s own words', async () => {
     await review({ deadline: { dueInMinutes: 2_880, onExpiry: 'reject' } });
     expect(shown()).toMatch(/Your approval is needed by Oct 14.*\nHandbook · 1 approval needed/);
-    expect(offered()).toEqual(['approve', 'reject-form', 'open', 'approve-with-comment', 'reassign-approval', 'view']);
+    expect(offered()).toEqual(['approve', 'reject-form', 'approve-with-comment', 'reassign-approval', 'view']);
 
     const text = { label: 'Check', body: 'Mind the dates.' };
     accepted(await story.admin('templates/save', { id: 'approval.request-automatic', text }));
@@ -70,6 +70,19 @@ describe('the dialog of a list', () => {
     expect([await stateOf(numberAt(0)), offered()]).toEqual(['pending', ['read', 'next-request']]);
     await press('read');
     expect(await press('approve')).toMatch(/^You approved/);
+  });
+
+  it.each([
+    ['approve', 0],
+    ['reject', 2],
+  ] as const)('tells the admin of the run about an undone "%s" only if she knew of it', async (kind, messages) => {
+    await review();
+    const before = story.messages('cleo').length;
+    accepted(await story.decide('ben', kind, { place: page(1), comment: 'Because' }));
+    accepted(await story.withdraw('ben', page(1)));
+    await story.settle(2);
+
+    expect(story.messages('cleo').length - before).toBe(messages);
   });
 
   it('returns to a request that was left out', async () => {

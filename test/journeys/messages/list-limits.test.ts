@@ -68,4 +68,5 @@ it.each([
   expect(firstLines()).toEqual(Array(40).fill(expect.stringMatching(/^<https:\S+\|[^<>]+> · \*Approved\*$/)));
   expect(wordsOf(list())).toContain(SHORTENED);
   expect(site.messages('ben')).toHaveLength(1);
+  expect(list().lines.filter(({ text }) => text.replace(/<.*?>/g, '').split('`').length % 2 === 0)).toEqual([]);
 });

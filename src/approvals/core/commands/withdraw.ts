@@ -56,7 +56,8 @@ function removeDecision(
 
   const reopened = reopen(approval, { index, step: { ...step, approvers } }, at);
   const events: ApprovalEvent[] = [withdrawn, ...reopenEvents(approval, reopened)];
-  if (approval.status !== 'pending') events.unshift({ type: 'approval.reopened', by: decider });
+  const wasUntold = (approval.runBy !== undefined && approval.status === 'approved') || undefined;
+  if (approval.status !== 'pending') events.unshift({ type: 'approval.reopened', by: decider, wasUntold });
   const advanced = andThen({ next: reopened, events }, (current) => advance(current, at, by));
   return reevaluateSteps(advanced, { at, by });
 }

@@ -187,8 +187,8 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'approval.reopened': {
     steps: allOpened,
     opensOrCloses: always,
-    notice: ({ by }, { requester, subjectDeleted }) =>
-      by === requester || subjectDeleted ? undefined : { topic: 'outcome', step: 0, to: [requester] },
+    notice: ({ by, wasUntold }, { requester, subjectDeleted }) =>
+      by === requester || subjectDeleted || wasUntold ? undefined : { topic: 'outcome', step: 0, to: [requester] },
   },
   // Removes the buttons that withdraw a decision.
   'approval.settled': { steps: (_event, approval) => (approval.terms.undoMinutes === 0 ? [] : openedSteps(approval)) },

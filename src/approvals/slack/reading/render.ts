@@ -106,11 +106,14 @@ export function renderDialog(content: DialogContent, part: DialogPart, people: P
       ]),
       { type: 'divider' },
       ...(refusal === undefined
-        ? row('decisions', (request ? messageButtons : decisionButtons)(subject, token, { ...card.offers, timeZone }))
+        ? row('decisions', (request ? listedButtons : decisionButtons)(subject, token, { ...card.offers, timeZone }))
         : [{ type: 'section', text: mrkdwn(sentenceIn(peopleInWorkspace(undefined, people), refusal)) } as const]),
     ],
   };
 }
+
+/** The link to the subject stands at the top already. */
+const listedButtons: typeof decisionButtons = (...about) => messageButtons(...about).filter((each) => !('url' in each));
 
 function factsOf({ subject, version }: DialogContent, { index, count }: Part): ModalParagraph {
   const facts = [...pageFactsOf({ version }), ...(count > 1 ? [`Part ${index + 1} of ${count}`] : [])];

@@ -56,8 +56,8 @@ export function resultOf({ status, isBypassed }: NotificationView): keyof typeof
 }
 
 /** Says how a message that fell back has reached its readers. */
-export function fallbackOf({ status, surface, isMention }: NotificationView): string | undefined {
+export function fallbackOf({ kind, status, surface, isMention }: NotificationView): string | undefined {
   if (status !== 'fallen-back') return undefined;
-  if (surface === 'slack-channel') return texts.instead.direct;
+  if (surface === 'slack-channel' || kind === 'list') return texts.instead.direct;
   return isMention ? texts.instead.mention : texts.instead.email;
 }
