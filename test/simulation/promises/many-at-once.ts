@@ -4,6 +4,7 @@ import type { Order } from '../oversight/log';
 import type { StoredRow } from '../records';
 import { firstTextOf, isFirstPost, LIST_TITLE } from '../seen-lists';
 import { HIDDEN } from '../slack-message';
+import { isStray } from '../strays';
 import type { Evidence } from './evidence';
 import { countPromise, isUnsure } from './notices';
 
@@ -52,20 +53,31 @@ const isTo = (to: { address?: string; accountId?: string }, handle: string): boo
 
 const sizeIn = (title: string): number => Number(LIST_TITLE.exec(title)?.[1]);
 
+const namedIn = (titles: readonly string[]): number => titles.reduce((sum, title) => sum + sizeIn(title), 0);
+
 function listedPromises(evidence: Evidence, handle: string): string[] {
   const rows = evidence.records.rows.filter(({ recipient }) => recipient === accountOf(handle));
-  const promise = (titles: readonly string[], isListed: (row: StoredRow) => boolean, what: string): string[] => {
+  const promise = (
+    titles: readonly string[],
+    isListed: (row: StoredRow) => boolean,
+    what: string,
+    strays: readonly string[] = [],
+  ): string[] => {
     const listed = rows.filter(isListed);
     // A list names an approval once, even if its reader is asked in two steps.
     const sure = new Set(listed.map(({ approvalId, kind }) => `${approvalId} ${kind}`)).size;
     const unsure = listed.length - sure + rows.filter((row) => isUnsure(row) || row.unanswered || row.replayed).length;
-    const named = titles.reduce((sum, title) => sum + sizeIn(title), 0);
-    return countPromise(named, { sure, unsure, what: `approvals in lists ${what} to ${handle}` });
+    return countPromise(namedIn(titles), {
+      sure,
+      unsure: unsure + namedIn(strays),
+      what: `approvals in lists ${what} to ${handle}`,
+    });
   };
   const posted = evidence.lists.filter(isFirstPost).filter((seen) => seen.handle === handle);
+  const strays = posted.filter((seen) => isStray(evidence.day.stage.sandbox, seen));
   const emailed = emailedLists(evidence).filter(({ to }) => isTo(to, handle));
   return [
-    ...promise(posted.map(firstTextOf), ({ list }) => list?.posted !== undefined, 'in Slack'),
+    ...promise(posted.map(firstTextOf), ({ list }) => list?.posted !== undefined, 'in Slack', strays.map(firstTextOf)),
     ...promise(
       emailed.map(({ subject }) => subject),
       ({ list }) => list !== undefined && !list.posted,
