@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
+import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { restore } from '../../stored/fixtures';
 import { berlin } from '../../support/help-desk';
 import { ofType } from '../../support/service-desk';
@@ -184,6 +185,19 @@ describe('unstarted work at the end of a shift', () => {
     await desk.to(FRIDAY, '14:30');
 
     expect(desk.count('bert')).toEqual([1]);
+  });
+
+  it('is offered the next day if only its holder, who leads the pool, has heard of it', async () => {
+    const desk = await givenShifts({ at: berlin(17, '13:55'), rule: { startMinutes: 15 }, pool: { lead: ANA } });
+    const id = await desk.held();
+    desk.sandbox.jira.restrict(id, { users: [APP_ACCOUNT.accountId, ANA, EVA] }, EVA);
+    await desk.to(FRIDAY, '07:00');
+    expect([desk.count('bert'), desk.state(id).search]).toEqual([[0], undefined]);
+    desk.sandbox.jira.restrict(id, undefined, EVA);
+
+    await desk.to(FRIDAY, '14:05');
+
+    expect(desk.asked(id)).toBe('bert');
   });
 });
 

@@ -11,13 +11,13 @@ const shift = (from: string, to: string) => ({
   hours: OFFICE_HOURS.hours.map(({ day }) => ({ day, from, to })),
 });
 
-type Given = { at: number; rule?: object; incidents?: object; first?: readonly object[] };
+type Given = { at: number; pool?: object; rule?: object; incidents?: object; first?: readonly object[] };
 
 /**
  * A service desk. On weekdays, Ana works from 6:00 to 14:00, and Bert until 22:00. Requests with the priority Highest go
  * to Chloe, who is on call and takes turns with Dev. A request has no SLA unless a test gives it a type.
  */
-export async function givenShifts({ at, rule, incidents, first = [] }: Given) {
+export async function givenShifts({ at, pool, rule, incidents, first = [] }: Given) {
   const desk = await openServiceDesk({
     agents: ['ana', 'bert', 'chloe', 'dev'],
     indexLagMs: 1_000,
@@ -28,7 +28,7 @@ export async function givenShifts({ at, rule, incidents, first = [] }: Given) {
     { id: ANA, hours: shift('06:00', '14:00') },
     { id: BERT, hours: shift('14:00', '22:00') },
   ];
-  const support = await desk.pool({ people, capacity: 500 });
+  const support = await desk.pool({ people, capacity: 500, ...pool });
   const rota = [CHLOE, account('dev')];
   const onCall = await desk.pool({ name: 'Incidents', people: rota.map((id) => ({ id })) });
   const layers = [{ people: rota, current: CHLOE, start: '2026-12-16', handOver: '09:00' }];

@@ -66,8 +66,11 @@ export function endRelief(t: AssignmentTransition, today: AttentionContext): Ass
   if (backAt > t.at && isDue && !isElsewhere) return t;
 
   const ended = recheckHolder(restoreRule(endSearch(t)));
-  if (backAt === t.at) return emit(ended, { type: 'assignment.withdrawn', because: 'holder-back' });
-  return emit(setAttention(ended, { handled: undefined }), { type: 'assignment.withdrawn', because: 'kept' });
+  const unhandled = setAttention(ended, { handled: undefined });
+  if (backAt > t.at) return emit(unhandled, { type: 'assignment.withdrawn', because: 'kept' });
+  // If the holder is the lead, and no one else could be asked, no one has heard of the due time yet.
+  const isUnheard = t.next.escalation?.to === held.holder.id && t.next.asked.every((id) => id === held.holder.id);
+  return emit(isUnheard ? unhandled : ended, { type: 'assignment.withdrawn', because: 'holder-back' });
 }
 
 /** Acts once for each due time that the holder will miss, and records when to look again. */
