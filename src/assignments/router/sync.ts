@@ -66,7 +66,8 @@ const needsWrite = (state: Assignment, isComparison: boolean): boolean =>
   isUnwritten(state) && (isComparison || !isWriteRefused(state));
 
 /** While events are waiting to be relayed, the property hasn't been written yet. */
-const checksProperty = ({ owed }: StoredAssignment, isComparison: boolean): boolean => isComparison && owed.length === 0;
+const checksProperty = ({ owed }: StoredAssignment, isComparison: boolean): boolean =>
+  isComparison && owed.length === 0;
 
 /** Reads work items and writes their assignees. If time runs out, the remaining ones are left out of the result. */
 export function createSync(run: RouterRun): Sync {
@@ -287,8 +288,7 @@ export function createSync(run: RouterRun): Sync {
     const toRead: StoredAssignment[] = [];
     for (const stored of all.filter((each) => !done.has(keyOf(each)))) {
       if (!(await needsRead(stored, reread))) done.set(keyOf(stored), unchanged(stored));
-      else if (!needsWrite(stored.state, reread.has(stored.id)) || mayWrite())
-        toRead.push(stored);
+      else if (!needsWrite(stored.state, reread.has(stored.id)) || mayWrite()) toRead.push(stored);
       else deferWrite(stored);
     }
     const due = toRead.filter(({ id }) => !reread.has(id));
