@@ -63,6 +63,8 @@ export type ApprovalCommand =
       /** What the dialog or a link's page showed. It is newer than the record after an edit that the approval ignores. */
       readonly served?: Pick<Fingerprint, 'digest' | 'version'>;
       readonly comment?: string;
+      /** Whether the form said that the request's customer can read the comment. */
+      readonly isPublic?: boolean;
       readonly options?: readonly number[];
     }
   | { readonly type: 'withdraw'; readonly by: PersonId; readonly step?: number }
@@ -122,7 +124,13 @@ export type ApprovalCommand =
       readonly reason: string;
       readonly involved: InvolvedPeople;
     }
-  | { readonly type: 'ask'; readonly by: PersonId; readonly step: number; readonly comment: string }
+  | {
+      readonly type: 'ask';
+      readonly by: PersonId;
+      readonly step: number;
+      readonly comment: string;
+      readonly isPublic?: boolean;
+    }
   /** `question` is the sequence of the event that asked the question. */
   | { readonly type: 'answer'; readonly by: PersonId; readonly question: number; readonly comment: string }
   | { readonly type: 'remind'; readonly by: CommandCaller; readonly step: number }

@@ -72,6 +72,8 @@ const decision = z.object({
   sequence: anyNumber,
   /** Whether the audit entry of `sequence` has a comment. The record itself holds no comments. */
   commented: z.boolean(),
+  /** Set if the form said that the request's customer can read the comment. */
+  isPublic: optionalTrue,
   /** The delegate who decided for the approver. */
   by: z.optional(person),
   /** Indexes of the options voted for. */
@@ -265,7 +267,16 @@ const fields = optionalLazy(() =>
     kept: z.record(anyText, texts),
   }),
 );
-const question = z.lazy(() => z.object({ step: index, by: person, ...written, answer: z.optional(z.object(written)) }));
+const question = z.lazy(() =>
+  z.object({
+    step: index,
+    by: person,
+    ...written,
+    /** Set if the form said that the request's customer can read the question. */
+    isPublic: optionalTrue,
+    answer: z.optional(z.object(written)),
+  }),
+);
 const listing = optionalLazy(() => {
   const approvalId = z.pipe(anyText, z.transform(toApprovalId));
   return z.object({

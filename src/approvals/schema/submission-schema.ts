@@ -22,6 +22,7 @@ export const slackCommand = z.lazy(() =>
       seen: z.string(),
       read: z.optional(z.string()),
       comment: z.optional(z.string()),
+      isPublic: z.optional(z.boolean()),
       options: z.optional(z.array(z.number())),
     }),
     z.object({ type: z.literal('answer'), by: person, step, question: z.number(), comment: z.string() }),

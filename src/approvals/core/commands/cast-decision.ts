@@ -2,6 +2,7 @@ import { isExternal } from '../../../base/shared/brand';
 import { ok, type Result } from '../../../base/shared/result';
 import { currentContent } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { isForCustomer } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { ApprovalActor, Decision, DecisionKind, OpenStep, PendingApproval } from '../model';
 import { moderatorTurnsIn } from '../steps/vote';
@@ -31,6 +32,7 @@ export function castDecision(
     via,
     sequence,
     commented: comment !== undefined,
+    isPublic: (command.isPublic && comment !== undefined && isForCustomer(approval, kind)) || undefined,
     // An ignored edit must not make this look like a decision on other content.
     basis: currentContent(approval).digest,
     version,

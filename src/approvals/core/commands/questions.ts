@@ -1,6 +1,7 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { isForCustomer } from '../customer';
 import { type Approval, MAX_COMMENT_CHARS } from '../model';
 import { hasOutsidePlace } from '../steps/outsiders';
 import { seatOf } from '../steps/seat';
@@ -30,7 +31,7 @@ export function awaitsAnswer(approval: Approval, { step: only, by, answer }: Que
 /** Only for external approvers and outsiders, who can't comment on the subject. */
 export function askQuestion(
   approval: Approval,
-  { by, step, comment }: Extract<ApprovalCommand, { type: 'ask' }>,
+  { by, step, comment, isPublic }: Extract<ApprovalCommand, { type: 'ask' }>,
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const seat = seatOf(approval, by, { at, only: step });
@@ -39,7 +40,8 @@ export function askQuestion(
     return err('not-allowed');
   const refusal = textRefusal(comment, MAX_QUESTION_CHARS);
   if (refusal !== undefined) return err(refusal);
-  const questions = [...(approval.questions ?? []), { step, by, at, sequence }];
+  const question = { step, by, at, sequence, isPublic: (isPublic && isForCustomer(approval, 'ask')) || undefined };
+  const questions = [...(approval.questions ?? []), question];
   return ok({ next: { ...approval, questions }, events: [{ type: 'question.asked', step, by, comment }] });
 }
 
