@@ -1181,7 +1181,8 @@ components:
               not-yet
             ]
         jiraWrite:
-          description: "Whether Jira has the assignee. `forbidden`: Baton lacks the permission to assign. The daily comparison tries again."
+          description: "Whether Jira has the assignee. `forbidden`: Baton lacks the permission to assign. The daily comparison
+            tries again."
           type: string
           enum: [ owed, done, forbidden ]
         releasedAt: { type: string, format: date-time }

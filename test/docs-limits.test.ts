@@ -133,6 +133,11 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'Content in a message to an approver without Jira': [MAX_QUOTE_CHARS],
 
   'Time for a call to Slack': [TIMEOUT_MS.usual / 1_000, TIMEOUT_MS.modal / 1_000],
+  'Lines in a list of many messages': [constant('src/messaging/core/list.ts', 'MAX_LINES')],
+  'Updates of such a list': [constant('src/messaging/core/list.ts', 'BETWEEN_UPDATES_MS') / 1_000],
+  'Reminders of one step whose lines in lists stay up to date': [
+    constant('src/approvals/notify/planning/reminder-rounds.ts', 'MAX_LISTED_REMINDERS'),
+  ],
   'Retries of a new Slack message': [
     constant('src/base/ledger/judge.ts', 'POST.retries'),
     constant('src/base/ledger/judge.ts', 'POST.firstDelayMs') / 1_000,

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { clickedRow, rowOf } from '../base/ledger/clicked';
 import { runEach } from '../base/ledger/run-each';
+import { clickedRow, rowOf } from '../base/ledger/submission';
 import { lazily } from '../base/shared/lazily';
 import { inParallel } from '../base/shared/parallel';
 import { asRecord, parseOrThrow } from '../base/shared/parse';

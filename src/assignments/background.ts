@@ -1,4 +1,4 @@
-import { rowOf } from '../base/ledger/clicked';
+import { rowOf } from '../base/ledger/submission';
 import type { TaskHandler } from '../base/ledger/task';
 import { toAccountId } from '../base/shared/brand';
 import { MAX_DELAY_SECONDS } from '../base/shared/durations';

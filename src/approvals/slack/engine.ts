@@ -1,6 +1,5 @@
-import type { ClickedRow } from '../../base/ledger/clicked';
 import type { CommandId } from '../../base/ledger/record';
-import type { Receipt } from '../../base/ledger/submission';
+import type { ClickedRow, Receipt } from '../../base/ledger/submission';
 import { type AccountId, type ApprovalId, isExternal } from '../../base/shared/brand';
 import { err, ok } from '../../base/shared/result';
 import type { ClickOutcome, SlackClicks, SlackRecord, UserAction } from '../../messaging/bridge/engine';

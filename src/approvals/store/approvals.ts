@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import type { ClickedRow } from '../../base/ledger/clicked';
 import { type CommandId, correlationAfter, createRecords } from '../../base/ledger/record';
 import { storeClick } from '../../base/ledger/stored-clicks';
+import type { ClickedRow } from '../../base/ledger/submission';
 import { bodyOf } from '../../base/ledger/task';
 import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';

@@ -1,7 +1,7 @@
 import { createAlarm, LOOK_AHEAD_MS } from '../../base/ledger/alarm';
-import { type ClickedRow, rowOf } from '../../base/ledger/clicked';
 import { createLease, LEASE_MS, ROUTER_LEASE } from '../../base/ledger/lease';
 import { observe } from '../../base/ledger/observations';
+import { type ClickedRow, rowOf } from '../../base/ledger/submission';
 import { causedBy } from '../../base/ledger/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../base/shared/errors';

@@ -1,6 +1,6 @@
 import { createAlarm, INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
-import type { ClickedRow } from '../../base/ledger/clicked';
 import { createRecords } from '../../base/ledger/record';
+import type { ClickedRow } from '../../base/ledger/submission';
 import type { Ports } from '../../base/ports';
 import { describeError } from '../../base/shared/errors';
 import { ok } from '../../base/shared/result';

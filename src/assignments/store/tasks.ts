@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { clickedRow } from '../../base/ledger/clicked';
+import { clickedRow } from '../../base/ledger/submission';
 import { defineTask } from '../../base/ledger/task';
 
 const maybeText = z.optional(z.string());

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import type { ClickedCopy, ClickedRow } from '../ports';
 import { type Instant, type PersonId, toPersonId, toSlackTeamId, toSlackUserId } from '../shared/brand';
 
 /** The hash keeps a late update from overwriting a newer view. It is missing if Slack's response was lost. */
@@ -62,3 +63,23 @@ export const submissionShape = {
   answerTo: z.optional(answerTo),
   isDelayed: z.optional(z.literal(true)),
 };
+
+export type { ClickedCopy, ClickedRow };
+
+export const clickedCopy = z.object({ row: z.string(), ts: z.string(), responseUrl: z.string() });
+export const clickedRow = z.union([z.string(), z.object({ row: z.string(), copy: clickedCopy })]);
+
+export const rowOf = (clicked: ClickedRow): string => (typeof clicked === 'string' ? clicked : clicked.row);
+
+export const copyOf = (clicked: ClickedRow): ClickedCopy | undefined =>
+  typeof clicked === 'string' ? undefined : clicked.copy;
+
+export type ClickedPlace = Pick<ReplyTarget, 'row' | 'shownIn' | 'responseUrl'>;
+
+export const copyIn = ({ shownIn, responseUrl }: ClickedPlace): ClickedCopy | undefined =>
+  shownIn && responseUrl ? { ...shownIn, responseUrl } : undefined;
+
+export function clickedIn(to: ClickedPlace = {}): ClickedRow | undefined {
+  const copy = copyIn(to);
+  return to.row && copy ? { row: to.row, copy } : to.row;
+}

@@ -1,7 +1,6 @@
 import type { Button, ModalView } from '@slack/types';
-import type { ClickedRow } from '../../base/ledger/clicked';
 import type { CommandId } from '../../base/ledger/record';
-import type { Receipt, Submission } from '../../base/ledger/submission';
+import type { ClickedRow, Receipt, Submission } from '../../base/ledger/submission';
 import type { EntityName, LogFields } from '../../base/ports';
 import type { AccountId, Instant, PersonId, SlackTeamId } from '../../base/shared/brand';
 import type { Result } from '../../base/shared/result';

@@ -2,6 +2,7 @@ import type { ActionsBlock } from '@slack/types';
 import type { Submission } from '../../base/ledger/submission';
 import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
+import { list, plural } from '../../base/shared/format';
 import type { Access } from '../../site/subjects/core/access';
 import type { ChangeSection } from '../../site/subjects/core/comparison/change-section';
 import type { Subject } from '../../site/subjects/core/model';
@@ -139,3 +140,15 @@ export const peopleIn = (tasks: readonly OpenTask[]): readonly PersonId[] => [
     ]),
   ),
 ];
+
+/** “3 approvals and 1 work item”. */
+export function countText(items: readonly OpenItem[]): string {
+  const counts = new Map<string, { readonly one: string; readonly count: number }>();
+  for (const { noun } of items) {
+    counts.set(noun.many, { one: noun.one, count: (counts.get(noun.many)?.count ?? 0) + 1 });
+  }
+  return list(
+    [...counts].map(([many, { one, count }]) => `${count} ${plural(count, one, many)}`),
+    { serialComma: false },
+  );
+}

@@ -1,5 +1,6 @@
 import { isHeld } from '../../base/ledger/claim';
 import { type Instant, isExternal } from '../../base/shared/brand';
+import { HOUR_MS } from '../../base/shared/durations';
 import { CLOSING_EMAIL, isShownInSlack, type Notification, type Operation, type Reason, SLACK_COPY } from './model';
 
 /** The next action for a notification, based only on its row. */
@@ -124,3 +125,10 @@ function updateOperation(row: Notification): Operation | undefined {
   // People who were added to the step later need a direct message too, and so does a line that opens again.
   return standsForOthers(row) && row.progress.status === 'fallen-back' ? 'direct' : undefined;
 }
+
+/** Resend recognizes a repeated email for 24 hours. */
+const SAFE_TO_REPEAT_MS = 23 * HOUR_MS;
+
+/** Whether an email that may have been sent could arrive twice if it were sent again now. */
+export const isTooLateToRepeat = ({ unanswered, claim, createdAt }: Notification, at: Instant): boolean =>
+  unanswered === true && claim?.doing === 'email' && at - createdAt > SAFE_TO_REPEAT_MS;

@@ -1,5 +1,5 @@
-import { type ClickedCopy, type ClickedRow, copyOf, rowOf } from '../../base/ledger/clicked';
 import { createReadAhead } from '../../base/ledger/read-ahead';
+import { type ClickedCopy, type ClickedRow, copyOf, rowOf } from '../../base/ledger/submission';
 import type { Host } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
 import { isExternal } from '../../base/shared/brand';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { clickedRow } from '../../base/ledger/clicked';
+import { clickedRow } from '../../base/ledger/submission';
 import { toPersonId } from '../../base/shared/brand';
 import { kind } from './store';
 

@@ -1,4 +1,4 @@
-import { countText } from '../core/count-text';
+import { countText } from '../core/inbox';
 import { defineCatalog } from '../templates/catalog';
 import type { MessageContent, ReaderContext } from '../templates/content';
 import { variable } from '../templates/variables';

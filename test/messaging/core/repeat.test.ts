@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isTooLateToRepeat } from '../../../src/messaging/core/repeat';
+import { isTooLateToRepeat } from '../../../src/messaging/core/next-action';
 import { notification } from '../../support/builders';
 
 const HOUR_MS = 3_600_000;

@@ -1,6 +1,6 @@
-import { clickedIn } from '../../../base/ledger/clicked';
 import { hasSubmissions } from '../../../base/ledger/stored-clicks';
 import type { Submission } from '../../../base/ledger/submission';
+import { clickedIn } from '../../../base/ledger/submission';
 import type { Ports } from '../../../base/ports';
 import type { AccountId } from '../../../base/shared/brand';
 import { describeError, UnreadableError } from '../../../base/shared/errors';

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { clickedIn, rowOf } from '../../../base/ledger/clicked';
 import { writeNext } from '../../../base/ledger/document';
 import type { ReplyTarget, Submission } from '../../../base/ledger/submission';
+import { clickedIn, rowOf } from '../../../base/ledger/submission';
 import type { Clock, Log, Store } from '../../../base/ports';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';

@@ -5,7 +5,7 @@ import {
   clickedIn,
   copyIn,
   rowOf,
-} from '../../../base/ledger/clicked';
+} from '../../../base/ledger/submission';
 import type { Log, TaskQueue } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';

@@ -1,4 +1,4 @@
-import type { ClickedCopy } from '../../../base/ledger/clicked';
+import type { ClickedCopy } from '../../../base/ledger/submission';
 import { bodyOf } from '../../../base/ledger/task';
 import type { Log, TaskQueue } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';

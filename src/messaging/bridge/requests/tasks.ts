@@ -1,6 +1,5 @@
 import * as z from 'zod/mini';
-import { clickedCopy } from '../../../base/ledger/clicked';
-import { answerTo, waitingModal } from '../../../base/ledger/submission';
+import { answerTo, clickedCopy, waitingModal } from '../../../base/ledger/submission';
 import { defineTask } from '../../../base/ledger/task';
 import { toAccountId, toSlackTeamId, toSlackUserId } from '../../../base/shared/brand';
 import { connectionEvent } from '../../workspaces/events';

@@ -1,5 +1,5 @@
 import type { KnownBlock } from '@slack/types';
-import type { ClickedCopy } from '../../../base/ledger/clicked';
+import type { ClickedCopy } from '../../../base/ledger/submission';
 import type { Message } from '../../../clients/slack/client';
 import { mrkdwn } from '../../blocks/elements';
 import { renderNote, withStatus } from '../../blocks/render';

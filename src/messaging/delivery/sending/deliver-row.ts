@@ -12,7 +12,7 @@ import { redrawAfterDelivery } from '../../core/clicked';
 import { IN_SHADOW } from '../../core/delivery';
 import { explanationOf } from '../../core/explanation';
 import type { Notification, Operation, PlannedNotification, Reason, SlackMessage } from '../../core/model';
-import { needsRedraw, nextAction } from '../../core/next-action';
+import { isTooLateToRepeat, needsRedraw, nextAction } from '../../core/next-action';
 import { clicksOn, type Snapshot } from '../../core/notifier';
 import {
   markClaimed,
@@ -25,7 +25,6 @@ import {
   withWantedSequence,
 } from '../../core/progress';
 import { deferForQuietHours } from '../../core/quiet';
-import { isTooLateToRepeat } from '../../core/repeat';
 import { belongsInInbox, newNotification, suppressIfSettled } from '../../core/settled';
 import { limitWait } from '../../core/stall';
 import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';

@@ -1,5 +1,5 @@
-import { type ClickedRow, rowOf } from '../../../base/ledger/clicked';
 import type { DocumentStore } from '../../../base/ledger/document';
+import { type ClickedRow, rowOf } from '../../../base/ledger/submission';
 import { isFormer } from '../../../base/shared/brand';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { parseOrThrow } from '../../../base/shared/parse';

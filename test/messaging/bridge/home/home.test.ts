@@ -277,7 +277,7 @@ describe('handling App Home events and actions', () => {
     await submit('decide-approve@home', { comment: { comment: entered.text('Fine.') } });
     await check();
     expect(tasks).toEqual([
-      { type: 'home', team: TEAM, user: PERSON, said: 'You approved OPS-1. The approval is complete.' },
+      { type: 'home', team: TEAM, user: PERSON, said: 'You approved OPS-1. The approval is complete.', token: TOKEN },
     ]);
   });
 
