@@ -4,7 +4,7 @@ import type { ApproverSource, Deadline, DefinitionDraft, StepDefinition, Terms }
 /** A value to fill in before the definition can be saved; `field` is its path. */
 export type Blank = {
   readonly field: string;
-  readonly needs: 'people' | 'person' | 'groups' | 'emails' | 'projects' | 'spaces';
+  readonly needs: 'people' | 'person' | 'groups' | 'emails' | 'domains' | 'projects' | 'spaces';
   readonly question: string;
 };
 
@@ -263,6 +263,44 @@ const policyPage: GalleryEntry = {
   },
 };
 
+const pageReview: GalleryEntry = {
+  key: 'page-review',
+  title: 'Yearly page review',
+  about: 'For a handbook. Each page’s owner confirms it, and again every year.',
+  blanks: [{ field: 'scope.spaces', needs: 'spaces', question: 'In which spaces are the pages?' }],
+  draft: {
+    name: 'Yearly page review',
+    description: 'The page’s owner, every year.',
+    scope: { type: 'chosen', projects: [], spaces: [] },
+    // The person who starts the review of a space often owns some of its pages.
+    steps: [step('Owner', { type: 'page-owner' }, { exclude: [], allow: { requestChanges: false, abstain: false } })],
+    terms: terms('tell', { validity: { days: 365, renewDaysBefore: 30 } }),
+  },
+};
+
+const manager: GalleryEntry = {
+  key: 'manager',
+  title: 'Manager approval',
+  about: 'For a service desk. The customer’s manager decides in Slack, without a Jira license.',
+  blanks: [
+    { field: 'scope.projects', needs: 'projects', question: 'In which service spaces?' },
+    { field: 'steps[0].outsiders.domains', needs: 'domains', question: 'Which email domains do managers have?' },
+  ],
+  draft: {
+    name: 'Manager approval',
+    description: 'The manager in the customer’s Slack profile. The customer hears the outcome.',
+    scope: { type: 'chosen', projects: [], spaces: [] },
+    steps: [
+      step(
+        'Manager',
+        { type: 'manager', field: 'Manager' },
+        { outsiders: { domains: [] }, deadline: workingDays(3, { remindBeforeMinutes: [DAY] }) },
+      ),
+    ],
+    terms: terms('ask-again', { portal: true }),
+  },
+};
+
 const documentReview: GalleryEntry = {
   key: 'document-review',
   title: 'Document review',
@@ -335,4 +373,6 @@ export const GALLERY: readonly GalleryEntry[] = [
   choice,
   contract,
   acceptance,
+  manager,
+  pageReview,
 ];

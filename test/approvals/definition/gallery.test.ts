@@ -15,6 +15,7 @@ const ANSWERS: Readonly<Record<Blank['needs'], unknown>> = {
   person: 'cleo',
   groups: [{ id: 'g-1', name: 'Operations' }],
   emails: ['anna@supplier.example'],
+  domains: ['lighthouse.example'],
   projects: ['OPS'],
   spaces: ['POL'],
 };
@@ -85,7 +86,7 @@ describe('the gallery', () => {
     ]);
     expect(steps.filter(({ vote }) => vote !== undefined)).toHaveLength(1);
     expect(new Set(steps.map(({ asks }) => asks.type))).toEqual(
-      new Set(['user', 'group', 'space-permission', 'external', 'field']),
+      new Set(['user', 'group', 'space-permission', 'external', 'field', 'manager', 'page-owner']),
     );
   });
 
@@ -94,7 +95,7 @@ describe('the gallery', () => {
       draft.steps.flatMap(({ exclude }) => (exclude.includes('requester') ? [] : [key])),
     );
 
-    expect(allowing).toEqual(['choice', 'acceptance']);
+    expect(allowing).toEqual(['choice', 'acceptance', 'page-review']);
   });
 
   it('keeps waiting after each deadline, and counts working days unless the change is urgent', () => {

@@ -13,6 +13,7 @@ const ANSWERS: Record<Blank['needs'], unknown> = {
   person: 'tom',
   groups: [{ id: '1', name: 'Group' }],
   emails: [build.EVE],
+  domains: ['lighthouse.example'],
   projects: ['HOME'],
   spaces: ['HOME'],
 };
@@ -57,8 +58,8 @@ function ruleOf(quorum: Quorum): Rule {
 }
 
 function stepOf(step: StepDefinition): StepSetup {
-  const { quorum, vote, exclude, allow, together, when, outsiders, deadline } = step;
-  if (when || outsiders) unknown('a condition or outsiders');
+  const { quorum, vote, exclude, allow, together, when, deadline } = step;
+  if (when) unknown('a condition');
   return {
     ...peopleOf(step),
     quorum: ruleOf(quorum),
