@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { toExternalId } from '../../base/shared/brand';
+import { oneAddressIn } from '../../site/people/core/addresses';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
 import { typedIn } from '../core/steps/outsiders';
 
-/** Mail programs copy an address as `Name <address>` or as a link. The result may be no valid address. */
-export const addressIn = (step: Step, state: SubjectState): string =>
-  (typedIn(step, state) ?? '').replace(/^[^<>@]*<(.*)>$/, '$1').replace(/^mailto:/i, '');
+/** Empty unless the field holds exactly one address. */
+export const addressIn = (step: Step, state: SubjectState): string => oneAddressIn(typedIn(step, state) ?? '') ?? '';
 
 /** Identifies an address without storing it. */
 export const addressKeyOf = (address: string): string =>

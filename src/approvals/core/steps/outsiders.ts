@@ -1,4 +1,5 @@
 import { emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
+import { asciiAddress, asciiDomain } from '../../../site/people/core/addresses';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import type { Approval, Approver, Step } from '../model';
 import type { NamingProblem } from './naming-problems';
@@ -78,7 +79,11 @@ export function mayBecomeOutsider(approval: Approval, { approvers }: Step, perso
 }
 
 export const isAtAllowedDomain = ({ outsiders }: Step, address: string): boolean =>
-  outsiders?.domains.some((domain) => address.toLowerCase().endsWith(`@${domain}`)) === true;
+  outsiders?.domains.some((domain) =>
+    asciiAddress(address)
+      .toLowerCase()
+      .endsWith(`@${asciiDomain(domain)}`),
+  ) === true;
 
 /** An address without an account that no admin has named can be asked only as an outsider. */
 export function addressProblem({ sharing }: Approval, step: Step, person: PersonId): NamingProblem | undefined {

@@ -8,6 +8,7 @@ import {
 } from '../../../base/shared/brand';
 import { NEVER } from '../../../base/time/instant';
 import { absenceAt, appliesToPool } from '../../../site/people/core/absence';
+import { asciiAddress } from '../../../site/people/core/addresses';
 import {
   activeDelegates,
   type Delegate,
@@ -126,7 +127,7 @@ function withOwnAddresses(
 }
 
 /** Most mail services deliver `ada+x@` to `ada@`. */
-export const withoutPlusTag = (address: string): string => address.replace(/\+[^@]*@/, '@');
+export const withoutPlusTag = (address: string): string => asciiAddress(address).replace(/\+[^@]*@/, '@');
 
 function exclusionOf({ id, active, isCustomer }: FoundPerson, barred: ExclusionsByPerson): readonly ExcludedPerson[] {
   const because = barred.get(id) ?? (active ? undefined : 'inactive');

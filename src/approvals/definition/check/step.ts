@@ -10,6 +10,7 @@ import {
 import { nameKey } from '../../../base/shared/names';
 import { checkAccount, checkEmail, checkFieldId, checkSlackChannel, checkSlackTeam } from '../../../base/shared/shapes';
 import type { Delivery } from '../../../messaging/core/delivery';
+import { isDomain } from '../../../site/people/core/addresses';
 import { checkCondition } from '../../../site/subjects/conditions/check-condition';
 import {
   type ApproverSource,
@@ -77,14 +78,13 @@ function checkAsked(field: string, asks: ApproverSource): DefinitionFaults {
 }
 
 const DOMAINS = { min: 1, max: 10, one: 'domain', many: 'domains' };
-const DOMAIN = /^(?=.{1,253}$)(?:[\p{L}\d][\p{L}\d-]*\.)+\p{L}[\p{L}\d-]+$/u;
 
 function checkOutsiders(field: string, { outsiders, deadline }: StepDefinition): DefinitionFaults {
   if (outsiders === undefined) return [];
   return [
     ...checkCount(`${field}.domains`, outsiders.domains, DOMAINS),
     ...checkEach(`${field}.domains`, outsiders.domains, (path, domain) =>
-      faultIf(!DOMAIN.test(domain), path, 'must be one exact domain, such as example.com'),
+      faultIf(!isDomain(domain), path, 'must be one exact domain, such as example.com'),
     ),
     ...checkUnique(`${field}.domains`, outsiders.domains),
     ...faultIf(deadline?.onExpiry === 'approve', field, 'must be off in a step that approves at its deadline'),
