@@ -299,6 +299,8 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'reconciliation/get': true,
   'reconciliation/start': true,
   'privacy/report': true,
+  'privacy/find-address': true,
+  'privacy/erase-address': true,
   'replacement/find': true,
   'replacement/check': true,
   'replacement/start': true,

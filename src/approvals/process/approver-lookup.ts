@@ -5,7 +5,7 @@ import {
   isExternal,
   isFormer,
   type PersonId,
-  toExternalId,
+  toListedPerson,
 } from '../../base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
@@ -282,7 +282,7 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
       case 'user':
         return { users: asks.people, groups: [] };
       case 'external':
-        return { users: asks.emails.map(toExternalId), groups: [] };
+        return { users: asks.emails.map(toListedPerson), groups: [] };
       case 'group':
         return { users: [], groups: asks.groups.map(({ id }) => id) };
       case 'field':

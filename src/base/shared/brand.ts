@@ -32,5 +32,8 @@ export const emailOf = (id: ExternalId) => id.slice('mailto:'.length);
 /** Builds the placeholder ID for a closed account that was erased. Jira and Confluence don't recognize this ID. */
 export const toFormerId = (code: string): AccountId => toAccountId(`former:${code}`);
 export const isFormer = (id: PersonId | undefined): boolean => id?.startsWith('former:') === true;
+/** An entry of a step's addresses. Erasure leaves its code in the place of an address. */
+export const toListedPerson = (email: string): PersonId =>
+  isFormer(toPersonId(email)) ? toPersonId(email) : toExternalId(email);
 export const toSlackUserId = (text: string) => text as SlackUserId;
 export const toSlackTeamId = (text: string) => text as SlackTeamId;

@@ -1,7 +1,37 @@
-import { answered } from '../../base/shared/answer';
+import * as z from 'zod/mini';
+import { type ChangeLogPorts, logChange } from '../../base/ledger/change-log';
+import { type Answer, answered, refused } from '../../base/shared/answer';
+import { toExternalId } from '../../base/shared/brand';
+import { oneAddressIn } from '../../site/people/core/addresses';
 import { call } from '../call';
-import type { PersonalDataView } from './contract';
+import { usesOf } from './address-uses';
+import type { AddressUses } from './contract';
+import type { PersonalData } from './personal-data';
 
-export const createPrivacyCalls = (view: () => Promise<PersonalDataView>) => ({
-  'privacy/report': call({ access: 'admin', run: async () => answered(await view()) }),
+const NO_ADDRESS = refused('Enter one email address, such as pat@example.com.', 'address');
+
+export const createPrivacyCalls = (ports: ChangeLogPorts, open: () => Promise<PersonalData>) => ({
+  'privacy/report': call({ access: 'admin', run: async () => answered(await (await open()).view()) }),
+
+  'privacy/find-address': call({
+    access: 'admin',
+    input: z.object({ address: z.string(), cursor: z.optional(z.string().check(z.maxLength(100))) }),
+    async run({ address: typed, cursor }): Promise<Answer<AddressUses & { address: string }>> {
+      const address = oneAddressIn(typed);
+      if (address === undefined) return NO_ADDRESS;
+      return answered({ ...(await usesOf(ports.store, toExternalId(address), cursor)), address });
+    },
+  }),
+
+  'privacy/erase-address': call({
+    access: 'admin',
+    input: z.object({ address: z.string() }),
+    async run({ address: typed }, { accountId }): Promise<Answer<{ address: string }>> {
+      const address = oneAddressIn(typed);
+      if (address === undefined) return NO_ADDRESS;
+      if (await (await open()).eraseAddress(toExternalId(address)))
+        await logChange(ports, accountId, [{ what: 'An approver without an account', after: 'erased' }]);
+      return answered({ address });
+    },
+  }),
 });

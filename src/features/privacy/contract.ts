@@ -3,3 +3,6 @@ export type FinishedReport = { finishedAt: number; reported?: number; refused?: 
 
 /** `isOverdue` is true if the current report has been running for so long that it is probably stuck. */
 export type PersonalDataView = { last?: FinishedReport; isOverdue: boolean };
+
+/** What names an approver without an account. The counts of further calls, with `cursor`, add to these. */
+export type AddressUses = { definitions: readonly string[]; open: number; closed: number; cursor?: string };

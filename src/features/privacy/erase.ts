@@ -8,6 +8,7 @@ import { toEvidenceWrite } from '../../messaging/delivery/history/evidence';
 import { createNotificationStore } from '../../messaging/delivery/store';
 import type { Secret } from '../module';
 import { type Codes, mentionsClosedAccount, textsByClosedAccounts, withCodes } from './core/accounts';
+import { withoutTypedAddresses } from './core/addresses';
 import { withoutCopies } from './core/texts';
 import type { WalkedRow } from './walk';
 
@@ -28,11 +29,17 @@ export async function eraseRow(store: Store, entity: EntityName, key: string, co
     // Erase the copies first, because only this entry says who wrote the text.
     for (const text of textsByClosedAccounts(Object(row.data).event, codes))
       await eraseCopies(store, String(row.record), key, text);
-    const write = { entity, key: withCodes(key, codes), value: withCodes(row, codes), ifVersion: row.version };
+    const write = { entity, key: withCodes(key, codes), value: erasedRow(entity, row, codes), ifVersion: row.version };
     if ((await store.commit([write])) === 'conflict') return undefined;
     if (write.key !== key) await store.deleteEntity(entity, key);
     return true;
   });
+}
+
+/** Other records hold copies of Jira's fields, and a difference there would count as an edit. */
+function erasedRow<T>(entity: EntityName, row: T, codes: Codes): T {
+  const coded = withCodes(row, codes);
+  return entity === 'audit' || entity === 'notification' ? withoutTypedAddresses(coded, Object.keys(codes)) : coded;
 }
 
 /** A message leaves its evidence in the audit log, under the person's code. Returns undefined after a conflict. */

@@ -9,9 +9,7 @@ async function openPersonalData(services: Services) {
 /** Reports stored accounts to Atlassian, and erases those that were closed. */
 export const privacy = {
   callPrefixes: ['privacy/'],
-  calls: async (services) => [
-    (await import('./calls')).createPrivacyCalls(async () => (await openPersonalData(services)).view()),
-  ],
+  calls: async (services) => [(await import('./calls')).createPrivacyCalls(services, () => openPersonalData(services))],
   async tasks(services) {
     const { personalDataTask } = await import('./tasks');
     return [personalDataTask.handledBy(async ({ version }) => (await openPersonalData(services)).runStep(version))];

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { defineDocument } from '../../base/ledger/define-document';
+import { retryOnConflict } from '../../base/ledger/document';
 import type { Ports } from '../../base/ports';
-import { type AccountId, toFormerId } from '../../base/shared/brand';
+import { type AccountId, type ExternalId, toFormerId } from '../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
 import { inChunks } from '../../base/shared/parallel';
@@ -12,6 +13,7 @@ import { forgetMatches } from '../../site/people/person-cache';
 import type { Secret } from '../module';
 import type { PersonalDataView } from './contract';
 import { mentionsClosedAccount } from './core/accounts';
+import { addressOf } from './core/addresses';
 import { eraseRow, eraseSecrets } from './erase';
 import { personalDataTask } from './tasks';
 import { position, rowsAfter, type WalkedRow, type WalkPosition } from './walk';
@@ -25,6 +27,8 @@ const cycle = z.object({
   /** The second erasure pass catches rows that were written during the first. */
   phase: z.enum(['report', 'erase', 'erase-again', 'done']),
   after: z.optional(position),
+  /** Set if an admin began this cycle to erase an address. It reports nothing, and keeps the last report's `startedAt`. */
+  erasingSince: z.optional(z.number()),
   /** Emptied at the end of the cycle, so that a code can no longer be traced to its account. */
   codes: z.record(z.string(), z.string()),
   counts: z.optional(counts),
@@ -51,6 +55,8 @@ export type PersonalData = {
   /** Runs one step, unless the cycle is already past `version`. */
   runStep(version: number): Promise<void>;
   view(): Promise<PersonalDataView>;
+  /** Adds the address to the running cycle, or begins one. Returns false if it is being erased already. */
+  eraseAddress(person: ExternalId): Promise<boolean>;
 };
 
 /** Slightly under a week, so that every seventh daily run starts a cycle even if it comes a little early. */
@@ -86,7 +92,10 @@ export function createPersonalData(deps: Deps): PersonalData {
 
   /** Saves the cycle and queues its next step. Returns false if another invocation completed this step first. */
   async function advance(version: number, data: Cycle): Promise<boolean> {
-    const last = data.phase === 'done' ? { finishedAt: clock.now(), ...data.counts } : data.last;
+    const last =
+      data.phase === 'done' && data.erasingSince === undefined
+        ? { finishedAt: clock.now(), ...data.counts }
+        : data.last;
     if (!(await storedCycle.save(store, { version, data: { ...data, last } }))) return false;
     if (data.phase !== 'done') await queueStep(version + 1);
     return true;
@@ -168,7 +177,11 @@ export function createPersonalData(deps: Deps): PersonalData {
   async function erase(version: number, current: Cycle): Promise<void> {
     const { codes, phase } = current;
     if (current.after === undefined) {
-      await noteErased(store, Object.keys(codes));
+      // Someone can type an address again, which then asks its owner anew.
+      await noteErased(
+        store,
+        Object.keys(codes).filter((each) => addressOf(each) === undefined),
+      );
       await eraseSecrets(store, secrets, codes);
       await forgetMatches(store, Object.keys(codes));
     }
@@ -187,10 +200,24 @@ export function createPersonalData(deps: Deps): PersonalData {
 
   async function view(): Promise<PersonalDataView> {
     const { data } = await storedCycle.load(store);
-    return { last: lastOf(data), isOverdue: data.phase !== 'done' && clock.now() - data.startedAt > OVERDUE_MS };
+    const since = data.erasingSince ?? data.startedAt;
+    return { last: lastOf(data), isOverdue: data.phase !== 'done' && clock.now() - since > OVERDUE_MS };
   }
 
-  return { daily, runStep, view };
+  async function eraseAddress(person: ExternalId): Promise<boolean> {
+    const { isNew } = await retryOnConflict('personal data', async () => {
+      const { version, data } = await storedCycle.load(store);
+      if (Object.hasOwn(data.codes, person)) return queueStep(version).then(() => ({ isNew: false }));
+      // It comes first, because a report cuts the codes off at their limit.
+      const codes = { [person]: toFormerId(ids.next('user')), ...data.codes };
+      const begun = data.phase === 'done' ? { erasingSince: clock.now(), last: lastOf(data) } : {};
+      const restart = data.phase === 'report' ? {} : ({ phase: 'erase', after: undefined } as const);
+      return (await advance(version, { ...data, ...begun, ...restart, codes })) ? { isNew: true } : undefined;
+    });
+    return isNew;
+  }
+
+  return { daily, runStep, view, eraseAddress };
 }
 
 /** Earlier versions stored only when a cycle started. */

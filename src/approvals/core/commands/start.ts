@@ -1,4 +1,4 @@
-import { type AccountId, type ApprovalId, type Instant, toExternalId } from '../../../base/shared/brand';
+import { type AccountId, type ApprovalId, type Instant, toListedPerson } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isNeeded } from '../../../site/subjects/core/edit';
 import type { Fingerprint, Subject, SubjectFacts } from '../../../site/subjects/core/model';
@@ -116,7 +116,7 @@ function listedApprovers(asks: StepDefinition['asks'], chosen: readonly AccountI
     case 'chosen':
       return chosen.map((id) => ({ id, round: 0, delegates: [] }));
     case 'external':
-      return [...new Set(asks.emails.map(toExternalId))].map((id) => ({ id, round: 0, delegates: [] }));
+      return [...new Set(asks.emails.map(toListedPerson))].map((id) => ({ id, round: 0, delegates: [] }));
     case 'group':
     case 'field':
     case 'manager':

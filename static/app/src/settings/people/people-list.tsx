@@ -17,6 +17,7 @@ import { FilterBar, SearchFilter } from '../../ui/filter';
 import { PlainButton } from '../../ui/plain-button';
 import { Status } from '../../ui/status';
 import { type Column, Table, usePages } from '../../ui/table';
+import { EraseAddress } from './erase-address';
 import { LinksFile } from './links-file';
 import styles from './people.module.css';
 import { StatusLozenge } from './status-lozenge';
@@ -66,6 +67,7 @@ export function PeopleList({ params }: { params: Params }): ReactElement {
       <div className={styles.folds}>
         <TrustSetting />
         <LinksFile />
+        <EraseAddress />
       </div>
     </>
   );

@@ -1,0 +1,75 @@
+import Button from '@atlaskit/button/new';
+import { useMutation } from '@tanstack/react-query';
+import { type FormEvent, type ReactElement, useState } from 'react';
+import type { Answer } from '../../../../../src/app/contract';
+import { ask, type CallValue, useChange, whenAccepted } from '../../api';
+import { erasureTexts as texts } from '../../texts/erasure';
+import { Outcome } from '../../ui/feedback';
+import { Fold } from '../../ui/fold';
+import { FormDialog } from '../../ui/form-dialog';
+import { TextField } from '../../ui/text-field';
+
+type Uses = CallValue<'privacy/find-address'>;
+
+export function EraseAddress(): ReactElement {
+  const [typed, setTyped] = useState('');
+  const search = useMutation({ mutationFn: findUses });
+  const uses = search.data?.ok ? search.data.value : undefined;
+  const isUnused = uses !== undefined && uses.open + uses.closed + uses.definitions.length === 0;
+
+  function submit(event: FormEvent): void {
+    event.preventDefault();
+    search.mutate(typed);
+  }
+
+  return (
+    <Fold title={texts.title}>
+      <form onSubmit={submit}>
+        <TextField label={texts.address} value={typed} onChange={setTyped} autoComplete="off" />
+        <div className="actions">
+          <Button type="submit" isLoading={search.isPending}>
+            {texts.find}
+          </Button>
+        </div>
+      </form>
+      <Outcome change={search} what={texts.notFound} />
+      {isUnused && <p role="status">{texts.nothing(uses.address)}</p>}
+      {uses && !isUnused && <Confirmation uses={uses} close={search.reset} />}
+    </Fold>
+  );
+}
+
+function Confirmation({ uses, close }: { uses: Uses; close: () => void }): ReactElement {
+  const { address, open, closed, definitions } = uses;
+  const erase = useChange('privacy/erase-address', { done: texts.begun });
+  return (
+    <FormDialog
+      title={texts.question(address)}
+      confirm={texts.confirm}
+      appearance="danger"
+      isSending={erase.isPending}
+      send={() => erase.mutate({ address }, whenAccepted(close))}
+      close={close}
+    >
+      <ul>
+        {closed > 0 && <li>{texts.closed(closed)}</li>}
+        {open > 0 && <li>{texts.open(open)}</li>}
+        {definitions.length > 0 && <li>{texts.definitions(definitions)}</li>}
+      </ul>
+      <p>{texts.effect}</p>
+      <Outcome change={erase} what={texts.notErased} />
+    </FormDialog>
+  );
+}
+
+async function findUses(address: string): Promise<Answer<Uses>> {
+  let found = await ask('privacy/find-address', { address });
+  while (found.ok && found.value.cursor !== undefined) {
+    const { value } = found;
+    const next = await ask('privacy/find-address', { address, cursor: value.cursor });
+    if (!next.ok) return next;
+    const { open, closed, cursor } = next.value;
+    found = { ok: true, value: { ...value, open: value.open + open, closed: value.closed + closed, cursor } };
+  }
+  return found;
+}

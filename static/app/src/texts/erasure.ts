@@ -1,0 +1,21 @@
+import { plural } from './plural';
+
+export const erasureTexts = {
+  title: 'Erase an approver without an account',
+  address: 'Email address',
+  find: 'Show what it affects',
+  notFound: 'Couldn’t search for the address',
+  nothing: (address: string) =>
+    `No approval or definition asks ${address}. If it belongs to an Atlassian account, closing that account erases it.`,
+  question: (address: string) => `Erase ${address}?`,
+  closed: (count: number) =>
+    plural(count, '# closed approval keeps its outcome.', '# closed approvals keep their outcomes.'),
+  open: (count: number) =>
+    `${plural(count, '# open approval', '# open approvals')} can no longer ask this person. A step that still needs them becomes stuck.`,
+  definitions: (names: readonly string[]) => `Choose another approver in these definitions: ${names.join(', ')}.`,
+  effect:
+    'Their decisions will read “Former user”, and their comments and messages will be erased. This can’t be undone. An address that someone typed into a work item stays there, and in Baton’s copy of it.',
+  confirm: 'Erase',
+  begun: 'Baton is erasing the address. On a large site, that can take hours.',
+  notErased: 'Couldn’t erase the address',
+};
