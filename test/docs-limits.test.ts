@@ -29,6 +29,7 @@ import { RETENTION_DAYS } from '../src/features/retention/period';
 import { MAX_FILE_BYTES, MAX_ITEMS } from '../src/features/site-file/file-schema';
 import { KEY_FORMAT } from '../src/features/web-api/idempotency';
 import { MAX_TOKENS } from '../src/features/web-api/tokens';
+import { MAX_LINES as LIST_LINES } from '../src/messaging/core/list';
 import { MAX_QUOTE_CHARS } from '../src/messaging/templates/slack';
 import { MAX_CONNECTIONS } from '../src/messaging/workspaces/model';
 import { MAX_DELEGATES, MAX_RULES as MAX_PERIODS } from '../src/site/people/core/delegation';
@@ -133,7 +134,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'Content in a message to an approver without Jira': [MAX_QUOTE_CHARS],
 
   'Time for a call to Slack': [TIMEOUT_MS.usual / 1_000, TIMEOUT_MS.modal / 1_000],
-  'Lines in a list of many messages': [constant('src/messaging/core/list.ts', 'MAX_LINES')],
+  'Lines in a list of many messages': [LIST_LINES],
   'Updates of such a list': [constant('src/messaging/core/list.ts', 'BETWEEN_UPDATES_MS') / 1_000],
   'Reminders of one step whose lines in lists stay up to date': [
     constant('src/approvals/notify/planning/reminder-rounds.ts', 'MAX_LISTED_REMINDERS'),
