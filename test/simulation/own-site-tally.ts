@@ -38,6 +38,9 @@ export const DESK_KINDS = [
   ['edited address', 2],
   ['request that was closed to outsiders', 2],
   ['place of a manager that was reassigned', 1],
+  ['outcome that a customer heard', 2],
+  ['reason that a customer read', 1],
+  ['comment that was kept from a customer', 2],
   ['fault in a service desk', 5],
   ['death in a service desk', 1],
 ] as const;

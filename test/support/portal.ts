@@ -1,3 +1,5 @@
+import { parseAdf } from '../../sandbox/atlassian/adf';
+import { adfToText } from '../../sandbox/atlassian/adf-text';
 import { readManifest } from '../../sandbox/forge/manifest';
 import type { Sandbox, SandboxOptions } from '../../sandbox/sandbox';
 import { presentWorld } from '../../sandbox/world/present';
@@ -34,6 +36,13 @@ export async function raiseInPortal({
     });
   return { story, sandbox, definitionId, key, place: { kind: 'work-item', id } as const, status };
 }
+
+/** The comments that a request's customer can read. */
+export const publicComments = (sandbox: Sandbox, id: string): readonly string[] =>
+  (sandbox.jira.workItem(id)?.comments ?? []).flatMap(({ body, properties }) => {
+    const text = parseAdf(body);
+    return text === undefined || 'sd.public.comment' in properties ? [] : [adfToText(text, () => undefined)];
+  });
 
 export const hasPortalSection = (sandbox: Sandbox): boolean =>
   presentWorld(sandbox, readManifest()).surfaces.some(({ key, isShown }) => key === 'portal-request' && isShown);

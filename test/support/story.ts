@@ -37,7 +37,7 @@ export const SHOP_1_NAME = 'SHOP-1 Release checkout 2.4 on Thursday';
 export const SHOP_2: Place = { kind: 'work-item', id: '10002' };
 export const RETURN_POLICY: Place = { kind: 'page', id: '50001' };
 
-type Decided = { comment?: string; options?: readonly number[]; step?: number; place?: Place };
+type Decided = { comment?: string; isPublic?: boolean; options?: readonly number[]; step?: number; place?: Place };
 
 export const users = (...people: readonly PersonName[]) => ({
   type: 'user',

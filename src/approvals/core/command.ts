@@ -157,8 +157,13 @@ export type ApprovalCommand =
   | { readonly type: 'adopt-conditions'; readonly steps: readonly StepDefinition[] }
   /** Records whether Baton can read the subject. */
   | { readonly type: 'note-access'; readonly isReadable: boolean }
-  /** When to remind the requester of a returned step. Baton computes it with the calendar. */
-  | { readonly type: 'plan-prompts'; readonly step: number; readonly at: readonly Instant[] }
+  /** When to remind the requester of a returned step, or of a `question`. Baton computes it with the calendar. */
+  | {
+      readonly type: 'plan-prompts';
+      readonly step: number;
+      readonly at: readonly Instant[];
+      readonly question?: number;
+    }
   /** Baton looked up the requester while the approval was waiting for them. */
   | {
       readonly type: 'note-requester';

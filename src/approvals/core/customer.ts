@@ -1,9 +1,32 @@
-import type { Approval, DecisionKind } from './model';
+import type { AccountId } from '../../base/shared/brand';
+import type { Approval, DecisionKind, Step } from './model';
+import { changeRequestIn } from './steps/steps';
 
 /** Whether the work item's customer follows the approval, whoever requested it. */
 export const isShownToCustomer = ({ terms, subject }: Pick<Approval, 'terms' | 'subject'>): boolean =>
   terms.portal === true && subject.kind === 'work-item';
 
+export const isAddressedToCustomer = (kind: DecisionKind | 'ask'): boolean =>
+  kind === 'reject' || kind === 'request-changes' || kind === 'ask';
+
 /** Whether the form for these words tells their author that the customer can read them. */
 export const isForCustomer = (approval: Pick<Approval, 'terms' | 'subject'>, kind: DecisionKind | 'ask'): boolean =>
-  isShownToCustomer(approval) && (kind === 'reject' || kind === 'request-changes' || kind === 'ask');
+  isShownToCustomer(approval) && isAddressedToCustomer(kind);
+
+/** The customer, if the record knows who that is. A person who starts an approval by hand can be anyone. */
+export const customerOf = ({ requester, automatic, ownerStandsIn }: Approval): AccountId | undefined =>
+  automatic || ownerStandsIn ? requester : undefined;
+
+/** Whether the customer is asked for the changes that the step waits for. */
+export const asksCustomerForChanges = (step: Step | undefined): boolean =>
+  step?.status === 'returned' && changeRequestIn(step)?.decision.isPublic === true;
+
+/** What a form has to say before its words may become public. */
+export const publicWordsText = (name: string | undefined): string =>
+  `${name || 'The customer'} and everyone on this request can read your comment.`;
+
+/** The questions that wait for the customer, and of which the owner hasn't been told. */
+export const unpromptedQuestions = ({ questions = [], steps }: Approval): NonNullable<Approval['questions']> =>
+  questions.filter(
+    ({ isPublic, isPrompted, answer, step }) => isPublic && !isPrompted && !answer && steps[step]?.status === 'open',
+  );

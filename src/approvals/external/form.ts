@@ -1,5 +1,6 @@
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import { currentContent } from '../core/approval';
+import { isAddressedToCustomer, publicWordsText } from '../core/customer';
 import { DECISION_KINDS } from '../schema/submission-schema';
 import type { ExternalPageContext } from './layout';
 import type { ExternalFormFault } from './words';
@@ -19,6 +20,8 @@ export type FormInput = {
   readonly seen: string;
   /** The digest of the content shown with the form. */
   readonly basis: string | undefined;
+  /** Whether the form said that the request's customer can read its words. */
+  readonly isPublic?: true;
 };
 
 const DECISIONS = [...DECISION_KINDS, 'withdraw', 'ask'] as const;
@@ -34,6 +37,7 @@ export function parseForm(body: string): FormInput {
     options: options.every((each) => /^\d{1,3}$/.test(each)) ? options.map(Number) : undefined,
     seen: /^\d{1,9}$/.test(seen) ? seen : '',
     basis: only(fields, 'basis'),
+    isPublic: only(fields, 'public') === 'yes' || undefined,
   };
 }
 
@@ -53,6 +57,9 @@ export type RejectedForm = { readonly fault: ExternalFormFault; readonly sent: F
 export const hidden = ({ approval, sequence, content }: ExternalPageContext): Html =>
   html`<input type="hidden" name="seen" value="${sequence}"><input type="hidden" name="basis" value="${(content ?? currentContent(approval)).digest}">`;
 
+/** Goes into a form along with the sentence that says who can read its words. */
+export const PUBLIC_MARK = html`<input type="hidden" name="public" value="yes">`;
+
 /** Shows the text that the person typed, on a page that no longer has their form. */
 export function renderTypedText(sent: FormInput | undefined): Html {
   const text = sent?.comment || sent?.question;
@@ -67,8 +74,10 @@ export function retryForm(sent: FormInput): Html {
   const kept = (name: string, value: string | number | undefined) =>
     value === undefined ? NOTHING : html`<input type="hidden" name="${name}" value="${value}">`;
   const text = html`<label for="text">${label}</label><textarea id="text" name="${field}" rows="3">${sent[field]}</textarea>`;
+  const isPublic = sent.isPublic && decision !== 'withdraw' && isAddressedToCustomer(decision);
+  const audience = html`${PUBLIC_MARK}<p class="hint">${publicWordsText(undefined)}</p>`;
   return html`<form method="post">${kept('seen', seen)}${kept('basis', basis)}${options.map((each) => kept('option', each))}
-${sent[field] === '' ? NOTHING : text}
+${sent[field] === '' ? NOTHING : html`${text}${isPublic ? audience : NOTHING}`}
 <div class="buttons"><button name="decision" value="${decision}">Try again</button></div>
 </form>`;
 }

@@ -273,10 +273,10 @@ function toDecision(
   { person }: Extract<LinkState, { type: 'open' }>,
   input: FormInput,
 ): ApprovalPersonCommand | FormResult {
-  const { decision: kind, comment, options } = input;
+  const { decision: kind, comment, isPublic, options } = input;
   if (kind === 'withdraw') return {};
   if (kind === undefined) return { status: 422, fault: NO_BUTTON };
-  if (kind === 'ask') return { type: 'ask', by: person, step: link.step, comment: input.question };
+  if (kind === 'ask') return { type: 'ask', by: person, step: link.step, comment: input.question, isPublic };
   return {
     type: 'decide',
     by: person,
@@ -286,6 +286,7 @@ function toDecision(
     seen: input.basis ?? currentContent(stored.state).digest,
     read: input.basis,
     comment: comment || undefined,
+    isPublic,
     options: kind === 'vote' ? (options ?? []) : undefined,
   };
 }

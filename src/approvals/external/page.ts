@@ -8,6 +8,7 @@ import type { SubjectName, SubjectState } from '../../site/subjects/core/model';
 import { hasChangedSinceDecision } from '../core/approval';
 import { needsComment } from '../core/commands/checks';
 import { MAX_QUESTION_CHARS, type Question, questionsLeft } from '../core/commands/questions';
+import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
 import { stepOverdueSince } from '../core/deadlines/overdue';
 import type { Approval, DecisionKind, Step } from '../core/model';
 import { subjectFromOutside } from '../core/steps/outsiders';
@@ -23,7 +24,7 @@ import { deadlineZoneOf, dueDayOf } from '../notify/words/due';
 import type { Reading, ReadingService } from '../process/reading';
 import type { StoredApproval } from '../store/store';
 import { mentionedIn, renderContent } from './content';
-import { faultAt, hidden, type RejectedForm, renderTypedText } from './form';
+import { faultAt, hidden, PUBLIC_MARK, type RejectedForm, renderTypedText } from './form';
 import { type ExternalPageContext, letterhead, toNoticePage, toPage } from './layout';
 import type { LinkState } from './link-state';
 import type { ShownContent } from './shown';
@@ -47,7 +48,7 @@ function renderForm(
     rejected === undefined ? title : `Not saved yet: ${title}`,
     html`${letterhead(company)}<h1 dir="auto">${title}</h1>
 ${fault?.at === 'form' ? html`<p class="fault" role="alert">${fault.text}</p>` : NOTHING}
-${isAsked ? html`<p class="done" role="status">Your question is on its way to <bdi>${nameOf(actingRequester(approval))}</bdi>. You get the answer by email.</p>` : NOTHING}
+${isAsked ? html`<p class="done" role="status">Your question is on its way to <bdi>${askedName(context)}</bdi>. You get the answer by email.</p>` : NOTHING}
 <p>${requester} from <bdi>${company.name}</bdi> needs your ${kind.toLowerCase()}${dueText(approval, open.step)}.${place}</p>
 ${facts(context, open.step, content && versionText(content.version, content.digest))}
 ${content?.markup ?? html`<p class="fault">Baton can’t show the content right now, so you can’t decide yet. Try again later, or ask <bdi>${nameOf(actingRequester(approval))}</bdi>.</p>`}
@@ -66,11 +67,32 @@ function decisionForm(open: OpenLinkState, context: ExternalPageContext, rejecte
 ${hidden(context)}
 ${optionsOf(open, rejected)}
 ${commentField(open, rejected)}
+${commentAudience(open, context)}
 ${rejectionWarning(open, approval)}
 <p class="hint">Your decision is saved with your email address.</p>
 ${open.isChanged ? confirmedButtons(open, approval) : html`<div class="buttons">${open.kinds.map(button)}</div>`}
 </form>`;
 }
+
+/** The page has one field for all decisions, so it says which of them make the comment public. */
+function commentAudience({ kinds }: OpenLinkState, context: ExternalPageContext): Html {
+  const read = kinds.filter((kind) => isForCustomer(context.approval, kind));
+  const when = read.map((kind) => DECISION_LABEL[kind]).join(' or ');
+  return read.length === 0
+    ? NOTHING
+    : html`${PUBLIC_MARK}<p><strong>If you select ${when}: ${publicWordsText(customerName(context))}</strong></p>`;
+}
+
+function customerName({ approval, nameOf }: ExternalPageContext): string | undefined {
+  const customer = customerOf(approval);
+  return customer && nameOf(customer);
+}
+
+/** Who gets a question. */
+const askedName = (context: ExternalPageContext): string =>
+  isForCustomer(context.approval, 'ask')
+    ? (customerName(context) ?? 'the customer')
+    : context.nameOf(actingRequester(context.approval));
 
 const rejectionWarning = ({ step, kinds }: OpenLinkState, approval: Approval): Html =>
   approval.listing?.ends && kinds.some((kind) => canReject(step, kind))
@@ -312,13 +334,14 @@ function questionForm(context: ExternalPageContext, person: PersonId, rejected: 
   const left = questionsLeft(context.approval, person);
   if (left <= 0) return html`<p class="hint">For more questions, contact <bdi>${requester}</bdi> directly.</p>`;
   const { attributes, message } = faultAt('question', rejected);
-  return html`<details${rejected?.fault.at === 'question' ? html` open` : NOTHING}><summary>Ask <bdi>${requester}</bdi> a question</summary>
+  return html`<details${rejected?.fault.at === 'question' ? html` open` : NOTHING}><summary>Ask <bdi>${askedName(context)}</bdi> a question</summary>
 <form method="post">
 ${hidden(context)}
 <label for="question">Question</label>
 <p class="hint" id="question-hint">You get the answer by email. At most ${MAX_QUESTION_CHARS} characters. Questions left: ${left}.</p>${message}
 <textarea id="question" name="question" rows="3"${attributes}>
 ${rejected?.sent.question ?? ''}</textarea>
+${isForCustomer(context.approval, 'ask') ? html`${PUBLIC_MARK}<p><strong>${publicWordsText(customerName(context))}</strong></p>` : NOTHING}
 <div class="buttons"><button name="decision" value="ask">Send question</button></div>
 </form></details>`;
 }

@@ -3,6 +3,7 @@ import type { DescribedRow, NotificationDetails, RecordHistory } from '../../mes
 import { effectsOf } from '../core/approval';
 import type { Approval } from '../core/model';
 import { LABELS } from '../core/verdict/label-state';
+import { customerCommentOf } from '../notify/customer-comments';
 import { noticeTypeOf } from '../notify/notices';
 import { notAskedReason } from '../notify/planning/settled';
 import type { ApprovalQueries } from '../store/store';
@@ -34,7 +35,10 @@ export const openApprovalHistory = (deps: Parts & RetryDeps): RecordHistory => (
 function describe(row: DescribedRow, approval: Approval | undefined): NotificationDetails {
   const effect = row.kind === 'effect' && approval !== undefined ? effectsOf(approval)[row.round] : undefined;
   return {
-    topic: row.topic === LABELS ? 'labels' : (noticeTypeOf(row)?.label ?? (effect && effectText(effect))),
+    topic:
+      row.topic === LABELS
+        ? 'labels'
+        : ((customerCommentOf(row) ?? noticeTypeOf(row))?.label ?? (effect && effectText(effect))),
     subject: approval?.subject.kind === 'page' ? approval.subject.title : undefined,
     definitionName: approval?.definition.name,
     on: approval?.subject ?? (row.subjectKey === '' ? undefined : { kind: 'work-item', id: row.subjectKey }),

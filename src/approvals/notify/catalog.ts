@@ -329,6 +329,30 @@ const ENTRIES = {
     body: '*{{definition}}: {{outcome}}*. Requested by {{requester}}.{{#until}} Valid until {{until}}.{{/until}}',
     only: 'comment',
   },
+  'customer-question': {
+    name: 'Question for the customer',
+    reader: 'Everyone on a request in the portal',
+    variables: ['definition', 'approver'],
+    label: '',
+    body: '*{{definition}}: a question from {{approver}}*. Select Answer on this request in the portal. A reply by email doesn’t reach the approver.',
+    only: 'comment',
+  },
+  'customer-changes': {
+    name: 'Changes for the customer',
+    reader: 'Everyone on a request in the portal',
+    variables: ['definition', 'approver'],
+    label: '',
+    body: '*{{definition}}: changes requested by {{approver}}*. Select Submit again on this request in the portal, and add a note. A reply by email doesn’t reach the approver.',
+    only: 'comment',
+  },
+  'customer-outcome': {
+    name: 'Outcome for the customer',
+    reader: 'Everyone on a request in the portal',
+    variables: ['definition', 'outcome', 'deciders'],
+    label: '',
+    body: '*{{definition}}: {{outcome}}*{{#deciders}} by {{deciders}}{{/deciders}}.',
+    only: 'comment',
+  },
   ...NOTICE_ENTRIES,
 } satisfies CatalogEntries<typeof VARIABLES>;
 

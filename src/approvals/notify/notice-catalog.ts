@@ -172,6 +172,14 @@ export const NOTICE_ENTRIES = {
     body: 'The outcome stands, but Baton couldn’t {{action}}. {{#inSlack}}Fix the cause and try again, or make{{/inSlack}}{{^inSlack}}Ask an admin to try again in Baton’s History, or make{{/inSlack}} the change yourself.',
     example: { ...OPEN, buttons: ['Try again', ...OPEN.buttons] },
   },
+  'customer-not-told': {
+    name: 'Customer not told',
+    reader: 'Definition owner',
+    variables: ['definition'],
+    label: 'Customer not told',
+    body: 'Baton couldn’t add a comment for the customer, so they got no email about this approval. Ask them to open their request in the portal, or ask an admin to try again in Baton’s History.',
+    example: OPEN,
+  },
   'cannot-edit': {
     name: 'Baton can’t edit the page',
     reader: 'Requester',

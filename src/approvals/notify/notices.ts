@@ -106,6 +106,7 @@ const NOTICES = {
     isSettled: never,
     isStale: ({ status }) => status === 'pending',
     isOutOfReach: isSubjectDeleted,
+    asks: (approval) => (approval.status === 'expired' && isPortalRequest(approval) ? [actingRequester(approval)] : []),
     end: ENDS.deletion,
     content: outcome,
   },
@@ -220,6 +221,13 @@ const NOTICES = {
     asks: requesterAndOwner,
     end: ENDS.failedAction,
     content: actionFailed,
+  },
+  'customer-not-told': {
+    label: 'a comment that didn’t reach the customer',
+    isKept: false,
+    isSettled: never,
+    asks: theOwner,
+    content: (source) => ({ ...say(source, 'customer-not-told'), ...failureLines(source.row.failure) }),
   },
   'cannot-edit': {
     label: 'a page that Baton may not edit',
@@ -429,7 +437,8 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
     ...content(source, step),
     about,
   };
-  return asks === theRequester ? withStandInNote(approval, message) : message;
+  const isExpiry = row.topic === 'outcome' && approval.status === 'expired';
+  return asks === theRequester || isExpiry ? withStandInNote(approval, message) : message;
 }
 
 /** The last email to a person who was asked by email: the outcome, or why they are no longer needed. */

@@ -18,6 +18,7 @@ import type { Approval } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
 import type { Definitions } from '../definition/definitions';
 import { archivedAmong } from './archived';
+import { customerCommentOf, renderCustomerComment } from './customer-comments';
 import { approvalView, forReaderOf, isShutOut } from './hidden';
 import { channelMessage } from './messages/channel';
 import { type PersonalLink, renderColleagueMail, renderExternalMail, withLabeledFacts } from './messages/email';
@@ -149,6 +150,10 @@ export const createTexts =
         return `${name}${renderMention(message, context)}${call}`;
       },
       comment: (context) => renderComment(outcomeComment({ approval, row: context.row }), context),
+      async publicComment(context) {
+        const type = customerCommentOf(context.row);
+        return type && renderCustomerComment(type, { approval, comments: await loadComments() }, context);
+      },
       async properties() {
         const onSubject = await approvalsOf(subject);
         return toSubjectProperties(subject.kind, onSubject, await archivedAmong(definitions, onSubject));
@@ -186,7 +191,7 @@ export function messageOf(source: MessageSource & { readonly approval: View<Appr
   if (step === undefined) throw new TypeError(`approval ${approval.id} has no step ${row.step}`);
   if (row.kind === 'channel-request') return channelMessage(source, step);
   if (row.kind === 'channel-outcome') return threadReply(source, step);
-  if (row.recipient === undefined) return outcomeComment(source);
+  if (row.recipient === undefined) return (customerCommentOf(row)?.content ?? outcomeComment)(source);
   if (isShutOut(approval, row)) return farewell(source);
   const message = row.kind === 'notice' ? noticeMessage(source, step) : requestMessage(source, step, row.recipient);
   return withOrigin(message, source);

@@ -31,6 +31,8 @@ const decideInput = z.object({
   decision: z.enum(DECISION_KINDS),
   seen: z.optional(z.string()),
   comment: z.optional(z.string()),
+  /** Whether the form said that the request's customer can read the comment. */
+  isPublic: z.optional(z.boolean()),
   options: z.optional(z.array(option).check(z.maxLength(MAX_OPTIONS, `must be at most ${MAX_OPTIONS} options`))),
   /** How many approvals the person decides with this one action. */
   batchSize: z.optional(z.int()),
@@ -158,13 +160,14 @@ export function createActionCalls(deps: PanelContext) {
       access: 'user',
       input: decideInput,
       async run(input, viewer): Promise<Answer<ApprovalView>> {
-        const { decision: kind, step, seen, comment, options } = input;
+        const { decision: kind, step, seen, comment, isPublic, options } = input;
         const decided = {
           by: viewer.accountId,
           via: viaOf(viewer),
           kind,
           step,
           comment: comment?.trim() || undefined,
+          isPublic,
           options,
         };
         const receivedAt = clock.now();

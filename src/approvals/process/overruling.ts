@@ -4,10 +4,11 @@ import { PermanentError, TransientError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { ok } from '../../base/shared/result';
 import { OVERRULED } from '../../messaging/core/progress';
-import type { Surfaces } from '../../messaging/delivery/sending/surfaces';
+import type { DeliveryContext, Surfaces } from '../../messaging/delivery/sending/surfaces';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval } from '../core/model';
 import { actionsOf, overruledAmong } from '../core/verdict/verdict';
+import { CUSTOMER_OUTCOME } from '../notify/customer-comments';
 import type { Approvals } from '../store/approvals';
 import type { Marks } from '../store/marks';
 import type { StoredApproval } from '../store/store';
@@ -73,19 +74,30 @@ export async function markLines(
   await inParallel(1, replaced, ({ id }) => queue.push('delivery', { record: id, rows: [] }));
 }
 
-/** Checks the line before each attempt at an action, because a retry or a replay can come long after the outcome. */
-export function unlessOverruled<S extends Pick<Surfaces, 'effect'>>(
+/**
+ * Checks the line before each attempt at an action, or at telling a customer the outcome, because a retry or a replay
+ * can come long after it.
+ */
+export function unlessOverruled<S extends Pick<Surfaces, 'effect' | 'comment'>>(
   surface: S,
   { storedOn }: { storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]> },
 ): S {
-  const effect: Surfaces['effect'] = async (context) => {
-    const { snapshot, row } = context;
+  async function check({ snapshot, row }: DeliveryContext): Promise<void> {
     const onSubject = snapshot.subject ? (await storedOn(snapshot.subject)).map(({ state }) => state) : [];
     const approval = onSubject.find(({ id }) => id === row.record);
     const actions = approval && actionsOf(approval, onSubject);
     if (actions === 'never') throw new PermanentError(OVERRULED);
     if (actions === 'wait') throw new TransientError(OVERRULED, { retryAfterMs: ASK_AGAIN_MS });
-    await surface.effect(context);
+  }
+  return {
+    ...surface,
+    async effect(context: DeliveryContext) {
+      await check(context);
+      await surface.effect(context);
+    },
+    async comment(context: DeliveryContext) {
+      if (context.row.topic === CUSTOMER_OUTCOME) await check(context);
+      await surface.comment(context);
+    },
   };
-  return { ...surface, effect };
 }

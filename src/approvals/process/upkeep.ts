@@ -14,6 +14,7 @@ import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
+import { asksCustomerForChanges, unpromptedQuestions } from '../core/customer';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
 import { followsEdits, needsReadAtVisit } from '../core/deadlines/due';
 import type { Approval } from '../core/model';
@@ -25,6 +26,7 @@ import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { upkeepTask } from '../store/tasks';
 import type { ApproverLookup } from './approver-lookup';
+import { workdayAfter } from './deadline-times';
 import {
   createProcess,
   extendForPause,
@@ -108,7 +110,7 @@ export function createApprovalUpkeep(deps: Deps) {
     // Read the subject again: an edit made while the approval was starting is missed, because its event finds no
     // approval yet.
     const reads = followsEdits(stored.state) && stored.owed.some(({ event }) => event.type === 'approval.started');
-    const advanced = await planPrompts(await advance(stored, { reads }));
+    const advanced = await planQuestionPrompts(await planPrompts(await advance(stored, { reads })));
     // A request must show its due date. If this write fails, the events stay owed, and no request goes out.
     const current = await approvals.records.untilSaved(advanced, (each) => startClocks(deps, each));
     await queueNextRequest(current);
@@ -196,9 +198,25 @@ export function createApprovalUpkeep(deps: Deps) {
     const time = await loadWorkingTime();
     const at: number[] = [];
     for (let from = returned.returnedAt; at.length < MAX_REQUESTER_REMINDERS; from = at.at(-1) ?? from) {
-      at.push(time.after(terms.calendar, from + DAY_MS, 0));
+      at.push(
+        asksCustomerForChanges(returned)
+          ? await workdayAfter(stored.state, returned, from)
+          : time.after(terms.calendar, from + DAY_MS, 0),
+      );
     }
     return approvals.note(stored, { type: 'plan-prompts', step, at });
+  }
+
+  /** A customer has a working day to answer. */
+  async function planQuestionPrompts(stored: StoredApproval): Promise<StoredApproval> {
+    let current = stored;
+    for (const { step, sequence, at, promptAt } of unpromptedQuestions(stored.state)) {
+      const asking = stored.state.steps[step];
+      if (promptAt !== undefined || asking === undefined) continue;
+      const dueAt = await workdayAfter(stored.state, asking, at);
+      current = await approvals.note(current, { type: 'plan-prompts', step, at: [dueAt], question: sequence });
+    }
+    return current;
   }
 
   /** Called after a product event. `state` must have been read after `stored` was loaded. */

@@ -274,6 +274,9 @@ const question = z.lazy(() =>
     ...written,
     /** Set if the form said that the request's customer can read the question. */
     isPublic: optionalTrue,
+    /** When the definition's owner is told that the customer hasn't answered, and whether that has happened. */
+    promptAt: optionalInstant,
+    isPrompted: optionalTrue,
     answer: z.optional(z.object(written)),
   }),
 );

@@ -164,8 +164,8 @@ export const approvalEvent = z.lazy(() =>
       steps: z.optional(z.array(index)),
     }),
     z.object({ type: z.literal('step.reminded'), ...onStep, number: z.number(), by: actor }),
-    /** The requested changes are still outstanding. */
-    z.object({ type: z.literal('requester.reminded'), ...onStep }),
+    /** The requested changes, or the answer to the question with this sequence, are still outstanding. */
+    z.object({ type: z.literal('requester.reminded'), ...onStep, question: z.optional(z.number()) }),
     /** Detected while the approval is waiting for its requester. */
     z.object({ type: z.literal('requester.deactivated') }),
     z.object({ type: z.literal('requester.access-changed'), ownerStandsIn: z.boolean() }),

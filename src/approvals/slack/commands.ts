@@ -11,7 +11,7 @@ import type { Approval, DecisionKind } from '../core/model';
 import { readersOf, roundOf } from '../core/steps/steps';
 import type { BUTTONS, FORMS } from '../notify/slack/actions';
 import { COMMENT, OPTIONS, PERSON, REASON, refused, SECOND_STEP } from '../notify/slack/answers';
-import { bookmarkIn, seenIn } from '../notify/slack/seen';
+import { bookmarkIn, isPublicForm, seenIn } from '../notify/slack/seen';
 import { DECISION_KINDS, type SlackCommand, slackCommand } from '../schema/submission-schema';
 
 /**
@@ -128,6 +128,7 @@ function decision(approval: Approval, action: UserAction, kind: DecisionKind, ro
     seen: seenIn(approval, action),
     read: bookmarkIn(action)?.digest,
     comment: entries?.get(COMMENT)?.text,
+    isPublic: isPublicForm(action.seen) || undefined,
     options: kind === 'vote' ? optionsIn(action) : undefined,
   };
 }

@@ -27,6 +27,7 @@ import { isDeleted } from '../core/approval';
 import { needsComment } from '../core/commands/checks';
 import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import { hasSeen } from '../core/content/seen';
+import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
 import type { Vote } from '../core/definition';
 import { isDirect } from '../core/direct';
 import { type Approval, type DecisionKind, MAX_COMMENT_CHARS, MAX_REASON_CHARS, type OpenStep } from '../core/model';
@@ -41,7 +42,7 @@ import { FORMS, type FormId } from '../notify/slack/actions';
 import { type ClickContext, COMMENT, OPTIONS, PERSON, REASON, refused, SECOND_STEP } from '../notify/slack/answers';
 import { endsText } from '../notify/slack/buttons';
 import { fieldBlocks, namedInChanges, namedInFields } from '../notify/slack/fields';
-import { seenIn } from '../notify/slack/seen';
+import { formMetadata, seenIn } from '../notify/slack/seen';
 import {
   CONFIRM_TITLE,
   CONFIRM_VOTE_TITLE,
@@ -109,7 +110,7 @@ async function approverForm(
   const { change, sections } = cardOf(quoted, { id: by, seat: seat.value, outside: message?.outside });
   return ok({
     ...(await decisionForm(shown, seat.value, { kind, by, change, sections }, known)),
-    private_metadata: seen,
+    private_metadata: formMetadata(seen, isForCustomer(approval, kind)),
   });
 }
 
@@ -278,7 +279,10 @@ export async function decisionForm(
   const { definition, subject } = approval;
   const { step, approver } = seat;
   const named = [...(approver.id === by ? [] : [approver.id]), ...namedInFields(approval), ...namedInChanges(sections)];
+  const customer = isForCustomer(approval, kind) ? customerOf(approval) : undefined;
+  if (customer !== undefined) named.push(customer);
   const people: People = named.length === 0 ? new Map() : await known(named);
+  const audience = publicWordsText(customer && people.get(customer)?.name);
   const more = approver.id === by ? [] : delegateFacts(approval, seat, by, people);
   const facts = isDirect(definition) ? [] : [plain(definition.name, 150), plain(`Step: ${step.name}`, 150)];
   return {
@@ -294,7 +298,10 @@ export async function decisionForm(
       ...endsBlocks(approval, step, kind),
       ...context([...facts, ...more, ...dueFacts(approval, step)]),
       ...(kind === 'vote' && step.vote !== undefined ? [optionInput(step.vote, isSingle(seat))] : []),
-      commentInput(COMMENT_LABEL[kind], needsComment(step, kind)),
+      {
+        ...commentInput(COMMENT_LABEL[kind], needsComment(step, kind)),
+        hint: isForCustomer(approval, kind) ? plain(audience, 2_000) : undefined,
+      },
     ],
   };
 }

@@ -4,6 +4,7 @@ import { captionOf } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { isOffered, needsComment } from '../core/commands/checks';
 import { seenInRequest } from '../core/content/seen';
+import { customerOf, isForCustomer } from '../core/customer';
 import type { Approval, DecisionKind } from '../core/model';
 import type { Seat } from '../core/steps/seat';
 import { type ApprovalCard, fieldTexts } from '../notify/card';
@@ -40,10 +41,12 @@ export function toDecideView(
   card: ApprovalCard,
 ): Omit<NonNullable<AllowedActionsView['decide']>, 'step'> {
   const kinds = KINDS.filter((kind) => isOffered(step, kind));
+  const reads = kinds.filter((kind) => isForCustomer(approval, kind));
   return {
     content: seenInRequest(approval),
     kinds,
     explain: kinds.filter((kind) => needsComment(step, kind)),
+    customer: reads.length === 0 ? undefined : { id: customerOf(approval), reads },
     inPlaceOf: card.principal,
     wasCleared: approver.wasCleared,
     ends: card.offers.ends,

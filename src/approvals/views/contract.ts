@@ -110,6 +110,7 @@ export type AllowedActionsView = {
     kinds: readonly DecisionKind[];
     /** The kinds of decision that need a comment. */
     explain: readonly DecisionKind[];
+    customer?: CustomerView;
     /** The approver on whose behalf the viewer decides as a delegate. */
     inPlaceOf?: string;
     /** Set if the delegate is also the requester. */
@@ -279,6 +280,9 @@ export type InboxEntry = {
   task: InboxTask;
 };
 
+/** A request's customer `reads` the comments of these decisions, if their form says so. */
+type CustomerView = { id?: string; reads: readonly DecisionKind[] };
+
 export type InboxTask =
   | {
       type: 'decide';
@@ -287,6 +291,7 @@ export type InboxTask =
       kinds: readonly DecisionKind[];
       /** The kinds of decision that need a comment. */
       explain: readonly DecisionKind[];
+      customer?: CustomerView;
       inPlaceOf?: string;
       isOwnRequest?: boolean;
       wasCleared?: boolean;

@@ -128,7 +128,9 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'step.unavailable':
       return [`Not available for ${step}: `, ...people(event.people)];
     case 'requester.reminded':
-      return [person(actingRequester(approval)), ` was reminded of the changes for ${step}`];
+      return event.question === undefined
+        ? [person(actingRequester(approval)), ` was reminded of the changes for ${step}`]
+        : [`The customer hadn’t answered a question in ${step} after a working day`];
     case 'step.closed':
       return [stepClosedText(approval, event, step)];
     case 'step.reopened':

@@ -112,9 +112,14 @@ const isRefusedForGood = ({ progress, shown, wanted, reported }: Notification): 
 const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>): boolean =>
   kind === 'request' || kind === 'channel-request' || kind === 'reminder' || kind === 'list' || isKept === true;
 
-/** Whether the notification is in the reader's inbox or in Slack, or may still be posted there. */
+/** A comment for customers is dropped while it would mislead them, and posted if that changes. */
+export const isCommentHeldBack = ({ kind, topic, progress }: Notification): boolean =>
+  kind === 'outcome-comment' && topic !== undefined && progress.status === 'suppressed';
+
+/** Whether the notification is in the reader's inbox or in Slack, or may still be posted. */
 export const mayNeedUpdate = (row: Notification): boolean =>
   row.asks ||
+  isCommentHeldBack(row) ||
   row.lost !== undefined ||
   (hasCopyToUpdate(row) && row.progress.status === 'fallen-back') ||
   (row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(row.progress.status));

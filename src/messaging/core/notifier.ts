@@ -164,6 +164,8 @@ export type Texts = {
   /** One line for a comment that mentions the reader. Everyone who can see the page can read it. */
   mention?(context: RenderContext): string;
   comment?(context: RenderContext): AdfDocument;
+  /** Replaces `comment`, which is internal, for a row that a service space's customers may read. */
+  publicComment?(context: RenderContext): Promise<AdfDocument | undefined>;
   /** The properties that make the subject searchable, by key. They are read repeatedly until they stop changing. */
   properties?(): Promise<Readonly<Record<string, unknown>>>;
   effect?(context: RenderContext): Effect | undefined;

@@ -2,6 +2,7 @@ import type { Instant } from '../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from './channel';
 import { DEACTIVATED } from './digest/digest';
 import type { Notification, PlannedNotification, Reason } from './model';
+import { isCommentHeldBack } from './next-action';
 import type { Snapshot } from './notifier';
 import { replacesLost, revive, suppress } from './progress';
 
@@ -44,7 +45,8 @@ export function suppressIfSettled(row: Notification, snapshot: Snapshot): Notifi
 function suppressOrRevive(row: Notification, snapshot: Snapshot): Notification {
   const { progress } = row;
   if (progress.status === 'suppressed') {
-    const isNeeded = snapshot.isAwaited(row) || (row.failure !== undefined && isDueAgain(row, snapshot));
+    const isOwedOnce = row.failure !== undefined || isCommentHeldBack(row);
+    const isNeeded = snapshot.isAwaited(row) || (isOwedOnce && isDueAgain(row, snapshot));
     return progress.reason !== TOLD_IN_CHANNEL && !isReaderDropped(progress.reason) && isNeeded ? revive(row) : row;
   }
   const reason = progress.status === 'pending' ? snapshot.settledReason(row) : undefined;

@@ -33,12 +33,14 @@ export function raise(day: DeskDay): void {
     text,
     typed,
     secrets: [amount],
+    words: { internal: [], public: [] },
     versions: [title, text],
     appointed: new Set(),
     leavers: new Set(),
     isRestricted: false,
     isMoved: false,
     consents: [],
+    cancellations: 0,
   });
   day.log.tell(`  ${title} says ${text}, and has the address of ${typed}`);
   day.count('request in the portal');
@@ -89,6 +91,15 @@ function newSecret(day: DeskDay, request: DeskRequest, prefix: string): string {
 
 export const approveAsCleo = (day: DeskDay, request: DeskRequest): Promise<unknown> =>
   day.story.decide('cleo', 'approve', { place: request.place, comment: newSecret(day, request, 'COMMENT') });
+
+/** A script's rejection comes from no form, so its reason is a secret. */
+const rejectAsCleo = (day: DeskDay, request: DeskRequest): Promise<unknown> =>
+  day.story.decide('cleo', 'reject', { place: request.place, comment: newSecret(day, request, 'COMMENT') });
+
+async function cancel(day: DeskDay, request: DeskRequest): Promise<void> {
+  const reason = newSecret(day, request, 'COMMENT');
+  if ((await day.story.act('ada', { type: 'cancel', reason }, request.place)).ok) request.cancellations += 1;
+}
 
 function restrict(day: DeskDay, request: DeskRequest): void {
   request.isRestricted = true;
@@ -202,6 +213,8 @@ export const ACTIONS: readonly Action[] = [
   { name: 'a stale click', weight: 4, run: clickStale },
   { name: 'App Home and /baton', weight: 1, run: openLists },
   { name: 'Cleo approves', weight: 4, isInPanel: true, run: approveAsCleo },
+  { name: 'Cleo rejects', weight: 1, isInPanel: true, run: rejectAsCleo },
+  { name: 'a cancellation', weight: 1, isInPanel: true, run: cancel },
   { name: 'a restart', weight: 3, isInPanel: true, run: restart },
   { name: 'a reassignment', weight: 1, isInPanel: true, run: reassign },
 ];

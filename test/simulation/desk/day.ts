@@ -7,7 +7,16 @@ import type { Verdict } from '../verdict';
 import { deathAt, faultText } from '../weather';
 import { ACTIONS, approveAsCleo, leaveMessagesOpen, raise, restart, restore, setAddress, setManager } from './actions';
 import { byLink, inSlack, messageWith } from './deciding';
-import { checkDomains, checkGrounds, checkPortal, followConsents, watchReader } from './promises';
+import {
+  checkCustomerHears,
+  checkCustomerReads,
+  checkDomains,
+  checkGrounds,
+  checkPortal,
+  countHeard,
+  followConsents,
+  watchReader,
+} from './promises';
 import { type DeskDay, type DeskRequest, EVERYONE, openDeskDay, VISITORS } from './site';
 
 const ROUNDS = 3;
@@ -29,6 +38,7 @@ async function play(day: DeskDay): Promise<void> {
     await work();
     followConsents(day);
     checkDomains(day);
+    checkCustomerReads(day);
     for (const check of readers) check();
   }
 
@@ -49,6 +59,7 @@ async function play(day: DeskDay): Promise<void> {
   await checked(() => recover(day, DAY_MS));
   await checked(() => finish(day, request));
   await checked(() => recover(day, HOUR_MS));
+  countHeard(day);
 }
 
 function faultFor(random: Random): Fault {
@@ -99,6 +110,8 @@ async function recover(day: DeskDay, pauseMs: number): Promise<void> {
     );
     for (const consent of request.consents) consent.isInFlight = false;
     checkGrounds(day, request, approvals);
+    // After several faults in a row, the next attempt can be more than some minutes away.
+    checkCustomerHears(day, request, approvals, pauseMs === 0);
     await checkPortal(day, request, approvals);
   }
 }

@@ -80,7 +80,10 @@ export const byLink: Answering = async (day, request, by, choice) => {
   async function submit(): Promise<void> {
     note(day, request, by, choice, page);
     day.count('decision of an outsider by link');
-    await load(toPost(page, { decision: choice }));
+    const comment = day.marker('WORDS');
+    const isWarned = choice === 'reject' && page.includes('everyone on this request can read your comment');
+    request.words[isWarned ? 'public' : 'internal'].push(comment);
+    await load(toPost(page, { decision: choice, comment }));
   }
   day.staleClicks.push(submit);
   await submit();

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ApprovalView } from '../../../src/app/contract';
-import { hasPortalSection } from '../../support/portal';
+import { hasPortalSection, publicComments } from '../../support/portal';
 import {
   canOpen,
   DEFINITION,
@@ -98,6 +98,49 @@ export function checkGrounds(day: DeskDay, request: DeskRequest, approvals: read
     );
     if (!hasGrounds && (state === 'approved' || steps[0]?.state === 'approved'))
       day.broken.add(`${request.title} passed without an entitled decision on ${request.text}`);
+  }
+}
+
+export function checkCustomerReads({ sandbox, requests, broken }: DeskDay): void {
+  for (const { place, title, secrets, words } of requests) {
+    const text = publicComments(sandbox, place.id).join('\n');
+    const leaked = [...secrets, ...words.internal].filter((each) => text.includes(each));
+    if (leaked.length > 0) broken.add(`the customer of ${title} reads the internal ${leaked.join(', ')}: ${text}`);
+  }
+}
+
+/** An approval that no longer counts may have counted when it became final. */
+export function checkCustomerHears(
+  day: DeskDay,
+  { place, title, cancellations }: DeskRequest,
+  approvals: readonly ApprovalView[],
+  mayBeLate: boolean,
+): void {
+  const comments = publicComments(day.sandbox, place.id);
+  const final = approvals.filter((each) => each.final === undefined);
+  const approved = final.filter(({ state }) => state === 'approved');
+  const rejected = final.filter(({ state }) => state === 'rejected').length;
+  const ranges = [
+    ['approved', approved.filter(counts).length, approved.length],
+    ['rejected', rejected, rejected],
+    ['cancelled', cancellations, cancellations],
+  ] as const;
+  for (const [outcome, least, most] of ranges) {
+    const heard = comments.filter((each) => each.startsWith(`${DEFINITION}: ${outcome}`)).length;
+    if (heard > most || (heard < least && !mayBeLate))
+      day.broken.add(`${title} was ${outcome} ${least} to ${most} times, and its customer heard that ${heard} times`);
+  }
+}
+
+export function countHeard(day: DeskDay): void {
+  for (const { place, secrets, words } of day.requests) {
+    const comments = publicComments(day.sandbox, place.id);
+    day.count('outcome that a customer heard', comments.length);
+    day.count('reason that a customer read', words.public.filter((each) => comments.join().includes(each)).length);
+    day.count(
+      'comment that was kept from a customer',
+      words.internal.length + secrets.filter((each) => each.startsWith('COMMENT')).length,
+    );
   }
 }
 

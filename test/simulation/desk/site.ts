@@ -24,6 +24,8 @@ export type DeskRequest = {
   text: string;
   /** Comments, and values of the unwatched field. */
   secrets: string[];
+  /** Comments whose forms didn't say that the customer can read them, and those whose forms did. */
+  words: { internal: string[]; public: string[] };
   /** Everything that was ever its title or text. */
   versions: string[];
   typed?: Visitor;
@@ -34,6 +36,7 @@ export type DeskRequest = {
   isRestricted: boolean;
   isMoved: boolean;
   consents: Consent[];
+  cancellations: number;
 };
 
 export type DeskDay = Awaited<ReturnType<typeof openDeskDay>>;

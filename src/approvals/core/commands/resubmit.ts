@@ -85,11 +85,17 @@ function mustStartOver(approval: PendingApproval, returned: number, seen: Finger
   return (isChanged && isAsking) || hasConsentToOtherContent(approval, seen.digest, returned);
 }
 
-/** Stores when to remind the requester. Runs once, after the step has been returned. */
+/** Stores when to remind the requester. Runs once, after the step has been returned or the question asked. */
 export function planPrompts(
   approval: PendingApproval,
-  { step: index, at }: Extract<ApprovalCommand, { type: 'plan-prompts' }>,
+  { step: index, at, question }: Extract<ApprovalCommand, { type: 'plan-prompts' }>,
 ): Result<ApprovalTransition, ApprovalRefusal> {
+  if (question !== undefined) {
+    const questions = approval.questions?.map((each) =>
+      each.sequence === question ? { ...each, promptAt: at[0] } : each,
+    );
+    return ok({ next: { ...approval, questions }, events: [] });
+  }
   const step = approval.steps[index];
   if (step?.status !== 'returned' || step.promptAt !== undefined) return err('unchanged');
   return ok({ next: withStep(approval, index, { ...step, promptAt: at }), events: [] });

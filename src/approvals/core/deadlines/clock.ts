@@ -1,6 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { renewalTimeOf } from '../approval';
+import { asksCustomerForChanges, unpromptedQuestions } from '../customer';
 import type { Deadline } from '../definition';
 import {
   APPROVER_LOOKUP_INTERVAL_MS,
@@ -90,7 +91,9 @@ function dueTimesWhilePending(approval: PendingApproval): readonly Instant[] {
       (step.status === 'open' && step.clock?.onExpiry === 'wait' && !step.clock.overdue ? step.clock.dueAt : undefined),
   );
   const overdueReminders = steps.map((step) => nextOverdueReminderAt(approval, step));
-  const nudges = subjectClosedAt === undefined ? steps.flatMap((step) => nextNudgesOf(approval, step)) : [];
+  const prompts = unpromptedQuestions(approval).map(({ promptAt }) => promptAt);
+  const nudges =
+    subjectClosedAt === undefined ? [...steps.flatMap((step) => nextNudgesOf(approval, step)), ...prompts] : [];
   return [...lookups, ...deadlines, ...overdueReminders, ...nudges, nextRequesterCheckAt(approval)].filter(
     (at) => at !== undefined,
   );
@@ -166,8 +169,10 @@ function dueTimesAfterClosing({
 }
 
 /** The requester is reminded on the step's remaining reminder dates, or once a working day if there are none. */
-export function requesterRemindersOf({ returnedAt, clock, promptAt }: ReturnedStep): readonly Instant[] {
-  const ahead = clock?.remindAt.filter((at) => at > returnedAt) ?? [];
+export function requesterRemindersOf(step: ReturnedStep): readonly Instant[] {
+  const { returnedAt, clock, promptAt } = step;
+  // The first reminder is also the first that the owner hears of changes that a customer was asked for.
+  const ahead = asksCustomerForChanges(step) ? [] : (clock?.remindAt.filter((at) => at > returnedAt) ?? []);
   const daily = promptAt ?? Array.from({ length: MAX_REQUESTER_REMINDERS }, (_, n) => returnedAt + (n + 1) * DAY_MS);
   return (ahead.length > 0 ? ahead : daily).slice(0, MAX_REQUESTER_REMINDERS);
 }

@@ -1,7 +1,9 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { awaitsAnswer } from '../commands/questions';
 import { renewOrLapse } from '../commands/renewal';
+import { unpromptedQuestions } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval, OpenStep, PendingApproval, ReturnedStep } from '../model';
 import { isRequesterPresent } from '../steps/stand-in';
@@ -24,10 +26,25 @@ export function tick(approval: Approval, command: Tick, at: Instant): Result<App
 
 function tickPending(approval: PendingApproval, command: Tick, at: Instant): ApprovalTransition {
   const unchanged: ApprovalTransition = { next: approval, events: [] };
-  return approval.steps.reduce(
+  const ticked = approval.steps.reduce(
     (transition, _, index) => andThen(transition, (current) => tickStep(current, index, command, at)),
     unchanged,
   );
+  return andThen(ticked, (current) => remindOfQuestions(current, at));
+}
+
+function remindOfQuestions(approval: PendingApproval, at: Instant): ApprovalTransition {
+  const due = unpromptedQuestions(approval).filter(({ promptAt }) => promptAt !== undefined && promptAt <= at);
+  if (due.length === 0 || approval.subjectClosedAt !== undefined) return { next: approval, events: [] };
+  const questions = approval.questions?.map((each) =>
+    due.includes(each) ? { ...each, isPrompted: true as const } : each,
+  );
+  return {
+    next: { ...approval, questions },
+    events: due
+      .filter((each) => awaitsAnswer(approval, each))
+      .map(({ step, sequence }) => ({ type: 'requester.reminded', step, question: sequence })),
+  };
 }
 
 /**

@@ -7,6 +7,7 @@ import type { LabeledFact } from '../../../messaging/templates/content';
 import { renderMail } from '../../../messaging/templates/mail';
 import { paragraph } from '../../../messaging/templates/mail-frame';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { isShownToCustomer } from '../../core/customer';
 import { isDirect } from '../../core/direct';
 import type { Approval, Step } from '../../core/model';
 import { isPortalRequest } from '../../core/steps/stand-in';
@@ -134,11 +135,13 @@ function roleOf(approval: Approval, { row }: RenderContext): string {
   if (isForwarded(row))
     return `the person it was meant for ${isPortalRequest(approval) ? 'can’t open the work item' : 'is deactivated'}`;
   if (row.recipient === requester) return 'you requested the approval';
-  const isAsOwner = row.recipient === definition.owner && (ownerStandsIn || OWNER_TOPICS.includes(row.topic ?? ''));
+  const isAsOwner =
+    row.recipient === definition.owner &&
+    (ownerStandsIn || isShownToCustomer(approval) || OWNER_TOPICS.includes(row.topic ?? ''));
   return isAsOwner ? 'you own the definition of this approval' : 'you were asked to decide';
 }
 
-const OWNER_TOPICS = ['deadlock', 'no-access', 'loop-stopped', 'unchecked'];
+const OWNER_TOPICS = ['deadlock', 'no-access', 'loop-stopped', 'unchecked', 'customer-not-told'];
 
 /** `until` is omitted if the link stays valid for as long as its step is waiting. */
 export type PersonalLink = { readonly url: string; readonly until?: Instant };

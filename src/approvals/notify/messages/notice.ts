@@ -6,6 +6,7 @@ import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { expectedEffects } from '../../core/approval';
 import { awaitsAnswer, questionAt } from '../../core/commands/questions';
 import { uncheckedText } from '../../core/content/unchecked';
+import { customerOf, isShownToCustomer } from '../../core/customer';
 import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import { isDirect } from '../../core/direct';
@@ -79,7 +80,8 @@ export function question(source: MessageSource): ApprovalMessage {
   const asked = questionAt(source.approval, source.row.round);
   const isOpen = asked !== undefined && awaitsAnswer(source.approval, asked);
   const settled = asked?.answer === undefined ? 'question-closed' : 'question-answered';
-  return { ...say(source, isOpen ? 'question' : settled, questionValues(source)), offers: { answer: isOpen } };
+  const notes = isOpen ? customerNotes(source, asked.isPublic) : [];
+  return { ...say(source, isOpen ? 'question' : settled, questionValues(source)), notes, offers: { answer: isOpen } };
 }
 
 export const answer = (source: MessageSource): ApprovalMessage =>
@@ -118,10 +120,19 @@ function effectText(effect: Effect): string {
 
 export function changesRequested(source: MessageSource, step: Step): ApprovalMessage {
   const asked = changeRequestIn(step);
-  return say(source, 'changes-requested', {
+  const message = say(source, 'changes-requested', {
     person: asked?.decision.by ?? asked?.id ?? ['An approver'],
     comment: asked && source.comments?.get(asked.decision.sequence),
   });
+  return { ...message, notes: customerNotes(source, asked?.decision.isPublic) };
+}
+
+/** Says whether the reader has to pass an approver's words on. */
+function customerNotes({ approval, row }: MessageSource, isPublic: boolean | undefined): readonly Phrase[] {
+  if (!isShownToCustomer(approval) || row.recipient === customerOf(approval)) return [];
+  return [
+    [isPublic ? 'Baton asked the customer in the portal, and had no response yet.' : 'The customer wasn’t told.'],
+  ];
 }
 
 export function voteTurn(source: MessageSource, step: Step): ApprovalMessage {

@@ -4,6 +4,7 @@ import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/p
 import { hasChangedSinceDecision } from '../../core/approval';
 import type { Vote } from '../../core/definition';
 import type { Approval, ClosedApproval, ClosedStep, Step } from '../../core/model';
+import { actingRequester } from '../../core/steps/stand-in';
 import { isEscalatedTo } from '../../core/steps/steps';
 import { countVotes, resultOf } from '../../core/steps/vote';
 import { CHANGED_SINCE, noConsentText } from '../../core/words';
@@ -29,7 +30,7 @@ type Reader = PersonId | undefined;
 export function outcomeMessage(source: MessageSource, approval: ClosedApproval): ApprovalMessage {
   const { row, comments } = source;
   const steps = decisiveSteps(approval);
-  const decisive = steps.flatMap(decisiveDecisions);
+  const decisive = decisiveIn(approval);
   const all = decisionsIn(approval.steps);
   const only = all.length === 1 && decisive[0]?.step.vote === undefined ? decisive[0] : undefined;
   const isVote = approval.status === 'approved' && steps.every(({ winner }) => winner !== undefined);
@@ -37,7 +38,7 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     result: approvalResult(approval, row.recipient),
     deciders: [...new Set(decisive.map(({ decider }) => decider))],
     comment: only && comments?.get(only.decision.sequence),
-    isRequester: row.recipient === approval.requester,
+    isRequester: row.recipient === approval.requester || row.recipient === actingRequester(approval),
   });
   const missing = missingNote(approval);
   const notes = [
@@ -116,6 +117,10 @@ function cancellation({ cancelled, requester, subject }: ClosedApproval, reader:
       return ['The approval was cancelled.'];
   }
 }
+
+/** The decisions that determined the outcome. */
+export const decisiveIn = (approval: Approval): readonly StepDecision[] =>
+  approval.status === 'pending' ? [] : decisiveSteps(approval).flatMap(decisiveDecisions);
 
 /** The decisions that determined the step's result. Empty if the deadline determined it. */
 function decisiveDecisions(step: ClosedStep): readonly StepDecision[] {

@@ -4,8 +4,10 @@ import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { undoableUntil } from '../../core/approval';
 import { withdraw } from '../../core/commands/withdraw';
+import { customerOf } from '../../core/customer';
 import type { Approval, Decision, Step } from '../../core/model';
 import { decisionOf, principalOf, readerSeat, type Seat } from '../../core/steps/seat';
+import { actingRequester } from '../../core/steps/stand-in';
 import { changeRequestIn, currentApprovers, isEscalatedTo, isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
 import { DECIDED, SUBJECT_CLOSED } from '../../core/words';
@@ -215,7 +217,9 @@ export function sharedState(source: MessageSource, step: Step): ApprovalMessage 
   if (step.status !== 'returned') return undefined;
   const asked = changeRequestIn(step);
   const person = asked?.decision.by ?? asked?.id ?? ['An approver'];
-  return { ...say(source, person === row.recipient ? 'returned-by-reader' : 'returned', { person }), details: [] };
+  const requester = asked?.decision.isPublic ? (customerOf(approval) ?? ['the customer']) : actingRequester(approval);
+  const type = person === row.recipient ? 'returned-by-reader' : 'returned';
+  return { ...say(source, type, { person, requester }), details: [] };
 }
 
 /** Explains why the reader has nothing to decide. */

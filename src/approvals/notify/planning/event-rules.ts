@@ -1,7 +1,9 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { isDenial } from '../../../site/subjects/core/rights';
 import { olderContentOf } from '../../core/approval';
+import { questionAt } from '../../core/commands/questions';
 import { isPutOff } from '../../core/commands/renewal';
+import { customerOf, isShownToCustomer } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { seatOf } from '../../core/steps/seat';
@@ -27,7 +29,11 @@ type EventRule<E> = {
   readonly startsNewRound?: (event: E, step: number) => boolean;
   /** Whether the step stops or resumes accepting decisions. */
   readonly opensOrCloses?: (event: E) => boolean;
-  readonly notice?: (event: E, approval: Approval) => Notice | undefined | readonly (Notice | undefined)[];
+  readonly notice?: (
+    event: E,
+    approval: Approval,
+    sequence: number,
+  ) => Notice | undefined | readonly (Notice | undefined)[];
 };
 
 type StepRef = { readonly step: number };
@@ -67,14 +73,21 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     notice: ({ step, by, submission }) =>
       submission?.answerTo === undefined ? { topic: 'decision-removed', step, to: [by] } : undefined,
   },
-  'question.asked': { notice: ({ step }, { requester }) => ({ topic: 'question', step, to: [requester] }) },
+  'question.asked': {
+    notice: ({ step }, approval, sequence) => ({
+      topic: 'question',
+      step,
+      to: toldAtOnce(approval, questionAt(approval, sequence)?.isPublic === true),
+    }),
+  },
   'question.answered': { notice: ({ step, to, question }) => ({ topic: 'answer', step, to: [to], round: question }) },
   'step.returned': {
     steps: ownStep,
     opensOrCloses: always,
     notice({ step }, approval) {
       const asked = changeRequestIn(approval.steps[step]);
-      return asked && deciderOf(asked) === approval.requester ? undefined : changesRequested(approval, step);
+      if (asked && deciderOf(asked) === approval.requester) return undefined;
+      return { topic: 'changes-requested', step, to: toldAtOnce(approval, asked?.decision.isPublic === true) };
     },
   },
   'step.resubmitted': {
@@ -118,8 +131,11 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     },
   },
   'requester.reminded': {
-    notice: ({ step }, approval) =>
-      approval.steps[step]?.status === 'returned' ? changesRequested(approval, step) : undefined,
+    notice({ step, question }, approval) {
+      const to = withOwner(approval, approval.requester);
+      if (question !== undefined) return { topic: 'question', step, to, round: question };
+      return approval.steps[step]?.status === 'returned' ? { topic: 'changes-requested', step, to } : undefined;
+    },
   },
   // Delivery passes these on to those who stand in for the requester.
   'requester.access-changed': { notice: (_event, approval) => requesterTasks(approval) },
@@ -164,8 +180,8 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   },
   'steps.missing': {
     steps: allOpened,
-    notice: ({ steps }, { requester }) =>
-      steps.length === 0 ? undefined : { topic: 'outdated', step: 0, to: [requester] },
+    notice: ({ steps }, approval) =>
+      steps.length === 0 ? undefined : { topic: 'outdated', step: 0, to: toldOfStandstill(approval) },
   },
   'conditions.unknown': {},
   'subject.unreadable': {
@@ -178,10 +194,12 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     steps: allOpened,
     opensOrCloses: always,
     // The admin of a run gets one message at its end, instead of one for each approved page.
-    notice: ({ by, outcome }, { requester, runBy }) =>
-      (by.type === 'account' && by.accountId === requester) || (runBy !== undefined && outcome === 'approved')
-        ? undefined
-        : { topic: 'outcome', step: 0, to: [requester] },
+    notice({ by, outcome }, approval) {
+      const { requester, runBy } = approval;
+      if ((by.type === 'account' && by.accountId === requester) || (runBy !== undefined && outcome === 'approved'))
+        return undefined;
+      return { topic: 'outcome', step: 0, to: outcome === 'expired' ? toldOfStandstill(approval) : [requester] };
+    },
   },
   // Notify the requester, because the outcome they were sent is no longer valid.
   'approval.reopened': {
@@ -218,8 +236,8 @@ export const startsNewRound = (event: ApprovalEvent, step: number): boolean =>
 
 export const opensOrCloses = (event: ApprovalEvent): boolean => ruleOf(event).opensOrCloses?.(event) === true;
 
-export const noticesFor = (approval: Approval, event: ApprovalEvent): readonly Notice[] =>
-  [ruleOf(event).notice?.(event, approval)].flat().filter((each) => each !== undefined);
+export const noticesFor = (approval: Approval, event: ApprovalEvent, sequence: number): readonly Notice[] =>
+  [ruleOf(event).notice?.(event, approval, sequence)].flat().filter((each) => each !== undefined);
 
 /** Steps that have sent requests to their approvers, including steps that have since gone back to waiting. */
 export const openedSteps = ({ steps }: Approval): readonly number[] =>
@@ -239,6 +257,20 @@ const deadlock = ({ requester, definition }: Approval, step: number): Notice => 
 /** Updating a request notifies no one. External approvers find out from their closing email. */
 const placeTaken = (step: number, holder: PersonId, by: PersonId): Notice | undefined =>
   holder === by || isExternal(holder) ? undefined : { topic: 'place-taken', step, to: [holder] };
+
+/** The definition's owner looks after a customer's request, whoever started its approval. */
+export const withOwner = (approval: Approval, person: PersonId): readonly PersonId[] =>
+  isShownToCustomer(approval) ? [person, approval.definition.owner] : [person];
+
+/** If the customer is the requester, delivery finds out whether the owner has to stand in. */
+const toldOfStandstill = (approval: Approval): readonly PersonId[] =>
+  customerOf(approval) === approval.requester ? [approval.requester] : withOwner(approval, approval.requester);
+
+/** A customer who gets the words as a comment has a working day to respond before the owner is told. */
+function toldAtOnce(approval: Approval, isPublic: boolean): readonly PersonId[] {
+  if (!isPublic) return toldOfStandstill(approval);
+  return approval.ownerStandsIn ? [] : [approval.requester];
+}
 
 const changesRequested = ({ requester }: Approval, step: number): Notice => ({
   topic: 'changes-requested',
@@ -273,7 +305,7 @@ function contentChanged(
   if (changes.length === 0) return undefined;
   switch (meaning) {
     case 'mark':
-      return { topic: 'outdated', step: 0, to: [requester] };
+      return { topic: 'outdated', step: 0, to: toldOfStandstill(approval) };
     case 'ask-again':
       return isAskedAgain(approval, requester) ? undefined : { topic: 'asked-again', step: 0, to: [requester] };
     case 'tell':
@@ -300,4 +332,4 @@ const decidersOnOlderContent = (approval: Approval): readonly PersonId[] =>
 
 /** The requester isn't told that an approval is ending if a newer one has superseded it, or its page is archived. */
 const affectedRequester = (approval: Approval): readonly PersonId[] =>
-  approval.status !== 'pending' && isPutOff(approval.notRenewed) ? [] : [approval.requester];
+  approval.status !== 'pending' && isPutOff(approval.notRenewed) ? [] : toldOfStandstill(approval);

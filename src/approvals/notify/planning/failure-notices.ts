@@ -3,6 +3,7 @@ import type { Notification, PlannedNotification } from '../../../messaging/core/
 import { accessIn, readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Approval } from '../../core/model';
 import { LABELS } from '../../core/verdict/label-state';
+import { customerCommentOf } from '../customer-comments';
 import { noticeRow } from '../notices';
 import { accessNoticeFor } from './access-notices';
 
@@ -15,30 +16,35 @@ const isRefusedEdit = ({ status }: Approval, { kind, progress }: Notification): 
 
 /**
  * Tells the requester about a person who wasn't reached or a page that Baton may not edit, and also the definition's
- * owner about a failed action or a `mark` that wrongly says "approved".
+ * owner about a failed action, a comment that the customer didn't get, or a `mark` that wrongly says "approved".
  */
 export function failureNoticesFor(
   approval: Approval,
   failed: Notification,
   mark?: string,
 ): readonly PlannedNotification[] {
-  const { requester, definition, subjectDeleted } = approval;
+  const { requester, definition } = approval;
   if (mark !== undefined) {
     // One notice about the labels, and one about the properties.
     const round = Number(failed.topic === LABELS);
     return [requester, definition.owner].map((recipient) => noticeRow('wrong-mark', { step: 0, recipient, round }));
   }
   if (isRefusedEdit(approval, failed)) return [noticeRow('cannot-edit', { step: 0, recipient: requester, round: 0 })];
-  if (failed.kind === 'effect') {
-    if (subjectDeleted || ('reason' in failed.progress && failed.progress.reason === 'outcome-taken-back')) return [];
-    // Each manual retry gets its own notice.
-    const round = failed.round + (failed.replayed?.at ?? 0);
-    return [requester, definition.owner].map((recipient) => noticeRow('action-failed', { step: 0, recipient, round }));
-  }
+  if (failed.kind === 'effect') return actionNoticesFor(approval, failed);
+  if (customerCommentOf(failed))
+    return [noticeRow('customer-not-told', { step: failed.step, recipient: definition.owner, round: failed.round })];
   if (!isMissedRequest(failed)) return [];
   if (failed.kind === 'notice') return [noticeRow('moderator-not-reached', { ...failed, recipient: requester })];
   const notice = causesAccessNotice(failed) ? undefined : accessNoticeFor(approval, failed);
   return notice === undefined ? [] : [noticeRow('not-delivered', notice)];
+}
+
+function actionNoticesFor(approval: Approval, failed: Notification): readonly PlannedNotification[] {
+  const { requester, definition, subjectDeleted } = approval;
+  if (subjectDeleted || ('reason' in failed.progress && failed.progress.reason === 'outcome-taken-back')) return [];
+  // Each manual retry gets its own notice.
+  const round = failed.round + (failed.replayed?.at ?? 0);
+  return [requester, definition.owner].map((recipient) => noticeRow('action-failed', { step: 0, recipient, round }));
 }
 
 const causesAccessNotice = (row: Notification): boolean => accessIn(row) === 'no' && !readsFromOutside(row);

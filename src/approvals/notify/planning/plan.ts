@@ -5,6 +5,7 @@ import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { awaitsRestore, effectsOf, isRenewal } from '../../core/approval';
 import { isSecondCause } from '../../core/content/outdated';
+import { isShownToCustomer } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
@@ -12,10 +13,19 @@ import { actingRequester, standInsFor } from '../../core/steps/stand-in';
 import { readersOf, roundOf } from '../../core/steps/steps';
 import { lastAnswerIn } from '../../core/steps/vote';
 import { LABELS, labelsOf } from '../../core/verdict/label-state';
+import { CUSTOMER_OUTCOME, customerCommentsFor, customerRow } from '../customer-comments';
 import { isReportedInOutcome } from '../messages/outcome';
 import { decidedTopic, undoneTopic } from '../messages/thread';
 import { noticeRow } from '../notices';
-import { isOpened, noticesFor, openedSteps, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
+import {
+  isOpened,
+  noticesFor,
+  openedSteps,
+  opensOrCloses,
+  startsNewRound,
+  stepsChangedBy,
+  withOwner,
+} from './event-rules';
 import { withStandIn } from './forwarding';
 import { moderatorReminderRound, olderReminders, recentReminders } from './reminder-rounds';
 
@@ -50,6 +60,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
       ...channelOutcomes(approval, events),
       ...notices,
       ...subjectUpdates(approval, events),
+      ...events.flatMap((each) => customerCommentsFor(approval, each)),
       ...labelUpdates(approval, events),
     ],
     updated: [
@@ -57,6 +68,8 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
       ...[...steps].flatMap((index) => earlierRequestsOf(approval, index)),
       ...[...steps].flatMap((index) => requestsOfLeavers(approval, index)),
       ...questionUpdates(approval, events),
+      // The outcome's comment may have been held back by an edit that is now undone.
+      ...(isLate && isShownToCustomer(approval) ? [customerRow(CUSTOMER_OUTCOME)] : []),
       ...approval.steps.flatMap((step, index) => updatesOf(approval, { step, index }, events)),
     ],
   };
@@ -231,7 +244,7 @@ function remindersOf(approval: Approval, event: ApprovalEvent): readonly Planned
 }
 
 const noticesOf = (approval: Approval, { sequence, event }: NumberedEvent): readonly PlannedNotification[] =>
-  noticesFor(approval, event).flatMap(({ topic, step, to, round = sequence }) =>
+  noticesFor(approval, event, sequence).flatMap(({ topic, step, to, round = sequence }) =>
     withStandIn(
       approval,
       [...new Set(to)].map((recipient) => noticeRow(topic, { step, recipient, round })),
@@ -274,7 +287,11 @@ const questionUpdates = (approval: Approval, events: readonly NumberedEvent[]): 
           : stepsChangedBy(approval, event).includes(step),
       ),
     )
-    .map(({ step, sequence: round }) => noticeRow('question', { step, recipient: actingRequester(approval), round }));
+    .flatMap(({ step, sequence: round }) =>
+      [...new Set(withOwner(approval, actingRequester(approval)))].map((recipient) =>
+        noticeRow('question', { step, recipient, round }),
+      ),
+    );
 
 type IndexedStep = { readonly step: Step; readonly index: number };
 

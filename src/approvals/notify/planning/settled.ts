@@ -6,6 +6,7 @@ import { stepOverdueSince } from '../../core/deadlines/overdue';
 import type { Approval, OpenStep } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
 import { exclusionReason, isUndecided, readersOf, roundOf } from '../../core/steps/steps';
+import { customerCommentOf } from '../customer-comments';
 import { hasNothingToReport } from '../messages/thread';
 import { noticeTypeOf } from '../notices';
 
@@ -21,12 +22,12 @@ export function settledReason(approval: Approval, planned: PlannedNotification):
       if (planned.round < roundOf(step)) return 'asked-anew-before-sent';
       return step.approvers.some(isUndecided) ? undefined : 'nobody-left-to-ask';
     case 'notice':
-      return noticeTypeOf(planned)?.isSettled(approval, planned) ? 'settled-before-sent' : undefined;
+    case 'outcome-comment':
+      return isSettled(approval, planned) ? 'settled-before-sent' : undefined;
     case 'channel-outcome':
       return step && planned.topic && hasNothingToReport(approval, step, planned.topic)
         ? 'settled-before-sent'
         : undefined;
-    case 'outcome-comment':
     case 'state-property':
     case 'effect':
     case 'webhook':
@@ -35,6 +36,9 @@ export function settledReason(approval: Approval, planned: PlannedNotification):
       return undefined;
   }
 }
+
+const isSettled = (approval: Approval, planned: PlannedNotification): boolean | undefined =>
+  (customerCommentOf(planned) ?? noticeTypeOf(planned))?.isSettled(approval, planned);
 
 function settledForReader(approval: Approval, planned: PlannedNotification): string | undefined {
   const { kind, step: index, recipient } = planned;

@@ -1,7 +1,8 @@
 import { shortNameOf, slackDate } from '../../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
 import type { Sentence } from '../../../messaging/core/inbox';
-import type { Approval, DecisionKind } from '../../core/model';
+import { asksCustomerForChanges } from '../../core/customer';
+import type { Approval, DecisionKind, Step } from '../../core/model';
 import { type ClickContext, waitingFor } from './answers';
 
 type CompletedAction =
@@ -40,10 +41,16 @@ export function doneText(done: CompletedAction, { approval, step, by }: ClickCon
 /** An answer is never updated, so it doesn't say who has yet to decide. The request above it does. */
 function nextText(approval: Approval, index: number): string {
   if (approval.status !== 'pending') return `${OUTCOME_TEXTS[approval.status]}${undoText(approval)}`;
-  if (approval.steps[index]?.status === 'returned') return 'You’ll be asked again when the requester submits them.';
+  const step = approval.steps[index];
+  if (step?.status === 'returned') return `You’ll be asked again when ${submitterOf(approval, step)} submits them.`;
 
   const reached = approval.steps.find(({ status }) => status === 'resolving');
   return reached === undefined ? '' : `Next step: ${escapeMrkdwn(reached.name, 80)}.`;
+}
+
+function submitterOf({ ownerStandsIn }: Approval, step: Step): string {
+  if (asksCustomerForChanges(step)) return 'the customer';
+  return ownerStandsIn ? 'the service team' : 'the requester';
 }
 
 const OUTCOME_TEXTS: Record<Exclude<Approval['status'], 'pending'>, string> = {

@@ -17,6 +17,13 @@ export function seenIn(approval: Approval, action: Pick<UserAction, 'seen' | 'bl
   return drawnAt >= (approval.changedFrom ?? 0) ? seenOf(approval) : SEEN_EARLIER;
 }
 
+const PUBLIC = 'public|';
+
+/** A form's metadata: what it showed, and whether it said that the customer can read its comment. */
+export const formMetadata = (seen: string, isPublic: boolean): string => `${isPublic ? PUBLIC : ''}${seen}`;
+
+export const isPublicForm = (metadata: string | undefined): boolean => metadata?.startsWith(PUBLIC) === true;
+
 /** A part of the dialog, counted from 0. `digest` is of the text shown, which differs from `seen` after ignored edits. */
 export type Bookmark = {
   readonly side: 'changes' | 'text';
@@ -31,6 +38,6 @@ export const dialogBlockId = (row: string, { side, part, digest, seen }: Bookmar
 /** Undefined outside the dialog. A form that was opened there has its button's block ID as `seen`. */
 export function bookmarkIn(action: Pick<UserAction, 'seen' | 'block'>): Bookmark | undefined {
   const [, side, part, digest = '', seen = ''] =
-    /^dialog:\w+:(\w+):(\d+):(.*)\|(.*)$/.exec(action.seen ?? action.block ?? '') ?? [];
+    /^(?:public\|)?dialog:\w+:(\w+):(\d+):(.*)\|(.*)$/.exec(action.seen ?? action.block ?? '') ?? [];
   return side === 'changes' || side === 'text' ? { side, part: Number(part), digest, seen } : undefined;
 }

@@ -22,7 +22,7 @@ import { requestMessage } from '../../notify/messages/request';
 import { showsRemarks } from '../../notify/messages/review';
 import { refused } from '../../notify/slack/answers';
 import { asLatestRequest } from '../../notify/slack/line';
-import { type Bookmark, bookmarkIn, seenIn } from '../../notify/slack/seen';
+import { type Bookmark, bookmarkIn, formMetadata, isPublicForm, seenIn } from '../../notify/slack/seen';
 import { itemOf } from '../../notify/words/status';
 import type { ApprovalServices } from '../../services';
 import type { StoredApproval } from '../../store/store';
@@ -60,7 +60,7 @@ export async function loadDialog(
     const { digest } = fingerprintWithSameScheme(approval.basis, current.state.content, approval.terms.changes);
     if (digest === bookmarkIn(click)?.digest && hasSeen(approval, { by: click.by, seen: seenIn(approval, click) })) {
       const form = await formFor(approval, click, deps);
-      return form.ok ? ok({ ...form.value, private_metadata: click.block }) : form;
+      return form.ok ? ok(withBookmark(form.value, click)) : form;
     }
     await deps.approvals.noteRefused(current.stored, attempt, deps.at);
   }
@@ -69,6 +69,11 @@ export async function loadDialog(
   const view = ok(renderDialog(content, part, await lookUp(deps, namedInDialog(content, part))));
   return content.refusal === undefined ? view : withWayOn(view, approval, click, deps);
 }
+
+const withBookmark = (form: ModalView, { block }: UserAction): ModalView => ({
+  ...form,
+  private_metadata: block && formMetadata(block, isPublicForm(form.private_metadata)),
+});
 
 const withWayOn = (
   view: Result<ModalView, RefusedClick>,

@@ -19,7 +19,7 @@ type Recording = {
 export function recordTranscript(context: DeliveryContext): Recording {
   const { row, snapshot } = context;
   if (row.claim?.doing === 'update') return { context, stamp: (at) => ({ updatedAt: at }) };
-  const { slack, email, mention, comment } = snapshot.texts;
+  const { slack, email, mention, comment, publicComment } = snapshot.texts;
   const people = [...context.people.values()];
   let transcript: Transcript | undefined;
 
@@ -46,6 +46,10 @@ export function recordTranscript(context: DeliveryContext): Recording {
     email: async (rendering) => capture(await email(rendering), ({ subject, text }) => `${subject}\n\n${text}`),
     mention: mention && ((rendering) => capture(mention(rendering), String, true)),
     comment: comment && ((rendering) => capture(comment(rendering), ({ content }) => plainText(content, nameOf))),
+    async publicComment(rendering) {
+      const found = await publicComment?.(rendering);
+      return found && capture(found, ({ content }) => plainText(content, nameOf));
+    },
   };
   return {
     context: { ...context, snapshot: { ...snapshot, texts }, onNamed: (more) => people.push(...more.values()) },

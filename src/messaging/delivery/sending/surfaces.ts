@@ -229,11 +229,12 @@ export async function throwIfRestricted({ snapshot, row }: Pick<DeliveryContext,
 export const createSubjectSurface = (
   subjects: Pick<Subjects, 'comment' | 'putProperty' | 'apply'>,
 ): Pick<Surfaces, 'comment' | 'property' | 'effect'> => ({
-  comment: ({ snapshot, ...rendering }) =>
-    subjects.comment(required(snapshot.subject), required(snapshot.texts.comment)(rendering), {
-      ...markerOf(rendering.row),
-      record: rendering.row.record,
-    }),
+  async comment({ snapshot: { subject, texts }, ...rendering }) {
+    const inPublic = await texts.publicComment?.(rendering);
+    const options = { ...markerOf(rendering.row), record: rendering.row.record };
+    if (inPublic) await subjects.comment(required(subject), inPublic, options, true);
+    else await subjects.comment(required(subject), required(texts.comment)(rendering), options);
+  },
   property: ({ snapshot }) => writeProperty(subjects, snapshot),
   async effect({ snapshot, ...rendering }) {
     const effect = snapshot.texts.effect?.(rendering);

@@ -4,6 +4,7 @@ import { failureOf, useApprovalMutation } from '../approval/change';
 import { isEdited } from '../approval/seen';
 import { ShownChange } from '../approval/shown-change';
 import { type ApproverTurn, type ShownDecisionKind, titleOf } from '../approval/turns';
+import { usePeople } from '../people/people';
 import { approvalTexts } from '../texts/approval';
 import { dialogTexts } from '../texts/dialog';
 import { formatInstant } from '../ui/dates';
@@ -44,6 +45,15 @@ function endsOf(kind: ShownDecisionKind, { ends, vote }: DialogProps<'decide'>['
   return ends && canReject ? texts.ends(formatInstant(ends.startedAt), ends.count) : undefined;
 }
 
+function Audience({ isPublic, customer }: { isPublic?: boolean; customer?: string }): ReactElement | null {
+  const { nameOf } = usePeople(isPublic ? [customer] : []);
+  return isPublic ? (
+    <p className="field">
+      <strong>{texts.isPublic(customer && nameOf(customer))}</strong>
+    </p>
+  ) : null;
+}
+
 export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: DialogProps<'decide'>): ReactElement {
   const { approvalId, definitionName, step, subject, seen } = turn;
   const [comment, setComment] = useState(draft);
@@ -52,6 +62,7 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
   const mutation = useApprovalMutation((change) => close({ change }));
   const vote = kind === 'vote' ? task.vote : undefined;
   const isRequired = task.explain.includes(kind);
+  const isPublic = task.customer?.reads.includes(kind);
   const missing = {
     comment: isRequired && comment.trim() === '' ? texts.enterComment : undefined,
     options: vote && options.length === 0 ? texts.chooseOption : undefined,
@@ -72,6 +83,7 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
       decision: kind,
       seen,
       comment,
+      isPublic,
       options: vote && options,
     });
   }
@@ -89,6 +101,7 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
       <p className="field" hidden={isStale}>
         {effect} <strong>{endsOf(kind, task)}</strong>
       </p>
+      <Audience isPublic={isPublic} customer={task.customer?.id} />
       <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} inputs={['comment', 'options']} />
       {vote && (
         <OptionsField

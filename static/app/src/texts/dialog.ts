@@ -29,6 +29,7 @@ export const dialogTexts = {
     optionalComment: 'Comment (optional)',
     commentHint: (left: number) =>
       plural(left, '# character left. Ctrl+Enter sends.', '# characters left. Ctrl+Enter sends.'),
+    isPublic: (name = 'The customer') => `${name} and everyone on this request can read your comment.`,
     backToRead: 'Go back and read',
     commentKept: 'Your comment is kept while this page stays open.',
     enterComment: 'Enter a comment.',

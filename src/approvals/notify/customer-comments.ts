@@ -1,0 +1,139 @@
+import { isExternal, type PersonId } from '../../base/shared/brand';
+import { entryOf } from '../../base/shared/parse';
+import { type AdfBlock, type AdfDocument, document, lines, link, paragraph } from '../../clients/atlassian/adf';
+import type { PlannedNotification } from '../../messaging/core/model';
+import type { RenderContext } from '../../messaging/core/notifier';
+import { renderComment } from '../../messaging/templates/comment';
+import type { Phrase } from '../../messaging/templates/phrase';
+import { expectedEffects } from '../core/approval';
+import { awaitsAnswer, questionAt } from '../core/commands/questions';
+import { asksCustomerForChanges, isShownToCustomer } from '../core/customer';
+import type { ApprovalEvent } from '../core/event';
+import type { Approval } from '../core/model';
+import { hasOutsidePlace } from '../core/steps/outsiders';
+import { changeRequestIn, deciderOf } from '../core/steps/steps';
+import { type ApprovalMessage, type MessageSource, say } from './messages/message';
+import { decisiveIn } from './messages/outcome';
+
+/** A public comment, which Jira emails to the request's customer. Its row is an `outcome-comment` with a topic. */
+type CustomerComment = {
+  /** Describes the comment in the notification history. */
+  readonly label: string;
+  /** Whether an unsent comment is no longer needed. */
+  readonly isSettled: (approval: Approval, row: PlannedNotification) => boolean;
+  readonly content: (source: MessageSource) => ApprovalMessage;
+  /** The sequences of the words that follow the content. Only words that are marked as public belong here. */
+  readonly quoted: (approval: Approval, row: PlannedNotification) => readonly number[];
+  /** Set if the customer has to respond in the portal. */
+  readonly asks?: true;
+};
+
+export const CUSTOMER_OUTCOME = 'customer-outcome';
+
+/** Keyed by topic, which is stored. The round of a question or of changes is the sequence of their event. */
+const CUSTOMER_COMMENTS = {
+  'customer-question': {
+    label: 'a question for the customer',
+    isSettled(approval, { round }) {
+      const question = questionAt(approval, round);
+      return !question?.isPublic || !awaitsAnswer(approval, question);
+    },
+    content: (source) =>
+      say(source, 'customer-question', {
+        approver: nameInPublic(source.approval, questionAt(source.approval, source.row.round)?.by),
+      }),
+    quoted: (approval, { round }) => (questionAt(approval, round)?.isPublic ? [round] : []),
+    asks: true,
+  },
+  'customer-changes': {
+    label: 'changes for the customer',
+    isSettled: (approval, row) => !areChangesAwaited(approval, row),
+    content(source) {
+      const asked = changeRequestIn(source.approval.steps[source.row.step]);
+      return say(source, 'customer-changes', { approver: nameInPublic(source.approval, asked && deciderOf(asked)) });
+    },
+    quoted: (approval, row) => (areChangesAwaited(approval, row) ? [row.round] : []),
+    asks: true,
+  },
+  [CUSTOMER_OUTCOME]: {
+    label: 'for the customer',
+    // An approval that its content has outdated is no news to act on, unless the edit is undone.
+    isSettled: ({ status, outdatedAt }) => status === 'approved' && outdatedAt !== undefined,
+    content(source) {
+      const { approval } = source;
+      const people = [...new Set(decisiveIn(approval).map(({ decider }) => decider))];
+      const deciders = people.map((each) => nameInPublic(approval, each));
+      return say(source, 'customer-outcome', { outcome: approval.status, deciders });
+    },
+    quoted: reasonsIn,
+  },
+} satisfies Record<string, CustomerComment>;
+
+export const customerCommentOf = ({
+  kind,
+  topic,
+}: Pick<PlannedNotification, 'kind' | 'topic'>): CustomerComment | undefined =>
+  kind === 'outcome-comment' ? entryOf<CustomerComment>(CUSTOMER_COMMENTS, topic) : undefined;
+
+export const customerRow = (topic: keyof typeof CUSTOMER_COMMENTS, step = 0, round = 0): PlannedNotification => ({
+  kind: 'outcome-comment',
+  topic,
+  step,
+  round,
+});
+
+const areChangesAwaited = ({ steps }: Approval, { step, round }: PlannedNotification): boolean =>
+  asksCustomerForChanges(steps[step]) && changeRequestIn(steps[step])?.decision.sequence === round;
+
+function reasonsIn(approval: Approval): readonly number[] {
+  return decisiveIn(approval).flatMap(({ decision }) => (decision.isPublic ? [decision.sequence] : []));
+}
+
+/** An outsider is a colleague. Any other address belongs to another company, and isn't the customer's to know. */
+function nameInPublic(approval: Approval, person: PersonId | undefined): Phrase {
+  if (person === undefined) return ['an approver'];
+  return isExternal(person) && !hasOutsidePlace(approval, person) ? ['an external approver'] : [{ person }];
+}
+
+export function customerCommentsFor(
+  approval: Approval,
+  { sequence, event }: { readonly sequence: number; readonly event: ApprovalEvent },
+): readonly PlannedNotification[] {
+  if (!isShownToCustomer(approval) || approval.subjectDeleted) return [];
+  if (event.type === 'approval.settled') return isOutcomeNews(approval) ? [customerRow(CUSTOMER_OUTCOME)] : [];
+  if (event.type === 'question.asked')
+    return questionAt(approval, sequence)?.isPublic ? [customerRow('customer-question', event.step, sequence)] : [];
+  if (event.type !== 'decision.made') return [];
+  const changes = customerRow('customer-changes', event.step, sequence);
+  return areChangesAwaited(approval, changes) ? [changes] : [];
+}
+
+/** After a restart or an overruling, another approval has the last word. */
+function isOutcomeNews(approval: Approval): boolean {
+  if (approval.status === 'pending') return false;
+  if (approval.status === 'cancelled')
+    return approval.cancelled === 'by-requester' || approval.cancelled === 'by-admin';
+  const isReported = expectedEffects(approval).some((each) => each.type === 'comment' && each.public);
+  return !isReported || reasonsIn(approval).length > 0;
+}
+
+/** People's words are added as plain text, outside the template, so that they arrive whole and nothing else can. */
+export function renderCustomerComment(
+  { content, quoted, asks }: CustomerComment,
+  { approval, comments }: Pick<MessageSource, 'approval' | 'comments'>,
+  context: RenderContext,
+): AdfDocument {
+  const { row } = context;
+  const lead = renderComment({ ...content({ approval, row }), facts: [] }, context);
+  const quotes = quoted(approval, row).flatMap((sequence): readonly AdfBlock[] => {
+    const words = lines(comments?.get(sequence) ?? '');
+    return words.length === 0 ? [] : [{ type: 'blockquote', content: words }];
+  });
+  return document(...lead.content, ...quotes, ...(asks ? [portalLink(approval)] : []));
+}
+
+/** A request's own address has the ID of its portal, which Baton doesn't know. The list of requests needs none. */
+function portalLink({ subject: { url, key } }: Approval): AdfBlock {
+  const { href } = new URL(`/servicedesk/customer/user/requests?filter=${encodeURIComponent(key)}`, url);
+  return paragraph(link(`Open ${key} in the portal`, href));
+}
