@@ -44,8 +44,8 @@ export function createApp(ports: Ports, config: Config, engines: readonly Engine
     slackSetup: async () => (await import('./features/slack-setup/module')).openSlackSetup(await services()),
     integrations: async () => (await import('./app/usage')).openChargedIntegrations(await services()),
     macro: async () => (await import('./app/usage')).openChargedMacro(await services()),
-    portalStatusOf: async (key: string, viewer: AccountId) =>
-      (await import('./app/usage')).chargedPortalStatus(await services(), key, viewer),
+    portal: async (key: string, viewer: AccountId) =>
+      (await import('./app/usage')).openChargedPortal(await services(), key, viewer),
     bylineOf: async (pageId: string) => bylineOf(await services(), pageId),
     statusOf: async (subject: SubjectKey, reader?: AccountId) => lozengeOf(await services(), subject, reader),
   };

@@ -122,6 +122,7 @@ const SOFTWARE = {
       name: 'Manager',
       asks: { type: 'field', field: MANAGER_EMAIL },
       quorum: { type: 'all' },
+      allow: { requestChanges: true },
       outsiders: { domains: ['lighthouse.example'] },
     },
   ],

@@ -90,5 +90,8 @@ export type AdminApi = Signatures<AllCalls, 'admin' | 'shared'>;
 /** The settings page calls that anyone may make. */
 export type HelpApi = Signatures<AllCalls, 'help'>;
 
-/** The only call of the portal's resolver. */
-export type PortalApi = { 'portal/status': () => Answer<PortalStatus> };
+/** The only calls of the portal's resolver. */
+export type PortalApi = {
+  'portal/status': () => Answer<PortalStatus>;
+  'portal/reply': (input: { id: string; text: string; requestId: string }) => Answer<PortalStatus>;
+};

@@ -1,4 +1,4 @@
-import { openIntegrations, openMacro, portalStatusOf } from '../approvals/module';
+import { openIntegrations, openMacro, openPortal } from '../approvals/module';
 import { openRouteAction } from '../assignments/module';
 import { chargeTo, type UsageCause } from '../clients/atlassian/usage';
 import type { Engine } from '../features/engine';
@@ -42,5 +42,7 @@ export async function openChargedIntegrations(services: Services) {
   };
 }
 
-export const chargedPortalStatus: typeof portalStatusOf = (...view) =>
-  chargeTo('panels', () => portalStatusOf(...view));
+export const openChargedPortal: typeof openPortal = async (...visit) => {
+  const { status, reply } = await openPortal(...visit);
+  return { status: withUsageCause('panels', status), reply: withUsageCause('approvals', reply) };
+};

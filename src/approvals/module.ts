@@ -40,8 +40,14 @@ export const lozengeOf = async (services: Services, subject: SubjectKey, reader?
 export const bylineOf = async (services: Services, pageId: string) =>
   (await import('./panel/lozenge')).bylineFor(await own(services), pageId);
 
-export const portalStatusOf = async (services: Services, key: string, viewer: AccountId) =>
-  (await import('./panel/portal')).portalStatusFor(await own(services), key, viewer);
+/** What a visitor of the portal can do on the request with this key. */
+export async function openPortal(services: Services, key: string, viewer: AccountId) {
+  const [{ portalStatusFor, replyInPortal }, deps] = await Promise.all([import('./panel/portal'), own(services)]);
+  return {
+    status: () => portalStatusFor(deps, { key, viewer }),
+    reply: (payload: unknown) => replyInPortal(deps, { key, viewer }, payload),
+  };
+}
 
 /** The `/baton request` form. */
 export const openRequestForm = async (services: Services) =>

@@ -41,6 +41,7 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
     directory,
     siteTitle: lazily(() => jira.siteTitle()),
     commentsOf: remarks.commentsIn,
+    portalReplyAt: remarks.portalReplyAt,
     linkFor: createLinks({ key: linkKey.load, pageUrl: () => services.webTriggerUrl('external-approval') }),
     definitions: services.definitions,
     async isTrusted({ recipient, slack }: Notification): Promise<boolean> {

@@ -115,10 +115,13 @@ const portalVisitor = z.object({
 
 /** Customers reach this resolver, so it knows none of the other calls. */
 export const portalResolver = createResolver<z.output<typeof portalVisitor>>(
-  async (app, name) =>
-    name === 'portal/status'
-      ? async ({ accountId, extension }) => answered(await app.portalStatusOf(extension.request.key, accountId))
-      : undefined,
+  async (app, name) => {
+    if (name !== 'portal/status' && name !== 'portal/reply') return undefined;
+    return async ({ accountId, extension }, payload) => {
+      const portal = await app.portal(extension.request.key, accountId);
+      return name === 'portal/reply' ? portal.reply(payload) : answered(await portal.status());
+    };
+  },
   (context) => parseOrThrow(portalVisitor, context, 'context'),
 );
 

@@ -226,6 +226,7 @@ export function requestOf(setup: Setup, memory: Memory, approval: Approval, acte
     requester,
     formerRequesters,
     standIn: setup.isPortal && lacksAccess(memory, requester) ? OWNER : undefined,
+    portalOwner: setup.isPortal ? OWNER : undefined,
     isDirect: setup.isDirect === true,
     isInScope: isInScope(setup, memory),
     belongsToSpace: setup.belongsToSpace && setup.scope === memory.space,

@@ -22,6 +22,8 @@ export type Request = {
   readonly formerRequesters?: readonly string[];
   /** The definition's owner, if they act for a requester who has only the portal. */
   readonly standIn?: string;
+  /** The definition's owner, if it is shown in the portal. They can always submit again for the customer. */
+  readonly portalOwner?: string;
   readonly isDirect: boolean;
   /** Whether the definition applies to the space that the subject is in now. */
   readonly isInScope: boolean;
@@ -60,12 +62,15 @@ export function rolesFor(actor: Actor, request: Request, act: Act): Role[] {
       actor.isSpaceAdmin &&
       request.isInScope &&
       (hasRequested(request, actor.id) ? mayRunAdmin : maySpaceAdmin)(actor, request, act),
-    requester: (actor.id === request.requester || actor.id === request.standIn) && mayRequester(request, act),
+    requester: actsForRequester(actor, request, act) && mayRequester(request, act),
     approver: actor.isApprover && mayApprover(actor, act),
     moderator: actor.isModerator && act.do === 'close-vote' && !(act.approvesEarly && actor.isExcluded),
   };
   return (Object.keys(may) as Role[]).filter((role) => may[role]);
 }
+
+const actsForRequester = ({ id }: Actor, { requester, standIn, portalOwner }: Request, act: Act): boolean =>
+  id === requester || id === standIn || (id === portalOwner && act.do === 'resubmit');
 
 const hasRequested = ({ requester, formerRequesters = [] }: Request, id: string): boolean =>
   id === requester || formerRequesters.includes(id);

@@ -1,5 +1,6 @@
 import type * as z from 'zod/mini';
 import { parseDraft } from '../../src/approvals/schema/definition-draft';
+import { portalReplyInput } from '../../src/approvals/views/inputs';
 import { approvalEndpoints } from '../../src/approvals/web-api/endpoints';
 import { approvalInput, startInput, subjectInput } from '../../src/approvals/web-api/inputs';
 import { poolDraft } from '../../src/assignments/schema/pool-schema';
@@ -44,6 +45,7 @@ export async function loadSchemas(): Promise<readonly (readonly [name: string, s
       ({ method, path, input }) => [`${method} ${path}`, input] as const,
     ),
     ...Object.entries(UNVERSIONED),
+    ['portal/reply', portalReplyInput],
   ];
 }
 

@@ -79,7 +79,17 @@ const workItem = z.object({
   assignee: z.string().optional(),
   readers: z.array(z.string()).default([]),
   hasPanel: z.boolean().default(true),
-  comments: z.array(z.object({ id: z.string(), author: text, created: z.number(), body: z.unknown() })).default([]),
+  comments: z
+    .array(
+      z.object({
+        id: z.string(),
+        author: text,
+        created: z.number(),
+        body: z.unknown(),
+        properties: z.record(z.string(), z.unknown()).default({}),
+      }),
+    )
+    .default([]),
   properties: z.record(z.string(), z.unknown()).default({}),
 });
 

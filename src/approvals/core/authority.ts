@@ -1,6 +1,7 @@
 import { isExternal, type PersonId } from '../../base/shared/brand';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { ApprovalRefusal } from './command';
+import { isShownToCustomer } from './customer';
 import { isDirect } from './direct';
 import type { AdminRole, Approval, CommandCaller } from './model';
 import { inScope } from './scope';
@@ -19,6 +20,8 @@ const POWERS = {
   'run-admin': ['add', 'reassign'],
   'direct-requester': ['add', 'reassign', 'remove', 'move-due-date'],
   requester: REQUESTER,
+  /** The definition's owner can respond for a customer who doesn't. */
+  'portal-owner': ['resubmit'],
 } as const;
 
 export type Role = keyof typeof POWERS;
@@ -26,7 +29,7 @@ export type Power = (typeof POWERS)[Role][number];
 
 type ApprovalOwnership = Pick<
   Approval,
-  'requester' | 'formerRequesters' | 'definition' | 'ownerStandsIn' | 'runBy' | 'steps'
+  'requester' | 'formerRequesters' | 'definition' | 'ownerStandsIn' | 'runBy' | 'steps' | 'terms' | 'subject'
 >;
 
 export const JIRA_ADMIN: AdminRole = { type: 'jira-admin' };
@@ -44,7 +47,8 @@ function rolesOf(
     role?.type === 'space-admin' && (requestersOf(approval).includes(id) || !inScope(role.scope, role.subject));
   const own: readonly Role[] = isDirect(definition) ? ['direct-requester', 'requester'] : ['requester'];
   const ofRun: readonly Role[] = repairsOwnRun(approval, { id, role }, power, step) ? ['run-admin'] : [];
-  return [...(role === undefined || isVoid ? [] : [role.type]), ...ofRun, ...(isRequester ? own : [])];
+  const ofPortal: readonly Role[] = id === definition.owner && isShownToCustomer(approval) ? ['portal-owner'] : [];
+  return [...(role === undefined || isVoid ? [] : [role.type]), ...ofRun, ...(isRequester ? own : []), ...ofPortal];
 }
 
 /**
@@ -68,6 +72,11 @@ const roleWith = (approval: ApprovalOwnership, by: CommandCaller, power: Power, 
 
 export const may = (approval: ApprovalOwnership, by: CommandCaller, power: Power, step?: number): boolean =>
   roleWith(approval, by, power, step) !== undefined;
+
+/** Anyone who may submit again for a customer may also answer for them. */
+export const mayAnswer = (approval: ApprovalOwnership, id: PersonId, role?: AdminRole): boolean =>
+  id === actingRequester(approval) ||
+  (!isExternal(id) && isShownToCustomer(approval) && may(approval, { id, role }, 'resubmit'));
 
 /** The role that lets the caller give a place to `to`. Ignores any rights that come from the caller's own place. */
 export function roleForGivingPlace(

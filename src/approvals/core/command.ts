@@ -76,6 +76,8 @@ export type ApprovalCommand =
       readonly seen: Fingerprint;
       readonly baselines?: Approval['baselines'];
       readonly comment?: string;
+      /** Set if the reporter replies in the portal, to the request for changes with this sequence. */
+      readonly portalAsk?: number;
     }
   | {
       readonly type: 'cancel';
@@ -132,7 +134,15 @@ export type ApprovalCommand =
       readonly isPublic?: boolean;
     }
   /** `question` is the sequence of the event that asked the question. */
-  | { readonly type: 'answer'; readonly by: PersonId; readonly question: number; readonly comment: string }
+  | {
+      readonly type: 'answer';
+      readonly by: PersonId;
+      readonly role?: CommandCaller['role'];
+      readonly question: number;
+      readonly comment: string;
+      /** Set to `question` if the reporter replies in the portal. */
+      readonly portalAsk?: number;
+    }
   | { readonly type: 'remind'; readonly by: CommandCaller; readonly step: number }
   | { readonly type: 'close-vote'; readonly by: CommandCaller; readonly step: number; readonly option?: number }
   | { readonly type: 'shelve'; readonly by: CommandCaller; readonly as: 'archived' | 'deleted' | 'none' }

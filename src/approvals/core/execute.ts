@@ -2,6 +2,7 @@ import type { PersonId } from '../../base/shared/brand';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { VerifiedActor } from '../../site/subjects/core/rights';
 import type { ApprovalCommand, ApprovalRefusal } from './command';
+import { customerAsksOf } from './commands/customer-asks';
 import { giverRoleOf } from './commands/manage-approvers';
 import { areFilesIntact, contentIn, listedMark, watchFiles } from './content/attachments';
 import { hasSeen, seenFiles } from './content/seen';
@@ -22,6 +23,8 @@ export function execute(
   actor: VerifiedActor,
   fresh: FreshApprovalFacts,
 ): Result<ApprovalTransition, ApprovalRefusal> {
+  const inPortal = portalRefusal(approval, command, fresh);
+  if (inPortal !== undefined) return err(inPortal);
   const complete = withFacts(approval, command, fresh);
   if (!complete.ok) return complete;
   const decided = decide(approval, complete.value, { ...now, receivedAt });
@@ -38,6 +41,19 @@ export function execute(
   const { next } = decided.value;
   const isWatched = command.type === 'resubmit' || hasConsentAt(next, now.sequence);
   return isWatched ? ok({ ...decided.value, next: watchFiles(next, files, fresh.reading) }) : decided;
+}
+
+/** A reply in the portal counts only from the current reporter, and only while what they read is still asked. */
+function portalRefusal(
+  approval: Approval,
+  command: ApprovalPersonCommand,
+  { reading }: FreshApprovalFacts,
+): ApprovalRefusal | undefined {
+  const asked = 'portalAsk' in command ? command.portalAsk : undefined;
+  if (asked === undefined) return undefined;
+  if (reading === undefined) return 'subject-unreadable';
+  if (reading.state.involved.reporter !== actorIdOf(command)) return 'not-allowed';
+  return customerAsksOf(approval).some(({ sequence }) => sequence === asked) ? undefined : 'no-answer-needed';
 }
 
 function filesInView(approval: Approval, command: ApprovalPersonCommand): string {
@@ -132,9 +148,10 @@ function withFacts(
     case 'cancel':
     case 'shelve':
       return ok({ ...command, by: withRole(command.by) });
+    case 'answer':
+      return ok({ ...command, role });
     case 'withdraw':
     case 'ask':
-    case 'answer':
       return ok(command);
   }
 }

@@ -1,8 +1,9 @@
 import type { Submission } from '../../base/ledger/submission';
 import { type AccountId, type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import type { SlackCommand } from '../schema/submission-schema';
-import { may } from './authority';
+import { may, mayAnswer } from './authority';
 import type { ApprovalCommand } from './command';
+import { isShownToCustomer } from './customer';
 import type { Approval, CommandCaller } from './model';
 
 type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;
@@ -23,7 +24,8 @@ export type HousekeepingCommand = AccountCommand<'cancel' | 'shelve'>;
 export type ApprovalPersonCommand =
   /** `seen` identifies the content that the person was shown. `read` is the digest of the whole text, if they got that. */
   | ((CommandOf<'decide'> | AccountCommand<'close-vote'>) & { readonly seen: string; readonly read?: string })
-  | CommandOf<'withdraw' | 'ask' | 'answer'>
+  | CommandOf<'withdraw' | 'ask'>
+  | Omit<CommandOf<'answer'>, 'role'>
   | AccountCommand<'resubmit' | 'replace' | 'add-approver' | 'remove-approver' | 'move-due-date' | 'remind'>
   /** A form sets `asksFirst` until the person has confirmed that the new approver gets a say in a second step. */
   | (AccountCommand<'reassign'> & { readonly asksFirst?: boolean })
@@ -46,8 +48,11 @@ export const actorIdOf = ({ by }: ApprovalPersonCommand): PersonId => (typeof by
 /** Whether an admin role could change the command's result. If not, the role isn't looked up. */
 export function needsRole(approval: Approval, command: ApprovalPersonCommand): boolean {
   switch (command.type) {
-    case 'remind':
+    case 'answer':
+      return isShownToCustomer(approval) && command.portalAsk === undefined && !mayAnswer(approval, command.by);
     case 'resubmit':
+      return command.portalAsk === undefined && !may(approval, command.by, command.type);
+    case 'remind':
     case 'cancel':
     case 'move-due-date':
       return !may(approval, command.by, command.type);
@@ -64,7 +69,6 @@ export function needsRole(approval: Approval, command: ApprovalPersonCommand): b
     case 'decide':
     case 'withdraw':
     case 'ask':
-    case 'answer':
     case 'reassign-in-slack':
       return false;
   }

@@ -69,14 +69,21 @@ export function createAutomaticStart(deps: StartDeps) {
     const wasOver = ({ state }: StoredApproval) =>
       state.status !== 'pending' && (missedSince === undefined || state.closedAt <= cause.at);
     const isDue = own.every(wasOver);
+    let isRefused: true | undefined;
     if (isDue) {
       const last = own.at(-1);
       if (last !== undefined && (await isLoop(last, cause, look))) await stopLoop(last, cause);
-      else await start(definition, { cause, story, times });
+      else isRefused = (await start(definition, { cause, story, times })).isRefused;
     }
     // A search can only guess when a page got its label. If it starts nothing, a late event must still count.
     const at = isDue || missedSince === undefined ? Math.max(lookedAt, cause.at) : cause.at;
-    await subjectIndex.remember(story.state.subject, { definition: definition.id, times, at, change: cause.id });
+    await subjectIndex.remember(story.state.subject, {
+      definition: definition.id,
+      times,
+      at,
+      change: cause.id,
+      isRefused,
+    });
     return isDue;
   }
 
@@ -105,7 +112,7 @@ export function createAutomaticStart(deps: StartDeps) {
   async function start(
     definition: Definition,
     { cause, story, times }: { cause: Trigger; story: SubjectWithHistory; times: number },
-  ): Promise<void> {
+  ): Promise<{ isRefused?: true }> {
     const { state } = story;
     const requester = await requesterOf(definition, cause, story);
     // The request ID is a counter, so that two changes handled at the same time start only one approval.
@@ -116,8 +123,9 @@ export function createAutomaticStart(deps: StartDeps) {
       subject: subjectRef(state.subject),
       ...(begun.ok ? { record: begun.value.id } : { refused: begun.error }),
     });
-    if (begun.ok || begun.error === 'no-step-applies' || begun.error === 'outside-space') return;
+    if (begun.ok || begun.error === 'no-step-applies' || begun.error === 'outside-space') return {};
     await deps.reportRefusedStart(definition, state.subject, requester, begun.error);
+    return { isRefused: true };
   }
 
   /** Picks a person as the requester, because an app can't be notified or excluded. */

@@ -7,7 +7,7 @@ import { mailTime } from '../../messaging/templates/mail';
 import type { SubjectName, SubjectState } from '../../site/subjects/core/model';
 import { hasChangedSinceDecision } from '../core/approval';
 import { needsComment } from '../core/commands/checks';
-import { MAX_QUESTION_CHARS, type Question, questionsLeft } from '../core/commands/questions';
+import { answererOf, MAX_QUESTION_CHARS, type Question, questionsLeft } from '../core/commands/questions';
 import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
 import { stepOverdueSince } from '../core/deadlines/overdue';
 import type { Approval, DecisionKind, Step } from '../core/model';
@@ -305,7 +305,10 @@ function accountsIn(approval: Approval): readonly AccountId[] {
       return named ? [each.id, ...(decider === undefined ? [] : [decider])] : [];
     }),
   );
-  return [...new Set([requester, actingRequester(approval)]), ...people].flatMap((id) => (isExternal(id) ? [] : [id]));
+  const answerers = (approval.questions ?? []).map((each) => answererOf(approval, each));
+  return [...new Set([requester, actingRequester(approval), ...answerers]), ...people].flatMap((id) =>
+    isExternal(id) ? [] : [id],
+  );
 }
 
 const renderSummary = (approval: Approval): Html =>
@@ -325,7 +328,7 @@ function renderQuestionAndAnswer({ approval, nameOf, comments }: ExternalPageCon
   const answer =
     question.answer === undefined
       ? html`<p class="hint">No answer yet.</p>`
-      : said(nameOf(actingRequester(approval)), question.answer);
+      : said(nameOf(answererOf(approval, question)), question.answer);
   return html`<div class="content">${said('You', question)}${answer}</div>`;
 }
 

@@ -345,6 +345,22 @@ const ENTRIES = {
     body: '*{{definition}}: changes requested by {{approver}}*. Select Submit again on this request in the portal, and add a note. A reply by email doesn’t reach the approver.',
     only: 'comment',
   },
+  'customer-answered': {
+    name: 'The customer’s answer',
+    reader: 'Everyone on a request in the portal',
+    variables: ['definition', 'person'],
+    label: '',
+    body: '*{{definition}}: answered by {{person}}*.',
+    only: 'comment',
+  },
+  'customer-resubmitted': {
+    name: 'The customer’s note',
+    reader: 'Everyone on a request in the portal',
+    variables: ['definition', 'person'],
+    label: '',
+    body: '*{{definition}}: submitted again by {{person}}*.',
+    only: 'comment',
+  },
   'customer-outcome': {
     name: 'Outcome for the customer',
     reader: 'Everyone on a request in the portal',

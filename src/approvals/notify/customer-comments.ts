@@ -6,6 +6,7 @@ import type { RenderContext } from '../../messaging/core/notifier';
 import { renderComment } from '../../messaging/templates/comment';
 import type { Phrase } from '../../messaging/templates/phrase';
 import { expectedEffects } from '../core/approval';
+import { type PortalReply, portalReplyIn } from '../core/commands/customer-asks';
 import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import { asksCustomerForChanges, isShownToCustomer } from '../core/customer';
 import type { ApprovalEvent } from '../core/event';
@@ -15,17 +16,21 @@ import { changeRequestIn, deciderOf } from '../core/steps/steps';
 import { type ApprovalMessage, type MessageSource, say } from './messages/message';
 import { decisiveIn } from './messages/outcome';
 
+type CommentSource = MessageSource & { readonly reply?: PortalReply };
+
 /** A public comment, which Jira emails to the request's customer. Its row is an `outcome-comment` with a topic. */
 type CustomerComment = {
   /** Describes the comment in the notification history. */
   readonly label: string;
   /** Whether an unsent comment is no longer needed. */
   readonly isSettled: (approval: Approval, row: PlannedNotification) => boolean;
-  readonly content: (source: MessageSource) => ApprovalMessage;
+  readonly content: (source: CommentSource) => ApprovalMessage;
   /** The sequences of the words that follow the content. Only words that are marked as public belong here. */
   readonly quoted: (approval: Approval, row: PlannedNotification) => readonly number[];
   /** Set if the customer has to respond in the portal. */
   readonly asks?: true;
+  /** Set if the comment repeats what the customer wrote in the portal, so that the agents read it. */
+  readonly isReply?: true;
 };
 
 export const CUSTOMER_OUTCOME = 'customer-outcome';
@@ -55,6 +60,16 @@ const CUSTOMER_COMMENTS = {
     quoted: (approval, row) => (areChangesAwaited(approval, row) ? [row.round] : []),
     asks: true,
   },
+  'customer-reply': {
+    label: 'the customer’s reply',
+    isSettled: () => false,
+    content: (source) =>
+      say(source, source.reply?.type === 'changes' ? 'customer-resubmitted' : 'customer-answered', {
+        person: source.reply?.by ?? ['the customer'],
+      }),
+    quoted: (_approval, { round }) => [round],
+    isReply: true,
+  },
   [CUSTOMER_OUTCOME]: {
     label: 'for the customer',
     // An approval that its content has outdated is no news to act on, unless the edit is undone.
@@ -74,6 +89,11 @@ export const customerCommentOf = ({
   topic,
 }: Pick<PlannedNotification, 'kind' | 'topic'>): CustomerComment | undefined =>
   kind === 'outcome-comment' ? entryOf<CustomerComment>(CUSTOMER_COMMENTS, topic) : undefined;
+
+export function informsCustomer(row: PlannedNotification): boolean {
+  const type = customerCommentOf(row);
+  return type !== undefined && !type.isReply;
+}
 
 export const customerRow = (topic: keyof typeof CUSTOMER_COMMENTS, step = 0, round = 0): PlannedNotification => ({
   kind: 'outcome-comment',
@@ -103,6 +123,8 @@ export function customerCommentsFor(
   if (event.type === 'approval.settled') return isOutcomeNews(approval) ? [customerRow(CUSTOMER_OUTCOME)] : [];
   if (event.type === 'question.asked')
     return questionAt(approval, sequence)?.isPublic ? [customerRow('customer-question', event.step, sequence)] : [];
+  const reply = portalReplyIn(event);
+  if (reply !== undefined) return [customerRow('customer-reply', reply.step, sequence)];
   if (event.type !== 'decision.made') return [];
   const changes = customerRow('customer-changes', event.step, sequence);
   return areChangesAwaited(approval, changes) ? [changes] : [];
@@ -120,11 +142,11 @@ function isOutcomeNews(approval: Approval): boolean {
 /** People's words are added as plain text, outside the template, so that they arrive whole and nothing else can. */
 export function renderCustomerComment(
   { content, quoted, asks }: CustomerComment,
-  { approval, comments }: Pick<MessageSource, 'approval' | 'comments'>,
+  { approval, comments, reply }: Pick<CommentSource, 'approval' | 'comments' | 'reply'>,
   context: RenderContext,
 ): AdfDocument {
   const { row } = context;
-  const lead = renderComment({ ...content({ approval, row }), facts: [] }, context);
+  const lead = renderComment({ ...content({ approval, row, reply }), facts: [] }, context);
   const quotes = quoted(approval, row).flatMap((sequence): readonly AdfBlock[] => {
     const words = lines(comments?.get(sequence) ?? '');
     return words.length === 0 ? [] : [{ type: 'blockquote', content: words }];

@@ -92,6 +92,14 @@ export const NOTICE_ENTRIES = {
     body: '{{approver}} asked a question{{#question}}: “{{question}}”{{/question}}{{^question}}.{{/question}}{{#answer}}\nYou: “{{answer}}”{{/answer}}',
     example: OPEN,
   },
+  'question-answered-by': {
+    name: 'Question, answered by someone else',
+    reader: 'Requester',
+    variables: [...COMMON, 'approver', 'question', 'person', 'answer'],
+    label: 'Answered',
+    body: '{{approver}} asked a question{{#question}}: “{{question}}”{{/question}}{{^question}}.{{/question}}{{#answer}}\n{{person}}: “{{answer}}”{{/answer}}',
+    example: OPEN,
+  },
   'question-closed': {
     name: 'Question, no longer open',
     reader: 'Requester',

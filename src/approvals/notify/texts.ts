@@ -12,6 +12,7 @@ import type { SubjectKey } from '../../site/subjects/core/model';
 import type { View } from '../../site/subjects/core/view';
 import type { FieldNames } from '../../site/subjects/reading/field-names';
 import { effectsOf } from '../core/approval';
+import type { PortalReply } from '../core/commands/customer-asks';
 import { seenInQuote, seenInRequest } from '../core/content/seen';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
@@ -54,6 +55,7 @@ type Deps = {
   directory: Pick<Directory, 'find'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
+  portalReplyAt: (id: ApprovalId, sequence: number) => Promise<PortalReply | undefined>;
   /** The link to an external approver's decision page. */
   linkFor: (about: { approval: Approval; row: Notification }, recipient: PersonId) => Promise<PersonalLink>;
   definitions: Pick<Definitions, 'find'>;
@@ -66,7 +68,18 @@ type Deps = {
 
 /** Renders all notifications of an approval. */
 export const createTexts =
-  ({ directory, loadFieldNames, commentsOf, linkFor, definitions, approvalsOf, siteTitle, quoteOf, isTrusted }: Deps) =>
+  ({
+    directory,
+    loadFieldNames,
+    commentsOf,
+    linkFor,
+    definitions,
+    approvalsOf,
+    siteTitle,
+    quoteOf,
+    isTrusted,
+    portalReplyAt,
+  }: Deps) =>
   (approval: Approval, sequence: number): Texts => {
     const { subject } = approval;
     const loadComments = lazily(() => commentsOf(approval.id));
@@ -152,7 +165,16 @@ export const createTexts =
       comment: (context) => renderComment(outcomeComment({ approval, row: context.row }), context),
       async publicComment(context) {
         const type = customerCommentOf(context.row);
-        return type && renderCustomerComment(type, { approval, comments: await loadComments() }, context);
+        if (!type?.isReply)
+          return type && renderCustomerComment(type, { approval, comments: await loadComments() }, context);
+        const { row } = context;
+        const reply = await portalReplyAt(approval.id, row.round);
+        const source = { approval, reply, comments: new Map([[row.round, reply?.text ?? '']]) };
+        return renderCustomerComment(
+          type,
+          source,
+          await withNamedPeople(directory, type.content({ ...source, row }), context),
+        );
       },
       async properties() {
         const onSubject = await approvalsOf(subject);

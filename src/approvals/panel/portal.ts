@@ -1,34 +1,143 @@
-import type { AccountId } from '../../base/shared/brand';
-import { asRecord } from '../../base/shared/parse';
-import { decidingApprovalsPerLine } from '../core/verdict/verdict';
+import { type Answer, answered, refused } from '../../base/shared/answer';
+import type { AccountId, DefinitionId } from '../../base/shared/brand';
+import { asRecord, parseOrThrow } from '../../base/shared/parse';
+import type { SubjectKey } from '../../site/subjects/core/model';
+import type { ApprovalRefusal } from '../core/command';
+import { type Ask, customerAsksOf, openAsksOf } from '../core/commands/customer-asks';
+import { type Approval, MAX_COMMENT_CHARS } from '../core/model';
+import type { ApprovalPersonCommand } from '../core/person-command';
+import { type DecidingApproval, decidingApprovalsPerLine, lineIn, openAmong } from '../core/verdict/verdict';
 import type { ApprovalServices } from '../services';
-import { entryRef, parseEntry } from '../store/subject-index';
+import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index';
 import { waitingRef, waitingToStart } from '../store/waiting-row';
-import type { PortalStatus } from '../views/contract';
+import type { PortalEntry, PortalStatus } from '../views/contract';
+import { portalReplyInput } from '../views/inputs';
+import { stuckReasonOf } from '../views/stuck';
+
+/** The visitor, and the key of the request that they have open. Both come from Forge's context. */
+export type PortalVisit = { readonly key: string; readonly viewer: AccountId };
+
+/** `shown` are the definitions that the portal shows. */
+type OwnRequest = { readonly subject: SubjectKey; readonly shown: readonly DefinitionId[] };
 
 const NOTHING: PortalStatus = { approvals: [] };
 
-/** Reads as the app, because Forge can't make calls for an account without a license. */
-export async function portalStatusFor(
+const NOT_REPORTER = 'Only the person this request is for can reply.';
+const LATE = 'This no longer needs a reply. Reload the page to see what has changed.';
+const REFUSALS: Partial<Record<ApprovalRefusal, string>> = { 'not-allowed': NOT_REPORTER, 'no-answer-needed': LATE };
+
+export async function portalStatusFor(services: ApprovalServices, visit: PortalVisit): Promise<PortalStatus> {
+  const request = await ownRequest(services, visit);
+  return request === undefined ? NOTHING : statusOf(services, request);
+}
+
+/** Answers a question or submits again, and returns the status after that. */
+export async function replyInPortal(
   services: ApprovalServices,
-  key: string,
-  viewer: AccountId,
-): Promise<PortalStatus> {
-  const { clock, store, jira, portalSection, queries } = services;
+  visit: PortalVisit,
+  payload: unknown,
+): Promise<Answer<PortalStatus>> {
+  const { id, text: typed, requestId } = parseOrThrow(portalReplyInput, payload, 'input');
+  const request = await ownRequest(services, visit);
+  if (request === undefined) return refused(NOT_REPORTER);
+  const text = typed.trim();
+  if (!/[^\s\p{Cf}]/u.test(text)) return refused('Write your reply first.', 'text');
+  if (text.length > MAX_COMMENT_CHARS)
+    return refused(`Shorten your reply to ${MAX_COMMENT_CHARS.toLocaleString('en-US')} characters.`, 'text');
+
+  const stored = (await services.storedOn(request.subject)).find(({ state }) => id.startsWith(`${state.id}:`));
+  if (stored === undefined || !isShown(stored.state, request)) return refused(LATE);
+  const commandId = `portal:${visit.viewer}:${id}:${requestId}`;
+  if (!stored.commands.includes(commandId)) {
+    const ask = customerAsksOf(stored.state).find((each) => idOf(stored.state, each) === id);
+    if (ask === undefined) return refused(LATE);
+    const cause = { id: commandId, correlation: services.correlation, proof: 'reporter-in-portal' } as const;
+    const result = await services.upkeep.handle(stored, toCommand(ask, visit.viewer, text), cause);
+    if (!result.ok) return refused(REFUSALS[result.error.code] ?? 'Your reply can’t be sent now. Try again later.');
+  }
+  return answered(await statusOf(services, request));
+}
+
+const idOf = ({ id }: Approval, { sequence }: Ask): string => `${id}:${sequence}`;
+
+const toCommand = ({ type, step, sequence }: Ask, by: AccountId, comment: string): ApprovalPersonCommand =>
+  type === 'question'
+    ? { type: 'answer', by, question: sequence, comment, portalAsk: sequence }
+    : { type: 'resubmit', by: { id: by }, step, comment, portalAsk: sequence };
+
+const isShown = ({ terms, definition }: Approval, { shown }: OwnRequest): boolean =>
+  terms.portal === true && shown.includes(definition.id);
+
+/**
+ * Undefined unless the visitor is the reporter. Reads as the app, because Forge can't make calls for an account without
+ * a license.
+ */
+async function ownRequest(
+  { jira, portalSection }: ApprovalServices,
+  { key, viewer }: PortalVisit,
+): Promise<OwnRequest | undefined> {
   const shown = (await portalSection.shownDefinitions()) ?? [];
-  if (shown.length === 0) return NOTHING;
-
+  if (shown.length === 0) return undefined;
   const item = await jira.workItemAsApp(key, ['reporter']);
-  if (item === undefined || asRecord(item.fields.reporter).accountId !== viewer) return NOTHING;
+  if (item === undefined || asRecord(item.fields.reporter).accountId !== viewer) return undefined;
+  return { subject: { kind: 'work-item', id: item.id }, shown };
+}
 
-  const subject = { kind: 'work-item', id: item.id } as const;
+async function statusOf(services: ApprovalServices, request: OwnRequest): Promise<PortalStatus> {
+  const { clock, store, queries } = services;
+  const { subject, shown } = request;
   const rows = await store.getMany([entryRef(subject), waitingRef(subject)]);
-  const stored = await queries.byIds(parseEntry(rows.get(entryRef(subject).key)).approvals);
+  const entry = parseEntry(rows.get(entryRef(subject).key));
+  const stored = await queries.byIds(entry.approvals);
   const all = stored.map(({ state }) => state);
+  const lines = decidingApprovalsPerLine(all, clock.now()).filter(({ approval }) => isShown(approval, request));
+  const missed = refusedStartsIn(entry, all, lines).filter((each) => shown.includes(each));
+  const entries = await Promise.all([
+    ...missed.map((each) => refusedEntry(services, each)),
+    ...lines
+      .filter(({ approval }) => !missed.includes(approval.definition.id))
+      .map((each) => entryOf(services, each, all)),
+  ]);
   return {
     isStartWaiting: waitingToStart(subject, rows, stored).some((each) => shown.includes(each)) || undefined,
-    approvals: decidingApprovalsPerLine(all, clock.now())
-      .filter(({ approval }) => approval.terms.portal && shown.includes(approval.definition.id))
-      .map(({ approval, state }) => ({ name: approval.definition.name, state })),
+    approvals: entries.flat(),
   };
+}
+
+/** The definitions whose start was refused, unless an approval has started since, or an earlier one still holds. */
+const refusedStartsIn = (
+  { starts }: SubjectEntry,
+  all: readonly Approval[],
+  lines: readonly DecidingApproval[],
+): readonly DefinitionId[] =>
+  starts
+    .filter(({ isRefused }) => isRefused)
+    .filter(({ definition, at }) => !all.some((each) => each.definition.id === definition && each.startedAt >= at))
+    .map(({ definition }) => definition)
+    .filter((id) => !lines.some(({ approval, state }) => approval.definition.id === id && state === 'approved'));
+
+async function refusedEntry({ definitions }: ApprovalServices, id: DefinitionId): Promise<readonly PortalEntry[]> {
+  const definition = await definitions.load(id);
+  return definition === undefined ? [] : [{ name: definition.name, state: 'pending', isStuck: true }];
+}
+
+async function entryOf(
+  { remarks }: ApprovalServices,
+  { approval, state }: DecidingApproval,
+  all: readonly Approval[],
+): Promise<PortalEntry> {
+  const { name } = approval.definition;
+  // A renewal can ask while the approval before it still holds.
+  const [open] = openAmong(lineIn(all, approval));
+  const [ask] = open === undefined ? [] : customerAsksOf(open);
+  if (open === undefined || ask === undefined)
+    return { name, state, isStuck: awaitsTeam({ approval, state }) || undefined };
+  const text = (await remarks.commentsIn(open.id)).get(ask.sequence) ?? '';
+  return { name, state, asks: { id: idOf(open, ask), type: ask.type, text } };
+}
+
+/** For an approval that asks nothing that the customer can read. */
+function awaitsTeam({ approval, state }: DecidingApproval): boolean {
+  if (approval.status !== 'pending') return state === 'outdated' || state === 'lapsed';
+  return approval.outdatedAt !== undefined || stuckReasonOf(approval) !== undefined || openAsksOf(approval).length > 0;
 }

@@ -247,7 +247,7 @@ export async function roleFor(
   call: CommandCall,
 ): Promise<AdminRole | undefined> {
   const { command } = call;
-  if (typeof command.by === 'string' || !needsRole(approval, command)) return undefined;
+  if (!needsRole(approval, command)) return undefined;
   // Only a Jira admin can start Replace everywhere, and its queued task can't get their rights from Jira.
   return command.type === 'replace' ? JIRA_ADMIN : roles.roleOf(approval, call);
 }

@@ -277,7 +277,7 @@ const question = z.lazy(() =>
     /** When the definition's owner is told that the customer hasn't answered, and whether that has happened. */
     promptAt: optionalInstant,
     isPrompted: optionalTrue,
-    answer: z.optional(z.object(written)),
+    answer: z.optional(z.object({ ...written, by: z.optional(account) })),
   }),
 );
 const listing = optionalLazy(() => {

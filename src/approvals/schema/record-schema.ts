@@ -105,6 +105,7 @@ export const approvalEvent = z.lazy(() =>
       to: person,
       question: z.number(),
       comment: z.string(),
+      inPortal: z.optional(z.literal(true)),
     }),
     z.object({ type: z.literal('step.returned'), ...onStep }),
     /** `basis` is the digest of the content to decide on from now on. */
@@ -114,6 +115,7 @@ export const approvalEvent = z.lazy(() =>
       by: account,
       basis: z.optional(z.string()),
       comment: z.optional(z.string()),
+      inPortal: z.optional(z.literal(true)),
     }),
     z.object({
       type: z.literal('step.closed'),

@@ -30,6 +30,18 @@ export async function readHistory(stored: StoredApproval, readAudit: ReadAudit, 
   return { entries, next: last < stored.sequence ? last + 1 : undefined };
 }
 
+/** Reads one event, which is in the record until it is relayed. */
+export async function readEvent(
+  { id, owed }: StoredApproval,
+  readAudit: ReadAudit,
+  sequence: number,
+): Promise<ApprovalEvent | undefined> {
+  const own = owed.find((each) => each.sequence === sequence);
+  if (own !== undefined) return own.event;
+  const entry = (await readAudit(id, [sequence])).get(sequence);
+  return entry && readOrThrow(approvalEvent, entry.event, 'event of the audit log');
+}
+
 export function toAuditEntry({ id, state }: StoredApproval, owed: OwedEvent<ApprovalEvent>): AuditEntry {
   const { definition, subject } = state;
   const context = { definition: definition.id, definitionVersion: definition.version, subject: subject.id };

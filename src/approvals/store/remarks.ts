@@ -1,10 +1,11 @@
 import { createAudit } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
 import type { ApprovalId } from '../../base/shared/brand';
+import { type PortalReply, portalReplyIn } from '../core/commands/customer-asks';
 import type { Step } from '../core/model';
 import { changeRequestIn } from '../core/steps/steps';
 import type { Approvals } from './approvals';
-import { readComments } from './entries';
+import { readComments, readEvent } from './entries';
 
 /** Comments that people wrote with their decisions. */
 export function createRemarks(ports: Pick<Ports, 'store'>, approvals: Pick<Approvals, 'load'>) {
@@ -22,5 +23,12 @@ export function createRemarks(ports: Pick<Ports, 'store'>, approvals: Pick<Appro
     return decided?.decision.commented === true ? (await commentsIn(id)).get(decided.decision.sequence) : undefined;
   }
 
-  return { commentsIn, changesAsked };
+  /** Reads the event, because the record forgets a note at the next round. */
+  async function portalReplyAt(id: ApprovalId, sequence: number): Promise<PortalReply | undefined> {
+    const stored = await approvals.load(id);
+    const event = stored && (await readEvent(stored, audit.read, sequence));
+    return event && portalReplyIn(event);
+  }
+
+  return { commentsIn, changesAsked, portalReplyAt };
 }

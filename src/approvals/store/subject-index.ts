@@ -37,6 +37,8 @@ type HandledChange = {
   readonly change: string;
   /** When Baton has since seen a page to which the definition didn't apply. */
   readonly endedAt?: Instant;
+  /** Set if the change should have started an approval, and Baton had to refuse. */
+  readonly isRefused?: true;
 };
 
 const row = z.object({
@@ -54,6 +56,7 @@ const row = z.object({
         at: z._default(z.number(), 0),
         change: z._default(z.string(), ''),
         endedAt: z.optional(z.number()),
+        isRefused: z.optional(z.literal(true)),
       }),
     ),
   }),

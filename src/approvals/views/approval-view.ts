@@ -80,7 +80,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
       by,
       at,
       text: context.commentOf(id),
-      answer: answer && { at: answer.at, text: context.commentOf(answer.sequence) },
+      answer: answer && { by: answer.by, at: answer.at, text: context.commentOf(answer.sequence) },
     })),
     failedActions: context.failedActions,
     may,

@@ -37,7 +37,7 @@ export type QuestionView = {
   by: string;
   at: number;
   text?: string;
-  answer?: { at: number; text?: string };
+  answer?: { by?: string; at: number; text?: string };
 };
 
 /** The person is unavailable and has no stand-in. `until` is omitted if they gave no return date. */
@@ -385,6 +385,15 @@ export type AttentionEntry = {
 
 /** All that a request's reporter sees in the portal. */
 export type PortalStatus = {
-  approvals: readonly { name: string; state: DecidingApproval['state'] }[];
+  approvals: readonly PortalEntry[];
   isStartWaiting?: boolean;
+};
+
+export type PortalEntry = {
+  name: string;
+  state: DecidingApproval['state'];
+  /** Set while only the service team can move the approval on. */
+  isStuck?: boolean;
+  /** What the reporter can reply to. */
+  asks?: { id: string; type: 'question' | 'changes'; text: string };
 };

@@ -35,6 +35,9 @@ export const requestInput = z.object({
   timeZone: z.optional(z.string()),
 });
 
+/** The text is checked later, so that a customer gets a reason in their own terms. */
+export const portalReplyInput = z.object({ id, text: z.string(), requestId });
+
 /** An existing participant in an approval, identified by the ID that the view uses for them. */
 export const shownPerson = z.pipe(id.check(z.minLength(1, 'must name a person')), z.transform(toPersonId));
 

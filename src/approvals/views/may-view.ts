@@ -46,7 +46,7 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
     ...closeVoteView(approval, by, accepts),
     answer: approval.questions
       ?.map(({ sequence }) => sequence)
-      .filter((question) => accepts({ type: 'answer', by: by.id, question, comment: CHOSEN.reason })),
+      .filter((question) => accepts({ type: 'answer', by: by.id, role: by.role, question, comment: CHOSEN.reason })),
     remind: stepsFor((step) => ({ type: 'remind', by, step })),
     reassign: placesFor((step, from) => ({ type: 'reassign', by, step, from, to: PLACEHOLDER, ...CHOSEN })),
     remove: remove.length === 0 ? undefined : remove,

@@ -18,8 +18,10 @@ export type CallValue<C extends CallName> = Api[C] extends (...input: never[]) =
 const invoke = <C extends CallName>(call: C, ...input: unknown[]): Promise<Answer<CallValue<C>>> =>
   (makeInvoke<Api>() as (call: C, ...input: unknown[]) => Promise<Answer<CallValue<C>>>)(call, ...input);
 
-/** Bypasses `pause`, whose own call the portal's resolver doesn't serve. */
+/** These bypass `pause`, whose own call the portal's resolver doesn't serve. */
 export const askPortal = () => makeInvoke<PortalApi>()('portal/status');
+export const replyInPortal = (input: Parameters<PortalApi['portal/reply']>[0]) =>
+  makeInvoke<PortalApi>()('portal/reply', input);
 
 export const pause = createPause({
   async read() {

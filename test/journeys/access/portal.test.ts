@@ -192,7 +192,7 @@ it('tells the owner about an outdated approval whose requester lost access after
   await story.settle();
 
   expect([story.mailsTo('dev').length, asStandIn(story).length]).toEqual([1, 1]);
-  expect(await status()).toEqual(shown('outdated'));
+  expect(accepted(await status()).approvals).toEqual([{ name: 'Hardware', state: 'outdated', isStuck: true }]);
   expect(JSON.stringify(await story.history())).toContain('meant for someone else');
 });
 

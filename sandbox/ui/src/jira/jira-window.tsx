@@ -123,7 +123,7 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
     shown.push({
       id: 'portal',
       label: 'Portal',
-      content: () => <PortalView world={world} items={items} viewerId={viewerId} />,
+      content: () => <PortalView world={world} items={items} viewerId={viewerId} nameOf={nameOf} />,
     });
 
   return (

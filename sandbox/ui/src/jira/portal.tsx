@@ -1,15 +1,24 @@
-import type { FormEvent, ReactElement } from 'react';
+import { type FormEvent, type ReactElement, useRef } from 'react';
 import { REQUEST_TYPE, REQUEST_TYPES } from '../../../jira/service-desk/catalog';
 import { MANAGER_EMAIL, SERVICE_SPACE } from '../../../world/service-desk';
 import { raiseRequest, type ShownWorkItem, type ShownWorld, useAction } from '../api';
-import { Failure } from '../parts';
+import { AdfDocument } from '../document/document';
+import { Comments, Failure } from '../parts';
 import { hrefOfPortal, portalKeyOf, usePlace } from '../places';
 import { Frame } from './frame';
 
-type Props = { world: ShownWorld; items: readonly ShownWorkItem[]; viewerId: string };
+type Props = {
+  world: ShownWorld;
+  items: readonly ShownWorkItem[];
+  viewerId: string;
+  nameOf: (accountId: string | undefined) => string;
+};
+
+const isPublic = ({ properties }: ShownWorkItem['comments'][number]): boolean =>
+  Object(properties['sd.public.comment']).internal !== true;
 
 /** The service desk's portal: the viewer's requests, and a form for a new one. */
-export function PortalView({ world, items, viewerId }: Props): ReactElement {
+export function PortalView({ world, items, viewerId, nameOf }: Props): ReactElement {
   const openKey = portalKeyOf(usePlace());
   const own = items.filter(({ key, reporter }) => reporter === viewerId && key.startsWith(`${SERVICE_SPACE.key}-`));
   const request = own.find(({ key }) => key === openKey);
@@ -31,20 +40,32 @@ export function PortalView({ world, items, viewerId }: Props): ReactElement {
         <a href={hrefOfPortal()}>{SERVICE_SPACE.name}</a> / {request.key} · {request.status}
       </p>
       <h3>{request.summary}</h3>
+      <Comments comments={request.comments.filter(isPublic)} nameOf={nameOf}>
+        {({ body }) => <AdfDocument adf={body} />}
+      </Comments>
       {world.surfaces.some(({ key, isShown }) => key === 'portal-request' && isShown) && (
-        <>
-          <h4>Approvals</h4>
-          {/* Baton's box doesn't poll, so the sandbox reloads it for the visitor. */}
-          <Frame
-            key={JSON.stringify(request.properties['baton-approval'])}
-            title="Approvals in the portal"
-            surface="portal-request"
-            query={{ accountId: viewerId, issueKey: request.key }}
-            minHeightPx={0}
-          />
-        </>
+        <Approvals request={request} viewerId={viewerId} />
       )}
     </article>
+  );
+}
+
+/** Baton's box doesn't poll, so the sandbox reloads it for the visitor, unless they are working in it. */
+function Approvals({ request, viewerId }: { request: ShownWorkItem; viewerId: string }): ReactElement {
+  const version = useRef('');
+  if (!document.activeElement?.matches('.portal iframe'))
+    version.current = JSON.stringify([request.properties['baton-approval'], request.comments.length]);
+  return (
+    <>
+      <h4>Approvals</h4>
+      <Frame
+        key={version.current}
+        title="Approvals in the portal"
+        surface="portal-request"
+        query={{ accountId: viewerId, issueKey: request.key }}
+        minHeightPx={0}
+      />
+    </>
   );
 }
 

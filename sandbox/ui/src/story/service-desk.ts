@@ -16,7 +16,17 @@ import { accountId } from '../../../world/world';
 import { call, createWorkItem, type ShownWorkItem, travel } from '../api';
 import { hrefOf, hrefOfPortal } from '../places';
 import { approving, choosing, inJira, inSlack, tab, typing, viewingAs } from './paths';
-import { type Chapter, isApproved, isRejected, only, outcome, type SandboxView, type Step } from './progress';
+import {
+  type Chapter,
+  hasDecided,
+  isApproved,
+  isRejected,
+  messagesTo,
+  only,
+  outcome,
+  type SandboxView,
+  type Step,
+} from './progress';
 import { firstOf, routingOf } from './routed-work';
 
 /** Each story finds its requests again by their summaries. */
@@ -60,6 +70,7 @@ function portalChapter(sandbox: SandboxView): Chapter | undefined {
   );
   const approval = { definition: SOFTWARE_APPROVAL, subject: request?.key ?? '' };
   const wasRejected = isRejected(sandbox, approval);
+  const isResubmitted = messagesTo(sandbox, 'Vera', approval).length > 1;
   const { asked, assignee } = routingOf(sandbox, request);
   const agent = assignee ?? asked;
 
@@ -86,6 +97,21 @@ function portalChapter(sandbox: SandboxView): Chapter | undefined {
       },
       {
         title: 'Her manager has no Jira license.',
+        hint: 'In Vera’s Slack, select “Request changes…”, and say what should change.',
+        path: [
+          typing(inSlack('Vera', /^What should change/), 'Type what should change'),
+          inSlack('Vera', /^Request changes/, request?.key),
+        ],
+        done: isResubmitted || hasDecided(sandbox, 'Vera', approval),
+      },
+      {
+        title: 'Uma reads that in the portal.',
+        hint: 'Write a note, and select “Submit again”.',
+        path: [viewingAs('Uma'), tab('Portal'), typing(inJira('Your note'), 'Type a note'), inJira('Submit again')],
+        done: isResubmitted || isApproved(sandbox, approval),
+      },
+      {
+        title: 'Vera is asked again, with Uma’s note.',
         hint: 'Select “Approve” in Vera’s Slack.',
         path: [approving('Vera', request?.key)],
         done: isApproved(sandbox, approval),

@@ -1,5 +1,6 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { mayAnswer } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { isForCustomer } from '../customer';
 import { type Approval, MAX_COMMENT_CHARS } from '../model';
@@ -19,6 +20,10 @@ export const questionsLeft = ({ questions = [] }: Approval, person: PersonId): n
 
 export const questionAt = ({ questions }: Approval, sequence: number | undefined): Question | undefined =>
   questions?.find((each) => each.sequence === sequence);
+
+/** Older records don't say, because only the requester or their stand-in could answer. */
+export const answererOf = (approval: Approval, question: Question | undefined): PersonId =>
+  question?.answer?.by ?? actingRequester(approval);
 
 /**
  * Whether the question is unanswered and the person who asked it can still decide. Otherwise, no answer is delivered.
@@ -47,21 +52,22 @@ export function askQuestion(
 
 export function answerQuestion(
   approval: Approval,
-  { by, question: asked, comment }: Extract<ApprovalCommand, { type: 'answer' }>,
+  { by, role, question: asked, comment, portalAsk }: Extract<ApprovalCommand, { type: 'answer' }>,
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  if (by !== actingRequester(approval)) return err('not-allowed');
+  if (isExternal(by) || (portalAsk === undefined && !mayAnswer(approval, by, role))) return err('not-allowed');
   const question = questionAt(approval, asked);
   if (question === undefined || !awaitsAnswer(approval, question)) return err('no-answer-needed');
   const refusal = textRefusal(comment, MAX_COMMENT_CHARS);
   if (refusal !== undefined) return err(refusal);
   const questions = approval.questions?.map((each) =>
-    each === question ? { ...each, answer: { at, sequence } } : each,
+    each === question ? { ...each, answer: { at, sequence, by } } : each,
   );
   const { step, by: to } = question;
+  const inPortal = portalAsk !== undefined || undefined;
   return ok({
     next: { ...approval, questions },
-    events: [{ type: 'question.answered', step, by, to, question: asked, comment }],
+    events: [{ type: 'question.answered', step, by, to, question: asked, comment, inPortal }],
   });
 }
 

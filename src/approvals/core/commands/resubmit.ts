@@ -34,17 +34,25 @@ export function resubmit(
     seen,
     baselines = stored.baselines,
     comment: typed = '',
+    portalAsk,
   }: Extract<ApprovalCommand, { type: 'resubmit' }>,
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const approval = { ...stored, baselines };
   const step = approval.steps[index];
-  if (!may(approval, by, 'resubmit')) return err('not-the-requester');
+  if (portalAsk === undefined && !may(approval, by, 'resubmit')) return err('not-the-requester');
   if (step?.status !== 'returned') return err('unchanged');
   if (typed.length > MAX_COMMENT_CHARS) return err('comment-too-long');
 
   const comment = typed.trim() || undefined;
-  const submitted: ApprovalEvent = { type: 'step.resubmitted', step: index, by: by.id, basis: seen.digest, comment };
+  const submitted: ApprovalEvent = {
+    type: 'step.resubmitted',
+    step: index,
+    by: by.id,
+    basis: seen.digest,
+    comment,
+    inPortal: portalAsk !== undefined || undefined,
+  };
   const withReply = ({ replies: before = [] }: Pick<PendingApproval, 'replies'>): PendingApproval['replies'] => {
     const own = comment === undefined ? [] : [{ step: index, by: by.id, at, sequence }];
     const all = [...before.filter((each) => each.step !== index), ...own];

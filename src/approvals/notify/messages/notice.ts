@@ -4,7 +4,7 @@ import type { Doubt } from '../../../site/subjects/core/condition';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { expectedEffects } from '../../core/approval';
-import { awaitsAnswer, questionAt } from '../../core/commands/questions';
+import { answererOf, awaitsAnswer, questionAt } from '../../core/commands/questions';
 import { uncheckedText } from '../../core/content/unchecked';
 import { customerOf, isShownToCustomer } from '../../core/customer';
 import { isEscalationExhausted } from '../../core/deadlines/escalate';
@@ -14,7 +14,6 @@ import type { Approval, ClosedApproval, DeadlockReason, ExcludedPerson, RenewalF
 import { isNamingProblem } from '../../core/steps/naming-problems';
 import { seatOf } from '../../core/steps/seat';
 import type { ApproverAbsence } from '../../core/steps/stand-in';
-import { actingRequester } from '../../core/steps/stand-in';
 import { changeRequestIn, exclusionReason } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { CUSTOMERS, deadlockCauseText, emptyFieldText, REMEDY } from '../../core/words';
@@ -79,13 +78,19 @@ export function outdated(source: MessageSource): ApprovalMessage {
 export function question(source: MessageSource): ApprovalMessage {
   const asked = questionAt(source.approval, source.row.round);
   const isOpen = asked !== undefined && awaitsAnswer(source.approval, asked);
+  const person = asked?.answer?.by;
+  if (person !== undefined && person !== source.row.recipient)
+    return say(source, 'question-answered-by', { ...questionValues(source), person });
   const settled = asked?.answer === undefined ? 'question-closed' : 'question-answered';
   const notes = isOpen ? customerNotes(source, asked.isPublic) : [];
   return { ...say(source, isOpen ? 'question' : settled, questionValues(source)), notes, offers: { answer: isOpen } };
 }
 
 export const answer = (source: MessageSource): ApprovalMessage =>
-  say(source, 'answer', { ...questionValues(source), requester: actingRequester(source.approval) });
+  say(source, 'answer', {
+    ...questionValues(source),
+    requester: answererOf(source.approval, questionAt(source.approval, source.row.round)),
+  });
 
 function questionValues({ approval, row, comments }: MessageSource): Values {
   const { by, answer: given } = questionAt(approval, row.round) ?? {};

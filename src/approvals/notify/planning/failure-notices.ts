@@ -3,7 +3,7 @@ import type { Notification, PlannedNotification } from '../../../messaging/core/
 import { accessIn, readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Approval } from '../../core/model';
 import { LABELS } from '../../core/verdict/label-state';
-import { customerCommentOf } from '../customer-comments';
+import { informsCustomer } from '../customer-comments';
 import { noticeRow } from '../notices';
 import { accessNoticeFor } from './access-notices';
 
@@ -31,7 +31,7 @@ export function failureNoticesFor(
   }
   if (isRefusedEdit(approval, failed)) return [noticeRow('cannot-edit', { step: 0, recipient: requester, round: 0 })];
   if (failed.kind === 'effect') return actionNoticesFor(approval, failed);
-  if (customerCommentOf(failed))
+  if (informsCustomer(failed))
     return [noticeRow('customer-not-told', { step: failed.step, recipient: definition.owner, round: failed.round })];
   if (!isMissedRequest(failed)) return [];
   if (failed.kind === 'notice') return [noticeRow('moderator-not-reached', { ...failed, recipient: requester })];

@@ -37,7 +37,8 @@ export function headingOf({ definitionName, isDirect, steps }: ApprovalView, nam
 
 /** Returns the IDs of everyone shown in the panel. An entry is undefined if its role is unfilled. */
 export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefined)[] =>
-  approvals.flatMap(({ requester, standIn, steps, may, fields = [], replies = [], remarks = [] }) => [
+  approvals.flatMap(({ requester, standIn, steps, may, fields = [], replies = [], remarks = [], questions = [] }) => [
+    ...questions.map(({ answer }) => answer?.by),
     ...[...replies, ...remarks].map(({ by }) => by),
     ...fields.flatMap((text) => namedIn({ text })),
     requester,

@@ -24,7 +24,7 @@ export const Questions = ({
       {answer && (
         <>
           <p className="subtle">
-            {texts.answered(nameOf(approval.standIn ?? approval.requester), formatInstant(answer.at))}
+            {texts.answered(nameOf(answer.by ?? approval.standIn ?? approval.requester), formatInstant(answer.at))}
           </p>
           <blockquote dir="auto">{answer.text}</blockquote>
         </>

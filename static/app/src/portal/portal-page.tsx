@@ -1,44 +1,86 @@
 import Lozenge from '@atlaskit/lozenge';
-import { useQuery } from '@tanstack/react-query';
-import type { ReactElement } from 'react';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { type ReactElement, type ReactNode, useState } from 'react';
 import type { PortalStatus } from '../../../../src/app/contract';
 import { askPortal } from '../api';
 import { portalTexts as texts } from '../texts/portal';
-import { Loading } from '../ui/feedback';
 import styles from './portal.module.css';
+import { type Asks, ReplyForm } from './reply-form';
 
-const LOZENGES: Record<PortalStatus['approvals'][number]['state'], ReactElement> = {
+type Entry = PortalStatus['approvals'][number];
+
+const STATUS = ['portal/status'];
+
+const WAITING_FOR_TEAM = <Lozenge appearance="moved">{texts.waitingForTeam}</Lozenge>;
+const LOZENGES: Record<Entry['state'], ReactElement> = {
   pending: <Lozenge appearance="inprogress">{texts.waiting}</Lozenge>,
   provisional: <Lozenge appearance="inprogress">{texts.waiting}</Lozenge>,
   approved: <Lozenge appearance="success">{texts.approved}</Lozenge>,
   rejected: <Lozenge appearance="removed">{texts.rejected}</Lozenge>,
-  outdated: <Lozenge appearance="moved">{texts.needsNew}</Lozenge>,
-  lapsed: <Lozenge appearance="moved">{texts.needsNew}</Lozenge>,
+  outdated: WAITING_FOR_TEAM,
+  lapsed: WAITING_FOR_TEAM,
   expired: <Lozenge appearance="default">{texts.closed}</Lozenge>,
   cancelled: <Lozenge appearance="default">{texts.closed}</Lozenge>,
 };
 
-/** Loads once, because each view costs REST points. The reasons for a failure are meant for admins, not customers. */
-export function PortalPage(): ReactElement {
+function lozengeOf({ state, isStuck, asks }: Entry): ReactElement {
+  if (asks !== undefined) return <Lozenge appearance="new">{texts.waitingForYou}</Lozenge>;
+  return isStuck ? WAITING_FOR_TEAM : LOZENGES[state];
+}
+
+/**
+ * Loads once, because each view costs REST points. Most requests have no approval, so it draws nothing while it loads.
+ * The reasons for a failure are meant for admins, not customers.
+ */
+export function PortalPage(): ReactNode {
   const { data, isPending } = useQuery({
-    queryKey: ['portal/status'],
+    queryKey: STATUS,
     queryFn: askPortal,
     staleTime: Number.POSITIVE_INFINITY,
     refetchInterval: false,
   });
-  if (isPending) return <Loading what={texts.what} />;
+  if (isPending) return null;
   if (!data?.ok) return <p role="alert">{texts.failed}</p>;
   const { approvals, isStartWaiting } = data.value;
-  if (approvals.length === 0 && !isStartWaiting) return <p className="subtle">{texts.empty}</p>;
+  if (approvals.length === 0 && !isStartWaiting) return null;
   return (
     <ul>
-      {isStartWaiting ? <li className="card">{texts.startWaits}</li> : null}
-      {approvals.map(({ name, state }) => (
-        <li key={name} className={`card ${styles.row}`}>
-          <strong>{name}</strong>
-          {LOZENGES[state]}
+      {isStartWaiting ? (
+        <li className={`card ${styles.row}`}>
+          {texts.startWaits}
+          {LOZENGES.pending}
         </li>
+      ) : null}
+      {approvals.map((entry) => (
+        <Row key={entry.name} entry={entry} />
       ))}
     </ul>
+  );
+}
+
+/** The form is gone after a reply, so the focus moves to the words that replace it. */
+const takeFocus = (element: HTMLElement | null): void => element?.focus();
+
+function Row({ entry }: { entry: Entry }): ReactElement {
+  const queries = useQueryClient();
+  const [sent, setSent] = useState<Asks>();
+  const { name, asks } = entry;
+
+  function showSent(value: PortalStatus): void {
+    setSent(asks);
+    queries.setQueryData(STATUS, { ok: true, value });
+  }
+
+  return (
+    <li className={`card ${styles.row}`}>
+      <strong>{name}</strong>
+      {lozengeOf(entry)}
+      {sent && (
+        <p key={`sent-${sent.id}`} ref={takeFocus} className={styles.reply} role="status" tabIndex={-1}>
+          {texts[sent.type].sent}
+        </p>
+      )}
+      {asks && <ReplyForm key={asks.id} asks={asks} onSent={showSent} />}
+    </li>
   );
 }

@@ -1,11 +1,24 @@
 export const portalTexts = {
-  what: 'approvals',
-  empty: 'No approval to show.',
   startWaits: 'If your request needs approval, that will start by itself. You don’t need to do anything.',
   failed: 'Approvals can’t be shown right now. Reload the page later.',
   waiting: 'Waiting for approval',
+  waitingForTeam: 'Waiting for the service team',
+  waitingForYou: 'Waiting for you',
   approved: 'Approved',
   rejected: 'Rejected',
-  needsNew: 'Needs a new approval',
   closed: 'Closed without approval',
+  whoReads: 'The approver and everyone on this request can read it.',
+  notSent: 'Baton couldn’t confirm your reply. Try again in a few minutes.',
+  question: {
+    asks: 'An approver has a question:',
+    label: 'Your answer',
+    send: 'Answer',
+    sent: 'Your answer was sent to the approver.',
+  },
+  changes: {
+    asks: 'An approver requested changes:',
+    label: 'Your note',
+    send: 'Submit again',
+    sent: 'You submitted your request again, with your note.',
+  },
 };
