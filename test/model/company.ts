@@ -13,7 +13,9 @@ export const ROLE: Record<Space, readonly Person[]> = { HOME: ['ben', 'cleo'], O
 export const DAY = 1_440;
 
 /** What the subject's fields say about people. */
-export const INVOLVED = { reporter: 'ben', assignee: 'tom', 'last-editor': 'cleo' } as const;
+export const INVOLVED = { assignee: 'tom', 'last-editor': 'cleo' } as const;
+/** The manager of each person who reports in a story about the reporter. */
+export const MANAGERS: Partial<Record<Person, Person>> = { oli: 'ben', tom: 'cleo', ada: 'ben' };
 /** The owner of a definition for the portal. */
 export const OWNER = 'sam';
 

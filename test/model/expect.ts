@@ -202,10 +202,15 @@ function expectedClosing({ setup, memory, approval }: Target, { step, defined }:
 function expectedUndo({ memory, approval }: Target, { step, defined }: Acted, by: Person): Expected {
   const { undo, steps } = approval;
   const isInTime = step.status === 'open' || (undo?.by === by && steps[undo.step] === step);
-  const { who = by, space } = step.places.find(({ answer }) => answer?.by === by) ?? {};
+  const { who = by, space, isForOther } = step.places.find(({ answer }) => answer?.by === by) ?? {};
   const { named = inField(memory.content) } = (defined.asks === 'field' && placeOf(step, by)) || {};
   return {
-    must: isInTime && named === inField(memory.content) && !isGone(memory, who) && countsIn(memory.space, space),
+    must:
+      isInTime &&
+      !isForOther &&
+      named === inField(memory.content) &&
+      !isGone(memory, who) &&
+      countsIn(memory.space, space),
   };
 }
 

@@ -198,7 +198,7 @@ type InStep = {
   readonly shown: ShownStep;
 };
 
-const CLEARING: readonly Action['do'][] = ['move', 'undo', 'resubmit'];
+const CLEARING: readonly Action['do'][] = ['move', 'report', 'undo', 'resubmit'];
 
 /** Whether the action may clear decisions. An edit that the definition ignores may not. */
 const mayClear = ({ setup, before, memory, action }: Scene): boolean =>
@@ -267,7 +267,7 @@ function causesOf(action: Action, before: Memory, memory: Memory): Cause[] {
   if (reachesClock(action)) return ['deadline', 'undo-time-over'];
   if (isDecision(action) || action.do === 'close-vote') return ['decision'];
   if (action.do === 'hide') return ['readable-again'];
-  if (action.do === 'edit' || action.do === 'move') return [action.do];
+  if (action.do === 'edit' || action.do === 'move' || action.do === 'report') return [action.do];
   if (action.do === 'remove') return ['removal'];
   if (action.do === 'cancel') return ['cancelled'];
   const rejections = ({ approvals }: Memory) => approvals.filter(({ outcome }) => outcome === 'rejected').length;

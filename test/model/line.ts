@@ -87,7 +87,15 @@ export function saysApproved<Id>(lines: readonly SubjectLine<Id>[]): boolean | u
 /** What can approve an approval. `removal` is that of the last undecided person, by a Jira admin or a direct requester. */
 const APPROVING = ['decision', 'deadline', 'removal', 'readable-again'] as const;
 /** What can make the verdict hold by an approval that was already approved. */
-const RESTORING = ['undo-time-over', 'edit', 'move', 'rejection-undone', 'cancelled', 'readable-again'] as const;
+const RESTORING = [
+  'undo-time-over',
+  'edit',
+  'move',
+  'report',
+  'rejection-undone',
+  'cancelled',
+  'readable-again',
+] as const;
 
 export type Cause = (typeof APPROVING | typeof RESTORING)[number];
 

@@ -1,6 +1,6 @@
 /** All that the model keeps of a story. Two stories that leave the same memory have the same future. */
 
-import { type Content, INVOLVED, OWNER, type Person, ROLE, type Space, sizeOf } from './company';
+import { type Content, INVOLVED, MANAGERS, OWNER, type Person, ROLE, type Space, sizeOf } from './company';
 import type { Told } from './line';
 import { type Actor, countsIn, type Request } from './rights';
 import type { Setup, StepSetup } from './setups';
@@ -10,6 +10,8 @@ import type { Outcome, Switch } from './story';
 export type Approval = {
   requester: Person;
   formerRequesters?: Person[];
+  /** The subject's reporter now. */
+  reporter: Person;
   /** Whether it belongs to the second line. */
   isBeside?: true;
   follows?: number;
@@ -81,6 +83,13 @@ export const copyOf = (memory: Memory): Memory => ({
   })),
 });
 
+export const reporterOf = ({ reporters, requester = 'rita' }: Setup, { on }: Pick<Memory, 'on'>): Person =>
+  reporters?.[on.includes('report') ? 1 : 0] ?? requester;
+
+/** In the portal, the manager is the reporter's, whoever has requested. */
+export const managerIn = ({ isPortal }: Setup, { from }: StepSetup, reporter: Person): Person | undefined =>
+  isPortal && from === 'manager' ? MANAGERS[reporter] : undefined;
+
 export const isGone = ({ ben }: Memory, who: Person): boolean => who === 'ben' && ben === 'leave';
 export const lacksAccess = ({ on }: Memory, who: Person): boolean =>
   who === 'pat' || (who === 'oli' && !on.includes('access'));
@@ -100,19 +109,23 @@ export const placeOf = ({ places }: Step, who: Person): Place | undefined => pla
 export type Defined = StepSetup & { readonly excluded: readonly Person[] };
 
 export function definedIn(setup: Setup, approval: Approval, index: number): Defined {
-  const { requester, formerRequesters = [], chosen, steps } = approval;
+  const { requester, formerRequesters = [], reporter, chosen, steps } = approval;
   const own = setupOf(setup, approval).steps;
   const defined = at(own, index);
   const { excludes = ['requester'] } = defined;
   const excluded = excludes.flatMap((each) => {
     if (each === 'earlier-deciders') return [];
+    if (each === 'reporter') return [reporter];
     return each === 'requester' ? [requester, ...formerRequesters] : [INVOLVED[each]];
   });
+  if (defined.from === 'manager' || (setupOf(setup, approval).isPortal && excludes.includes('requester')))
+    excluded.push(requester, ...formerRequesters, reporter);
   // No one decides in two steps if either excludes the deciders of others.
   for (const [other, { excludes: its }] of own.entries())
     if (other !== index && (excludes.includes('earlier-deciders') || its?.includes('earlier-deciders')))
       excluded.push(...at(steps, other).places.flatMap(({ answer }) => answer?.by ?? []));
-  return { ...defined, asks: chosen ?? defined.asks, excluded };
+  const manager = managerIn(setupOf(setup, approval), defined, reporter);
+  return { ...defined, asks: chosen ?? (manager ? [manager] : defined.asks), excluded };
 }
 
 /** A named person's place exists even if they have left. A role or a group has only its active members. */
@@ -157,6 +170,7 @@ export function doubtAbout(setup: Setup, memory: Memory, { steps, outcome }: App
   if (!allPass()) return 'Complete: a step lacks its quorum';
   if (isWatched(setup) && !allPass(({ answer }) => answer?.content === content))
     return 'Seen: the consent was to other content';
+  if (!allPass(({ isForOther }) => !isForOther)) return 'Entitled: the consent was given for another reporter';
   const isAtHome = allPass((place) => countsIn(space, place.space, approvedFor));
   return isAtHome ? undefined : 'Entitled: the consent comes from a place of another space';
 }

@@ -217,6 +217,32 @@ export const NARROW = {
     depth: 4,
     most: 2,
   },
+  'new-reporter': {
+    steps: [
+      { ...ben, from: 'manager', excludes: [] },
+      { asks: ['cleo', 'tom'], quorum: 'any' },
+    ],
+    onChange: 'ignore',
+    undo: 10,
+    isPortal: true,
+    reporters: ['oli', 'tom'],
+    plays: [...DECIDE, 'report', 'undo', 'wait', 'restart'],
+    depth: 6,
+    most: 2,
+  },
+  'same-manager': {
+    ...one,
+    steps: [{ ...ben, from: 'manager', excludes: [] }],
+    isPortal: true,
+    reporters: ['oli', 'ada'],
+    plays: ['start', 'approve', 'request-changes', 'resubmit', 'report', 'reassign', 'add'],
+    gifts: [
+      ['ben', 'cleo'],
+      ['ben', 'rita'],
+      ['ben', 'ada'],
+    ],
+    depth: 5,
+  },
 
   'minor-edits': edits('mark', { isPage: true, edits: ['title', 'minor'] }),
   'ignored-minor-edits': edits('ask-again', { isPage: true, edits: ['title', 'minor'], ignores: ['minor'] }),
@@ -270,6 +296,7 @@ export const NARROW = {
       { ...both, excludes: ['assignee', 'last-editor'] },
       { ...both, excludes: ['reporter'] },
     ],
+    reporters: ['ben', 'ben'],
     plays: ['start', 'approve', 'delegate', 'add', 'reassign'],
     gifts: [
       ['ada', 'ben'],

@@ -25,7 +25,9 @@ import {
   isObjection,
   isOpenToOutsiders,
   type Memory,
+  managerIn,
   placeOf,
+  reporterOf,
   seatOf,
   setupOf,
 } from './memory';
@@ -113,6 +115,9 @@ function noteEffect(setup: Setup, memory: Memory, action: Action): void {
     case 'retire':
       turn(memory, action.do);
       return;
+    case 'report':
+      changeReporter(setup, memory);
+      return;
     case 'upgrade':
       memory.isUpgraded = true;
       return;
@@ -140,6 +145,26 @@ function turn(memory: Memory, name: Switch): void {
   memory.on = flip(memory.on, name);
   if (name === 'hide') [memory.content, memory.hiddenEdits] = [memory.content ^ (memory.hiddenEdits ?? 0), undefined];
   if (name === 'close') for (const each of memory.approvals) each.isSubjectClosed = memory.on.includes('close');
+}
+
+/** There are two reporters, so a second change goes back. */
+function changeReporter(setup: Setup, memory: Memory): void {
+  turn(memory, 'report');
+  for (const approval of memory.approvals) {
+    const { reporter: former } = approval;
+    approval.reporter = reporterOf(setup, memory);
+    for (const [index, step] of approval.steps.entries()) {
+      const defined = definedIn(setup, approval, index);
+      if (managerIn(setup, defined, former)) for (const place of step.places) place.isForOther = !place.isForOther;
+      else admit(defined, memory, step, former);
+    }
+  }
+}
+
+/** A person who is no longer excluded gets their place in a step that has begun. */
+function admit(defined: Defined, memory: Memory, step: Step, person: Person): void {
+  if (step.places.length > 0 && !placeOf(step, person))
+    step.places.push(...definedPlaces(defined, memory, step).filter(({ who }) => who === person));
 }
 
 /** An ignored minor edit is as if everyone had known of it. It comes to light with the next edit that isn't minor. */
@@ -331,6 +356,7 @@ function newApproval(setup: Setup, memory: Memory, { requester, isBeside, follow
   return {
     requester: former?.requester ?? requester,
     formerRequesters: former?.formerRequesters,
+    reporter: reporterOf(setup, memory),
     isBeside,
     follows,
     chosen: former?.chosen,
@@ -357,7 +383,10 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     passToHeirs(step);
     if (isEdited && startsAnew(setup, defined)) beginRound(memory, step, -STILL_MINUTES);
     if (isOpening(step, now, seen)) open(defined, memory, step);
-    if (mayStartOver(approval, now, seen)) dropForeignPlaces(defined, memory, step, now);
+    if (mayStartOver(approval, now, seen)) {
+      dropForeignPlaces(defined, memory, step, now);
+      askNewManager(defined, memory, step);
+    }
     followField(setup, memory, step, { asks: defined.asks, status: now.status });
     followEscalation(defined, step, now);
     noteClosing(setup, memory, seen, index);
@@ -368,7 +397,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
 
 /** A step that starts over after a move can fail at once, by the rejections that stand. */
 const mayStartOver = ({ outcome }: Approval, { status }: ShownStep, { action, shown }: Seen): boolean =>
-  status !== 'returned' && (!shown.outcome || (action.do === 'move' && !outcome));
+  status !== 'returned' && (!shown.outcome || ((action.do === 'move' || action.do === 'report') && !outcome));
 
 /** Whether the step begins a round whose requests go out at once. */
 function isOpening({ status }: Step, now: ShownStep, { action, n }: Seen): boolean {
@@ -436,6 +465,15 @@ function dropForeignPlaces(defined: Defined, memory: Memory, step: Step, { await
   const hasHandedOn = (who: Person) => step.places.some(({ handedOnBy }) => handedOnBy?.includes(who));
   const asked = own.filter(({ who }) => awaited.includes(who) || (isRole && !hasHandedOn(who)));
   for (const place of [...returning, ...asked]) if (!placeOf(step, place.who)) step.places.push(place);
+  beginRound(memory, step, 0);
+}
+
+/** The step starts over for the new reporter. Rejections stand. */
+function askNewManager(defined: Defined, memory: Memory, step: Step): void {
+  const kept = step.places.filter(({ isForOther, answer }) => !isForOther || isObjection(answer));
+  if (kept.length === step.places.length) return;
+  step.places = kept;
+  step.places.push(...definedPlaces(defined, memory, step).filter(({ who }) => !placeOf(step, who)));
   beginRound(memory, step, 0);
 }
 

@@ -24,7 +24,7 @@ export type StepSetup = {
   readonly fail?: number;
   readonly vote?: Vote;
   /** Without it, the step excludes the requester. */
-  readonly excludes?: readonly ('requester' | 'earlier-deciders' | keyof typeof INVOLVED)[];
+  readonly excludes?: readonly ('requester' | 'reporter' | 'earlier-deciders' | keyof typeof INVOLVED)[];
   readonly forbids?: readonly ('request-changes' | 'abstain')[];
   readonly together?: boolean;
   /** The step's condition. */
@@ -56,7 +56,7 @@ export type Setup = {
   readonly isDirect?: true;
   /** The definition starts by itself on a subject with a label. */
   readonly isAutomatic?: true;
-  /** The definition is for the portal, so its owner acts for a requester without access. */
+  /** The definition is for the portal, so it is for the reporter, and its owner acts for a requester without access. */
   readonly isPortal?: true;
   /** A rejection adds a label too. */
   readonly labelsRejection?: true;
@@ -67,6 +67,8 @@ export type Setup = {
   readonly isPage?: boolean;
   /** Without it, Rita requests. */
   readonly requester?: Person;
+  /** The reporter at first, and after a change. Without it, the requester has reported the subject. */
+  readonly reporters?: readonly [Person, Person];
   /** The requester starts the approvals in a run over the existing pages of their space. */
   readonly isRun?: true;
   readonly extras?: readonly Extra[];

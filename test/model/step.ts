@@ -19,6 +19,8 @@ export type Place = {
   kind: 'own' | 'on-top' | 'escalation';
   /** The space whose role or admin gave the place. */
   space?: Space;
+  /** Set while the reporter isn't the one for whom the place was given. */
+  isForOther?: boolean;
   /** The person for whom the definition has this place. Missing if it was added, or comes from a role. */
   named?: Person;
   /** Set if the definition or an admin gave the place, in a step that asks outsiders. */

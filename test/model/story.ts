@@ -16,8 +16,9 @@ export type Decision = 'approve' | 'reject' | 'request-changes' | 'abstain';
  * - `label`: it has the label that starts an automatic definition.
  * - `delay`: the events that could start an approval are held up.
  * - `retire`: the definition of the second line is archived.
+ * - `report`: it has the second of its two reporters.
  */
-export const SWITCHES = ['access', 'secure', 'hide', 'close', 'label', 'delay', 'retire'] as const;
+export const SWITCHES = ['access', 'secure', 'hide', 'close', 'label', 'delay', 'retire', 'report'] as const;
 export type Switch = (typeof SWITCHES)[number];
 
 export const flip = (on: readonly Switch[], name: Switch): Switch[] =>

@@ -25,7 +25,7 @@ import {
   type Space,
   sizeOf,
 } from '../company';
-import { at } from '../memory';
+import { at, managerIn, reporterOf } from '../memory';
 import type { Setup } from '../setups';
 import type { Switch } from '../story';
 import { CUSTOM_FIELD, DOMAIN, definitionOf, SPACE_IDS, START_LABEL } from './definition';
@@ -68,7 +68,8 @@ function contentOf({ isPage, edits }: Setup, content: Content): SubjectContent {
 }
 
 function stateOf(setup: Setup, { space, content, on }: SubjectFacts): SubjectState {
-  const { reporter, assignee, 'last-editor': editor } = INVOLVED;
+  const { assignee, 'last-editor': editor } = INVOLVED;
+  const reporter = reporterOf(setup, { on });
   return build.subjectState({
     subject: (setup.isPage ? build.page : build.workItem)({ container: space, containerId: SPACE_IDS[space] }),
     facts: {
@@ -123,6 +124,8 @@ export function createSite(played: Played, isBeside?: true) {
     const { asks } = at(setup.steps, index);
     if (asks === 'field')
       return [idOf(inField(facts.content))].filter((id) => !addressProblem(approval, at(approval.steps, index), id));
+    const manager = managerIn(setup, at(setup.steps, index), reporterOf(played, facts));
+    if (manager) return [idOf(manager)];
     const source = at(approval.steps, index).asks;
     if (source.type === 'chosen' || source.type === 'user')
       return source.type === 'user' ? source.people : chosenFor(approval, index);

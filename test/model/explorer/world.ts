@@ -367,6 +367,7 @@ export function createWorld(played: Played, core: Core) {
       case 'hide':
       case 'close':
       case 'label':
+      case 'report':
         return change(play, { on: flip(play.on, action.do) });
       case 'access':
       case 'delay':
