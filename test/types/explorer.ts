@@ -39,6 +39,7 @@ expectTypeOf({
   'follow-subject': 'move',
   'follow-conditions': 'edit',
   'follow-sharing': 'secure',
+  'follow-reporter': 'report',
   tick: 'wait',
   'note-requester': 'request-changes',
   replace: 'replace',

@@ -40,13 +40,14 @@ export function applyFacts(
 
 /** Applies the facts that determine which steps are open, and therefore which need an approver lookup. */
 export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReading): ApprovalRun {
-  const { subject, facts, content, isClosed, closedSince } = reading.state;
+  const { subject, facts, content, involved, isClosed, closedSince } = reading.state;
   const { definedSteps: steps } = reading;
   const followConditions = { type: 'follow-conditions', facts, content } as const;
   const observed = applyAll(run, [
     ...(steps === undefined ? [] : [{ type: 'adopt-conditions', steps } as const]),
     { type: 'follow-subject', subject },
     { type: 'follow-sharing', subject, facts },
+    { type: 'follow-reporter', involved, content },
     followConditions,
     { type: 'note-closed', isClosed, closedSince },
     ...(mayBeRestored(run.approval) ? [] : [observationOf(run.approval, reading)]),

@@ -6,6 +6,7 @@ import { castDecision } from './commands/cast-decision';
 import { closeVote } from './commands/close-vote';
 import { followConditions } from './commands/follow-conditions';
 import { followAbsences, noteRequester } from './commands/follow-people';
+import { followReporter } from './commands/follow-reporter';
 import { followSharing } from './commands/follow-sharing';
 import { followSubject, noteAccess, noteClosed } from './commands/follow-subject';
 import { addApprover, reassign, remind } from './commands/manage-approvers';
@@ -73,6 +74,8 @@ function dispatch(
       return followSubject(approval, command, now);
     case 'follow-sharing':
       return followSharing(approval, command);
+    case 'follow-reporter':
+      return followReporter(approval, command);
     case 'follow-conditions':
       return followConditions(approval, command, now);
     case 'adopt-conditions':

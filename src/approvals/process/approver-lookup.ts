@@ -24,8 +24,8 @@ import { MAX_PEOPLE } from '../core/definition';
 import type { StaffCommand } from '../core/fresh';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
-import { typedIn } from '../core/steps/outsiders';
 import { countsEveryone, tally } from '../core/steps/quorum';
+import { namesOnePerson } from '../core/steps/reporter';
 import { awayAmong, barredBy, type FoundPeople, staffingOf } from '../core/steps/staffing';
 import { actingRequester, requesterAwaitedSince } from '../core/steps/stand-in';
 import { readersOf } from '../core/steps/steps';
@@ -193,7 +193,10 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
       ...context,
       moderator,
       delegations: withoutInactive(rules, isActive),
-      addresses: await addressesOf([...barredBy(context).keys()], [...found, ...delegates.map(({ id }) => id)]),
+      addresses: await addressesOf(
+        [...barredBy(context).keys()],
+        [...uncomparedAmong(found, step, state), ...delegates.map(({ id }) => id)],
+      ),
       inactiveModerator: moderator === undefined || isActive(moderator) ? undefined : moderator,
     });
     const staffing = await withOutsiders(approval, asked, outside);
@@ -357,8 +360,11 @@ function ignoreRefusal(error: unknown): undefined {
   if (!(error instanceof PermanentError)) throw error;
 }
 
-const namesOnePerson = (step: Step, state: SubjectState): boolean =>
-  step.asks.type === 'manager' || typedIn(step, state) !== undefined;
+/** The address of a manager, or in a field, was compared with those of the barred people when it was found. */
+const uncomparedAmong = (found: readonly PersonId[], step: Step, state: SubjectState): readonly PersonId[] =>
+  namesOnePerson(step, state)
+    ? found.filter((id) => step.approvers.some((each) => each.id === id && each.added))
+    : found;
 
 const MEMBER_LIST_TYPES: readonly Step['asks']['type'][] = ['group', 'role', 'space-permission'];
 

@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/ports';
-import { type AccountId, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
+import { type AccountId, type Instant, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
 import { checkEmail } from '../../base/shared/shapes';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Managers } from '../../messaging/workspaces/managers';
@@ -11,6 +11,7 @@ import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/m
 import { excludedDeciders } from '../core/steps/eligibility';
 import type { NamingProblem } from '../core/steps/naming-problems';
 import { addressOwnersOf, addressProblem } from '../core/steps/outsiders';
+import { requestedFor } from '../core/steps/reporter';
 import { barredBy, withoutPlusTag } from '../core/steps/staffing';
 import { currentApprovers } from '../core/steps/steps';
 import { unlessRefused } from '../definition/space/spaces';
@@ -34,7 +35,10 @@ export type NamedPeople = ReturnType<typeof createNamedPeople>;
 
 const WITH_CUSTOMERS = { withCustomers: true };
 
-/** Finds the one person whom a text field or the requester's Slack profile names. */
+const managerFoundFor = (requester: AccountId, { named }: Step): Step['named'] =>
+  named?.requester === requester ? named : undefined;
+
+/** Finds the one person whom a text field or a Slack profile names. */
 export function createNamedPeople({ clock, jira, profiles, people, access, outsiders, managers, storedOn }: Deps) {
   /** The account that an approval of this subject last found for the address. */
   async function earlierOwnerOf(key: string, approval: Approval): Promise<PersonId | undefined> {
@@ -62,11 +66,18 @@ export function createNamedPeople({ clock, jira, profiles, people, access, outsi
       : { named: await personAt(address, approval, step) };
   }
 
-  async function inProfile(approval: Approval, step: Step, label: string, isDaily: boolean): Promise<Naming> {
-    const { requester } = approval;
-    const kept = step.named?.requester === requester ? step.named : undefined;
-    if (kept && !isDaily && step.status !== 'resolving' && clock.now() < kept.at + APPROVER_LOOKUP_INTERVAL_MS)
-      return { named: kept };
+  const isRecent = ({ status }: Step, at: Instant): boolean =>
+    status !== 'resolving' && clock.now() < at + APPROVER_LOOKUP_INTERVAL_MS;
+
+  async function inProfile(
+    approval: Approval,
+    step: Step,
+    { label, requester }: { label: string; requester: AccountId | undefined },
+    isDaily: boolean,
+  ): Promise<Naming> {
+    if (requester === undefined) return { problem: 'no-manager' };
+    const kept = managerFoundFor(requester, step);
+    if (kept && !isDaily && isRecent(step, kept.at)) return { named: kept };
     const found = await managers.managerOf(requester, label);
     if (!found.ok) return kept && found.error === 'manager-unknown' ? { named: kept } : { problem: found.error };
     const { address, account } = found.value;
@@ -100,11 +111,11 @@ export function createNamedPeople({ clock, jira, profiles, people, access, outsi
   async function find(approval: Approval, step: Step, state: SubjectState, isDaily = false): Promise<Naming> {
     const { asks, exclude } = step;
     const { named, problem } = await (asks.type === 'manager'
-      ? inProfile(approval, step, asks.field, isDaily)
+      ? inProfile(approval, step, { label: asks.field, requester: requestedFor(approval, state) }, isDaily)
       : inField(addressIn(step, state), approval, step));
     if (named === undefined) return { problem };
     const barred = [
-      ...barredBy({ ...approval, involved: state.involved, exclude: ['requester', 'reporter', ...exclude] }).keys(),
+      ...barredBy({ ...approval, involved: state.involved, exclude }).keys(),
       ...excludedDeciders(approval, approval.steps.indexOf(step)),
     ];
     // An approver who loses access keeps their place. Addresses cost points, and each decision compares them anyway.

@@ -119,6 +119,8 @@ const approver = z.object({
   leftBefore: departure,
   /** The ID of the space whose role, permission or admin granted this place. Omitted if the place counts everywhere. */
   space: optionalText,
+  /** Set while the place is for someone who is no longer the reporter. Null if it was given while there was none. */
+  formerReporter: z.optional(z.nullable(account)),
   /** The person originally named for this place, if someone else has it now. */
   inPlaceOf: z.optional(person),
   /** Set if the approver was added later rather than named by the definition, so that a lookup does not remove them. */
@@ -330,6 +332,10 @@ const terms = {
     containerName: optionalText,
   }),
   requester: account,
+  /** The reporter at the last read while pending, or null for none. Only if a definition for the portal asks a manager. */
+  reporter: z.optional(z.nullable(account)),
+  /** Set while an approved approval's `reporter` isn't the work item's. */
+  hasOtherReporter: optionalTrue,
   /** The page's title when the requester asked, which they may be shown even after the page is gone. */
   requestedTitle: optionalText,
   /** Requesters who were replaced, in this approval or its predecessor. */
@@ -413,7 +419,7 @@ const terms = {
   display: optionalLazy(() => z.object({ values: fieldValues, shownFrom: optionalNumber })),
   /**
    * The steps that an approved approval lacks: left-out steps whose conditions are now true, and steps approved by
-   * people from one of the subject's former spaces. Omitted if there are none.
+   * people from one of the subject's former spaces, or for a former reporter. Omitted if there are none.
    */
   missingSteps: z.optional(z.array(index)),
   unchecked: optionalLazy(() => z.array(z.object(uncheckedStep()))),

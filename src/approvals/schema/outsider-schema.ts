@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { optionalLazy } from '../../base/ledger/schema-parts';
-import { toPersonId } from '../../base/shared/brand';
+import { toAccountId, toPersonId } from '../../base/shared/brand';
 import { scope } from './scope-schema';
 
 export const outsidePlace = {
@@ -14,13 +14,16 @@ export const outsidePlace = {
 
 const person = z.pipe(z.string(), z.transform(toPersonId));
 
-/** The last person found for an address in a field or for the manager of `requester`. `key` is a hash of the address. */
+/**
+ * The last person found for an address in a field or for the manager of `requester`, who is the reporter in the portal.
+ * `key` is a hash of the address.
+ */
 export const namedPerson = optionalLazy(() =>
   z.object({
     id: person,
     key: z.string(),
     at: z.number(),
-    requester: z.optional(z.string()),
+    requester: z.optional(z.pipe(z.string(), z.transform(toAccountId))),
   }),
 );
 

@@ -203,10 +203,15 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('steps.joined'), ...byConditions }),
     z.object({ type: z.literal('step.unchecked'), ...uncheckedStep() }),
     /**
-     * These steps start over, because they had places from one of the subject's former spaces. The moderators' `turns`
-     * start over too.
+     * These steps start over, because they had places from one of the subject's former spaces, or for a former
+     * reporter. The moderators' `turns` start over too.
      */
-    z.object({ type: z.literal('steps.moved'), steps: z.array(index), turns: z.optional(z.array(z.number())) }),
+    z.object({
+      type: z.literal('steps.moved'),
+      steps: z.array(index),
+      turns: z.optional(z.array(z.number())),
+      hasNewReporter: z.optional(z.literal(true)),
+    }),
     /** Lists all steps that an approved approval now lacks. An empty list means that it is complete again. */
     z.object({ type: z.literal('steps.missing'), ...byConditions }),
     /** The conditions of these steps in an older record are unknown, so the steps stay left out. */

@@ -169,7 +169,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'step.asked-again':
       return [`${step} asked its approvers again after the change`];
     case 'steps.moved':
-      return [`${stepNames(approval, event.steps)} started over, because the work item or page moved to another space`];
+      return [startedOverText(approval, event)];
     case 'content.changed':
       return [changedText(event)];
     case 'subject.closed':
@@ -212,6 +212,11 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'approval.shelved':
       return [person(event.by), ` ${SHELVED[event.as]}`];
   }
+}
+
+function startedOverText(approval: Approval, { steps, hasNewReporter }: EventOf<'steps.moved'>): string {
+  const cause = hasNewReporter ? 'the request has another reporter' : 'the work item or page moved to another space';
+  return `${stepNames(approval, steps)} started over, because ${cause}`;
 }
 
 const lineText = ({ endsOthers, isBaseline }: EventOf<'line.changed'>): string =>

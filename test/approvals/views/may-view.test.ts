@@ -130,6 +130,7 @@ function askerOf(command: ApprovalCommand): CommandCaller | undefined {
     case 'note-requester':
     case 'follow-subject':
     case 'follow-sharing':
+    case 'follow-reporter':
     case 'tick':
       return undefined;
     case 'resubmit':
@@ -187,6 +188,7 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
     case 'note-requester':
     case 'follow-subject':
     case 'follow-sharing':
+    case 'follow-reporter':
     case 'tick':
       return true;
   }

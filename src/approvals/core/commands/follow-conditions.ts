@@ -17,7 +17,8 @@ import { withOutdated } from '../content/outdated';
 import { noteUnchecked } from '../content/unchecked';
 import type { Approval, Step } from '../model';
 import { mustStartOver, restsOnForeignPlace, withOwnPeople } from '../steps/foreign-places';
-import { endOfGroup, indexesOf, termsOf, toWaitingStep } from '../steps/steps';
+import { isForFormerReporter, passedForOtherReporter } from '../steps/reporter';
+import { currentApprovers, endOfGroup, indexesOf, termsOf, toWaitingStep } from '../steps/steps';
 import { moderatorTurnsIn } from '../steps/vote';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 import { andThen } from '../transition';
@@ -83,7 +84,7 @@ function join(approval: Approval, needed: readonly number[], source: FieldSource
   return { next, events: met.length === 0 ? events : [joined, ...events] };
 }
 
-/** Restarts the steps that have places from one of the subject's former spaces. */
+/** Restarts the steps that have places from one of the subject's former spaces, or for a former reporter. */
 function startOverElsewhere(approval: Approval, at: Instant): ApprovalTransition {
   const foreign = indexesOf(approval.steps, (step) => mustStartOver(approval, step));
   if (foreign.length === 0) return { next: approval, events: [] };
@@ -92,8 +93,14 @@ function startOverElsewhere(approval: Approval, at: Instant): ApprovalTransition
   );
   const reached = foreign.filter((index) => approval.steps.slice(index, index + 1).some(isReached));
   const { next, events } = insert({ ...approval, steps }, reached, at, furthestOf(approval));
-  const turns = moderatorTurnsIn(approval.steps.filter((_, index) => foreign.includes(index)));
-  const moved = { type: 'steps.moved', steps: foreign, turns: turns.length === 0 ? undefined : turns } as const;
+  const former = approval.steps.filter((_, index) => foreign.includes(index));
+  const turns = moderatorTurnsIn(former);
+  const moved = {
+    type: 'steps.moved',
+    steps: foreign,
+    turns: turns.length === 0 ? undefined : turns,
+    hasNewReporter: former.flatMap(currentApprovers).some(isForFormerReporter) || undefined,
+  } as const;
   return { next, events: [moved, ...events] };
 }
 
@@ -122,7 +129,9 @@ function insert(
 /** An approval for one space stays approved after a move, so that a page can be approved as a draft and then published. */
 function noteMissing(approval: Approval, joined: readonly number[], at: Instant): ApprovalTransition {
   const isMissing = (step: Step, index: number) =>
-    joined.includes(index) || restsOnForeignPlace(approval, step, approval.onlySpace);
+    joined.includes(index) ||
+    passedForOtherReporter(approval, step) ||
+    restsOnForeignPlace(approval, step, approval.onlySpace);
   const needed = approval.steps.flatMap((step, index) => (isMissing(step, index) ? [index] : []));
   if (needed.join() === (approval.missingSteps ?? []).join()) return { next: approval, events: [] };
   return {

@@ -22,7 +22,10 @@ export function reopen(
     return each.status === 'skipped' && each.closedAt === closedAt ? resumed(each) : each;
   });
   const fields = approval.fields && { ...approval.fields, atClose: undefined };
-  return withOutdated({ ...toPending(approval), steps, fields, missingSteps: undefined }, at);
+  return withOutdated(
+    { ...toPending(approval), steps, fields, missingSteps: undefined, hasOtherReporter: undefined },
+    at,
+  );
 }
 
 /**

@@ -12,6 +12,7 @@ import type { Approver, PendingApproval, Step } from '../model';
 import type { SpaceRefusal } from '../owning-space';
 import { hasOneSpace } from '../scope';
 import { type CarriedOver, chosenFor } from '../steps/chosen';
+import { withImpliedExclusions } from '../steps/reporter';
 import { indexesOf } from '../steps/steps';
 import { type ApprovalTransition, advance, andThen, reevaluateSteps, SYSTEM } from '../transition';
 import { sharingOf } from './follow-sharing';
@@ -45,7 +46,9 @@ export function start(
   const { id, subject, facts, basis, requester, automatic, changedBy, follows, line, chosen, note, due } = about;
   if (about.content.isTooLarge) return err('page-too-large');
   const defined = definition.steps.map((step) => (subject.kind === 'page' ? { ...step, outsiders: undefined } : step));
-  const steps = defined.map((step, index) => toStep(step, chosenFor(about, index), facts, at));
+  const steps = defined
+    .map((step, index) => toStep(step, chosenFor(about, index), facts, at))
+    .map((step) => withImpliedExclusions({ terms: definition.terms, subject }, step, about));
   if (steps.every(({ status }) => status === 'left-out')) return err('no-step-applies');
 
   const approval: PendingApproval = {

@@ -13,6 +13,7 @@ import { watchedParts } from '../../../site/subjects/core/watched';
 import { lacksConditions } from '../commands/adopt-conditions';
 import type { Approval, Step } from '../model';
 import { isFactOf } from '../scope';
+import { isForReporter } from '../steps/reporter';
 import { isWatchingFiles } from './attachments';
 import { detailFields } from './fields';
 
@@ -28,12 +29,16 @@ const fieldsOf = (approval: Approval): readonly string[] => [
   ...RECORD_FIELDS,
   // A security level may have hidden other edits from Baton.
   'security',
+  ...(followsReporter(approval) ? ['reporter'] : []),
   ...watchedFields(approval),
   ...detailFields(approval),
   ...(approval.status === 'pending' || isWatchingFiles(approval) ? ['attachment'] : []),
   ...approval.steps.flatMap(({ when }) => (when === undefined ? [] : fieldsReadBy(when))),
   ...(approval.status === 'pending' ? approval.steps.flatMap(lookupFields) : []),
 ];
+
+const followsReporter = (approval: Approval): boolean =>
+  approval.status === 'pending' ? isForReporter(approval) : approval.reporter !== undefined;
 
 function watchedFields({ subject, terms: { changes } }: Approval): readonly string[] {
   if (changes.onChange === 'ignore') return [];

@@ -1,16 +1,21 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { Approval, Approver, Step } from '../model';
+import { isForFormerReporter } from './reporter';
 import { askLater } from './round';
 import { currentApprovers, isConsent, isObjection, isRejectingOption } from './steps';
 import { replaceInQuorum } from './succession';
 
 /**
  * A place that came from a role, a space permission or a space admin counts only while the subject is in that space.
+ * In the portal, a place in a manager's step counts only for the reporter for whom it was given.
  */
 
 /** Older places have no space, and count everywhere. */
-const isForeign = ({ subject: { containerId } }: Approval, { space }: Approver): boolean =>
+const isFromOtherSpace = ({ subject: { containerId } }: Approval, { space }: Approver): boolean =>
   space !== undefined && containerId !== undefined && space !== containerId;
+
+const isForeign = (approval: Approval, place: Approver): boolean =>
+  isForFormerReporter(place) || isFromOtherSpace(approval, place);
 
 /** A person who objected in another space stays listed, but has no rights from that place. */
 export const hasPlaceHere = (approval: Approval, step: Step, person: PersonId): boolean =>
@@ -27,7 +32,9 @@ const hasOnlyObjected = (step: Step, { decision }: Approver): boolean =>
 export const restsOnForeignPlace = (approval: Approval, step: Step, except?: string): boolean =>
   step.status === 'approved' &&
   foreignPlacesIn(approval, step).some(
-    ({ decision, space }) => space !== except && (decision !== undefined || step.because === 'expiry'),
+    (each) =>
+      (isForFormerReporter(each) || each.space !== except) &&
+      (each.decision !== undefined || step.because === 'expiry'),
   );
 
 /** Whether a step of an open approval has to start over. A returned step starts over when it is resubmitted. */
@@ -74,9 +81,9 @@ function withoutForeignPlaces(approval: Approval, step: Step, at: Instant): Step
   return withoutForeignPlaces(approval, { ...step, approvers, quorum }, at);
 }
 
-/** A successor inherits only a place that didn't come from a space. */
+/** A successor inherits only a place that didn't come from a space, and wasn't for a former reporter. */
 const withoutPlace = (
-  { id, round, delegates, hasObjected, askedAbout, successor, space }: Approver,
+  { id, round, delegates, hasObjected, askedAbout, successor, space, formerReporter }: Approver,
   at: Instant,
 ): Approver => ({
   id,
@@ -84,6 +91,6 @@ const withoutPlace = (
   delegates,
   hasObjected,
   askedAbout,
-  successor: space === undefined ? successor : undefined,
+  successor: space === undefined && formerReporter === undefined ? successor : undefined,
   left: { reason: 'no-longer-named', at },
 });

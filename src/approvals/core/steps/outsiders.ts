@@ -93,7 +93,7 @@ export function addressProblem({ sharing }: Approval, step: Step, person: Person
 }
 
 /** The text in the step's field, if that is a single-line text field with a value. */
-export function typedIn({ asks }: Step, { content }: SubjectState): string | undefined {
+export function typedIn({ asks }: Step, { content }: Pick<SubjectState, 'content'>): string | undefined {
   const value = asks.type === 'field' && asks.field.id.startsWith('customfield_') && content.sources?.[asks.field.id];
   return typeof value === 'string' ? value.trim() || undefined : undefined;
 }

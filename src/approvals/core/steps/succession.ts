@@ -25,8 +25,9 @@ export function handOver<S extends Places>(
   const left: Approver = { ...place, left: { reason: 'reassigned', at, to } };
   const isListed = step.approvers.some(({ id }) => id === place.id);
   const listed = isListed ? step.approvers : [...step.approvers, place];
-  const { added, onTop, inPlaceOf = added ? undefined : place.id } = place;
-  const how = { added: added ?? 'by-hand', onTop, inPlaceOf, space, byAdmin, called: { by, reason } } as const;
+  const { added, onTop, formerReporter, inPlaceOf = added ? undefined : place.id } = place;
+  const called = { by, reason };
+  const how = { added: added ?? 'by-hand', onTop, inPlaceOf, space, formerReporter, byAdmin, called } as const;
   return {
     ...step,
     approvers: withApprover(listed, to, how, round).map((each) => (each.id === place.id ? left : each)),
@@ -38,7 +39,7 @@ export function handOver<S extends Places>(
 export function withApprover(
   approvers: readonly Approver[],
   who: PersonId,
-  how: Pick<Approver, 'added' | 'onTop' | 'inPlaceOf' | 'space' | 'called' | 'byAdmin'>,
+  how: Pick<Approver, 'added' | 'onTop' | 'inPlaceOf' | 'space' | 'formerReporter' | 'called' | 'byAdmin'>,
   round = roundAsDelegate(approvers, who) ?? 0,
 ): readonly Approver[] {
   const known = approvers.find(({ id }) => id === who);

@@ -18,7 +18,7 @@ import { changeRequestIn, exclusionReason } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { CUSTOMERS, deadlockCauseText, emptyFieldText, REMEDY } from '../../core/words';
 import type { Values } from '../catalog';
-import { areFromOtherSpace, fieldLines, stepNames } from '../words/conditions';
+import { approvedForOther, fieldLines, stepNames } from '../words/conditions';
 import {
   type ApprovalMessage,
   changedParts,
@@ -62,12 +62,15 @@ export function renewing(source: MessageSource): ApprovalMessage {
 export const lapsed = (source: MessageSource): ApprovalMessage =>
   say(source, 'lapsed', { until: closed(source)?.validUntil });
 
+const CHANGE_OF = { space: 'a move to another space', reporter: 'a change of reporter' };
+
 export function outdated(source: MessageSource): ApprovalMessage {
   const { approval } = source;
   const { missingSteps, changed } = approval;
   if (missingSteps === undefined)
     return sayChanged(source, approval.status === 'approved' ? 'outdated-approved' : 'outdated', changesIn(source));
-  const missing = `${missingSteps.length === 1 ? 'step' : 'steps'} ${stepNames(approval, missingSteps)} became necessary${areFromOtherSpace(approval, missingSteps) ? ' again after a move to another space' : ''}`;
+  const other = approvedForOther(approval, missingSteps);
+  const missing = `${missingSteps.length === 1 ? 'step' : 'steps'} ${stepNames(approval, missingSteps)} became necessary${other ? ` again after ${CHANGE_OF[other]}` : ''}`;
   return {
     ...say(source, 'outdated-incomplete', { missing }),
     notes: changed?.changes.length ? [phrase`The ${changedParts(changed.changes)} changed after the request.`] : [],

@@ -143,7 +143,7 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
 
 const managerFacts = ({ requester }: Approval, step: Step, reader: PersonId): readonly Phrase[] =>
   step.asks.type === 'manager' && step.named?.id === reader
-    ? [byName(phrase`You’re asked as ${{ person: requester }}’s manager`)]
+    ? [byName(phrase`You’re asked as ${{ person: step.named.requester ?? requester }}’s manager`)]
     : [];
 
 /** The step's other approvers. External approvers don't learn who they are. */

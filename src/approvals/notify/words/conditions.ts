@@ -49,14 +49,25 @@ export const stepNames = ({ steps }: Approval, indexes: readonly number[]): stri
 export function missingText(approval: Approval, steps = approval.missingSteps): string | undefined {
   if (steps === undefined) return undefined;
   const names = `${steps.length === 1 ? 'step' : 'steps'} ${stepNames(approval, steps)}`;
-  if (areFromOtherSpace(approval, steps))
-    return `${names} ${steps.length === 1 ? 'was' : 'were'} approved for another space`;
+  const other = approvedForOther(approval, steps);
+  if (other) return `${names} ${steps.length === 1 ? 'was' : 'were'} approved for another ${other}`;
   return `${names} ${steps.length === 1 ? 'is' : 'are'} now needed`;
 }
 
-/** A step that has passed can be missing only because its approvers came from a space that the subject has left. */
-export const areFromOtherSpace = ({ steps }: Approval, missing: readonly number[]): boolean =>
-  missing.every((index) => steps[index]?.status === 'approved');
+/**
+ * A step that has passed can be missing only because of a move or a new reporter. The history also asks after that was
+ * undone, so a step without places from a space counts as missing for its reporter.
+ */
+export function approvedForOther(
+  { steps, hasOtherReporter }: Approval,
+  missing: readonly number[],
+): 'space' | 'reporter' | undefined {
+  const passed = steps.filter(({ status }, index) => status === 'approved' && missing.includes(index));
+  if (passed.length < missing.length) return undefined;
+  const places = passed.flatMap(({ approvers }) => approvers);
+  const hasMoved = places.some(({ space }) => space !== undefined) && !hasOtherReporter;
+  return hasMoved ? 'space' : 'reporter';
+}
 
 export function missingNote(approval: Approval): string | undefined {
   const missing = missingText(approval);

@@ -8,6 +8,7 @@ import type { Approval, ApprovalOutcome, ClosedApproval, DecisionKind, PendingAp
 import { awaitedPeopleOf, isRunning } from '../../core/steps/waiting';
 import { listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
+import { approvedForOther } from '../../notify/words/conditions';
 import { dueDateOf } from '../../notify/words/due';
 import { stuckReasonOf } from '../../views/stuck';
 import { isBehind } from '../search/catch-up';
@@ -88,6 +89,8 @@ function closedSummaryOf(approval: ClosedApproval): ApprovalRow['closed'] {
 /** An approval that isn't outdated can still be about earlier content, if its definition only reports changes. */
 function changeOf(approval: Approval, version = 0): string | undefined {
   const { status, outdatedAt, changed, missingSteps } = approval;
+  if (missingSteps !== undefined && approvedForOther(approval, missingSteps) === 'reporter')
+    return 'The reporter changed';
   if (missingSteps !== undefined) return 'Another step applies now';
   if (outdatedAt === undefined && !(status === 'approved' && hasChangedSinceDecision(approval))) {
     const isUncompared = rankedStageOf(approval) !== undefined && isBehind(approval, { version });

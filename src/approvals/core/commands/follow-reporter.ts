@@ -1,0 +1,55 @@
+import type { AccountId } from '../../../base/shared/brand';
+import { err, ok, type Result } from '../../../base/shared/result';
+import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
+import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import type { Approval, Approver, Step } from '../model';
+import { isForReporter, withImpliedExclusions } from '../steps/reporter';
+import type { ApprovalTransition } from '../transition';
+
+type FollowCommand = Extract<ApprovalCommand, { type: 'follow-reporter' }>;
+
+/** Notes a change of reporter. `follow-conditions` then starts the managers' steps over, or outdates the approval. */
+export function followReporter(approval: Approval, read: FollowCommand): Result<ApprovalTransition, ApprovalRefusal> {
+  const next =
+    approval.status === 'pending' ? withReporter(withExclusions(approval, read), read) : withComparison(approval, read);
+  return next === approval ? err('unchanged') : ok({ next, events: [] });
+}
+
+/** An approval that closed without a noted reporter stays as it is. */
+function withComparison(approval: Approval, read: FollowCommand): Approval {
+  if (approval.status !== 'approved' || approval.reporter === undefined) return approval;
+  const hasOtherReporter = !isCurrent(approval.reporter, read) || undefined;
+  return hasOtherReporter === approval.hasOtherReporter ? approval : { ...approval, hasOtherReporter };
+}
+
+/** Older records lack them, and a field shows that it is for an address only once it has one. */
+function withExclusions(approval: Approval, read: FollowCommand): Approval {
+  const steps = approval.steps.map((step) => withImpliedExclusions(approval, step, read));
+  return steps.every((step, index) => step === approval.steps[index]) ? approval : { ...approval, steps };
+}
+
+/** Marks the places that were given for another reporter. */
+function withReporter(approval: Approval, read: FollowCommand): Approval {
+  const { reporter: noted, requester } = approval;
+  const isAboutManager = isForReporter(approval) && approval.steps.some(({ asks }) => asks.type === 'manager');
+  if (!isAboutManager || (noted !== undefined && isCurrent(noted, read))) return approval;
+
+  const steps = approval.steps.map((step): Step => {
+    if (step.asks.type !== 'manager') return step;
+    // A record without a noted reporter has asked the requester's manager.
+    const former = noted === undefined ? (step.named?.requester ?? requester) : noted;
+    return { ...step, approvers: step.approvers.map((each) => withMark(each, former, read)) };
+  });
+  return { ...approval, reporter: read.involved.reporter ?? null, steps };
+}
+
+/** Whoever has handed their place on is marked too, because a step that starts over would give it back to them. */
+function withMark(approver: Approver, former: AccountId | null, read: FollowCommand): Approver {
+  const { left, formerReporter = former } = approver;
+  if (left !== undefined && left.reason !== 'reassigned') return approver;
+  return { ...approver, formerReporter: isCurrent(formerReporter, read) ? undefined : formerReporter };
+}
+
+/** Erasing the reporter doesn't change who it is. */
+const isCurrent = (reporter: AccountId | null, { involved, content }: FollowCommand): boolean =>
+  withoutCodes(withoutErased(reporter ?? '', content.erased)) === withoutCodes(involved.reporter ?? '');
