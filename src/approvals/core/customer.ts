@@ -14,8 +14,10 @@ export const isForCustomer = (approval: Pick<Approval, 'terms' | 'subject'>, kin
   isShownToCustomer(approval) && isAddressedToCustomer(kind);
 
 /** The customer, if the record knows who that is. A person who starts an approval by hand can be anyone. */
-export const customerOf = ({ requester, automatic, ownerStandsIn }: Approval): AccountId | undefined =>
-  automatic || ownerStandsIn ? requester : undefined;
+export function customerOf({ reporter, requester, automatic, ownerStandsIn }: Approval): AccountId | undefined {
+  if (reporter !== undefined) return reporter ?? undefined;
+  return automatic || ownerStandsIn ? requester : undefined;
+}
 
 /** Whether the customer is asked for the changes that the step waits for. */
 export const asksCustomerForChanges = (step: Step | undefined): boolean =>

@@ -306,9 +306,10 @@ function accountsIn(approval: Approval): readonly AccountId[] {
     }),
   );
   const answerers = (approval.questions ?? []).map((each) => answererOf(approval, each));
-  return [...new Set([requester, actingRequester(approval), ...answerers]), ...people].flatMap((id) =>
-    isExternal(id) ? [] : [id],
-  );
+  return [
+    ...new Set([requester, customerOf(approval) ?? requester, actingRequester(approval), ...answerers]),
+    ...people,
+  ].flatMap((id) => (isExternal(id) ? [] : [id]));
 }
 
 const renderSummary = (approval: Approval): Html =>
