@@ -159,8 +159,8 @@ export type ApprovalCommand =
     }
   /** Baton read the subject's current key, title and space. */
   | { readonly type: 'follow-subject'; readonly subject: Subject }
-  /** Baton read the facts that decide whether outsiders may see the work item. */
   | ({ readonly type: 'follow-reporter' } & Pick<SubjectState, 'involved' | 'content'>)
+  /** Baton read the facts that decide whether outsiders may see the work item. */
   | ({ readonly type: 'follow-sharing' } & Pick<SubjectState, 'subject' | 'facts'>)
   /** Baton read the facts that conditions test. */
   | ({ readonly type: 'follow-conditions' } & FieldSource)

@@ -332,7 +332,7 @@ const terms = {
     containerName: optionalText,
   }),
   requester: account,
-  /** The reporter at the last read while pending, or null for none. Only if a definition for the portal asks a manager. */
+  /** The reporter at the last read while pending, or null for none. Only if the definition is for the portal. */
   reporter: z.optional(z.nullable(account)),
   /** Set while an approved approval's `reporter` isn't the work item's. */
   hasOtherReporter: optionalTrue,

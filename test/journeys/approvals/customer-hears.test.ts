@@ -38,6 +38,17 @@ describe('the outcome', () => {
     expect(sandbox.mail.ofProducts().filter(({ to }) => to.accountId === CUSTOMER.accountId)).toHaveLength(1);
   });
 
+  it('names a corrected reporter in the form', async () => {
+    const { story, sandbox, key } = await raise({ steps: [step(['ben'], { comment: 'on-reject' })] });
+    await sandbox.jira.edit(key, { fields: { reporter: { accountId: PEOPLE.cleo.accountId } } }, PEOPLE.ada.accountId);
+    await story.settle(1);
+
+    await story.press('ben', 'reject-form');
+
+    expect(JSON.stringify(story.modal('ben'))).not.toContain(`Uma Vale ${WARNING}`);
+    expect(JSON.stringify(story.modal('ben'))).toContain(WARNING);
+  });
+
   it.each([
     ['an approval', 'approve', true, 'approved'],
     ['a form that gave no warning', 'reject', undefined, 'rejected'],

@@ -3,7 +3,8 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval, Approver, Step } from '../model';
-import { isForReporter, withImpliedExclusions } from '../steps/reporter';
+import { isShownToCustomer } from '../customer';
+import { asksManager, withImpliedExclusions } from '../steps/reporter';
 import type { ApprovalTransition } from '../transition';
 
 type FollowCommand = Extract<ApprovalCommand, { type: 'follow-reporter' }>;
@@ -17,7 +18,7 @@ export function followReporter(approval: Approval, read: FollowCommand): Result<
 
 /** An approval that closed without a noted reporter stays as it is. */
 function withComparison(approval: Approval, read: FollowCommand): Approval {
-  if (approval.status !== 'approved' || approval.reporter === undefined) return approval;
+  if (approval.status !== 'approved' || approval.reporter === undefined || !asksManager(approval)) return approval;
   const hasOtherReporter = !isCurrent(approval.reporter, read) || undefined;
   return hasOtherReporter === approval.hasOtherReporter ? approval : { ...approval, hasOtherReporter };
 }
@@ -31,8 +32,7 @@ function withExclusions(approval: Approval, read: FollowCommand): Approval {
 /** Marks the places that were given for another reporter. */
 function withReporter(approval: Approval, read: FollowCommand): Approval {
   const { reporter: noted, requester } = approval;
-  const isAboutManager = isForReporter(approval) && approval.steps.some(({ asks }) => asks.type === 'manager');
-  if (!isAboutManager || (noted !== undefined && isCurrent(noted, read))) return approval;
+  if (!isShownToCustomer(approval) || (noted !== undefined && isCurrent(noted, read))) return approval;
 
   const steps = approval.steps.map((step): Step => {
     if (step.asks.type !== 'manager') return step;

@@ -13,7 +13,8 @@ import { watchedParts } from '../../../site/subjects/core/watched';
 import { lacksConditions } from '../commands/adopt-conditions';
 import type { Approval, Step } from '../model';
 import { isFactOf } from '../scope';
-import { isForReporter } from '../steps/reporter';
+import { isShownToCustomer } from '../customer';
+import { asksManager } from '../steps/reporter';
 import { isWatchingFiles } from './attachments';
 import { detailFields } from './fields';
 
@@ -38,7 +39,7 @@ const fieldsOf = (approval: Approval): readonly string[] => [
 ];
 
 const followsReporter = (approval: Approval): boolean =>
-  approval.status === 'pending' ? isForReporter(approval) : approval.reporter !== undefined;
+  approval.status === 'pending' ? isShownToCustomer(approval) : approval.reporter !== undefined && asksManager(approval);
 
 function watchedFields({ subject, terms: { changes } }: Approval): readonly string[] {
   if (changes.onChange === 'ignore') return [];

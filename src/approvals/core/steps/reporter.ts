@@ -1,19 +1,18 @@
 import { type AccountId, isFormer } from '../../../base/shared/brand';
 import type { SubjectState } from '../../../site/subjects/core/model';
+import { isShownToCustomer } from '../customer';
 import type { Approval, Approver, Step } from '../model';
 import { typedIn } from './outsiders';
 
 type Request = Pick<Approval, 'terms' | 'subject'>;
 
-/** A request in the portal is for its current reporter, whoever started the approval. */
-export const isForReporter = ({ terms, subject }: Request): boolean =>
-  terms.portal === true && subject.kind === 'work-item';
-
-/** The person whose manager is asked. Undefined if the work item has no reporter, or an erased one. */
+/** The person whose manager is asked: in the portal, the current reporter. Undefined if the work item has no reporter, or an erased one. */
 export function requestedFor(approval: Approval, { involved: { reporter } }: SubjectState): AccountId | undefined {
-  if (!isForReporter(approval)) return approval.requester;
+  if (!isShownToCustomer(approval)) return approval.requester;
   return isFormer(reporter) ? undefined : reporter;
 }
+
+export const asksManager = ({ steps }: Approval): boolean => steps.some(({ asks }) => asks.type === 'manager');
 
 export const isForFormerReporter = ({ formerReporter }: Approver): boolean => formerReporter !== undefined;
 
@@ -26,7 +25,7 @@ export const namesOnePerson = (step: Step, state: Pick<SubjectState, 'content'>)
 /** Adds the exclusions that apply although the definition doesn't list them. */
 export function withImpliedExclusions(request: Request, step: Step, state: Pick<SubjectState, 'content'>): Step {
   const { exclude } = step;
-  const excludesBoth = namesOnePerson(step, state) || (isForReporter(request) && exclude.includes('requester'));
+  const excludesBoth = namesOnePerson(step, state) || (isShownToCustomer(request) && exclude.includes('requester'));
   const missing = (['requester', 'reporter'] as const).filter((each) => excludesBoth && !exclude.includes(each));
   return missing.length === 0 ? step : { ...step, exclude: [...exclude, ...missing] };
 }

@@ -1,21 +1,19 @@
 import CheckIcon from '@atlaskit/icon/core/check-circle';
-import { useMutation } from '@tanstack/react-query';
-import type { ReactElement } from 'react';
+import { lazy, type ReactElement, Suspense } from 'react';
 import type { AssignmentView, Explanation, Names } from '../../../../src/app/contract';
-import { ask, query } from '../api';
+import { query } from '../api';
 import { useCheckedRights } from '../panel/checked-rights';
 import { Avatar } from '../people/avatar';
 import { type PeopleNames, usePeople } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { assignmentTexts as texts } from '../texts/assignment';
-import { Outcome } from '../ui/feedback';
 import { Fold } from '../ui/fold';
-import { PlainButton } from '../ui/plain-button';
-import { showAssignment } from './act';
 import { AssignmentActions } from './actions';
 import styles from './assignment.module.css';
 import { DetailLines, PhraseText } from './phrase-text';
 import { isOfferedToViewer, peopleNamedIn } from './view';
+
+const TryAgain = lazy(async () => ({ default: (await import('./try-again')).TryAgain }));
 
 /** Shows who an open work item is assigned or offered to, and why. */
 export function AssignmentCard({ view, names }: { view: AssignmentView; names: Names }): ReactElement {
@@ -40,7 +38,7 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
           <PhraseText phrase={problem} people={people} />
         </p>
       )}
-      {view.canRetry ? <TryAgain /> : null}
+      {view.canRetry ? <Suspense><TryAgain /></Suspense> : null}
       <AssignmentActions view={view} checked={checked} />
       {explanation === undefined ? null : (
         <ExplanationSection
@@ -50,29 +48,6 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
         />
       )}
     </article>
-  );
-}
-
-function TryAgain(): ReactElement {
-  const retry = useMutation({
-    mutationFn: () => ask('assignments/retry-write'),
-    onSuccess: () => showAssignment(undefined),
-  });
-  return (
-    <>
-      <div className="actions">
-        <PlainButton isBusy={retry.isPending} onClick={() => retry.mutate()}>
-          {texts.tryAgain}
-        </PlainButton>
-      </div>
-      {retry.data?.ok ? (
-        <p role="status" className={styles.retrying}>
-          {texts.retrying}
-        </p>
-      ) : (
-        <Outcome change={retry} what={texts.failed} />
-      )}
-    </>
   );
 }
 
