@@ -126,7 +126,9 @@ describe('a request for changes', () => {
     const { story, sandbox, place, entry, reply } = await raiseInPortal({ terms: { portal: false } });
     const steps = [step(['ben'], { allow: { requestChanges: true } })];
     sandbox.jira.setAdmin(DEV, true);
-    accepted(await story.admin('definitions/save', { definition: { name: 'Budget', steps, terms: { portal: true } } }, 'dev'));
+    accepted(
+      await story.admin('definitions/save', { definition: { name: 'Budget', steps, terms: { portal: true } } }, 'dev'),
+    );
     sandbox.jira.setAdmin(DEV, false);
     const { id: approvalId } = await story.start('Budget', { place });
     await requestChanges(story);

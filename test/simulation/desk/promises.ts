@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Answer, ApprovalView, PortalStatus } from '../../../src/app/contract';
+import type { ApprovalView } from '../../../src/app/contract';
 import { hasPortalSection, publicComments } from '../../support/portal';
 import {
   canOpen,
@@ -154,14 +154,8 @@ function verdictIn(approvals: readonly ApprovalView[]): string | undefined {
   return newest.outdated ? 'outdated' : 'provisional';
 }
 
-/** The portal's answer, without what an open approval is waiting for. */
-function verdictsIn(answer: Answer<PortalStatus>): Answer<PortalStatus> {
-  if (!answer.ok) return answer;
-  const approvals = answer.value.approvals.map((each) =>
-    each.state === 'pending' ? { name: each.name, state: each.state } : each,
-  );
-  return { ...answer, value: { ...answer.value, approvals } };
-}
+const needsRepair = ({ state, outdated, steps }: ApprovalView): boolean =>
+  state === 'pending' && (outdated || steps.some(({ deadlock }) => deadlock !== undefined));
 
 export async function checkPortal(
   day: DeskDay,
@@ -169,7 +163,8 @@ export async function checkPortal(
   approvals: readonly ApprovalView[],
 ): Promise<void> {
   const state = verdictIn(approvals);
-  const entry = state === 'outdated' ? { name: DEFINITION, state, isStuck: true } : { name: DEFINITION, state };
+  const isStuck = state === 'outdated' || (state === 'pending' && approvals.slice(0, 1).some(needsRepair));
+  const entry = isStuck ? { name: DEFINITION, state, isStuck: true } : { name: DEFINITION, state };
   if (!hasPortalSection(day.sandbox)) day.broken.add('the portal has no section for approvals');
   const extension = { request: { key: day.sandbox.jira.workItem(place.id)?.key } };
   for (const name of EVERYONE.filter((each) => each !== 'pat' && !day.deactivated.has(each))) {
@@ -182,7 +177,7 @@ export async function checkPortal(
       context,
     });
     const expected = name === day.reporter && state !== undefined ? [entry] : [];
-    if (!isDeepStrictEqual(verdictsIn(answer as Answer<PortalStatus>), { ok: true, value: { approvals: expected } }))
+    if (!isDeepStrictEqual(answer, { ok: true, value: { approvals: expected } }))
       day.broken.add(`the panel of ${title} says ${state}, and the portal tells ${name} ${JSON.stringify(answer)}`);
   }
 }

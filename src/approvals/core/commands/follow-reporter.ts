@@ -2,8 +2,8 @@ import type { AccountId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
-import type { Approval, Approver, Step } from '../model';
 import { isShownToCustomer } from '../customer';
+import type { Approval, Approver, Step } from '../model';
 import { asksManager, withImpliedExclusions } from '../steps/reporter';
 import type { ApprovalTransition } from '../transition';
 

@@ -11,9 +11,9 @@ import {
 import type { Edit, Subject } from '../../../site/subjects/core/model';
 import { watchedParts } from '../../../site/subjects/core/watched';
 import { lacksConditions } from '../commands/adopt-conditions';
+import { isShownToCustomer } from '../customer';
 import type { Approval, Step } from '../model';
 import { isFactOf } from '../scope';
-import { isShownToCustomer } from '../customer';
 import { asksManager } from '../steps/reporter';
 import { isWatchingFiles } from './attachments';
 import { detailFields } from './fields';
@@ -39,7 +39,9 @@ const fieldsOf = (approval: Approval): readonly string[] => [
 ];
 
 const followsReporter = (approval: Approval): boolean =>
-  approval.status === 'pending' ? isShownToCustomer(approval) : approval.reporter !== undefined && asksManager(approval);
+  approval.status === 'pending'
+    ? isShownToCustomer(approval)
+    : approval.reporter !== undefined && asksManager(approval);
 
 function watchedFields({ subject, terms: { changes } }: Approval): readonly string[] {
   if (changes.onChange === 'ignore') return [];

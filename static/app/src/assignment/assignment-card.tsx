@@ -38,7 +38,11 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
           <PhraseText phrase={problem} people={people} />
         </p>
       )}
-      {view.canRetry ? <Suspense><TryAgain /></Suspense> : null}
+      {view.canRetry ? (
+        <Suspense>
+          <TryAgain />
+        </Suspense>
+      ) : null}
       <AssignmentActions view={view} checked={checked} />
       {explanation === undefined ? null : (
         <ExplanationSection
