@@ -157,14 +157,18 @@ function verdictIn(approvals: readonly ApprovalView[]): string | undefined {
 const needsRepair = ({ state, outdated, steps }: ApprovalView): boolean =>
   state === 'pending' && (outdated || steps.some(({ deadlock }) => deadlock !== undefined));
 
+function entryFor(state: string | undefined, approvals: readonly ApprovalView[]): object {
+  const isStuck = state === 'outdated' || (state === 'pending' && approvals.slice(0, 1).some(needsRepair));
+  return isStuck ? { name: DEFINITION, state, isStuck } : { name: DEFINITION, state };
+}
+
 export async function checkPortal(
   day: DeskDay,
   { place, title }: DeskRequest,
   approvals: readonly ApprovalView[],
 ): Promise<void> {
   const state = verdictIn(approvals);
-  const isStuck = state === 'outdated' || (state === 'pending' && approvals.slice(0, 1).some(needsRepair));
-  const entry = isStuck ? { name: DEFINITION, state, isStuck: true } : { name: DEFINITION, state };
+  const entry = entryFor(state, approvals);
   if (!hasPortalSection(day.sandbox)) day.broken.add('the portal has no section for approvals');
   const extension = { request: { key: day.sandbox.jira.workItem(place.id)?.key } };
   for (const name of EVERYONE.filter((each) => each !== 'pat' && !day.deactivated.has(each))) {
