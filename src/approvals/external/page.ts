@@ -12,6 +12,7 @@ import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
 import { stepOverdueSince } from '../core/deadlines/overdue';
 import type { Approval, DecisionKind, Step } from '../core/model';
 import { subjectFromOutside } from '../core/steps/outsiders';
+import { portalNoteFor } from '../core/steps/remarks';
 import { actingRequester } from '../core/steps/stand-in';
 import { canReject, deciderOf } from '../core/steps/steps';
 import { DECISION_LABEL } from '../core/verdict/labels';
@@ -52,12 +53,20 @@ ${isAsked ? html`<p class="done" role="status">Your question is on its way to <b
 <p>${requester} from <bdi>${company.name}</bdi> needs your ${kind.toLowerCase()}${dueText(approval, open.step)}.${place}</p>
 ${facts(context, open.step, content && versionText(content.version, content.digest))}
 ${content?.markup ?? html`<p class="fault">Baton can’t show the content right now, so you can’t decide yet. Try again later, or ask <bdi>${nameOf(actingRequester(approval))}</bdi>.</p>`}
+${portalNote(context, open.step)}
 ${ownQuestions(context, open.person)}
 ${questionForm(context, open.person, rejected)}
 ${fault === undefined || content === undefined ? renderTypedText(sent) : NOTHING}
 ${decisionsOf(context, open.person)}
 ${content === undefined ? NOTHING : decisionForm(open, context, rejected)}`,
   );
+}
+
+function portalNote({ approval, nameOf, comments }: ExternalPageContext, step: Step): Html {
+  const note = portalNoteFor(approval, approval.steps.indexOf(step));
+  return note === undefined
+    ? NOTHING
+    : html`<h2>Note from <bdi>${nameOf(note.by)}</bdi></h2><div class="content"><p dir="auto">${comments.get(note.sequence) ?? ''}</p></div>`;
 }
 
 function decisionForm(open: OpenLinkState, context: ExternalPageContext, rejected: RejectedForm | undefined): Html {
@@ -305,7 +314,10 @@ function accountsIn(approval: Approval): readonly AccountId[] {
       return named ? [each.id, ...(decider === undefined ? [] : [decider])] : [];
     }),
   );
-  const answerers = (approval.questions ?? []).map((each) => answererOf(approval, each));
+  const answerers = [
+    ...(approval.questions ?? []).map((each) => answererOf(approval, each)),
+    ...(approval.replies ?? []).flatMap(({ by, inPortal }) => (inPortal ? [by] : [])),
+  ];
   return [
     ...new Set([requester, customerOf(approval) ?? requester, actingRequester(approval), ...answerers]),
     ...people,

@@ -393,7 +393,7 @@ const terms = {
     z.object({ at: instant, changes: z.array(change), from: optionalText, fromVersion: optionalNumber }),
   ),
   /** The notes entered with "Submit again", at most one per step. */
-  replies: optionalLazy(() => z.array(z.object({ step: index, by: account, ...written }))),
+  replies: optionalLazy(() => z.array(z.object({ step: index, by: account, ...written, inPortal: optionalTrue }))),
   /** The latest edits. `from` identifies the content that requests showed before the edit. */
   edits: z.optional(z.array(z.object({ from: anyText, fromVersion: optionalNumber, changes: z.array(change) }))),
   /** The first sequence whose messages show the latest title and changes. Omitted if nothing has changed. */

@@ -146,7 +146,10 @@ describe('a question', () => {
   async function asked() {
     const desk = await askOutsider('pat');
     const startWhen = { op: 'is', fact: 'label', values: ['portal'] };
-    await desk.story.define('Hardware', [OUTSIDE_STEP], { startWhen, terms: { portal: true } });
+    await desk.story.define('Hardware', [{ ...OUTSIDE_STEP, allow: { requestChanges: true } }], {
+      startWhen,
+      terms: { portal: true },
+    });
     const fields = { summary: 'A phone', labels: ['portal'], [ADDRESS_FIELD]: OUTSIDERS.pat.email };
     const { id, key } = await desk.after(desk.sandbox.jira.raise('HELP', fields, UMA));
     await desk.visit('decision=ask&question=Why&public=yes');
@@ -166,6 +169,21 @@ describe('a question', () => {
     expect((await visit()).html).toMatch(/Uma Vale<\/bdi>, .*broke/s);
     expect(publicComments(sandbox, place.id).at(-1)).toMatch(/answered by Uma Vale.*Mine <b>broke/s);
     expect(story.messages('ada').map(wordsOf).join()).toMatch(/Answered.*<@U1UMA\w*>: “Mine/s);
+  });
+
+  it('gives way to changes, whose note reaches the outsider everywhere, unlike a note from the panel', async () => {
+    const { story, place, entry, reply, mails, visit, message } = await asked();
+    const returnIt = () => visit('decision=request-changes&comment=Cheaper&public=yes');
+    const read = async () => [wordsOf(message()), mails().at(-1)?.text, (await visit()).html];
+    await returnIt();
+    accepted(await reply({ id: (await entry())?.asks?.id, text: 'The <!channel> small one' }));
+
+    expect(await read()).toEqual(Array(3).fill(expect.stringMatching(/Uma.*The .* small one/is)));
+    expect(JSON.stringify(message().blocks)).not.toMatch(/"mrkdwn","text":"[^"]*<!channel>/);
+
+    await returnIt();
+    accepted(await story.act('ada', { type: 'resubmit', step: 0, comment: 'SECRET' }, place));
+    expect((await read()).join()).not.toMatch(/SECRET|small one/);
   });
 
   it('can be answered by an admin, but not by another agent', async () => {

@@ -86,7 +86,7 @@ function RequestForm({ viewerId }: Pick<Props, 'viewerId'>): ReactElement {
       </label>
       <label>
         {MANAGER_EMAIL.name}
-        <input name={MANAGER_EMAIL.id} type="email" maxLength={255} />
+        <input name={MANAGER_EMAIL.id} maxLength={255} />
       </label>
       <div className="controls">
         <label>

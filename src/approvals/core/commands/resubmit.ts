@@ -45,16 +45,17 @@ export function resubmit(
   if (typed.length > MAX_COMMENT_CHARS) return err('comment-too-long');
 
   const comment = typed.trim() || undefined;
+  const inPortal = portalAsk !== undefined || undefined;
   const submitted: ApprovalEvent = {
     type: 'step.resubmitted',
     step: index,
     by: by.id,
     basis: seen.digest,
     comment,
-    inPortal: portalAsk !== undefined || undefined,
+    inPortal,
   };
   const withReply = ({ replies: before = [] }: Pick<PendingApproval, 'replies'>): PendingApproval['replies'] => {
-    const own = comment === undefined ? [] : [{ step: index, by: by.id, at, sequence }];
+    const own = comment === undefined ? [] : [{ step: index, by: by.id, at, sequence, inPortal }];
     const all = [...before.filter((each) => each.step !== index), ...own];
     return all.length === 0 ? undefined : all;
   };

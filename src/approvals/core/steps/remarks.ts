@@ -39,5 +39,9 @@ export const remarksOfPastRounds = ({ steps, replies = [] }: Approval): readonly
   ...replies.map((each): RemarkRef => ({ ...each, kind: 'reply' })),
 ];
 
+/** The customer's note from "Submit again". Its form says that the approver reads it, so outside readers get it too. */
+export const portalNoteFor = ({ replies = [] }: Approval, index: number): Omit<RemarkRef, 'kind'> | undefined =>
+  replies.find(({ step, inPortal }) => inPortal && step === index);
+
 export const hasRemarks = (approval: Approval, index: number): boolean =>
   approval.restart !== undefined || remarksBefore(approval, index).length > 0;

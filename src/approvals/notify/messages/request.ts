@@ -6,6 +6,7 @@ import { undoableUntil } from '../../core/approval';
 import { withdraw } from '../../core/commands/withdraw';
 import { customerOf } from '../../core/customer';
 import type { Approval, Decision, Step } from '../../core/model';
+import { portalNoteFor } from '../../core/steps/remarks';
 import { decisionOf, principalOf, readerSeat, type Seat } from '../../core/steps/seat';
 import { actingRequester } from '../../core/steps/stand-in';
 import { changeRequestIn, currentApprovers, isEscalatedTo, isUndecided, readersOf } from '../../core/steps/steps';
@@ -120,7 +121,7 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
       ...overdueNotes(source),
       ...(message.notes ?? []),
       ...(card.renewal ? [card.renewal] : []),
-      ...(isOutside ? restartNotes(approval) : []),
+      ...(isOutside ? [...restartNotes(approval), ...portalNotes(source)] : []),
       ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
       ...(card.isOwnRequest ? [['This is your own request.']] : []),
       ...closureNotes(approval),
@@ -139,6 +140,12 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
     details: decisionsSoFar(source, step),
     offers: card.offers,
   };
+}
+
+function portalNotes({ approval, row, remarks }: MessageSource): readonly Phrase[] {
+  const note = portalNoteFor(approval, row.step);
+  const text = note && remarks?.get(note.sequence);
+  return note && text ? [phrase`${{ person: note.by }} wrote: “${text}”`] : [];
 }
 
 const managerFacts = ({ requester }: Approval, step: Step, reader: PersonId): readonly Phrase[] =>

@@ -3,7 +3,7 @@ import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Review } from '../../../messaging/templates/review';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import type { Approval } from '../../core/model';
-import { hasRemarks, remarksBefore } from '../../core/steps/remarks';
+import { hasRemarks, portalNoteFor, remarksBefore } from '../../core/steps/remarks';
 import { type ApprovalCard, cardOf } from '../card';
 import type { MessageSource } from './message';
 
@@ -11,8 +11,7 @@ import type { MessageSource } from './message';
 export const showsRemarks = (approval: Approval, row: Pick<Notification, 'recipient' | 'outside' | 'step'>): boolean =>
   approval.status === 'pending' &&
   row.recipient !== undefined &&
-  !readsFromOutside(row) &&
-  hasRemarks(approval, row.step);
+  (readsFromOutside(row) ? portalNoteFor(approval, row.step) !== undefined : hasRemarks(approval, row.step));
 
 /** Whether an update may add a remark. A request has had those of earlier steps since it was sent. */
 export const mayGainRemarks = (
