@@ -3,7 +3,7 @@ import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { asRecord, parseOrThrow } from '../../base/shared/parse';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
-import { type Ask, customerAsksOf, openAsksOf } from '../core/commands/customer-asks';
+import { customerAsksOf, type OpenAsk, openAsksOf } from '../core/customer-asks';
 import { type Approval, MAX_COMMENT_CHARS } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { type DecidingApproval, decidingApprovalsPerLine, lineIn, openAmong } from '../core/verdict/verdict';
@@ -58,9 +58,9 @@ export async function replyInPortal(
   return answered(await statusOf(services, request));
 }
 
-const idOf = ({ id }: Approval, { sequence }: Ask): string => `${id}:${sequence}`;
+const idOf = ({ id }: Approval, { sequence }: OpenAsk): string => `${id}:${sequence}`;
 
-const toCommand = ({ type, step, sequence }: Ask, by: AccountId, comment: string): ApprovalPersonCommand =>
+const toCommand = ({ type, step, sequence }: OpenAsk, by: AccountId, comment: string): ApprovalPersonCommand =>
   type === 'question'
     ? { type: 'answer', by, question: sequence, comment, portalAsk: sequence }
     : { type: 'resubmit', by: { id: by }, step, comment, portalAsk: sequence };

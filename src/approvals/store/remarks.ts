@@ -1,7 +1,7 @@
 import { createAudit } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
 import type { ApprovalId } from '../../base/shared/brand';
-import { type PortalReply, portalReplyIn } from '../core/commands/customer-asks';
+import { type PortalReply, portalReplyIn } from '../core/customer-asks';
 import type { Step } from '../core/model';
 import { changeRequestIn } from '../core/steps/steps';
 import type { Approvals } from './approvals';

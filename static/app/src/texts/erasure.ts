@@ -14,7 +14,9 @@ export const erasureTexts = {
     `${plural(count, '# open approval', '# open approvals')} can no longer ask this person. A step that still needs them becomes stuck.`,
   definitions: (names: readonly string[]) => `Choose another approver in these definitions: ${names.join(', ')}.`,
   effect:
-    'Their decisions will read “Former user”, and their comments and messages will be erased. This can’t be undone. An address that someone typed into a work item stays there, and in Baton’s copy of it.',
+    'Their decisions will read “Former user”, and their comments and messages will be erased. This can’t be undone.',
+  remains:
+    'What is already in Jira, Confluence, Slack, or an email stays there. So does Baton’s copy of a work item’s fields.',
   confirm: 'Erase',
   begun: 'Baton is erasing the address. On a large site, that can take hours.',
   notErased: 'Couldn’t erase the address',

@@ -47,6 +47,7 @@ function Confirmation({ uses, close }: { uses: Uses; close: () => void }): React
       title={texts.question(address)}
       confirm={texts.confirm}
       appearance="danger"
+      width="medium"
       isSending={erase.isPending}
       send={() => erase.mutate({ address }, whenAccepted(close))}
       close={close}
@@ -56,7 +57,8 @@ function Confirmation({ uses, close }: { uses: Uses; close: () => void }): React
         {open > 0 && <li>{texts.open(open)}</li>}
         {definitions.length > 0 && <li>{texts.definitions(definitions)}</li>}
       </ul>
-      <p>{texts.effect}</p>
+      <p className="field">{texts.effect}</p>
+      <p className="field secondary">{texts.remains}</p>
       <Outcome change={erase} what={texts.notErased} />
     </FormDialog>
   );

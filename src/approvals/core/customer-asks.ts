@@ -1,12 +1,12 @@
-import type { AccountId } from '../../../base/shared/brand';
-import { isShownToCustomer } from '../customer';
-import type { ApprovalEvent } from '../event';
-import type { Approval } from '../model';
-import { changeRequestIn } from '../steps/steps';
-import { awaitsAnswer } from './questions';
+import type { AccountId } from '../../base/shared/brand';
+import { awaitsAnswer } from './commands/questions';
+import { isShownToCustomer } from './customer';
+import type { ApprovalEvent } from './event';
+import type { Approval } from './model';
+import { changeRequestIn } from './steps/steps';
 
 /** A question or a request for changes. Its text is in the audit entry with this `sequence`. */
-export type Ask = {
+export type OpenAsk = {
   readonly type: 'question' | 'changes';
   readonly step: number;
   readonly sequence: number;
@@ -14,24 +14,24 @@ export type Ask = {
 };
 
 /** What the approvers are waiting to hear, oldest first. */
-export function openAsksOf(approval: Approval): readonly Ask[] {
+export function openAsksOf(approval: Approval): readonly OpenAsk[] {
   if (approval.status !== 'pending') return [];
-  const changes = approval.steps.flatMap((each, step): Ask[] => {
+  const changes = approval.steps.flatMap((each, step): OpenAsk[] => {
     const made = each.status === 'returned' ? changeRequestIn(each)?.decision : undefined;
     return made ? [{ type: 'changes', step, sequence: made.sequence, isPublic: made.isPublic }] : [];
   });
   const questions = (approval.questions ?? [])
     .filter((each) => awaitsAnswer(approval, each))
-    .map(({ step, sequence, isPublic }): Ask => ({ type: 'question', step, sequence, isPublic }));
+    .map(({ step, sequence, isPublic }): OpenAsk => ({ type: 'question', step, sequence, isPublic }));
   return [...changes, ...questions].sort((one, other) => one.sequence - other.sequence);
 }
 
 /** The open asks that the customer can read, and so reply to. */
-export const customerAsksOf = (approval: Approval): readonly Ask[] =>
+export const customerAsksOf = (approval: Approval): readonly OpenAsk[] =>
   isShownToCustomer(approval) ? openAsksOf(approval).filter(({ isPublic }) => isPublic) : [];
 
 export type PortalReply = {
-  readonly type: Ask['type'];
+  readonly type: OpenAsk['type'];
   readonly step: number;
   readonly by: AccountId;
   readonly text: string;
