@@ -24,7 +24,7 @@ const designTokens = (): Plugin => ({
  * modules that import nothing but each other and the entry chunk's modules, so that chunks can't form a cycle.
  */
 const SMALL_HELPERS =
-  /\/(shared\/(format|durations|attachments\/[\w-]+)|texts\/plural|ui\/(dates|time|facts|arrow-keys|stable-order|outside-link|page-links)|approval\/(history-text|seen)|src\/request-id)\.tsx?$/;
+  /\/(shared\/(format|durations|attachments\/[\w-]+)|texts\/(plural|panel|approval)|assignment\/view|ui\/(dates|time|facts|arrow-keys|stable-order|outside-link|page-links)|approval\/(history-text|seen|steps)|src\/request-id)\.tsx?$/;
 
 // Forge serves the bundle under its own path, so all URLs in the bundle are relative.
 export default defineConfig({

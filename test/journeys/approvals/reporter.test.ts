@@ -123,7 +123,7 @@ describe('a new reporter', () => {
     await story.press('ben', 'approve');
     await setReporter(story, LEA);
     expect(isLabeled(story)).toBe(false);
-    expect(wordsOf(story.message('ada'))).toContain('after a change of reporter');
+    expect(wordsOf(story.message('ada'))).toContain('again for the new reporter');
     expect(await finish(story)).toContain('was approved for another reporter');
 
     await setReporter(story, EVA);

@@ -62,7 +62,7 @@ export function renewing(source: MessageSource): ApprovalMessage {
 export const lapsed = (source: MessageSource): ApprovalMessage =>
   say(source, 'lapsed', { until: closed(source)?.validUntil });
 
-const CHANGE_OF = { space: 'a move to another space', reporter: 'a change of reporter' };
+const AGAIN = { space: 'after a move to another space', reporter: 'for the new reporter' };
 
 export function outdated(source: MessageSource): ApprovalMessage {
   const { approval } = source;
@@ -70,7 +70,7 @@ export function outdated(source: MessageSource): ApprovalMessage {
   if (missingSteps === undefined)
     return sayChanged(source, approval.status === 'approved' ? 'outdated-approved' : 'outdated', changesIn(source));
   const other = approvedForOther(approval, missingSteps);
-  const missing = `${missingSteps.length === 1 ? 'step' : 'steps'} ${stepNames(approval, missingSteps)} became necessary${other ? ` again after ${CHANGE_OF[other]}` : ''}`;
+  const missing = `${missingSteps.length === 1 ? 'step' : 'steps'} ${stepNames(approval, missingSteps)} became necessary${other ? ` again ${AGAIN[other]}` : ''}`;
   return {
     ...say(source, 'outdated-incomplete', { missing }),
     notes: changed?.changes.length ? [phrase`The ${changedParts(changed.changes)} changed after the request.`] : [],

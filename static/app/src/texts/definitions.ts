@@ -169,6 +169,7 @@ export const definitionTexts = {
     fieldHint: 'The people or groups in it while the step runs.',
     permissionHint: 'Everyone who has it in the page’s space.',
     roleHint: 'Everyone who has it in the work item’s space.',
+    reportersManager: 'the reporter’s manager',
     types: {
       user: 'People',
       group: 'A group',

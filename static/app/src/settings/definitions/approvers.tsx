@@ -23,10 +23,11 @@ type Props = { part: FormPart<Approvers>; project: string; isAddress: boolean };
 
 export function useApproverSetting(step: FormPart<StepForm>, form: Form): SentenceSetting {
   const { path, value, people } = member(step, 'asks');
+  const words = approverWords(value, people.nameOf, useFields().list);
   return {
     path,
     label: texts.label,
-    words: approverWords(value, people.nameOf, useFields().list),
+    words: value.type === 'manager' && form.terms.portal ? texts.reportersManager : words,
     form: <ApproverFields step={step} form={form} />,
   };
 }
