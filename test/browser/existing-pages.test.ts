@@ -94,7 +94,8 @@ describe('the sandbox’s page', () => {
     await openChapter(page, 'A whole handbook');
     await followRing(page);
 
-    await page.getByText('Baton started “Policy page” on 10 of 10 pages').first().waitFor();
+    // The preview leaves out a page that its second reader edited last.
+    await page.getByText('Baton started “Policy page” on 9 of 9 pages').first().waitFor();
     expect(storyOf(sandbox).headlines('ben')[0]).toContain('5 approvals need your decision');
   }, 90_000);
 });

@@ -75,12 +75,15 @@ export async function openScreen(
   await page.goto('about:blank');
   page.on('request', note);
   await page.goto(`${url}/apps/${module.key}/?${query}#/${route}`);
+  // The portal's box draws nothing for a request without an approval.
+  const isRendered = async () =>
+    module.place === 'portal' ? requests.flatMap(callIn).length > 0 : page.evaluate(IS_RENDERED);
   let seen: number;
   do {
     seen = requests.length;
     await Promise.all(requests.map((request) => request.response()));
     await setTimeout(QUIET_MS);
-  } while (!(await page.evaluate(IS_RENDERED)) || seen < requests.length);
+  } while (seen < requests.length || !(await isRendered()));
   page.off('request', note);
   return requests;
 }

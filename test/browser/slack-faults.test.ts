@@ -12,7 +12,7 @@ async function open(route: string): Promise<void> {
   await story.define('Budget', [step(['cleo'])]);
   await story.define('Launch', [step(['ben'])]);
   await story.define('Legal', [step(['ben'])]);
-  sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'server-error', status: 502 }]);
+  sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'slack-error', error: 'internal_error' }]);
   await story.start('Budget');
   await story.settle(1);
   await story.start('Launch');
