@@ -66,7 +66,7 @@ it('asks for the renewals of a portion in one list', async () => {
   for (const index of book.ids.keys()) await book.decide('ben', 'approve', { place: page(index) });
   await book.nextDay();
   await book.settle(10);
-  expect(book.headlines('ben')).toEqual(Array(2).fill('4 approvals need your decision'));
+  expect(book.headlines('ben')).toEqual(['Nothing left to decide', '4 approvals need your decision']);
 });
 
 it('tells the admin of a rejection', async () => {
