@@ -220,11 +220,11 @@ describe('the address of a deactivated account', () => {
   });
 
   it('is not asked for a renewal', async () => {
-    const asked = await askOutsider('olga', { terms: { validity: { days: 2, renewDaysBefore: 1 } } });
+    const asked = await askOutsider('olga', { terms: { validity: { days: 3, renewDaysBefore: 1 } } });
     await asked.click('approve');
     asked.sandbox.jira.setActive(olga, false);
 
-    await asked.story.hours(26);
+    await asked.story.hours(50);
 
     await expectStuck(asked);
   });
