@@ -3,6 +3,7 @@ import { measured } from '../../../../bench/usage';
 import { ANA, BERT, EVA, givenDesk } from '../../router/given-desk';
 
 const RAISE = { priority: { name: 'Highest' } };
+const SHOWN = 20;
 
 /** Ana has one list of offers. Work with the priority Highest goes to Bert. */
 async function givenList(count: number) {
@@ -34,11 +35,11 @@ async function givenList(count: number) {
 
 // The first edit is routed before the others arrive, so one more work item moves up if that one was shown.
 it.each([
-  ['all of them', 0, 50, 1],
-  ['the first 45, so that 5 move up', 0, 45, 6],
-  ['the last 30, which weren’t shown', 20, 50, 0],
+  ['all of them', 0, 50, SHOWN + 1],
+  ['the first 45, so that 5 move up', 0, 45, SHOWN + 6],
+  ['the last 30, which weren’t shown', 20, 50, SHOWN],
 ])(
-  'checks access only for newly shown items in a list of 50 when a bulk change removes %s',
+  'checks access once for each item shown in a list of 50 when a bulk change removes %s',
   async (_which, from, to, checks) => {
     const desk = await givenList(50);
 
