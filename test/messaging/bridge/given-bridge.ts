@@ -235,7 +235,9 @@ export function givenBridge(setting: Setting = {}) {
     reading: { read: noDialog },
     directory: { find: noDialog },
     retryAction: () => Promise.reject(new Error('no action has failed')),
+    store,
     clock,
+    correlation: 'correlation-1',
     approvals: {
       async load(id) {
         did.push('load');
@@ -266,6 +268,7 @@ export function givenBridge(setting: Setting = {}) {
   const engines = [approvals, ...(setting.engines ?? [])];
   const rows: TargetDeps['rows'] = {
     ref: realRows.ref,
+    load: realRows.load,
     parse: (key, stored) => (key === TOKEN ? row : realRows.parse(key, stored)),
     async replace(next) {
       did.push('write row');
