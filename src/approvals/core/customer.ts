@@ -1,4 +1,4 @@
-import type { AccountId } from '../../base/shared/brand';
+import type { AccountId, PersonId } from '../../base/shared/brand';
 import type { Approval, DecisionKind, Step } from './model';
 import { changeRequestIn } from './steps/steps';
 
@@ -18,6 +18,10 @@ export function customerOf({ reporter, requester, automatic, ownerStandsIn }: Ap
   if (reporter !== undefined) return reporter ?? undefined;
   return automatic || ownerStandsIn ? requester : undefined;
 }
+
+/** The definition's owner looks after a customer's request, whoever started its approval. */
+export const withOwner = (approval: Approval, person: PersonId): readonly PersonId[] =>
+  isShownToCustomer(approval) ? [person, approval.definition.owner] : [person];
 
 /** Whether the customer is asked for the changes that the step waits for. */
 export const asksCustomerForChanges = (step: Step | undefined): boolean =>

@@ -5,6 +5,7 @@ import { CLOSING_EMAIL, FORWARDED, type PlannedNotification } from '../../messag
 import { failureLines } from '../../messaging/delivery/failures/failure-text';
 import { phrase } from '../../messaging/templates/phrase';
 import { questionAt } from '../core/commands/questions';
+import { withOwner } from '../core/customer';
 import { stepOverdueSince } from '../core/deadlines/overdue';
 import type { Approval, Approver, Step } from '../core/model';
 import { hasLostPlace } from '../core/steps/outsiders';
@@ -76,6 +77,7 @@ const always: Check = () => true;
 const isClosed: Check = ({ status }) => status !== 'pending';
 
 const theRequester: AskedPeopleSelector = (approval) => [actingRequester(approval)];
+const requesterAndPortalOwner = (approval: Approval) => withOwner(approval, actingRequester(approval));
 const theOwner: AskedPeopleSelector = ({ definition }) => [definition.owner];
 const requesterAndOwner: AskedPeopleSelector = (approval) => [actingRequester(approval), approval.definition.owner];
 
@@ -106,7 +108,8 @@ const NOTICES = {
     isSettled: never,
     isStale: ({ status }) => status === 'pending',
     isOutOfReach: isSubjectDeleted,
-    asks: (approval) => (approval.status === 'expired' && isPortalRequest(approval) ? [actingRequester(approval)] : []),
+    asks: (approval) =>
+      approval.status === 'expired' && isPortalRequest(approval) ? requesterAndPortalOwner(approval) : [],
     end: ENDS.deletion,
     content: outcome,
   },
@@ -282,7 +285,7 @@ const NOTICES = {
     isKept: false,
     isSettled: never,
     isStale: ({ outdatedAt }) => outdatedAt === undefined,
-    asks: theRequester,
+    asks: requesterAndPortalOwner,
     causeOf: ({ outdatedAt }) => outdatedAt,
     end: ENDS.outdated,
     content: outdated,
@@ -298,14 +301,14 @@ const NOTICES = {
     label: 'an approval that ends soon',
     isKept: false,
     isSettled: never,
-    asks: (approval) => (approval.status !== 'pending' && approval.notRenewed ? [actingRequester(approval)] : []),
+    asks: (approval) => (approval.status !== 'pending' && approval.notRenewed ? requesterAndPortalOwner(approval) : []),
     content: renewing,
   },
   lapsed: {
     label: 'an approval that is no longer valid',
     isKept: false,
     isSettled: ({ listing }) => listing?.isRenewed === true,
-    asks: theRequester,
+    asks: requesterAndPortalOwner,
     content: lapsed,
   },
   'loop-stopped': {
@@ -438,7 +441,8 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
     about,
   };
   const isExpiry = row.topic === 'outcome' && approval.status === 'expired';
-  return asks === theRequester || isExpiry ? withStandInNote(approval, message) : message;
+  const isForRequester = asks === theRequester || asks === requesterAndPortalOwner || isExpiry;
+  return isForRequester ? withStandInNote(approval, message) : message;
 }
 
 /** The last email to a person who was asked by email: the outcome, or why they are no longer needed. */

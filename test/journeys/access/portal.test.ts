@@ -180,7 +180,7 @@ it('asks a reporter with access to act, and the owner once that access is lost',
   expect(await story.inbox('ada')).toMatchObject([{ task: { type: 'resubmit' } }]);
 });
 
-it('tells the owner about an outdated approval whose requester lost access after it closed', async () => {
+it('tells the owner once about an outdated approval whose requester lost access after it closed', async () => {
   const { story, sandbox, key, place, status } = await raiseInPortal({
     by: DEV,
     terms: { changes: { onChange: 'mark' } },
@@ -191,9 +191,9 @@ it('tells the owner about an outdated approval whose requester lost access after
   await sandbox.jira.edit(key, { fields: { summary: 'Two laptops' } }, ADA);
   await story.settle();
 
-  expect([story.mailsTo('dev').length, asStandIn(story).length]).toEqual([1, 1]);
+  expect(story.mailsTo('dev')).toHaveLength(1);
+  expect(story.headlines('ada')).toEqual([expect.stringContaining('Approval outdated')]);
   expect(accepted(await status()).approvals).toEqual([{ name: 'Hardware', state: 'outdated', isStuck: true }]);
-  expect(JSON.stringify(await story.history())).toContain('meant for someone else');
 });
 
 it('sends nothing to a requester without access who is an approver too, and tells the owner', async () => {

@@ -3,7 +3,7 @@ import { isDenial } from '../../../site/subjects/core/rights';
 import { olderContentOf } from '../../core/approval';
 import { questionAt } from '../../core/commands/questions';
 import { isPutOff } from '../../core/commands/renewal';
-import { customerOf, isShownToCustomer } from '../../core/customer';
+import { customerOf, withOwner } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { seatOf } from '../../core/steps/seat';
@@ -258,18 +258,13 @@ const deadlock = ({ requester, definition }: Approval, step: number): Notice => 
 const placeTaken = (step: number, holder: PersonId, by: PersonId): Notice | undefined =>
   holder === by || isExternal(holder) ? undefined : { topic: 'place-taken', step, to: [holder] };
 
-/** The definition's owner looks after a customer's request, whoever started its approval. */
-export const withOwner = (approval: Approval, person: PersonId): readonly PersonId[] =>
-  isShownToCustomer(approval) ? [person, approval.definition.owner] : [person];
-
-/** If the customer is the requester, delivery finds out whether the owner has to stand in. */
-const toldOfStandstill = (approval: Approval): readonly PersonId[] =>
-  customerOf(approval) === approval.requester ? [approval.requester] : withOwner(approval, approval.requester);
+const toldOfStandstill = (approval: Approval): readonly PersonId[] => withOwner(approval, approval.requester);
 
 /** A customer who gets the words as a comment has a working day to respond before the owner is told. */
 function toldAtOnce(approval: Approval, isPublic: boolean): readonly PersonId[] {
-  if (!isPublic) return toldOfStandstill(approval);
-  return approval.ownerStandsIn ? [] : [approval.requester];
+  if (isPublic) return approval.ownerStandsIn ? [] : [approval.requester];
+  // If the customer is the requester, delivery finds out whether the owner has to stand in.
+  return customerOf(approval) === approval.requester ? [approval.requester] : toldOfStandstill(approval);
 }
 
 const changesRequested = ({ requester }: Approval, step: number): Notice => ({

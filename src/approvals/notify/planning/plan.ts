@@ -5,7 +5,7 @@ import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { awaitsRestore, effectsOf, isRenewal } from '../../core/approval';
 import { isSecondCause } from '../../core/content/outdated';
-import { isShownToCustomer } from '../../core/customer';
+import { isShownToCustomer, withOwner } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
@@ -17,15 +17,7 @@ import { CUSTOMER_OUTCOME, customerCommentsFor, customerRow } from '../customer-
 import { isReportedInOutcome } from '../messages/outcome';
 import { decidedTopic, undoneTopic } from '../messages/thread';
 import { noticeRow } from '../notices';
-import {
-  isOpened,
-  noticesFor,
-  openedSteps,
-  opensOrCloses,
-  startsNewRound,
-  stepsChangedBy,
-  withOwner,
-} from './event-rules';
+import { isOpened, noticesFor, openedSteps, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
 import { withStandIn } from './forwarding';
 import { moderatorReminderRound, olderReminders, recentReminders } from './reminder-rounds';
 
