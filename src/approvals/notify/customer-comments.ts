@@ -90,11 +90,6 @@ export const customerCommentOf = ({
 }: Pick<PlannedNotification, 'kind' | 'topic'>): CustomerComment | undefined =>
   kind === 'outcome-comment' ? entryOf<CustomerComment>(CUSTOMER_COMMENTS, topic) : undefined;
 
-export function informsCustomer(row: PlannedNotification): boolean {
-  const type = customerCommentOf(row);
-  return type !== undefined && !type.isReply;
-}
-
 export const customerRow = (topic: keyof typeof CUSTOMER_COMMENTS, step = 0, round = 0): PlannedNotification => ({
   kind: 'outcome-comment',
   topic,

@@ -188,6 +188,14 @@ export const NOTICE_ENTRIES = {
     body: 'Baton couldn’t add a comment for the customer, so they got no email about this approval. Ask them to open their request in the portal, or ask an admin to try again in Baton’s History.',
     example: OPEN,
   },
+  'reply-not-added': {
+    name: 'Customer’s reply not added',
+    reader: 'Definition owner',
+    variables: ['definition'],
+    label: 'Customer’s reply not added',
+    body: 'The customer’s reply in the portal counts, but Baton couldn’t add it as a comment, so the agents may miss it. Read it under Approvals, or ask an admin to try again in Baton’s History.',
+    example: OPEN,
+  },
   'cannot-edit': {
     name: 'Baton can’t edit the page',
     reader: 'Requester',

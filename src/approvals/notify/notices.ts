@@ -232,6 +232,13 @@ const NOTICES = {
     asks: theOwner,
     content: (source) => ({ ...say(source, 'customer-not-told'), ...failureLines(source.row.failure) }),
   },
+  'reply-not-added': {
+    label: 'a customer’s reply that didn’t become a comment',
+    isKept: false,
+    isSettled: never,
+    asks: theOwner,
+    content: (source) => ({ ...say(source, 'reply-not-added'), ...failureLines(source.row.failure) }),
+  },
   'cannot-edit': {
     label: 'a page that Baton may not edit',
     isKept: false,

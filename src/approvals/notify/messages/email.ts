@@ -141,7 +141,7 @@ function roleOf(approval: Approval, { row }: RenderContext): string {
   return isAsOwner ? 'you own the definition of this approval' : 'you were asked to decide';
 }
 
-const OWNER_TOPICS = ['deadlock', 'no-access', 'loop-stopped', 'unchecked', 'customer-not-told'];
+const OWNER_TOPICS = ['deadlock', 'no-access', 'loop-stopped', 'unchecked', 'customer-not-told', 'reply-not-added'];
 
 /** `until` is omitted if the link stays valid for as long as its step is waiting. */
 export type PersonalLink = { readonly url: string; readonly until?: Instant };

@@ -3,7 +3,7 @@ import type { Notification, PlannedNotification } from '../../../messaging/core/
 import { accessIn, readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Approval } from '../../core/model';
 import { LABELS } from '../../core/verdict/label-state';
-import { informsCustomer } from '../customer-comments';
+import { customerCommentOf } from '../customer-comments';
 import { noticeRow } from '../notices';
 import { accessNoticeFor } from './access-notices';
 
@@ -16,7 +16,7 @@ const isRefusedEdit = ({ status }: Approval, { kind, progress }: Notification): 
 
 /**
  * Tells the requester about a person who wasn't reached or a page that Baton may not edit, and also the definition's
- * owner about a failed action, a comment that the customer didn't get, or a `mark` that wrongly says "approved".
+ * owner about a failed action, a failed comment for or from the customer, or a `mark` that wrongly says "approved".
  */
 export function failureNoticesFor(
   approval: Approval,
@@ -31,8 +31,11 @@ export function failureNoticesFor(
   }
   if (isRefusedEdit(approval, failed)) return [noticeRow('cannot-edit', { step: 0, recipient: requester, round: 0 })];
   if (failed.kind === 'effect') return actionNoticesFor(approval, failed);
-  if (informsCustomer(failed))
-    return [noticeRow('customer-not-told', { step: failed.step, recipient: definition.owner, round: failed.round })];
+  const comment = customerCommentOf(failed);
+  if (comment !== undefined) {
+    const topic = comment.isReply ? 'reply-not-added' : 'customer-not-told';
+    return [noticeRow(topic, { step: failed.step, recipient: definition.owner, round: failed.round })];
+  }
   if (!isMissedRequest(failed)) return [];
   if (failed.kind === 'notice') return [noticeRow('moderator-not-reached', { ...failed, recipient: requester })];
   const notice = causesAccessNotice(failed) ? undefined : accessNoticeFor(approval, failed);
