@@ -345,6 +345,14 @@ const ENTRIES = {
     body: '*{{definition}}: changes requested by {{approver}}*. Select Submit again on this request in the portal, and add a note. A reply by email doesn’t reach the approver.',
     only: 'comment',
   },
+  'customer-changes-undone': {
+    name: 'Changes for the customer, undone',
+    reader: 'Everyone on a request in the portal',
+    variables: ['definition'],
+    label: '',
+    body: '*{{definition}}: a request for changes was withdrawn*. You don’t need to respond to it.',
+    only: 'comment',
+  },
   'customer-answered': {
     name: 'The customer’s answer',
     reader: 'Everyone on a request in the portal',

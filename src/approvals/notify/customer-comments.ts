@@ -60,6 +60,14 @@ const CUSTOMER_COMMENTS = {
     quoted: (approval, row) => (areChangesAwaited(approval, row) ? [row.round] : []),
     asks: true,
   },
+  // Jira has emailed the request for changes, so deleting its comment wouldn't tell the customer.
+  'customer-changes-undone': {
+    label: 'changes that the customer no longer has to make',
+    // After a newer request for changes, this would seem to withdraw that one.
+    isSettled: ({ steps }, { step }) => asksCustomerForChanges(steps[step]),
+    content: (source) => say(source, 'customer-changes-undone'),
+    quoted: () => [],
+  },
   'customer-reply': {
     label: 'the customer’s reply',
     isSettled: () => false,
@@ -120,6 +128,12 @@ export function customerCommentsFor(
     return questionAt(approval, sequence)?.isPublic ? [customerRow('customer-question', event.step, sequence)] : [];
   const reply = portalReplyIn(event);
   if (reply !== undefined) return [customerRow('customer-reply', reply.step, sequence)];
+  return commentsOnChanges(approval, event, sequence);
+}
+
+function commentsOnChanges(approval: Approval, event: ApprovalEvent, sequence: number): readonly PlannedNotification[] {
+  if (event.type === 'decision.withdrawn' && event.hadAskedCustomer)
+    return [customerRow('customer-changes-undone', event.step, sequence)];
   if (event.type !== 'decision.made') return [];
   const changes = customerRow('customer-changes', event.step, sequence);
   return areChangesAwaited(approval, changes) ? [changes] : [];

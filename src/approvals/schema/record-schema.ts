@@ -95,6 +95,8 @@ export const approvalEvent = z.lazy(() =>
       by: person,
       inPlaceOf: z.optional(person),
       because: z.optional(z.enum([...revokedBecause.options, 'earlier-step'])),
+      /** Set if the customer was asked for changes by this decision. */
+      hadAskedCustomer: z.optional(z.literal(true)),
     }),
     z.object({ type: z.literal('question.asked'), ...onStep, by: person, comment: z.string() }),
     /** `question` is the sequence of the event that asked the question. */

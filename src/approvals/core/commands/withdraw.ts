@@ -45,7 +45,15 @@ function removeDecision(
   const decider = decision.by ?? approver.id;
   const inPlaceOf = approver.id === decider ? undefined : approver.id;
   const [turn] = moderatorTurnsIn([step]);
-  const withdrawn: ApprovalEvent = { type: 'decision.withdrawn', step: index, by: decider, inPlaceOf, turn };
+  const hadAskedCustomer = decision.kind === 'request-changes' ? decision.isPublic : undefined;
+  const withdrawn: ApprovalEvent = {
+    type: 'decision.withdrawn',
+    step: index,
+    by: decider,
+    inPlaceOf,
+    turn,
+    hadAskedCustomer,
+  };
   const approvers = step.approvers.map((each) => (each === approver ? after : each));
   if (approval.status === 'pending' && step.status === 'open') {
     // A replaced approver's place goes to their successor, and the lookup finds the successor's delegates.
