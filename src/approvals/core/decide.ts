@@ -75,7 +75,7 @@ function dispatch(
     case 'follow-sharing':
       return followSharing(approval, command);
     case 'follow-reporter':
-      return followReporter(approval, command);
+      return followReporter(approval, command, at);
     case 'follow-conditions':
       return followConditions(approval, command, now);
     case 'adopt-conditions':

@@ -87,19 +87,27 @@ function join(approval: Approval, needed: readonly number[], source: FieldSource
 /** Restarts the steps that have places from one of the subject's former spaces, or for a former reporter. */
 function startOverElsewhere(approval: Approval, at: Instant): ApprovalTransition {
   const foreign = indexesOf(approval.steps, (step) => mustStartOver(approval, step));
-  if (foreign.length === 0) return { next: approval, events: [] };
+  const places = approval.steps.filter((_, index) => foreign.includes(index)).flatMap(currentApprovers);
+  return startOver(approval, { indexes: foreign, hasNewReporter: places.some(isForFormerReporter) }, at);
+}
+
+export function startOver(
+  approval: Approval,
+  { indexes, hasNewReporter }: { readonly indexes: readonly number[]; readonly hasNewReporter: boolean },
+  at: Instant,
+): ApprovalTransition {
+  if (indexes.length === 0) return { next: approval, events: [] };
   const steps = approval.steps.map((step, index) =>
-    foreign.includes(index) ? withOwnPeople(approval, step, at) : step,
+    indexes.includes(index) ? withOwnPeople(approval, step, at) : step,
   );
-  const reached = foreign.filter((index) => approval.steps.slice(index, index + 1).some(isReached));
+  const reached = indexes.filter((index) => approval.steps.slice(index, index + 1).some(isReached));
   const { next, events } = insert({ ...approval, steps }, reached, at, furthestOf(approval));
-  const former = approval.steps.filter((_, index) => foreign.includes(index));
-  const turns = moderatorTurnsIn(former);
+  const turns = moderatorTurnsIn(approval.steps.filter((_, index) => indexes.includes(index)));
   const moved = {
     type: 'steps.moved',
-    steps: foreign,
+    steps: indexes,
     turns: turns.length === 0 ? undefined : turns,
-    hasNewReporter: former.flatMap(currentApprovers).some(isForFormerReporter) || undefined,
+    hasNewReporter: hasNewReporter || undefined,
   } as const;
   return { next, events: [moved, ...events] };
 }

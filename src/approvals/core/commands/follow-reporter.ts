@@ -1,20 +1,39 @@
-import type { AccountId } from '../../../base/shared/brand';
+import type { AccountId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { isShownToCustomer } from '../customer';
 import type { Approval, Approver, Step } from '../model';
 import { asksManager, withImpliedExclusions } from '../steps/reporter';
+import { currentApprovers, indexesOf } from '../steps/steps';
 import type { ApprovalTransition } from '../transition';
+import { startOver } from './follow-conditions';
 
 type FollowCommand = Extract<ApprovalCommand, { type: 'follow-reporter' }>;
 
 /** Notes a change of reporter. `follow-conditions` then starts the managers' steps over, or outdates the approval. */
-export function followReporter(approval: Approval, read: FollowCommand): Result<ApprovalTransition, ApprovalRefusal> {
+export function followReporter(
+  approval: Approval,
+  read: FollowCommand,
+  at: Instant,
+): Result<ApprovalTransition, ApprovalRefusal> {
   const next =
     approval.status === 'pending' ? withReporter(withExclusions(approval, read), read) : withComparison(approval, read);
-  return next === approval ? err('unchanged') : ok({ next, events: [] });
+  if (next === approval) return err('unchanged');
+  // A step without approvers has no place to mark, so it starts over here.
+  const indexes = indexesOf(
+    approval.steps,
+    (step) => lacksManager(step) && isShownToCustomer(approval) && !isCurrent(reporterAskedFor(approval, step), read),
+  );
+  return ok(startOver(next, { indexes, hasNewReporter: true }, at));
 }
+
+const lacksManager = (step: Step): boolean =>
+  step.asks.type === 'manager' && step.status === 'open' && currentApprovers(step).length === 0;
+
+/** A record without a noted reporter has asked the requester's manager. */
+const reporterAskedFor = ({ reporter, requester }: Approval, { named }: Step): AccountId | null =>
+  reporter === undefined ? (named?.requester ?? requester) : reporter;
 
 /** An approval that closed without a noted reporter stays as it is. */
 function withComparison(approval: Approval, read: FollowCommand): Approval {
@@ -31,13 +50,12 @@ function withExclusions(approval: Approval, read: FollowCommand): Approval {
 
 /** Marks the places that were given for another reporter. */
 function withReporter(approval: Approval, read: FollowCommand): Approval {
-  const { reporter: noted, requester } = approval;
+  const { reporter: noted } = approval;
   if (!isShownToCustomer(approval) || (noted !== undefined && isCurrent(noted, read))) return approval;
 
   const steps = approval.steps.map((step): Step => {
     if (step.asks.type !== 'manager') return step;
-    // A record without a noted reporter has asked the requester's manager.
-    const former = noted === undefined ? (step.named?.requester ?? requester) : noted;
+    const former = reporterAskedFor(approval, step);
     return { ...step, approvers: step.approvers.map((each) => withMark(each, former, read)) };
   });
   return { ...approval, reporter: read.involved.reporter ?? null, steps };
