@@ -1,9 +1,14 @@
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { asRecord, parseOrThrow } from '../../base/shared/parse';
+import type { WorkItem } from '../../clients/atlassian/jira/work-items';
+import { isClosedAfter } from '../../site/subjects/core/closure';
 import type { SubjectKey } from '../../site/subjects/core/model';
+import { toWorkItemState } from '../../site/subjects/reading/work-item';
 import type { ApprovalRefusal } from '../core/command';
+import { appliesTo } from '../core/content/trigger';
 import { customerAsksOf, type OpenAsk, openAsksOf } from '../core/customer-asks';
+import type { Definition } from '../core/definition';
 import { type Approval, MAX_COMMENT_CHARS } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { type DecidingApproval, decidingApprovalsPerLine, lineIn, openAmong } from '../core/verdict/verdict';
@@ -18,7 +23,7 @@ import { stuckReasonOf } from '../views/stuck';
 export type PortalVisit = { readonly key: string; readonly viewer: AccountId };
 
 /** `shown` are the definitions that the portal shows. */
-type OwnRequest = { readonly subject: SubjectKey; readonly shown: readonly DefinitionId[] };
+type OwnRequest = { readonly subject: SubjectKey; readonly item: WorkItem; readonly shown: readonly DefinitionId[] };
 
 const NOTHING: PortalStatus = { approvals: [] };
 
@@ -78,9 +83,9 @@ async function ownRequest(
 ): Promise<OwnRequest | undefined> {
   const shown = (await portalSection.shownDefinitions()) ?? [];
   if (shown.length === 0) return undefined;
-  const item = await jira.workItemAsApp(key, ['reporter']);
+  const item = await jira.workItemAsApp(key);
   if (item === undefined || asRecord(item.fields.reporter).accountId !== viewer) return undefined;
-  return { subject: { kind: 'work-item', id: item.id }, shown };
+  return { subject: { kind: 'work-item', id: item.id }, item, shown };
 }
 
 async function statusOf(services: ApprovalServices, request: OwnRequest): Promise<PortalStatus> {
@@ -91,34 +96,43 @@ async function statusOf(services: ApprovalServices, request: OwnRequest): Promis
   const stored = await queries.byIds(entry.approvals);
   const all = stored.map(({ state }) => state);
   const lines = decidingApprovalsPerLine(all, clock.now()).filter(({ approval }) => isShown(approval, request));
-  const missed = refusedStartsIn(entry, all, lines).filter((each) => shown.includes(each));
-  const entries = await Promise.all([
-    ...missed.map((each) => refusedEntry(services, each)),
-    ...lines
-      .filter(({ approval }) => !missed.includes(approval.definition.id))
+  const refusals = refusedStartsIn(entry, all, lines).filter(({ definition }) => shown.includes(definition));
+  const missed = (await Promise.all(refusals.map((each) => stillDue(services, request, each)))).flat();
+  const entries = await Promise.all(
+    lines
+      .filter(({ approval }) => !missed.some(({ id }) => id === approval.definition.id))
       .map((each) => entryOf(services, each, all)),
-  ]);
+  );
   return {
     isStartWaiting: waitingToStart(subject, rows, stored).some((each) => shown.includes(each)) || undefined,
-    approvals: entries.flat(),
+    approvals: [...missed.map(({ name }): PortalEntry => ({ name, state: 'pending', isStuck: true })), ...entries],
   };
 }
 
-/** The definitions whose start was refused, unless an approval has started since, or an earlier one still holds. */
+/** The starts that were refused, unless an approval has started since, or an earlier one still holds. */
 const refusedStartsIn = (
   { starts }: SubjectEntry,
   all: readonly Approval[],
   lines: readonly DecidingApproval[],
-): readonly DefinitionId[] =>
+): SubjectEntry['starts'] =>
   starts
     .filter(({ isRefused }) => isRefused)
     .filter(({ definition, at }) => !all.some((each) => each.definition.id === definition && each.startedAt >= at))
-    .map(({ definition }) => definition)
-    .filter((id) => !lines.some(({ approval, state }) => approval.definition.id === id && state === 'approved'));
+    .filter(
+      ({ definition: id }) =>
+        !lines.some(({ approval, state }) => approval.definition.id === id && state === 'approved'),
+    );
 
-async function refusedEntry({ definitions }: ApprovalServices, id: DefinitionId): Promise<readonly PortalEntry[]> {
+/** The definition of a refused start, unless it has stopped applying or the request has been closed since. */
+async function stillDue(
+  { definitions }: ApprovalServices,
+  { item }: OwnRequest,
+  { definition: id, at }: SubjectEntry['starts'][number],
+): Promise<readonly Definition[]> {
   const definition = await definitions.load(id);
-  return definition === undefined ? [] : [{ name: definition.name, state: 'pending', isStuck: true }];
+  const state = toWorkItemState(item, '');
+  if (definition === undefined || isClosedAfter({ startedAt: at }, state)) return [];
+  return appliesTo(definition, 'work-item', state.facts) ? [definition] : [];
 }
 
 async function entryOf(
