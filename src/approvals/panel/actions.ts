@@ -247,7 +247,7 @@ export function createActionCalls(deps: PanelContext) {
 const REMOVAL_REFUSALS: Partial<Record<RefusedCall['code'], string>> = {
   'already-decided': 'This person has decided in the meantime, so they stay an approver.',
   'not-an-approver': 'This person is no longer an approver.',
-  'step-returned': 'Changes were requested. Try again once the requester has submitted them.',
+  'step-returned': 'Changes were requested. Try again once they’re submitted.',
 };
 
 function toRefusal({ code, approval }: RefusedCall, what: ApprovalPersonCommand, viewer: Viewer): RefusedAnswer {

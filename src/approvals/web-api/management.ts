@@ -209,7 +209,7 @@ const SEVERAL_STEPS = fail(400, 'ambiguous', 'Several open steps wait for this p
 /** These replace the texts that address an approver. */
 const MESSAGES: Partial<Record<ApprovalRefusal, string>> = {
   'step-not-open': 'The step isn’t open yet. Try again once its state is “open”.',
-  'step-returned': 'Changes were requested, so the step waits for the requester.',
+  'step-returned': 'Changes were requested, so the step waits until they are submitted.',
   'not-an-approver': 'This person isn’t an approver in an open step. Read the approval again.',
   'already-decided': 'This person has already decided.',
   'person-excluded': 'The step excludes this person, for example as the requester. Choose someone else.',

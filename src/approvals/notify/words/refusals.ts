@@ -47,7 +47,7 @@ const REFUSALS: Record<RefusalReason, Text> = {
   'not-an-approver': 'You’re not an approver here.',
   'step-not-open': 'It’s not your turn yet. Baton will ask you.',
   'step-closed': 'Too late: this step is closed.',
-  'step-returned': 'Changes were requested. You’ll be asked again when the requester submits them.',
+  'step-returned': 'Changes were requested. You’ll be asked again once they’re submitted.',
   'step-expired': 'Too late: the deadline has passed.',
   'no-longer-asked': 'You’re no longer an approver here.',
   outdated: 'The content changed, so nobody can decide now. The requester can restart the approval.',
