@@ -73,6 +73,15 @@ describe('a request for changes', () => {
     ).toEqual(['First note', 'Second note']);
   });
 
+  it('has the owner told if Jira refuses the comment with its note', async () => {
+    const { story, sandbox, reply, id } = await returned();
+    sandbox.faults.add([{ at: 'jira:POST /rest/api/3/issue/{id}/comment', kind: 'server-error', status: 403 }]);
+
+    accepted(await reply({ id, text: 'The small one' }));
+
+    expect(story.headlines('ada')).toEqual([expect.stringContaining('Customer’s reply not added')]);
+  });
+
   it('refuses a reply that is empty, too long, or from anyone else', async () => {
     const { story, reply, id } = await returned();
 
@@ -219,6 +228,24 @@ describe('the service team is awaited', () => {
     await story.hours(25);
 
     expect(await entry()).toEqual({ ...WITH_TEAM, state: 'lapsed' });
+  });
+
+  it('after a refused start, while the definition applies', async () => {
+    const { sandbox, key, status, entry } = await raiseInPortal({ manifest: FOR_MARKETPLACE, license: 'inactive' });
+    expect((await measured(sandbox, status)).usage.points).toBe(2);
+
+    await sandbox.jira.edit(key, { fields: { labels: [] } }, ADA);
+
+    expect(await entry()).toBeUndefined();
+  });
+
+  it('after a refused start, until the request is closed', async () => {
+    const { story, key, entry } = await raiseInPortal({ manifest: FOR_MARKETPLACE, license: 'inactive' });
+
+    await story.move(key, ADA, '11');
+    expect(await story.move(key, ADA, '21')).toBe('Done');
+
+    expect(await entry()).toBeUndefined();
   });
 
   it('after a refused start, until its definition is archived', async () => {

@@ -76,6 +76,15 @@ describe('the outcome', () => {
     expect(heard()).toEqual(['Hardware: approved by Ben Castle.']);
   });
 
+  it('leaves out a reason that was stored without a warning, once the undo period ends', async () => {
+    const { story, place, heard } = await raise({ terms: { undoMinutes: 10 } });
+
+    await story.decide('ben', 'reject', { place, comment: 'SECRET' });
+    await story.settle();
+
+    expect(heard()).toEqual(['Hardware: rejected by Ben Castle.']);
+  });
+
   it('waits while an edit has outdated it', async () => {
     const terms = { undoMinutes: 10, changes: { onChange: 'mark' } };
     const { story, sandbox, key, heard, decide, toOwner } = await raise({ terms });
@@ -162,6 +171,14 @@ describe('the outcome', () => {
     expect(toOwner()).toMatch(/Expired.*You can restart.*You stand in for/s);
   });
 
+  it('reaches the owner too, if the reporter can open the work item', async () => {
+    const { story } = await raise({ by: PEOPLE.dev.accountId, steps: [step(['ben'], { deadline })] });
+
+    await story.hours(2);
+
+    expect(story.headlines('ada')).toEqual([expect.stringContaining('Expired')]);
+  });
+
   it('reaches both if an agent started the approval', async () => {
     const { story, sandbox, place } = await raise({ terms: { portal: false } });
     await story.define('Software', [step(['ben'], { deadline })], { terms: { portal: true } });
@@ -186,8 +203,11 @@ describe('the outcome', () => {
   });
 });
 
-it('tells the owner when the approval lapses', async () => {
-  const { story, heard, decide, toOwner } = await raise({ terms: { validity: { days: 1 } } });
+it.each([
+  ['a customer', CUSTOMER.accountId],
+  ['a reporter with access', PEOPLE.dev.accountId],
+])('tells the owner when the approval of %s lapses', async (_name, by) => {
+  const { story, heard, decide, toOwner } = await raise({ by, terms: { validity: { days: 1 } } });
 
   await decide('approve', '');
   await story.hours(27);
@@ -220,6 +240,25 @@ describe('a request for changes', () => {
 
     expect([heard(), toOwner()]).toEqual([[], expect.stringContaining('The customer wasn’t told.')]);
     expect(story.message('ben').text).toMatch(new RegExp(`when (Ada Brook|<@${PEOPLE.ada.slack}>) submits`));
+  });
+
+  it('is taken back in a second comment if it is undone', async () => {
+    const { story, place, heard, decide } = await raise();
+    await decide('request-changes', 'A cheaper one.');
+
+    accepted(await story.withdraw('ben', place));
+    await story.settle();
+
+    expect(heard().slice(1)).toEqual([expect.stringContaining('a request for changes was withdrawn')]);
+  });
+
+  it('is undone without a comment if it wasn’t public', async () => {
+    const { story, place, heard } = await raise();
+    await story.decide('ben', 'request-changes', { place, comment: 'SECRET' });
+
+    accepted(await story.withdraw('ben', place));
+
+    expect(heard()).toEqual([]);
   });
 
   it('is reported to the owner if Jira refuses the comment', async () => {

@@ -94,6 +94,19 @@ describe('a new reporter', () => {
     expect(await finish(story)).toBe('Done');
   });
 
+  it('gives the manager the full time if the step was stuck', async () => {
+    const steps = [{ ...MANAGER, deadline: { dueInMinutes: 180, onExpiry: 'expire' } }];
+    const { story } = await request({ steps, reporter: account('ana') });
+    expect(await awaited(story)).toEqual([]);
+    await story.hours(2);
+
+    await setReporter(story, LEA);
+    await story.hours(2);
+
+    expect(await awaited(story)).toEqual(['cleo']);
+    expect(story.messages('cleo')).toHaveLength(1);
+  });
+
   it('has the same manager asked again', async () => {
     const { story } = await request({ steps: [MANAGER, step(['ada'])] });
     await story.press('ben', 'approve');
