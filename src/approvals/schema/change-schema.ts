@@ -23,6 +23,8 @@ export const fieldValues = z.lazy(() =>
       ids: z.optional(z.array(anyText)),
       /** Not set in older records, which spell a rich text in another way. */
       isRichText: z.optional(z.boolean()),
+      /** Checksums of the email addresses that were erased from `text`. */
+      erased: z.optional(z.array(anyText)),
     }),
   ),
 );

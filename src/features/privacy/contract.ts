@@ -5,4 +5,11 @@ export type FinishedReport = { finishedAt: number; reported?: number; refused?: 
 export type PersonalDataView = { last?: FinishedReport; isOverdue: boolean };
 
 /** What names an approver without an account. The counts of further calls, with `cursor`, add to these. */
-export type AddressUses = { definitions: readonly string[]; open: number; closed: number; cursor?: string };
+export type AddressUses = {
+  definitions: readonly string[];
+  open: number;
+  closed: number;
+  /** What still holds the address after the erasure, such as in a condition. `spaces` have it in their routing rules. */
+  stays: { definitions: readonly string[]; spaces: readonly string[]; approvals: number };
+  cursor?: string;
+};

@@ -3,9 +3,11 @@ import { retryOnConflict } from '../../base/ledger/document';
 import { pagesOf } from '../../base/ledger/paging';
 import type { EntityName, EntityWrite, Store } from '../../base/ports';
 import { UnreadableError } from '../../base/shared/errors';
+import { parseJson } from '../../base/shared/http-answer';
 import { readOrThrow } from '../../base/shared/parse';
 import { toEvidenceWrite } from '../../messaging/delivery/history/evidence';
 import { createNotificationStore } from '../../messaging/delivery/store';
+import { deleteCopies } from '../../site/subjects/earlier/copies';
 import type { Secret } from '../module';
 import { type Codes, mentionsClosedAccount, textsByClosedAccounts, withCodes } from './core/accounts';
 import { withoutTypedAddresses } from './core/addresses';
@@ -36,10 +38,19 @@ export async function eraseRow(store: Store, entity: EntityName, key: string, co
   });
 }
 
-/** Other records hold copies of Jira's fields, and a difference there would count as an edit. */
-function erasedRow<T>(entity: EntityName, row: T, codes: Codes): T {
+/** Other rows keep their texts, because an admin wrote them and can edit them. */
+export function erasedRow<T>(entity: EntityName, row: T, codes: Codes): T {
   const coded = withCodes(row, codes);
-  return entity === 'audit' || entity === 'notification' ? withoutTypedAddresses(coded, Object.keys(codes)) : coded;
+  const isLive = entity === 'approval' || entity === 'assignment';
+  const hasCopies = isLive || entity === 'audit' || entity === 'notification';
+  return hasCopies ? (withoutTypedAddresses(coded, codes, isLive) as T) : coded;
+}
+
+/** Deletes the cached texts of an approval's work item that hold an address. Only the display of changes needs them. */
+export async function eraseCachedTexts(store: Store, { entity, value }: WalkedRow, codes: Codes): Promise<void> {
+  const subject = entity === 'approval' ? Object(value).data?.approval?.subject : undefined;
+  if (subject?.kind === 'work-item')
+    await deleteCopies(store, subject.id, [], (copy) => mentionsClosedAccount(parseJson(String(copy)), codes));
 }
 
 /** A message leaves its evidence in the audit log, under the person's code. Returns undefined after a conflict. */

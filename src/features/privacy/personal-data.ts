@@ -14,7 +14,7 @@ import type { Secret } from '../module';
 import type { PersonalDataView } from './contract';
 import { mentionsClosedAccount } from './core/accounts';
 import { addressOf } from './core/addresses';
-import { eraseRow, eraseSecrets } from './erase';
+import { eraseCachedTexts, eraseRow, eraseSecrets } from './erase';
 import { personalDataTask } from './tasks';
 import { position, rowsAfter, type WalkedRow, type WalkPosition } from './walk';
 
@@ -185,8 +185,10 @@ export function createPersonalData(deps: Deps): PersonalData {
       await eraseSecrets(store, secrets, codes);
       await forgetMatches(store, Object.keys(codes));
     }
+    const hasAddresses = Object.keys(codes).some((each) => addressOf(each) !== undefined);
     let rows = 0;
     const after = await walk(current.after, async (row) => {
+      if (hasAddresses && phase === 'erase') await eraseCachedTexts(store, row, codes);
       if (!mentionsClosedAccount(row, codes)) return false;
       await eraseRow(store, row.entity, row.key, codes);
       rows += 1;

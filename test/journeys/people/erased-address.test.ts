@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { ADDRESS_FIELD, type AskedOutsider, askOutsider, OUTSIDERS } from '../../support/outsiders';
+import { SERVICE_SPACE } from '../../../sandbox/world/service-desk';
+import { ADDRESS_FIELD, type AskedOutsider, adfOf, askOutsider, OUTSIDERS } from '../../support/outsiders';
 import { accepted, openStory, type Story, step } from '../../support/story';
 
 const PAT = OUTSIDERS.pat.email;
@@ -24,6 +25,12 @@ async function erase(story: Story, address = PAT): Promise<void> {
 
 const ENTITIES = ['approval', 'audit', 'notification', 'definition', 'subject', 'lease'] as const;
 const stored = (story: Story): string => JSON.stringify(ENTITIES.map((each) => story.stored(each))).toLowerCase();
+
+/** The keys of all stored rows, caches too, that hold the address in any spelling. */
+const rowsWithPat = ({ sandbox }: Story): readonly string[] =>
+  sandbox.kvs
+    .dump(sandbox.world.site.installationId)
+    .flatMap((row) => (/pat[@＠]/i.test(JSON.stringify(row)) ? row.key : []));
 const usesIn = async (story: Story, address = PAT) => accepted(await story.admin('privacy/find-address', { address }));
 
 describe('erasing an approver without an account', () => {
@@ -78,6 +85,79 @@ describe('erasing an approver without an account', () => {
     await desk.story.settle(10);
 
     expect(await desk.approval()).toMatchObject({ state: 'approved', outdated: false });
+  });
+
+  it.each([PAT, 'Pat Doe <PAT@Lighthouse.example>', `mailto:${PAT}`, `'${PAT}'`, 'pat＠lighthouse．example'])(
+    'erases the copies of a field that reads %s, and keeps the approval current',
+    async (text) => {
+      const desk = await asked('pat', { terms: { details: [ADDRESS_FIELD] }, fields: { [ADDRESS_FIELD]: text } });
+      await decide(desk, 'approve');
+
+      await erase(desk.story);
+      await desk.edit({ customfield_10103: 7 });
+      await desk.story.hours(26);
+
+      expect(await desk.approval()).toMatchObject({ state: 'approved', outdated: false });
+      expect(rowsWithPat(desk.story)).toEqual([]);
+    },
+  );
+
+  it('erases the copies of an address with an international domain', async () => {
+    const address = 'pat@müller.example';
+    const outsiders = { domains: ['müller.example'] };
+    const desk = await asked('pat', { step: { outsiders }, fields: { [ADDRESS_FIELD]: address } });
+
+    await erase(desk.story, address);
+
+    expect(rowsWithPat(desk.story)).toEqual([]);
+  });
+
+  it('erases it from the changes of a field, a title, and a long description', async () => {
+    const long = (end: string) => adfOf(`${'Mine is old. '.repeat(20)}Ask ${end} about it.`);
+    const desk = await asked('pat', { fields: { summary: `A laptop from ${PAT}`, description: long(PAT) } });
+    const sam = 'sam@lighthouse.example';
+    await desk.edit({ summary: 'A laptop', description: long(sam), [ADDRESS_FIELD]: sam });
+    await desk.story.settle(10);
+
+    await erase(desk.story);
+    await desk.edit({ description: long('me') });
+    await desk.story.hours(26);
+
+    expect(rowsWithPat(desk.story)).toEqual([]);
+  });
+
+  it('still notices when a shown field gets another address', async () => {
+    const desk = await asked('pat', { step: byEmail(PAT), terms: { details: [ADDRESS_FIELD] } });
+    const changes = () => desk.story.audited().filter((each) => JSON.stringify(each).includes('fields.changed'));
+    await erase(desk.story);
+    await desk.story.hours(26);
+    expect(changes()).toHaveLength(0);
+
+    await desk.edit({ [ADDRESS_FIELD]: 'sam@lighthouse.example' });
+
+    expect(changes()).toHaveLength(1);
+    expect(rowsWithPat(desk.story)).toEqual([]);
+  });
+
+  it.each([PAT, `mailto:${PAT}`])('leaves a condition on %s as it is, and names it in the preview', async (text) => {
+    const when = { op: 'not', of: { op: 'is', fact: `field:${ADDRESS_FIELD}`, values: [text] } };
+    const desk = await asked('pat', {
+      later: [step(['ada'], { name: 'IT', when })],
+      fields: { [ADDRESS_FIELD]: text },
+    });
+    const pool = await desk.pool();
+    await desk.rules([{ pool, when }, { pool }]);
+    await decide(desk, 'approve');
+    const stays = { definitions: ['Hardware order'], spaces: [SERVICE_SPACE.name], approvals: 1 };
+    expect(await usesIn(desk.story)).toMatchObject({ definitions: [], stays });
+
+    await erase(desk.story);
+    await desk.edit({ customfield_10103: 7 });
+    await desk.story.hours(26);
+
+    expect(await desk.approval()).toMatchObject({ state: 'approved', outdated: false });
+    expect(JSON.stringify(desk.story.stored('definition'))).toContain(`"values":["${text}"]`);
+    expect(await usesIn(desk.story)).toMatchObject({ closed: 0, stays });
   });
 
   it('leaves longer addresses alone', async () => {

@@ -1,6 +1,8 @@
 import { fieldTypeOf } from '../../../base/shared/fields';
 import { isSameName } from '../../../base/shared/names';
+import { withoutAddresses } from '../../../site/people/core/erased-addresses';
 import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
+import { checksum } from '../../../site/subjects/core/checksum';
 import { factsOf } from '../../../site/subjects/core/condition';
 import { fieldOf, unknownFact } from '../../../site/subjects/core/fact-fields';
 import { formatSeconds } from '../../../site/subjects/core/format-value';
@@ -82,7 +84,9 @@ export function fieldValues(
   return readValues(onePerField([...detailFacts(approval), ...tested]), source).map((value) => {
     const undecoded = before.find(({ part, text }) => part === value.part && text === encodedText(part, source));
     if (undecoded !== undefined) return undecoded;
-    const old = before.find((each, index) => each.part === value.part && each.text !== erased[index]?.text);
+    const old = before.find(
+      (each, index) => each.part === value.part && (each.erased || each.text !== erased[index]?.text),
+    );
     return old !== undefined && fieldChanges(erased, [value]).length === 0 ? old : value;
   });
 }
@@ -134,7 +138,11 @@ export const fieldChanges = (before: readonly FieldValue[], after: readonly Fiel
 
 function isSameValue(old: FieldValue, now: FieldValue): boolean {
   if (old.ids && now.ids) return old.ids.join() === now.ids.join();
-  const [before = '', after = ''] = [old, now].map(({ text }) => withoutTokenGuards(withoutCodes(text)));
+  if (old.erased && now.erased && checksum(old.erased) !== checksum(now.erased)) return false;
+  const erased = old.erased ?? now.erased;
+  const [before = '', after = ''] = [old, now]
+    .map(({ text }) => (erased ? withoutAddresses(text, (each) => erased.includes(checksum([each]))) : text))
+    .map((text) => withoutTokenGuards(withoutCodes(text)));
   const isRespelled = old.isRichText !== now.isRichText && before !== '' && after !== '';
   return isRespelled ? isSameInEitherSpelling(before, after) : before === after;
 }

@@ -1,4 +1,4 @@
-import { addressOf, patternOf, withListedCodes } from './addresses';
+import { addressOf, hasAddress, withAddressCodes } from './addresses';
 import { authorOf, textsIn, withoutTexts } from './texts';
 
 /** The random code that replaces each closed account, and each approver without an account whom an admin erases. */
@@ -9,26 +9,18 @@ export function mentionsClosedAccount(stored: unknown, codes: Codes): boolean {
   return Object.keys(codes).some((person) => {
     const address = addressOf(person);
     // In JSON, a line break ends in a letter.
-    return address === undefined ? json.includes(person) : patternOf(address).test(json.replace(/\\[nrt]/g, ' '));
+    return address === undefined ? json.includes(person) : hasAddress(json.replace(/\\[nrt]/g, ' '), address);
   });
-}
-
-/** An address counts as an ID only if it is a whole value. In a text, it is a link that someone pasted. */
-function withCode(json: string, [person, code]: readonly [string, string]): string {
-  const address = addressOf(person);
-  return address === undefined
-    ? json.replaceAll(person, code)
-    : json.replaceAll(JSON.stringify(person), JSON.stringify(code));
 }
 
 /** Returns a copy with closed accounts replaced by their codes, including inside texts. */
 export function withCodes<T>(stored: T, codes: Codes): T {
-  const json = JSON.stringify(stored, (name, value: unknown) =>
-    name === 'emails' && Array.isArray(value)
-      ? withListedCodes(value, codes)
-      : withoutAuthoredTexts(withoutIdentity(value, codes), codes),
+  const accounts = Object.entries(codes).filter(([person]) => addressOf(person) === undefined);
+  const json = JSON.stringify(stored, (_name, value: unknown) =>
+    withoutAuthoredTexts(withoutIdentity(value, codes), codes),
   );
-  return JSON.parse(Object.entries(codes).reduce(withCode, json));
+  const coded = JSON.parse(accounts.reduce((text, [account, code]) => text.replaceAll(account, code), json));
+  return withAddressCodes(coded, codes) as T;
 }
 
 /**

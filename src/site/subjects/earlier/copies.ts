@@ -70,15 +70,16 @@ export async function deleteCopies(
   store: Pick<Store, 'listPlain' | 'deletePlain'>,
   workItem: string,
   known: readonly Fingerprint[],
+  matches: (copy: unknown) => boolean = () => true,
 ): Promise<void> {
   const keys = new Set(known.flatMap(({ parts }) => Object.values(parts).map(({ hash }) => keyOf(workItem, hash))));
   let cursor: string | undefined;
   do {
     const page = await store.listPlain(keyOf(workItem), cursor);
-    for (const { key } of page.rows) keys.add(key);
+    for (const { key, value } of page.rows) if (matches(value)) keys.add(key);
     cursor = page.cursor;
   } while (cursor !== undefined);
-  await store.deletePlain([...keys]);
+  if (keys.size > 0) await store.deletePlain([...keys]);
 }
 
 /** A text, the start of an element with its attributes and label, or an element's end. A flat list needs no recursion. */

@@ -13,10 +13,16 @@ export const erasureTexts = {
   open: (count: number) =>
     `${plural(count, '# open approval', '# open approvals')} can no longer ask this person. A step that still needs them becomes stuck.`,
   definitions: (names: readonly string[]) => `Choose another approver in these definitions: ${names.join(', ')}.`,
+  staysInDefinitions: (names: readonly string[]) =>
+    `The address stays in a condition, action, or text of these definitions until you edit them: ${names.join(', ')}.`,
+  staysInRules: (names: readonly string[]) =>
+    `The address stays in the routing rules of these spaces until you edit them: ${names.join(', ')}.`,
+  staysInApprovals: (count: number) =>
+    `${plural(count, '# approval keeps', '# approvals keep')} the address in a condition, action, or label, because the outcome depends on it.`,
   effect:
     'Their decisions will read “Former user”, and their comments and messages will be erased. This can’t be undone.',
   remains:
-    'What is already in Jira, Confluence, Slack, or an email stays there. So does Baton’s copy of a work item’s fields.',
+    'What is already in Jira, Confluence, Slack, or an email stays there. Baton can read the address again from a work item that still has it.',
   confirm: 'Erase',
   begun: 'Baton is erasing the address. On a large site, that can take hours.',
   notErased: 'Couldn’t erase the address',

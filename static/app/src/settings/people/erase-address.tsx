@@ -34,6 +34,7 @@ export function EraseAddress(): ReactElement {
       </form>
       <Outcome change={search} what={texts.notFound} />
       {isUnused && <p role="status">{texts.nothing(uses.address)}</p>}
+      {isUnused && <Remains stays={uses.stays} />}
       {uses && !isUnused && <Confirmation uses={uses} close={search.reset} />}
     </Fold>
   );
@@ -58,9 +59,20 @@ function Confirmation({ uses, close }: { uses: Uses; close: () => void }): React
         {definitions.length > 0 && <li>{texts.definitions(definitions)}</li>}
       </ul>
       <p className="field">{texts.effect}</p>
+      <Remains stays={uses.stays} />
       <p className="field secondary">{texts.remains}</p>
       <Outcome change={erase} what={texts.notErased} />
     </FormDialog>
+  );
+}
+
+function Remains({ stays: { definitions, spaces, approvals } }: Pick<Uses, 'stays'>): ReactElement {
+  return (
+    <>
+      {definitions.length > 0 && <p className="field">{texts.staysInDefinitions(definitions)}</p>}
+      {spaces.length > 0 && <p className="field">{texts.staysInRules(spaces)}</p>}
+      {approvals > 0 && <p className="field">{texts.staysInApprovals(approvals)}</p>}
+    </>
   );
 }
 
@@ -71,7 +83,8 @@ async function findUses(address: string): Promise<Answer<Uses>> {
     const next = await ask('privacy/find-address', { address, cursor: value.cursor });
     if (!next.ok) return next;
     const { open, closed, cursor } = next.value;
-    found = { ok: true, value: { ...value, open: value.open + open, closed: value.closed + closed, cursor } };
+    const stays = { ...value.stays, approvals: value.stays.approvals + next.value.stays.approvals };
+    found = { ok: true, value: { ...value, open: value.open + open, closed: value.closed + closed, stays, cursor } };
   }
   return found;
 }
