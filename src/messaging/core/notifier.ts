@@ -104,6 +104,8 @@ export type ListEntry = ListRef & {
   readonly dueDay?: string;
   /** What else the reader needs to choose among the lines. */
   readonly note?: Phrase;
+  /** Set if the subject has changed since it was approved. Such lines come first, so that a long list names them. */
+  readonly isChanged?: boolean;
   readonly sender?: PersonId;
   readonly reason?: string;
   readonly inPlaceOf?: PersonId;

@@ -19,7 +19,7 @@ import { attempt } from '../delivery/sending/attempt';
 import { copyOf } from '../delivery/sending/email-copies';
 import { createOutcomeStorage } from '../delivery/sending/store-outcome';
 import { notificationKey, toWrite } from '../delivery/store';
-import { soonestFirst } from './list-message';
+import { byUrgency } from './list-message';
 
 type Route = 'post' | 'email';
 type SentList = { readonly transcript: Transcript; readonly posted?: SlackMessageRef };
@@ -54,7 +54,7 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
   /** Returns when to continue, if rows are left. */
   async function deliver(oldest: Instant): Promise<Instant | undefined> {
     const { members: found, hasMore } = await collect(list, { oldest, quietUntil: reader.quietUntil });
-    const members = found.toSorted((one, other) => soonestFirst(one.entry, other.entry));
+    const members = found.toSorted((one, other) => byUrgency(one.entry, other.entry));
     const by = (route: Route | undefined) => members.filter(({ row }) => routeOf(row) === route);
 
     await sendSingly(by(undefined).map(({ row }) => row));

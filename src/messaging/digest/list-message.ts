@@ -49,7 +49,8 @@ export const listContent = (
 
 export const restOf = (count: number): readonly string[] => (count > 0 ? [`… and ${count} more`] : []);
 
-export const soonestFirst = (one: ListEntry, other: ListEntry): number =>
+export const byUrgency = (one: ListEntry, other: ListEntry): number =>
+  Number(other.isChanged ?? false) - Number(one.isChanged ?? false) ||
   (one.dueAt ?? Number.MAX_SAFE_INTEGER) - (other.dueAt ?? Number.MAX_SAFE_INTEGER) ||
   one.subject.key.localeCompare(other.subject.key, 'en', { numeric: true }) ||
   one.subject.title.localeCompare(other.subject.title, 'en', { numeric: true });

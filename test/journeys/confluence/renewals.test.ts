@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
 import { fillStore } from '../../support/fill-store';
 import { type Handbook, openHandbook, pageIdAt } from '../../support/handbook';
-import { lineAbout, listTo } from '../../support/lists';
+import { lineAbout, listTo, pressLine } from '../../support/lists';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, PEOPLE, type PersonName, type Place, step } from '../../support/story';
 
@@ -199,14 +199,33 @@ describe('the renewals of one day', () => {
 describe('the list of renewals', () => {
   const changedLines = () => notes('ben').flatMap((each, index) => (CHANGED.test(each) ? [index] : []));
 
-  it('says when each approval ends, and which two of twelve pages changed', async () => {
-    await approved(12);
-    for (const index of [3, 8]) await edit(index);
+  it.each([12, 42])('says when each approval ends, and begins with the two of %i pages that changed', async (count) => {
+    await approved(count, {}, 5);
+    for (const index of [3, count - 1]) await edit(index);
 
     await pass(RENEWAL_DAY);
 
-    expect(changedLines()).toEqual([3, 8]);
-    expect(notes('ben').filter((each) => UNCHANGED.test(each))).toHaveLength(10);
+    expect(changedLines()).toEqual([0, 1]);
+    expect(lineAbout(book, 'ben', `Policy ${count}`).text).toMatch(CHANGED);
+    expect(notes('ben').filter((each) => UNCHANGED.test(each))).toHaveLength(Math.min(count, 40) - 2);
+  });
+
+  it('lets its reader decide all twelve in one dialog, and undo the last', async () => {
+    await approved(12, { undoMinutes: 10 });
+    for (const index of [3, 8]) await edit(index);
+    await pass(RENEWAL_DAY);
+
+    await pressLine(book, 'ben', 'Policy 4');
+    expect(wordsOf(book.modal('ben'))).toContain('Changed since version 1 was approved');
+    for (const actionId of [...Array(11).fill(['approve', 'next-request']).flat(), 'approve', 'withdraw']) {
+      book.sandbox.clock.advance(1_000);
+      await book.sandbox.slack.click({ viewId: book.modal('ben').id, user: ben.slack, actionId });
+      await book.sandbox.drain();
+    }
+    await book.settle(1);
+
+    expect(news('ben')).toEqual(['1 approval needs your decision']);
+    expect(lineAbout(book, 'ben', 'Policy 12').button?.action_id).toBe('read');
   });
 
   it.each(['tell', 'ask-again'])('follows a later edit if the definition says "%s"', async (onChange) => {
@@ -227,7 +246,7 @@ describe('the list of renewals', () => {
 
     await pass(RENEWAL_DAY);
 
-    expect([changedLines(), notes('ben').join().includes('Unchanged')]).toEqual([[1], false]);
+    expect([changedLines(), notes('ben').join().includes('Unchanged')]).toEqual([[0], false]);
   });
 
   it('says when an approval has lapsed since', async () => {

@@ -13,7 +13,7 @@ import { isPersonalFor } from '../messages/request';
 import { isForwarded, meantFor } from '../notices';
 import { changeFor, SINCE_ASKED } from '../words/changed';
 import { dueDayOf } from '../words/due';
-import { renewalFacts } from '../words/renewal';
+import { isRenewalOfChanged, renewalFacts } from '../words/renewal';
 
 /** How a request, a reminder or a notice appears in a list. Undefined if it has to go alone, or its line has closed. */
 export function listEntryIn(approval: Approval, planned: PlannedNotification): ListEntry | undefined {
@@ -32,6 +32,7 @@ export function listEntryIn(approval: Approval, planned: PlannedNotification): L
     kind,
     subject: approval.subject,
     note: noteOf([...sinceAsked, ...renewalFacts(approval, reader)]),
+    isChanged: isRenewalOfChanged(approval, reader),
     ...dueIn(approval, step),
     ...originOf(approval, seat.value.approver, planned),
   };

@@ -11,8 +11,11 @@ function renewedBy(approval: Approval, reader: PersonId) {
   const compared = sinceLastApproval(approval, reader);
   // An approval that ignored edits can't be compared with, but a page's version still shows an edit.
   const isEdited = compared === undefined && (currentContent(approval).version ?? 0) > version;
-  return { validUntil, hasEnded, compared, isEdited };
+  return { validUntil, hasEnded, compared, isEdited, isChanged: isEdited || compared?.isUnchanged === false };
 }
+
+export const isRenewalOfChanged = (approval: Approval, reader: PersonId): boolean =>
+  renewedBy(approval, reader)?.isChanged === true;
 
 /** For a request, whose sections say what changed. */
 export function renewalSentence(approval: Approval, reader: PersonId): Phrase | undefined {
@@ -28,9 +31,9 @@ export function renewalSentence(approval: Approval, reader: PersonId): Phrase | 
 export function renewalFacts(approval: Approval, reader: PersonId): readonly Phrase[] {
   const renewed = renewedBy(approval, reader);
   if (renewed === undefined) return [];
-  const { validUntil, hasEnded, compared, isEdited } = renewed;
+  const { validUntil, hasEnded, compared, isChanged } = renewed;
   const end: Phrase = hasEnded ? ['No longer valid'] : phrase`Valid until ${{ at: validUntil }}`;
-  if (isEdited || compared?.isUnchanged === false) return [['Changed since it was approved'], end];
+  if (isChanged) return [['Changed since it was approved'], end];
   // A note says that the comparison has a gap.
   return compared?.isUnchanged && compared.notes.length === 0 ? [['Unchanged'], end] : [end];
 }
