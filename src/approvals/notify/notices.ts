@@ -309,6 +309,7 @@ const NOTICES = {
     isKept: false,
     isSettled: never,
     asks: (approval) => (approval.status !== 'pending' && approval.notRenewed ? requesterAndPortalOwner(approval) : []),
+    end: ENDS.renewed,
     content: renewing,
   },
   lapsed: {
@@ -316,6 +317,7 @@ const NOTICES = {
     isKept: false,
     isSettled: ({ listing }) => listing?.isRenewed === true,
     asks: requesterAndPortalOwner,
+    end: ENDS.renewed,
     content: lapsed,
   },
   'loop-stopped': {

@@ -65,13 +65,18 @@ export async function markLines(
     });
     await approvals.queueRelay(id);
   });
-  // A mark adds no event, so delivery has to be asked to resolve the notice about an outdated approval.
-  const isCurrent = ({ listing }: Approval) => listing?.replacedBy === undefined;
-  const outdated = before.filter(
-    (each) => each.status === 'approved' && each.outdatedAt !== undefined && isCurrent(each),
-  );
-  const replaced = after.filter((each) => !isCurrent(each) && outdated.some(({ id }) => id === each.id));
-  await inParallel(1, replaced, ({ id }) => queue.push('delivery', { record: id, rows: [] }));
+  // A mark adds no event, so delivery has to be asked to resolve the notices that it ends.
+  const resolved = after.filter((each) => before.some((was) => was.id === each.id && endsNotice(was, each)));
+  await inParallel(1, resolved, ({ id }) => queue.push('delivery', { record: id, rows: [] }));
+}
+
+/** Whether an outdated approval has just been replaced, or one that had lapsed or needed a renewal has been renewed. */
+function endsNotice(was: Approval, { listing }: Approval): boolean {
+  if (was.status !== 'approved') return false;
+  const isReplaced = was.listing?.replacedBy === undefined && listing?.replacedBy !== undefined;
+  const isRenewed = !was.listing?.isRenewed && listing?.isRenewed === true;
+  const wasEnding = was.validity === 'lapsed' || was.notRenewed !== undefined;
+  return (isReplaced && was.outdatedAt !== undefined) || (isRenewed && wasEnding);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openStory, type Story, step } from '../../support/story';
+import { accepted, openStory, type Story, step } from '../../support/story';
 
 async function approved(renewDaysBefore?: number): Promise<Story> {
   const story = await openStory();
@@ -37,4 +37,21 @@ it('renews at the end with 0 days', async () => {
   await story.hours(26);
 
   expect(await story.approval()).toMatchObject({ state: 'pending' });
+});
+
+it('resolves the notice of a renewal that couldn’t start once a new approval is final', async () => {
+  const story = await openStory();
+  const id = await story.define('Audit', [step(['ben'])], { terms: { validity: { days: 3, renewDaysBefore: 2 } } });
+  await story.start('Audit');
+  await story.decide('ben', 'approve');
+  accepted(await story.admin('definitions/archive', { id, archived: true }));
+  await story.hours(24);
+  expect(labelsIn(story)).toEqual(['Approved', 'Renewal']);
+
+  accepted(await story.admin('definitions/archive', { id, archived: false }));
+  await story.start('Audit');
+  await story.decide('ben', 'approve');
+  await story.settle(20);
+
+  expect(story.headlines('ada')[1]).toMatch(/^Resolved/);
 });

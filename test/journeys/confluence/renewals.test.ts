@@ -341,6 +341,20 @@ describe('the lapses of one day', () => {
     expect(news('cleo')).toEqual([lapsedList(4)]);
   });
 
+  it.each([
+    [4, [lapsedList(3)]],
+    [2, ['Resolved', 'No longer valid']],
+  ])('are resolved by a renewal that is approved late, among %i', async (count, headlines) => {
+    await approved(count, {}, 1);
+    await pass(RENEWAL_DAY);
+    await pass(LAPSE_AT);
+
+    accepted(await book.decide('ben', 'approve', { place: page(0) }));
+    await book.settle(20);
+
+    expect(news('cleo').toSorted()).toEqual(headlines.toSorted());
+  });
+
   it('don’t wait for those of the next day', async () => {
     await approved(5, NO_RENEWAL, 4 * 60);
     await pass(LAPSE_AT + 8 * HOUR_MS);

@@ -71,6 +71,7 @@ export const ENDS = {
     ({ status, outdatedAt, listing }) =>
       outdatedAt === undefined || (status === 'approved' ? listing?.replacedBy !== undefined : status !== 'pending'),
   ),
+  renewed: endsOnce(({ listing }) => listing?.isRenewed === true),
   unreadable: endsOnce(({ status, unreadable }) => status !== 'pending' || unreadable === undefined),
   moderatorMissed: endsOnce((approval, step) => step === undefined || !awaitsModerator(approval, step)),
   moderatorWithoutAccess: endsWithModeratorAccess,
