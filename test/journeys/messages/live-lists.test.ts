@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { DAY_MS } from '../../../src/base/shared/durations';
+import { DAY_MS, HOUR_MS } from '../../../src/base/shared/durations';
 import { LIST_PREFIX } from '../../../src/messaging/core/model';
 import { forgetMember } from '../../support/fill-store';
 import { lineAbout, listTo, pressLine } from '../../support/lists';
@@ -126,6 +126,41 @@ describe('a line', () => {
     expect([list().title, listTo(site, 'cleo').title]).toEqual([needing(3), needing(3)]);
   });
 
+  it('closes for a delegate when the delegation ends, and opens again with the next', async () => {
+    await openList();
+    async function delegateForAnHour(): Promise<void> {
+      const from = site.sandbox.clock.now();
+      const rule = { to: [cleo.accountId], from, until: from + HOUR_MS, definitions: 'all' };
+      accepted(await site.own('delegations/save', 'ben', rule));
+      await site.settle(3);
+    }
+    await delegateForAnHour();
+    await site.settle(70);
+    expect(site.headlines('cleo')).toEqual(['Nothing left to decide']);
+
+    await delegateForAnHour();
+    expect(site.headlines('cleo')).toEqual([needing(4)]);
+  });
+
+  it('closes when the decision of an earlier step is undone, and opens when it is made again', async () => {
+    site = await openManyRequests(FOUR);
+    const steps = [step(['cleo'], { name: 'First' }), step(['ben'])];
+    await site.define('Two', steps, { terms: { undoMinutes: 60 } });
+    await site.askInList(() => 'Two');
+    const [from, to] = [0, 6 * 60_000].map((ms) => new Date(site.sandbox.clock.now() + ms).toISOString().slice(11, 16));
+    accepted(await site.own('quiet-hours/save', 'ben', { from, to, timeZone: 'UTC' }));
+    for (const title of FOUR) await site.approve(title, 'cleo');
+    await site.settle(10);
+
+    accepted(await site.withdraw('cleo', site.placeOf('Order 1')));
+    await site.settle(1);
+    expect([list().title, first().button]).toEqual([needing(3), undefined]);
+
+    await site.approve('Order 1', 'cleo');
+    await site.settle(1);
+    expect([list().title, first().button?.action_id]).toEqual([needing(4), 'read']);
+  });
+
   it('follows the approval of a work item that has moved to another space', async () => {
     await openList();
     await site.moveToProject('SHOP-3', ada.accountId, '10010');
@@ -133,7 +168,7 @@ describe('a line', () => {
     expect(wordsOf(site.modal('ben'))).toContain('Order 1');
 
     await approve('Order 1');
-    expect(first().text).toContain('*Approved*');
+    expect(first().text).toContain('WARE-1 · Order 1> · *Approved*');
   });
 
   it('closes when its reader has left and is replaced', async () => {
