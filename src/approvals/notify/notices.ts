@@ -1,7 +1,7 @@
 import type { PersonId } from '../../base/shared/brand';
 import { entryOf } from '../../base/shared/parse';
 import { oneLine } from '../../clients/mail/text';
-import { CLOSING_EMAIL, FORWARDED, type PlannedNotification } from '../../messaging/core/model';
+import { CLOSING_EMAIL, FORWARDED, ownTopicOf, type PlannedNotification } from '../../messaging/core/model';
 import { failureLines } from '../../messaging/delivery/failures/failure-text';
 import { phrase } from '../../messaging/templates/phrase';
 import { questionAt } from '../core/commands/questions';
@@ -374,13 +374,13 @@ export const isForwarded = ({ topic }: Pick<PlannedNotification, 'topic'>): bool
 
 /** Undefined for notifications that are not notices of an approval. */
 export function noticeTypeOf(row: Pick<PlannedNotification, 'topic'>): NoticeType | undefined {
-  const type = entryOf<NoticeType>(NOTICES, row.topic?.replace(FORWARDED, ''));
+  const type = entryOf<NoticeType>(NOTICES, ownTopicOf(row));
   return type && isForwarded(row) ? forwarded(type) : type;
 }
 
 /** Whose notice was forwarded. Of several people, the last is the owner, who would have received it if they were active. */
 export const meantFor = (approval: Approval, notice: PlannedNotification): PersonId =>
-  noticeTypeOf({ topic: notice.topic?.replace(FORWARDED, '') })
+  noticeTypeOf({ topic: ownTopicOf(notice) })
     ?.asks?.(approval, notice)
     .at(-1) ?? approval.requester;
 

@@ -143,6 +143,9 @@ export const SLACK_COPY = 'slack-copy';
 export const CLOSING_EMAIL = 'closing-email';
 /** The topic prefix for notices forwarded to a deactivated person's stand-in. Like the topics, it is stored. */
 export const FORWARDED = 'forwarded-';
+/** The topic that a notice had before it was forwarded. */
+export const ownTopicOf = ({ topic }: Pick<PlannedNotification, 'topic'>): string | undefined =>
+  topic?.replace(FORWARDED, '');
 /** The topic of a row that only records why a person wasn't sent a request. */
 export const NOT_ASKED = 'not-asked';
 

@@ -25,7 +25,6 @@ import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 import { ROUTES } from '../core/mechanism';
 import {
   awaitsReport,
-  FORWARDED,
   isInOutbox,
   KINDS,
   LIST_KINDS,
@@ -33,6 +32,7 @@ import {
   type ListRef,
   type Notification,
   OPERATIONS,
+  ownTopicOf,
   type PlannedNotification,
   type Status,
 } from '../core/model';
@@ -311,8 +311,8 @@ export function createNotificationStore(store: Store) {
   };
 }
 
-const isOfList = ({ kind: each, topic }: Notification, list: ListRef): boolean =>
-  each === list.kind && (each !== 'notice' || topic?.replace(FORWARDED, '') === (list.topic ?? 'overdue'));
+const isOfList = (each: Notification, list: ListRef): boolean =>
+  each.kind === list.kind && (each.kind !== 'notice' || ownTopicOf(each) === (list.topic ?? 'overdue'));
 
 export function toWrite(notification: Notification): EntityWrite {
   const { key, version, createdAt, record, misdelivered, ...rest } = notification;

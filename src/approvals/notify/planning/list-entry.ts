@@ -1,5 +1,5 @@
 import { type AccountId, isExternal } from '../../../base/shared/brand';
-import { FORWARDED, type PlannedNotification } from '../../../messaging/core/model';
+import { ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
 import type { ListEntry } from '../../../messaging/core/notifier';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Approver, ClosedApproval, OpenStep, Step } from '../../core/model';
@@ -46,7 +46,7 @@ type NoticeLine = Pick<ListEntry, 'topic' | 'note' | 'dueAt' | 'dueDay'>;
 function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader: AccountId): ListEntry | undefined {
   // A list would still reach a requester who has lost their access.
   if (isPortalRequest(approval) && reader === approval.requester) return undefined;
-  const topic = planned.topic?.replace(FORWARDED, '');
+  const topic = ownTopicOf(planned);
   const line =
     approval.status === 'pending'
       ? stepLine(approval, approval.steps[planned.step], topic)

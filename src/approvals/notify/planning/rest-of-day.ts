@@ -2,7 +2,7 @@ import { pagesOf } from '../../../base/ledger/paging';
 import type { Ports } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
-import type { Notification } from '../../../messaging/core/model';
+import { type Notification, ownTopicOf } from '../../../messaging/core/model';
 import { isDeleted, isRenewal, renewalTimeOf } from '../../core/approval';
 import { isPutOff } from '../../core/commands/renewal';
 import type { Approval } from '../../core/model';
@@ -20,7 +20,7 @@ const MAX_SEARCHED = 1_000;
 
 /** Until when the message of a renewal or a lapse waits for the rest of its day's. Undefined if it can go now. */
 export async function restDueBy(deps: Deps, approval: Approval, row: Notification): Promise<Instant | undefined> {
-  const isLapse = row.kind === 'notice' && row.topic?.endsWith('lapsed');
+  const isLapse = row.kind === 'notice' && ownTopicOf(row) === 'lapsed';
   const lapsedAt = isLapse && approval.status !== 'pending' ? approval.validUntil : undefined;
   const limit = lapsedAt === undefined ? row.createdAt + LONGEST_RENEWAL_WAIT_MS : endOfDay(lapsedAt);
   const now = deps.clock.now();
