@@ -22,8 +22,8 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & {
 
 type Rows = ReadonlyMap<string, unknown>;
 
-/** An event that starts an approval uses about 35 of the 1,000 calls that the store allows in a second. */
-const INLINE_PER_MINUTE = 25;
+/** If each of these events starts an approval, they read about 3,000 of the 4,000 units that the store allows in a minute. */
+export const INLINE_PER_MINUTE = 150;
 const READS_PER_RUN = 20;
 const EVENTS_PER_RUN = 100;
 const PAUSE_SECONDS = 20;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createEventBacklog } from '../../../src/approvals/events/event-backlog';
+import { backlogRefsOf, createEventBacklog } from '../../../src/approvals/events/event-backlog';
 import { createWaitingRows } from '../../../src/approvals/events/waiting-rows';
 import { type AccountId, toAccountId } from '../../../src/base/shared/brand';
 import { TransientError } from '../../../src/base/shared/errors';
@@ -38,6 +38,16 @@ function given(onEvent: (event: KnownSubjectEvent) => Promise<unknown> = async (
   }
   return { clock, queue, memory, calls, hooks, waitingRows, backlog, handled, run };
 }
+
+it('handles 150 events of a minute at once, and the rest in a later run', async () => {
+  const { backlog, handled, memory, run } = given();
+
+  for (const event of many(155, ADA)) await backlog.receive(event, await memory.getMany(backlogRefsOf(event)));
+  expect(handled).toHaveLength(150);
+
+  await run();
+  expect(handled).toHaveLength(155);
+});
 
 it('handles an event once if a search returns its subject twice', async () => {
   const { backlog, handled, memory, run } = given();
