@@ -807,12 +807,19 @@ modules:
       handler: index.readApprovalAction
     - key: action-route
       handler: index.routeWorkItemAction
+    # A request or an answer passes through these three before its message is sent.
     - key: product-events
       handler: index.productEvents
+      runtime:
+        memoryMB: 1024
     - key: run-command
       handler: index.runCommand
+      runtime:
+        memoryMB: 1024
     - key: run-relay
       handler: index.runRelay
+      runtime:
+        memoryMB: 1024
     - key: run-delivery
       handler: index.runDelivery
     - key: run-sweep

@@ -38,10 +38,11 @@ it('bills each function at its own memory size, or else at the app’s', async (
   const story = await openStory();
   await story.start('Release approval');
   await story.press('ben', 'approve');
+  await story.settle(5);
 
   const last = (name: string) => story.sandbox.invocations().findLast((each) => each.function === name);
   const click = last('slack-interactivity');
-  expect([click?.memoryMB, last('run-relay')?.memoryMB]).toEqual([1024, 256]);
+  expect([click?.memoryMB, last('run-sweep')?.memoryMB]).toEqual([1024, 256]);
   expect(click?.costUsd).toBe(click && costUsd(click, 1024));
 });
 
