@@ -10,6 +10,9 @@ type Entry = Readonly<Partial<Record<string, number>>>;
 
 /** Jira says `jira-quota-global-based`, and Confluence `conf-global-based`. Parameters follow a semicolon. */
 const QUOTA_NAME = /^[^;]*(quota|(global|tenant)-based)/i;
+const SITE_QUOTA_NAME = /^\s*"?tenant-app-quota\b/i;
+/** Atlassian gives no site more than this. */
+const MAX_SITE_QUOTA = 500_000;
 export const LOW_SHARE = 0.2;
 /** Waits are rounded up to seconds and counted from the response's arrival, so they end just after the reset. */
 const OVERSHOOT_MS = 5_000;
@@ -37,9 +40,20 @@ export function quotaSignalOf(response: ProductResponse, now: Instant): QuotaSig
   return isLow || isFlagged ? { level: 'low', until: resetAt([after(usage?.t)], now) } : undefined;
 }
 
+/** The hourly points of the site's own quota, 0 if it shares one with other sites, or undefined if the response doesn't say. */
+export function siteQuotaOf({ limits = {} }: ProductResponse): number | undefined {
+  const policy = quotaTextIn(limits['ratelimit-policy']) ?? quotaTextIn(limits['beta-ratelimit-policy']);
+  if (policy === undefined) return undefined;
+  if (!SITE_QUOTA_NAME.test(policy)) return 0;
+  const { q, w = HOUR_MS / 1_000 } = quotaEntryIn(policy) ?? {};
+  return q && w === HOUR_MS / 1_000 ? Math.min(q, MAX_SITE_QUOTA) : undefined;
+}
+
 /** A header can list several limits, such as `"jira-burst-based";r=90;t=1, "global-app-quota";r=11000;t=600`. */
+const quotaTextIn = (header: string | undefined) => header?.split(',').find((each) => QUOTA_NAME.test(each));
+
 function quotaEntryIn(header: string | undefined): Entry | undefined {
-  const entry = header?.split(',').find((each) => QUOTA_NAME.test(each));
+  const entry = quotaTextIn(header);
   if (entry === undefined) return undefined;
   return Object.fromEntries([...entry.matchAll(/;\s*(\w+)=(\d+)/g)].map(([, name, value]) => [name, Number(value)]));
 }

@@ -1,14 +1,15 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
+import type { Config } from '../../base/config';
 import { defineDocument } from '../../base/ledger/define-document';
 import { retryOnConflict } from '../../base/ledger/document';
 import type { Ports, ProductApi, ProductResponse } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
-import { MINUTE_MS } from '../../base/shared/durations';
+import { hourOf, MINUTE_MS } from '../../base/shared/durations';
 import { describeError, NotSentError, PausedError, TransientError } from '../../base/shared/errors';
 import { CATCH_UP_MS } from '../../base/shared/pause';
-import { type QuotaSignal, quotaSignalOf } from './quota-headers';
-import type { NewWork, ShareRoom, ShareUse, SiteShare } from './share';
+import { type QuotaSignal, quotaSignalOf, siteQuotaOf } from './quota-headers';
+import { createShare, type NewWork, type ShareRoom, type ShareUse } from './share';
 import { reportPoints } from './usage';
 
 /** The state of Atlassian's hourly quota of REST points, and of this site's share of it. Asking calls no product. */
@@ -48,12 +49,19 @@ export type Quota = {
 export const quotaDocument = defineDocument({
   entity: 'lease',
   key: 'quota',
-  schema: z.object({ v: z.literal(1), emptySince: z.number(), emptyUntil: z.number(), lowUntil: z.number() }),
+  schema: z.object({
+    v: z.literal(1),
+    emptySince: z.number(),
+    emptyUntil: z.number(),
+    lowUntil: z.number(),
+    /** What `siteQuotaOf` last changed to, and in which hour. */
+    site: z.optional(z.object({ points: z.number(), hour: z.number() })),
+  }),
   initial: { v: 1, emptySince: 0, emptyUntil: 0, lowUntil: 0 },
 });
 
 type Levels = ReturnType<typeof quotaDocument.from>['data'];
-type Deps = Pick<Ports, 'store' | 'clock' | 'log' | 'correlation'>;
+type Deps = Pick<Ports, 'store' | 'clock' | 'wait' | 'log' | 'correlation' | 'hasLicensing'>;
 
 /** Retries are spread over these times after the reset, so that they don't all hit the store and Jira at once. */
 const RESUME_MS = 2 * MINUTE_MS;
@@ -63,18 +71,24 @@ const covers = (levels: Levels, { level, until }: QuotaSignal): boolean =>
   until <= (level === 'empty' ? levels.emptyUntil : levels.lowUntil);
 
 const applySignal = (levels: Levels, { level, until }: QuotaSignal, now: Instant): Levels => ({
-  v: 1,
+  ...levels,
   emptySince: level === 'empty' && levels.emptyUntil <= now ? now : levels.emptySince,
   emptyUntil: Math.max(levels.emptyUntil, level === 'empty' ? until : 0),
   lowUntil: Math.max(levels.lowUntil, until),
 });
 
+/** It rises at most once an hour, so that products that report different quotas don't cause a write for each call. */
+const changesSiteQuota = ({ site = { points: 0, hour: 0 } }: Levels, points: number, now: Instant): boolean =>
+  points < site.points || (points > site.points && site.hour < hourOf(now));
+
 /** `readRows` returns rows that include `quotaDocument`, and reads them only once. */
 export function createQuota(
-  { store, clock, log, correlation }: Deps,
+  deps: Deps,
   readRows: () => Promise<ReadonlyMap<string, unknown>>,
-  share: SiteShare,
+  config: Pick<Config, 'sitePoints'>,
 ) {
+  const { store, clock, log, correlation } = deps;
+  const share = createShare(deps, config, async () => (await levels()).site?.points ?? 0);
   let learned: Levels | undefined;
   let stoppedUntil: Instant | undefined;
   /** Every blocked call awaits this, because Forge freezes a function when it returns, leaving the write unfinished. */
@@ -118,6 +132,21 @@ export function createQuota(
     await storing;
   }
 
+  /** If the write fails or loses a race, the next invocation tries again. */
+  async function rememberSiteQuota(points: number): Promise<void> {
+    const known = await levels();
+    if (!changesSiteQuota(learned ?? known, points, clock.now())) return;
+    const site = { points, hour: hourOf(clock.now()) };
+    learned = { ...(learned ?? known), site };
+    try {
+      const { version, data } = await quotaDocument.load(store);
+      if (changesSiteQuota(data, points, clock.now()))
+        await quotaDocument.save(store, { version, data: { ...data, site } });
+    } catch (error) {
+      log.warn('quota-not-noted', describeError(error));
+    }
+  }
+
   async function send(call: () => Promise<ProductResponse>): Promise<ProductResponse> {
     const { emptyUntil } = await levels().catch((cause: unknown) => {
       if (!(cause instanceof TransientError)) throw cause;
@@ -127,6 +156,8 @@ export function createQuota(
     const response = await call();
     const signal = quotaSignalOf(response, clock.now());
     if (signal !== undefined) await remember(signal);
+    const siteQuota = siteQuotaOf(response);
+    if (siteQuota !== undefined) await rememberSiteQuota(siteQuota);
     return signal?.level === 'empty' ? stop(signal.until) : response;
   }
 

@@ -21,6 +21,8 @@ export type ShareRoom = { readonly free: number; readonly shared: number };
 export type ShareUse = Readonly<Partial<Record<NewWork | 'points', number>>>;
 
 const DEFAULT_POINTS = { licensed: 3_000, ownCopy: 40_000 };
+/** The part of a site's own quota that bulk and routine work gets. An own copy gets about as much of the shared quota. */
+const PART_OF_SITE_QUOTA = 0.6;
 const FREE_PER_HOUR = 50;
 /**
  * The part of the share at which work stops. New work leaves some for jobs, which would otherwise stand still during a
@@ -55,11 +57,13 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'wait' | 'log' | 'hasLicensing'>;
 export function createShare(
   { store, clock, wait, log, hasLicensing }: Deps,
   { sitePoints }: Pick<Config, 'sitePoints'>,
+  siteQuota: () => Promise<number>,
 ) {
   let lastWrite: Promise<unknown> = Promise.resolve();
 
   const limit = async (): Promise<number> =>
-    sitePoints ?? DEFAULT_POINTS[(await hasLicensing()) ? 'licensed' : 'ownCopy'];
+    sitePoints ??
+    Math.max(DEFAULT_POINTS[(await hasLicensing()) ? 'licensed' : 'ownCopy'], (await siteQuota()) * PART_OF_SITE_QUOTA);
 
   async function usedUpUntil(used: Used, needed = 0): Promise<Instant> {
     const points = await limit();
@@ -110,8 +114,6 @@ export function createShare(
     },
   };
 }
-
-export type SiteShare = ReturnType<typeof createShare>;
 
 const priceOf = ({ starts, routing }: Readonly<Record<NewWork, number>>): number =>
   Math.max(0, starts - FREE_PER_HOUR) * NEW_WORK_POINTS.starts +

@@ -3,7 +3,6 @@ import type { Ports } from '../../base/ports';
 import { lazily } from '../../base/shared/lazily';
 import { reportingNoAdmin } from '../../clients/atlassian/jira/people';
 import { createQuota, quotaDocument } from '../../clients/atlassian/quota';
-import { createShare } from '../../clients/atlassian/share';
 import { createCounter } from '../../clients/atlassian/usage';
 import { createViewerReads, withoutUser } from './access/jira-from-confluence';
 import { createPinnedJira, JIRA_REFS } from './reading/language';
@@ -12,7 +11,7 @@ import { createPinnedJira, JIRA_REFS } from './reading/language';
 export function createProducts(ports: Ports, { countsApiUse, sitePoints }: Config, onNoAdmin: () => Promise<void>) {
   const { store, viewerInConfluence: viewer } = ports;
   const readRows = lazily(() => store.getMany([quotaDocument.ref, ...JIRA_REFS]));
-  const { quota, guard } = createQuota(ports, readRows, createShare(ports, { sitePoints }));
+  const { quota, guard } = createQuota(ports, readRows, { sitePoints });
   const count = createCounter(ports, { countsApiUse });
   const jiraApi = reportingNoAdmin(guard(count(ports.jira)), onNoAdmin);
   const jira = createPinnedJira({ ...ports, jira: viewer === undefined ? jiraApi : withoutUser(jiraApi) }, readRows);

@@ -3,7 +3,6 @@ import type { ProductResponse } from '../../../src/base/ports';
 import { PausedError } from '../../../src/base/shared/errors';
 import { getJira } from '../../../src/clients/atlassian/calls';
 import { createQuota, quotaDocument } from '../../../src/clients/atlassian/quota';
-import { createShare } from '../../../src/clients/atlassian/share';
 import { givenApp } from '../../support/given-app';
 
 const REFUSAL: ProductResponse = {
@@ -27,11 +26,7 @@ it('stores the pause before any of several concurrent calls fails', async () => 
     commit: (writes) => commit(store.commit(writes)),
     createEntity: (...row) => commit(store.createEntity(...row)),
   };
-  const { guard } = createQuota(
-    { ...services, store: slow },
-    () => store.getMany([quotaDocument.ref]),
-    createShare(services, {}),
-  );
+  const { guard } = createQuota({ ...services, store: slow }, () => store.getMany([quotaDocument.ref]), {});
   const jira = guard({ asApp: async () => REFUSAL, asUser: async () => REFUSAL });
 
   const first = await Promise.all([jira.asApp(getJira(['field'])), jira.asApp(getJira(['status']))]).catch(

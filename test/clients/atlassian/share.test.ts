@@ -1,44 +1,111 @@
 import { describe, expect, it, vi } from 'vitest';
+import { HOUR_MS } from '../../../src/base/shared/durations';
 import { TransientError } from '../../../src/base/shared/errors';
-import { createQuota } from '../../../src/clients/atlassian/quota';
-import { createShare } from '../../../src/clients/atlassian/share';
+import { createQuota, quotaDocument } from '../../../src/clients/atlassian/quota';
 import { chargeTo, createCounter } from '../../../src/clients/atlassian/usage';
+import { fakeClock } from '../../support/fake-ports';
 import { givenApp } from '../../support/given-app';
+
+const SEARCH = { method: 'POST', path: ['rest', 'api', '3', 'search', 'jql'] } as const;
+
+/** Each use of `invoke` and `hear` is an invocation of its own. */
+async function givenSite({ sitePoints, isLicensed = true }: { sitePoints?: number; isLicensed?: boolean } = {}) {
+  const clock = fakeClock();
+  const services = { ...(await givenApp().app.services()), clock, hasLicensing: async () => isLicensed };
+  const invoke = () => createQuota(services, () => services.store.getMany([quotaDocument.ref]), { sitePoints });
+  async function hear(policy?: string, header = 'ratelimit-policy'): Promise<void> {
+    const answer = async () => ({ status: 200, body: {}, limits: policy === undefined ? {} : { [header]: policy } });
+    await invoke().guard({ asApp: answer, asUser: answer }).asApp(SEARCH);
+  }
+  /** New work stops at 80% of the share, and routing a work item takes 8 points. */
+  const share = async () => (await invoke().quota.roomFor('routing')).shared * 10;
+  return { services, clock, invoke, hear, share };
+}
 
 it.each([
   [true, undefined, 300],
   [false, undefined, 4_000],
   [true, 500, 50],
 ])('with licensing %s and the variable %s, has room to route %i more work items', async (isOn, sitePoints, shared) => {
-  const share = createShare({ ...(await givenApp().app.services()), hasLicensing: async () => isOn }, { sitePoints });
+  const { quota } = (await givenSite({ sitePoints, isLicensed: isOn })).invoke();
 
-  expect(await share.roomFor('routing')).toEqual({ free: 50, shared });
+  expect(await quota.roomFor('routing')).toEqual({ free: 50, shared });
+});
+
+describe('a quota per site', () => {
+  const own = (points: number | string) => `"tenant-app-quota";q=${points};w=3600`;
+
+  it.each([
+    [own(200_000), 120_000],
+    [`"jira-burst-based";q=100;w=1, ${own(200_000)}`, 120_000],
+    [own('9'.repeat(400)), 300_000],
+    [own(1), 3_000],
+    [own(-200_000), 3_000],
+    [own('many'), 3_000],
+    ['"tenant-app-quota";q=200000;w=86400', 3_000],
+    ['"global-app-quota";q=65000;w=3600', 3_000],
+    [';,=', 3_000],
+  ])('turns the policy %s into a share of %i points', async (policy, points) => {
+    const { hear, share } = await givenSite();
+
+    await hear(policy);
+
+    expect(await share()).toBe(points);
+  });
+
+  it('yields to the variable', async () => {
+    const { hear, share } = await givenSite({ sitePoints: 500 });
+
+    await hear(own(200_000));
+
+    expect(await share()).toBe(500);
+  });
+
+  it('outlasts responses that don’t mention it, and ends when the site shares a quota again', async () => {
+    const { hear, share } = await givenSite();
+    await hear(own(200_000), 'beta-ratelimit-policy');
+
+    await hear();
+    expect(await share()).toBe(120_000);
+    await hear('"global-app-quota";q=65000;w=3600');
+    expect(await share()).toBe(3_000);
+  });
+
+  it('stays at the lower of two reported quotas until the next hour', async () => {
+    const { clock, hear, share } = await givenSite();
+
+    for (const points of [200_000, 100_000, 200_000]) await hear(own(points));
+    expect(await share()).toBe(60_000);
+
+    clock.advance(HOUR_MS);
+    await hear(own(200_000));
+    expect(await share()).toBe(120_000);
+  });
 });
 
 it('counts concurrent starts, and charges only for those after the first 50', async () => {
-  const share = createShare(await givenApp().app.services(), { sitePoints: 100 });
+  const { quota } = (await givenSite({ sitePoints: 100 })).invoke();
 
-  await Promise.all(Array.from({ length: 52 }, () => share.spend({ starts: 1 })));
+  await Promise.all(Array.from({ length: 52 }, () => quota.spend({ starts: 1 })));
 
-  expect(await share.roomFor('starts')).toEqual({ free: 0, shared: 3 });
+  expect(await quota.roomFor('starts')).toEqual({ free: 0, shared: 3 });
 });
 
 describe.each(['yieldIfLow', 'admitBulk'] as const)('a job that calls %s before each step', (admit) => {
   /** Each step costs 80 points, as much as routing ten work items. */
   async function givenJob(sitePoints: number) {
-    const services = await givenApp().app.services();
-    const share = createShare(services, { sitePoints });
-    const { quota } = createQuota(services, async () => new Map(), share);
+    const { services } = await givenSite();
+    const { quota } = createQuota(services, async () => new Map(), { sitePoints });
     const search = vi.fn().mockResolvedValue({ status: 200, body: { issues: Array(79).fill({}) } });
     const jira = createCounter(services, { countsApiUse: false })({ asApp: search, asUser: search });
     const run = (steps: number, atEnd = () => {}) =>
       chargeTo('background', async () => {
         for (let step = 0; step < steps && (await quota[admit]()) === undefined; step += 1) {
-          await jira.asApp({ method: 'POST', path: ['rest', 'api', '3', 'search', 'jql'] });
+          await jira.asApp(SEARCH);
         }
         atEnd();
       });
-    return { store: services.store, search, run, room: async () => (await share.roomFor('routing')).shared };
+    return { store: services.store, search, run, room: async () => (await quota.roomFor('routing')).shared };
   }
 
   it('counts each step once', async () => {

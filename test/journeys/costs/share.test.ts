@@ -61,6 +61,17 @@ describe('automatic starts', () => {
     expect(Math.max(...hours())).toBeLessThanOrEqual(100 + 50 * 14);
   });
 
+  it('do not wait for the default share on a site with its own quota', async () => {
+    story = await openStory({ startAt: at(10) });
+    story.sandbox.quota.configure({ scope: 'tenant', limit: 200_000 });
+    await defineLegal(story);
+    await spendShare(40_000);
+
+    await story.editItem('SHOP-1', dev, LEGAL);
+
+    expect(await statesOn()).toEqual(['pending']);
+  });
+
   it('keep the gate closed and show in the panel while they wait', async () => {
     await withWaitingStart();
     const panel = async () => JSON.stringify(await story.onItem('panel/watch', 'ben'));
