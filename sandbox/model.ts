@@ -7,6 +7,7 @@ import type { AppModule } from './forge/functions';
 import type { Turnstile } from './forge/gate';
 import type { MacroExport } from './forge/macro-export';
 import type { Invocation } from './forge/meter';
+import type { Realtime } from './forge/realtime';
 import type { ResolverCall } from './forge/resolvers';
 import type { Parts, PartsDeps } from './parts';
 import type { Period } from './past/company';
@@ -52,6 +53,8 @@ export type Sandbox = Pick<
   clock: PartsDeps['clock'];
   faults: Faults;
   assumptions: Assumptions;
+  /** Subscriptions end with a reset or a reinstallation. */
+  realtime: Realtime;
   /** The bridge's `invoke`. */
   invoke(call: ResolverCall): Promise<unknown>;
   webTrigger(url: string, init: WebTriggerInit): Promise<Response>;

@@ -108,7 +108,12 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
 
   const nextDueAt = () => {
     const schedules = parts.host.schedules.state().map(({ nextRunAt }) => nextRunAt);
-    const others = [parts.host.deliveryStore.nextDueAt(), parts.slack.nextEventAt(), parts.jira.nextAutomationAt()];
+    const others = [
+      parts.host.deliveryStore.nextDueAt(),
+      parts.slack.nextEventAt(),
+      parts.jira.nextAutomationAt(),
+      parts.host.realtime.nextDueAt(),
+    ];
     return [...schedules, ...others.filter((at) => at !== undefined)].sort((one, other) => one - other)[0];
   };
   const isEventDue = () => (parts.slack.nextEventAt() ?? Number.POSITIVE_INFINITY) <= clock.now();
@@ -137,6 +142,7 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
   }
   function takeDue(): (() => Promise<void>) | undefined {
     parts.jira.runAutomations();
+    parts.host.realtime.deliverDue();
     return parts.slack.takeEvent() ?? parts.host.take();
   }
   const start = () => {
@@ -181,6 +187,9 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     },
     get quota() {
       return parts.quota;
+    },
+    get realtime() {
+      return parts.host.realtime;
     },
     get world() {
       return parts.world;
@@ -260,6 +269,7 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
 
   clock.onAdvance(() => {
     parts.host.checkDeadlines();
+    parts.host.realtime.deliverDue();
     deps.wake();
     changes.tick();
   });

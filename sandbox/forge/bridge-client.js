@@ -238,11 +238,43 @@
     return { ...context, extension, theme: { colorMode } };
   };
 
+  // Realtime events arrive through a worker that all frames share. See realtime-streams.ts.
+  const subscriptions = new Map();
+  let connection;
+  const connect = () =>
+    new Promise((resolve, reject) => {
+      const worker = new SharedWorker('/realtime/worker.js');
+      const events = new BroadcastChannel('sandbox-realtime');
+      const end = (id) => subscriptions.delete(id) && worker.port.postMessage(id);
+      events.onmessage = ({ data }) => subscriptions.get(data.id)?.(data.payload);
+      worker.onerror = () => reject(new Error('Couldn’t connect to Realtime.'));
+      worker.port.onmessage = ({ data: stream }) => resolve({ stream, end });
+      window.addEventListener('pagehide', () => {
+        for (const id of subscriptions.keys()) end(id);
+      });
+    });
+
+  const subscribeRealtimeChannel = async ({ onEvent, ...subscription }) => {
+    connection ??= connect();
+    const { stream, end } = await connection;
+    const id = crypto.randomUUID();
+    // Replayed events can arrive before the answer.
+    subscriptions.set(id, onEvent);
+    try {
+      await ask('subscribeRealtimeChannel', { ...subscription, stream, id });
+    } catch (error) {
+      end(id);
+      throw error;
+    }
+    return { unsubscribe: async () => void end(id) };
+  };
+
   const commands = {
     createHistory,
     invoke: (data) => ask('invoke', data),
     getContext,
     openModal,
+    subscribeRealtimeChannel,
     fetchProduct: (data) => ask('fetchProduct', data),
     __permission__egressGet: (data) => ask('__permission__egressGet', data),
     __permission__egressSet: (data) => askConsent(data).then(() => ask('__permission__egressSet', data)),

@@ -32,6 +32,8 @@ type Deps = {
   world: World;
   egress: EgressGrants;
   faults: Pick<Faults, 'take'>;
+  /** Subscribes a frame to a Realtime channel. */
+  subscribe(data: unknown): void;
   /** The inputs submitted in each automation action's form, by action key. */
   submitted: Map<string, unknown>;
 };
@@ -70,7 +72,7 @@ function requireOpenTo({ place, unlicensedAccess }: UiModule, accountType: Accou
 }
 
 /** The @forge/bridge commands that need the host. `bridge-client.js` handles the others in the frame. */
-export function createBridge({ manifest, resolvers, products, world, submitted, egress, faults }: Deps) {
+export function createBridge({ manifest, resolvers, products, world, submitted, egress, faults, subscribe }: Deps) {
   const isAdmin = (viewer: Viewer): boolean =>
     world.people.some(({ accountId, admin }) => accountId === viewer.accountId && admin);
 
@@ -245,6 +247,8 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
       case 'createHistory':
         if (FULL_PAGES.includes(module.place)) return undefined;
         throw new Error('Only full pages have a history.');
+      case 'subscribeRealtimeChannel':
+        return subscribe(data);
       case 'submit':
         return submit(module, data);
       case 'configure':

@@ -22,6 +22,7 @@ import { createPrivacy, type Privacy } from './privacy';
 import type { ProductFetch } from './product-calls';
 import { createProductEvents } from './product-events';
 import { createQueues } from './queues';
+import { createRealtime } from './realtime';
 import { createResolvers } from './resolvers';
 import { createSchedules } from './schedules';
 import type { Site } from './site';
@@ -65,6 +66,7 @@ export type Host = Agenda & {
   issueStatus: ReturnType<typeof createIssueStatus>;
   byline: ReturnType<typeof createByline>;
   exportMacro: ReturnType<typeof createMacroExport>;
+  realtime: ReturnType<typeof createRealtime>;
   deliveryStore: DeliveryStore;
   meter: Meter;
   privacy: Privacy;
@@ -136,7 +138,8 @@ export function createHost(deps: HostDeps): Host {
   const privacy = createPrivacy(deps);
   const stargate = createStargate({ gate, privacy, queues, webTriggers });
   const egress = createEgress({ ...deps, gate, slackApiUrl: deps.env.SLACK_API_URL });
-  const forgeFetch = createForgeFetch({ manifest, site, gate, kvs, quota, products, stargate });
+  const realtime = createRealtime({ manifest, site, clock, faults, gate });
+  const forgeFetch = createForgeFetch({ manifest, site, gate, kvs, quota, products, stargate, realtime });
   const schedules = createSchedules({ manifest, site, functions, documents, clock });
   const deliveries = createDeliveries({ manifest, functions, store: deliveryStore, clock });
 
@@ -159,6 +162,7 @@ export function createHost(deps: HostDeps): Host {
     issueStatus: createIssueStatus({ manifest, functions }),
     byline: createByline({ manifest, functions }),
     exportMacro: createMacroExport({ manifest, site, functions }),
+    realtime,
     deliveryStore,
     meter,
     privacy,

@@ -19,6 +19,8 @@ export type Invocation = {
   /** The time of the reset, if the hourly quota refused one of the calls. */
   refusedUntil?: number;
   slackCalls: number;
+  /** Tokens signed and events published. */
+  realtimeCalls: number;
   egress: number;
   outcome: Outcome;
   error?: string;
@@ -53,6 +55,7 @@ export function createMeter(): Meter {
         restPoints: 0,
         restCalls: [],
         slackCalls: 0,
+        realtimeCalls: 0,
         egress: 0,
         outcome: 'running',
         costUsd: 0,
