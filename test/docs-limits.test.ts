@@ -24,7 +24,7 @@ import { REPLACEMENT_LIMITS } from '../src/base/shared/replacement-limits';
 import { RUN_LIMITS } from '../src/base/shared/size';
 import { SHARED_QUOTA } from '../src/clients/atlassian/points';
 import { TIMEOUT_MS } from '../src/clients/slack/timeouts';
-import { FULL_SPEED_PAGES } from '../src/features/first-views/pace';
+import { MAX_SIGNALS } from '../src/features/first-views/signals';
 import { RETENTION_DAYS } from '../src/features/retention/period';
 import { MAX_FILE_BYTES, MAX_ITEMS } from '../src/features/site-file/file-schema';
 import { KEY_FORMAT } from '../src/features/web-api/idempotency';
@@ -93,7 +93,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
     constant('src/approvals/definition/check/terms.ts', 'MAX_UNDO_MINUTES'),
   ],
   Validity: [constant('src/approvals/definition/check/terms.ts', 'MAX_VALID_DAYS')],
-  'Open pages that update at full speed': [FULL_SPEED_PAGES],
+  'Open pages that hear of one change at once': [MAX_SIGNALS],
   'Watched fields': [MAX_PARTS],
   'Condition, also in a routing rule': [
     MAX_DEPTH,

@@ -2,6 +2,7 @@ import type { Ports } from '../base/ports';
 import type { PersonId } from '../base/shared/brand';
 import { lazily, lazilyFor, onDemand } from '../base/shared/lazily';
 import type { Engine } from '../features/engine';
+import { createSignals } from '../features/first-views/signals';
 import { gather, type Module, type RecordType, type Services } from '../features/module';
 import { byPrefix } from '../messaging/bridge/engine';
 import { createEnqueue, followCopy } from '../messaging/bridge/requests/enqueue';
@@ -14,7 +15,9 @@ import { withFeatures } from './modules';
 type Deps = SlackClients & Pick<Services, 'config' | 'bridge'> & { engines: readonly Engine[] };
 
 /** Builds the services that all modules share. Code that a Slack click doesn't need is loaded on demand. */
-export function createServices(ports: Ports, { engines, ...given }: Deps): Services {
+export function createServices(host: Ports, { engines, ...given }: Deps): Services {
+  const signals = createSignals(host, engines);
+  const ports = { ...host, store: signals.store };
   const modules: readonly Module[] = withFeatures(engines);
   const { connections, clientOf, pacing, withAppNames } = given;
   const recordTypes = modules.flatMap(({ records = [] }) => records);
@@ -98,6 +101,7 @@ export function createServices(ports: Ports, { engines, ...given }: Deps): Servi
       ),
     ),
     checkOwners: owners.checkOwners,
+    signalChanges: signals.send,
     async delegationsChanged(whose: PersonId) {
       // Assignments go first because they only queue a task. Approvals do their lookups immediately, which can fail.
       for (const each of modules.toReversed()) await each.onDelegationsChanged?.(services, whose);

@@ -4,6 +4,7 @@ import type { Module, Services } from '../features/module';
 import type { SubjectKey } from '../site/subjects/core/model';
 import { approvalButtons } from './notify/slack/actions';
 import { REFUSAL_PREFIX, RUN_PREFIX } from './notify/starts/ids';
+import { subjectShownBy } from './store/shown-subject';
 import { APPROVAL_SCOPES, UNNAMED_SCOPES } from './web-api/scopes';
 
 const own = async (services: Services) => services.once((await import('./services')).createApprovalServices);
@@ -113,6 +114,7 @@ export const approvals = {
   calls: async (services) => Object.values(await services.once(openCalls)),
   firstViews: async (services) =>
     (await import('./panel/first-views')).firstViewsOf(await own(services), () => services.once(openCalls)),
+  subjectShownBy,
   webApi: {
     scopes: APPROVAL_SCOPES,
     routes: async (services) => (await (await services.once(openIntegrations)).webApi()).routes,

@@ -1,6 +1,7 @@
 import type { Engine } from '../features/engine';
 import type { Services } from '../features/module';
 import { openSlackSetup } from '../features/slack-setup/module';
+import { assignmentButtons } from './notify/slack/actions';
 import { openAssignments, openSummaries, RECORD_TYPES } from './records';
 import { ASSIGNMENT_SCOPES } from './web-api/scopes';
 
@@ -35,6 +36,10 @@ export const assignments = {
     }),
     inbox: async (viewer) => (await services.once(openCalls)).panel['assignments/offers'](viewer, {}),
   }),
+  subjectShownBy: ({ entity, key }) =>
+    entity === 'assignment' && key.startsWith(assignmentButtons.prefix)
+      ? { kind: 'work-item', id: key.slice(assignmentButtons.prefix.length) }
+      : undefined,
   webApi: {
     scopes: ASSIGNMENT_SCOPES,
     routes: async (services) => (await import('./web-api/routes')).createRoutes(await openAssignments(services)),

@@ -224,6 +224,16 @@ export type WebTriggerKey =
   | 'external-approval'
   | 'approvals-api';
 
+/** Lets a page subscribe to one channel, for `lifeMs` from now. */
+export type ChannelToken = { readonly channel: string; readonly token: string; readonly lifeMs: number };
+
+/** Signals have no content, and can be lost or late. */
+export interface Realtime {
+  /** Call this only after the viewer's access has been checked. */
+  allowListening(channel: string): Promise<ChannelToken>;
+  signal(channel: string): Promise<void>;
+}
+
 export type Ports = {
   /** Identifies the invocation in logs and in the audit log. */
   readonly correlation: string;
@@ -244,6 +254,7 @@ export type Ports = {
   readonly jira: ProductApi;
   /** Returns 404 if the site has no Confluence, and 403 if Baton isn't connected to it. */
   readonly confluence: ProductApi;
+  readonly realtime: Realtime;
   readonly log: Log;
   /** The site's cloud ID, and the type of Forge environment, such as `production`. */
   tenant(): Promise<{ readonly cloudId: string; readonly environment: string }>;

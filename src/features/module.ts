@@ -145,6 +145,8 @@ export type Services = Host &
     readonly rows: NotificationStore;
     readonly bridge: Pick<Bridge, 'runTask' | 'answers'>;
     readonly workspaceMaintenance: WorkspaceMaintenance;
+    /** Tells the open pages that this invocation's writes concern. Never throws. */
+    signalChanges(): Promise<void>;
     readonly checkOwners: CheckOwners;
     readonly delivery: () => Promise<DeliveryServices>;
     readonly delegationsChanged: (whose: PersonId) => Promise<void>;

@@ -31,8 +31,14 @@ export async function preUninstall(_event: unknown, context?: { installContext?:
 }
 
 async function runSchedule(when: 'hourly' | 'daily') {
-  await openInvocation().app.tasks.runJobs(when);
+  await withSignals(openInvocation().app, (app) => app.tasks.runJobs(when));
   return { statusCode: 204 };
+}
+
+/** What people change in a page or in Slack is always followed by a task, so they don't wait for its signal. */
+async function withSignals(app: App, work: (app: App) => Promise<void>): Promise<void> {
+  const { signalChanges } = await app.services();
+  await work(app).finally(signalChanges);
 }
 
 const consume = (event: AsyncEvent, work: (app: App) => Promise<void>, urgency?: { isBackground: boolean }) =>
@@ -65,7 +71,7 @@ async function attempt(
 ): Promise<InvocationError | undefined> {
   const { app, log, correlation } = openInvocation({}, firstCorrelation);
   try {
-    await work(app);
+    await withSignals(app, work);
     return undefined;
   } catch (error) {
     if (error instanceof InvalidInputError) {

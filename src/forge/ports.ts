@@ -19,6 +19,7 @@ export function createForgePorts(correlation: string = randomUUID()): Ports {
     http: (url, init) => fetch(url, init),
     jira: onDemand(async () => (await import('./product')).createForgeProduct('requestJira', correlation)),
     confluence: onDemand(async () => (await import('./product')).createForgeProduct('requestConfluence', correlation)),
+    realtime: onDemand(async () => (await import('./realtime')).realtime),
     log: createLog(correlation),
     isLicensed: host.isLicensed,
     hasLicensing: host.hasLicensing,

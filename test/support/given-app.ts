@@ -22,6 +22,7 @@ export function givenApp() {
     http: unreachable,
     jira: { asApp: unreachable, asUser: unreachable },
     confluence: { asApp: unreachable, asUser: unreachable },
+    realtime: { allowListening: unreachable, signal: unreachable },
     reportAccounts: unreachable,
     webTriggerUrl: unreachable,
     tenant: unreachable,

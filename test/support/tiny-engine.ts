@@ -354,11 +354,12 @@ export const errands = {
   // Errands add nothing to the other features.
   firstViews: async () => ({
     panel: async () => ({}),
-    openPanel: async () => ({ part: {}, content: null, rows: [] }),
-    panelSnapshot: async () => ({ content: null, rows: [] }),
+    openPanel: async () => ({ part: {}, content: null }),
+    panelSnapshot: async () => ({ content: null }),
     inbox: async () => answered({}),
     inboxSnapshot: async () => ({ content: null, size: 0 }),
   }),
+  subjectShownBy: () => undefined,
   webApi: { scopes: [], routes: none, unversioned: null },
   tasks: none,
   jobs: [],

@@ -27,9 +27,10 @@ function watch<C extends keyof Views>(story: Story, functionKey: C, by: string, 
   };
 }
 
-export const watchPanel = (story: Story, by: string, place: Place, input?: { isBrief: boolean }) =>
+export const watchPanel = (story: Story, by: string, place: Place, input?: { isBrief?: boolean; listens?: boolean }) =>
   watch(story, 'panel/watch', by, place, input);
-export const watchInbox = (story: Story, by: string) => watch(story, 'inbox/watch', by);
+export const watchInbox = (story: Story, by: string, input?: { listens: boolean }) =>
+  watch(story, 'inbox/watch', by, undefined, input);
 
 export const approvalsIn = ({ view }: WatchResponse<PanelView>) =>
   view?.approvals && accepted(view.approvals).approvals;

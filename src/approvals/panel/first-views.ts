@@ -14,7 +14,7 @@ export function firstViewsOf(services: ApprovalServices, openCalls: () => Promis
   return {
     ...createPanelWatch({ ...services, presentUnchecked }),
     inboxSnapshot: async (viewer) =>
-      (await import('./inbox')).toInboxSnapshot(await services.inboxOf(viewer.accountId), viewer),
+      (await import('./inbox')).toInboxSnapshot(await services.inboxOf(viewer.accountId), viewer, services.clock.now()),
     panel: async (viewer) => ({ approvals: await (await openCalls()).subject['approvals/list'](viewer, {}) }),
     async inbox(viewer) {
       const answer = await (await openCalls()).inbox['approvals/inbox'](viewer, {});

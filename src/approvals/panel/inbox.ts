@@ -1,5 +1,5 @@
 import { type Answer, answered } from '../../base/shared/answer';
-import type { AccountId } from '../../base/shared/brand';
+import type { AccountId, Instant } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { InboxSnapshot } from '../../features/first-views/engine';
@@ -24,6 +24,7 @@ import { dueDateOf } from '../notify/words/due';
 import { toVoteView } from '../views/approval-view';
 import { toCardView, toDecideView, toRemarkViews } from '../views/card-view';
 import type { InboxEntry, InboxTask } from '../views/contract';
+import { expiryOf } from '../views/expiry';
 import { tiedOptions } from '../views/may-view';
 import type { PanelContext } from './present';
 import { toRowSubject } from './viewer';
@@ -75,9 +76,10 @@ const textOf = ({ approval, index }: WaitingApproval): string | undefined =>
     .filter(Boolean)
     .join(' ') || undefined;
 
-export function toInboxSnapshot({ waiting, started }: ApprovalInbox, viewer: Viewer): InboxSnapshot {
+export function toInboxSnapshot({ waiting, started }: ApprovalInbox, viewer: Viewer, at: Instant): InboxSnapshot {
   const content = waiting.map((each) => toEntry(waitingView(each, 'yes'), viewer));
-  return { content, size: waiting.length + started.length };
+  const approvals = waiting.map(({ approval }) => approval);
+  return { content, size: waiting.length + started.length, expiresAt: expiryOf(approvals, at) };
 }
 
 function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {

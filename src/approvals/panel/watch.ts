@@ -2,8 +2,7 @@ import type { Store } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
 import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
-import type { FirstViews, PanelSnapshot } from '../../features/first-views/engine';
-import type { SubjectKey } from '../../site/subjects/core/model';
+import type { FirstViews, Snapshot } from '../../features/first-views/engine';
 import type { LocatedSubject } from '../../site/subjects/reading/opened-subject';
 import { isDeleted } from '../core/approval';
 import { needsReadAtVisit } from '../core/deadlines/due';
@@ -13,10 +12,11 @@ import type { MinorEdits } from '../process/compare-subject';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { ApprovalQueries, StoredApproval } from '../store/store';
-import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index';
+import { entryRef, parseEntry } from '../store/subject-index';
 import { waitingRef, waitingToStart } from '../store/waiting-row';
 import type { ApprovalView, SubjectView } from '../views/contract';
 import { toDefinitionSummary } from '../views/definition-view';
+import { expiryOf } from '../views/expiry';
 import type { PanelContext } from './present';
 import { noSubject } from './viewer';
 
@@ -29,15 +29,13 @@ type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections'> & {
   subjects: MinorEdits;
 };
 
-type Snapshot = PanelSnapshot & {
+type PanelSnapshot = Snapshot & {
   readonly stored: readonly StoredApproval[];
   readonly content: Pick<SubjectView, 'approvals' | 'allowsDirect' | 'slackConnected' | 'isStartWaiting'> & {
     readonly offered: readonly DefinitionId[];
   };
 };
 
-/** Besides the pending approvals, each poll reads this many of the newest, which an undo or an edit may change. */
-const WATCHED_NEWEST = 2;
 /** A few definitions come with the panel, so that the request dialog opens at once. Many would slow down every view. */
 export const MAX_BRIEF_DEFINITIONS = 20;
 
@@ -49,7 +47,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
     viewer: AccountId,
     subject: LocatedSubject,
     prepare = async (stored: StoredApproval): Promise<StoredApproval> => stored,
-  ): Promise<Snapshot> {
+  ): Promise<PanelSnapshot> {
     const [rows, { ids: offered, allowsDirect }, connection] = await Promise.all([
       store.getMany([entryRef(subject), waitingRef(subject)]),
       definitions.idsForSubject(subject),
@@ -61,17 +59,15 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
     const approvals = shown.length === 0 ? [] : (await deps.presentUnchecked(shown, viewer)).map(withoutRoutineNotices);
     const isStartWaiting = waitingToStart(subject, rows, stored).length > 0 || undefined;
     const content = { approvals, offered, isStartWaiting, allowsDirect, slackConnected: connection !== undefined };
-    return { stored, content, rows: watchedRows(subject, entry, stored) };
+    const states = shown.map(({ state }) => state);
+    return { stored, content, expiresAt: expiryOf(states, deps.clock.now()) };
   }
 
   return {
-    async panelSnapshot({ accountId }, subject) {
-      const { content, rows } = await read(accountId, subject);
-      return { content, rows };
-    },
+    panelSnapshot: ({ accountId }, subject) => read(accountId, subject),
 
     async openPanel(viewer, opened, { isBrief }) {
-      if (opened === undefined) return { part: { approvals: noSubject(viewer) }, content: null, rows: [] };
+      if (opened === undefined) return { part: { approvals: noSubject(viewer) }, content: null };
       const { subject, name, pageVersion, workItem } = opened;
       const { stored, ...snapshot } = await read(viewer.accountId, subject, async (each) =>
         needsReadAtVisit(each.state, pageVersion) ? upkeep.catchUp(each, pageVersion) : each,
@@ -99,23 +95,6 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
       return { ...snapshot, part: { approvals: answered(view) } };
     },
   };
-}
-
-/** The rows that each poll reads. */
-export function watchedRows(
-  subject: SubjectKey,
-  entry: SubjectEntry,
-  stored: readonly StoredApproval[],
-): PanelSnapshot['rows'] {
-  const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));
-  const watched = shown.filter(({ state }, index) => state.status === 'pending' || index < WATCHED_NEWEST);
-  // An approval is registered before its record is stored, so a missing record may be about to appear.
-  const starting = entry.approvals.slice(-WATCHED_NEWEST).filter((id) => !stored.some((each) => each.id === id));
-  return [
-    { ...entryRef(subject), version: entry.version },
-    ...watched.map(({ id: key, version }) => ({ entity: 'approval', key, version }) as const),
-    ...starting.map((key) => ({ entity: 'approval', key, version: 0 }) as const),
-  ];
 }
 
 const ROUTINE = ['pending', 'sent', 'updated'];

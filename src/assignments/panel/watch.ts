@@ -2,7 +2,7 @@ import { createAudit } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
-import type { FirstViews, PanelSnapshot } from '../../features/first-views/engine';
+import type { FirstViews, Snapshot } from '../../features/first-views/engine';
 import type { LocatedSubject } from '../../site/subjects/reading/opened-subject';
 import { assignmentId } from '../core/assignment';
 import type { Pools } from '../definition/pools';
@@ -20,25 +20,26 @@ type Deps = Pick<Ports, 'store' | 'clock'> & {
 };
 
 /** `space` is set if the work item's space is routed, and `view` if Baton also has a record of the work item. */
-type Snapshot = PanelSnapshot & { readonly space?: RoutedSpace; readonly view?: AssignmentView };
+type PanelSnapshot = Snapshot & { readonly space?: RoutedSpace; readonly view?: AssignmentView };
 
-const NOT_ROUTED: Snapshot = { content: null, rows: [] };
+const NOT_ROUTED: PanelSnapshot = { content: null };
+
+/** A busy view promises a change within seconds, and may stop being busy without a write. */
+const BUSY_MS = 15_000;
 
 /** The assignments' part of `panel/watch` and `inbox/watch`. A panel outside routed spaces loads no views. */
 export function createWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'panelSnapshot' | 'inboxSnapshot'> {
   const { clock, assignments, queries, pools, tables } = deps;
   const audit = createAudit(deps);
 
-  async function read(viewer: AccountId, { id, containerId: spaceId }: LocatedSubject): Promise<Snapshot> {
+  async function read(viewer: AccountId, { id, containerId: spaceId }: LocatedSubject): Promise<PanelSnapshot> {
     if (spaceId === undefined) return NOT_ROUTED;
     const space = await tables.space(spaceId);
     if (!space?.isOn || (await pools.listed()).length === 0) return NOT_ROUTED;
-    const key = assignmentId(id);
-    const stored = await assignments.load(key);
+    const stored = await assignments.load(assignmentId(id));
     const [{ uncheckedView }, { loadLatestChoice }] = await Promise.all([import('./view'), import('./explanation')]);
     const view = stored && uncheckedView(stored.state, viewer, clock.now(), await loadLatestChoice(audit, stored));
-    const rows = [{ entity: 'assignment', key, version: stored?.version ?? 0 }] as const;
-    return { content: view ?? 'untracked', rows, space, view };
+    return { content: view ?? 'untracked', expiresAt: view?.isBusy ? clock.now() + BUSY_MS : undefined, space, view };
   }
 
   return {

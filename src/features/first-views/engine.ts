@@ -1,20 +1,16 @@
-import type { EntityName } from '../../base/ports';
+import type { EntityWrite } from '../../base/ports';
 import type { Answer } from '../../base/shared/answer';
+import type { Instant } from '../../base/shared/brand';
+import type { SubjectKey } from '../../site/subjects/core/model';
 import type { LocatedSubject, OpenedSubject } from '../../site/subjects/reading/opened-subject';
 import type { Viewer } from '../../site/subjects/viewer';
 import type { Lazy } from '../module';
 
-/** A stored row and the version at which it was read. A missing row has version 0. */
-export type WatchedRow = { readonly entity: EntityName; readonly key: string; readonly version: number };
-
 /**
  * The stored data behind a view, read without a call to Jira or Confluence. `content` must change whenever the view
- * would. It is only hashed, and never sent to the viewer.
+ * would. It is only hashed, and never sent to the viewer. `expiresAt` is when time alone will change it.
  */
-type Snapshot = { readonly content: unknown };
-
-/** `rows` are the few rows whose changes an active viewer must see within seconds. */
-export type PanelSnapshot = Snapshot & { readonly rows: readonly WatchedRow[] };
+export type Snapshot = { readonly content: unknown; readonly expiresAt?: Instant };
 
 /** `size` is the number of records that had to be read. */
 export type InboxSnapshot = Snapshot & { readonly size: number };
@@ -31,10 +27,14 @@ export type FirstViews = {
     viewer: Viewer,
     opened: OpenedSubject | undefined,
     options: { readonly isBrief?: boolean },
-  ): Promise<PanelSnapshot & { readonly part: object }>;
-  panelSnapshot(viewer: Viewer, subject: LocatedSubject): Promise<PanelSnapshot>;
+  ): Promise<Snapshot & { readonly part: object }>;
+  panelSnapshot(viewer: Viewer, subject: LocatedSubject): Promise<Snapshot>;
   inbox(viewer: Viewer): Promise<Answer<object>>;
   inboxSnapshot(viewer: Viewer): Promise<InboxSnapshot>;
 };
 
-export type EngineWithFirstViews = { readonly firstViews: Lazy<FirstViews> };
+export type EngineWithFirstViews = {
+  readonly firstViews: Lazy<FirstViews>;
+  /** The subject whose panel shows this row, if the row is the engine's. */
+  subjectShownBy(write: EntityWrite): SubjectKey | undefined;
+};

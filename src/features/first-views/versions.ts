@@ -1,20 +1,18 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import * as z from 'zod/mini';
 import { createSigningKey } from '../../base/ledger/signing-key';
-import { ENTITIES, type Ports } from '../../base/ports';
+import type { Ports } from '../../base/ports';
 import { HOUR_MS } from '../../base/shared/durations';
 import { parseJson } from '../../base/shared/http-answer';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 import type { Viewer } from '../../site/subjects/viewer';
-import { pace } from './pace';
 
 const contents = z.object({
   /** When the viewer's access was checked. */
   openedAt: z.number(),
   /** A keyed hash of the snapshots behind the view. */
   hash: z.string(),
-  pace: z.optional(pace),
   panel: z.optional(
     z.object({
       subject: z.object({
@@ -23,9 +21,6 @@ const contents = z.object({
         container: z.string(),
         containerId: z.optional(z.string()),
       }),
-      rows: z.array(z.object({ entity: z.enum(ENTITIES), key: z.string(), version: z.number() })),
-      /** When the hash was last compared. */
-      comparedAt: z.number(),
     }),
   ),
 });

@@ -7,6 +7,7 @@ import type { Services } from '../module';
 import { ifAvailable, joinInboxes } from './calls';
 import type { WatchResponse } from './contract';
 import type { FirstViews } from './engine';
+import { inboxChannel } from './signals';
 import { createWatch, type WatchDeps, watchInput } from './subject-watch';
 
 type Deps = WatchDeps & Pick<Services, 'jira' | 'confluence'>;
@@ -15,7 +16,7 @@ type Deps = WatchDeps & Pick<Services, 'jira' | 'confluence'>;
 export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
   const { clock } = deps;
   const watch = createWatch(deps);
-  const { readVersion, respondWith, withNames, hashOf, holdOf } = watch;
+  const { readVersion, respondWith, tokenFor, withNames, hashOf, holdOf } = watch;
 
   async function openPanel(viewer: Viewer, isBrief: boolean | undefined) {
     const opened = await openSubject(deps, viewer);
@@ -30,8 +31,8 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
     'panel/watch': call({
       access: 'user',
       input: z.extend(watchInput, { isBrief: z.optional(z.boolean()) }),
-      async run({ version, isBrief }, viewer): Promise<Answer<WatchResponse<object>>> {
-        const { view, ...watched } = await watch.subject(viewer, version, {
+      async run({ isBrief, ...input }, viewer): Promise<Answer<WatchResponse<object>>> {
+        const { view, ...watched } = await watch.subject(viewer, input, {
           open: () => openPanel(viewer, isBrief),
           snapshots: (subject) =>
             Promise.all(engines.map((engine) => ifAvailable(engine.panelSnapshot(viewer, subject)))),
@@ -43,22 +44,26 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
     'inbox/watch': call({
       access: 'user',
       input: watchInput,
-      async run({ version }, viewer): Promise<Answer<WatchResponse<object>>> {
+      async run(input, viewer): Promise<Answer<WatchResponse<object>>> {
         const openedAt = clock.now();
         // The snapshots are read before the view, so that the next poll finds any change in between.
-        const [shown, snapshots] = await Promise.all([
-          readVersion(viewer, version),
+        const [shown, snapshots, listen] = await Promise.all([
+          readVersion(viewer, input.version),
           Promise.all(engines.map((engine) => engine.inboxSnapshot(viewer))),
+          tokenFor(inboxChannel(viewer.accountId), input),
         ]);
         const hash = await hashOf(snapshots);
-        const size = snapshots.reduce((sum, each) => sum + each.size, 0);
-        if (shown?.hash === hash) return answered({ ...(await respondWith(viewer, shown)), size });
-        const held = await holdOf(version);
-        if (held !== undefined) return answered({ ...held, size });
+        const always = { size: snapshots.reduce((sum, each) => sum + each.size, 0), listen };
+        if (shown?.hash === hash) return answered({ ...(await respondWith(viewer, shown, snapshots)), ...always });
+        const held = await holdOf(input.version);
+        if (held !== undefined) return answered({ ...held, ...always });
         const joined = await joinInboxes(engines, viewer);
         if (!joined.ok) return joined;
-        const view = await withNames(joined.value);
-        return answered({ ...(await respondWith(viewer, { openedAt, hash, pace: shown?.pace })), view, size });
+        const [view, current] = [
+          await withNames(joined.value),
+          await respondWith(viewer, { openedAt, hash }, snapshots),
+        ];
+        return answered({ ...current, ...always, view, hasChanged: shown && true });
       },
     }),
   };

@@ -17,6 +17,7 @@ import {
   toPersonId,
   toSlackTeamId,
   toSlackUserId,
+  isExternal,
 } from '../../base/shared/brand';
 import { ConflictError } from '../../base/shared/errors';
 import { readOrThrow } from '../../base/shared/parse';
@@ -313,6 +314,14 @@ export function createNotificationStore(store: Store) {
 
 const isOfList = (each: Notification, list: ListRef): boolean =>
   each.kind === list.kind && (each.kind !== 'notice' || ownTopicOf(each) === (list.topic ?? 'overdue'));
+
+/** The account in whose "My work" this write may add or remove a task. */
+export function inboxOwnerOf({ entity, value }: EntityWrite): string | undefined {
+  if (entity !== 'notification') return undefined;
+  const { recipient, kind: stored, isKept, asks } = Object(value.data);
+  const mayHaveAsked = stored !== 'list' && (asks === true || stored === REQUEST || isKept === true);
+  return mayHaveAsked && typeof recipient === 'string' && !isExternal(toPersonId(recipient)) ? recipient : undefined;
+}
 
 export function toWrite(notification: Notification): EntityWrite {
   const { key, version, createdAt, record, misdelivered, ...rest } = notification;

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { accountId } from '../../../sandbox/world/world';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
-import { inboxPollAfterMs } from '../../../static/app/src/polling/schedule';
+import { watchEveryMs } from '../../../static/app/src/polling/schedule';
 import { type Checkout, openCheckout } from '../../support/checkout';
 import { defineMany } from '../../support/many-definitions';
 import { accepted, openStory, PEOPLE, type Place, RETURN_POLICY, SHOP_1, SHOP_2, step } from '../../support/story';
@@ -91,11 +91,11 @@ describe('the REST points of a panel', () => {
 });
 
 describe('a poll of the panel', () => {
-  it('reads less than 6 KB while nothing changes', async () => {
+  it('reads less than 120 KB an hour while nothing changes', async () => {
     const poll = watchPanel(await pendingRelease(), 'ada', SHOP_1);
     await poll();
 
-    expect((await poll()).bytes).toBeLessThan(6_000);
+    expect(((await poll()).bytes * HOUR_MS) / watchEveryMs(true)).toBeLessThan(120_000);
   });
 
   it('returns a new approval and a decision from Slack at once', async () => {
@@ -149,13 +149,11 @@ describe('a poll of the panel', () => {
     expect(approvalsIn(await poll())?.map(({ final, may }) => [final, may.withdraw])).toEqual([[undefined, undefined]]);
   });
 
-  it('offers a new definition within 30 seconds', async () => {
+  it('offers a new definition at its next poll', async () => {
     const story = await openStory();
     const poll = watchPanel(story, 'ada', SHOP_1);
     await poll();
     await story.define('Legal', [step(['ben'])]);
-
-    story.sandbox.clock.advance(30_000);
 
     expect(JSON.stringify((await poll()).view)).toContain('Legal');
   });
@@ -286,7 +284,7 @@ describe('My work', () => {
     const { bytes, size = 0 } = await poll();
 
     expect(size).toBe(20);
-    expect((bytes * HOUR_MS) / Number(inboxPollAfterMs(size, 0))).toBeLessThan(2_000_000);
+    expect((bytes * HOUR_MS) / watchEveryMs(false, size)).toBeLessThan(2_000_000);
   });
 });
 
