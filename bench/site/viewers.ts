@@ -1,7 +1,6 @@
 import type { ApprovalList, InboxView, PanelView, SignOffsView } from '../../src/app/contract';
-import { MINUTE_MS } from '../../src/base/shared/durations';
 import type { WatchResponse } from '../../src/features/first-views/contract';
-import { inboxPollAfterMs, isAwaiting, panelPollAfterMs, slowedMs } from '../../static/app/src/polling/schedule';
+import { afterSignalMs, watchEveryMs } from '../../static/app/src/polling/schedule';
 import { account } from '../../test/support/help-desk';
 import { accepted } from '../../test/support/story';
 import type { Company, Subject } from './company';
@@ -16,19 +15,16 @@ export type PanelVisit = Visit & {
   readonly onChange?: (view: PanelView) => void;
 };
 
-/** Viewers use the page this often, so polling never slows down for them. That is the expensive case. */
-const USED_EVERY_MS = 2 * MINUTE_MS;
-
 /** Makes the calls that Jira and the panel make when a work item is opened. Throws if a part fails to load. */
 export async function openPanel({ sandbox, call }: Company, subject: Subject, by: string): Promise<Shown<PanelView>> {
   if (subject.kind === 'work-item') await sandbox.issueStatus(subject.id, account(by));
-  const { view, version } = accepted(
-    await call<WatchResponse<PanelView>>(by, subject, 'panel/watch', { isBrief: true }),
+  const { view, ...first } = accepted(
+    await call<WatchResponse<PanelView>>(by, subject, 'panel/watch', { isBrief: true, listens: true }),
   );
   if (!view?.approvals?.ok || (subject.kind === 'work-item' && !view.assignment?.ok)) {
     throw new Error(`the panel of ${subject.name} failed`);
   }
-  return { view, version };
+  return { ...first, view };
 }
 
 /** Keeps an opened panel up to date as the front end does. */
@@ -40,7 +36,6 @@ export function watchPanel(stage: Stage, { subject, first, onChange, ...visit }:
   }
   poll(stage, visit, {
     first,
-    waitMs: ({ view }, idleMs) => panelPollAfterMs(isAwaiting(view), idleMs),
     async read(version) {
       const answer = accepted(
         await call<WatchResponse<PanelView>>(visit.by, subject, 'panel/watch', { version, isBrief: true }),
@@ -51,32 +46,18 @@ export function watchPanel(stage: Stage, { subject, first, onChange, ...visit }:
   });
 }
 
-export async function watchMacro(stage: Stage, page: Subject, visit: Visit): Promise<void> {
-  const read = async (version?: string) =>
-    accepted(await stage.company.call<WatchResponse<SignOffsView>>(visit.by, page, 'approvals/sign-offs', { version }));
-  const { view, version } = await read();
-  if (view === undefined || version === undefined) throw new Error(`the macro of ${page.name} failed`);
-  poll(stage, visit, {
-    first: { view, version },
-    waitMs: (shown, idleMs) =>
-      panelPollAfterMs(
-        shown.view.signOffs.some((each) => each.isAwaiting),
-        idleMs,
-      ),
-    read,
-  });
-}
+export const watchMacro = (stage: Stage, page: Subject, visit: Visit): Promise<void> =>
+  watch<SignOffsView>(stage, visit, { call: 'approvals/sign-offs', subject: page });
 
-export async function watchMyWork(stage: Stage, visit: Visit): Promise<void> {
-  const read = async (version?: string) =>
-    accepted(await stage.company.call<WatchResponse<InboxView>>(visit.by, undefined, 'inbox/watch', { version }));
-  const { view, ...first } = await read();
-  if (view === undefined) throw new Error('My work failed to load');
-  poll(stage, visit, {
-    first: { ...first, view },
-    waitMs: ({ size = 0 }, idleMs) => inboxPollAfterMs(size, idleMs),
-    read,
-  });
+export const watchMyWork = (stage: Stage, visit: Visit): Promise<void> =>
+  watch<InboxView>(stage, visit, { call: 'inbox/watch' });
+
+async function watch<View>(stage: Stage, visit: Visit, page: { call: string; subject?: Subject }): Promise<void> {
+  const ask = async (input: object) =>
+    accepted(await stage.company.call<WatchResponse<View>>(visit.by, page.subject, page.call, input));
+  const { view, ...first } = await ask({ listens: true });
+  if (view === undefined || first.version === undefined) throw new Error(`${page.call} failed`);
+  poll(stage, visit, { first: { ...first, view }, read: (version) => ask({ version }) });
 }
 
 /** Opens the list with its counts, looks at the choice of spaces, and picks one. The page doesn't poll. */
@@ -89,20 +70,36 @@ export async function openAllApprovals({ call }: Company, by: string): Promise<v
   await list({ space: first.space });
 }
 
-type Page<View> = {
-  readonly first: Shown<View>;
-  waitMs(shown: Shown<View>, idleMs: number): number | false;
-  read(version: string | undefined): Promise<WatchResponse<View>>;
-};
+type Page<View> = { readonly first: Shown<View>; read(version: string | undefined): Promise<WatchResponse<View>> };
 
-function poll<View>({ company, timeline }: Stage, { forMs, cause }: Visit, page: Page<View>): void {
-  const { clock } = company.sandbox;
-  const openedAt = clock.now();
-  function next(shown: Shown<View>): void {
-    const openMs = clock.now() - openedAt;
-    const ms = slowedMs(page.waitMs(shown, openMs % USED_EVERY_MS), shown.slowdown);
-    if (ms === false || openMs + ms > forMs) return;
-    timeline.after(ms, cause, async () => next({ view: shown.view, ...(await page.read(shown.version)) }));
+/** Polls after a signal, when the view expires, and as a routine. The viewer stays active. */
+function poll<View>({ company, timeline }: Stage, { forMs, cause }: Visit, { first, read }: Page<View>): void {
+  const { clock, realtime } = company.sandbox;
+  const closesAt = clock.now() + forMs;
+  let shown: WatchResponse<View> = first;
+  let nextAt = Number.POSITIVE_INFINITY;
+
+  function pollAfter(ms: number): void {
+    const at = clock.now() + Math.round(ms);
+    if (at > closesAt || at >= nextAt) return;
+    nextAt = at;
+    timeline.after(ms, cause, async () => {
+      if (nextAt !== at) return;
+      nextAt = Number.POSITIVE_INFINITY;
+      shown = await read(shown.version);
+      planRoutine();
+    });
   }
-  next(page.first);
+  const planRoutine = (): void =>
+    pollAfter(
+      Math.min(watchEveryMs(first.listen !== undefined, shown.size), shown.expiresInMs ?? Number.POSITIVE_INFINITY),
+    );
+
+  if (first.listen !== undefined)
+    timeline.after(
+      forMs,
+      cause,
+      realtime.subscribe(first.listen, () => pollAfter(afterSignalMs(shown.size))),
+    );
+  planRoutine();
 }

@@ -46,7 +46,7 @@ it('inserts the macro, accepts a decision in it, shows it as outdated after an e
 });
 
 it.each(SCREENS.filter(({ name }) => name === 'sign-offs'))(
-  'shows its table with one call and at most 110 KB of script, and describes the version on screen',
+  'shows its table with one call and at most 120 KB of script, and describes the version on screen',
   async (screen) => {
     const { page, sandbox } = opened;
     const story = storyOf(sandbox);
@@ -59,7 +59,7 @@ it.each(SCREENS.filter(({ name }) => name === 'sign-offs'))(
     const { calls, scriptBytes } = await measureScreen(still, sandbox, screen);
 
     expect(calls).toEqual(['approvals/sign-offs']);
-    expect(scriptBytes).toBeLessThanOrEqual(110_000);
+    expect(scriptBytes).toBeLessThanOrEqual(120_000);
     await still.setViewportSize({ width: 400, height: 600 });
     expect(await seriousFaults(still)).toEqual([]);
     expect(await still.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);

@@ -28,7 +28,7 @@ async function chooseAction(name: string): Promise<void> {
 }
 
 it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
-  'shows the approval and the assignment, with people’s names, using one call and at most 110 KB of script',
+  'shows the approval and the assignment, with people’s names, using one call and at most 120 KB of script',
   async (screen) => {
     const { page, sandbox } = opened;
     await stopPolling(page);
@@ -36,7 +36,7 @@ it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
     const { calls, scriptBytes } = await measureScreen(page, sandbox, screen);
 
     expect(calls).toEqual(['panel/watch']);
-    expect(scriptBytes).toBeLessThanOrEqual(110_000);
+    expect(scriptBytes).toBeLessThanOrEqual(120_000);
     expect(await headings()).toEqual(['Release approval', 'Waiting for Sam Reyes to accept']);
     await page.getByText('Requested by Ada Brook').waitFor();
   },

@@ -28,40 +28,70 @@ async function openPanel(by: string, issueKey = 'SHOP-1'): Promise<{ page: Page;
 
 const pointsSpent = (): number => opened.sandbox.quota.state().usedByThisSite;
 
-it('shows a decision from Slack within five seconds', async () => {
+const LOSE_SIGNALS = { at: 'realtime:deliver', kind: 'lost', times: 1_000 } as const;
+
+const cleosDecision = (page: Page) => page.getByRole('listitem').filter({ hasText: 'Cleo Dale' }).getByText('in Slack');
+
+/** Opens the panel of a new approval, and stops its clock once it has subscribed. */
+async function openPendingPanel() {
   await company.start('Release approval', { place: { kind: 'work-item', id: '10002' } });
+  await company.settle(1);
   await opened.page.clock.install();
-  const { page } = await openPanel('ada', 'SHOP-2');
-  await page.clock.pauseAt(Date.now() + MINUTE_MS);
-  await company.press('cleo', 'approve');
+  const panel = await openPanel('ada', 'SHOP-2');
+  await panel.page.clock.pauseAt(Date.now() + MINUTE_MS);
+  return panel;
+}
 
-  await page.clock.runFor(4_000);
-  await page.clock.resume();
-
-  await page
-    .getByRole('listitem')
-    .filter({ hasText: 'Cleo Dale' })
-    .getByText('in Slack')
-    .first()
-    .waitFor({ timeout: 2_500 });
-});
-
-it('waits longer between polls if Baton asks for it', async () => {
-  await opened.page.clock.install();
-  await opened.page.route('**/*', async (route) => {
-    if (!route.request().postData()?.includes('panel/watch')) return route.continue();
-    const { result } = await (await route.fetch()).json();
-    return route.fulfill({ json: { result: { ...result, value: { ...result.value, slowdown: 20 } } } });
-  });
-  const { page, calls } = await openPanel('ada');
-
-  await page.clock.fastForward(15_000);
+/** Lets the page's time pass, and gives its calls real time to arrive. */
+async function pass(page: Page, ms: number): Promise<void> {
+  await page.clock.runFor(ms);
   await page.waitForTimeout(500);
+}
+
+it('makes one call in two idle minutes, and shows a decision from Slack as soon as it hears of it', async () => {
+  const { page, calls } = await openPendingPanel();
+  await pass(page, MINUTE_MS);
   expect(calls).toEqual(['panel/watch']);
 
-  await page.clock.fastForward(MINUTE_MS);
-  await expect.poll(() => calls).toEqual(['panel/watch', 'panel/watch']);
-  await page.unrouteAll({ behavior: 'wait' });
+  await company.press('cleo', 'approve');
+
+  await expect.poll(() => pass(page, 200).then(() => cleosDecision(page).count())).toBeGreaterThan(0);
+});
+
+it('follows a decision with every signal lost, and polls every 30 seconds from then on', async () => {
+  opened.sandbox.faults.add([LOSE_SIGNALS]);
+  const { page, calls } = await openPendingPanel();
+  await company.press('cleo', 'approve');
+  await pass(page, 2 * MINUTE_MS);
+  expect(calls).toEqual(['panel/watch']);
+
+  await pass(page, 2 * MINUTE_MS);
+  await expect.poll(() => pass(page, 200).then(() => cleosDecision(page).count())).toBeGreaterThan(0);
+  await company.decide('ben', 'reject', { place: { kind: 'work-item', id: '10002' }, comment: 'Not this week' });
+  await pass(page, 30_000);
+
+  await expect.poll(() => pass(page, 200).then(() => page.getByText('Not this week').count())).toBeGreaterThan(0);
+});
+
+it('shows a decision at once to a viewer who comes back from Slack, with every signal lost', async () => {
+  opened.sandbox.faults.add([LOSE_SIGNALS]);
+  const { page } = await openPendingPanel();
+  await company.press('cleo', 'approve');
+
+  await page.evaluate(`window.dispatchEvent(new Event('focus'))`);
+
+  await expect.poll(() => pass(page, 200).then(() => cleosDecision(page).count())).toBeGreaterThan(0);
+});
+
+it.each(['realtime:sign', 'realtime:subscribe'])('polls every 30 seconds if %s fails', async (at) => {
+  opened.sandbox.faults.add([{ at, kind: 'rate-limited', times: 100 }]);
+  const { page } = await openPendingPanel();
+  await pass(page, 1_000);
+  await company.press('cleo', 'approve');
+
+  await pass(page, 30_000);
+
+  await expect.poll(() => pass(page, 200).then(() => cleosDecision(page).count())).toBeGreaterThan(0);
 });
 
 it('stops polling for an inactive viewer, and catches up when they return', async () => {

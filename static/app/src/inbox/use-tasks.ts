@@ -3,7 +3,6 @@ import { useState } from 'react';
 import type { Answer, InboxView } from '../../../../src/app/contract';
 import { type SeenContent, useSeenContent } from '../approval/seen';
 import { type PeopleNames, usePeople } from '../people/people';
-import { inboxPollAfterMs } from '../polling/schedule';
 import { type Shown, useWatched } from '../polling/watch';
 import type { StableRow } from '../ui/stable-order';
 import { type MyWorkTask, outcomeOf, peopleIn, type TaskResult, type TimedResult, tasksIn } from './tasks';
@@ -21,7 +20,7 @@ const EMPTY_INBOX: InboxView = { approvals: [], offers: [], more: 0, names: {} }
 
 /** Loads the viewer's open tasks, and tracks the results of their actions on this page. */
 export function useTasks(): Tasks {
-  const query = useWatched('inbox/watch', ({ size = 0 }, idleMs) => inboxPollAfterMs(size, idleMs));
+  const query = useWatched('inbox/watch');
   const { view, askedAt } = query.data?.ok ? query.data.value : { view: EMPTY_INBOX, askedAt: 0 };
   const people = usePeople(peopleIn(view), view.names);
   const [results, setResults] = useState<Readonly<Record<string, TimedResult>>>({});

@@ -6,7 +6,6 @@ import type { AppliedChange } from '../approval/change';
 import { openDialog } from '../dialog/open-dialog';
 import { usePeople } from '../people/people';
 import { HeldNote } from '../polling/held-note';
-import { panelPollAfterMs } from '../polling/schedule';
 import { reloadWatched, useWatched, type Views } from '../polling/watch';
 import { approvalTexts } from '../texts/approval';
 import { macroTexts as texts } from '../texts/macro';
@@ -40,19 +39,11 @@ const Draft = (): ReactElement => (
 );
 
 function Published({ content }: { content: Content }): ReactElement {
-  const macro = useWatched(
-    CALL,
-    ({ view }, idleMs) =>
-      panelPollAfterMs(
-        view.signOffs.some(({ isAwaiting }) => isAwaiting),
-        idleMs,
-      ),
-    {
-      // The text on screen reflects later edits only in a live doc.
-      inputOf: (shown) => ({ pageVersion: content.isLive ? undefined : (shown?.pageVersion ?? content.version) }),
-      pollsOnlyWithVersion: true,
-    },
-  );
+  const macro = useWatched(CALL, {
+    // The text on screen reflects later edits only in a live doc.
+    inputOf: (shown) => ({ pageVersion: content.isLive ? undefined : (shown?.pageVersion ?? content.version) }),
+    pollsOnlyWithVersion: true,
+  });
   return (
     <>
       <PauseNotice />

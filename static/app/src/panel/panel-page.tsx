@@ -6,7 +6,6 @@ import { AssignmentCard } from '../assignment/assignment-card';
 import { isOfferedToViewer } from '../assignment/view';
 import { HeldNote } from '../polling/held-note';
 import { RARELY_RELOADED } from '../polling/polled';
-import { isAwaiting, panelPollAfterMs } from '../polling/schedule';
 import { reloadWatched, useWatched } from '../polling/watch';
 import { panelTexts as texts } from '../texts/panel';
 import { Answered } from '../ui/feedback';
@@ -17,9 +16,7 @@ import { useFirstVisit, useRefreshedAssignee, useWorkItemEdits } from './watch';
 
 /** The panel on a work item, also used for the byline of a Confluence page. */
 export function PanelPage(): ReactElement {
-  const panel = useWatched('panel/watch', ({ view }, idleMs) => panelPollAfterMs(isAwaiting(view), idleMs), {
-    inputOf: () => ({ isBrief: true }),
-  });
+  const panel = useWatched('panel/watch', { inputOf: () => ({ isBrief: true }) });
   const approvals = panel.data?.ok ? panel.data.value.view.approvals : undefined;
   const visit = useFirstVisit(
     approvals?.ok === true && approvals.value.approvals.some(({ state }) => state === 'pending'),

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import type { AssignmentView } from '../../../../src/app/contract';
 import { ask, outdate } from '../api';
 import { noteActivity } from '../polling/idle';
-import { reloadWatched } from '../polling/watch';
+import { pollWatched, reloadWatched } from '../polling/watch';
 
 /**
  * Editing the work item counts as activity. Without a record, Baton's version doesn't reflect the assignee, so the
@@ -28,7 +28,7 @@ export function useFirstVisit(hasPending: boolean): () => void {
   return () => {
     if (isDone.current || !hasPending) return;
     isDone.current = true;
-    void Promise.allSettled([ask('approvals/visit')]);
+    void Promise.allSettled([ask('approvals/visit')]).then(() => pollWatched('panel/watch'));
   };
 }
 

@@ -1,8 +1,9 @@
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type { Answer, InboxView, Names, PanelView, SignOffsView, WatchResponse } from '../../../../src/app/contract';
 import { ask, outdate, queries } from '../api';
+import { createListener } from './listener';
 import { polledOn } from './polled';
-import { pollAfterMs, RECOVERY_MS, refusedPollAfterMs, slowedMs, watchReturnAfterMs } from './schedule';
+import { pollAfterMs, RECOVERY_MS, refusedPollAfterMs, watchEveryMs, watchReturnAfterMs } from './schedule';
 
 export type Views = {
   'panel/watch': PanelView;
@@ -23,33 +24,48 @@ type Options<View> = {
   pollsOnlyWithVersion?: boolean;
 };
 
+/** Polls without calling the view out of date, which only the viewer's actions do. */
+export const pollWatched = (call: WatchCall): Promise<void> =>
+  queries.refetchQueries({ queryKey: [call], type: 'active' });
+
+const listeners = new Map<WatchCall, ReturnType<typeof createListener>>();
+
+function listenerOf(call: WatchCall): ReturnType<typeof createListener> {
+  const listener = listeners.get(call) ?? createListener(() => void pollWatched(call));
+  listeners.set(call, listener);
+  return listener;
+}
+
 async function poll<C extends WatchCall>(call: C, { inputOf }: Options<Views[C]>): Promise<Answer<Shown<Views[C]>>> {
   const [last, askedAt] = [lastAnswer(call), performance.now()];
   const shown = last?.ok ? last.value : undefined;
-  const answer = (await ask<WatchCall>(call, { ...inputOf?.(shown?.view), version: shown?.version })) as Answer<
-    WatchResponse<Views[C]>
-  >;
+  const { isInvalidated, error } = queries.getQueryState([call]) ?? {};
+  const { listens, note } = listenerOf(call).begin(isInvalidated === true && !error);
+  const input = { ...inputOf?.(shown?.view), version: shown?.version, listens };
+  const answer = (await ask<WatchCall>(call, input)) as Answer<WatchResponse<Views[C]>>;
+  note(answer.ok ? answer.value : {});
   if (!answer.ok) return answer;
   const { view = shown?.view, heldUntil } = answer.value;
   if (view === undefined) throw new TypeError(`${call} returned no view`);
   return { ok: true, value: { ...answer.value, view, askedAt: heldUntil && shown ? shown.askedAt : askedAt } };
 }
 
-/** Loads a view, then polls its version, which costs no REST points while nothing changes. */
+/** Loads a view, and listens for changes. A poll sends its version, and costs no REST points if nothing has changed. */
 export function useWatched<C extends WatchCall>(
   call: C,
-  afterMs: (shown: Shown<Views[C]>, idleMs: number) => number | false,
   options: Options<Views[C]> = {},
 ): UseQueryResult<Answer<Shown<Views[C]>>> {
   function waitMs({ data }: { data?: Answer<Shown<Views[C]>> }, idleMs: number): number | false {
     if (data?.ok && data.value.heldUntil !== undefined) return pollAfterMs(RECOVERY_MS, idleMs);
-    if (data?.ok && data.value.version !== undefined) return slowedMs(afterMs(data.value, idleMs), data.value.slowdown);
+    if (data?.ok && data.value.version !== undefined)
+      return pollAfterMs(watchEveryMs(listenerOf(call).hearsSignals(), data.value.size), idleMs);
     return !options.pollsOnlyWithVersion && refusedPollAfterMs(idleMs);
   }
-  function returnAfterMs(state: { data?: Answer<Shown<Views[C]>> }): number {
-    const hasVersion = state.data?.ok === true && state.data.value.version !== undefined;
-    if (!hasVersion && options.pollsOnlyWithVersion) return Number.POSITIVE_INFINITY;
-    return watchReturnAfterMs(waitMs(state, 0) || 0, hasVersion);
+  function returnAfterMs({ data }: { data?: Answer<Shown<Views[C]>> }): number {
+    const shown = data?.ok ? data.value : undefined;
+    return shown?.version === undefined && options.pollsOnlyWithVersion
+      ? Number.POSITIVE_INFINITY
+      : watchReturnAfterMs(shown);
   }
   return useQuery({
     queryKey: [call],
