@@ -22,8 +22,12 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & {
 
 type Rows = ReadonlyMap<string, unknown>;
 
-/** If each of these events starts an approval, they read about 3,000 of the 4,000 units that the store allows in a minute. */
-export const INLINE_PER_MINUTE = 150;
+/**
+ * This allows 150 events a minute, but not all at once: one that starts an approval uses about 35 of the 1,000 calls that
+ * the store allows in a second.
+ */
+const INLINE_PER_SLOT = 25;
+const SLOT_MS = 10_000;
 const READS_PER_RUN = 20;
 const EVENTS_PER_RUN = 100;
 const PAUSE_SECONDS = 20;
@@ -35,7 +39,7 @@ const EVENT_MS = 8_000;
 const POSTPONED_SECONDS = 60;
 const EDITS_PER_ROW = 10;
 
-/** The number of events that were handled inline in the current minute. */
+/** The number of events that were handled inline in the current slot. One more marks a bulk change, for the whole minute. */
 const PACE_REF = { key: 'events:pace' } as const;
 const PAUSE_REF = { key: 'events:pause' } as const;
 
@@ -43,7 +47,7 @@ const PAUSE_REF = { key: 'events:pause' } as const;
 export const backlogRefsOf = (event: KnownSubjectEvent): readonly StoreRef[] =>
   event.type === 'project-deleted' ? [PACE_REF] : [PACE_REF, waitingRef(event.subject)];
 
-const pace = z.object({ minute: z.number(), count: z.number() });
+const pace = z.object({ minute: z.number(), slot: z.optional(z.number()), count: z.number() });
 /** Earlier versions stored each event in a row of its own. */
 const EARLIER_ROWS = { entity: 'subject', index: 'by-key', prefix: 'event:', limit: EVENTS_PER_RUN } as const;
 const earlierRow = z.object({ data: z.object({ v: z.literal(1), event: subjectTask.schema }) });
@@ -73,16 +77,17 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
 
   /** Concurrent events can be counted as one, which only lets a few more through. */
   async function admit(event: KnownSubjectEvent, rows: Rows): Promise<boolean> {
-    const minute = Math.floor(clock.now() / MINUTE_MS);
+    const now = clock.now();
+    const [minute, slot] = [Math.floor(now / MINUTE_MS), Math.floor(now / SLOT_MS)];
     const known = pace.safeParse(rows.get(PACE_REF.key)).data;
-    const count = known?.minute === minute ? known.count : 0;
-    if (count >= INLINE_PER_MINUTE) await add(event, { rows });
+    const count = known?.minute === minute && (known.slot === slot || known.count > INLINE_PER_SLOT) ? known.count : 0;
+    if (count >= INLINE_PER_SLOT) await add(event, { rows });
     // The run starts after the minute has ended, so that it finds all events of this minute.
-    if (count === INLINE_PER_MINUTE) await queueRun(MINUTE_MS / 1_000 + INDEX_LAG_SECONDS);
-    if (count <= INLINE_PER_MINUTE) {
-      await store.setMany([{ ...PACE_REF, value: { minute, count: count + 1 } }], TTL_SECONDS);
+    if (count === INLINE_PER_SLOT) await queueRun(MINUTE_MS / 1_000 + INDEX_LAG_SECONDS);
+    if (count <= INLINE_PER_SLOT) {
+      await store.setMany([{ ...PACE_REF, value: { minute, slot, count: count + 1 } }], TTL_SECONDS);
     }
-    return count < INLINE_PER_MINUTE;
+    return count < INLINE_PER_SLOT;
   }
 
   /** The task has more time than an event, and retries. The row outlasts it, but holds up no others meanwhile. */

@@ -39,14 +39,19 @@ function given(onEvent: (event: KnownSubjectEvent) => Promise<unknown> = async (
   return { clock, queue, memory, calls, hooks, waitingRows, backlog, handled, run };
 }
 
-it('handles 150 events of a minute at once, and the rest in a later run', async () => {
-  const { backlog, handled, memory, run } = given();
+it.each([
+  ['handles 150 events at once if they are spread over a minute', 400, 150],
+  ['puts off the rest of the minute’s events after 25 in ten seconds', 300, 25],
+])('%s', async (_, gapMs, atOnce) => {
+  const { backlog, clock, handled, memory } = given();
+  clock.advance(60_000 - (clock.now() % 60_000));
 
-  for (const event of many(155, ADA)) await backlog.receive(event, await memory.getMany(backlogRefsOf(event)));
-  expect(handled).toHaveLength(150);
+  for (const event of many(150, ADA)) {
+    await backlog.receive(event, await memory.getMany(backlogRefsOf(event)));
+    clock.advance(gapMs);
+  }
 
-  await run();
-  expect(handled).toHaveLength(155);
+  expect([handled.length, memory.all('subject').size]).toEqual([atOnce, 150 - atOnce]);
 });
 
 it('handles an event once if a search returns its subject twice', async () => {

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { CUSTOMER, withCustomer } from '../../../sandbox/world/service-desk';
 import { defaultWorld } from '../../../sandbox/world/world';
 import { ticketOf } from '../../support/audit-export';
-import { crowdMinute, defineLegal, importItems, watchHours } from '../../support/bulk-change';
+import { defineLegal, importItems, watchHours } from '../../support/bulk-change';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
 import { openWorkStory, type WorkSetup } from '../../support/work-story';
 
@@ -49,7 +49,6 @@ describe('automatic starts', () => {
   it('are spread over hours, and are done by the time that Health names', async () => {
     await open();
     const hours = watchHours(story.sandbox);
-    await crowdMinute(story, 25);
     await importItems(story, 70, LEGAL);
     await story.settle(5);
     const { starts, doneBy = 0 } = (await share()) ?? {};

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
 import { type ApiClient, openApi } from '../../support/api-client';
-import { crowdMinute, defineLegal, importItems } from '../../support/bulk-change';
+import { defineLegal, importItems } from '../../support/bulk-change';
 import { openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
 
 const [ada, ben, dev] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId, PEOPLE.dev.accountId];
@@ -30,9 +30,7 @@ async function approve({ place = SHOP_1, changes = {}, more = {} } = {}): Promis
 /** From now on, this minute's events wait in the backlog. */
 async function beginBulkChange(): Promise<void> {
   await defineLegal(story, ['cleo']);
-  await crowdMinute(story, 5);
-  await importItems(story, 30, { labels: ['legal'] });
-  expect(story.stored('approval').length).toBeLessThan(30);
+  await importItems(story, 60, { labels: ['legal'] });
 }
 
 /** What each way of asking says about `holds`. */

@@ -1,5 +1,5 @@
 import { HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
-import { crowdMinute, importItems, watchHours } from '../../support/bulk-change';
+import { importItems, watchHours } from '../../support/bulk-change';
 import { accepted } from '../../support/story';
 import { brokenOf } from '../routing/evidence';
 import { getApproved, labelAgain } from './actions';
@@ -41,7 +41,6 @@ export async function playBulkChange(day: StartDay): Promise<void> {
   await sandbox.travel(3 * HOUR_MS - (now() % HOUR_MS) + random.int(0, 35) * MINUTE_MS);
   const hours = watchHours(sandbox);
 
-  await crowdMinute(story, 25);
   const items = await importLegal(day, 60);
   await editText(day, edited.subject, PROMPTLY);
   await labelAgain(day, relabeled, PROMPTLY);
