@@ -33,7 +33,8 @@ export function createFaultInjector({ random, story, scheduler, slackTrouble, sa
 
   function note(fault: Fault, what: string, operation: Operation | undefined): void {
     story.tell(`${what} ! ${faultText(fault)}`);
-    operation?.faults.push(`${fault.at} ${kindText(fault)}`);
+    // Nothing may depend on a signal to open pages, so a failed one excuses nothing.
+    if (!fault.at.startsWith('realtime:')) operation?.faults.push(`${fault.at} ${kindText(fault)}`);
     if (fault.kind === 'timeout') for (const each of scheduler.underWay()) each.mayTimeOut = true;
   }
 

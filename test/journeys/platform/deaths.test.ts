@@ -275,7 +275,8 @@ async function recordInvocations({ play, faults = [], outcome }: Scenario) {
 
 type Death = Extract<Fault, { kind: 'death' }>;
 
-const READS = /^kvs:.*\/(get|query)$|:GET |:users\./;
+/** Signals to open pages count as reads, because they change nothing that lasts. */
+const READS = /^kvs:.*\/(get|query)$|:GET |:users\.|^realtime:/;
 
 /**
  * Lists the points at which an invocation can die: before each call that changes something, and after the last call.
