@@ -2,7 +2,7 @@
  * Faults to inject. `at` names the call to fail; a trailing `*` matches any suffix
  *   `slack:chat.postMessage`, `slack:response_url`, `jira:POST /rest/api/3/issue/{id}/comment`, `confluence:*`,
  *   `kvs:get`, `kvs:set`, `kvs:transaction`, `kvs:entity/set`, …, `queue:push`, `privacy:report`, `egress:set`,
- *   `realtime:sign`, `realtime:publish`, `realtime:subscribe`, `realtime:deliver` (lost, delay; once per subscriber),
+ *   `realtime:sign`, `realtime:publish`, `realtime:subscribe`, `realtime:deliver` (lost, delay; only events that have a subscriber),
  *   `queue:deliver:<queue key>` and `event:<eventType>` (duplicate, reorder, delay, lost),
  *   `slack-event:<event type>` (duplicate, reorder, delay), `function:<function key>` (death).
  */

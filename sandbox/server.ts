@@ -9,7 +9,7 @@ import { bridgeCall, createBridge, type Viewer } from './forge/bridge';
 import { createCustomUi } from './forge/custom-ui';
 import type { Host } from './forge/host';
 import { withoutPoints } from './forge/product-calls';
-import { createRealtimeStreams } from './forge/realtime-streams';
+import { createRealtimeStream } from './forge/realtime-stream';
 import type { Sandbox } from './model';
 import type { PartsDeps } from './parts';
 import { ROOT, readStatic, toFileResponse } from './static-files';
@@ -39,7 +39,7 @@ const isControl = (path: string) => path.startsWith('/sandbox/');
 export async function serve({ port, sandbox, host, deps: { manifest }, changes, ready }: Deps): Promise<RunningServer> {
   const app = new Hono<Env>();
   const submitted = new Map<string, unknown>();
-  const streams = createRealtimeStreams(() => sandbox.realtime);
+  const realtime = createRealtimeStream(() => sandbox.realtime);
   app.use(refuseOtherSites);
   app.use(async (c, next) => {
     await ready();
@@ -52,7 +52,11 @@ export async function serve({ port, sandbox, host, deps: { manifest }, changes, 
   });
 
   app.route('/sandbox', createControl({ sandbox, manifest, changes }));
-  app.route('/realtime', streams.routes);
+  app.get('/realtime', realtime.open);
+  app.delete('/realtime/:id', (c) => {
+    realtime.unsubscribe(c.req.param('id'));
+    return c.json({});
+  });
   app.get('/mail', (c) => c.json(sandbox.mail.all()));
   app.get('/mail/products', (c) => c.json(sandbox.mail.ofProducts()));
   app.on(WEB_TRIGGER_METHODS, ['/x1/*', '/public/*'], async (c) => host().webTriggers.call(await toCall(c)));
@@ -88,7 +92,7 @@ export async function serve({ port, sandbox, host, deps: { manifest }, changes, 
       submitted,
       egress: sandbox.egress,
       faults: sandbox.faults,
-      subscribe: streams.subscribe,
+      realtime,
     });
     const viewer = viewerOf(c);
     const result = await bridge(c.req.param('module'), viewer, bridgeCall.parse(await c.req.json()));

@@ -238,35 +238,43 @@
     return { ...context, extension, theme: { colorMode } };
   };
 
-  // Realtime events arrive through a worker that all frames share. See realtime-streams.ts.
   const subscriptions = new Map();
-  let connection;
-  const connect = () =>
-    new Promise((resolve, reject) => {
-      const worker = new SharedWorker('/realtime/worker.js');
-      const events = new BroadcastChannel('sandbox-realtime');
-      const end = (id) => subscriptions.delete(id) && worker.port.postMessage(id);
-      events.onmessage = ({ data }) => subscriptions.get(data.id)?.(data.payload);
-      worker.onerror = () => reject(new Error('Couldn’t connect to Realtime.'));
-      worker.port.onmessage = ({ data: stream }) => resolve({ stream, end });
-      window.addEventListener('pagehide', () => {
-        for (const id of subscriptions.keys()) end(id);
-      });
+  const hear = ({ id, number, payload }) => {
+    const subscription = subscriptions.get(id);
+    if (subscription === undefined || number <= subscription.heard) return;
+    subscription.heard = number;
+    subscription.onEvent(payload);
+  };
+
+  // A browser allows six connections to a host. So one frame reads the stream for all frames and tabs, until it closes.
+  let otherFrames;
+  const shareStream = () => {
+    otherFrames = new BroadcastChannel('sandbox-realtime');
+    otherFrames.onmessage = ({ data }) => hear(data);
+    navigator.locks.request('sandbox-realtime', () => {
+      new EventSource('/realtime').onmessage = ({ data }) => {
+        const message = JSON.parse(data);
+        otherFrames.postMessage(message);
+        hear(message);
+      };
+      return new Promise(() => {});
     });
+  };
 
   const subscribeRealtimeChannel = async ({ onEvent, ...subscription }) => {
-    connection ??= connect();
-    const { stream, end } = await connection;
+    if (otherFrames === undefined) shareStream();
     const id = crypto.randomUUID();
     // Replayed events can arrive before the answer.
-    subscriptions.set(id, onEvent);
-    try {
-      await ask('subscribeRealtimeChannel', { ...subscription, stream, id });
-    } catch (error) {
-      end(id);
+    subscriptions.set(id, { onEvent, heard: 0 });
+    await ask('subscribeRealtimeChannel', { ...subscription, id }).catch((error) => {
+      subscriptions.delete(id);
       throw error;
-    }
-    return { unsubscribe: async () => void end(id) };
+    });
+    const unsubscribe = async () => {
+      subscriptions.delete(id);
+      await fetch(`/realtime/${id}`, { method: 'DELETE' });
+    };
+    return { unsubscribe };
   };
 
   const commands = {

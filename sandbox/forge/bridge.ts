@@ -8,6 +8,7 @@ import type { World } from '../world/world';
 import type { EgressGrants } from './egress-grants';
 import type { Manifest, ModuleLocation, UiModule } from './manifest';
 import { withoutPoints } from './product-calls';
+import type { RealtimeStream } from './realtime-stream';
 import type { AccountType, createResolvers } from './resolvers';
 import { toSite } from './site';
 
@@ -31,9 +32,8 @@ type Deps = {
   products: { jira: JiraTwin; confluence: ConfluenceTwin };
   world: World;
   egress: EgressGrants;
+  realtime: RealtimeStream;
   faults: Pick<Faults, 'take'>;
-  /** Subscribes a frame to a Realtime channel. */
-  subscribe(data: unknown): void;
   /** The inputs submitted in each automation action's form, by action key. */
   submitted: Map<string, unknown>;
 };
@@ -72,7 +72,7 @@ function requireOpenTo({ place, unlicensedAccess }: UiModule, accountType: Accou
 }
 
 /** The @forge/bridge commands that need the host. `bridge-client.js` handles the others in the frame. */
-export function createBridge({ manifest, resolvers, products, world, submitted, egress, faults, subscribe }: Deps) {
+export function createBridge({ manifest, resolvers, products, world, submitted, egress, faults, realtime }: Deps) {
   const isAdmin = (viewer: Viewer): boolean =>
     world.people.some(({ accountId, admin }) => accountId === viewer.accountId && admin);
 
@@ -248,7 +248,7 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
         if (FULL_PAGES.includes(module.place)) return undefined;
         throw new Error('Only full pages have a history.');
       case 'subscribeRealtimeChannel':
-        return subscribe(data);
+        return realtime.subscribe(data);
       case 'submit':
         return submit(module, data);
       case 'configure':

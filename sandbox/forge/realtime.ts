@@ -56,7 +56,7 @@ export function createRealtime({ manifest, site, clock, faults, gate }: Deps): R
   const subscribers = new Set<Subscriber>();
   const events: Event[] = [];
   let eventCount = 0;
-  let delayed: { dueAt: number; subscriber: Subscriber; event: Event }[] = [];
+  let delayed: { dueAt: number; audience: Subscriber[]; event: Event }[] = [];
   let operations: number[] = [];
 
   function admit(): boolean {
@@ -73,10 +73,14 @@ export function createRealtime({ manifest, site, clock, faults, gate }: Deps): R
     return subscribers.has(subscriber);
   }
 
-  function deliver(event: Event, subscriber: Subscriber): void {
+  function tell(audience: Subscriber[], { payload }: Event): void {
+    for (const subscriber of audience) if (isListening(subscriber)) subscriber.onEvent(payload);
+  }
+
+  function deliver(event: Event, audience: Subscriber[]): void {
     const fault = faults.take('realtime:deliver', ['lost', 'delay']);
-    if (fault === undefined) subscriber.onEvent(event.payload);
-    else if (fault.kind === 'delay') delayed.push({ dueAt: clock.now() + fault.delayMs, subscriber, event });
+    if (fault === undefined) tell(audience, event);
+    else if (fault.kind === 'delay') delayed.push({ dueAt: clock.now() + fault.delayMs, audience, event });
   }
 
   function sign(variables: unknown) {
@@ -97,9 +101,9 @@ export function createRealtime({ manifest, site, clock, faults, gate }: Deps): R
     events.push(event);
     if (events.length > MAX_EVENTS) events.shift();
     const audience = [...subscribers].filter((each) => isListening(each) && isFor(each, event));
-    for (const subscriber of audience) deliver(event, subscriber);
     // https://developer.atlassian.com/platform/forge/runtime-reference/realtime-events-api
     if (audience.length === 0) return { publishRealtimeChannel: { eventId: null, eventTimestamp: null } };
+    deliver(event, audience);
     return { publishRealtimeChannel: { eventId: `realtime-${++eventCount}`, eventTimestamp: String(event.at) } };
   }
 
@@ -137,14 +141,14 @@ export function createRealtime({ manifest, site, clock, faults, gate }: Deps): R
       subscribers.add(subscriber);
       const since = clock.now() - replaySeconds * 1000;
       for (const event of events.filter((each) => each.at > since && isFor(subscriber, each)))
-        deliver(event, subscriber);
+        deliver(event, [subscriber]);
       return () => void subscribers.delete(subscriber);
     },
     published: () => events.map(({ channel, payload, at }) => ({ channel, payload, at })),
     deliverDue() {
       const due = delayed.filter(({ dueAt }) => dueAt <= clock.now());
       delayed = delayed.filter((each) => !due.includes(each));
-      for (const { subscriber, event } of due) if (isListening(subscriber)) subscriber.onEvent(event.payload);
+      for (const { audience, event } of due) tell(audience, event);
     },
     nextDueAt: () => (delayed.length === 0 ? undefined : Math.min(...delayed.map(({ dueAt }) => dueAt))),
   };

@@ -143,7 +143,7 @@ it.each<[Fault, number]>([
 
 it('loses or delays an event without telling the publisher', async () => {
   const { sandbox, send, listen } = await open();
-  const heard = listen();
+  const [heard, other] = [listen(), listen()];
   sandbox.faults.add([
     { at: 'realtime:deliver', kind: 'lost' },
     { at: 'realtime:deliver', kind: 'delay', delayMs: 5_000 },
@@ -154,6 +154,7 @@ it('loses or delays an event without telling the publisher', async () => {
   expect(heard).toEqual(['prompt']);
   await sandbox.travel(1);
   expect(heard).toEqual(['prompt', 'late']);
+  expect(other).toEqual(heard);
 });
 
 it('keeps the events of two sandboxes apart', async () => {

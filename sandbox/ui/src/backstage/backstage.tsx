@@ -166,6 +166,11 @@ const FAULTS = [
     effect: 'The next three changes are refused with “too many requests”. Baton waits, then makes them.',
     fault: JIRA_IS_BUSY,
   },
+  {
+    label: 'Signals get lost',
+    effect: 'From now on, open pages aren’t told of changes. They catch up the next time they ask Baton.',
+    fault: { at: 'realtime:deliver', kind: 'lost', times: 1_000_000 },
+  },
 ];
 
 type StateProps = { sandbox: ShownState };
