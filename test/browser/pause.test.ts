@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { LISTENING_POLL_MS } from '../../static/app/src/polling/schedule';
 import { seriousFaults } from './axe';
 import { addressOf, dialogOn, pageForEach, press } from './page';
 import { openBusyCompany, openScreen, SCREENS } from './screens';
@@ -104,7 +105,7 @@ it('keeps the approvals in an open panel, and shows the pause in its dialogs too
 
   await pause();
   sandbox.clock.advance(60_000);
-  await page.clock.fastForward(60_000);
+  await page.clock.fastForward(LISTENING_POLL_MS);
   await page.getByText(PAUSED).waitFor();
   expect(await page.getByRole('article').count()).toBeGreaterThan(0);
   expect(await seriousFaults(page)).toEqual([]);
