@@ -266,10 +266,11 @@
     const id = crypto.randomUUID();
     // Replayed events can arrive before the answer.
     subscriptions.set(id, { onEvent, heard: 0 });
-    await ask('subscribeRealtimeChannel', { ...subscription, id }).catch((error) => {
+    const refusal = await ask('subscribeRealtimeChannel', { ...subscription, id }).catch(({ message }) => message);
+    if (typeof refusal === 'string') {
       subscriptions.delete(id);
-      throw error;
-    });
+      throw new Error(refusal);
+    }
     const unsubscribe = async () => {
       subscriptions.delete(id);
       await fetch(`/realtime/${id}`, { method: 'DELETE' });

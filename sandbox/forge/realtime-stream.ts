@@ -3,6 +3,7 @@ import { streamSSE } from 'hono/streaming';
 import { z } from 'zod';
 import { NotEmulatedError } from '../twin';
 import type { Realtime } from './realtime';
+import { RealtimeRefusal } from './realtime-tokens';
 
 const subscribing = z.object({
   id: z.string(),
@@ -47,14 +48,19 @@ export function createRealtimeStream(realtime: () => Realtime) {
         await new Promise<void>((resolve) => stream.onAbort(resolve));
         readers.delete(reader);
       }),
-    subscribe(data: unknown): void {
+    /** Returns a refusal instead of throwing it, because a browser logs an HTTP error, and Forge's bridge causes none. */
+    subscribe(data: unknown): string | undefined {
       const { id, channelName: channel, isGlobal, options } = subscribing.parse(data);
       if (!isGlobal || options.contextOverrides !== undefined)
         throw new NotEmulatedError('a Realtime channel that isn’t global');
-      unsubscribers.set(
-        id,
-        realtime().subscribe({ channel, ...options }, (payload) => send(id, payload)),
-      );
+      try {
+        const unsubscribe = realtime().subscribe({ channel, ...options }, (payload) => send(id, payload));
+        unsubscribers.set(id, unsubscribe);
+        return undefined;
+      } catch (error) {
+        if (error instanceof RealtimeRefusal) return error.message;
+        throw error;
+      }
     },
     unsubscribe(id: string): void {
       unsubscribers.get(id)?.();
