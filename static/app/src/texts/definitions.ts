@@ -167,7 +167,8 @@ export const definitionTexts = {
     noRoles: 'You can’t see the roles of this space',
     groupsHint: 'Their members while the step runs.',
     fieldHint: 'The people or groups in it while the step runs.',
-    permissionHint: 'Everyone who has it in the page’s space.',
+    permissionHint:
+      'On a site without space roles, this uses much of Atlassian’s hourly limit. Ask a group if you can.',
     roleHint: 'Everyone who has it in the work item’s space.',
     reportersManager: 'the reporter’s manager',
     types: {
