@@ -47,7 +47,7 @@ const searchFor =
       store: createMemoryStore({ clock }),
       log: fakeLog(),
       queue: { push: async (_: string, task: unknown) => void tasks.push(task), pushAll: async () => {} },
-      quota: { yieldIfLow: async () => {} },
+      quota: { admitBulk: async () => undefined },
       definitions: { automaticFor: async () => [automatic] },
       queries: { byIds: async () => [], hasAny: async () => false },
       pageProperties: { correctIfCopy: async () => false },

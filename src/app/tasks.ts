@@ -1,6 +1,8 @@
 import * as z from 'zod/mini';
 import { runEach } from '../base/ledger/run-each';
 import { clickedRow, rowOf } from '../base/ledger/submission';
+import type { CommandTask } from '../base/ports';
+import { MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { lazily } from '../base/shared/lazily';
 import { inParallel } from '../base/shared/parallel';
 import { asRecord, parseOrThrow } from '../base/shared/parse';
@@ -44,10 +46,17 @@ export function createDispatch(services: Services) {
     async runCommand(body: unknown): Promise<void> {
       const task = withType(body);
       const job = jobs.handler(task);
-      if (job !== undefined) return job();
+      if (job !== undefined) return job.run();
       for (const each of modules) {
         const work = (await each.tasks?.(services))?.map((handler) => handler(task)).find(Boolean);
-        if (work !== undefined) return chargeTo(causeOf(each), work);
+        if (work === undefined) continue;
+        return chargeTo(causeOf(each), async () => {
+          const wait = work.bulk && (await services.quota.admitBulk());
+          if (wait === undefined) return work.run();
+          if (work.bulk === 'routine') throw wait;
+          // Queued anew, because Forge gives up on a task after a day of retries.
+          await services.queue.push('commands', task as CommandTask, MAX_DELAY_SECONDS);
+        });
       }
       log.error('task-unknown');
     },

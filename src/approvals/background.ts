@@ -34,7 +34,10 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
     searchTask.handledBy(async (task) =>
       task.kind === 'page' ? (await openPageSearch(services)).resume(task) : (await openWorkItemSearch(services))(task),
     ),
-    backfillTask.handledBy(({ version }) => services.backfill.runStep(version)),
+    backfillTask.handledBy(
+      ({ version }) => services.backfill.runStep(version),
+      ({ isBulk }) => (isBulk ? 'routine' : undefined),
+    ),
     existingTask.handledBy(async ({ spaceId }) => (await import('./existing/portions')).continueRun(services, spaceId)),
     fillRequestTask.handledBy(async (task) => (await openRequestForm()).runFill(task)),
     submitRequestTask.handledBy(async (task) => (await openRequestForm()).runSubmit(task)),

@@ -1,37 +1,27 @@
 import { rowOf } from '../base/ledger/submission';
-import type { TaskHandler } from '../base/ledger/task';
+import type { Bulk, TaskHandler } from '../base/ledger/task';
 import { toAccountId } from '../base/shared/brand';
-import { MAX_DELAY_SECONDS } from '../base/shared/durations';
 import type { ProductListener } from '../features/module';
 import { parseRoutingEvent, refsOf } from './events/event';
 import type { AssignmentServices } from './services';
 import { batchTask, metricsTask, type RoutingTask, routingTask } from './store/tasks';
 
-/** Whether the task only looks for changes that Baton may have missed, so that no one is waiting for it. */
-function isRoutine(task: RoutingTask): boolean {
+/** Routine tasks look for changes that Baton may have missed. One-off tasks follow a change of settings. */
+function bulkOf(task: RoutingTask): Bulk | undefined {
   switch (task.type) {
     case 'reconcile':
     case 'refresh-routing':
     case 'search-moved':
-      return true;
+      return 'routine';
     case 'search-space':
-      return task.what !== 'assigned';
+      return task.what === 'assigned' ? 'one-off' : 'routine';
     case 'review-assignments':
-      return task.page !== undefined;
+      if (task.page !== undefined) return 'routine';
+      return task.isBulk ? 'one-off' : undefined;
     case 'route':
     case 'review-routing':
-      return false;
+      return undefined;
   }
-}
-
-/** Whether the task follows a change of settings, and can wait for the site's share. Nothing would repeat it. */
-const isBulk = (task: RoutingTask): boolean =>
-  task.type === 'search-space' ? task.what === 'assigned' : task.type === 'review-assignments' && task.isBulk === true;
-
-/** Throws if a routine task has to wait, and returns false if a bulk task has to. */
-async function admit(quota: AssignmentServices['quota'], task: RoutingTask): Promise<boolean> {
-  if (isRoutine(task)) await quota.yieldIfLow();
-  return !isBulk(task) || (await quota.admitBulk()) === undefined;
 }
 
 export const handleTasks = ({
@@ -40,14 +30,10 @@ export const handleTasks = ({
   batches,
   changes,
   goingAway,
-  quota,
-  queue,
   workspaceMaintenance,
   answers,
 }: AssignmentServices): readonly TaskHandler[] => [
   routingTask.handledBy(async (task) => {
-    // Queued anew, because Forge gives up on a task after a day of retries.
-    if (!(await admit(quota, task))) return queue.push('commands', routingTask.of(task), MAX_DELAY_SECONDS);
     if (task.type === 'reconcile') {
       await workspaceMaintenance.repairMessages();
       await changes.refreshAll();
@@ -57,7 +43,7 @@ export const handleTasks = ({
     if (task.type !== 'review-routing' || task.scope.person === undefined) return;
     await changes.refreshFor(task.scope.person);
     await goingAway.announce(toAccountId(task.scope.person));
-  }),
+  }, bulkOf),
   batchTask.handledBy(({ space }) => batches.advance(space)),
   metricsTask.handledBy(() => metrics.update()),
 ];

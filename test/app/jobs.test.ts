@@ -62,17 +62,17 @@ it('retries a failed job until its next run is due', async () => {
   const { jobs, run, taskFor } = givenJobs();
   run.mockRejectedValue(LIMITED);
 
-  await expect(jobs.handler(taskFor('a'))?.()).rejects.toBe(LIMITED);
-  await expect(jobs.handler(taskFor('b', HOUR_MS))?.()).rejects.toBe(LIMITED);
-  await expect(jobs.handler(taskFor('a', HOUR_MS))?.()).resolves.toBeUndefined();
+  await expect(jobs.handler(taskFor('a'))?.run()).rejects.toBe(LIMITED);
+  await expect(jobs.handler(taskFor('b', HOUR_MS))?.run()).rejects.toBe(LIMITED);
+  await expect(jobs.handler(taskFor('a', HOUR_MS))?.run()).resolves.toBeUndefined();
 });
 
 it('logs a permanent failure and an unknown job instead of retrying them', async () => {
   const { jobs, log, run, taskFor } = givenJobs();
   run.mockRejectedValue(new PermanentError('jira 403'));
 
-  await jobs.handler(taskFor('a'))?.();
-  await jobs.handler(taskFor('from-a-later-version'))?.();
+  await jobs.handler(taskFor('a'))?.run();
+  await jobs.handler(taskFor('from-a-later-version'))?.run();
 
   expect(log.events()).toEqual(['job-failed', 'task-unknown']);
 });

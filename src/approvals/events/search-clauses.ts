@@ -13,7 +13,7 @@ import { type Jql, join } from '../core/content/condition-jql';
 import type { Definition } from '../core/definition';
 import { searchTask } from '../store/tasks';
 
-export type SearchDeps = Pick<Ports, 'store' | 'clock' | 'log' | 'queue'> & { quota: Pick<Quota, 'yieldIfLow'> };
+export type SearchDeps = Pick<Ports, 'store' | 'clock' | 'log' | 'queue'> & { quota: Pick<Quota, 'admitBulk'> };
 export type SearchTask = z.output<typeof searchTask.schema>;
 
 /** The subjects that one definition may apply to, or those that have an approval. */
@@ -55,7 +55,8 @@ export function createClauseSearch(deps: SearchDeps, { kind, perQuery, readPage 
   async function searchOnce(parts: readonly Clause[], after?: number): Promise<void> {
     const readAt = await searchNextPage(deps, { parts, readAt: after }, async (window) => {
       // Skipping isn't enough: the job runs at the same minute of each hour, when the quota may always be low.
-      await quota.yieldIfLow();
+      const wait = await quota.admitBulk();
+      if (wait !== undefined) throw wait;
       const wanted = parts.flatMap(({ forms: [first] }) => first?.(window) ?? []);
       const automatic = parts.flatMap(({ definition }) => definition ?? []);
       return readPage(join('OR', wanted), automatic, window);

@@ -37,7 +37,8 @@ async function startSome(services: ApprovalServices, spaceId: string, run: Exist
   const handled = (run.started + run.skipped) % run.perDay;
   const portion = run.left.slice(0, run.perDay - handled);
   // Waiting for room for the whole portion keeps its requests in one list.
-  await quota.yieldIfLow(portion.length * POINTS.all);
+  const wait = await quota.admitBulk({ needed: portion.length * POINTS.all });
+  if (wait !== undefined) throw wait;
   const definition = await checkOrStop(run, await spaces.byId({ product: 'confluence', id: spaceId }));
   if (definition === undefined) return;
 

@@ -19,7 +19,9 @@ export const readTask = defineTask(z.object({ type: z.literal('read-subject'), a
 /**
  * The next step of the backfill. `version` is the backfill document's version, so that a repeated task does nothing.
  */
-export const backfillTask = defineTask(z.object({ type: z.literal('approval-backfill'), version: z.number() }));
+export const backfillTask = defineTask(
+  z.object({ type: z.literal('approval-backfill'), version: z.number(), isBulk: z.optional(z.boolean()) }),
+);
 
 /** Continues with the product events that were put off during a bulk change, after the lane `after`. */
 export const backlogTask = defineTask(z.object({ type: z.literal('event-backlog'), after: z.optional(z.string()) }));

@@ -49,7 +49,7 @@ const documentOf = (space: string) =>
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
   jira: Pick<Jira, 'workItems'>;
-  quota: Pick<Quota, 'yieldIfLow' | 'yieldsUntil'>;
+  quota: Pick<Quota, 'admitBulk' | 'bulkWaitsUntil'>;
   tables: Pick<Tables, 'space' | 'spaces'>;
   assignments: Pick<Assignments, 'records' | 'wakeRouter'>;
 };
@@ -99,17 +99,18 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
     return stored.commands.includes(command.id);
   }
 
-  /** Counts each wait once, however many tasks run into it. */
-  async function noteWait(space: string, version: number, running: Batch): Promise<void> {
-    const until = await quota.yieldsUntil();
+  /** Throws if the batch must wait. Counts each wait once, however many tasks run into it. */
+  async function admit(space: string, version: number, running: Batch): Promise<void> {
+    const wait = await quota.admitBulk();
+    if (wait === undefined) return;
     const from = Math.max(clock.now(), running.waited?.until ?? 0);
-    if (until <= from) return;
-    const waited = { ms: (running.waited?.ms ?? 0) + until - from, until };
-    await documentOf(space).save(store, { version, data: { v: 1, batch: { ...running, waited } } });
+    const waited = { ms: (running.waited?.ms ?? 0) + wait.until - from, until: wait.until };
+    if (wait.until > from)
+      await documentOf(space).save(store, { version, data: { v: 1, batch: { ...running, waited } } });
+    throw wait;
   }
 
   async function routePage(space: RoutedSpace, running: Batch): Promise<Batch> {
-    await quota.yieldIfLow();
     const workItems = await jira.workItems(running.left.slice(0, PAGE), fieldsFor(space, []));
     const results = await inParallel(MAX_CONCURRENT, workItems, async (each) =>
       (await route(each, space, running)) ? [assignmentId(each.id)] : [],
@@ -134,7 +135,7 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
       const [{ version, data }, space] = await Promise.all([documentOf(id).load(store), tables.space(id)]);
       if (data.batch === undefined || !isRunning(data.batch)) return;
       const isOn = space !== undefined && positionOf(space) === 'on';
-      if (isOn) await noteWait(id, version, data.batch);
+      if (isOn) await admit(id, version, data.batch);
       const advanced: Batch = isOn ? await routePage(space, data.batch) : { ...data.batch, isStopped: true };
       const next = { ...advanced, advancedAt: clock.now() };
       // If another run has finished this page first, that run queues the next one.
@@ -158,7 +159,7 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
       const { total, routed, left, advancedAt } = found;
       const counts = { total, routed, skipped: total - left.length - routed };
       if (isRunning(found)) {
-        const until = await quota.yieldsUntil();
+        const until = await quota.bulkWaitsUntil();
         return { ...counts, state: 'running', waitsUntil: until > clock.now() ? until : undefined };
       }
       return clock.now() - advancedAt < SHOWN_MS

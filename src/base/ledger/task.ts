@@ -5,15 +5,18 @@ import type { DeepReadonly } from '../shared/parse';
 type Schema = z.ZodMiniType<{ readonly type: string }>;
 type Body<S extends Schema> = DeepReadonly<z.input<S>>;
 
-/** Returns a function that handles a queued body, or undefined if the body belongs to another task. */
-export type TaskHandler = (body: unknown) => (() => Promise<void>) | undefined;
+/** Work that waits for the site's share of REST points. A job queues `routine` work again if it is lost. */
+export type Bulk = 'routine' | 'one-off';
+
+/** Returns the work for a queued body, or undefined if the body belongs to another task. */
+export type TaskHandler = (body: unknown) => { run(): Promise<void>; readonly bulk?: Bulk } | undefined;
 
 /** A task for the `commands` queue, or a group of tasks distinguished by `type`. */
 export type Task<S extends Schema> = {
   readonly schema: S;
   /** Builds the body to push onto the queue. */
   readonly of: (body: Body<S>) => CommandTask;
-  handledBy(run: (task: z.output<S>) => Promise<void>): TaskHandler;
+  handledBy(run: (task: z.output<S>) => Promise<void>, bulkOf?: (task: z.output<S>) => Bulk | undefined): TaskHandler;
 };
 
 /**
@@ -22,9 +25,9 @@ export type Task<S extends Schema> = {
 export const defineTask = <S extends Schema>(schema: S): Task<S> => ({
   schema,
   of: (body) => bodyOf<Task<Schema>>(body as Body<Schema>),
-  handledBy: (run) => (body) => {
+  handledBy: (run, bulkOf) => (body) => {
     const parsed = schema.safeParse(body);
-    return parsed.success ? () => run(parsed.data) : undefined;
+    return parsed.success ? { run: () => run(parsed.data), bulk: bulkOf?.(parsed.data) } : undefined;
   },
 });
 

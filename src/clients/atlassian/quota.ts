@@ -12,6 +12,12 @@ import { type QuotaSignal, quotaSignalOf, siteQuotaOf } from './quota-headers';
 import { createShare, type NewWork, type ShareRoom, type ShareUse } from './share';
 import { reportPoints } from './usage';
 
+/** `needed` is for a step that can cost many hundred points. `isWatched` work resumes as soon as a pause ends. */
+type BulkStep = { readonly needed?: number; readonly isWatched?: boolean };
+
+/** A task that throws this runs again soon after `until`. */
+type BulkWait = TransientError & { readonly until: Instant };
+
 /** The state of Atlassian's hourly quota of REST points, and of this site's share of it. Asking calls no product. */
 export type Quota = {
   /** The end of the pause, if the quota is used up. Until then, every product call throws a `PausedError`. */
@@ -21,24 +27,18 @@ export type Quota = {
    * off until then, so that the remaining points go to decisions.
    */
   lowUntil(): Promise<Instant | undefined>;
+  /** The time until which bulk and routine work must wait, or last had to. This can be in the past. */
+  bulkWaitsUntil(step?: BulkStep): Promise<Instant>;
   /**
-   * Call this before each step of bulk or routine work. It counts the points of the running task or call toward the
-   * site's share. If the share is used up or the quota is low, it returns the time until which the step must wait.
+   * Counts the points of the running task or call toward the site's share, and returns why its next step must wait, if
+   * it must. `app/tasks.ts` calls this for a task that is declared as bulk work.
    */
-  admitBulk(): Promise<Instant | undefined>;
-  /**
-   * Like `admitBulk`, but throws, so that the queue runs the calling task again after the reset. After a pause, the
-   * task also waits for the work that was held up, which a comparison with Jira would mistake for lost work. A step
-   * that can cost many hundred points passes them as `needed`.
-   */
-  yieldIfLow(needed?: number): Promise<void>;
+  admitBulk(step?: BulkStep): Promise<BulkWait | undefined>;
   /** The same limits for automatic starts and new routing. The caller reports what it begins with `spend`. */
   roomFor(kind: NewWork): Promise<ShareRoom>;
   spend(use: ShareUse): Promise<void>;
   /** Estimates when this much waiting work will be done. */
   doneBy(waiting: Readonly<Record<NewWork, number>>): Promise<Instant>;
-  /** When `yieldIfLow` stops or stopped throwing. This can be in the past. */
-  yieldsUntil(): Promise<Instant>;
   /** The current or latest pause. `since` is when Baton learned of it. */
   lastPause(): Promise<{ readonly since: Instant; readonly until: Instant } | undefined>;
   /** The end of the pause, if it blocked any call in this invocation, even if the error was caught. */
@@ -161,32 +161,28 @@ export function createQuota(
     return signal?.level === 'empty' ? stop(signal.until) : response;
   }
 
-  async function yieldsUntil(needed?: number): Promise<Instant> {
+  async function bulkWaitsUntil({ needed, isWatched }: BulkStep = {}): Promise<Instant> {
     const { lowUntil, emptyUntil } = await levels();
-    return Math.max(lowUntil, emptyUntil + CATCH_UP_MS, await share.usedUpUntil(needed));
+    // Work that a pause held up goes first, or a comparison with Jira would mistake it for lost work.
+    return Math.max(lowUntil, emptyUntil + (isWatched ? 0 : CATCH_UP_MS), await share.usedUpUntil(needed));
   }
-
-  const countTowardShare = (): Promise<void> => reportPoints((points) => share.spend({ points }));
 
   const quota: Quota = {
     pausedUntil: async () => ifAhead((await levels()).emptyUntil),
     lowUntil: async () => ifAhead((await levels()).lowUntil),
-    yieldsUntil,
+    bulkWaitsUntil,
     spend: share.spend,
     doneBy: share.doneBy,
     async roomFor(kind) {
       const room = await share.roomFor(kind);
       return (await quota.lowUntil()) === undefined ? room : { ...room, shared: 0 };
     },
-    async admitBulk() {
-      await countTowardShare();
-      return ifAhead(Math.max((await levels()).lowUntil, await share.usedUpUntil()));
-    },
-    async yieldIfLow(needed) {
-      await countTowardShare();
-      const until = ifAhead(await yieldsUntil(needed));
-      if (until !== undefined)
-        throw new TransientError('quota-low', { retryAfterMs: delayAfter(until, BACKGROUND_RESUME_MS) });
+    async admitBulk(step) {
+      await reportPoints((points) => share.spend({ points }));
+      const until = ifAhead(await bulkWaitsUntil(step));
+      if (until === undefined) return undefined;
+      const retryAfterMs = delayAfter(until, BACKGROUND_RESUME_MS);
+      return Object.assign(new TransientError('quota-low', { retryAfterMs }), { until });
     },
     async lastPause() {
       const { emptySince: since, emptyUntil: until } = await levels();

@@ -75,7 +75,9 @@ export async function createAuditCalls(
       access: 'admin',
       input: exportInput,
       run: async (input, caller) =>
-        (await services.quota.admitBulk()) === undefined ? startExport(deps, caller, input) : refused(EXPORT_WAITS),
+        (await services.quota.admitBulk({ isWatched: true }))
+          ? refused(EXPORT_WAITS)
+          : startExport(deps, caller, input),
     }),
 
     'audit/export-more': call({

@@ -12,7 +12,7 @@ export async function viewShare(
   const { clock, quota } = services;
   const counts = await Promise.all(engines.map((each) => each.waitingForShare(services, MAX_COUNTED)));
   const { starts = 0, routing = 0 } = counts.reduce((all, each) => Object.assign(all, each), {});
-  const until = await quota.yieldsUntil();
+  const until = await quota.bulkWaitsUntil();
   const jobsWaitUntil = until > clock.now() ? until : undefined;
   const doneBy = starts + routing > 0 ? await quota.doneBy({ starts, routing }) : undefined;
   if ((doneBy ?? jobsWaitUntil) === undefined) return undefined;

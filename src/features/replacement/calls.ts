@@ -87,7 +87,7 @@ export function createReplacementCalls(
     const listed = endedAt === undefined ? [] : left.slice(0, MAX_LISTED);
     const names = await namesOf(listed);
     const state = stateOf(run);
-    const isHeld = state === 'running' && (await quota.yieldsUntil()) === nextAt;
+    const isHeld = state === 'running' && (await quota.bulkWaitsUntil({ isWatched: true })) === nextAt;
     return {
       id,
       by,

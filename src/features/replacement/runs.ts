@@ -123,8 +123,8 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
   async function trySome(before: ReplacementRun): Promise<ReplacementRun> {
     // Only approvals wait for the site's share. The settings before them are few, and decide who is on call.
     const isBulk = before.places[before.results.length]?.kind === 'approval';
-    const waitsUntil = isBulk ? await quota.admitBulk() : undefined;
-    if (waitsUntil !== undefined) return withWait(before, waitsUntil, clock.now());
+    const wait = isBulk ? await quota.admitBulk({ isWatched: true }) : undefined;
+    if (wait !== undefined) return withWait(before, wait.until, clock.now());
     const until = clock.now() + STEP.ms;
     const last = Math.min(before.places.length, before.results.length + STEP.places);
     let run: ReplacementRun = { ...before, nextAt: clock.now() + PAUSE_SECONDS * 1_000 };

@@ -91,7 +91,18 @@ it('counts concurrent starts, and charges only for those after the first 50', as
   expect(await quota.roomFor('starts')).toEqual({ free: 0, shared: 3 });
 });
 
-describe.each(['yieldIfLow', 'admitBulk'] as const)('a job that calls %s before each step', (admit) => {
+it('holds bulk work for 15 minutes after a pause, unless a person is watching it', async () => {
+  const { services, clock, invoke } = await givenSite();
+  const until = clock.now();
+  const data = { v: 1, emptySince: until - 1, emptyUntil: until, lowUntil: until } as const;
+  await quotaDocument.save(services.store, { version: 0, data });
+  const { quota } = invoke();
+
+  expect((await quota.admitBulk())?.until).toBe(until + HOUR_MS / 4);
+  expect(await quota.admitBulk({ isWatched: true })).toBeUndefined();
+});
+
+describe('a job that asks to be admitted before each step', () => {
   /** Each step costs 80 points, as much as routing ten work items. */
   async function givenJob(sitePoints: number) {
     const { services } = await givenSite();
@@ -100,7 +111,7 @@ describe.each(['yieldIfLow', 'admitBulk'] as const)('a job that calls %s before 
     const jira = createCounter(services, { countsApiUse: false })({ asApp: search, asUser: search });
     const run = (steps: number, atEnd = () => {}) =>
       chargeTo('background', async () => {
-        for (let step = 0; step < steps && (await quota[admit]()) === undefined; step += 1) {
+        for (let step = 0; step < steps && (await quota.admitBulk()) === undefined; step += 1) {
           await jira.asApp(SEARCH);
         }
         atEnd();
@@ -131,7 +142,7 @@ describe.each(['yieldIfLow', 'admitBulk'] as const)('a job that calls %s before 
   it('stops once its own steps have used up the share', async () => {
     const { search, run } = await givenJob(100);
 
-    await Promise.allSettled([run(5)]);
+    await run(5);
 
     expect(search).toHaveBeenCalledTimes(2);
   });

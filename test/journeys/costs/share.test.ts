@@ -3,6 +3,7 @@ import { CUSTOMER, withCustomer } from '../../../sandbox/world/service-desk';
 import { defaultWorld } from '../../../sandbox/world/world';
 import { ticketOf } from '../../support/audit-export';
 import { defineLegal, importItems, watchHours } from '../../support/bulk-change';
+import { fillStore } from '../../support/fill-store';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
 import { openWorkStory, type WorkSetup } from '../../support/work-story';
 
@@ -338,6 +339,21 @@ describe('jobs', () => {
 
     expect(searches).toBe(3);
     expect((await share())?.jobsWaitUntil).toBeGreaterThan(story.sandbox.clock.now());
+  });
+
+  it('a backfill waits before a pass that costs points, and then finishes', async () => {
+    story = await openStory(options);
+    await story.start('Release approval');
+    await spendShare(0, at(12));
+    const row = { entityName: 'lease', key: 'approval-backfill' };
+    await fillStore(story.sandbox, [{ ...row, value: { version: 1_000, data: { v: 1, done: {}, nextAt: 0 } } }]);
+    const done = () => Object.keys(Object(story.stored('lease').find(({ key }) => key === row.key)?.value.data).done);
+
+    await story.settle(115);
+    expect(done()).toContain('lists-by-space-id');
+    expect(done()).not.toContain('page-state');
+    await story.settle(30);
+    expect(done()).toContain('page-state');
   });
 
   it('a comparison says until when it waits, and then finishes', async () => {

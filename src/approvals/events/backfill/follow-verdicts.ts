@@ -33,12 +33,11 @@ const isPlain = (approval: Approval): boolean =>
  */
 export async function followVerdicts(services: Deps, approval: Approval): Promise<PassResult | undefined> {
   const { id, subject } = approval;
-  const { quota, jira, confluence, subjects, definitions, marks, storedOn } = services;
+  const { jira, confluence, subjects, definitions, marks, storedOn } = services;
   const stored = await storedOn(subject);
   const all = stored.map(({ state }) => state);
   const isItsTurn = all.at(-1)?.id === id || isCancelledAfterObjection(approval);
   if (!isItsTurn || (all.length === 1 && all.every(isPlain))) return 'needless';
-  await quota.yieldIfLow();
 
   const marked = await marks.update(subject);
   const hasMoved = marked.some((each) => all.some((was) => was.id === each.id && stageOf(was) !== stageOf(each)));

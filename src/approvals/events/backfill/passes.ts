@@ -23,6 +23,8 @@ const OBJECTION_PASS = 'cancelled-objections';
 /** The passes that can change which state a subject shows. */
 export const VERDICT_PASSES = [VERDICT_PASS, OBJECTION_PASS];
 const OVERDUE_PASS = 'overdue-stages';
+/** At most about 400 REST points an hour, because all sites upgrade at once and share one quota. */
+const WITH_REST_POINTS = { isBulk: true, pace: { visits: 25, pauseSeconds: 450 } } as const;
 
 /** The passes of the backfill, in the order in which they run. A pass with a new name runs once on every site. */
 export const passesOf = ({ marks, pageProperties, followVerdicts, addSpaceIds, reindex }: Deps): readonly Pass[] => [
@@ -41,8 +43,7 @@ export const passesOf = ({ marks, pageProperties, followVerdicts, addSpaceIds, r
   },
   {
     name: 'page-state',
-    // At most 400 REST points an hour, because all sites upgrade at once and share one quota.
-    pace: { visits: 25, pauseSeconds: 450 },
+    ...WITH_REST_POINTS,
     concerns: ({ subject, subjectDeleted }) => subject.kind === 'page' && !subjectDeleted,
     visit: async (approval) => void (await pageProperties.addSearchProperty(approval)),
   },
@@ -55,14 +56,13 @@ export const passesOf = ({ marks, pageProperties, followVerdicts, addSpaceIds, r
   {
     name: VERDICT_PASS,
     covers: OBJECTION_PASS,
-    // At most about 400 REST points an hour, as above.
-    pace: { visits: 25, pauseSeconds: 450 },
+    ...WITH_REST_POINTS,
     concerns: ({ subjectDeleted }) => !subjectDeleted,
     visit: followVerdicts,
   },
   {
     name: OBJECTION_PASS,
-    pace: { visits: 25, pauseSeconds: 450 },
+    ...WITH_REST_POINTS,
     concerns: (approval) => !approval.subjectDeleted && isCancelledAfterObjection(approval),
     visit: followVerdicts,
   },

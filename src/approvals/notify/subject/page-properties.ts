@@ -2,7 +2,6 @@ import { DAY_MS } from '../../../base/shared/durations';
 import { describeError, PermanentError } from '../../../base/shared/errors';
 import { asRecord } from '../../../base/shared/parse';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
-import type { Quota } from '../../../clients/atlassian/quota';
 import type { SubjectKey } from '../../../site/subjects/core/model';
 import { writeProperties } from '../../../site/subjects/properties';
 import type { Approval } from '../../core/model';
@@ -12,7 +11,6 @@ import { type CopyDeps, correctCopy } from './copies';
 import { PROPERTY, SEARCH_PROPERTY, toSearchProperty } from './state-property';
 
 type Deps = CopyDeps & {
-  quota: Pick<Quota, 'yieldIfLow'>;
   confluence: Pick<Confluence, 'pageProperty'>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
 };
@@ -26,7 +24,7 @@ export const notePagesInUse = (store: Deps['store']): Promise<void> =>
 
 /** Writes the properties of pages that no approval event will update. */
 export function createPageProperties(deps: Deps) {
-  const { store, log, quota, confluence, subjects, storedOn } = deps;
+  const { store, log, confluence, subjects, storedOn } = deps;
   const approvalsOn = async (page: SubjectKey): Promise<readonly Approval[]> =>
     (await storedOn(page)).map(({ state }) => state);
 
@@ -38,7 +36,6 @@ export function createPageProperties(deps: Deps) {
     async addSearchProperty({ id, subject }: Approval): Promise<void> {
       const all = await approvalsOn(subject);
       if (all.at(-1)?.id !== id) return;
-      await quota.yieldIfLow();
       if (all.some(followsSubject)) await notePagesInUse(store);
       await writeProperties(subjects, subject, async () => ({
         [SEARCH_PROPERTY]: toSearchProperty(await approvalsOn(subject)),

@@ -131,7 +131,7 @@ export function createListCalls(deps: Deps) {
       async run(input, viewer): Promise<Answer<ApprovalList>> {
         const after = input.cursor === undefined ? undefined : await cursors.open(input.cursor);
         if (input.cursor !== undefined && after === undefined) return refused(STALE_CURSOR);
-        if (input.isExport && (await quota.admitBulk()) !== undefined && (await quota.pausedUntil()) === undefined)
+        if (input.isExport && (await quota.admitBulk({ isWatched: true })) && (await quota.pausedUntil()) === undefined)
           return refused(EXPORT_WAITS);
         return answered(await list(input, viewer, after));
       },

@@ -84,7 +84,7 @@ export function createSpaceCalls(services: ApprovalServices) {
   }
 
   const spaceToList = async (viewer: Viewer, isExport = false): ReturnType<typeof spaceOf> =>
-    isExport && (await quota.admitBulk()) !== undefined ? err(refused(EXPORT_WAITS)) : spaceOf(viewer);
+    isExport && (await quota.admitBulk({ isWatched: true })) ? err(refused(EXPORT_WAITS)) : spaceOf(viewer);
 
   return {
     'space/approvals': call({

@@ -14,7 +14,7 @@ import { createProgress } from './progress';
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
   tables: Pick<Tables, 'spaces'>;
   jira: Pick<Jira, 'workItemsAsUser'>;
-  quota: Pick<Quota, 'yieldsUntil'>;
+  quota: Pick<Quota, 'bulkWaitsUntil'>;
 };
 
 const COUNTED_MS = 30 * 86_400_000;
@@ -24,7 +24,7 @@ const NAMED = 3;
 export function createReconciliationCalls(deps: Deps) {
   const { clock, queue, tables, jira, quota } = deps;
   const [audit, progress] = [createAudit(deps), createProgress(deps)];
-  const latestCheck = async () => progress.view(await quota.yieldsUntil());
+  const latestCheck = async () => progress.view(await quota.bulkWaitsUntil());
 
   async function recentRepairs(): Promise<{ repairs: readonly AuditEntry[]; countedFrom: number }> {
     const from = clock.now() - COUNTED_MS;

@@ -103,7 +103,7 @@ async function headingOf(
 export async function continueExport(deps: Deps, caller: Administrator, ticket: string): Promise<Answer<ExportPart>> {
   const job = await loadJob(deps, ticket);
   if (job?.by !== caller.accountId) return refused('This export has expired. Export again.');
-  const waitsUntil = await deps.quota.admitBulk();
+  const waitsUntil = (await deps.quota.admitBulk({ isWatched: true }))?.until;
   if (waitsUntil === undefined) return answered(await writePart(deps, job));
   // A new ticket keeps the export from expiring while it waits.
   const next = await saveJob(deps, { ...job, waitedAt: deps.clock.now() });
