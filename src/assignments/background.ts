@@ -1,5 +1,5 @@
 import { rowOf } from '../base/ledger/submission';
-import type { Bulk, TaskHandler } from '../base/ledger/task';
+import type { BulkKind, TaskHandler } from '../base/ledger/task';
 import { toAccountId } from '../base/shared/brand';
 import type { ProductListener } from '../features/module';
 import { parseRoutingEvent, refsOf } from './events/event';
@@ -7,7 +7,7 @@ import type { AssignmentServices } from './services';
 import { batchTask, metricsTask, type RoutingTask, routingTask } from './store/tasks';
 
 /** Routine tasks look for changes that Baton may have missed. One-off tasks follow a change of settings. */
-function bulkOf(task: RoutingTask): Bulk | undefined {
+function bulkOf(task: RoutingTask): BulkKind | undefined {
   switch (task.type) {
     case 'reconcile':
     case 'refresh-routing':

@@ -6,17 +6,20 @@ type Schema = z.ZodMiniType<{ readonly type: string }>;
 type Body<S extends Schema> = DeepReadonly<z.input<S>>;
 
 /** Work that waits for the site's share of REST points. A job queues `routine` work again if it is lost. */
-export type Bulk = 'routine' | 'one-off';
+export type BulkKind = 'routine' | 'one-off';
 
 /** Returns the work for a queued body, or undefined if the body belongs to another task. */
-export type TaskHandler = (body: unknown) => { run(): Promise<void>; readonly bulk?: Bulk } | undefined;
+export type TaskHandler = (body: unknown) => { run(): Promise<void>; readonly bulk?: BulkKind } | undefined;
 
 /** A task for the `commands` queue, or a group of tasks distinguished by `type`. */
 export type Task<S extends Schema> = {
   readonly schema: S;
   /** Builds the body to push onto the queue. */
   readonly of: (body: Body<S>) => CommandTask;
-  handledBy(run: (task: z.output<S>) => Promise<void>, bulkOf?: (task: z.output<S>) => Bulk | undefined): TaskHandler;
+  handledBy(
+    run: (task: z.output<S>) => Promise<void>,
+    bulkOf?: (task: z.output<S>) => BulkKind | undefined,
+  ): TaskHandler;
 };
 
 /**
