@@ -64,6 +64,7 @@ export function createGate({ clock, manualClock, faults, turnstile }: Deps): Gat
     if (invocation.ended) return await never();
 
     const response = await perform(invocation, call, faults.take(call.label, GATE_FAULTS));
+    if (response.status === 429) invocation.record.rateLimited.push(call.label);
     if (death === 'after') invocation.end('died');
     invocation.check();
     return invocation.ended ? await never() : response;

@@ -18,6 +18,8 @@ export type Invocation = {
   restCalls: { label: string; points: number; isAsUser?: true }[];
   /** The time of the reset, if the hourly quota refused one of the calls. */
   refusedUntil?: number;
+  /** The labels of the calls that were answered with HTTP 429. */
+  rateLimited: string[];
   slackCalls: number;
   /** Tokens signed and events published. */
   realtimeCalls: number;
@@ -54,6 +56,7 @@ export function createMeter(): Meter {
         queuePushes: 0,
         restPoints: 0,
         restCalls: [],
+        rateLimited: [],
         slackCalls: 0,
         realtimeCalls: 0,
         egress: 0,

@@ -34,6 +34,14 @@ it('counts the usage of an invocation', async () => {
   expect(points).toBeNull();
 });
 
+it('notes each call that a rate limit refused', async () => {
+  const story = await openStory();
+  story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'rate-limited', retryAfterSeconds: 1 }]);
+  await story.start('Release approval');
+
+  expect(story.sandbox.invocations().flatMap(({ rateLimited }) => rateLimited)).toEqual(['slack:chat.postMessage']);
+});
+
 it('bills each function at its own memory size, or else at the app’s', async () => {
   const story = await openStory();
   await story.start('Release approval');
