@@ -202,11 +202,11 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     event: (_product, event) => parts.host.event(event),
     automate: (call) => parts.host.automate(call),
     async issueStatus(key, accountId) {
-      const item = parts.jira.workItem(key);
+      const item = parts.jira.workItem(key, [accountId]);
       return item?.readers.includes(accountId) ? parts.host.issueStatus(item, accountId) : undefined;
     },
     async byline(id, accountId) {
-      const page = parts.confluence.page(id);
+      const page = parts.confluence.page(id, [accountId]);
       return page?.readers.includes(accountId) ? parts.host.byline(page, accountId) : {};
     },
     async exportMacro(request) {

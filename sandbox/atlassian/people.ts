@@ -33,7 +33,7 @@ export const AUTOMATION_ACCOUNT: Account = {
 export type People = {
   seed(people: readonly Person[]): void;
   find(accountId: string): Account | undefined;
-  all(): Account[];
+  all(among?: readonly string[]): Account[];
   /** Deactivated people are still listed, but can't do anything. */
   setActive(accountId: string, active: boolean): void;
   setAdmin(accountId: string, admin: boolean): void;
@@ -63,7 +63,8 @@ export function createPeople(documents: Documents, product: string): People {
       for (const person of people) persons.put(person.accountId, person);
     },
     find,
-    all: () => [...persons.all().map(toAccount), APP_ACCOUNT],
+    all: (among) =>
+      among?.flatMap((accountId) => find(accountId) ?? []) ?? [...persons.all().map(toAccount), APP_ACCOUNT],
     setActive: (accountId, active) => change(accountId, { active }),
     setAdmin: (accountId, admin) => change(accountId, { admin }),
     actorOf(caller) {

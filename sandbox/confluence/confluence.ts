@@ -34,7 +34,8 @@ type Connection = (typeof CONNECTIONS)[number];
 export type ConfluenceTwin = Twin &
   ConfluenceUserActions & {
     seed(world: World): void;
-    page(id: string): PageView | undefined;
+    /** `among` limits `readers` to these accounts, which is much faster on a large site. */
+    page(id: string, among?: readonly string[]): PageView | undefined;
     pages(): PageView[];
     /** With their current keys. */
     spaces(): { id: string; key: string; name: string }[];
@@ -117,9 +118,9 @@ export function createConfluenceTwin({ documents, clock, mailbox, siteUrl, emit,
       people.seed(world.people);
       store.seed(world);
     },
-    page(id) {
+    page(id, among) {
       const page = store.pages.get(id);
-      return page === undefined ? undefined : toPageView(site, page);
+      return page === undefined ? undefined : toPageView(site, page, among);
     },
     pages: () => store.pages.all().map((page) => toPageView(site, page)),
     spaces: () => store.spaces.all().map(({ id, key, name }) => ({ id, key, name })),

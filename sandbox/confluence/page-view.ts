@@ -28,7 +28,7 @@ export type PageView = {
   properties: Record<string, unknown>;
 };
 
-export function toPageView({ store, people }: ConfluenceSite, page: PageRecord): PageView {
+export function toPageView({ store, people }: ConfluenceSite, page: PageRecord, among?: readonly string[]): PageView {
   const propertiesOf = (ownerId: string) =>
     Object.fromEntries(store.propertiesOf(ownerId).map(({ key, value }) => [key, value]));
   const nameOf = (accountId: string) => people.find(accountId)?.name;
@@ -52,7 +52,7 @@ export function toPageView({ store, people }: ConfluenceSite, page: PageRecord):
     bodies: store.versionsOf(page).map(({ body }) => body),
     attachments: (page.attachments ?? []).map(({ name }) => name),
     readers: people
-      .all()
+      .all(among)
       .flatMap((person) => (person.active && isVisible(store, person, page) ? person.accountId : [])),
     comments: store.commentsOf(page.id).map(({ id, version: { by, at }, body }) => {
       return { id, author: by, created: at, text: bodyToText(body, nameOf), properties: propertiesOf(id) };

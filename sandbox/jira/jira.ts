@@ -73,7 +73,8 @@ export type JiraTwin = Twin &
   JiraUserActions &
   UserEdits & {
     seed(world: World): void;
-    workItem(idOrKey: string): WorkItemView | undefined;
+    /** `among` limits `readers` to these accounts, which is much faster on a large site. */
+    workItem(idOrKey: string, among?: readonly string[]): WorkItemView | undefined;
     workItems(): WorkItemView[];
     appProperty(key: string): unknown;
     /** People, groups, and projects as they are now. */
@@ -149,7 +150,7 @@ export function createJiraTwin({
     ...searchHandlers(site),
   };
 
-  const toView = (item: WorkItemRecord): WorkItemView => ({
+  const toView = (item: WorkItemRecord, among?: readonly string[]): WorkItemView => ({
     id: item.id,
     key: item.key,
     summary: item.summary,
@@ -166,7 +167,9 @@ export function createJiraTwin({
     labels: item.labels,
     fields: item.custom,
     attachments: attachmentsOf(item).map(({ id, filename: name }) => ({ id, name, path: `/secure/attachment/${id}/` })),
-    readers: people.all().flatMap((person) => (person.active && access.canSee(person, item) ? person.accountId : [])),
+    readers: people
+      .all(among)
+      .flatMap((person) => (person.active && access.canSee(person, item) ? person.accountId : [])),
     hasPanel: store.hasPanel(item),
     comments: store.commentsOf(item).map(({ id, author, created, body, properties }) => {
       return { id, author, created, body, properties: toRecord(properties) };
@@ -210,11 +213,11 @@ export function createJiraTwin({
       }
       for (const { accountId, hasJira = true } of world.people) store.setLicense(accountId, hasJira);
     },
-    workItem(idOrKey) {
+    workItem(idOrKey, among) {
       const item = store.find(idOrKey);
-      return item === undefined ? undefined : toView(item);
+      return item === undefined ? undefined : toView(item, among);
     },
-    workItems: () => store.items().map(toView),
+    workItems: () => store.items().map((item) => toView(item)),
     appProperty: (key) => store.appProperties.get(key),
     directory: () => ({
       people: people

@@ -29,7 +29,10 @@ export function openScreen(store: SlackStore, app: App, { team, user }: { team: 
   return {
     team: { id: team, name: workspace.name },
     user: { id: user, name: person.name },
-    names: namesIn(store, workspace, visible),
+    // Few callers need the names, and a large workspace has many.
+    get names() {
+      return namesIn(store, workspace, visible);
+    },
     conversations: visible.map((channel) => {
       const { id, name, kind, isPrivate, isArchived } = channel;
       return { id, team: channel.team, name, kind, isPrivate, isArchived, messages: messagesIn(channel) };
