@@ -1,7 +1,7 @@
 import { unitsOf } from '../sandbox/forge/kvs/rates';
 import type { Story } from '../test/support/story';
 
-const MINUTE_MS = 60_000;
+export const minuteOf = (at: number): number => Math.floor(at / 60_000);
 
 /** Whether a colleague can start and decide an approval right now. */
 export async function isServed(story: Story): Promise<boolean> {
@@ -14,23 +14,24 @@ export async function isServed(story: Story): Promise<boolean> {
   }
 }
 
-/** The size of a write without its records' `data`. A more compact format could only shrink `data`. */
-const frameBytesOf = (body: unknown): number =>
-  Buffer.byteLength(JSON.stringify(body, (key, value) => (key === 'data' ? undefined : value)));
+/** The units that were read and written in one minute of the clock. */
+export type StoreMinute = { reads: number; writes: number };
 
 /** Observes all further calls to the store. */
 export function watchStore({ sandbox }: Story) {
-  const seen = { refused: 0, busiest: 0, frameBytes: 0 };
-  let minute = { at: 0, reads: 0, writes: 0 };
+  const seen = { refused: 0, busiest: 0, readUnits: 0, minutes: new Map<number, StoreMinute>() };
   const { handle } = sandbox.kvs;
   sandbox.kvs.handle = async (installation, path, body) => {
     const answer = await handle(installation, path, body);
-    const at = Math.floor(sandbox.clock.now() / MINUTE_MS);
-    if (at !== minute.at) minute = { at, reads: 0, writes: 0 };
+    const at = minuteOf(sandbox.clock.now());
+    const minute = seen.minutes.get(at) ?? { reads: 0, writes: 0 };
+    seen.minutes.set(at, minute);
     const { reads, readBytes, writes, writeBytes } = answer.usage;
-    if (reads > 0) minute.reads += unitsOf(readBytes);
+    if (reads > 0) {
+      minute.reads += unitsOf(readBytes);
+      seen.readUnits += unitsOf(readBytes);
+    }
     if (writes > 0) minute.writes += unitsOf(writeBytes);
-    if (writes > 0) seen.frameBytes += frameBytesOf(body);
     seen.busiest = Math.max(seen.busiest, minute.reads, minute.writes);
     if (answer.status === 429) seen.refused += 1;
     return answer;

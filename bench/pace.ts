@@ -2,13 +2,13 @@ import { setImmediate } from 'node:timers/promises';
 import type { Turnstile } from '../sandbox/forge/gate';
 import type { Sandbox } from '../sandbox/sandbox';
 
-/** Simulated duration of a call in milliseconds, by its label. */
-export type LatencyOf = (label: string) => number;
+/** Simulated duration of a call in milliseconds, by the service that it goes to, such as `kvs` or `slack`. */
+export type LatencyOf = (service: string) => number;
 
 type Sleeper = { readonly wakesAt: number; wake(): void };
 
-const IDLE_ROUNDS = 3;
-/** How often delayed tasks are checked. */
+const IDLE_ROUNDS = 8;
+/** The longest jump of the clock. */
 const TICK_MS = 200;
 
 /**
@@ -26,7 +26,9 @@ export function createPace(latencyOf: LatencyOf, concurrency: number) {
   const turnstile: Turnstile = {
     async pass(label) {
       if (sandbox === undefined) return;
-      const wakesAt = sandbox.clock.now() + latencyOf(label);
+      // When the app itself waits, the label contains the duration.
+      const [what = '', ms] = label.split(':');
+      const wakesAt = sandbox.clock.now() + (what === 'wait' ? Number(ms) : latencyOf(what));
       await new Promise<void>((wake) => {
         sleepers = [...sleepers, { wakesAt, wake }];
         moves += 1;
@@ -62,8 +64,12 @@ export function createPace(latencyOf: LatencyOf, concurrency: number) {
     await waitUntilIdle();
   }
 
-  async function jump({ clock }: Sandbox): Promise<void> {
-    const next = Math.min(clock.now() + TICK_MS, ...sleepers.map(({ wakesAt }) => wakesAt));
+  async function jump({ clock, state }: Sandbox): Promise<void> {
+    // An invocation that waits for no call is still loading code, which takes no simulated time.
+    if (running > 0 && sleepers.length === 0) return await waitUntilIdle();
+    const times = [clock.now() + TICK_MS, ...sleepers.map(({ wakesAt }) => wakesAt)];
+    const { nextDueAt = 0 } = state();
+    const next = Math.min(...times, nextDueAt > clock.now() ? nextDueAt : Number.POSITIVE_INFINITY);
     clock.advance(next - clock.now());
     const awake = sleepers.filter(({ wakesAt }) => wakesAt <= next);
     sleepers = sleepers.filter(({ wakesAt }) => wakesAt > next);
@@ -82,10 +88,13 @@ export function createPace(latencyOf: LatencyOf, concurrency: number) {
       started = 0;
       const until = of.clock.now() + withinMs;
       let acting = true;
+      running += 1;
       void act().then(() => {
         acting = false;
+        running -= 1;
         moves += 1;
       });
+      await waitUntilIdle();
       while ((acting || !isDone()) && of.clock.now() < until) {
         await fill(of);
         await jump(of);

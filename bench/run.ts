@@ -23,12 +23,14 @@ import { raceRules } from './rules';
 import { countScreens } from './screens';
 import { countBulkEdit } from './site/bulk-edit';
 import { countBulkLabel } from './site/bulk-label';
-import { countLargeSite, countSite } from './site/report';
+import { countLargeSite } from './site/large';
+import { countSite } from './site/report';
 import { countSpace } from './space';
 import { countAssignedWork, countExport, countSpaceFilter } from './stock';
 import { countTeamLoad } from './team-load';
 import { countThousand } from './thousand';
 import { countTraces } from './trace';
+import { countIdlePanel, countWaits } from './waits';
 import { raceWarm } from './warm';
 import { countWebApi } from './web-api';
 import { countWebhooks } from './webhooks';
@@ -43,14 +45,15 @@ cacheImports();
 
 /**
  * An optional argument limits the run to one key of `named`, or to `cold`, the first request of a cold process. `hour`
- * and `bulk` are the two halves of `site`.
+ * and `bulk` are the two halves of `site`. `large` takes the number of people as a second argument.
  */
-const [, , only] = process.argv;
+const [, , only, size] = process.argv;
 const named: Record<string, readonly (() => readonly Section[] | Promise<readonly Section[]>)[]> = {
+  waits: [countWaits, countIdlePanel],
   site: [countSite, countBulkEdit],
   hour: [countSite],
   bulk: [countBulkEdit],
-  large: [countLargeSite],
+  large: [() => countLargeSite(size)],
   paging: [countLongLists],
   share: [countBulkLabel],
   clicks: [countClicks, raceDecide],

@@ -11,15 +11,9 @@ const APPROVERS_PER_DEFINITION = 100;
 const CONCURRENCY = 20;
 const MAX_MS = 400_000;
 const BUDGET = 1.25;
-/** Latency in milliseconds by the first word of a call's label; other calls go to a product. */
+/** Latency in milliseconds by service; other calls go to a product. */
 const LATENCY: Readonly<Record<string, number>> = { kvs: 20, queue: 50, slack: 200 };
 const PRODUCT_MS = 150;
-
-/** When the app itself waits, the label contains the duration. */
-function latencyOf(label: string): number {
-  const [what = '', how] = label.split(':');
-  return what === 'wait' ? Number(how) : (LATENCY[what] ?? PRODUCT_MS);
-}
 
 type Tally = {
   /** Calls by method; `refused` counts those that got a 429. */
@@ -65,7 +59,7 @@ type Measurement = {
 
 /** Starts ten approvals with a hundred approvers each at the same time. */
 async function measureRush({ known }: { known: boolean }): Promise<Measurement> {
-  const pace = createPace(latencyOf, CONCURRENCY);
+  const pace = createPace((service) => LATENCY[service] ?? PRODUCT_MS, CONCURRENCY);
   const story = await crowd(PEOPLE, { inEach: APPROVERS_PER_DEFINITION, turnstile: pace.turnstile });
   const { sandbox } = story;
   const names = Array.from({ length: PEOPLE / APPROVERS_PER_DEFINITION }, (_, nth) => crowdOf(nth));

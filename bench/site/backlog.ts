@@ -50,7 +50,10 @@ async function defineReviews({ story, desk, groups, definitions, oneOf, takeSubj
 
 const subjectsOf = (all: readonly Wanted[]): readonly Subject[] => all.map(({ subject }) => subject);
 
-/** The morning's work: what stays open all hour, approved pages, and work items in review, with a gate or without. */
+/**
+ * The morning's work: what stays open all hour, approved pages, and work items in review, with a gate or without.
+ * `gates` and `done` are the numbers of those.
+ */
 export async function createBacklog(company: Company, { gates, done }: Record<'gates' | 'done', number>) {
   const { scale, sandbox, routedSpaces, unroutedSpaces, takeSubject } = company;
   const { after } = company.desk;
@@ -67,10 +70,8 @@ export async function createBacklog(company: Company, { gates, done }: Record<'g
   const gate = { module: 'approval-gate', configuration: { definitionId: review.id } };
   const gatedSpaces = unroutedSpaces.slice(0, scale);
   for (const project of gatedSpaces) sandbox.jira.setValidators({ project, transition: FINISH }, [gate]);
-  const gated = times(gates * scale, () => ({ subject: takeSubject('work-item', gatedSpaces), review }));
-  const inReview = times(done * scale, () =>
-    takeSubject('work-item', [...routedSpaces, ...unroutedSpaces.slice(scale)]),
-  );
+  const gated = times(gates, () => ({ subject: takeSubject('work-item', gatedSpaces), review }));
+  const inReview = times(done, () => takeSubject('work-item', [...routedSpaces, ...unroutedSpaces.slice(scale)]));
   for (const { id } of [...subjectsOf(gated), ...inReview])
     await after(sandbox.jira.start(id, account(company.anyone())));
 

@@ -1,3 +1,4 @@
+import type { QuotaSettings } from '../../sandbox/atlassian/quota';
 import { createRandom } from '../../sandbox/forge/random';
 import { AMOUNT } from '../../sandbox/world/definitions';
 import { defaultWorld, type World } from '../../sandbox/world/world';
@@ -10,14 +11,19 @@ export type Subject = Place & { readonly name: string };
 /** `approvers` are the people who will decide, and `label` starts the approval. */
 export type Review = { readonly id: string; readonly approvers: readonly string[]; readonly label?: string };
 /** `scale` multiplies the people, spaces, pools, groups, and pages of a 500-person site. */
-type CompanySize = { readonly definitions: number; readonly items: number; readonly scale?: number };
+type CompanySize = {
+  readonly definitions: number;
+  readonly items: number;
+  readonly scale?: number;
+  readonly quota?: Partial<QuotaSettings>;
+};
 export type Company = Awaited<ReturnType<typeof openCompany>>;
 
 export const times = <T>(count: number, make: (nth: number) => T): T[] =>
   Array.from({ length: count }, (_, n) => make(n));
 
 /** The size of a site of 500 people. Each routed space has its own pool. */
-const SIZE = { people: 500, spaces: 8, routedSpaces: 5, wikiSpaces: 2, pages: 300 };
+export const SIZE = { people: 500, spaces: 8, routedSpaces: 5, wikiSpaces: 2, pages: 300 };
 const POOL_SIZE = 10;
 const GROUP_SIZE = 8;
 const SPACE_ADMINS = 2;
@@ -80,13 +86,15 @@ function layoutOf(items: number, scale: number) {
 }
 
 /** Opens a site with pools, and automatic definitions for all spaces. Every run makes the same choices. */
-export async function openCompany({ definitions: count, items, scale = 1 }: CompanySize) {
+export async function openCompany({ definitions: count, items, scale = 1, quota = {} }: CompanySize) {
   const { world, staff, groups, keys } = layoutOf(items, scale);
   const routedSpaces = keys.slice(0, SIZE.routedSpaces * scale);
   const reviewers = staff.slice(100 * scale, 140 * scale);
   const desk = await openHelpDesk({ world, indexLagMs: 2_000, env: { COUNT_API_USE: 'on' } });
   const { story, sandbox } = desk;
   const random = createRandom(1);
+  sandbox.quota.configure(quota);
+  sandbox.confluence.setRoles(true);
   for (const { id, admins } of world.spaces)
     sandbox.confluence.restrictSpace(id, { classes: ['ALL_LICENSED_USERS'], admins });
 
@@ -96,8 +104,9 @@ export async function openCompany({ definitions: count, items, scale = 1 }: Comp
     return chosen;
   }
 
+  const poolOf = (space: string) => staff.slice(routedSpaces.indexOf(space) * POOL_SIZE).slice(0, POOL_SIZE);
   for (const [nth, space] of routedSpaces.entries()) {
-    const people = staff.slice(nth * POOL_SIZE, (nth + 1) * POOL_SIZE).map((name) => ({ id: account(name) }));
+    const people = poolOf(space).map((name) => ({ id: account(name) }));
     const pool = await desk.pool({ name: `Pool ${nth + 1}`, lead: people[0]?.id, people, capacity: 20 });
     const urgent = { when: is('priority', 'Highest', 'High'), pool, strategy: 'least-loaded' };
     await desk.rules([urgent, { pool }], { space });
@@ -127,6 +136,7 @@ export async function openCompany({ definitions: count, items, scale = 1 }: Comp
     routedSpaces,
     unroutedSpaces: keys.slice(routedSpaces.length),
     spaceOf,
+    poolOf,
     desk,
     story,
     sandbox,

@@ -7,20 +7,27 @@ import type { Company, Review, Subject } from './company';
 /** An approval to be requested. */
 export type Wanted = { readonly subject: Subject; readonly review: Review };
 
-/** Presses a button in the person's Slack message about a subject. */
-export async function press({ sandbox }: Company, by: string, { name }: Subject, action: string): Promise<void> {
-  const user = slackUser(by);
+/** The person's Slack message about a subject, if it has this button. */
+export function messageWith({ sandbox }: Company, to: string, { name }: Subject, action: string) {
   const isAbout = new RegExp(`${name}\\b`);
-  const message = sandbox.slack
-    .open({ team: TEAM, user })
+  return sandbox.slack
+    .open({ team: TEAM, user: slackUser(to) })
     .conversations.flatMap(({ messages }) => messages)
     .findLast((each) => isAbout.test(each.text) && actionsOf(each).includes(action));
-  if (message === undefined) throw new Error(`${by} has no button "${action}" for ${name}`);
-  await sandbox.slack.click({
+}
+
+export const offeredTo = (company: Company, item: Subject): string | undefined =>
+  company.poolOf(item.name.split('-')[0] ?? '').find((person) => messageWith(company, person, item, 'accept'));
+
+/** Presses a button in the person's Slack message about a subject. */
+export async function press(company: Company, by: string, subject: Subject, action: string): Promise<void> {
+  const message = messageWith(company, by, subject, action);
+  if (message === undefined) throw new Error(`${by} has no button "${action}" for ${subject.name}`);
+  await company.sandbox.slack.click({
     team: TEAM,
     channel: message.channel,
     ts: message.ts,
-    user,
+    user: slackUser(by),
     ...clickFor(message, action),
   });
 }
@@ -39,7 +46,7 @@ export async function report({ sandbox, oneOf, anyone }: Company, spaces: readon
 
 /** Accepts the offer of a work item, and returns who did. */
 export async function accept(company: Company, item: Subject): Promise<string> {
-  const nominee = company.desk.asked(item.id);
+  const nominee = offeredTo(company, item);
   if (nominee === undefined) throw new Error(`${item.name} was not offered`);
   await press(company, nominee, item, 'accept');
   return nominee;
@@ -48,7 +55,7 @@ export async function accept(company: Company, item: Subject): Promise<string> {
 /** Declines the offer of a work item, which then goes to the next person. */
 export async function decline(company: Company, item: Subject): Promise<void> {
   const { slack } = company.sandbox;
-  const nominee = company.desk.asked(item.id) ?? '';
+  const nominee = offeredTo(company, item) ?? '';
   await press(company, nominee, item, 'reassign');
   await company.sandbox.drain();
   const user = slackUser(nominee);

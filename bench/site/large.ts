@@ -1,0 +1,101 @@
+import { FORGE_RATES } from '../../sandbox/forge/kvs/rates';
+import { HOUR_MS, MINUTE_MS } from '../../src/base/shared/durations';
+import { atMost, counted, type Line, type Section } from '../budget';
+import { minuteOf } from '../load';
+import { printTable, round } from '../table';
+import { sum } from '../usage';
+import { openCompany, SIZE } from './company';
+import { awaitHour, PROMPT_MS, planHour, type Scene, secondsUntilSeen, WORK_ITEMS } from './plan';
+import { SEEN_WITHIN_SECONDS } from './report';
+import { createTimeline, type Timeline } from './timeline';
+
+/** By then, as many visits and approvals are ending as beginning. */
+const PERIOD = { fromMs: 20 * MINUTE_MS, forMs: 10 * MINUTE_MS };
+/** The lowest figure that Atlassian has published for the invocations that an installation's users cause. */
+const INVOCATIONS_PER_MINUTE = 5_000;
+
+/** Atlassian's quota per site on the Standard plan. https://developer.atlassian.com/cloud/jira/platform/rate-limiting/ */
+const quotaFor = (people: number): number => 100_000 + 10 * people;
+
+/** Plays the busiest ten minutes of a large site. `size` is the number of its people. */
+export async function countLargeSite(size = '10000'): Promise<readonly Section[]> {
+  const people = Number(size);
+  const scale = people / SIZE.people;
+  if (!Number.isInteger(scale) || scale < 1) throw new Error(`The size must be a multiple of ${SIZE.people} people.`);
+  const quota = { scope: 'tenant', limit: quotaFor(people) } as const;
+  const company = await openCompany({ definitions: 10 * scale, items: WORK_ITEMS, scale, quota });
+  const { sandbox } = company;
+  // Routing first takes over the work that is already assigned.
+  await sandbox.travel(2 * HOUR_MS);
+  const backlog = await awaitHour(company, PERIOD);
+
+  const from = sandbox.clock.now() + PERIOD.fromMs;
+  const timeline = createTimeline(sandbox);
+  const failures: unknown[] = [];
+  const after: Timeline['after'] = (ms, cause, act) => {
+    if (sandbox.clock.now() + ms >= from + PERIOD.forMs) return;
+    timeline.after(ms, cause, () =>
+      Promise.resolve()
+        .then(act)
+        .catch((error: unknown) => failures.push(error)),
+    );
+  };
+  const scene = planHour({ company, timeline: { ...timeline, after } }, backlog, PERIOD);
+  await timeline.play(PERIOD.fromMs + PERIOD.forMs - 1);
+
+  const lines = [...outcomesOf(scene, failures), ...loadOf(scene, from)];
+  await sandbox.close();
+  return [{ title: `The busiest ten minutes of ${people} people, with a quota of ${quota.limit} points`, lines }];
+}
+
+function outcomesOf(scene: Scene, failures: readonly unknown[]): readonly Line[] {
+  const invocations = scene.timeline.charges.map(({ invocation }) => invocation);
+  const refused = invocations.flatMap(({ rateLimited }) => rateLimited);
+  const failed = invocations.flatMap(({ outcome, error = outcome }) => (outcome === 'returned' ? [] : [error]));
+  const seconds = secondsUntilSeen(scene);
+  return [
+    none('calls refused by a rate limit', refused),
+    none('failed invocations', failed),
+    none('actions of people that failed', failures),
+    ...Object.entries(scene.tally.arePrompt).map(([what, all]) =>
+      atMost(
+        `${what} that took more than ${PROMPT_MS / 1_000} seconds, of ${all.length}`,
+        all.filter((isPrompt) => !isPrompt).length,
+        0,
+      ),
+    ),
+    atMost(
+      `most seconds until a viewer sees a decision, of ${seconds.length}`,
+      round(Math.max(...seconds), 1),
+      SEEN_WITHIN_SECONDS,
+    ),
+  ];
+}
+
+function none(what: string, found: readonly unknown[]): Line {
+  const examples = [...new Set(found.map(String))].slice(0, 3).join('; ');
+  return atMost(what, found.length, 0, found.length === 0 ? 0 : `${found.length} (${examples})`);
+}
+
+function loadOf({ timeline, store, tally }: Scene, from: number): readonly Line[] {
+  const invocations = timeline.charges.map(({ invocation }) => invocation);
+  const minutes = [...store.minutes].map(([minute, units]) => ({
+    minute: minute % 60,
+    ...units,
+    title: tally.titleUnits.get(minute) ?? 0,
+    invocations: invocations.filter(({ startedAt }) => minuteOf(startedAt) === minute).length,
+  }));
+  printTable(
+    'Store units and invocations. The last ten minutes have the whole load',
+    ['minute', 'read', 'written', 'read for the byline’s title', 'invocations'],
+    minutes.map((each) => [each.minute, each.reads, each.writes, each.title, each.invocations]),
+  );
+  const most = (what: keyof (typeof minutes)[number]): number => Math.max(...minutes.map((each) => each[what]));
+  return [
+    atMost('most store units read in a minute', most('reads'), FORGE_RATES.readUnitsPerMinute),
+    counted('the same for the byline’s title alone', most('title')),
+    atMost('most store units written in a minute', most('writes'), FORGE_RATES.writeUnitsPerMinute),
+    atMost('most invocations in a minute', most('invocations'), INVOCATIONS_PER_MINUTE),
+    counted('REST points in the ten minutes', sum(invocations.filter(({ startedAt }) => startedAt >= from)).points),
+  ];
+}
