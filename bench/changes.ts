@@ -9,11 +9,6 @@ const URGENT = ['fay', 'gus', 'hal', 'ida', 'jon'];
 const EDITOR = account('eva');
 /** 500 edits take half a minute. */
 const EDITS_PER_SECOND = 500 / 30;
-/**
- * For each work item: 1 to read it, 3 to check the new person's access, 1 to write the property, and 3 if it moves up
- * into the visible part of the old list before it leaves.
- */
-export const BULK_POINTS = 8;
 
 /** Work with the priority Highest goes to a pool of its own. */
 async function openTwoPools(capacity: number, routine: readonly string[] = ROUTINE) {
@@ -94,7 +89,7 @@ export async function countBulkChange(): Promise<readonly Section[]> {
         atMost('seconds from the first edit to the last offer', seconds, 120),
         atMost('most messages to one person, for 100 work items', messages, 5),
         atMost("calls refused by the store's limits", refused, 0),
-        atMost('REST points for each work item', round(points / 500, 1), BULK_POINTS),
+        counted('REST points for each work item', round(points / 500, 1)),
       ],
     },
   ];

@@ -37,18 +37,10 @@ console.error = (line) => failures.push(line);
 await new Response('warm').text();
 process.env.SLACK_SIGNING_SECRET = secret;
 
-/** Processor time until the first call to Slack: for a click that opens a modal, `views.open`. */
-let calledMs: number | undefined;
-const slackFetch = globalThis.fetch;
-globalThis.fetch = (...call) => {
-  calledMs ??= cpuMs();
-  return slackFetch(...call);
-};
-
 const spent = process.cpuUsage();
 const began = performance.now();
 const { statusCode } = await (kind === 'baton' ? baton() : bolt());
 const ended = performance.now();
-const times = { loadedMs: ended - began, cpuMs: cpuMs(), calledMs, processMs: ended };
+const times = { loadedMs: ended - began, cpuMs: cpuMs(), processMs: ended };
 process.stdout.write(JSON.stringify({ statusCode, calls, failures, ...times }));
 process.exit(0);

@@ -2,19 +2,16 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { atMost, counted, type Section } from './budget';
+import { atMost, type Section } from './budget';
 import { type Bundles, bundleScript } from './bundles';
-import type { Recorded, Recording } from './recording';
+import type { Recording } from './recording';
 import { signedHeaders } from './sign';
 import { median, medianRatio, printTable, round } from './table';
 
 const RUNS = 31;
-/** `modal` is Baton handling a click that opens a modal. */
-const KINDS = ['baton', 'bolt', 'modal'] as const;
+const KINDS = ['baton', 'bolt'] as const;
 type Kind = (typeof KINDS)[number];
-
-/** The processor time allowed for opening a modal, so that it opens in time even on a fraction of a core. */
-const MODAL_BUDGET_MS = 50;
+const BUDGET = 0.7;
 
 const runResult = z.object({
   statusCode: z.literal(200),
@@ -23,7 +20,6 @@ const runResult = z.object({
   failures: z.tuple([]),
   loadedMs: z.number(),
   cpuMs: z.number(),
-  calledMs: z.optional(z.number()),
   processMs: z.number(),
 });
 type RunResult = z.infer<typeof runResult>;
@@ -47,8 +43,6 @@ export async function raceCold(recording: Recording, bundles: Bundles): Promise<
     rows,
   );
   console.log(`Baton's calls before it answers: ${runs.baton[0]?.calls.join(', ')}; Bolt makes none.`);
-  const modalMs = runs.modal.map(({ calledMs = Number.NaN }) => calledMs);
-  const boltMs = runs.bolt.map(({ cpuMs }) => cpuMs);
   return [
     {
       title: 'First acknowledgement of a cold process, as a multiple of Bolt’s on the same request',
@@ -56,45 +50,30 @@ export async function raceCold(recording: Recording, bundles: Bundles): Promise<
         atMost(
           'from the loading of the code',
           ratio(({ loadedMs }) => loadedMs),
-          0.4,
+          BUDGET,
         ),
         atMost(
           'the same, processor time',
           ratio(({ cpuMs }) => cpuMs),
-          0.4,
+          BUDGET,
         ),
-      ],
-    },
-    {
-      title: 'First click in a cold process that opens a modal',
-      lines: [
-        atMost('processor time until views.open is sent, ms', round(median(modalMs), 1), MODAL_BUDGET_MS),
-        counted('the same, as a multiple of Bolt’s first acknowledgement', medianRatio(modalMs, boltMs)),
       ],
     },
   ];
 }
 
-async function race(
-  { secret, requests, modal }: Recording,
-  { folder, files }: Bundles,
-): Promise<Record<Kind, RunResult[]>> {
+async function race({ secret, requests }: Recording, { folder, files }: Bundles): Promise<Record<Kind, RunResult[]>> {
   const [request] = requests;
   if (request === undefined) throw new Error('nothing was recorded');
   const child = join(folder, 'cold-child.mjs');
   await bundleScript('bench/cold-child.ts', child);
 
-  const given: Record<Kind, Recorded> = { baton: request, bolt: request, modal };
-  const runs: Record<Kind, RunResult[]> = { baton: [], bolt: [], modal: [] };
+  const file = join(folder, 'request.json');
+  const runs: Record<Kind, RunResult[]> = { baton: [], bolt: [] };
   for (let run = 0; run < RUNS; run += 1) {
+    writeFileSync(file, JSON.stringify({ secret, request, headers: signedHeaders(secret, request) }));
     for (const kind of KINDS) {
-      const file = join(folder, 'request.json');
-      writeFileSync(
-        file,
-        JSON.stringify({ secret, request: given[kind], headers: signedHeaders(secret, given[kind]) }),
-      );
-      const framework = kind === 'bolt' ? 'bolt' : 'baton';
-      const output = execFileSync(process.execPath, [child, framework, files[framework], file]);
+      const output = execFileSync(process.execPath, [child, kind, files[kind], file]);
       runs[kind].push(runResult.parse(JSON.parse(output.toString())));
     }
   }

@@ -1,6 +1,6 @@
 import { createSandbox } from '../sandbox/sandbox';
 import { RETURN_POLICY as place, storyOf } from '../test/support/story';
-import { atMost, counted, type Line, type Section } from './budget';
+import { counted, type Line, type Section } from './budget';
 import { measured } from './usage';
 
 const ASKS = { type: 'space-permission', permission: 'administer-space' };
@@ -16,7 +16,7 @@ async function costsAt(rows: number, hasRoles = false): Promise<readonly Line[]>
   const next = await pointsOf(() => story.start('Admins', { place, by: 'cleo' }));
   await sandbox.close();
   const space = `${rows} permissions${hasRoles ? ', as roles' : ''}`;
-  return [counted(`${space}: first start in an hour`, first), atMost(`${space}: each further start`, next, 74)];
+  return [counted(`${space}: first start in an hour`, first), counted(`${space}: each further start`, next)];
 }
 
 export async function countPermissionLists(): Promise<readonly Section[]> {

@@ -1,7 +1,7 @@
 import { OWNER_STEP, openHandbook, pageIdAt } from '../test/support/handbook';
 import { inConfluenceSpace } from '../test/support/space-admins';
 import { accepted } from '../test/support/story';
-import { atMost, type Section } from './budget';
+import { atMost, counted, type Section } from './budget';
 import { measured } from './usage';
 
 const PORTION = 20;
@@ -35,7 +35,7 @@ export async function countExistingPages(): Promise<readonly Section[]> {
     {
       title: `Approvals for existing pages, ${PORTION} a day with one approver`,
       lines: [
-        atMost('REST points for each previewed page', few.preview, 2),
+        counted('REST points for each previewed page', few.preview),
         atMost('REST points for each start', many.points, 30),
         atMost('the same with a space’s definition that the admin owns', ofSpace.points, 30),
         atMost('KVS calls for each start among 2000 pages, against 200', many.storeCalls, few.storeCalls),

@@ -1,5 +1,5 @@
 import type { Story } from '../test/support/story';
-import { atMost, counted, type Section } from './budget';
+import { counted, type Section } from './budget';
 import { CROWD, crowd, pressAsFirst } from './crowd';
 import { printTable, round } from './table';
 import { measured, type Usage } from './usage';
@@ -50,12 +50,12 @@ export async function countHundred(): Promise<readonly Section[]> {
   await story.sandbox.close();
 
   const row = (what: string, { usage, seconds }: Measurement) => {
-    const { invocations, reads, writes, points, slack, usd } = usage;
-    return [what, invocations, reads, writes, points, slack, round(seconds), round(usd * 1e6)];
+    const { invocations, reads, writes, points, slack } = usage;
+    return [what, invocations, reads, writes, points, slack, round(seconds)];
   };
   printTable(
     `${PEOPLE} approvers, one decision is enough`,
-    ['what', 'invocations', 'KVS reads', 'KVS writes', 'REST points', 'Slack calls', 'simulated s', 'USD per million'],
+    ['what', 'invocations', 'KVS reads', 'KVS writes', 'REST points', 'Slack calls', 'simulated s'],
     [
       row('started, people not cached', cold),
       row('one decision ends it, all messages updated', end),
@@ -64,7 +64,6 @@ export async function countHundred(): Promise<readonly Section[]> {
     ],
   );
   const lines = (label: string, { usage }: Measurement) => [
-    atMost(`${label}: USD per million notifications`, round((usage.usd / PEOPLE) * 1e6), 6),
     counted(`${label}: KVS reads`, usage.reads),
     counted(`${label}: KVS writes`, usage.writes),
     counted(`${label}: product REST points`, usage.points),

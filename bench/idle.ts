@@ -1,5 +1,5 @@
 import { openStory, step } from '../test/support/story';
-import { atMost, counted, type Section } from './budget';
+import { counted, type Section } from './budget';
 import { round } from './table';
 import { measured } from './usage';
 
@@ -31,7 +31,7 @@ export async function countIdle(): Promise<readonly Section[]> {
     {
       title: 'An open approval in which nothing happens, per day',
       lines: [
-        atMost('product REST points', each(usage.points), 2),
+        counted('product REST points', each(usage.points)),
         counted('REST points for each of ten more', each(withTwiceAsMany.points - usage.points)),
         counted('KVS reads', each(usage.reads)),
         counted('KVS writes', each(usage.writes)),

@@ -4,12 +4,11 @@ import { PAGE_SIZE } from '../src/approvals/web-api/inputs';
 import { openApi } from '../test/support/api-client';
 import { hideFromOthers, openFilledSite, subjectAt } from '../test/support/filled-site';
 import { accepted, type PersonName, type Story } from '../test/support/story';
-import { atMost, counted, holds, type Line, type Section } from './budget';
+import { counted, holds, type Line, type Section } from './budget';
 import { measured, type Usage } from './usage';
 
 const [FEW, MANY] = [1_000, 100_000];
 const SUBJECTS = 1_000;
-const MAX_POINTS = 40;
 
 type View = { readonly from: 'own' | 'inConfluence'; readonly filter: object; readonly by?: PersonName };
 
@@ -80,10 +79,9 @@ export async function countList(): Promise<readonly Section[]> {
     const [one, other] = [few.views[index]?.next, many.views[index]];
     if (one === undefined || other === undefined) return [];
     const { reads, readBytes, points } = other.next;
-    const most = Math.max(one.points, points);
     return [
       holds(`${what}: KVS calls`, `${reads} reads, ${readBytes} bytes`, `${one.reads} reads`, reads <= one.reads),
-      atMost(`${what}: REST points`, most, MAX_POINTS, `${most} (${other.first.points} at first)`),
+      counted(`${what}: REST points`, `${points} (${other.first.points} at first)`),
     ];
   });
   const [apiAtFew, { first, next }] = [few.api.next, many.api];

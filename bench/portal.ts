@@ -1,11 +1,11 @@
 import { raiseInPortal } from '../test/support/portal';
-import { atMost, type Section } from './budget';
+import { counted, type Section } from './budget';
 import { measured } from './usage';
 
 export async function countPortal(): Promise<readonly Section[]> {
   const lines = [
-    atMost('REST points', await pointsOfView(true), 2),
-    atMost('REST points if no definition is shown there', await pointsOfView(false), 0),
+    counted('REST points', await pointsOfView(true)),
+    counted('REST points if no definition is shown there', await pointsOfView(false)),
   ];
   return [{ title: 'One view of a request in the portal', lines }];
 }

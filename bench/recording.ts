@@ -23,8 +23,6 @@ export type Recorded = {
 export type Recording = {
   readonly secret: string;
   readonly requests: readonly Recorded[];
-  /** A click that opens a modal. */
-  readonly modal: Recorded;
 };
 
 const BEN = { team: TEAM, user: PEOPLE.ben.slack };
@@ -55,7 +53,7 @@ export async function record(): Promise<Recording> {
     sandbox.slack.command({ ...BEN, channel: 'C0RELEASE', command: '/baton', text: 'list' }),
   );
   await story.start('Commented');
-  const modal = await recordOne('a click that opens a form', () => press(story, 'approve-form'));
+  await press(story, 'approve-form');
   const view = sandbox.slack.open(BEN).views.at(-1);
   const form = await recordOne('a form that is sent', () =>
     sandbox.slack.submit({ viewId: view?.id ?? '', user: BEN.user, values: { comment: 'Tested on staging.' } }),
@@ -68,7 +66,7 @@ export async function record(): Promise<Recording> {
 
   const forged = { ...click, name: 'a click with a forged signature', isForged: true };
   const large = { ...click, name: 'a click on a message of 30 KB', body: withLargeMessage(click.body) };
-  return { secret: sandbox.signingSecret, requests: [click, command, form, event, forged, large], modal };
+  return { secret: sandbox.signingSecret, requests: [click, command, form, event, forged, large] };
 }
 
 async function prepare(story: Story): Promise<void> {

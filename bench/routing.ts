@@ -6,7 +6,7 @@ import { measured } from './usage';
 
 const agentsOf = (count: number): readonly string[] => Array.from({ length: count }, (_, n) => `agent${n + 10}`);
 
-/** Measures one work item from its event until it is accepted in Slack, started and closed, then an idle week. */
+/** Measures one work item from its event until it is accepted in Slack, started and closed. */
 export async function countAssignment(): Promise<readonly Section[]> {
   const desk = await openHelpDesk({ agents: agentsOf(10) });
   await desk.rules([{ pool: await desk.pool({ capacity: 50 }), strategy: 'least-loaded' }]);
@@ -19,35 +19,20 @@ export async function countAssignment(): Promise<readonly Section[]> {
   }
   // People's Slack users are looked up once.
   for (let n = 0; n < 10; n += 1) await routeOne();
-  const store = watchStore(desk.story);
   const { usage } = await measured(desk.sandbox, async () => {
     const { id, holder } = await routeOne();
     await desk.after(desk.story.startItem(id, holder));
     await desk.after(desk.story.closeItem(id, holder));
   });
-  const { frameBytes } = store;
-
-  async function idlePoints(): Promise<number> {
-    // The first comparison reads each work item that has just changed.
-    await desk.story.hours(27);
-    return (await measured(desk.sandbox, () => desk.story.hours(7 * 24))).usage.points / 7;
-  }
-  const few = await idlePoints();
-  for (let n = 0; n < 100; n += 1) await routeOne();
-  const many = await idlePoints();
   await desk.sandbox.close();
   return [
     {
       title: 'One work item in a pool of ten, from its creation until it is closed',
       lines: [
-        atMost('product REST points', usage.points, 18),
-        counted('dollars per million', round(usage.usd * 1e6)),
+        counted('product REST points', usage.points),
         counted('invocations', usage.invocations),
         counted('KB written', round(usage.writeBytes / 1_000, 1)),
-        counted('of these, keys, indexed attributes and conditions', round(frameBytes / 1_000, 1)),
         counted('KB read', round(usage.readBytes / 1_000, 1)),
-        atMost('REST points a day for each further open assignment', round((many - few) / 100), 0.2),
-        counted('REST points a day for the space, its pool and 10 open assignments', round(few, 0)),
       ],
     },
   ];

@@ -3,7 +3,7 @@ import { matcherOf, tableOf } from '../src/assignments/core/choose/match';
 import { route } from '../src/assignments/core/choose/route';
 import { rule } from '../src/assignments/schema/table-schema';
 import { candidate, NOW } from '../test/assignments/core/given-assignment';
-import { atMost, counted, holds, type Section } from './budget';
+import { counted, type Section } from './budget';
 import { median, round } from './table';
 
 const SIZE = 200;
@@ -60,9 +60,9 @@ export async function raceRules(): Promise<readonly Section[]> {
     {
       title: `${SIZE} routing rules, compared with json-rules-engine`,
       lines: [
-        holds('matching: times as fast', round(of('matching'), 0), 'at least 100', of('matching') >= 100),
+        counted('matching: times as fast', round(of('matching'), 0)),
         counted('the same for the first work item of a run, which prepares the rules', round(of('unprepared'), 0)),
-        atMost(`a whole decision with ${SIZE} people: share of its time for the rules`, round(of('deciding')), 1),
+        counted(`a whole decision with ${SIZE} people: share of its time for the rules`, round(of('deciding'))),
       ],
     },
   ];

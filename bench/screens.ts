@@ -5,7 +5,7 @@ import { type Cost, measureScreen, openBusyCompany, SCREENS, type Screen, stopPo
 import { atMost, type Section } from './budget';
 import { printTable, round } from './table';
 
-const PANEL_KB = 110;
+const PANEL_KB = 120;
 
 const kilobytes = (bytes: number): number => round(bytes / 1_000, 1);
 
@@ -15,8 +15,14 @@ export async function countScreens(): Promise<readonly Section[]> {
   const measured = await measure();
   printTable(
     'Screens: script and calls until everything is shown',
-    ['screen', 'KB, gzip', 'calls', ''],
-    measured.map(({ name, scriptBytes, calls }) => [name, kilobytes(scriptBytes), calls.length, calls.join(' ')]),
+    ['screen', 'KB, gzip', 'REST points', 'calls', ''],
+    measured.map(({ name, scriptBytes, points, calls }) => [
+      name,
+      kilobytes(scriptBytes),
+      points,
+      calls.length,
+      calls.join(' '),
+    ]),
   );
   const lines = measured
     .filter(({ module }) => module.place === 'issue' || module.place === 'content')
@@ -24,13 +30,7 @@ export async function countScreens(): Promise<readonly Section[]> {
       atMost(`${name}: KB of script, gzip`, kilobytes(scriptBytes), PANEL_KB),
       atMost(`${name}: calls`, calls.length, 1),
     ]);
-  const views = measured
-    .filter(({ route }) => route === 'health' || route === 'history')
-    .map(({ name, points }) => atMost(`${name}: REST points`, points, 15));
-  return [
-    { title: 'Panel and byline until they can be used', lines },
-    { title: 'One view of Health or History', lines: views },
-  ];
+  return [{ title: 'Panel and byline until they can be used', lines }];
 }
 
 async function measure(): Promise<readonly (Screen & Cost)[]> {

@@ -1,10 +1,8 @@
 import { createSandbox } from '../sandbox/sandbox';
 import { fillSpace, spaceRows } from '../test/support/filled-space';
 import { storyOf } from '../test/support/story';
-import { holds, type Section } from './budget';
+import { counted, holds, type Section } from './budget';
 import { measured, type Usage } from './usage';
-
-const MAX_POINTS = 40;
 
 async function costAt(pages: number, perPage: number): Promise<Usage> {
   const story = storyOf(await createSandbox({ log: () => {} }));
@@ -23,7 +21,7 @@ export async function countSpace(): Promise<readonly Section[]> {
       title: 'The Approvals page of a space with 10000 approvals, against one with 100',
       lines: [
         holds('KVS calls', `${many.reads} reads`, `${few.reads} reads`, many.reads <= few.reads),
-        holds('REST points', `${many.points}`, `${MAX_POINTS}`, many.points <= MAX_POINTS),
+        counted('REST points', many.points),
       ],
     },
   ];

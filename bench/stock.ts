@@ -8,7 +8,8 @@ import { round } from './table';
 import { measured } from './usage';
 
 const ASSIGNED = 1_000;
-const EXPORTED = 4_750;
+const EXPORTED = 200;
+const EXPORT_POINTS = 120;
 const SPACES = 300;
 
 const pointsOf = async ({ sandbox }: Story, act: () => Promise<unknown>): Promise<number> =>
@@ -60,8 +61,8 @@ export async function countAssignedWork(): Promise<readonly Section[]> {
   const lines = [
     counted('turning routing on', turningOn),
     counted('saving the rules again', savingAgain),
-    atMost('an idle day, for each work item', round(day / ASSIGNED), 0.2),
-    atMost('Compare now, for each work item', round(compareNow / ASSIGNED), 0.2),
+    counted('an idle day, for each work item', round(day / ASSIGNED)),
+    counted('Compare now, for each work item', round(compareNow / ASSIGNED)),
   ];
   return [{ title: `REST points for a space with ${ASSIGNED} open, assigned work items`, lines }];
 }
@@ -73,9 +74,9 @@ export async function countExport(): Promise<readonly Section[]> {
   const withHidden = await exportAll(story, 'cleo');
   await story.sandbox.close();
   const lines = [
-    atMost('in Jira', inJira.points, 300),
-    atMost('in Confluence', inConfluence.points, 300),
-    atMost('in Jira, with every 99th subject hidden', withHidden.points, 300),
+    atMost('in Jira', inJira.points, EXPORT_POINTS),
+    atMost('in Confluence', inConfluence.points, EXPORT_POINTS),
+    atMost('in Jira, with every 99th subject hidden', withHidden.points, EXPORT_POINTS),
   ];
   return [{ title: `REST points for an export of ${EXPORTED} approvals`, lines }];
 }

@@ -9,7 +9,6 @@ export type Usage = {
   readonly pushes: number;
   readonly points: number;
   readonly slack: number;
-  readonly usd: number;
 };
 
 export function sum(invocations: readonly Invocation[]): Usage {
@@ -23,7 +22,6 @@ export function sum(invocations: readonly Invocation[]): Usage {
     pushes: total(({ queuePushes }) => queuePushes),
     points: total(({ restPoints }) => restPoints),
     slack: total(({ slackCalls }) => slackCalls),
-    usd: total(({ costUsd }) => costUsd),
   };
 }
 

@@ -67,6 +67,7 @@ const handlingOnly: Readonly<Record<Recorded['handler'], ReturnType<typeof entry
       actionRunner: { act: async () => ({ outcome: 'done', text: '' }) },
       forms: { openForm: noop, submitted: async () => answer(200) },
       home: { openDelegation: noop, clicked: noop },
+      dialogs: { clicked: noop },
       tell: noop,
       find: noop,
       finishCheck: noop,

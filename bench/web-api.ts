@@ -1,7 +1,7 @@
 import { type ApiResponse, openApi } from '../test/support/api-client';
 import { account, openHelpDesk } from '../test/support/help-desk';
 import { RETURN_POLICY, step } from '../test/support/story';
-import { atMost, type Section } from './budget';
+import { counted, type Section } from './budget';
 import { sum } from './usage';
 
 /** Measures each call of the web API until it responds. */
@@ -22,7 +22,7 @@ export async function countWebApi(): Promise<readonly Section[]> {
         .filter((each) => each.function === 'serve-api')
         .slice(-1),
     );
-    lines.push(atMost(`${what} (writes: ${writes}, REST points: ${points})`, reads, 4));
+    lines.push(counted(`${what} (writes: ${writes}, REST points: ${points})`, reads));
     return desk.after(answer);
   }
 

@@ -39,7 +39,6 @@ export async function countWebhooks(): Promise<readonly Section[]> {
     counted('a single event: KVS reads', round(each('reads'))),
     counted('a single event: KVS writes', round(each('writes'))),
     counted('a single event: REST points', round(each('points'))),
-    counted('a single event: USD per million', round(each('usd') * 1e6)),
     counted('receiver down, 100 events waiting: posts an hour', await postsInSecondHourOfOutage()),
   ];
   return [{ title: 'Webhooks', lines }];

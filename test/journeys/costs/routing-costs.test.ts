@@ -1,5 +1,11 @@
 import { expect, it } from 'vitest';
-import { BULK_POINTS, simulateBulkChange, simulateUntestedEdits, simulateWaiting } from '../../../bench/changes';
+import { simulateBulkChange, simulateUntestedEdits, simulateWaiting } from '../../../bench/changes';
+
+/**
+ * For each work item: 1 to read it, 3 to check the new person's access, 1 to write the property, and 3 if it moves up
+ * into the visible part of the old list before it leaves.
+ */
+const BULK_POINTS = 8;
 
 it('spends no REST points on edits to fields that no rule tests', async () => {
   expect(await simulateUntestedEdits()).toBe(0);
