@@ -89,13 +89,15 @@ export function createRealtime({ manifest, site, clock, faults, gate }: Deps): R
     return { signRealtimeToken: { success: true, errors: null, forgeRealtimeToken } };
   }
 
+  /** Only a function that a page calls has the context for a channel that isn't global. */
+  const refusalOfLocal = (module: string | undefined): Error =>
+    manifest.ui.some(({ key }) => key === module)
+      ? new NotEmulatedError('a Realtime channel that isn’t global')
+      : new RealtimeRefusal('Unauthorized request');
+
   function publish(variables: unknown, { record }: RunningInvocation) {
     const { name: channel, payload, isGlobal, token } = publishing.parse(variables);
-    if (!isGlobal) {
-      if (manifest.ui.some(({ key }) => key === record.module))
-        throw new NotEmulatedError('a Realtime channel that isn’t global');
-      throw new RealtimeRefusal('Unauthorized request');
-    }
+    if (!isGlobal) throw refusalOfLocal(record.module);
     const grant = token === undefined ? undefined : tokens.verify(token, channel, 'publish');
     const event: Event = { channel, payload: JSON.parse(payload), at: clock.now(), grant };
     events.push(event);

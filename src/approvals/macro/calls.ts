@@ -3,7 +3,7 @@ import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { call } from '../../features/call';
 import type { WatchResponse } from '../../features/first-views/contract';
-import type { Snapshot } from '../../features/first-views/engine';
+import type { ViewSnapshot } from '../../features/first-views/engine';
 import { createWatch, watchInput } from '../../features/first-views/subject-watch';
 import type { Viewer } from '../../site/subjects/viewer';
 import { currentContent } from '../core/approval';
@@ -36,7 +36,7 @@ export function createSignOffCalls(services: ApprovalServices) {
   const watch = createWatch(services);
 
   /** Builds the view from the page content that the records last saw. */
-  function snapshotOf(stored: readonly StoredApproval[], viewer: AccountId): Snapshot {
+  function snapshotOf(stored: readonly StoredApproval[], viewer: AccountId): ViewSnapshot {
     const [all, at] = [statesOf(stored), clock.now()];
     const current = currentAmong(all).map((approval) => {
       const { digest, version = 0 } = currentContent(approval);

@@ -2,7 +2,7 @@ import type { Store } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
 import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
-import type { FirstViews, Snapshot } from '../../features/first-views/engine';
+import type { FirstViews, ViewSnapshot } from '../../features/first-views/engine';
 import type { LocatedSubject } from '../../site/subjects/reading/opened-subject';
 import { isDeleted } from '../core/approval';
 import { needsReadAtVisit } from '../core/deadlines/due';
@@ -29,7 +29,7 @@ type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections'> & {
   subjects: MinorEdits;
 };
 
-type PanelSnapshot = Snapshot & {
+type PanelSnapshot = ViewSnapshot & {
   readonly stored: readonly StoredApproval[];
   readonly content: Pick<SubjectView, 'approvals' | 'allowsDirect' | 'slackConnected' | 'isStartWaiting'> & {
     readonly offered: readonly DefinitionId[];

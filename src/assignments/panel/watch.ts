@@ -2,7 +2,7 @@ import { createAudit } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
-import type { FirstViews, Snapshot } from '../../features/first-views/engine';
+import type { FirstViews, ViewSnapshot } from '../../features/first-views/engine';
 import type { LocatedSubject } from '../../site/subjects/reading/opened-subject';
 import { assignmentId } from '../core/assignment';
 import type { Pools } from '../definition/pools';
@@ -20,7 +20,7 @@ type Deps = Pick<Ports, 'store' | 'clock'> & {
 };
 
 /** `space` is set if the work item's space is routed, and `view` if Baton also has a record of the work item. */
-type PanelSnapshot = Snapshot & { readonly space?: RoutedSpace; readonly view?: AssignmentView };
+type PanelSnapshot = ViewSnapshot & { readonly space?: RoutedSpace; readonly view?: AssignmentView };
 
 const NOT_ROUTED: PanelSnapshot = { content: null };
 

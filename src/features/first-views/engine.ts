@@ -10,10 +10,10 @@ import type { Lazy } from '../module';
  * The stored data behind a view, read without a call to Jira or Confluence. `content` must change whenever the view
  * would. It is only hashed, and never sent to the viewer. `expiresAt` is when time alone will change it.
  */
-export type Snapshot = { readonly content: unknown; readonly expiresAt?: Instant };
+export type ViewSnapshot = { readonly content: unknown; readonly expiresAt?: Instant };
 
 /** `size` is the number of records that had to be read. */
-export type InboxSnapshot = Snapshot & { readonly size: number };
+export type InboxSnapshot = ViewSnapshot & { readonly size: number };
 
 /** The parts that an engine contributes to the panel and to "My work". */
 export type FirstViews = {
@@ -27,8 +27,8 @@ export type FirstViews = {
     viewer: Viewer,
     opened: OpenedSubject | undefined,
     options: { readonly isBrief?: boolean },
-  ): Promise<Snapshot & { readonly part: object }>;
-  panelSnapshot(viewer: Viewer, subject: LocatedSubject): Promise<Snapshot>;
+  ): Promise<ViewSnapshot & { readonly part: object }>;
+  panelSnapshot(viewer: Viewer, subject: LocatedSubject): Promise<ViewSnapshot>;
   inbox(viewer: Viewer): Promise<Answer<object>>;
   inboxSnapshot(viewer: Viewer): Promise<InboxSnapshot>;
 };

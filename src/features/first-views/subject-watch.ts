@@ -5,13 +5,13 @@ import type { Viewer } from '../../site/subjects/viewer';
 import type { Services } from '../module';
 import { ifAvailable } from './calls';
 import type { WatchResponse } from './contract';
-import type { Snapshot } from './engine';
+import type { ViewSnapshot } from './engine';
 import { subjectChannel } from './signals';
 import { createVersions, type Version } from './versions';
 
 export type WatchDeps = Pick<Services, 'store' | 'clock' | 'ids' | 'profiles' | 'quota' | 'realtime'>;
 
-type Snapshots = readonly (Snapshot | undefined)[];
+type Snapshots = readonly (ViewSnapshot | undefined)[];
 type ViewWithNames<View> = View & { names: Readonly<Record<string, string>> };
 
 /** A view of one work item or page, such as the panel. */

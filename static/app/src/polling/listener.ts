@@ -40,7 +40,11 @@ export function createListener(poll: () => void) {
 
   function unsubscribe(): void {
     void Promise.allSettled([subscription?.then((each) => each.unsubscribe())]);
-    subscription = undefined;
+    [subscription, renewAt] = [undefined, 0];
+  }
+
+  function noteUnannouncedChange(): void {
+    if (subscription !== undefined && !timers.has('signal')) missesSignals = true;
   }
 
   function subscribe({ channel, token, lifeMs }: NonNullable<Answer['listen']>, sentAt: number): void {
@@ -68,15 +72,12 @@ export function createListener(poll: () => void) {
       [askedAt, expectsChange] = [now, false];
       if (followsAction) for (const ms of AFTER_ACTION_MS) pollAfter(`action-${ms}`, ms);
 
-      function note({ version, hasChanged, expiresInMs, listen, size: records }: Answer): void {
-        size = records;
-        if (hasChanged && isRoutine && subscription !== undefined && !timers.has('signal')) missesSignals = true;
-        pollAfter('expiry', expiresInMs === undefined ? undefined : expiresInMs + EXPIRY_MARGIN_MS);
-        if (listens || version === undefined) {
-          unsubscribe();
-          renewAt = 0;
-        }
-        if (listen !== undefined) subscribe(listen, now);
+      function note(answer: Answer): void {
+        size = answer.size;
+        if (answer.hasChanged && isRoutine) noteUnannouncedChange();
+        pollAfter('expiry', answer.expiresInMs === undefined ? undefined : answer.expiresInMs + EXPIRY_MARGIN_MS);
+        if (listens || answer.version === undefined) unsubscribe();
+        if (answer.listen !== undefined) subscribe(answer.listen, now);
       }
       return { listens, note };
     },
