@@ -15,6 +15,7 @@ import { isOverFor } from './planning/closing';
 import { failureNoticesFor } from './planning/failure-notices';
 import { withStandIn } from './planning/forwarding';
 import { listEntryIn } from './planning/list-entry';
+import { outcomeReplies } from './planning/plan';
 import { isAwaited, settledReason } from './planning/settled';
 import { isStale } from './planning/unsent';
 import { hasComments, messageOf } from './texts';
@@ -49,6 +50,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
       ? []
       : principalsOf(approval, step, recipient),
   accessNoticeFor: (request) => accessNoticeFor(approval, request),
+  outcomeReplies: () => outcomeReplies(approval),
   isOverFor: (person) => isOverFor(approval, person),
   failureNoticesFor: (failed, mark) => withStandIn(approval, failureNoticesFor(approval, failed, mark)),
   listEntryOf: (planned) => listEntryIn(approval, planned),

@@ -14,6 +14,7 @@ export const TOLD_IN_CHANNEL: Reason = 'told-in-channel';
 export const NOT_IN_CHANNEL: Reason = 'not-in-channel';
 export const NOT_MENTIONED: Reason = 'not-mentioned';
 const ASKED_LATER: Reason = 'asked-later';
+const NOT_ASKED_IN_CHANNEL: Reason = 'not-asked-in-channel';
 /**
  * Rows created within this time count as one batch: a single invocation writes the rows of people who are asked
  * together.
@@ -118,6 +119,10 @@ export function openChannelOutcomes(
   });
 }
 
+/** Whether a click has revealed this unconfirmed post, and it hasn't been redrawn since. */
+export const isJustRevealed = (request: Notification | undefined): boolean =>
+  request?.slack?.posted !== undefined && request.sent === undefined && request.shown === 0;
+
 /** Whether the request has been posted or is being posted. */
 const isPostedOrPosting = (request: Notification | undefined): boolean =>
   request?.slack?.posted !== undefined || request?.claim !== undefined;
@@ -167,17 +172,21 @@ export const fallBackToDirect = (row: Notification, reason: Reason, at: Instant)
 
 /**
  * Attaches a reply to the request's thread once the request has been posted. Suppresses the reply if the request will
- * never be posted.
+ * never be posted, or wasn't confirmed. An outcome is still posted if a click then reveals the request.
  */
 export function withThread(row: Notification, request: Notification | undefined): Notification {
-  if (row.progress.status !== 'pending' || row.slack !== undefined) return row;
+  const { progress } = row;
+  const isDropped = progress.status === 'suppressed' && progress.reason === NOT_ASKED_IN_CHANNEL;
+  if (isDropped && row.topic === undefined && request?.slack?.posted !== undefined)
+    return withThread({ ...row, attempts: 0, retryAt: 0, progress: { status: 'pending' } }, request);
+  if (progress.status !== 'pending' || row.slack !== undefined) return row;
   const asked: ChannelMessage | undefined = request?.slack?.channel === undefined ? undefined : request.slack;
   if (asked?.posted !== undefined) {
     const { posted, ...place } = asked;
     return { ...row, slack: { ...place, thread: posted.ts } };
   }
   const mayBePosted = request !== undefined && (request.claim !== undefined || reachesChannel(request));
-  return mayBePosted ? row : { ...row, progress: { status: 'suppressed', reason: 'not-asked-in-channel' } };
+  return mayBePosted ? row : { ...row, progress: { status: 'suppressed', reason: NOT_ASKED_IN_CHANNEL } };
 }
 
 /** A channel request. `isEnough` is true if the step asks only in the channel, without direct messages. */

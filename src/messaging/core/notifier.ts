@@ -74,6 +74,8 @@ export type Snapshot = {
   ): (() => Promise<ReaderAccess>) | undefined;
   /** The notice to send, once, if the reader of this request cannot open the subject. */
   accessNoticeFor?(request: PlannedNotification): PlannedNotification | undefined;
+  /** The replies that announce a final outcome in channels. Empty while there is none to announce. */
+  outcomeReplies?(): readonly PlannedNotification[];
   /** Whether this person no longer needs to act. If so, and the request went by email, they get a closing email. */
   isOverFor?(person: PersonId, request: PlannedNotification): boolean;
   /** The closing email for a notice whose request has ended. Sent only if the notice went by email. */

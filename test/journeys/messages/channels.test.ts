@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { accountOf, crowd } from '../../../bench/crowd';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { choicesOf, wordsOf } from '../../support/slack-reading';
@@ -58,6 +58,40 @@ it('posts the request in the channel, accepts decisions there, and announces the
   expect(reply).toMatchObject({ threadTs: request?.ts, text: 'Approved by Ben Castle and Cleo Dale.' });
   expect(progress).toMatchObject({ threadTs: request?.ts, text: 'Ben Castle approved. 1 of 2 approvals.' });
   expect([...others, ...story.requests('ben').filter(({ channel }) => channel !== RELEASES)]).toEqual([]);
+});
+
+describe('a post that Slack didn’t confirm, and that a click reveals after the outcome', () => {
+  async function decideElsewhere(): Promise<Story> {
+    const story = await askIn(RELEASES, [
+      { at: 'slack:chat.postMessage', kind: 'slack-error', error: 'internal_error', effect: 'after' },
+    ]);
+    await story.settle(1);
+    await story.decide('ben', 'approve');
+    await story.decide('cleo', 'approve');
+    await story.settle(1);
+    return story;
+  }
+
+  it('gets the outcome in its thread, once', async () => {
+    const story = await decideElsewhere();
+    expect(postsIn(story, RELEASES)).toHaveLength(1);
+
+    await press(story, RELEASES, ben.slack);
+    await story.settle(10);
+
+    const [request, ...replies] = postsIn(story, RELEASES);
+    expect(replies).toMatchObject([{ threadTs: request?.ts, text: 'Approved by Ben Castle and Cleo Dale.' }]);
+  });
+
+  it('gets no reply if the approval is archived', async () => {
+    const story = await decideElsewhere();
+    accepted(await story.act('ada', { type: 'archive' }));
+
+    await press(story, RELEASES, ben.slack);
+    await story.settle(10);
+
+    expect(postsIn(story, RELEASES).map(wordsOf)).toEqual([expect.stringContaining('This approval was archived.')]);
+  });
 });
 
 it('sends a direct message to an approver who is not in the channel', async () => {

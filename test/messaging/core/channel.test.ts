@@ -8,6 +8,7 @@ import {
   threadRequestOf,
   unknownMembers,
   withAudience,
+  withThread,
 } from '../../../src/messaging/core/channel';
 import type { MessageDestination } from '../../../src/messaging/core/delivery';
 import type { Notification } from '../../../src/messaging/core/model';
@@ -227,4 +228,14 @@ it.each([
   const reply = { kind: 'channel-outcome', step: 0, round: 1 } as const;
 
   expect(threadRequestOf(reply, ({ round }) => requests[round])).toBe(requests[expected]);
+});
+
+it('takes up a dropped outcome once a click has revealed its request', () => {
+  const outcome = notification({ kind: 'channel-outcome', progress: { status: 'pending' } });
+  const dropped = withThread(outcome, request({ progress: { status: 'fallen-back', reason: 'answer-not-seen' } }));
+  expect(dropped.progress.status).toBe('suppressed');
+
+  const revealed = request({ slack: { ...place, posted: { channel: 'C1', ts: '1.0' } } });
+
+  expect(withThread(dropped, revealed)).toMatchObject({ progress: { status: 'pending' }, slack: { thread: '1.0' } });
 });

@@ -49,7 +49,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
     created: [
       ...(isLate ? [] : withOthers(approval, [...renewed, ...bulk], requests)),
       ...events.flatMap((each) => progressReplies(approval, each)),
-      ...channelOutcomes(approval, events),
+      ...(isSettledBy(approval, events) ? channelOutcomes(approval) : []),
       ...notices,
       ...subjectUpdates(approval, events),
       ...events.flatMap((each) => customerCommentsFor(approval, each)),
@@ -204,8 +204,7 @@ function progressReplies(approval: Approval, { sequence, at, event }: NumberedEv
 /**
  * Plans an outcome reply for each round of each step. Delivery posts it only below the last request in each channel.
  */
-function channelOutcomes(approval: Approval, events: readonly NumberedEvent[]): readonly PlannedNotification[] {
-  if (!isSettledBy(approval, events)) return [];
+function channelOutcomes(approval: Approval): readonly PlannedNotification[] {
   return openedSteps(approval).flatMap((index): readonly PlannedNotification[] => {
     const step = approval.steps[index];
     if (step === undefined || step.approvers.length === 0) return [];
@@ -216,6 +215,10 @@ function channelOutcomes(approval: Approval, events: readonly NumberedEvent[]): 
     }));
   });
 }
+
+/** The messages of an archived or deleted approval no longer say how it ended. */
+export const outcomeReplies = (approval: Approval): readonly PlannedNotification[] =>
+  approval.status !== 'pending' && approval.settled && approval.shelved === undefined ? channelOutcomes(approval) : [];
 
 const isSettledBy = ({ status }: Approval, events: readonly NumberedEvent[]): boolean =>
   status !== 'pending' && events.some(({ event }) => event.type === 'approval.settled');

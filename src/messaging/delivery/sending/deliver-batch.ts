@@ -20,6 +20,7 @@ import {
   destinationOf,
   type FindRow,
   isInChannel,
+  isJustRevealed,
   openChannelOutcomes,
   openChannelRequests,
   parentRequestsOf,
@@ -110,8 +111,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
   const { clock, log, store, queue, rows, people, preferences, pauses, site, membersIn } = deps;
   const deliverRow = createRowDelivery(deps);
 
+  return deliverBatch;
+
   /** Delivers channel requests first, because their result determines who needs a direct message. */
-  return async function deliverBatch(
+  async function deliverBatch(
     snapshot: Snapshot,
     all: readonly PlannedNotification[],
     { mayCreate }: { mayCreate: boolean },
@@ -125,6 +128,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const isDeliverable = (each: PlannedNotification) => mayCreate || stored(each) !== undefined;
 
     const requests = openChannelRequests(snapshot, all, { site: present, existing: stored }).filter(isDeliverable);
+    await deliverMissedOutcome(snapshot, requests.map(stored));
     const related = channelRequestsFor(snapshot, all).filter((each) => stored(each) !== undefined);
     const audiences = await audiencesOf([...requests, ...related], {
       unknownIn: (request) => {
@@ -181,7 +185,13 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     } finally {
       await pushRetries(record, new Map([...unfinished, ...retries]));
     }
-  };
+  }
+
+  /** An unconfirmed post had no thread for the outcome. This runs before its redraw, which hides that from a retry. */
+  async function deliverMissedOutcome(snapshot: Snapshot, requests: readonly (Notification | undefined)[]) {
+    const replies = requests.some(isJustRevealed) ? (snapshot.outcomeReplies?.() ?? []) : [];
+    if (replies.length > 0) await deliverBatch(snapshot, replies, { mayCreate: true });
+  }
 
   /** Loads the rows, the readers' Slack users and preferences, Slack's pauses and the site's texts in one read. */
   async function read(snapshot: Snapshot, all: readonly PlannedNotification[], present: Site) {
