@@ -2,7 +2,7 @@ import { APP_ID } from '../../support/atlassian-twins';
 import { slackUser } from '../../support/help-desk';
 import { ADDRESS_FIELD, adfOf } from '../../support/outsiders';
 import { PEOPLE, TEAM } from '../../support/story';
-import { byLink, clickOn, inSlack } from './deciding';
+import { byLink, clickOn, inSlack, openLink } from './deciding';
 import { AMOUNT, type DeskDay, type DeskRequest, EVERYONE, VISITORS, type Visitor } from './site';
 
 const ADA = PEOPLE.ada.accountId;
@@ -171,11 +171,18 @@ const answering =
     for (const name of EVERYONE) await how(day, request, name, day.random.chance(0.85) ? 'approve' : 'reject');
   };
 
-async function approveAndUndo(day: DeskDay, request: DeskRequest): Promise<void> {
+export async function approveAndUndo(day: DeskDay, request: DeskRequest): Promise<void> {
   const how = day.random.pick([inSlack, byLink]);
   for (const name of EVERYONE) await how(day, request, name, 'approve');
   await day.sandbox.drain();
   for (const name of EVERYONE) await how(day, request, name, 'withdraw');
+}
+
+/** Only the page behind a link shows an outsider what has changed. */
+export async function readAroundEdit(day: DeskDay, request: DeskRequest): Promise<void> {
+  for (const name of EVERYONE) await openLink(day, request, name);
+  await day.after(editText(day, request));
+  for (const name of EVERYONE) await openLink(day, request, name);
 }
 
 export function leaveMessagesOpen(day: DeskDay, request: DeskRequest): void {

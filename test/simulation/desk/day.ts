@@ -5,7 +5,18 @@ import { createDayRandom, type Random } from '../random';
 import { repeatably } from '../repeatable';
 import type { Verdict } from '../verdict';
 import { deathAt, faultText } from '../weather';
-import { ACTIONS, approveAsCleo, leaveMessagesOpen, raise, restart, restore, setAddress, setManager } from './actions';
+import {
+  ACTIONS,
+  approveAndUndo,
+  approveAsCleo,
+  leaveMessagesOpen,
+  raise,
+  readAroundEdit,
+  restart,
+  restore,
+  setAddress,
+  setManager,
+} from './actions';
 import { byLink, inSlack, messageWith } from './deciding';
 import {
   checkCustomerHears,
@@ -44,6 +55,9 @@ async function play(day: DeskDay): Promise<void> {
 
   setManager(day, random.pick(day.candidates));
   await checked(() => day.after(raise(day)));
+  // Later in the day, a request seldom waits for an outsider for as long as these take.
+  const opening = random.pick([readAroundEdit, approveAndUndo, rejectByLink]);
+  await checked(() => day.after(opening(day, random.pick(requests))));
   for (let round = 0; round < ROUNDS; round += 1) {
     for (let done = 0; done < ACTIONS_PER_ROUND; done += 1) await checked(() => act(day, random.pick(requests)));
     await checked(() => recover(day, random.pick([0, 0, HOUR_MS, DAY_MS])));
@@ -60,6 +74,13 @@ async function play(day: DeskDay): Promise<void> {
   await checked(() => finish(day, request));
   await checked(() => recover(day, HOUR_MS));
   countHeard(day);
+}
+
+/** The customer reads the reason once the rejection is final. The restart gives the rest of the day an open approval. */
+async function rejectByLink(day: DeskDay, request: DeskRequest): Promise<void> {
+  for (const name of EVERYONE) await byLink(day, request, name, 'reject');
+  await recover(day, HOUR_MS);
+  await restart(day, request);
 }
 
 function faultFor(random: Random): Fault {

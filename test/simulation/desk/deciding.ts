@@ -63,27 +63,34 @@ export function clickOn(
 
 export const inSlack: Answering = async (day, request, by, choice) => clickOn(day, request, by, choice)?.();
 
-/** Opens the link in one of the person's emails, and submits the page if it has the button. */
-export const byLink: Answering = async (day, request, by, choice) => {
+async function load(day: DeskDay, by: Visitor, link: string, init: ReturnType<typeof toPost>): Promise<string> {
+  const html = await (await day.sandbox.webTrigger(link, init)).text();
+  day.pages.push({ reader: by, html });
+  return html;
+}
+
+/** Opens the link in one of the person's emails. */
+export async function openLink(day: DeskDay, request: DeskRequest, by: Visitor) {
   const links = day
     .mails(by)
     .flatMap(({ text }) => (text.includes(request.title) && /https:\S+\/public\/\S+/.exec(text)) || []);
-  if (links.length === 0) return;
+  if (links.length === 0) return undefined;
   const link = day.random.pick(links);
-  async function load(init: ReturnType<typeof toPost>): Promise<string> {
-    const html = await (await day.sandbox.webTrigger(link, init)).text();
-    day.pages.push({ reader: by, html });
-    return html;
-  }
-  const page = await load({ method: 'GET' });
-  if (!page.includes(`value="${choice}"`)) return;
+  return { link, page: await load(day, by, link, { method: 'GET' }) };
+}
+
+/** Submits the page behind a link if it has the button. */
+export const byLink: Answering = async (day, request, by, choice) => {
+  const opened = await openLink(day, request, by);
+  if (!opened?.page.includes(`value="${choice}"`)) return;
+  const { link, page } = opened;
   async function submit(): Promise<void> {
     note(day, request, by, choice, page);
     day.count('decision of an outsider by link');
     const comment = day.marker('WORDS');
     const isWarned = choice === 'reject' && page.includes('everyone on this request can read your comment');
     request.words[isWarned ? 'public' : 'internal'].push(comment);
-    await load(toPost(page, { decision: choice, comment }));
+    await load(day, by, link, toPost(page, { decision: choice, comment }));
   }
   day.staleClicks.push(submit);
   await submit();
