@@ -13,7 +13,16 @@ import { rareActionsFor } from './rare-actions';
 import { REQUEST_KINDS } from './request-tally';
 import { rareDayFor } from './routing/rare-days';
 import { judgeStartDay } from './starts/day';
-import { lacksRouting, MONTH_KINDS, missingIn, type Tally, VOTE_KINDS, WITH_MONTH } from './tally';
+import {
+  DAY_KINDS,
+  lacksRouting,
+  type Minimum,
+  MONTH_KINDS,
+  missingIn,
+  type Tally,
+  VOTE_KINDS,
+  WITH_MONTH,
+} from './tally';
 import { type DayOptions, judgeDay, type Verdict } from './verdict';
 
 declare module 'vitest' {
@@ -62,7 +71,7 @@ const EXTRA_DAYS_BY_CHANCE = 25;
 /** The first seed of the extra days, far from the seeds of ordinary runs. */
 const EXTRA_SEED = 1_000_000;
 
-const { SEED, SEEDS, SEED_FROM, SEED_LIST } = process.env;
+const { SEED, SEEDS, SEED_FROM, SEED_LIST, MISSING } = process.env;
 
 /**
  * `SEED=4711` replays one day and prints its whole story; `SEEDS=2000 SEED_FROM=1` plays 2,000 days, and
@@ -84,10 +93,33 @@ export function testDays(shard: { readonly index: number; readonly of: number })
   testSeeds(seeds, SEED_LIST === undefined && seeds.length >= ENOUGH_DAYS ? seeds.length : undefined);
 }
 
+/** An extra day stresses the lines of the tally that are `missing`, so its seed alone doesn't replay it. */
+function emphasisFor(seed: number, missing: readonly string[]): Partial<DayOptions> {
+  const lacks = (kinds: readonly Minimum[]) =>
+    kinds.some(([name]) => missing.some((each) => each.startsWith(`${name}:`)));
+  const extraDays = Math.floor(seed / ROUTES_EVERY) - EXTRA_SEED;
+  const routes = seed % ROUTES_EVERY === 0;
+  return {
+    scenario: rareDayFor(missing),
+    often: extraDays > EXTRA_DAYS_BY_CHANCE ? rareActionsFor(missing) : undefined,
+    choosesPeople: lacks(REQUEST_KINDS),
+    oversees: lacks([...OVERSIGHT_KINDS, ...POOL_KINDS]),
+    stressesLines: lacks(LINE_KINDS),
+    hasVote: lacks(VOTE_KINDS),
+    playsMonth: lacks(MONTH_KINDS),
+    hasBursts: !routes && lacks(BURST_KINDS),
+    stressesSpaces: !routes && lacks(SPACE_KINDS),
+  };
+}
+
+const announce = (seed: number, missing: readonly string[]) =>
+  process.stdout.write(`Extra day ${seed} makes up for ${missing.join('; ')}\n`);
+
 /** Simulates these days. With `tallyDays`, they must together meet the tally's minimums for that many days. */
 function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   const tallies: Tally[] = [];
-  async function play(seed: number, emphasis: Partial<DayOptions> = {}): Promise<void> {
+  async function play(seed: number, missing?: readonly string[]): Promise<void> {
+    const emphasis = missing === undefined ? {} : emphasisFor(seed, missing);
     const { scenario } = emphasis;
     const options = {
       exhaustsQuota: seed % QUOTA_EVERY === 0,
@@ -104,7 +136,7 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
     const verdict = await playSeed(seed, scenario ? { scenario, oversees, stressesMessages: true } : options);
     tallies.push(verdict.tally);
     if (SEED !== undefined) process.stdout.write(`${verdict.story({ whole: true })}\n`);
-    if (verdict.broken.length > 0) throw new BrokenPromise(verdict);
+    if (verdict.broken.length > 0) throw new BrokenPromise(verdict, missing);
   }
 
   async function playOnOwnSite(judge: typeof judgeBulkDay, seed: number): Promise<void> {
@@ -113,14 +145,20 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
     expect(broken).toEqual([]);
   }
 
-  async function makeUpOnOwnSites(lacks: (kinds: Parameters<typeof missingIn>[2]) => boolean): Promise<void> {
-    if (lacks(SHARE_KINDS)) await playOnOwnSite(judgeBulkDay, EXTRA_SEED * BULK_EVERY);
-    for (let more = 0; lacks(START_KINDS) && more < EXTRA_DAYS_BY_CHANCE; more += 1)
-      await playOnOwnSite(judgeStartDay, (EXTRA_SEED + more) * STARTS_EVERY);
-    for (let more = 0; lacks(EXISTING_KINDS) && more < EXTRA_DAYS_BY_CHANCE; more += 1)
-      await playOnOwnSite(judgeExistingDay, (EXTRA_SEED + more) * EXISTING_EVERY);
-    for (let more = 0; lacks(DESK_KINDS) && more < EXTRA_DAYS_BY_CHANCE; more += 1)
-      await playOnOwnSite(judgeDeskDay, (EXTRA_SEED + more) * DESK_EVERY);
+  async function makeUpOnOwnSites(days: number): Promise<void> {
+    for (const [kinds, judge, every, most] of [
+      [SHARE_KINDS, judgeBulkDay, BULK_EVERY, 1],
+      [START_KINDS, judgeStartDay, STARTS_EVERY, EXTRA_DAYS_BY_CHANCE],
+      [EXISTING_KINDS, judgeExistingDay, EXISTING_EVERY, EXTRA_DAYS_BY_CHANCE],
+      [DESK_KINDS, judgeDeskDay, DESK_EVERY, EXTRA_DAYS_BY_CHANCE],
+    ] as const) {
+      const missing = () => missingIn(tallies, days, kinds);
+      for (let more = 0; missing().length > 0 && more < most; more += 1) {
+        const seed = (EXTRA_SEED + more) * every;
+        announce(seed, missing());
+        await playOnOwnSite(judge, seed);
+      }
+    }
   }
 
   it.for(seeds.filter((seed) => seed % BULK_EVERY === 0))('stays within the site’s share on day %i', (seed) =>
@@ -135,30 +173,19 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   it.for(seeds.filter((seed) => seed % DESK_EVERY === 0))('keeps the service desk’s promises on day %i', (seed) =>
     playOnOwnSite(judgeDeskDay, seed),
   );
-  it.for(seeds)('keeps every promise on day %i', (seed) => play(seed));
+  it.for(seeds)('keeps every promise on day %i', (seed) => play(seed, MISSING?.split(';')));
   if (tallyDays === undefined) return;
   it('covers every kind of trouble across the simulated days', async () => {
-    const missing = () => missingIn(tallies, tallyDays);
-    const lacks = (kinds: Parameters<typeof missingIn>[2]) => missingIn(tallies, tallyDays, kinds).length > 0;
-    await makeUpOnOwnSites(lacks);
+    await makeUpOnOwnSites(tallyDays);
     // Simulate extra days until the rare situations have occurred too.
+    const missing = () => missingIn(tallies, tallyDays, DAY_KINDS);
     for (let more = 1; missing().length > 0 && more <= MAX_EXTRA_DAYS; more += 1) {
-      const routes = lacksRouting(tallies, tallyDays);
-      await play((EXTRA_SEED + more) * ROUTES_EVERY + Number(!routes), {
-        scenario: rareDayFor(missing()),
-        often: more > EXTRA_DAYS_BY_CHANCE ? rareActionsFor(missing()) : undefined,
-        choosesPeople: lacks(REQUEST_KINDS),
-        oversees: lacks([...OVERSIGHT_KINDS, ...POOL_KINDS]),
-        stressesLines: lacks(LINE_KINDS),
-        hasVote: lacks(VOTE_KINDS),
-        playsMonth: lacks(MONTH_KINDS),
-        ...(routes
-          ? { hasBursts: false, stressesSpaces: false }
-          : { hasBursts: lacks(BURST_KINDS), stressesSpaces: lacks(SPACE_KINDS) }),
-      });
+      const seed = (EXTRA_SEED + more) * ROUTES_EVERY + Number(!lacksRouting(tallies, tallyDays));
+      announce(seed, missing());
+      await play(seed, missing());
     }
 
-    expect(missing()).toEqual([]);
+    expect(missingIn(tallies, tallyDays)).toEqual([]);
   });
 }
 
@@ -173,8 +200,9 @@ export const playSeed = (seed: number, options: Partial<DayOptions> = {}): Promi
 
 class BrokenPromise extends Error {
   override readonly name = 'BrokenPromise';
-  constructor({ seed, broken, story }: Verdict) {
-    super(`\n${story({ whole: false })}\n\nSeed ${seed} broke:\n  ${broken.join('\n  ')}\nSEED=${seed} replays it.`);
+  constructor({ seed, broken, story }: Verdict, missing?: readonly string[]) {
+    const replay = missing === undefined ? `SEED=${seed}` : `SEED=${seed} MISSING='${missing.join(';')}'`;
+    super(`\n${story({ whole: false })}\n\nSeed ${seed} broke:\n  ${broken.join('\n  ')}\n${replay} replays it.`);
     // The story is more useful than the stack trace.
     this.stack = `${this.name}: ${this.message}`;
   }

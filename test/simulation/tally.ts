@@ -35,7 +35,7 @@ import type { Run } from './stage';
 import { straysIn } from './strays';
 import type { Timeline } from './world-log';
 
-type Minimum = readonly [name: string, least: number, ...unknown[]];
+export type Minimum = readonly [name: string, least: number, ...unknown[]];
 
 /**
  * The situations that the simulated days must cover. Each has a minimum per hundred days (about half of the usual
@@ -325,14 +325,9 @@ const LATER_KINDS: readonly Kind[] = [
 export const WITH_MONTH = 1 / 3;
 const perAllDays = ([name, least]: Minimum): Minimum => [name, least * WITH_MONTH];
 export const MONTH_KINDS = [...RETENTION_KINDS, EVIDENCED, ...LATER_KINDS].map(perAllDays);
-const ALL: readonly Minimum[] = [
-  ...KINDS,
-  ...MONTH_KINDS,
-  ...SHARE_KINDS,
-  ...START_KINDS,
-  ...EXISTING_KINDS,
-  ...DESK_KINDS,
-];
+/** The kinds that ordinary days can produce. The others need a day on a site of its own. */
+export const DAY_KINDS: readonly Minimum[] = [...KINDS, ...MONTH_KINDS];
+const ALL: readonly Minimum[] = [...DAY_KINDS, ...SHARE_KINDS, ...START_KINDS, ...EXISTING_KINDS, ...DESK_KINDS];
 
 /** How often each kind happened, by name. */
 export type Tally = ReadonlyMap<string, number>;
