@@ -2,6 +2,7 @@ import { ENGINES } from './app/engines';
 import { createSlackBridge } from './app/slack';
 import { bylineOf, lozengeOf } from './approvals/module';
 import type { Config } from './base/config';
+import { shareReads } from './base/ledger/shared-reads';
 import type { Ports } from './base/ports';
 import type { AccountId } from './base/shared/brand';
 import { lazily, onDemand } from './base/shared/lazily';
@@ -16,7 +17,9 @@ import type { SubjectKey } from './site/subjects/core/model';
  * the code that verifies a Slack request and opens a modal is loaded up front, because Slack allows three seconds,
  * including the cold start.
  */
-export function createApp(ports: Ports, config: Config, engines: readonly Engine[] = ENGINES) {
+export function createApp(host: Ports, config: Config, engines: readonly Engine[] = ENGINES) {
+  const { store, reads } = shareReads(host.store);
+  const ports = { ...host, store };
   const clients = createSlackClients(ports, config, {
     check: async (...about) => (await services()).workspaceMaintenance.checkRefusal(...about),
     async formRefused({ team }, error) {
@@ -25,7 +28,7 @@ export function createApp(ports: Ports, config: Config, engines: readonly Engine
     },
   });
   const services: () => Promise<Services> = lazily(async () =>
-    (await import('./app/services')).createServices(ports, { ...clients, config, engines, bridge: slack }),
+    (await import('./app/services')).createServices(ports, { ...clients, config, engines, reads, bridge: slack }),
   );
   // Replies go to a response URL, so they don't get the app's names from a Slack client.
   const http: Ports['http'] = async (url, init) =>

@@ -12,7 +12,7 @@ import type { SlackClients } from '../messaging/workspaces/clients';
 import { createSubjectServices } from '../site/subjects/services';
 import { withFeatures } from './modules';
 
-type Deps = SlackClients & Pick<Services, 'config' | 'bridge'> & { engines: readonly Engine[] };
+type Deps = SlackClients & Pick<Services, 'config' | 'reads' | 'bridge'> & { engines: readonly Engine[] };
 
 /** Builds the services that all modules share. Code that a Slack click doesn't need is loaded on demand. */
 export function createServices(host: Ports, { engines, ...given }: Deps): Services {

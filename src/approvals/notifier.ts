@@ -3,7 +3,6 @@ import { TransientError } from '../base/shared/errors';
 import { lazily } from '../base/shared/lazily';
 import { NEVER } from '../base/time/instant';
 import type { Services } from '../features/module';
-import { WEBHOOKS } from '../features/webhooks/store';
 import { isEmailSite } from '../messaging/core/mechanism';
 import type { Notification } from '../messaging/core/model';
 import type { Snapshot } from '../messaging/core/notifier';
@@ -11,6 +10,7 @@ import { withSlackCopies } from '../messaging/delivery/sending/slack-copies';
 import { createSubjectSurface } from '../messaging/delivery/sending/surfaces';
 import type { RecordNotifier } from '../messaging/delivery/services';
 import { readableFields } from '../site/subjects/reading/field-names';
+import { SITE_ROWS } from '../site/subjects/products';
 import type { Approval } from './core/model';
 import { hasOutsidePlace } from './core/steps/outsiders';
 import { withDelegationsAt } from './core/steps/seat';
@@ -29,9 +29,8 @@ import type { StoredApproval } from './store/store';
 const statesOf = (stored: readonly StoredApproval[]): readonly Approval[] => stored.map(({ state }) => state);
 
 /** Connects approvals to delivery: renders their current messages, and writes to their subjects. */
-export async function createApprovalNotifier(given: ApprovalServices, shared: Services): Promise<RecordNotifier> {
-  const delivery = await given.delivery();
-  const services = { ...given, store: delivery.store };
+export async function createApprovalNotifier(services: ApprovalServices, shared: Services): Promise<RecordNotifier> {
+  const delivery = await services.delivery();
   const { clock, log, jira, connections, people, directory, subjects } = services;
   const { approvals, storedOn, remarks, linkKey } = services;
   const listeners = await Promise.all(services.modules.flatMap((each) => each.approvalChanges?.(shared) ?? []));
@@ -70,9 +69,9 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
       ...snapshotOf(state, sequence, texts),
       submitted,
       ...forwardingOf({ profiles: services.profiles, contacts }, state),
-      restDueBy: async (row) => (await import('./notify/planning/rest-of-day')).restDueBy(given, state, row),
+      restDueBy: async (row) => (await import('./notify/planning/rest-of-day')).restDueBy(services, state, row),
       wrongMarkOf: async (failed) =>
-        (await import('./notify/subject/wrong-marks')).wrongMarkOf(given, { approval: state, texts }, failed),
+        (await import('./notify/subject/wrong-marks')).wrongMarkOf(services, { approval: state, texts }, failed),
       outsiderCheckOf({ kind, topic = '', step, recipient }) {
         // A notice about a change asks for a decision, so the step that waits for the reader counts.
         const isAwaited = recipient !== undefined && undecidedIn(state).includes(recipient);
@@ -95,7 +94,7 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
       isEmailSite((await connections.all()).mechanism) ? undefined : people.slackUserWith(...wanted),
   });
 
-  const relay = createApprovalRelay(given, { store: delivery.store, listeners, snapshot, notify });
+  const relay = createApprovalRelay(services, { listeners, snapshot, notify });
 
   return {
     async snapshot(record) {
@@ -103,12 +102,12 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
       return stored && snapshot(stored);
     },
     async relayFor() {
-      delivery.expect([WEBHOOKS, ...listeners.flatMap(({ refs }) => refs)]);
+      services.reads.expect(SITE_ROWS);
       return relay;
     },
     surfaces: unlessOverruled(
       withLabels(createSubjectSurface(subjects), { ...services, ownAccount: jira.ownAccount }),
-      given,
+      services,
     ),
   };
 }

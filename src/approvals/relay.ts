@@ -1,8 +1,8 @@
 import { createRelay } from '../base/ledger/relay';
 import { causedBy, pendingCorrelation } from '../base/ledger/tracing';
-import type { Store } from '../base/ports';
 import type { ApprovalListener } from '../features/approval-facts';
 import { createPublisher } from '../features/webhooks/publish';
+import { WEBHOOKS } from '../features/webhooks/store';
 import type { Notify, Snapshot } from '../messaging/core/notifier';
 import { withCause } from '../messaging/core/trace';
 import { noteLeftOut } from '../messaging/delivery/history/left-out';
@@ -48,21 +48,20 @@ async function countLargeStart({ quota }: Pick<ApprovalServices, 'quota'>, messa
   if (messages > START.messages) await quota.spend({ points: (messages - START.messages) * START.pointsPerMessage });
 }
 
-/** `store` is the same instance that delivery uses, so that they share reads. */
 type Audience = {
-  readonly store: Store;
   readonly listeners: readonly ApprovalListener[];
   readonly notify: Notify;
   snapshot(stored: StoredApproval, read?: ApprovalServices['storedOn']): Snapshot;
 };
 
-export function createApprovalRelay(given: ApprovalServices, { store, listeners, notify, snapshot }: Audience) {
-  const services = { ...given, store };
+export function createApprovalRelay(services: ApprovalServices, { listeners, notify, snapshot }: Audience) {
   const { clock, log, approvals, storedOn, upkeep, answers, delegations } = services;
   const publish = createPublisher(services);
 
   /** Turns events into notifications and webhook events. The ledger then writes their audit entries. */
   async function dispatchEvents(stored: StoredApproval, owed: StoredApproval['owed']): Promise<void> {
+    // Not with the record: a rule that is saved before the events are stored must hear of them.
+    services.reads.expect([WEBHOOKS, ...listeners.flatMap(({ refs }) => refs)]);
     await answers.refusals(stored.state, owed);
     const { subject } = stored.state;
     // The subject's property needs all of its approvals anyway, so reuse that read.
@@ -72,15 +71,15 @@ export function createApprovalRelay(given: ApprovalServices, { store, listeners,
       return lastRead;
     };
     const present = withCause(stored.owed, snapshot(stored, read));
-    const own = await withUncheckedNotices(plan(stored.state, owed), stored.state, owed, given.store);
+    const own = await withUncheckedNotices(plan(stored.state, owed), stored.state, owed, services.store);
     const planned = await withAddressNotices(own, stored.state, owed, delegations);
     await notify(present, await withDelegateNotices(planned, stored.state, owed, delegations));
-    if (owed.some(({ event }) => event.type === 'approval.shelved')) await redrawAll(given, present);
+    if (owed.some(({ event }) => event.type === 'approval.shelved')) await redrawAll(services, present);
     await noteLeftOut(services, present, leftOutBy(stored.state, owed));
     const onSubject = lastRead ?? (await read());
     await publish(approvalPublication(stored, owed, forScripts(stored.state, statesOf(onSubject), clock.now())));
     if (subject.kind === 'page' && owed.some((each) => each.event.type === 'approval.started' || isApproval(each)))
-      await notePagesInUse(given.store);
+      await notePagesInUse(services.store);
     await followVerdict(stored, owed, { onSubject, present });
     if (stored.state.automatic && owed.some(({ event }) => event.type === 'approval.started'))
       await countLargeStart(services, planned.created.length);
@@ -118,8 +117,8 @@ export function createApprovalRelay(given: ApprovalServices, { store, listeners,
     const movesInLists = isListedWrongly(all);
     const toTell = subject.kind === 'work-item' && (movesInLists || owed.some(mayChangeState)) ? listeners : [];
     for (const each of toTell) await each.handle({ workItemId: subject.id, definition: definition.id }, services.store);
-    await cancelOverruled(given, onSubject);
-    if (movesInLists) await markLines(given, all);
+    await cancelOverruled(services, onSubject);
+    if (movesInLists) await markLines(services, all);
   }
 
   /**
@@ -130,7 +129,7 @@ export function createApprovalRelay(given: ApprovalServices, { store, listeners,
     if (!stored.owed.some(({ event }) => event.type === 'approval.started')) return stored;
     const all = statesOf(await storedOn(stored.state.subject));
     if (!isListedWrongly(all)) return stored;
-    await markLines(given, all, stored.state.id);
+    await markLines(services, all, stored.state.id);
     return (await approvals.load(stored.state.id)) ?? stored;
   }
 

@@ -8,8 +8,8 @@ export const openAssignments = async (services: Services) =>
   services.once((await import('./services')).createAssignmentServices);
 
 async function withDelivery(services: Services) {
-  const { store, notify, expect } = await services.delivery();
-  return { ...(await openAssignments(services)), store, notify, expect };
+  const { notify } = await services.delivery();
+  return { ...(await openAssignments(services)), notify };
 }
 
 const openBundles = async (services: Services) =>

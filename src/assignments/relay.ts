@@ -1,7 +1,7 @@
 import { createAudit } from '../base/ledger/audit';
-import type { ReadAhead } from '../base/ledger/read-ahead';
 import { createRecords, type OwedEvent } from '../base/ledger/record';
 import { createRelay } from '../base/ledger/relay';
+import type { Reads } from '../base/ledger/shared-reads';
 import type { Ports } from '../base/ports';
 import { describeError, PermanentError, UnreadableError } from '../base/shared/errors';
 import { lazilyFor } from '../base/shared/lazily';
@@ -15,6 +15,7 @@ import { withCause } from '../messaging/core/trace';
 import { endPropertyFailures, saveRefusedWrite } from '../messaging/delivery/failures/refused-writes';
 import { writeProperty } from '../messaging/delivery/sending/surfaces';
 import type { Directory } from '../site/people/directory';
+import { SITE_ROWS } from '../site/subjects/products';
 import type { Subjects } from '../site/subjects/subjects';
 import type { Pools } from './definition/pools';
 import { type ForbiddenNoticeDeps, forbiddenNotices } from './notify/planning/forbidden-notices';
@@ -124,15 +125,15 @@ function parseIfReadable(value: unknown): readonly StoredAssignment[] {
   }
 }
 
-/** Creates the notifier, and loads the webhooks in a read that the relay makes anyway. */
+/** Creates the notifier, and loads the webhooks and the site's rows in a read that the relay makes anyway. */
 export function openAssignmentNotifier(
-  deps: Omit<Deps, 'publish'> & Pick<Ports, 'queue'> & Pick<ReadAhead, 'expect'>,
+  deps: Omit<Deps, 'publish'> & Pick<Ports, 'queue'> & { reads: Reads },
 ): Notifier {
   const { snapshot, relayFor } = createAssignmentNotifier({ ...deps, publish: createPublisher(deps) });
   return {
     snapshot,
     relayFor(records) {
-      deps.expect([WEBHOOKS]);
+      deps.reads.expect([WEBHOOKS, ...SITE_ROWS]);
       return relayFor(records);
     },
   };

@@ -1,5 +1,6 @@
 import type { Config } from '../base/config';
 import type { ChangeDescriber } from '../base/ledger/change-log';
+import type { Reads } from '../base/ledger/shared-reads';
 import type { TaskHandler } from '../base/ledger/task';
 import type { Host, RecordEntity, StoreRef } from '../base/ports';
 import type { AccountId, Instant, PersonId } from '../base/shared/brand';
@@ -119,6 +120,7 @@ export type Services = Host &
   SubjectServices &
   Pick<PeopleServices, 'profiles' | 'directory'> & {
     readonly config: Config;
+    readonly reads: Reads;
     readonly modules: readonly Module[];
     /** The record types of all modules. */
     readonly recordTypes: readonly RecordType[];

@@ -1,4 +1,3 @@
-import { createReadAhead } from '../../base/ledger/read-ahead';
 import { type ClickedCopy, type ClickedRow, copyOf, rowOf } from '../../base/ledger/submission';
 import type { Host } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
@@ -50,10 +49,8 @@ export function createDeliveryServices(
   notifierOf: (record: string) => Promise<RecordNotifier | undefined>,
   followCopy: (copy: ClickedCopy) => Promise<void>,
 ) {
-  const { clock, log, jira, mail, subjects, connections, clientOf, pacing } = deps;
-  const readAhead = createReadAhead(deps.store);
-  const store = { ...deps.store, getMany: readAhead.getMany };
-  const outages = createOutages({ store, clock, log }, 'slack');
+  const { jira, mail, subjects, connections, clientOf, pacing } = deps;
+  const outages = createOutages(deps, 'slack');
 
   async function site(): Promise<Site> {
     const { connections: all, settings, mechanism } = await connections.all();
@@ -92,10 +89,9 @@ export function createDeliveryServices(
   const loadSnapshot: Notifier['snapshot'] = async (record) => (await notifierOf(record))?.snapshot(record);
   const { notify, runTask } = createDelivery({
     ...deps,
-    store,
     site,
     people: deps.directory,
-    preferences: createPreferences({ ...deps, store }),
+    preferences: createPreferences(deps),
     pauses: pausesOf(pacing, outages),
     loadSnapshot,
     afterRedraw,
@@ -129,14 +125,9 @@ export function createDeliveryServices(
     async redraw(record: string, clicked: ClickedRow): Promise<void> {
       await (updated.has(rowOf(clicked)) ? afterRedraw(clicked) : runTask({ record, clicked }));
     },
-    copyContent: createCopyContent({ ...deps, store, people: deps.directory, loadSnapshot, render: slack.render }),
+    copyContent: createCopyContent({ ...deps, people: deps.directory, loadSnapshot, render: slack.render }),
     loadSnapshot,
     notifierOf,
-    /**
-     * Notifiers read through this store, so that the keys they `expect` are added to a read that delivery makes anyway.
-     */
-    store,
-    expect: readAhead.expect,
   };
 }
 

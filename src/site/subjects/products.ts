@@ -7,10 +7,13 @@ import { createCounter } from '../../clients/atlassian/usage';
 import { createViewerReads, withoutUser } from './access/jira-from-confluence';
 import { createPinnedJira, JIRA_REFS } from './reading/language';
 
+/** The rows that are read before an invocation's first call to Jira or Confluence. */
+export const SITE_ROWS = [quotaDocument.ref, ...JIRA_REFS];
+
 /** Every call to Jira or Confluence goes through these. The quota and the site's facts are read together, on first use. */
 export function createProducts(ports: Ports, { countsApiUse, sitePoints }: Config, onNoAdmin: () => Promise<void>) {
   const { store, viewerInConfluence: viewer } = ports;
-  const readRows = lazily(() => store.getMany([quotaDocument.ref, ...JIRA_REFS]));
+  const readRows = lazily(() => store.getMany(SITE_ROWS));
   const { quota, guard } = createQuota(ports, readRows, { sitePoints });
   const count = createCounter(ports, { countsApiUse });
   const jiraApi = reportingNoAdmin(guard(count(ports.jira)), onNoAdmin);
