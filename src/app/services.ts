@@ -38,9 +38,10 @@ export function createServices(host: Ports, { engines, ...given }: Deps): Servic
     const client = (await products()).jira;
     return { ...client, notify: async (workItem, to, mail) => client.notify(workItem, to, await withAppNames(mail)) };
   });
-  const confluence = onDemand(async () =>
-    (await import('../clients/atlassian/confluence/confluence')).createConfluence((await products()).confluenceApi),
-  );
+  const confluence = onDemand(async () => {
+    const { createConfluence } = await import('../clients/atlassian/confluence/confluence');
+    return createConfluence((await products()).confluenceApi, ports);
+  });
   const mailSettings = onDemand(async () => (await import('../clients/mail/mail-settings')).createMailSettings(ports));
   const rows = createNotificationStore(ports.store);
   const people = createPeople(ports, { jira, connections, clientOf, pacing, rows });

@@ -63,8 +63,12 @@ function createPresentation({
   }
 
   /** Returns the approval as the caller sees it. */
-  async function showOne(stored: StoredApproval, viewer: Viewer): Promise<Answer<ApprovalView>> {
-    const [view] = await present([stored], viewer.accountId);
+  async function showOne(
+    stored: StoredApproval,
+    viewer: Viewer,
+    { checksRights = true } = {},
+  ): Promise<Answer<ApprovalView>> {
+    const [view] = await toViews([stored], viewer.accountId, checksRights);
     return view === undefined ? refused(refusedText('not-found', kindOf(viewer))) : answered(view);
   }
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, type Fault, type RefusedAnswer, refused } from '../../base/shared/answer';
-import { inParallel } from '../../base/shared/parallel';
+import { alongside, inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import { call } from '../../features/call';
 import type { ShownSubject, SubjectState } from '../../site/subjects/core/model';
@@ -18,7 +18,7 @@ import { historyInput, toHistoryView } from '../views/history-view';
 import { approvalId, pageId, requestId, requestInput } from '../views/inputs';
 import { ACCESS_NEEDED } from '../views/words';
 import type { PanelContext } from './present';
-import { onPage } from './viewer';
+import { noSubject, onPage } from './viewer';
 
 const MAX_TEXT_CHARS = 600;
 
@@ -38,12 +38,14 @@ export function createSubjectCalls(deps: PanelContext) {
     inParallel(1, await deps.storedOn(subject), (each) => deps.upkeep.visit(each, accountId, version));
 
   async function readSubject(viewer: Viewer): Promise<Result<SubjectState, RefusedAnswer>> {
-    const found = await access.subject(viewer);
-    if (!found.ok) return found;
-    const { subject } = found.value;
+    const { place, siteUrl, space } = viewer;
+    if (!('id' in place)) return err(noSubject(viewer));
     // Baton must be able to read the subject too, because it tracks changes to the content later.
-    const state = await deps.subjects.read(subject);
-    return state ? ok(state) : err(refused(ACCESS_NEEDED[subject.kind]));
+    const asApp = deps.subjects.read({ ...place, url: siteUrl });
+    const asViewer = await alongside(deps.subjects.load(place, siteUrl, space), asApp);
+    if (asViewer === undefined) return err(noSubject(viewer));
+    const state = await asApp;
+    return state ? ok(state) : err(refused(ACCESS_NEEDED[place.kind]));
   }
 
   return {
@@ -126,7 +128,7 @@ export function createSubjectCalls(deps: PanelContext) {
         if (!found.ok) return found.error;
         const request = { state: found.value, requester: viewer.accountId, requestId: id, input };
         const begun = await requestApproval(deps, request);
-        if (begun.ok) return deps.showOne(begun.value, viewer);
+        if (begun.ok) return deps.showOne(begun.value, viewer, { checksRights: false });
         const [{ message, field }] = begun.error;
         return { ...refused(message, field), faults: field === 'definitionId' ? undefined : begun.error.map(toFault) };
       },

@@ -1,14 +1,14 @@
 import { type AccountId, type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
-import { inParallel } from '../../base/shared/parallel';
+import { alongside, inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import type { Delegations } from '../../site/people/delegations';
 import type { SlackIdentity } from '../../site/people/trust';
 import type { AccessProof, RightsCheck } from '../../site/subjects/access/rights';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
-import type { SubjectState } from '../../site/subjects/core/model';
+import type { Subject, SubjectState } from '../../site/subjects/core/model';
 import type { ActorRights } from '../../site/subjects/core/rights';
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { Subjects } from '../../site/subjects/subjects';
@@ -83,15 +83,21 @@ export function createReadFresh(deps: FreshDeps) {
 
   return async function readFresh(stored: StoredApproval, request: ReadRequest): Promise<FreshApprovalFacts> {
     const { at, commands, call } = request;
-    const state = request.state ?? (await readSubject(stored.state));
+    const issuers = [...new Set(commands.map(actorIdOf))];
+    const check = (subject: Subject | undefined, person: PersonId) =>
+      rights.rightsOf(subject, person, call && person === actorIdOf(call.command) ? call.proof : undefined);
+    const [first] = issuers;
+    const early = first && request.state === undefined ? check(stored.state.subject, first) : undefined;
+    const state = request.state ?? (await alongside(readSubject(stored.state), early));
+    // The early check counts only if Baton can still read the subject, and it hasn't moved.
+    const isEarlyValid = state !== undefined && isSamePlace(state.subject, stored.state.subject);
     const reading = state && (await withBaselines(stored, await readingOf(stored.state, state), request));
     const approval =
       reading === undefined ? stored.state : applyFactsBeforeLookups(startRun(stored, at), reading).approval;
-    const rightsOf = lazilyFor((person: PersonId) =>
-      rights.rightsOf(state?.subject, person, call && person === actorIdOf(call.command) ? call.proof : undefined),
+    const rightsOf = lazilyFor(
+      (person: PersonId) => (person === first && isEarlyValid ? early : undefined) ?? check(state?.subject, person),
     );
 
-    const issuers = [...new Set(commands.map(actorIdOf))];
     // Rights are checked first, because a denial refreshes the cached account status that the lookups use.
     const issuerRights = await inParallel(MAX_CONCURRENT, issuers, rightsOf);
     const outsiders = approval.sharing && (await outsidersAmong(approval, issuers, rightsOf));
@@ -251,6 +257,9 @@ export async function roleFor(
   // Only a Jira admin can start Replace everywhere, and its queued task can't get their rights from Jira.
   return command.type === 'replace' ? JIRA_ADMIN : roles.roleOf(approval, call);
 }
+
+const isSamePlace = (one: Subject, other: Subject): boolean =>
+  one.key === other.key && one.container === other.container;
 
 /** No lookup is needed if the definition lists the person directly and excludes no one. */
 const isListed = (person: PersonId, step: Step): boolean =>

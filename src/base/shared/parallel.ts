@@ -18,6 +18,15 @@ export async function inParallel<T, R>(
   return results;
 }
 
+/**
+ * Returns the result of `needed` once `early` has ended too. `early` is work that was begun before it was known to be
+ * needed, so its failure is left to the code that awaits it.
+ */
+export async function alongside<T>(needed: Promise<T>, early: Promise<unknown> | undefined): Promise<T> {
+  await Promise.allSettled([needed, early]);
+  return needed;
+}
+
 export function inChunks<T>(size: number, items: readonly T[]): readonly (readonly T[])[] {
   const chunks: T[][] = [];
   for (let start = 0; start < items.length; start += size) chunks.push(items.slice(start, start + size));

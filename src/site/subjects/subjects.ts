@@ -28,6 +28,7 @@ import { createPages } from './reading/confluence-page';
 import type { SubjectAdapter, SubjectLocation } from './reading/subject-adapter';
 import { createWorkItems } from './reading/work-item';
 import { createSharedComments } from './shared-comment';
+import type { Viewer } from './viewer';
 
 /** Set `mayExist` if an earlier attempt may have posted the comment. Baton then looks for the marker before posting. */
 export type CommentOptions = {
@@ -54,9 +55,16 @@ export function createSubjects({ store, jira, confluence }: Deps) {
 
   const shared = createSharedComments(confluence);
 
-  /** Reads as the current person; undefined if they can't see the subject. Don't use the result for fingerprints. */
-  async function load({ kind, id }: SubjectKey, siteUrl?: string): Promise<ShownSubject | undefined> {
-    const shown = await adapters[kind].load(id, siteUrl);
+  /**
+   * Reads as the current person; undefined if they can't see the subject. Don't use the result for fingerprints. If a
+   * page is in the `space` that they are looking at, that space isn't read, and its key is taken as given.
+   */
+  async function load(
+    { kind, id }: SubjectKey,
+    siteUrl?: string,
+    space?: Viewer['space'],
+  ): Promise<ShownSubject | undefined> {
+    const shown = await adapters[kind].load(id, siteUrl, space);
     const { parts = {}, trees = {} } = shown?.content ?? {};
     const part = kind === 'page' ? 'body' : 'description';
     return (

@@ -1,5 +1,6 @@
-import type { ProductApi } from '../../../base/ports';
+import type { Ports, ProductApi } from '../../../base/ports';
 import { createCalls } from '../calls';
+import { createKnownSpaces } from './known-spaces';
 import { confluenceLists } from './lists';
 import { confluenceComments, confluencePages, confluenceProperties } from './pages';
 import { confluencePeople } from './people';
@@ -9,11 +10,14 @@ import { confluenceRestrictions } from './restrictions';
 import { confluenceSearch } from './search';
 import { confluenceSpaces } from './spaces';
 
-/** Every call that Baton makes to Confluence. https://developer.atlassian.com/cloud/confluence/rest/v2/ */
-export function createConfluence(api: ProductApi) {
+/**
+ * Every call that Baton makes to Confluence. With `ports`, the spaces of pages are cached.
+ * https://developer.atlassian.com/cloud/confluence/rest/v2/
+ */
+export function createConfluence(api: ProductApi, ports?: Pick<Ports, 'store' | 'clock'>) {
   const calls = createCalls('confluence', api);
   return {
-    ...confluencePages(calls),
+    ...confluencePages(calls, ports && createKnownSpaces(ports)),
     ...confluenceComments(calls),
     ...confluenceProperties(calls, api),
     ...confluenceLists(calls),

@@ -6,6 +6,7 @@ import { parseJson } from '../../../base/shared/http-answer';
 import { readOrThrow } from '../../../base/shared/parse';
 import { type AdfDocument, type AdfInline, document, link, paragraph } from '../adf';
 import { getConfluence, type ProductCalls, throwIfFailed } from '../calls';
+import { type KnownSpaces, type SpaceNames, spaceNames } from './known-spaces';
 
 const PAGE_SIZE = 250;
 const MAX_PAGES = 20;
@@ -75,7 +76,6 @@ const attachment = z.pipe(
   z.object({ id: z.string(), title: z.string(), version: z.object({ number: z.number() }) }),
   z.transform(({ id, title, version }) => ({ id, name: title, version: version.number })),
 );
-const space = z.object({ name: z.optional(z.string()), key: z.string() });
 
 type PageVersion = Readonly<z.output<typeof version>>;
 
@@ -113,13 +113,14 @@ export type PageReader = 'viewer' | 'app';
 export const EXISTING_STATUSES = ['current', 'archived'];
 const DELETED_STATUSES = ['trashed', 'deleted'];
 
-export function confluencePages(calls: ProductCalls) {
+export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) {
   async function read(
-    ask: SendRequest,
+    reader: PageReader,
     id: string,
     number?: number,
     known?: KnownSpace,
   ): Promise<ConfluencePage | undefined> {
+    const ask = reader === 'app' ? calls.asAppIfFound : calls.asUserIfVisible;
     const body = await ask(
       getConfluence(['pages', id], {
         'body-format': 'storage',
@@ -133,7 +134,11 @@ export function confluencePages(calls: ProductCalls) {
     const { status, title, spaceId, labels, _links, ...found } = readOrThrow(page, body, 'confluence page');
     if (DELETED_STATUSES.includes(status)) return undefined;
 
-    const { key: spaceKey, name: spaceName } = (await spaceOf(ask, spaceId, known)) ?? {};
+    const readSpace = () => spaceOf(ask, spaceId, known);
+    // Only Confluence can say whether a person may see the space.
+    const cache = reader === 'app' && known?.id !== spaceId ? knownSpaces : undefined;
+    const space = await (cache?.({ spaceId, path: _links.webui }, readSpace) ?? readSpace());
+    const { key: spaceKey, name: spaceName } = space ?? {};
     if (spaceKey === undefined) return undefined;
     return {
       id: found.id,
@@ -153,13 +158,9 @@ export function confluencePages(calls: ProductCalls) {
     };
   }
 
-  async function spaceOf(
-    ask: SendRequest,
-    id: string,
-    known?: KnownSpace,
-  ): Promise<z.output<typeof space> | undefined> {
+  async function spaceOf(ask: SendRequest, id: string, known?: KnownSpace): Promise<SpaceNames | undefined> {
     const body = known?.id === id ? known : await ask(getConfluence(['spaces', id]));
-    return body === undefined ? undefined : readOrThrow(space, body, 'confluence space');
+    return body === undefined ? undefined : readOrThrow(spaceNames, body, 'confluence space');
   }
 
   /** Newest first, so that an upload also changes a list that is cut. */
@@ -179,7 +180,8 @@ export function confluencePages(calls: ProductCalls) {
 
   return {
     /** Reads as the current person; undefined if they can't see the page. */
-    pageAsUser: (id: string): Promise<ConfluencePage | undefined> => read(calls.asUserIfVisible, id),
+    pageAsUser: (id: string, known?: KnownSpace): Promise<ConfluencePage | undefined> =>
+      read('viewer', id, undefined, known),
 
     /** Like `pageAsUser`, but returns only the title, which takes a single small request. */
     async pageTitleAsUser(id: string): Promise<string | undefined> {
@@ -208,7 +210,7 @@ export function confluencePages(calls: ProductCalls) {
 
     /** The current version, or the given one. Undefined if the page is missing or in the trash. */
     async pageAsApp(id: string, number?: number): Promise<ConfluencePage | undefined> {
-      const found = await read(calls.asAppIfFound, id, number);
+      const found = await read('app', id, number);
       return found?.body.includes('<ri:attachment') ? { ...found, attachments: await allAttachments(id) } : found;
     },
 
@@ -217,8 +219,7 @@ export function confluencePages(calls: ProductCalls) {
       reader: PageReader,
       id: string,
       shown: { version?: number; space?: KnownSpace },
-    ): Promise<ConfluencePage | undefined> =>
-      read(reader === 'app' ? calls.asAppIfFound : calls.asUserIfVisible, id, shown.version, shown.space),
+    ): Promise<ConfluencePage | undefined> => read(reader, id, shown.version, shown.space),
 
     /** Each attachment costs a REST point. */
     pageAttachments: (reader: PageReader, id: string): Promise<readonly Attachment[]> =>

@@ -1,5 +1,6 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
+import { alongside } from '../../../base/shared/parallel';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Access, AccessFinding, UnknownAccessReason } from '../core/access';
@@ -47,10 +48,11 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
     return (await jira.mayBrowseUsers()) || !(await isActive(account)) ? 'no' : 'users-hidden';
   }
 
-  /** Checks that the account is active first, because deactivated people keep their permissions in Confluence. */
+  /** Checks that the account is active too, because deactivated people keep their permissions in Confluence. */
   async function accessToPage({ id }: Subject, account: AccountId): Promise<AccessFinding> {
-    if (!(await isActive(account))) return 'no';
-    const mayRead = await confluence.mayRead(id, account);
+    const asking = confluence.mayRead(id, account);
+    if (!(await alongside(isActive(account), asking))) return 'no';
+    const mayRead = await asking;
     if (mayRead === undefined) return accessByLists(deps, id, account);
     return mayRead ? 'yes' : 'no';
   }

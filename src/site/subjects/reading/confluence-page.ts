@@ -7,8 +7,8 @@ import type { SubjectAdapter } from './subject-adapter';
 
 export function createPages(confluence: Confluence): SubjectAdapter {
   return {
-    async load(id) {
-      const page = await confluence.pageAsUser(id);
+    async load(id, _siteUrl, space) {
+      const page = await confluence.pageAsUser(id, space);
       return page === undefined ? undefined : toPageState(page);
     },
 

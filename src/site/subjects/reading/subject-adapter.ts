@@ -1,6 +1,7 @@
 import type { AdfDocument } from '../../../clients/atlassian/adf';
 import type { Start } from '../core/closure';
 import type { ReportedChange, Subject, SubjectKey, SubjectState, SubjectWithHistory } from '../core/model';
+import type { Viewer } from '../viewer';
 
 /** `url` is a previously known URL of the subject. Passing it avoids a request for the site's URL. */
 export type SubjectLocation = SubjectKey &
@@ -13,7 +14,7 @@ export type SubjectLocation = SubjectKey &
 
 /** Operations on one kind of subject. */
 export type SubjectAdapter = {
-  load(id: string, siteUrl?: string): Promise<SubjectState | undefined>;
+  load(id: string, siteUrl?: string, space?: Viewer['space']): Promise<SubjectState | undefined>;
   read(subject: SubjectLocation): Promise<SubjectState | undefined>;
   /**
    * Includes the changes from the product's history, plus the change that an event reported (`told`). Returns undefined
