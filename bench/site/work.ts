@@ -1,4 +1,3 @@
-import { MAX_BRIEF_DEFINITIONS } from '../../src/approvals/panel/watch';
 import { account, slackUser } from '../../test/support/help-desk';
 import { actionsOf, clickFor } from '../../test/support/slack-reading';
 import { accepted, TEAM } from '../../test/support/story';
@@ -74,7 +73,7 @@ export async function request(company: Company, { subject, review: { id, label }
   const by = company.anyone();
   if (label === undefined) {
     const input = { definitionId: id, requestId: `request-${subject.id}` };
-    if (company.definitions.length > MAX_BRIEF_DEFINITIONS) accepted(await call(by, subject, 'approvals/list'));
+    accepted(await call(by, subject, 'approvals/list'));
     accepted(await call(by, subject, 'approvals/preview', { definitionId: id }));
     accepted(await call(by, subject, 'approvals/start', input));
   } else if (subject.kind === 'page') await story.labelPage(subject.id, account(by), label);

@@ -354,6 +354,7 @@ export const errands = {
   // Errands add nothing to the other features.
   firstViews: async () => ({
     panel: async () => ({}),
+    panelRows: () => [],
     openPanel: async () => ({ part: {}, content: null }),
     panelSnapshot: async () => ({ content: null }),
     inbox: async () => answered({}),

@@ -14,7 +14,7 @@ function frameOf({ sandbox }: Story, place: Place | undefined) {
   return { module: 'approval-byline', context: { extension } };
 }
 
-/** Makes the calls of an open page. Each `poll` returns the answer with its REST points and the bytes that it read. */
+/** Makes the calls of an open page. Each `poll` returns the answer with its REST points and what it read. */
 function watch<C extends keyof Views>(story: Story, functionKey: C, by: string, place?: Place, input?: object) {
   const { sandbox } = story;
   let latest: string | undefined;
@@ -23,7 +23,8 @@ function watch<C extends keyof Views>(story: Story, functionKey: C, by: string, 
     const answer = accepted((await sandbox.invoke(call)) as Answer<WatchResponse<Views[C]>>);
     latest = answer.version;
     const cost = sandbox.invocations().findLast((each) => each.function === 'user-resolver');
-    return { ...answer, points: cost?.restPoints ?? Number.NaN, bytes: cost?.kvs.readBytes ?? Number.NaN };
+    const { readBytes: bytes = Number.NaN, reads = Number.NaN } = cost?.kvs ?? {};
+    return { ...answer, points: cost?.restPoints ?? Number.NaN, bytes, reads };
   };
 }
 

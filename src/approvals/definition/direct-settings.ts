@@ -55,6 +55,7 @@ export function createDirectSettings(ports: ChangeLogPorts) {
 
   return {
     keepDefault,
+    isStoredAsOn: async (): Promise<boolean> => (await document.load(store)).data.isOn === true,
 
     async load(): Promise<DirectSettings & { readonly version: number }> {
       const present = await document.load(store);

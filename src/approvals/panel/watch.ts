@@ -1,13 +1,15 @@
+import type { Reads } from '../../base/ledger/shared-reads';
 import type { Store } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
 import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
-import type { FirstViews, ViewSnapshot } from '../../features/first-views/engine';
+import type { FirstViews, PanelOptions, ViewSnapshot } from '../../features/first-views/engine';
 import type { LocatedSubject } from '../../site/subjects/reading/opened-subject';
 import { isDeleted } from '../core/approval';
 import { needsReadAtVisit } from '../core/deadlines/due';
 import { newestFirst } from '../core/verdict/order';
 import type { Definitions } from '../definition/definitions';
+import { DIRECT_SETTINGS, type DirectSettingsStore } from '../definition/direct-settings';
 import type { MinorEdits } from '../process/compare-subject';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
@@ -22,8 +24,10 @@ import { noSubject } from './viewer';
 
 type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections'> & {
   store: Pick<Store, 'getMany'>;
+  reads: Pick<Reads, 'endView'>;
   queries: Pick<ApprovalQueries, 'byIds'>;
   definitions: Pick<Definitions, 'idsForSubject' | 'findAllActive'>;
+  directSettings: Pick<DirectSettingsStore, 'isStoredAsOn'>;
   upkeep: Pick<ApprovalUpkeep, 'catchUp'>;
   approvals: Pick<Approvals, 'queueRead'>;
   subjects: MinorEdits;
@@ -36,21 +40,25 @@ type PanelSnapshot = ViewSnapshot & {
   };
 };
 
-/** A few definitions come with the panel, so that the request dialog opens at once. Many would slow down every view. */
-export const MAX_BRIEF_DEFINITIONS = 20;
-
 /** The approvals' part of `panel/watch`. */
-export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'panelSnapshot'> {
+export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRows' | 'openPanel' | 'panelSnapshot'> {
   const { store, queries, definitions, upkeep, connections } = deps;
+
+  /** A brief panel only has to know whether anything can be requested, and the lists of definitions grow with the site. */
+  const offerOn = async (subject: LocatedSubject, { isBrief }: PanelOptions) =>
+    isBrief && (await deps.directSettings.isStoredAsOn())
+      ? { ids: [], allowsDirect: true }
+      : definitions.idsForSubject(subject);
 
   async function read(
     viewer: AccountId,
     subject: LocatedSubject,
+    options: PanelOptions,
     prepare = async (stored: StoredApproval): Promise<StoredApproval> => stored,
   ): Promise<PanelSnapshot> {
     const [rows, { ids: offered, allowsDirect }, connection] = await Promise.all([
       store.getMany([entryRef(subject), waitingRef(subject)]),
-      definitions.idsForSubject(subject),
+      offerOn(subject, options),
       connections.current(),
     ]);
     const entry = parseEntry(rows.get(entryRef(subject).key));
@@ -63,14 +71,20 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
     return { stored, content, expiresAt: expiryOf(states, deps.clock.now()) };
   }
 
+  function catchUp(stored: StoredApproval, pageVersion: number | undefined): Promise<StoredApproval> {
+    deps.reads.endView();
+    return upkeep.catchUp(stored, pageVersion);
+  }
+
   return {
-    panelSnapshot: ({ accountId }, subject) => read(accountId, subject),
+    panelRows: (_viewer, subject) => [entryRef(subject), waitingRef(subject), DIRECT_SETTINGS],
+    panelSnapshot: ({ accountId }, subject, options) => read(accountId, subject, options),
 
     async openPanel(viewer, opened, { isBrief }) {
       if (opened === undefined) return { part: { approvals: noSubject(viewer) }, content: null };
       const { subject, name, pageVersion, workItem } = opened;
-      const { stored, ...snapshot } = await read(viewer.accountId, subject, async (each) =>
-        needsReadAtVisit(each.state, pageVersion) ? upkeep.catchUp(each, pageVersion) : each,
+      const { stored, ...snapshot } = await read(viewer.accountId, subject, { isBrief }, async (each) =>
+        needsReadAtVisit(each.state, pageVersion) ? catchUp(each, pageVersion) : each,
       );
       if (workItem !== undefined && stored.length > 0) {
         const { compareWithSubject, staleAmong } = await import('../process/compare-subject');
@@ -79,16 +93,15 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
         const compare = (each: StoredApproval) => compareWithSubject(deps.subjects, each, state, deps.clock.now());
         await deps.approvals.queueRead(staleAmong(await inParallel(1, stored, compare)));
       }
-      const { offered } = snapshot.content;
-      const omitsDefinitions = (isBrief && offered.length > MAX_BRIEF_DEFINITIONS) || undefined;
-      const listed = omitsDefinitions ? [] : await definitions.findAllActive(offered);
+      const { offered, allowsDirect } = snapshot.content;
+      const listed = isBrief ? [] : await definitions.findAllActive(offered);
       const view: SubjectView = {
         kind: subject.kind,
         subject: { ...name, version: pageVersion },
         approvals: snapshot.content.approvals,
         definitions: listed.map((definition) => toDefinitionSummary({ definition, state: 'active' })),
-        omitsDefinitions,
-        allowsDirect: snapshot.content.allowsDirect,
+        omitsDefinitions: (isBrief && (allowsDirect || offered.length > 0)) || undefined,
+        allowsDirect,
         slackConnected: snapshot.content.slackConnected,
         isStartWaiting: snapshot.content.isStartWaiting,
       };

@@ -244,7 +244,7 @@ export type SubjectView = {
   subject?: { key: string; title: string; version?: number };
   approvals: readonly ApprovalView[];
   definitions: readonly DefinitionSummary[];
-  /** Set in a brief panel if many definitions apply. `definitions` is then empty, and `approvals/list` has them. */
+  /** Set in a brief panel if anything can be requested. `definitions` is then empty, and `approvals/list` has them. */
   omitsDefinitions?: true;
   /** Whether people can make a direct request, which `definitions` doesn't list. */
   allowsDirect: boolean;

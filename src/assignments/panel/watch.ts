@@ -6,6 +6,7 @@ import type { FirstViews, ViewSnapshot } from '../../features/first-views/engine
 import type { LocatedSubject } from '../../site/subjects/reading/opened-subject';
 import { assignmentId } from '../core/assignment';
 import type { Pools } from '../definition/pools';
+import { spaceRef } from '../definition/space-row';
 import type { Tables } from '../definition/tables';
 import type { RoutedSpace } from '../schema/table-schema';
 import type { Assignments } from '../store/assignments';
@@ -28,21 +29,26 @@ const NOT_ROUTED: PanelSnapshot = { content: null };
 const BUSY_MS = 15_000;
 
 /** The assignments' part of `panel/watch` and `inbox/watch`. A panel outside routed spaces loads no views. */
-export function createWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'panelSnapshot' | 'inboxSnapshot'> {
+export function createWatch(
+  deps: Deps,
+): Pick<FirstViews, 'panelRows' | 'openPanel' | 'panelSnapshot' | 'inboxSnapshot'> {
   const { clock, assignments, queries, pools, tables } = deps;
   const audit = createAudit(deps);
 
   async function read(viewer: AccountId, { id, containerId: spaceId }: LocatedSubject): Promise<PanelSnapshot> {
     if (spaceId === undefined) return NOT_ROUTED;
     const space = await tables.space(spaceId);
-    if (!space?.isOn || (await pools.listed()).length === 0) return NOT_ROUTED;
-    const stored = await assignments.load(assignmentId(id));
+    if (!space?.isOn) return NOT_ROUTED;
+    const [listed, stored] = await Promise.all([pools.listed(), assignments.load(assignmentId(id))]);
+    if (listed.length === 0) return NOT_ROUTED;
     const [{ uncheckedView }, { loadLatestChoice }] = await Promise.all([import('./view'), import('./explanation')]);
     const view = stored && uncheckedView(stored.state, viewer, clock.now(), await loadLatestChoice(audit, stored));
     return { content: view ?? 'untracked', expiresAt: view?.isBusy ? clock.now() + BUSY_MS : undefined, space, view };
   }
 
   return {
+    panelRows: ({ projectId }, { kind }) =>
+      kind === 'work-item' && projectId !== undefined ? [spaceRef(projectId)] : [],
     panelSnapshot: ({ accountId }, subject) => read(accountId, subject),
 
     async openPanel({ accountId }, opened) {

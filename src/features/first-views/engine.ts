@@ -1,4 +1,4 @@
-import type { EntityWrite } from '../../base/ports';
+import type { EntityWrite, StoreRef } from '../../base/ports';
 import type { Answer } from '../../base/shared/answer';
 import type { Instant } from '../../base/shared/brand';
 import type { SubjectKey } from '../../site/subjects/core/model';
@@ -15,20 +15,24 @@ export type ViewSnapshot = { readonly content: unknown; readonly expiresAt?: Ins
 /** `size` is the number of records that had to be read. */
 export type InboxSnapshot = ViewSnapshot & { readonly size: number };
 
+/** With `isBrief`, what only a dialog needs is left out. */
+export type PanelOptions = { readonly isBrief?: boolean };
+
 /** The parts that an engine contributes to the panel and to "My work". */
 export type FirstViews = {
   /** For `panel/get`. */
   panel(viewer: Viewer): Promise<object>;
+  /** The rows that `openPanel` reads first. They are read before the viewer's access is checked, and shown only after. */
+  panelRows(viewer: Viewer, subject: SubjectKey): readonly StoreRef[];
   /**
    * For `panel/watch`, so it checks no further permissions. `opened` is undefined if the viewer can't open the subject.
-   * With `isBrief`, a long list that only a dialog needs is left out.
    */
   openPanel(
     viewer: Viewer,
     opened: OpenedSubject | undefined,
-    options: { readonly isBrief?: boolean },
+    options: PanelOptions,
   ): Promise<ViewSnapshot & { readonly part: object }>;
-  panelSnapshot(viewer: Viewer, subject: LocatedSubject): Promise<ViewSnapshot>;
+  panelSnapshot(viewer: Viewer, subject: LocatedSubject, options: PanelOptions): Promise<ViewSnapshot>;
   inbox(viewer: Viewer): Promise<Answer<object>>;
   inboxSnapshot(viewer: Viewer): Promise<InboxSnapshot>;
 };

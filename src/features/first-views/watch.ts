@@ -10,15 +10,17 @@ import type { FirstViews } from './engine';
 import { inboxChannel } from './signals';
 import { createWatch, type WatchDeps, watchInput } from './subject-watch';
 
-type Deps = WatchDeps & Pick<Services, 'jira' | 'confluence'>;
+type Deps = WatchDeps & Pick<Services, 'jira' | 'confluence' | 'reads'>;
 
 /** The calls that load the panel and "My work", and keep them up to date. */
 export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
-  const { clock } = deps;
+  const { clock, reads } = deps;
   const watch = createWatch(deps);
   const { readVersion, respondWith, tokenFor, withNames, hashOf, holdOf } = watch;
 
   async function openPanel(viewer: Viewer, isBrief: boolean | undefined) {
+    const { place } = viewer;
+    if ('id' in place) reads.expect(engines.flatMap((engine) => engine.panelRows(viewer, place)));
     const opened = await openSubject(deps, viewer);
     const parts = await Promise.all(
       engines.map((engine) => ifAvailable(engine.openPanel(viewer, opened, { isBrief }))),
@@ -32,10 +34,11 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
       access: 'user',
       input: z.extend(watchInput, { isBrief: z.optional(z.boolean()) }),
       async run({ isBrief, ...input }, viewer): Promise<Answer<WatchResponse<object>>> {
+        reads.beginView();
         const { view, ...watched } = await watch.subject(viewer, input, {
           open: () => openPanel(viewer, isBrief),
           snapshots: (subject) =>
-            Promise.all(engines.map((engine) => ifAvailable(engine.panelSnapshot(viewer, subject)))),
+            Promise.all(engines.map((engine) => ifAvailable(engine.panelSnapshot(viewer, subject, { isBrief })))),
         });
         return answered({ ...watched, view: view && { ...view, viewer: viewer.accountId } });
       },
@@ -45,8 +48,9 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
       access: 'user',
       input: watchInput,
       async run(input, viewer): Promise<Answer<WatchResponse<object>>> {
+        reads.beginView();
         const openedAt = clock.now();
-        // The snapshots are read before the view, so that the next poll finds any change in between.
+        // The view is built from the rows that the snapshots read, so the next poll finds any later change.
         const [shown, snapshots, listen] = await Promise.all([
           readVersion(viewer, input.version),
           Promise.all(engines.map((engine) => engine.inboxSnapshot(viewer))),

@@ -288,18 +288,47 @@ describe('My work', () => {
   });
 });
 
-it.each([SHOP_1, RETURN_POLICY])('reads no definition for the brief panel of a $kind if many apply', async (place) => {
+it.each([SHOP_1, RETURN_POLICY])('reads no list of definitions for the brief panel of a $kind', async (place) => {
   const story = await openStory();
   async function open(input?: { isBrief: boolean }) {
     const { view, bytes } = await watchPanel(story, 'ada', place, input)();
     return { ...(view?.approvals && accepted(view.approvals)), bytes };
   }
-  expect((await open({ isBrief: true })).definitions).toEqual((await story.look(place)).definitions);
+  await open();
+  const before = await open({ isBrief: true });
 
   await defineMany(story);
 
   const [whole, brief] = [await open(), await open({ isBrief: true })];
   expect(whole.definitions).toEqual((await story.look(place)).definitions);
   expect(brief).toMatchObject({ definitions: [], omitsDefinitions: true });
-  expect(brief.bytes).toBeLessThan(whole.bytes / 2);
+  expect(brief.bytes).toBe(before.bytes);
+});
+
+it('offers a request in a brief panel without direct requests only if a definition applies', async () => {
+  const story = await openStory();
+  accepted(await story.admin('direct/save', { isOn: false }));
+  const open = async () => (await watchPanel(story, 'ada', SHOP_1, { isBrief: true })()).view?.approvals;
+  expect(await open()).toMatchObject({ value: { omitsDefinitions: true } });
+
+  for (const { id } of (await story.look(SHOP_1)).definitions)
+    accepted(await story.admin('definitions/archive', { id, archived: true }));
+
+  expect(await open()).not.toHaveProperty('value.omitsDefinitions', true);
+});
+
+it('takes at most 7 store reads to open a panel, and 11 to open My work', async () => {
+  const story = await openStory();
+  await story.start('Release approval');
+  const open = async () => [
+    await watchPanel(story, 'ben', SHOP_1, { isBrief: true })(),
+    await watchInbox(story, 'ben')(),
+  ];
+  await open();
+  await story.settle(10);
+
+  const [panel, inbox] = await open();
+
+  expect(panel?.reads).toBeLessThanOrEqual(7);
+  expect(inbox?.reads).toBeLessThanOrEqual(11);
 });
