@@ -10,7 +10,7 @@ import {
   type StoreRef,
   type Wait,
 } from '../base/ports';
-import { PermanentError, StaleCursorError, TransientError } from '../base/shared/errors';
+import { KeyNotReadError, PermanentError, StaleCursorError, TransientError } from '../base/shared/errors';
 import { inChunks, inParallel } from '../base/shared/parallel';
 
 /** https://developer.atlassian.com/platform/forge/runtime-reference/storage-api-batch/ */
@@ -73,7 +73,7 @@ async function getMany(guarded: Guard, refs: readonly StoreRef[]): Promise<Reado
     ),
   );
   const failed = pages.flatMap(({ failedKeys }) => failedKeys).find(({ error }) => error.code !== 'KEY_NOT_FOUND');
-  if (failed !== undefined) throw new TransientError(`batch get: ${failed.error.code}`);
+  if (failed !== undefined) throw new KeyNotReadError(`batch get: ${failed.error.code}`);
   return new Map(pages.flatMap(({ successfulKeys }) => successfulKeys.map(({ key, value }) => [key, value] as const)));
 }
 

@@ -1,5 +1,5 @@
 import type { EntityPage, Store, StoreRef } from '../ports';
-import { TransientError } from '../shared/errors';
+import { KeyNotReadError, TransientError } from '../shared/errors';
 
 type Rows = ReadonlyMap<string, unknown>;
 /** Resolves to undefined if the rows weren't read after all, so that each reader has to ask by itself. */
@@ -45,8 +45,8 @@ export function shareReads(store: Store): { readonly store: Store; readonly read
     unsent.delete(batch);
     if (batch.parts.length === 1) return undefined;
     return store.getMany(batch.parts.flat()).catch((error: unknown) => {
-      // A rate limit would refuse each reader too. Any other failure may be due to another reader's key.
-      if (error instanceof TransientError && error.retryAfterMs !== undefined) throw error;
+      // An outage or a rate limit would hit each reader too. Any other failure may be due to another reader's key.
+      if (error instanceof TransientError && !(error instanceof KeyNotReadError)) throw error;
       return undefined;
     });
   }

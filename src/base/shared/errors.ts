@@ -35,6 +35,9 @@ export class TransientError extends Error {
   }
 }
 
+/** The store answered a batch, but couldn't read one of its keys. */
+export class KeyNotReadError extends TransientError {}
+
 /** The request had no effect, so even one that must not arrive twice can be repeated. */
 export class NotSentError extends TransientError {}
 

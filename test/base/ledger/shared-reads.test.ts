@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { shareReads } from '../../../src/base/ledger/shared-reads';
 import type { Store } from '../../../src/base/ports';
-import { TransientError } from '../../../src/base/shared/errors';
+import { KeyNotReadError, TransientError } from '../../../src/base/shared/errors';
 import { createMemoryStore } from '../../support/memory-store';
 
 const lease = (key: string) => ({ entity: 'lease', key }) as const;
@@ -9,7 +9,7 @@ const row = (version: number) => ({ version, data: {} });
 const ALL = { entity: 'lease', index: 'by-key', limit: 10 } as const;
 
 /** The rows `a`, `b` and `c` are stored. `calls` has the keys of each read, and `failure` is thrown for the key `bad`. */
-async function given(failure = new TransientError('batch get')) {
+async function given(failure: Error = new KeyNotReadError('batch get')) {
   const memory = createMemoryStore({ clock: { now: () => 0 } });
   for (const key of ['a', 'b', 'c']) await memory.createEntity('lease', key, row(1));
   const calls: string[] = [];
@@ -49,8 +49,8 @@ describe('reads of one moment', () => {
     expect(ends).toMatchObject([{ value: row(1) }, { status: 'rejected' }]);
   });
 
-  it('aren’t repeated one by one after a rate limit', async () => {
-    const { store, calls } = await given(new TransientError('limit', { retryAfterMs: 5_000 }));
+  it('aren’t repeated one by one while the store is down', async () => {
+    const { store, calls } = await given(new TransientError('store: unreachable'));
 
     await Promise.allSettled([store.getEntity('lease', 'a'), store.getEntity('lease', 'bad')]);
 
