@@ -83,21 +83,12 @@ export function createReadFresh(deps: FreshDeps) {
 
   return async function readFresh(stored: StoredApproval, request: ReadRequest): Promise<FreshApprovalFacts> {
     const { at, commands, call } = request;
-    const issuers = [...new Set(commands.map(actorIdOf))];
-    const check = (subject: Subject | undefined, person: PersonId) =>
-      rights.rightsOf(subject, person, call && person === actorIdOf(call.command) ? call.proof : undefined);
-    const [first] = issuers;
-    const early = first && request.state === undefined ? check(stored.state.subject, first) : undefined;
-    const state = request.state ?? (await alongside(readSubject(stored.state), early));
-    // The early check counts only if Baton can still read the subject, and it hasn't moved.
-    const isEarlyValid = state !== undefined && isSamePlace(state.subject, stored.state.subject);
+    const { state, rightsOf } = await readSubjectAndRights(stored.state, request);
     const reading = state && (await withBaselines(stored, await readingOf(stored.state, state), request));
     const approval =
       reading === undefined ? stored.state : applyFactsBeforeLookups(startRun(stored, at), reading).approval;
-    const rightsOf = lazilyFor(
-      (person: PersonId) => (person === first && isEarlyValid ? early : undefined) ?? check(state?.subject, person),
-    );
 
+    const issuers = [...new Set(commands.map(actorIdOf))];
     // Rights are checked first, because a denial refreshes the cached account status that the lookups use.
     const issuerRights = await inParallel(MAX_CONCURRENT, issuers, rightsOf);
     const outsiders = approval.sharing && (await outsidersAmong(approval, issuers, rightsOf));
@@ -121,6 +112,24 @@ export function createReadFresh(deps: FreshDeps) {
     };
     return facts as FreshApprovalFacts;
   };
+
+  /** The first actor's rights are checked while the subject is read. */
+  async function readSubjectAndRights(
+    approval: Approval,
+    { commands, call, state: given }: ReadRequest,
+  ): Promise<{ state: SubjectState | undefined; rightsOf: RightsLookup }> {
+    const check = (subject: Subject | undefined, person: PersonId) =>
+      rights.rightsOf(subject, person, call && person === actorIdOf(call.command) ? call.proof : undefined);
+    const [first] = commands.map(actorIdOf);
+    const early = first && given === undefined ? check(approval.subject, first) : undefined;
+    const state = given ?? (await alongside(readSubject(approval), early));
+    // The early check counts only if Baton can still read the subject, and it hasn't moved.
+    const valid = state !== undefined && isSamePlace(state.subject, approval.subject) ? early : undefined;
+    const rightsOf = lazilyFor(
+      (person: PersonId) => (person === first ? valid : undefined) ?? check(state?.subject, person),
+    );
+    return { state, rightsOf };
+  }
 
   async function outsidersAmong(
     approval: Approval,

@@ -5,6 +5,7 @@ import { queuedCommand } from '../../../src/approvals/slack/commands';
 import { toAuditEntry } from '../../../src/approvals/store/entries';
 import { PermanentError, TransientError } from '../../../src/base/shared/errors';
 import { err } from '../../../src/base/shared/result';
+import { createRights } from '../../../src/site/subjects/access/rights';
 import {
   ADA,
   ANY,
@@ -53,6 +54,21 @@ async function given(what = ALONE) {
 }
 
 describe('a click', () => {
+  it('doesn’t count if the subject has moved to where the approver has no access', async () => {
+    const { click, world, upkeep, id, status } = await given();
+    const state = paying('900');
+    const rights = createRights({
+      access: { accessOf: async ({ key }) => (key === state.subject.key ? 'yes' : 'no') },
+      accounts: { activeOf: async (ids) => new Map(ids.map((each) => [each, true])) },
+    });
+    await click();
+
+    world.subject = { ...state, subject: { ...state.subject, key: 'SECRET-1', container: 'SECRET' } };
+    await upkeep({ rights }).run(id);
+
+    expect(await status()).toBe('pending');
+  });
+
   it('changes no state and calls no product until it is checked', async () => {
     const { click, relay, stateOf, status, id, calls, told } = await given();
     const before = await stateOf(id);

@@ -114,13 +114,15 @@ export const EXISTING_STATUSES = ['current', 'archived'];
 const DELETED_STATUSES = ['trashed', 'deleted'];
 
 export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) {
+  const askAs = (reader: PageReader): SendRequest => (reader === 'app' ? calls.asAppIfFound : calls.asUserIfVisible);
+
   async function read(
     reader: PageReader,
     id: string,
     number?: number,
     known?: KnownSpace,
   ): Promise<ConfluencePage | undefined> {
-    const ask = reader === 'app' ? calls.asAppIfFound : calls.asUserIfVisible;
+    const ask = askAs(reader);
     const body = await ask(
       getConfluence(['pages', id], {
         'body-format': 'storage',
@@ -134,11 +136,8 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
     const { status, title, spaceId, labels, _links, ...found } = readOrThrow(page, body, 'confluence page');
     if (DELETED_STATUSES.includes(status)) return undefined;
 
-    const readSpace = () => spaceOf(ask, spaceId, known);
-    // Only Confluence can say whether a person may see the space.
-    const cache = reader === 'app' && known?.id !== spaceId ? knownSpaces : undefined;
-    const space = await (cache?.({ spaceId, path: _links.webui }, readSpace) ?? readSpace());
-    const { key: spaceKey, name: spaceName } = space ?? {};
+    const { key: spaceKey, name: spaceName } =
+      (await spaceOfPage(reader, { spaceId, path: _links.webui }, known)) ?? {};
     if (spaceKey === undefined) return undefined;
     return {
       id: found.id,
@@ -156,6 +155,13 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
       labels: (labels.meta.hasMore ? await allLabels(ask, id) : labels.results).map(({ name }) => name),
       attachments: [],
     };
+  }
+
+  /** Only the app's reads use the cache, because only Confluence can say whether a person may see the space. */
+  function spaceOfPage(reader: PageReader, about: Parameters<KnownSpaces>[0], known?: KnownSpace) {
+    const readSpace = () => spaceOf(askAs(reader), about.spaceId, known);
+    const isCached = knownSpaces !== undefined && reader === 'app' && known?.id !== about.spaceId;
+    return isCached ? knownSpaces(about, readSpace) : readSpace();
   }
 
   async function spaceOf(ask: SendRequest, id: string, known?: KnownSpace): Promise<SpaceNames | undefined> {
