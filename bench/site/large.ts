@@ -13,6 +13,13 @@ import { createTimeline, type Timeline } from './timeline';
 const PERIOD = { fromMs: 20 * MINUTE_MS, forMs: 10 * MINUTE_MS };
 /** The lowest figure that Atlassian has published for the invocations that an installation's users cause. */
 const INVOCATIONS_PER_MINUTE = 5_000;
+const LIMITS = {
+  'Forge’s store': /^kvs:/,
+  'Forge Realtime': /^realtime:/,
+  Slack: /^slack:/,
+  'the queue, Jira, or Confluence': /^(?!kvs:|realtime:|slack:)/,
+};
+const EXAMPLE_CHARS = 70;
 
 /** Atlassian's quota per site on the Standard plan. https://developer.atlassian.com/cloud/jira/platform/rate-limiting/ */
 const quotaFor = (people: number): number => 100_000 + 10 * people;
@@ -54,7 +61,9 @@ function outcomesOf(scene: Scene, failures: readonly unknown[]): readonly Line[]
   const failed = invocations.flatMap(({ outcome, error = outcome }) => (outcome === 'returned' ? [] : [error]));
   const seconds = secondsUntilSeen(scene);
   return [
-    none('calls refused by a rate limit', refused),
+    ...Object.entries(LIMITS).map(([by, services]) =>
+      atMost(`calls refused by ${by}`, refused.filter((label) => services.test(label)).length, 0),
+    ),
     none('failed invocations', failed),
     none('actions of people that failed', failures),
     ...Object.entries(scene.tally.arePrompt).map(([what, all]) =>
@@ -72,10 +81,8 @@ function outcomesOf(scene: Scene, failures: readonly unknown[]): readonly Line[]
   ];
 }
 
-function none(what: string, found: readonly unknown[]): Line {
-  const examples = [...new Set(found.map(String))].slice(0, 3).join('; ');
-  return atMost(what, found.length, 0, found.length === 0 ? 0 : `${found.length} (${examples})`);
-}
+const none = (what: string, found: readonly unknown[]): Line =>
+  atMost(what, found.length, 0, found.length && `${found.length} (${String(found[0]).slice(0, EXAMPLE_CHARS)})`);
 
 function loadOf({ timeline, store, tally }: Scene, from: number): readonly Line[] {
   const invocations = timeline.charges.map(({ invocation }) => invocation);

@@ -43,10 +43,15 @@ export async function report({ sandbox, oneOf, anyone }: Company, spaces: readon
   return { kind: 'work-item', id, name: key };
 }
 
-/** Accepts the offer of a work item, and returns who did. */
-export async function accept(company: Company, item: Subject): Promise<string> {
+function nomineeOf(company: Company, item: Subject): string {
   const nominee = offeredTo(company, item);
   if (nominee === undefined) throw new Error(`${item.name} was not offered`);
+  return nominee;
+}
+
+/** Accepts the offer of a work item, and returns who did. */
+export async function accept(company: Company, item: Subject): Promise<string> {
+  const nominee = nomineeOf(company, item);
   await press(company, nominee, item, 'accept');
   return nominee;
 }
@@ -54,7 +59,7 @@ export async function accept(company: Company, item: Subject): Promise<string> {
 /** Declines the offer of a work item, which then goes to the next person. */
 export async function decline(company: Company, item: Subject): Promise<void> {
   const { slack } = company.sandbox;
-  const nominee = offeredTo(company, item) ?? '';
+  const nominee = nomineeOf(company, item);
   await press(company, nominee, item, 'reassign');
   await company.sandbox.drain();
   const user = slackUser(nominee);

@@ -5,18 +5,12 @@ import { sum } from '../../../bench/usage';
 
 /** The budget leaves a margin, which the hour must not use up unnoticed. */
 const MAX_POINTS = 2_507;
-/** These figures exceed their budgets, and must not grow. */
-const MISSES: Readonly<Record<string, number>> = {
-  'store units read, without the byline’s title': 10_292,
-  'the same in the busiest minute': 439,
-};
 
 it('limits what the busiest hour of a 500-person site costs, and estimates its points', async () => {
   const hour = await playBusiestHour();
 
   const lines = linesOf(hour);
-  const over = lines.filter(({ verdict }) => verdict === 'OVER');
-  expect(over.filter(({ what, measured }) => !(Number(measured) <= (MISSES[what] ?? -1)))).toEqual([]);
+  expect(lines.filter(({ verdict }) => verdict === 'OVER')).toEqual([]);
   expect(lines.find(({ what }) => what === 'REST points with space roles')?.measured).toBeLessThanOrEqual(MAX_POINTS);
   const { points } = sum(hour.charges.map(({ invocation }) => invocation));
   // This is about three standard deviations of the sampling.
