@@ -138,16 +138,18 @@ async function timeApprovals(office: Office, name: string): Promise<readonly Lin
   ];
 }
 
-/** The start comes in the middle of a minute, after `others` labels that start nothing. */
+/** The start follows a minute in which `others` labels that start nothing arrive evenly. */
 async function timeAutomaticStart(office: Office, title: string, others = 0): Promise<number> {
   const { story, sandbox, create } = office;
   const { id } = await create('WARE', title);
   const ids: string[] = [];
   while (ids.length < others) ids.push((await create('WARE', 'Other work').finally(() => sandbox.travel(5_000))).id);
   await office.rest();
+  // A start that is put off until its minute has ended must miss the budget.
+  await sandbox.travel(0.8 * MINUTE_MS);
   for (const other of ids) {
     await story.labelItem(other, ADA, { add: 'next-quarter' });
-    await sandbox.travel(MINUTE_MS / 2 / others);
+    await sandbox.travel(MINUTE_MS / others);
   }
   const { result } = await office.time(
     () => sandbox.jira.edit(id, { fields: { labels: ['review'] } }, ADA),
