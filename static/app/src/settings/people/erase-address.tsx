@@ -53,12 +53,12 @@ function Confirmation({ uses, close }: { uses: Uses; close: () => void }): React
       send={() => erase.mutate({ address }, whenAccepted(close))}
       close={close}
     >
-      <ul>
+      <p>{texts.effect}</p>
+      <ul className="field">
         {closed > 0 && <li>{texts.closed(closed)}</li>}
         {open > 0 && <li>{texts.open(open)}</li>}
         {definitions.length > 0 && <li>{texts.definitions(definitions)}</li>}
       </ul>
-      <p className="field">{texts.effect}</p>
       <Remains stays={uses.stays} />
       <p className="field secondary">{texts.remains}</p>
       <Outcome change={erase} what={texts.notErased} />
