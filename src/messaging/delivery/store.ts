@@ -12,12 +12,12 @@ import {
 import type { EntityQuery, EntityWrite, Store } from '../../base/ports';
 import {
   type Instant,
+  isExternal,
   type PersonId,
   toAccountId,
   toPersonId,
   toSlackTeamId,
   toSlackUserId,
-  isExternal,
 } from '../../base/shared/brand';
 import { ConflictError } from '../../base/shared/errors';
 import { readOrThrow } from '../../base/shared/parse';

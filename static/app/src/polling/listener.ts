@@ -4,6 +4,7 @@ import { idleMs } from './idle';
 import { AFTER_ACTION_MS, afterSignalMs, LISTENING_POLL_MS, STOP_MS, watchEveryMs } from './schedule';
 
 type Answer = WatchResponse<unknown>;
+type Poll = { readonly sentAt: number; readonly isRoutine: boolean; readonly listens: boolean };
 type Reason = 'signal' | 'expiry' | 'token' | `action-${number}`;
 
 /** Replaces a token before it expires, because its subscription may end with it. */
@@ -43,10 +44,6 @@ export function createListener(poll: () => void) {
     [subscription, renewAt] = [undefined, 0];
   }
 
-  function noteUnannouncedChange(): void {
-    if (subscription !== undefined && !timers.has('signal')) missesSignals = true;
-  }
-
   function subscribe({ channel, token, lifeMs }: NonNullable<Answer['listen']>, sentAt: number): void {
     // The replay covers what has changed since Baton read the view.
     const replaySeconds = Math.ceil((performance.now() - sentAt) / 1_000) + 1;
@@ -61,6 +58,14 @@ export function createListener(poll: () => void) {
     });
   }
 
+  function note(answer: Answer, { sentAt, isRoutine, listens }: Poll): void {
+    size = answer.size;
+    if (answer.hasChanged && isRoutine && subscription !== undefined && !timers.has('signal')) missesSignals = true;
+    pollAfter('expiry', answer.expiresInMs === undefined ? undefined : answer.expiresInMs + EXPIRY_MARGIN_MS);
+    if (listens || answer.version === undefined) unsubscribe();
+    if (answer.listen !== undefined) subscribe(answer.listen, sentAt);
+  }
+
   return {
     hearsSignals: (): boolean => subscription !== undefined && !missesSignals,
 
@@ -72,14 +77,7 @@ export function createListener(poll: () => void) {
       [askedAt, expectsChange] = [now, false];
       if (followsAction) for (const ms of AFTER_ACTION_MS) pollAfter(`action-${ms}`, ms);
 
-      function note(answer: Answer): void {
-        size = answer.size;
-        if (answer.hasChanged && isRoutine) noteUnannouncedChange();
-        pollAfter('expiry', answer.expiresInMs === undefined ? undefined : answer.expiresInMs + EXPIRY_MARGIN_MS);
-        if (listens || answer.version === undefined) unsubscribe();
-        if (answer.listen !== undefined) subscribe(answer.listen, now);
-      }
-      return { listens, note };
+      return { listens, note: (answer: Answer) => note(answer, { sentAt: now, isRoutine, listens }) };
     },
   };
 }
