@@ -144,11 +144,18 @@ export function countHeard(day: DeskDay): void {
   }
 }
 
+/** After a cancellation, the earlier approval decides again, unless someone had objected. */
+const isSkipped = ({ state, steps }: ApprovalView): boolean =>
+  state === 'cancelled' &&
+  !steps.some(({ approvers }) =>
+    approvers.some(({ decision }) => decision?.kind === 'reject' || decision?.kind === 'request-changes'),
+  );
+
 /** The verdict as a reader of the panel understands it. */
 function verdictIn(approvals: readonly ApprovalView[]): string | undefined {
   if (approvals.some((each) => counts(each) && each.state === 'approved' && each.final === undefined))
     return 'approved';
-  const [newest] = approvals;
+  const [newest] = [...approvals.filter((each) => !isSkipped(each)), ...approvals];
   if (newest?.setAside === 'overruled') return 'rejected';
   if (newest?.state !== 'approved') return newest?.state;
   return newest.outdated ? 'outdated' : 'provisional';
