@@ -1,6 +1,6 @@
 import { accountOf, PEOPLE } from '../cast';
 import type { Day } from '../day-log';
-import { mayStandIn } from '../outside';
+import { mayStandIn, wasExcluded } from '../outside';
 import type { Poll, PolledStep } from '../polling';
 import { brokenOf } from '../routing/evidence';
 import { LIST_TITLE, type SeenLine, type SeenList } from '../seen-lists';
@@ -81,9 +81,14 @@ function askingPromises(line: SeenLine, { each: { plan }, poll, steps, day }: Fa
       mayStandIn(day, { plan, delegate: accountOf(handle), person: accountOf(person), at }),
     );
   const isAsked = waiting.includes(handle);
+  // An approver who becomes the assignee or the last editor keeps their place, but can't decide.
+  const now = { plan, person: accountOf(handle), from: day.stage.now(), to: day.stage.now() };
+  const isExcluded = line.rows.every(
+    ({ step }) => plan.steps[step] && wasExcluded(day, { ...now, step: plan.steps[step] }),
+  );
   return brokenOf({
     'is open, and its reader has nothing to decide': isOpen(line) && !isAsked && !waiting.some(standsInFor),
-    'is closed, and its reader has to decide': !isOpen(line) && isAsked,
+    'is closed, and its reader has to decide': !isOpen(line) && isAsked && !isExcluded,
     'is open, and has no Review': isOpen(line) && !isHidden && !canBeClicked(line),
     'has a Review that leads to no decision': canBeClicked(line) && (isHidden || !isOpen(line)),
   });
