@@ -3,29 +3,12 @@ import { expect, it } from 'vitest';
 import { step, storyOf } from '../support/story';
 import { addWebhook } from '../support/webhooks';
 import { activate, button, pickInMenu } from './keys';
-import { addressOf, dialogOn, pageForEach, pressKeys } from './page';
+import { addressOf, dialogOn, holdCall, pageForEach, pressKeys } from './page';
 
 const opened = pageForEach();
 
 const openSettings = (route: string) =>
   opened.page.goto(`${addressOf('administration', opened.sandbox, 'ada')}#/${route}`);
-
-/** Delays every request for `call` until `release` is called. */
-async function holdCall(page: Page, call: string): Promise<{ count: () => number; release: () => void }> {
-  let count = 0;
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route('**/__bridge*', async (route) => {
-    if (route.request().postData()?.includes(`"${call}"`)) {
-      count += 1;
-      await released;
-    }
-    await route.continue();
-  });
-  return { count: () => count, release };
-}
 
 /** Submits twice at once, tries every way to dismiss or resubmit the dialog, and then lets the request through. */
 async function submitAndInterfere(dialog: Locator | FrameLocator, call: string): Promise<void> {

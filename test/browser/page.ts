@@ -115,6 +115,23 @@ export async function pressKeys(page: Page, ...keys: readonly string[]): Promise
   for (const key of keys) await page.keyboard.press(key);
 }
 
+/** Delays every request for `call` until `release` is called. */
+export async function holdCall(page: Page, call: string): Promise<{ count: () => number; release: () => void }> {
+  let count = 0;
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/__bridge*', async (route) => {
+    if (route.request().postData()?.includes(`"${call}"`)) {
+      count += 1;
+      await released;
+    }
+    await route.continue();
+  });
+  return { count: () => count, release };
+}
+
 type Box = Awaited<ReturnType<Locator['boundingBox']>>;
 
 export const isLeftOf = (one: Box, other: Box): boolean =>

@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { PEOPLE, storyOf, TEAM } from '../support/story';
 import { activate, pressOn } from './keys';
-import { addressOf, focusOn, pageForEach } from './page';
+import { addressOf, focusOn, holdCall, pageForEach } from './page';
 
 const RETAIL = { team: 'T0RETAIL1', user: 'U0ADA0002' };
 
@@ -79,14 +79,28 @@ it('connects a workspace authorized by a colleague only after the admin confirms
   await page.getByRole('article', { name: 'Lighthouse', exact: true }).waitFor();
 });
 
+it('shows no control until the notice above them is known, so that none moves under the pointer', async () => {
+  const { page, sandbox } = opened;
+  const mechanism = await holdCall(page, 'mechanism/get');
+  const answered = page.waitForResponse((response) => response.request().postData()?.includes('"slack/get"') === true);
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/slack`);
+  await answered;
+  await page.waitForTimeout(500);
+  expect(await page.getByLabel('Action buttons').count()).toBe(0);
+
+  mechanism.release();
+  await page.getByLabel('Action buttons').waitFor();
+  expect(await page.getByRole('button', { name: 'Go back to email' }).count()).toBe(1);
+});
+
 it('requires a default channel before channel delivery can be saved, and tests Slack in both directions', async () => {
   const page = await openTab('Slack and email');
   const { sandbox } = opened;
   const lighthouse = page.getByRole('article', { name: 'Lighthouse', exact: true });
   const form = page.getByRole('tabpanel', { name: 'General' });
 
-  await form.getByLabel('Action buttons').uncheck({ force: true });
-  await form.getByRole('radio', { name: 'Both' }).check({ force: true });
+  await form.getByLabel('Action buttons').uncheck();
+  await form.getByRole('radio', { name: 'Both' }).check();
   await form.getByRole('button', { name: 'Save' }).click();
   await form.getByRole('alert').getByText('Choose a default channel', { exact: false }).waitFor();
   await chooseChannel(form, 'Default channel', 'releases');

@@ -1,8 +1,9 @@
 import { Checkbox } from '@atlaskit/checkbox';
 import SectionMessage from '@atlaskit/section-message';
+import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, type ReactNode, useState } from 'react';
 import type { MechanismPolicy, Mechanism as Way } from '../../../../../src/app/contract';
-import { useAnswer, useChange, whenAccepted } from '../../api';
+import { query, useChange, whenAccepted } from '../../api';
 import { mechanismTexts } from '../../texts/mechanism';
 import { Answered, Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
@@ -17,13 +18,16 @@ const SAVE_OPTIONS = {
   updates: 'mechanism/get',
 } as const;
 
+/** The answer stays fresh for a moment, so that the parts of a page share the call that the page has waited for. */
+export const useMechanism = () => useQuery({ ...query('mechanism/get'), staleTime: 2_000 });
+
 /**
  * Lets an admin choose Slack, email, or both for the site. There is nothing to choose until a workspace is connected.
  */
 export function Mechanism(): ReactElement {
   const [isOpen, setOpen] = useState(false);
   return (
-    <Answered query={useAnswer('mechanism/get')} what={what}>
+    <Answered query={useMechanism()} what={what}>
       {(view) =>
         view.hasSlack && (
           <div className="field">
@@ -75,7 +79,7 @@ function PolicyDialog({ saved, close }: { saved: MechanismPolicy; close: () => v
  * switch.
  */
 export function SwitchedToSlack(): ReactNode {
-  const { data } = useAnswer('mechanism/get');
+  const { data } = useMechanism();
   const save = useChange('mechanism/save', SAVE_OPTIONS);
   if (!data?.ok || !data.value.isJustSwitched) return null;
   const choose = (usual: Way): void => save.mutate({ usual, allowed: data.value.allowed });

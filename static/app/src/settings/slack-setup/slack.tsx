@@ -4,12 +4,12 @@ import type { SlackView } from '../../../../../src/app/contract';
 import { useAnswer } from '../../api';
 import { slackTexts } from '../../texts/slack';
 import { slackAppTexts } from '../../texts/slack-app';
-import { Answered } from '../../ui/feedback';
+import { Answered, Loading } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import layout from '../../ui/layout.module.css';
 import { CopyField } from '../copy-field';
 import { Mail } from '../mail-setup/mail';
-import { SwitchedToSlack } from '../preferences/mechanism';
+import { SwitchedToSlack, useMechanism } from '../preferences/mechanism';
 import { AppForm, NamesFold } from './app-form';
 import { Behavior } from './behavior';
 import { Credentials, TokenForm } from './credentials';
@@ -20,22 +20,27 @@ const texts = slackTexts.app;
 
 type Props = { slack: SlackView };
 
-export const Slack = (): ReactElement => (
-  <Answered query={useAnswer('slack/get')} what={slackTexts.what}>
-    {(slack) => (
-      <div className={styles.page}>
-        {slack.warnings.length > 0 && <Warnings slack={slack} />}
-        <SwitchedToSlack />
-        <Workspaces slack={slack} />
-        {slack.connections.length > 0 && <Behavior slack={slack} />}
-        <div className={styles.folds}>
-          <Mail />
-          <SlackApp slack={slack} />
+export function Slack(): ReactElement {
+  const settings = useAnswer('slack/get');
+  // The mechanism's notice stands above the controls. If it came later, it would move them from under the pointer.
+  if (!useMechanism().isFetched) return <Loading what={slackTexts.what} />;
+  return (
+    <Answered query={settings} what={slackTexts.what}>
+      {(slack) => (
+        <div className={styles.page}>
+          {slack.warnings.length > 0 && <Warnings slack={slack} />}
+          <SwitchedToSlack />
+          <Workspaces slack={slack} />
+          {slack.connections.length > 0 && <Behavior slack={slack} />}
+          <div className={styles.folds}>
+            <Mail />
+            <SlackApp slack={slack} />
+          </div>
         </div>
-      </div>
-    )}
-  </Answered>
-);
+      )}
+    </Answered>
+  );
+}
 
 const Warnings = ({ slack: { warnings } }: Props): ReactElement => (
   <SectionMessage appearance="warning" title={slackTexts.attention}>
