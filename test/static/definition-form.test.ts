@@ -50,6 +50,18 @@ describe('a draft', () => {
     expect(new Set(copied.keys).size).toBe(5);
   });
 
+  it('names unnamed steps after their position, and keeps other names', () => {
+    const added = withStepAdded(withStepAdded(openDraft(form(step({ name: 'Approval' })))));
+    const drafts = [added, withStepMoved(added, 2, -2), withStepCopied(added, 1), withStepRemoved(added, 0)];
+
+    expect(drafts.map((each) => each.form.steps.map(({ name }) => name).join(', '))).toEqual([
+      'Approval, Step 2, Step 3',
+      'Step 1, Approval, Step 3',
+      'Approval, Step 2, Step 3, Step 4',
+      'Step 1, Step 2',
+    ]);
+  });
+
   it('never uses a key twice, even after the form was replaced', () => {
     const replaced = withForm(withStepRemoved(three(), 1), form(step(), step(), step(), step()));
 

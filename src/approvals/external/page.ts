@@ -2,6 +2,7 @@ import { shortDigest } from '../../base/shared/attachments/seen-files';
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
+import { stepLabel } from '../../base/shared/step-names';
 import { companyFromUrl } from '../../messaging/templates/company';
 import { mailTime } from '../../messaging/templates/mail';
 import type { SubjectName, SubjectState } from '../../site/subjects/core/model';
@@ -122,7 +123,7 @@ const versionText = (version: number | undefined, digest: string): string =>
 function facts({ approval }: ExternalPageContext, step: Step, version: string | undefined): Html {
   const { definition, steps } = approval;
   const rows = [
-    ['Approval', steps.length > 1 ? `${definition.name}, step ${step.name}` : definition.name],
+    ['Approval', steps.length > 1 ? `${definition.name}, step ${stepLabel(step.name)}` : definition.name],
     ...(version === undefined ? [] : [['Version', version] as const]),
   ] as const;
   return html`<dl class="facts">${rows.map(([label, value]) => html`<dt>${label}</dt><dd dir="auto">${value}</dd>`)}</dl>`;

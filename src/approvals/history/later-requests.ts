@@ -1,5 +1,6 @@
 import { isExternal, type PersonId } from '../../base/shared/brand';
 import { list } from '../../base/shared/format';
+import { isUnnamedStep } from '../../base/shared/step-names';
 import type { LaterRequest, LaterRequests, LaterSearch } from '../../features/history/engine';
 import type { Approval, Step } from '../core/model';
 import { currentApprovers, exclusionReason, groupsOf, isPassed, readersOf } from '../core/steps/steps';
@@ -32,7 +33,7 @@ function laterRequestsIn(approval: Approval, person: PersonId | undefined): read
       on: subject,
       people: named.map(({ id }) => id),
       wasAsked: named.some(({ id, round }) => round > 0 || opened.some((each) => readersOf(each).has(id))),
-      when: `Step ${index + 1}, ${step.name}, opens ${afterWhat(steps, index)}${step.when ? ', if its condition applies' : ''}.`,
+      when: `Step ${index + 1}${isUnnamedStep(step.name) ? '' : `, ${step.name},`} opens ${afterWhat(steps, index)}${step.when ? ', if its condition applies' : ''}.`,
     };
   });
 }

@@ -1,4 +1,5 @@
 import type { PersonId } from '../../base/shared/brand';
+import { quotedStepLabel } from '../../base/shared/step-names';
 import type { Trail } from '../../messaging/delivery/describe';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
@@ -24,7 +25,7 @@ export function approvalTrail(
 const notesOn = (approval: Approval, person: PersonId): readonly string[] =>
   approval.steps.flatMap((step) => {
     const why = whyNotAsked(approval, step, person);
-    return why === undefined ? [] : [`${approval.definition.name}, step “${step.name}”: ${why}`];
+    return why === undefined ? [] : [`${approval.definition.name}, step ${quotedStepLabel(step.name)}: ${why}`];
   });
 
 function whyNotAsked(approval: Approval, step: Step, person: PersonId): string | undefined {

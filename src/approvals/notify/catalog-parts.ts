@@ -4,7 +4,7 @@ import { variable } from '../../messaging/templates/variables';
 
 export const VARIABLES = {
   definition: variable.text('Name of the definition', 'Launch check'),
-  step: variable.text('Name of the step, if there are several', 'Managers'),
+  step: variable.text('Name or number of the step, if there are several', 'Managers'),
   kind: variable.english('“Approval” or “Vote”', 'Approval'),
   requester: variable.person('The person who requested the approval', 'Ada Brook'),
   company: variable.text('Your company, from the title or address of the site', 'Lighthouse'),

@@ -1,4 +1,5 @@
 import type { PersonId } from '../../base/shared/brand';
+import { stepLabel } from '../../base/shared/step-names';
 import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
 import type { Approval } from '../core/model';
@@ -45,7 +46,9 @@ export function remarksOf(
 
 function occasionOf({ steps }: Approval, { kind, at, step }: RemarkRef): Phrase {
   if (kind === 'reply') return [];
-  return kind === 'replaced' ? phrase`, ${{ at }}` : [` ${DECIDED[kind]} in step ${steps[step]?.name}`];
+  return kind === 'replaced'
+    ? phrase`, ${{ at }}`
+    : [` ${DECIDED[kind]} in step ${stepLabel(steps[step]?.name ?? '')}`];
 }
 
 const signed = (person: PersonId, reader: PersonId | undefined, words: Phrase): Remark =>

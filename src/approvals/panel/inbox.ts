@@ -95,6 +95,7 @@ function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {
     requester: approval.requester,
     step: index,
     stepName: step.name,
+    isOnlyStep: approval.steps.length === 1 || undefined,
     since: waitingSince(waiting),
     dueAt,
     ...(card && toCardView(approval, card)),

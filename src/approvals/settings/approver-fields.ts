@@ -1,4 +1,5 @@
 import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/faults';
+import { stepLabel } from '../../base/shared/step-names';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { watchedParts } from '../../site/subjects/core/watched';
 import { MAX_PARTS } from '../definition/check/terms';
@@ -43,6 +44,6 @@ export async function readApproverFields(
 export const approverWarnings = ({ steps }: Draft, faults: DefinitionFaults): readonly (readonly [string, string])[] =>
   steps.flatMap(({ name, asks }, n) =>
     asks.type === 'field' && faults.some(({ field }) => field === `steps[${n}].asks.field`)
-      ? [[`Step ${name} will be stuck: its field ${HOLDS_NO_APPROVERS}.`, asks.field.id] as const]
+      ? [[`Step ${stepLabel(name)} will be stuck: its field ${HOLDS_NO_APPROVERS}.`, asks.field.id] as const]
       : [],
   );

@@ -2,6 +2,7 @@ import type { KnownBlock, ModalView } from '@slack/types';
 import type { Instant, PersonId } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { plural } from '../../base/shared/format';
+import { numberedStep } from '../../base/shared/step-names';
 import {
   context,
   header,
@@ -159,7 +160,8 @@ function timelineOf({ steps }: Approval, timeline: TimelineData, room: number): 
   const commentChars = Math.min(COMMENT_CHARS, Math.floor(COMMENTS_CHARS / Math.max(1, timeline.comments.size)));
   const texts: string[] = [];
   for (const [index, step] of steps.entries()) {
-    const sections = groupIntoSections(linesOf(step, index, timeline, commentChars));
+    const name = steps.length === 1 ? 'Approvers' : numberedStep(index, step.name);
+    const sections = groupIntoSections(linesOf(step, name, timeline, commentChars));
     // Leaves room for the heading of each later step.
     const available = room - texts.length - (steps.length - index - 1);
     const shown = sections.slice(0, available);
@@ -180,12 +182,12 @@ function groupIntoSections(lines: readonly string[]): readonly string[] {
   return sections;
 }
 
-function linesOf(step: Step, index: number, timeline: TimelineData, commentChars: number): readonly string[] {
+function linesOf(step: Step, name: string, timeline: TimelineData, commentChars: number): readonly string[] {
   const known = new Set(step.approvers.map(({ id }) => id));
   const excluded = step.excluded.filter(({ id }) => !known.has(id));
   const more = excluded.length - SHOWN_EXCLUDED;
   return [
-    headingOf(timeline, step, index),
+    headingOf(timeline, step, name),
     ...sortedApprovers(step).map((approver) => `• ${lineOf(step, approver, timeline, commentChars)}`),
     ...excluded
       .slice(0, SHOWN_EXCLUDED)
@@ -194,9 +196,9 @@ function linesOf(step: Step, index: number, timeline: TimelineData, commentChars
   ];
 }
 
-function headingOf(timeline: TimelineData, step: Step, index: number): string {
+function headingOf(timeline: TimelineData, step: Step, name: string): string {
   const facts = [STATUS[step.status], ...factsOf(timeline, step)];
-  return `*${index + 1}. ${escapeMrkdwn(step.name, 150)}* ${facts.join(', ')}`;
+  return `*${escapeMrkdwn(name, 150)}* ${facts.join(', ')}`;
 }
 
 function factsOf(timeline: TimelineData, step: Step): readonly string[] {

@@ -2,6 +2,7 @@ import type { InputBlock, KnownBlock, ModalView, MrkdwnElement, PlainTextOption 
 import { type ApprovalId, type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { entryOf } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
+import { stepFact } from '../../base/shared/step-names';
 import {
   context,
   label,
@@ -284,7 +285,8 @@ export async function decisionForm(
   const people: People = named.length === 0 ? new Map() : await known(named);
   const audience = publicWordsText(customer && people.get(customer)?.name);
   const more = approver.id === by ? [] : delegateFacts(approval, seat, by, people);
-  const facts = isDirect(definition) ? [] : [plain(definition.name, 150), plain(`Step: ${step.name}`, 150)];
+  const stepFacts = approval.steps.length === 1 ? [] : [plain(stepFact(step.name), 150)];
+  const facts = isDirect(definition) ? [] : [plain(definition.name, 150), ...stepFacts];
   return {
     type: 'modal',
     title: title(DECISION_LABEL[kind]),

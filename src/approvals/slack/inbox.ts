@@ -1,6 +1,7 @@
 import { filesText } from '../../base/shared/attachments/shown-files';
 import type { AccountId } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
+import { stepFact } from '../../base/shared/step-names';
 import { oneLine } from '../../clients/mail/text';
 import { slackDate } from '../../messaging/blocks/elements';
 import { clip } from '../../messaging/blocks/limits';
@@ -186,8 +187,8 @@ const titleOf = (approval: Approval, card: CardNote | undefined): string =>
     ? `“${clip(oneLine(card.note), NOTE_CHARS)}”`
     : approval.definition.name;
 
-const progressOf = ({ definition }: Approval, step: WaitingApproval['step'] | OpenStep): string =>
-  isDirect(definition) ? progressText(step) : `Step: ${step.name}, ${progressText(step)}`;
+const progressOf = ({ steps }: Approval, step: WaitingApproval['step'] | OpenStep): string =>
+  steps.length === 1 ? progressText(step) : `${stepFact(step.name)}, ${progressText(step)}`;
 
 const waitsForOthers = ({ status, steps, requester }: Approval): boolean =>
   status === 'pending' &&

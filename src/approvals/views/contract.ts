@@ -263,6 +263,8 @@ export type InboxEntry = {
   requester: string;
   step: number;
   stepName: string;
+  /** Pages don’t name an only step. */
+  isOnlyStep?: true;
   since: number;
   dueAt?: number;
   /** `YYYY-MM-DD`. Set if the due date has no time. */

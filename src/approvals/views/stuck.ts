@@ -1,7 +1,7 @@
 import type { PendingApproval } from '../core/model';
 import { actingRequester, lacksRequester } from '../core/steps/stand-in';
 import { deactivatedIn } from '../core/steps/waiting';
-import { deadlockCauseText } from '../core/words';
+import { stuckStepText } from '../core/words';
 
 const UNREADABLE = { 'work-item': 'Baton can’t open this work item', page: 'Baton can’t open this page' };
 
@@ -18,6 +18,6 @@ export function stuckReasonOf(approval: PendingApproval): { deactivated: readonl
   if (step?.status !== 'open' || step.deadlock === undefined) return undefined;
   return {
     deactivated: deactivatedIn(step),
-    text: `“${step.name}” has ${deadlockCauseText(step.deadlock.reason, step.excluded)}`,
+    text: stuckStepText(approval, step, step.deadlock.reason),
   };
 }

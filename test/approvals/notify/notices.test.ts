@@ -31,8 +31,9 @@ const NEW = observation(fingerprint({ summary: 'Close it', description: 'On Mond
 /** These notices are never updated, so they must not describe a state that can change. */
 const PRESENT_STATE = /\b(now|still (count|can)|can’t|are|is (open|waiting)|has no)\b/;
 
-const stuck = (problem: 'nobody-to-ask' | 'nobody-active' | 'too-many-people') =>
-  made([groupStep({ name: 'Leads' })], staffing([], { problem }));
+/** With a name, the step is the first of two. */
+const stuck = (problem: 'nobody-to-ask' | 'nobody-active' | 'too-many-people', name?: string) =>
+  made(name === undefined ? [groupStep()] : [groupStep({ name }), userStep([BEN])], staffing([], { problem }));
 const toRequester = staffing([BEN, CLEO], { clock: stepClock({ escalations: [{ at: 0, to: RITA }] }) });
 const commented = (kind: 'reject' | 'request-changes') => approvalOf({ decisions: [[BEN, kind, 'Add a map.']] });
 
@@ -85,8 +86,10 @@ it.each<[Topic, string, string, Approval, Shown?]>([
   ['renewing', 'Renewal started', 'A new one has started.', closedApproval()],
   ['renewing', 'Renewal needed', 'because the definition was archived.', notRenewed],
   ['lapsed', 'No longer valid', 'was valid until', closedApproval({ validUntil: START })],
-  ['deadlock', 'Approval stuck', 'Step Leads had no approvers.', stuck('nobody-to-ask')],
-  ['deadlock', 'Approval stuck', 'Leads were deactivated.', stuck('nobody-active')],
+  ['deadlock', 'Approval stuck', 'The request had no approvers.', stuck('nobody-to-ask')],
+  ['deadlock', 'Approval stuck', 'Step Leads had no approvers.', stuck('nobody-to-ask', 'Leads')],
+  ['deadlock', 'Approval stuck', '. Step 1 had no approvers.', stuck('nobody-to-ask', 'Step 1')],
+  ['deadlock', 'Approval stuck', 'Leads were deactivated.', stuck('nobody-active', 'Leads')],
   ['deadlock', 'Approval stuck', 'more than 100 approvers', stuck('too-many-people')],
   [
     'deadlock',

@@ -101,9 +101,10 @@ export const sendForm: Action = {
     }
     const kind = /^decide-(.+)/.exec(view.callback_id)?.[1];
     const named = stage.plans.find(({ name }) => JSON.stringify(view.blocks).includes(`"${name}"`));
-    // The decision form of a direct request names neither its definition nor its step.
+    // The decision form names neither a direct request's definition nor an only step.
     const plan = named ?? (kind === undefined ? undefined : stage.plans.find(({ direct }) => direct));
-    const step = plan?.direct ? plan.steps[0]?.name : /"Step: ([^"]+)"/.exec(JSON.stringify(view.blocks))?.[1];
+    const step =
+      plan?.steps.length === 1 ? plan.steps[0]?.name : /"Step: ([^"]+)"/.exec(JSON.stringify(view.blocks))?.[1];
     const about = { viewId: view.id, team: view.team, handle, text, plan, step, kind };
     forms.push(
       await stage.attempt(about, `${handle} sends the form ${view.id} with "${text}"`, { call, words: String }),

@@ -1,4 +1,5 @@
 import type { Instant } from '../../../base/shared/brand';
+import { stepLabel } from '../../../base/shared/step-names';
 import type { Mail } from '../../../clients/mail/mail-api';
 import { productOf, spokenName } from '../../../messaging/blocks/elements';
 import type { RenderContext } from '../../../messaging/core/notifier';
@@ -59,7 +60,7 @@ const pageFacts = ({ page }: ApprovalMessage): readonly LabeledFact[] => [
 
 const nameFacts = ({ approval, row }: MessageSource, withStep: boolean): readonly LabeledFact[] => [
   { label: ['Approval'], value: isDirect(approval.definition) ? [] : [approval.definition.name] },
-  { label: ['Step'], value: phrase`${(withStep && approval.steps[row.step]?.name) || ''}` },
+  { label: ['Step'], value: phrase`${stepLabel((withStep && approval.steps[row.step]?.name) || '')}` },
 ];
 
 function requestFacts(source: MessageSource, step: Step): readonly LabeledFact[] {

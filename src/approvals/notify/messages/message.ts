@@ -1,5 +1,6 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { listParts } from '../../../base/shared/format';
+import { stepLabel } from '../../../base/shared/step-names';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import type { MessageContent } from '../../../messaging/templates/content';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
@@ -74,7 +75,7 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
     needed: counts?.needed,
     definition: definition.name,
     requester,
-    step: steps.length > 1 ? step?.name : undefined,
+    step: step && steps.length > 1 ? stepLabel(step.name) : undefined,
     kind: step?.vote === undefined ? 'Approval' : 'Vote',
     due: step?.status === 'open' && overdueSince === undefined ? duePhrase(approval, step.clock?.dueAt) : undefined,
     overdueSince: duePhrase(approval, overdueSince),
@@ -93,7 +94,7 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
 export function stepFacts({ approval: { definition, steps }, row, isEmail }: MessageSource): readonly string[] {
   const step = steps[row.step];
   return [
-    step !== undefined && steps.length > 1 ? `${definition.name}, step ${step.name}` : definition.name,
+    step !== undefined && steps.length > 1 ? `${definition.name}, step ${stepLabel(step.name)}` : definition.name,
     ...(step?.status === 'open' && !isEmail ? [progressText(step)] : []),
     ...(step !== undefined && 'closedAt' in step && !isEmail ? tallyText(step) : []),
   ];

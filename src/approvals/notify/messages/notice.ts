@@ -1,3 +1,4 @@
+import { stepLabel } from '../../../base/shared/step-names';
 import { NEVER } from '../../../base/time/instant';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Doubt } from '../../../site/subjects/core/condition';
@@ -18,7 +19,7 @@ import { changeRequestIn, exclusionReason } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { CUSTOMERS, deadlockCauseText, emptyFieldText, REMEDY } from '../../core/words';
 import type { Values } from '../catalog';
-import { approvedForOther, fieldLines, stepNames } from '../words/conditions';
+import { approvedForOther, fieldLines, stepsText } from '../words/conditions';
 import {
   type ApprovalMessage,
   changedParts,
@@ -70,7 +71,7 @@ export function outdated(source: MessageSource): ApprovalMessage {
   if (missingSteps === undefined)
     return sayChanged(source, approval.status === 'approved' ? 'outdated-approved' : 'outdated', changesIn(source));
   const other = approvedForOther(approval, missingSteps);
-  const missing = `${missingSteps.length === 1 ? 'step' : 'steps'} ${stepNames(approval, missingSteps)} became necessary${other ? ` again ${AGAIN[other]}` : ''}`;
+  const missing = `${stepsText(approval, missingSteps)} became necessary${other ? ` again ${AGAIN[other]}` : ''}`;
   return {
     ...say(source, 'outdated-incomplete', { missing }),
     notes: changed?.changes.length ? [phrase`The ${changedParts(changed.changes)} changed after the request.`] : [],
@@ -198,8 +199,9 @@ const REMEDIES: Record<Doubt, string> = {
 
 export function unchecked(source: MessageSource, { name }: Step): ApprovalMessage {
   const found = source.approval.unchecked?.filter(({ step }) => step === source.row.step) ?? [];
+  const step = source.approval.steps.length === 1 ? 'The step' : `“${name}”`;
   const notes = found.map(
-    (each) => phrase`“${name}” is asked, because ${uncheckedText(each)}. ${REMEDIES[each.because]}`,
+    (each) => phrase`${step} is asked, because ${uncheckedText(each)}. ${REMEDIES[each.because]}`,
   );
   return { ...say(source, 'unchecked'), notes };
 }
@@ -229,8 +231,9 @@ function causeOf({ because, isCustomer }: ExcludedPerson): string {
 }
 
 function problemOf({ approval }: MessageSource, step: Step, reason: DeadlockReason): string | Phrase {
-  const { name, excluded } = step;
-  const [subject, ofStep] = isDirect(approval.definition) ? ['The request', ''] : [`Step ${name}`, ` of step ${name}`];
+  const { excluded } = step;
+  const name = stepLabel(step.name);
+  const [subject, ofStep] = approval.steps.length === 1 ? ['The request', ''] : [`Step ${name}`, ` of step ${name}`];
   if (isNamingProblem(reason)) return `${subject} had ${deadlockCauseText(reason)}. An admin can ${REMEDY[reason]}.`;
   switch (reason) {
     case 'nobody-to-ask':
@@ -240,7 +243,7 @@ function problemOf({ approval }: MessageSource, step: Step, reason: DeadlockReas
       return `The approvers${ofStep} ${[...new Set(causes)].join(' or ') || 'were deactivated'}. An admin can add another.`;
     }
     case 'too-many-people':
-      return `With step ${name}, the approval had more than ${MAX_PEOPLE} approvers. Choose fewer in the definition, then restart the approval.`;
+      return `${ofStep ? `With step ${name}, the` : 'The'} approval had more than ${MAX_PEOPLE} approvers. Choose fewer in the definition, then restart the approval.`;
     case 'quorum-out-of-reach':
       return `${subject} couldn’t get enough approvals. An admin can add or replace an approver, or someone can undo their decision.`;
     case 'tie':

@@ -6,7 +6,7 @@ import type { Approver, ClosedApproval, OpenStep, Step } from '../../core/model'
 import { hasOutsidePlace } from '../../core/steps/outsiders';
 import { readerSeat } from '../../core/steps/seat';
 import { isPortalRequest } from '../../core/steps/stand-in';
-import { deadlockCauseText } from '../../core/words';
+import { stuckStepText } from '../../core/words';
 import type { Approval } from '../../schema/approval-schema';
 import { NOT_RENEWED } from '../messages/notice';
 import { isPersonalFor } from '../messages/request';
@@ -61,7 +61,7 @@ function stepLine(approval: Approval, step: Step | undefined, topic: string | un
   if (step?.status !== 'open') return undefined;
   if (topic === 'overdue') return dueIn(approval, step);
   if (topic !== 'deadlock' || step.deadlock === undefined) return undefined;
-  return { topic, note: [`“${step.name}” has ${deadlockCauseText(step.deadlock.reason, step.excluded)}`] };
+  return { topic, note: [stuckStepText(approval, step, step.deadlock.reason)] };
 }
 
 function validityLine(

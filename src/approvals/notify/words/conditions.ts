@@ -1,4 +1,5 @@
 import { list } from '../../../base/shared/format';
+import { quotedStepLabel } from '../../../base/shared/step-names';
 import { nameOf, toSingleLine } from '../../core/content/field-text';
 import { currentFields, fieldChanges } from '../../core/content/fields';
 import type { Approval, FieldValue } from '../../core/model';
@@ -45,10 +46,16 @@ export const stepNames = ({ steps }: Approval, indexes: readonly number[]): stri
     { serialComma: false },
   );
 
+/** "step “Finance”", or "steps 2 and “Finance”". */
+export function stepsText({ steps }: Approval, indexes: readonly number[]): string {
+  const labels = indexes.map((index) => quotedStepLabel(steps[index]?.name ?? ''));
+  return `${labels.length === 1 ? 'step' : 'steps'} ${list(labels, { serialComma: false })}`;
+}
+
 /** Names the missing steps that make an approved request outdated. The text is meant to follow a colon. */
 export function missingText(approval: Approval, steps = approval.missingSteps): string | undefined {
   if (steps === undefined) return undefined;
-  const names = `${steps.length === 1 ? 'step' : 'steps'} ${stepNames(approval, steps)}`;
+  const names = stepsText(approval, steps);
   const other = approvedForOther(approval, steps);
   if (other) return `${names} ${steps.length === 1 ? 'was' : 'were'} approved for another ${other}`;
   return `${names} ${steps.length === 1 ? 'is' : 'are'} now needed`;

@@ -1,5 +1,6 @@
 import type { InputBlock, KnownBlock, ModalView, PlainTextOption } from '@slack/types';
 import { plural } from '../../../base/shared/format';
+import { isUnnamedStep, numberedStep } from '../../../base/shared/step-names';
 import { REQUEST_FORM } from '../../../messaging/blocks/actions';
 import { context, label, mrkdwn, plain, section, slackDate } from '../../../messaging/blocks/elements';
 import { REQUEST_TITLE } from '../../../messaging/bridge/request-command';
@@ -130,7 +131,8 @@ function definitionFields(
         : [],
     ),
     ...steps.map(({ name: stepName, isChosen, text }, index) => {
-      const heading = steps.length > 1 ? `${index + 1}. ${stepName}` : stepName;
+      const alone = isUnnamedStep(stepName) ? 'Approvers' : stepName;
+      const heading = steps.length > 1 ? numberedStep(index, stepName) : alone;
       return isChosen ? peopleField(index, heading, [text, absences?.get(index)]) : stepBlock(heading, text);
     }),
     noteField(),

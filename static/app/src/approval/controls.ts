@@ -82,6 +82,7 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
   function forApproval(approval: ApprovalView, may = approval.may): readonly Control[] {
     const { id: approvalId, definitionName, steps } = approval;
     const { closeVote } = may;
+    const isOnlyStep = steps.length === 1 || undefined;
     const nameOf = (step: number): string => steps[step]?.name ?? '';
     const confirmed = (action: ConfirmableAction): Control =>
       control(action.type, () => openDialog('confirm', { approvalId, definitionName, action }, finish));
@@ -100,7 +101,7 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
       may.resubmit && resubmit({ approvalId, definitionName, step: may.resubmit.step }),
       closeVote &&
         control('close-vote', () =>
-          openDialog('close-vote', { ...closeVote, approvalId, stepName: nameOf(closeVote.step) }, finish),
+          openDialog('close-vote', { ...closeVote, approvalId, stepName: nameOf(closeVote.step), isOnlyStep }, finish),
         ),
       ...may.remind.map(reminder),
       may.reassign.length > 0 && withPerson('reassign'),

@@ -24,7 +24,7 @@ export function DryRun({ run }: { run: DryRunView }): ReactElement {
       <StepGroups groups={toGroups(steps, (step, previous) => step.group === previous.group)} label={texts.title}>
         {(step) => (
           <section aria-label={texts.step(step.name)}>
-            <strong>{step.name}</strong>
+            {steps.length > 1 && <strong>{step.name}</strong>}
             {step.included ? (
               <PlannedStep step={step} people={people} />
             ) : (

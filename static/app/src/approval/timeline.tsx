@@ -28,7 +28,7 @@ export function Timeline({ steps, isCancelled, ...props }: TimelineProps): React
   const { before, shown, after } = splitAtRunningGroup(groups, firstSeen);
   const next = after[0]?.map(({ item }) => item.name).join(', ');
   const toList = (some: typeof shown): ReactElement => (
-    <StepGroups groups={some}>{(step) => <Step step={step} {...props} />}</StepGroups>
+    <StepGroups groups={some}>{(step) => <Step step={step} isNamed={steps.length > 1} {...props} />}</StepGroups>
   );
   return (
     <>
@@ -50,7 +50,13 @@ export function Timeline({ steps, isCancelled, ...props }: TimelineProps): React
 const hasObjection = ({ approvers }: StepView): boolean =>
   approvers.some(({ decision }) => decision?.kind === 'reject' || decision?.kind === 'request-changes');
 
-function Step({ step, people, viewer, startedAt }: Props & { step: StepView }): ReactElement {
+function Step({
+  step,
+  isNamed,
+  people,
+  viewer,
+  startedAt,
+}: Props & { step: StepView; isNamed: boolean }): ReactElement {
   const { name, state, asks, quorum, vote, openedAt, dueAt, deadlock, closedBy, approvers } = step;
   // An admin's removal stays in view, because the step needs fewer approvals than its definition says.
   const removed = approvers.filter(({ left, removal }) => left !== undefined && removal === undefined);
@@ -68,7 +74,7 @@ function Step({ step, people, viewer, startedAt }: Props & { step: StepView }): 
   return (
     <div aria-current={state === 'open' ? 'step' : undefined}>
       <div className={styles.stepTitle}>
-        <strong>{name}</strong>
+        {isNamed && <strong>{name}</strong>}
         <span className="secondary">{progressOf(step)}</span>
       </div>
       <Facts

@@ -13,19 +13,19 @@ export type ShownDecisionKind = DecisionView['kind'];
 
 /** The action that an approval needs from the viewer, as the page displayed it. The panel omits `subject`. */
 export type ApproverTurn = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'step' | 'stepName' | 'task'> &
-  Partial<Pick<InboxEntry, 'subject' | 'fields' | 'isDirect'>>;
+  Partial<Pick<InboxEntry, 'subject' | 'fields' | 'isOnlyStep'>>;
 
 export const titleOf = ({ kind, key, title }: InboxEntry['subject']): string =>
   kind === 'work-item' ? `${key} ${title}`.trim() : title;
 
 /** Returns the viewer's most urgent turn. With parallel steps, there can be several. */
 export function findTurn(approval: ApprovalView): ApproverTurn | undefined {
-  const { id: approvalId, definitionName, isDirect, steps, may, fields } = approval;
+  const { id: approvalId, definitionName, steps, may, fields } = approval;
   const { decide, resubmit, closeVote } = may;
   const at = (step: number, task: InboxTask): ApproverTurn => ({
     approvalId,
     definitionName,
-    isDirect,
+    isOnlyStep: steps.length === 1 || undefined,
     step,
     stepName: steps[step]?.name ?? '',
     fields,

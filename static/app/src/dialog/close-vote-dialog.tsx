@@ -13,6 +13,7 @@ export function CloseVoteDialog({
   approvalId,
   step,
   stepName,
+  isOnlyStep,
   tied,
   content,
   close,
@@ -24,7 +25,7 @@ export function CloseVoteDialog({
   const action = { type: 'close-vote', step, option: chosen[0], seen } as const;
   return (
     <DialogForm
-      title={texts.closeVote.title(stepName)}
+      title={texts.closeVote.title(isOnlyStep ? undefined : stepName)}
       confirm={approvalTexts.buttons['close-vote']}
       isReady={tied.length === 0 || chosen.length > 0}
       isSending={mutation.isPending}

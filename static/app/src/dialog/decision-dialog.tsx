@@ -19,10 +19,9 @@ import { OptionsField } from './options-field';
 const texts = dialogTexts.decide;
 const MAX_COMMENT_CHARS = 2_000;
 
-/** A direct request has only one step, so it isn't named. */
-const factsOf = ({ subject, definitionName, isDirect, stepName }: Omit<ApproverTurn, 'task'>): readonly Fact[] => [
+const factsOf = ({ subject, definitionName, isOnlyStep, stepName }: Omit<ApproverTurn, 'task'>): readonly Fact[] => [
   subject && definitionName,
-  !isDirect && texts.step(stepName),
+  !isOnlyStep && texts.step(stepName),
 ];
 
 const versionOf = (change: ShownChangeView | undefined): Fact =>

@@ -38,7 +38,10 @@ type Dialogs = {
     },
   ) => { change?: AppliedChange; draft?: string; isEdited?: boolean };
   'close-vote': (
-    input: Pick<ApproverTurn, 'approvalId' | 'step' | 'stepName'> & { tied: readonly TiedOption[]; content?: string },
+    input: Pick<ApproverTurn, 'approvalId' | 'step' | 'stepName' | 'isOnlyStep'> & {
+      tied: readonly TiedOption[];
+      content?: string;
+    },
   ) => AppliedChange;
   resubmit: (input: ApprovalRef & { step: number }) => AppliedChange;
   confirm: (input: ApprovalRef & { action: ConfirmableAction }) => AppliedChange;

@@ -31,7 +31,7 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
     facts: [
       version !== undefined && approvalTexts.version(version),
       definitionName,
-      !entry.isDirect && stepName,
+      !entry.isOnlyStep && stepName,
       ...fieldsOf(entry, nameOf),
       task.type !== 'resubmit' && approvalTexts.requestedBy(nameOf(requester)),
       formerHolder !== undefined && approvalTexts.inPlaceOf(nameOf(formerHolder)),

@@ -1,4 +1,5 @@
 import { list } from '../../../../src/base/shared/format';
+import { isUnnamedStep } from '../../../../src/base/shared/step-names';
 import { formatNumber } from '../ui/locale';
 import { plural } from './plural';
 
@@ -63,7 +64,7 @@ export const allApprovalsTexts = {
   reverse: { oldest: 'Show the newest first', newest: 'Show the oldest first' },
   page: 'Page',
   nobody: 'Nobody',
-  stepName: (index: number, name: string) => `Step ${index + 1}: ${name}`,
+  stepName: (index: number, name: string) => (isUnnamedStep(name) ? name : `Step ${index + 1}: ${name}`),
   tasks: {
     'close-vote': 'Moderator, to close the vote',
     restart: 'Requester, to restart',

@@ -105,7 +105,6 @@ export const definitionTexts = {
     undo: 'Undo',
   },
   defaults: {
-    step: 'Approval',
     yes: 'Yes',
     no: 'No',
   },

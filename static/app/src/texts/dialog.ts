@@ -1,3 +1,4 @@
+import { stepFact } from '../../../../src/base/shared/step-names';
 import { plural } from './plural';
 
 export const dialogTexts = {
@@ -24,7 +25,7 @@ export const dialogTexts = {
       'request-changes': 'The requester makes the changes, then this step is asked again.',
       abstain: 'Your vote won’t count either way.',
     },
-    step: (name: string) => `Step: ${name}`,
+    step: stepFact,
     comment: 'Comment',
     optionalComment: 'Comment (optional)',
     commentHint: (left: number) =>
@@ -45,7 +46,7 @@ export const dialogTexts = {
   },
 
   closeVote: {
-    title: (step: string) => `Close the vote in “${step}”?`,
+    title: (step?: string) => (step === undefined ? 'Close the vote?' : `Close the vote in “${step}”?`),
     effect: 'Voting ends, even for people who haven’t voted yet, and the result counts.',
     tie: 'It’s a tie. Which option wins?',
   },

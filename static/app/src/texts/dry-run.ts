@@ -1,9 +1,11 @@
+import { stepLabel } from '../../../../src/base/shared/step-names';
+
 export const dryRunTexts = {
   title: 'What would happen',
   cannotStart: 'This approval can’t start now',
   stuck: 'This approval would get stuck',
   stuckHint: 'An admin can correct the definition first, or add an approver after the start.',
-  step: (name: string) => `Step ${name}`,
+  step: (name: string) => `Step ${stepLabel(name)}`,
   asks: (asks: string, quorum: string, where: string) => `Asks ${asks} · ${quorum} · ${where}`,
   cannotOpen: 'Can’t open it yet. Give them access, or choose another approver.',
   delegates: (names: string) => `${names} can decide too`,

@@ -1,5 +1,6 @@
 import type { PlaceCounts, ShareView } from '../../../../src/app/contract';
 import { list } from '../../../../src/base/shared/format';
+import { quotedStepLabel } from '../../../../src/base/shared/step-names';
 import { placeCounts, stuckCount } from './person';
 import { plural } from './plural';
 
@@ -176,7 +177,7 @@ export const healthTexts = {
   },
 
   approvals: {
-    step: (definition: string, step: string): string => `${definition} · step “${step}”`,
+    step: (definition: string, step: string): string => `${definition} · step ${quotedStepLabel(step)}`,
     stuck: (count: number): string => stuckCount(count, false),
     openStuck: 'See stuck approvals',
     withoutAccess: (name: string, count: number): string =>

@@ -1,5 +1,6 @@
 import type { AccountStatus, DefinitionRoleView, PlaceCounts, PoolPlaceView } from '../../../../src/app/contract';
 import { list } from '../../../../src/base/shared/format';
+import { stepLabel } from '../../../../src/base/shared/step-names';
 import { plural } from './plural';
 
 const approvals = (count: number): string => plural(count, '# open approval', '# open approvals');
@@ -58,13 +59,13 @@ function definitionRole(place: DefinitionRoleView): string {
     case 'owner':
       return 'owner';
     case 'approver':
-      return `${place.approvers === 1 ? 'the only approver' : `one of ${place.approvers} approvers`} in step ${place.stepName}`;
+      return `${place.approvers === 1 ? 'the only approver' : `one of ${place.approvers} approvers`} in step ${stepLabel(place.stepName)}`;
     case 'required':
-      return `must approve step ${place.stepName}`;
+      return `must approve step ${stepLabel(place.stepName)}`;
     case 'escalation':
-      return `step ${place.stepName} escalates to them`;
+      return `step ${stepLabel(place.stepName)} escalates to them`;
     case 'moderator':
-      return `moderator of step ${place.stepName}`;
+      return `moderator of step ${stepLabel(place.stepName)}`;
   }
 }
 
@@ -92,7 +93,7 @@ export const personTexts = {
   approvals: {
     waiting: (who: string): string => `Waiting for ${who}`,
     later: (who: string): string => `Approvals that may need ${who} later`,
-    step: (definition: string, step: string): string => `${definition}, step ${step}`,
+    step: (definition: string, step: string): string => `${definition}, step ${stepLabel(step)}`,
     roles: {
       approver: '',
       later: '',
@@ -118,14 +119,14 @@ export const personTexts = {
     overdue: (time: string): string => `Overdue since ${time}`,
     needs: (who: string): string => `Needs ${who}`,
     reassign: 'Reassign…',
-    reassignOf: (subject: string, step: string): string => `Reassign ${subject}, step ${step}`,
+    reassignOf: (subject: string, step: string): string => `Reassign ${subject}, step ${stepLabel(step)}`,
     unsearched: 'Baton hasn’t searched all open approvals yet.',
     further: 'Search further',
   },
 
   reassign: {
     title: (subject: string): string => `Reassign ${subject}`,
-    lead: (who: string, step: string): string => `The new approver takes over from ${who} in step ${step}.`,
+    lead: (who: string, step: string): string => `The new approver takes over from ${who} in step ${stepLabel(step)}.`,
     to: 'New approver',
     choose: 'Choose a person.',
     reason: 'Reason',

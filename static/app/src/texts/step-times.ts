@@ -1,3 +1,4 @@
+import { numberedStep } from '../../../../src/base/shared/step-names';
 import { formatNumber } from '../ui/locale';
 import { plural } from './plural';
 
@@ -28,7 +29,7 @@ export const stepTimesTexts = {
     open: 'Open now',
   },
   legend: { median: 'Median', most: '9 in 10' },
-  step: (index: number, name: string) => `${index + 1}. ${name}`,
+  step: numberedStep,
   directStep: 'Approvers',
   former: 'In an earlier version',
   noValue: '–',

@@ -112,6 +112,14 @@ it('includes the requester, the subject and the deadline in the text for screen 
   );
 });
 
+it.each([
+  [['Step 1'], 'Change approval. 1 approval needed'],
+  [['Step 1', 'Step 2'], 'Change approval, step 1. 1 approval needed'],
+  [['Step by step', 'Step 2'], 'Change approval, step Step by step. 1 approval needed'],
+])('names the first of the steps %j only if there are several', (names, facts) => {
+  expect(inSlack(made(names.map((name) => userStep([BEN], ANY, name)))).text).toContain(facts);
+});
+
 describe('a closed step of a pending approval', () => {
   const steps = [userStep([BEN, CLEO], ANY, 'Managers'), userStep([ADA])];
   const closed = approvalOf({ steps, decisions: [[CLEO, 'approve', 'Fine.']] });

@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import type { DefinitionSummary } from '../../../../../src/app/contract';
+import { isUnnamedStep } from '../../../../../src/base/shared/step-names';
 import { peopleInDryRun } from '../../approval/approvals';
 import { DryRunProblems } from '../../approval/dry-run';
 import { peopleIn, textOf } from '../../approval/history-text';
@@ -63,6 +64,7 @@ function Plan({ request }: Props): ReactElement {
       <ol className={styles.plan} aria-label={texts.plan}>
         {numbered(steps).map(({ number, item: { name, isChosen } }) => {
           const index = number - 1;
+          const label = steps.length === 1 && isUnnamedStep(name) ? texts.onlyStep : name;
           const step = planned[index];
           const isTogether = step !== undefined && step.group === planned[index - 1]?.group;
           const remarks = step === undefined ? [] : [isTogether && texts.together, ...remarksOf(step, people)];
@@ -73,12 +75,12 @@ function Plan({ request }: Props): ReactElement {
                 <ApproversField
                   request={request}
                   step={index}
-                  label={name}
+                  label={label}
                   hint={join([texts.youChoose, ...remarks])}
                 />
               ) : (
                 <div className="field">
-                  <span className="label">{name}</span>
+                  <span className="label">{label}</span>
                   {step && <FixedStep step={step} request={request} people={people} remarks={join(remarks)} />}
                 </div>
               )}

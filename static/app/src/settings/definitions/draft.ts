@@ -1,3 +1,4 @@
+import { defaultStepName, isUnnamedStep } from '../../../../../src/base/shared/step-names';
 import { moveItem } from '../../form/lists';
 import { type Form, newStep, type StepForm } from './form';
 
@@ -16,10 +17,7 @@ export function withForm(draft: EditorDraft, form: Form): EditorDraft {
   return { form, keys, nextKey: draft.nextKey + form.steps.length };
 }
 
-export function withStepAdded(draft: EditorDraft): EditorDraft {
-  const step = newStep();
-  return insertStep(draft, draft.keys.length, { ...step, name: unusedName(step.name, draft) });
-}
+export const withStepAdded = (draft: EditorDraft): EditorDraft => insertStep(draft, draft.keys.length, newStep());
 
 export function withStepCopied(draft: EditorDraft, index: number): EditorDraft {
   const step = draft.form.steps[index];
@@ -37,16 +35,20 @@ const insertStep = (draft: EditorDraft, index: number, step: StepForm): EditorDr
   nextKey: draft.nextKey + 1,
 });
 
-/** Clears `together` on the first step, which has no previous step to run in parallel with. */
+/** Numbers the unnamed steps, and clears `together` on the first, which has no previous step to run in parallel with. */
 function withSteps(draft: EditorDraft, steps: readonly StepForm[], keys: readonly number[]): EditorDraft {
-  const valid = steps.map((step, index) => (index === 0 && step.together ? { ...step, together: false } : step));
+  const valid = steps.map((step, index) => ({
+    ...step,
+    name: isUnnamedStep(step.name) ? defaultStepName(index) : step.name,
+    together: index > 0 && step.together,
+  }));
   return { ...draft, form: { ...draft.form, steps: valid }, keys };
 }
 
 function unusedName(name: string, { form }: EditorDraft): string {
   const stem = name.replace(/ \(\d+\)$/, '');
   const taken = new Set(form.steps.map((step) => step.name));
-  if (!taken.has(name)) return name;
+  if (isUnnamedStep(name) || !taken.has(name)) return name;
   for (let number = 2; ; number += 1) {
     const candidate = `${stem} (${number})`;
     if (!taken.has(candidate)) return candidate;

@@ -1,4 +1,5 @@
 import type { DefinitionForm, SpaceOfDefinition } from '../../../../../src/app/contract';
+import { defaultStepName } from '../../../../../src/base/shared/step-names';
 import { definitionTexts } from '../../texts/definitions';
 
 const texts = definitionTexts.defaults;
@@ -16,7 +17,7 @@ export type TermsForm = Form['terms'];
 export type EffectForm = TermsForm['onApproved'][number];
 
 export const newStep = (): StepForm => ({
-  name: texts.step,
+  name: defaultStepName(0),
   together: false,
   asks: { type: 'user', people: [] },
   quorum: { type: 'all' },

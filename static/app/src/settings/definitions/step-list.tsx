@@ -2,6 +2,7 @@ import Button from '@atlaskit/button/new';
 import AddIcon from '@atlaskit/icon/core/add';
 import { type ReactElement, useState } from 'react';
 import { MAX_STEPS } from '../../../../../src/approvals/schema/definition-contract';
+import { isUnnamedStep } from '../../../../../src/base/shared/step-names';
 import { type FormPart, items, member } from '../../form/part';
 import { DragHandle, useReorder } from '../../form/reorder';
 import { Card, Cards } from '../../sentence/cards';
@@ -69,7 +70,7 @@ export function StepList({ editor: { draft, setDraft, open }, part }: Props): Re
             {...reorder.item(index)}
             aria-label={texts.numbered(index + 1)}
             number={index + 1}
-            name={step.value.name}
+            name={last === 0 && isUnnamedStep(step.value.name) ? undefined : step.value.name}
             handle={last > 0 && <DragHandle label={texts.move(index + 1)} {...reorder.handle(index)} />}
             tools={menuOf(index)}
           >
