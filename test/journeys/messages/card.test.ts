@@ -242,3 +242,21 @@ describe('an archived approval', () => {
     expect(linesTo('ada')[0]).toBe('Approval outdated: SHOP-1 Other');
   });
 });
+
+it.each(['request', 'reminder'])('keeps saying who is next in the %s of a step that has passed', async (kind) => {
+  await story.define('Go', [step(['ben']), step(['cleo', 'dev']), step(['ben'])]);
+  await story.start('Go');
+  if (kind === 'reminder') accepted(await story.act('ada', { type: 'remind', step: 0 }));
+  const index = story.messages('ben').length - 1;
+  const said = () => story.messages('ben').map(wordsOf)[index];
+
+  await story.decide('ben', 'approve');
+  expect(said()).toMatch(/^You approved: .*\nWaiting for <@\w+> and Dev Ellis\.\n/);
+  expect(said()?.match(/approved/gi)).toHaveLength(2);
+
+  await story.decide('cleo', 'approve');
+  expect(said()).toContain('Waiting for Dev Ellis.');
+
+  await story.decide('dev', 'request-changes', 'Add a map.');
+  expect(said()).not.toContain('Waiting for');
+});

@@ -10,7 +10,7 @@ import { portalNoteFor } from '../../core/steps/remarks';
 import { decisionOf, principalOf, readerSeat, type Seat } from '../../core/steps/seat';
 import { actingRequester } from '../../core/steps/stand-in';
 import { changeRequestIn, currentApprovers, isEscalatedTo, isUndecided, readersOf } from '../../core/steps/steps';
-import { awaitsModerator } from '../../core/steps/vote';
+import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { DECIDED, SUBJECT_CLOSED } from '../../core/words';
 import { type ApprovalCard, cardOf } from '../card';
 import { restartNotes } from '../remarks';
@@ -58,19 +58,25 @@ function closedRequest(source: MessageSource, step: Step, reader: PersonId): App
   const undoable = isLatest ? undoableDecision(source, step, reader) : undefined;
   const until = undoable && 'closedAt' in step ? undoableUntil(approval, undoable) : undefined;
   const card = cardOf(approval, { id: reader });
+  const isEvident = approval.status === 'pending' && isPassedBy(step, reader);
+  const result = isEvident ? [] : resultNotes(step, reader);
   return {
     details: isLatest ? decisionsSoFar(source, step) : [],
-    notes: isLatest && approval.status === 'pending' ? [...resultNotes(step, reader), ...pendingNotes(approval)] : [],
+    notes: isLatest && approval.status === 'pending' ? [...result, ...pendingNotes(approval)] : [],
     ...noDecisionMessage(source, step, reader),
     review: isLatest ? { ...toReview(card), fields: [] } : undefined,
     page: card,
     facts: [
-      ...stepFacts(source),
+      ...stepFacts(source).slice(0, isEvident && currentApprovers(step).length === 1 ? 1 : undefined),
       ...(until === undefined ? [] : [phrase`You can undo your decision until ${{ at: until }}`]),
     ],
     offers: { undo: undoable !== undefined },
   };
 }
+
+/** Whether the step passed with the reader's approval, so that its result would only repeat the list of decisions. */
+const isPassedBy = (step: Step, reader: PersonId): boolean =>
+  step.status === 'approved' && step.because === 'quorum' && decisionOf(step, reader)?.kind === 'approve';
 
 function resultNotes(step: Step, reader: PersonId): readonly Phrase[] {
   const result = stepResult(step, reader);
@@ -253,8 +259,18 @@ export function withoutOwnDecision(source: MessageSource, step: Step, reader: Pe
   return say(source, 'decided-by-other', { person: made.decider, approver });
 }
 
-function nextActionText({ approval, row }: MessageSource, step: Step): Phrase {
-  if (step.status !== 'open') return ['The approval continues with its other steps.'];
+/** Outsiders and readers without access don't learn who is asked in other steps. */
+function otherStepsText({ approval, row }: MessageSource): Phrase {
+  const open = row.hidden || readsFromOutside(row) ? [] : approval.steps.filter(({ status }) => status === 'open');
+  const waiting = open.flatMap((step) => awaitedIn(approval, step));
+  return waiting.length === 0
+    ? ['The approval continues with its other steps.']
+    : phrase`Waiting for ${namesFor(row.recipient, waiting)}.`;
+}
+
+function nextActionText(source: MessageSource, step: Step): Phrase {
+  if (step.status !== 'open') return otherStepsText(source);
+  const { approval, row } = source;
   const moderator = awaitsModerator(approval, step) ? step.vote?.moderator : undefined;
   if (moderator !== undefined) return phrase`Waiting for ${nameFor(row.recipient, moderator)} to close the vote.`;
   const waiting = step.approvers.filter(isUndecided).map(({ id }) => id);

@@ -1,4 +1,4 @@
-import type { Instant } from '../../../base/shared/brand';
+import { type Instant, isExternal } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { range } from '../../../base/shared/range';
 import type { PlannedNotification } from '../../../messaging/core/model';
@@ -8,7 +8,7 @@ import { isSecondCause } from '../../core/content/outdated';
 import { isShownToCustomer, withOwner } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
-import { readerSeat } from '../../core/steps/seat';
+import { decisionOf, readerSeat } from '../../core/steps/seat';
 import { actingRequester, standInsFor } from '../../core/steps/stand-in';
 import { readersOf, roundOf } from '../../core/steps/steps';
 import { lastAnswerIn } from '../../core/steps/vote';
@@ -59,6 +59,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
       ...(isLate ? requests : []),
       ...[...steps].flatMap((index) => earlierRequestsOf(approval, index)),
       ...[...steps].flatMap((index) => requestsOfLeavers(approval, index)),
+      ...deciderUpdates(approval, steps),
       ...questionUpdates(approval, events),
       // The outcome's comment may have been held back by an edit that is now undone.
       ...(isLate && isShownToCustomer(approval) ? [customerRow(CUSTOMER_OUTCOME)] : []),
@@ -141,6 +142,20 @@ const earlierRequestsOf = ({ steps }: Approval, step: number): readonly PlannedN
       (round): PlannedNotification => ({ kind: 'request', step, recipient, round, isOnlyForList: true }),
     ),
   );
+
+/** The messages of people who decided in a closed step say who is awaited now, so they follow the other steps. */
+function deciderUpdates(approval: Approval, changed: ReadonlySet<number>): readonly PlannedNotification[] {
+  if (approval.status !== 'pending' || changed.size === 0) return [];
+  return approval.steps.flatMap((step, index) =>
+    changed.has(index) || !('closedAt' in step)
+      ? []
+      : [
+          ...requestsOf(approval, index, []),
+          ...earlierRequestsOf(approval, index),
+          ...sentReminders({ step, index }),
+        ].filter(({ recipient }) => recipient !== undefined && !isExternal(recipient) && decisionOf(step, recipient)),
+  );
+}
 
 /**
  * An approver who left gets no new round. In a step that has gone back to waiting, their latest round was sent, also to
@@ -290,6 +305,16 @@ const questionUpdates = (approval: Approval, events: readonly NumberedEvent[]): 
 
 type IndexedStep = { readonly step: Step; readonly index: number };
 
+function sentReminders({ step, index }: IndexedStep): readonly PlannedNotification[] {
+  const readers = [...readersOf(step).keys()];
+  const toReaders = (round: number, isOnlyForList?: true): readonly PlannedNotification[] =>
+    readers.map((recipient) => ({ kind: 'reminder', step: index, recipient, round, isOnlyForList }));
+  return [
+    ...olderReminders(step).flatMap((round) => toReaders(round, true)),
+    ...recentReminders(step).flatMap((round) => toReaders(round)),
+  ];
+}
+
 /**
  * Reminders are updated along with requests. The moderator’s notice is updated when the vote starts or stops waiting
  * for them.
@@ -302,18 +327,11 @@ function updatesOf(
   const changing = events.filter(({ event }) => stepsChangedBy(approval, event).includes(index));
   if (changing.length === 0) return [];
 
-  const readers = [...readersOf(step).keys()];
-  const numbers = recentReminders(step);
-  const toReaders = (round: number, isOnlyForList?: true): readonly PlannedNotification[] =>
-    readers.map((recipient) => ({ kind: 'reminder', step: index, recipient, round, isOnlyForList }));
-  const reminded = [
-    ...olderReminders(step).flatMap((round) => toReaders(round, true)),
-    ...numbers.flatMap((round) => toReaders(round)),
-  ];
+  const reminded = sentReminders({ step, index });
   const moderator = step.vote?.moderator;
   if (moderator === undefined || !changing.some(({ event }) => mayChangeTurn(event))) return reminded;
   const ended = changing.flatMap(({ event }) => turnsEndedBy(event));
-  const turns = [...new Set([...ended, lastAnswerIn(step), ...numbers.map(moderatorReminderRound)])];
+  const turns = [...new Set([...ended, lastAnswerIn(step), ...recentReminders(step).map(moderatorReminderRound)])];
   // A replacement isn't in `changing` if the step is no longer open.
   const former = events.flatMap(({ event }) =>
     event.type === 'person.replaced' && event.steps.includes(index) ? [event.from] : [],

@@ -132,6 +132,11 @@ describe('a closed step of a pending approval', () => {
     expect(text).toMatch(/Cleo approved \(.*\): “Fine.”/);
   });
 
+  it.each<Shown>([{ hidden: true }, { outside: true }])('doesn’t say who is next to a reader with %j', (shown) => {
+    expect(inSlack(closed, { recipient: CLEO }).text).toContain('Waiting for Ada.');
+    expect(inSlack(closed, { recipient: CLEO, ...shown }).text).not.toContain('Ada');
+  });
+
   it('shows no decision to a reader without access, and no comment to an external approver', () => {
     expect(inSlack(closed, { comment: 'Fine.', hidden: true }).text).not.toMatch(/Fine|Cleo|approved/);
     expect(hasComments(closed, { kind: 'request', step: 0, recipient: EVE })).toBe(false);
