@@ -55,12 +55,36 @@ type LinkedContent = Extract<HomeContent, { linked: true }>;
 export const SHOWN_TASKS = 20;
 export const SHOWN_REQUESTS = 5;
 const SHOWN_DELEGATIONS = 5;
+const MAX_BLOCKS = 100;
+const DIVIDER: KnownBlock = { type: 'divider' };
 
 /** Always renders the same page for the same content. */
 export function renderHome(content: HomeContent): HomeView {
   const accessory = content.linked ? content.undo : undefined;
   const said = content.said === undefined ? [] : [{ ...text(content.said), accessory }];
-  return { type: 'home', blocks: [...said, ...(content.linked ? personBlocks(content) : linkPromptBlocks())] };
+  const blocks = [...said, ...(content.linked ? personBlocks(content) : linkPromptBlocks())];
+  // Only a page with very many items lacks the room for its dividers.
+  return { type: 'home', blocks: blocks.length > MAX_BLOCKS ? blocks.filter((each) => each !== DIVIDER) : blocks };
+}
+
+const divided = (items: readonly (readonly KnownBlock[])[]): KnownBlock[] =>
+  items.flatMap((blocks, index) => (index === 0 ? blocks : [DIVIDER, ...blocks]));
+
+/** Rich text, because Slack would format the title in mrkdwn. */
+const titleBlock = (item: OpenItem): KnownBlock => ({
+  type: 'rich_text',
+  elements: [
+    {
+      type: 'rich_text_section',
+      elements: [{ type: 'text', text: clip(nameOf(item), LIMITS.sectionText), style: { bold: true } }],
+    },
+  ],
+});
+
+/** For a title that shares its block. mrkdwn has no escape for an asterisk, which would end the bold text early. */
+function titleLine(item: OpenItem): string {
+  const title = escapeMrkdwn(nameOf(item), 255).trim();
+  return title.includes('*') ? title : `*${title}*`;
 }
 
 const text = (mrkdwnText: string): SectionBlock => ({
@@ -81,14 +105,14 @@ function personBlocks(content: LinkedContent): KnownBlock[] {
     ...(content.paused === undefined ? [] : [text(content.paused)]),
     header('Waiting for you'),
     ...(tasks.length === 0 ? [section(EMPTY_INBOX_TEXT)] : []),
-    ...withinRoom(tasks.slice(0, SHOWN_TASKS)).flatMap((task) => taskBlocks(task, content)),
+    ...divided(withinRoom(tasks.slice(0, SHOWN_TASKS)).map((task) => taskBlocks(task, content))),
     ...overflowBlocks(SHOWN_TASKS, tasks),
     ...requestBlocks(content),
     ...context([
       mrkdwn(`To request approval, type \`${APP_COMMAND} request\` and a work item’s key or a page’s link.`),
     ]),
     ...overviewBlocks(content),
-    { type: 'divider' },
+    DIVIDER,
     ...awayBlocks(content),
     ...settingsBlocks(content),
   ];
@@ -107,9 +131,9 @@ function openingBlocks(task: OpenTask, people: People): KnownBlock[] {
   const { styled } = task;
   const lines = (styled ?? task).lines.map((line) => sentenceIn(people, line));
   const rich = changeBlocks(styled?.sections ?? [], people, styled?.excerpt, styled?.attachments);
-  if (lines.length === 0) return [section(nameOf(task)), ...rich];
-  if (styled?.sections.length) return [section(nameOf(task)), ...rich, text(lines.join('\n'))];
-  return [text([escapeMrkdwn(nameOf(task), 255), ...lines].join('\n')), ...rich];
+  if (lines.length === 0) return [titleBlock(task), ...rich];
+  if (styled?.sections.length) return [titleBlock(task), ...rich, text(lines.join('\n'))];
+  return [text([titleLine(task), ...lines].join('\n')), ...rich];
 }
 
 const overflowBlocks = (shown: number, all: readonly unknown[]): KnownBlock[] =>
@@ -152,16 +176,18 @@ function requestBlocks({ inbox: { requests }, behavior }: LinkedContent): KnownB
   if (requests.length === 0) return [];
   return [
     header('Requested by you'),
-    ...requests
-      .slice(0, SHOWN_REQUESTS)
-      .flatMap((request) => [
-        section(nameOf(request)),
-        ...context([
-          plain(request.title, 150),
-          ...(request.progress === undefined ? [] : [plain(request.progress, 300)]),
+    ...divided(
+      requests
+        .slice(0, SHOWN_REQUESTS)
+        .map((request) => [
+          titleBlock(request),
+          ...context([
+            plain(request.title, 150),
+            ...(request.progress === undefined ? [] : [plain(request.progress, 300)]),
+          ]),
+          actions(request.buttons(behavior)),
         ]),
-        actions(request.buttons(behavior)),
-      ]),
+    ),
     ...overflowBlocks(SHOWN_REQUESTS, requests),
   ];
 }
