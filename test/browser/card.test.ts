@@ -43,11 +43,11 @@ it('submits again from the macro in one dialog', async () => {
   await macro.getByText('is waiting for approval').waitFor();
 });
 
-it('names the special cases that keep the default text when a request is reworded', async () => {
+it('names the special cases that follow and those that don’t when a request is reworded', async () => {
   const { page, sandbox } = opened;
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/templates/approval.request`);
   const message = page.getByRole('textbox', { name: 'Message', exact: true });
-  const hint = page.getByText('still have the default text: Automatic start, Vote');
+  const hint = page.getByText(/“Automatic start” uses this text too.*still have the default text: Vote,/);
   await message.waitFor();
   expect(await hint.count()).toBe(0);
 

@@ -7,7 +7,7 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
 import { parseJson } from '../../base/shared/size';
 import { clip } from '../../messaging/blocks/limits';
-import { type CustomText, confluenceIdOf } from '../../messaging/core/wording';
+import { type CustomText, confluenceIdOf, type Wording } from '../../messaging/core/wording';
 import type { OneOffSenders } from '../../messaging/delivery/failures/alerts';
 import type { Send } from '../../messaging/delivery/sending/senders';
 import { hasLabel, hasSubject, type Template, variablesOf } from '../../messaging/templates/catalog';
@@ -117,7 +117,9 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
         if (slot === undefined) return UNKNOWN;
         const faults = text === undefined ? [] : lint(slot.template, text);
         if (faults.length > 0) return refusedFor(faults);
-        const saved = await templates.save([{ ...toEdit(slot, text), revision }], accountId);
+        const wording = slot.template.follows === undefined ? {} : (await templates.load()).wording;
+        const edit = toEdit(slot, text, standardOf(slot.template, wording));
+        const saved = await templates.save([{ ...edit, revision }], accountId);
         if (saved.ok) return answered(viewsOf(saved.value));
         if (saved.error === 'too-large') return TOO_LARGE;
         const version = revisionOf(await templates.load(), id);
@@ -180,14 +182,21 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
 
 export type TemplateCalls = ReturnType<typeof createTemplateCalls>;
 
+const standardOf = ({ follows, label, body }: Template, wording: Wording): CustomText =>
+  (follows === undefined ? undefined : wording[follows]) ?? { label, body };
+
 /**
  * The default text isn't stored for Jira, so that sites using it get later improvements. It is stored for Confluence,
  * which would otherwise fall back to Jira's text.
  */
-const toEdit = ({ id, template, isConfluence }: Slot, text: CustomText | undefined): TemplateEdit => ({
+const toEdit = (
+  { id, template, isConfluence }: Slot,
+  text: CustomText | undefined,
+  standard?: CustomText,
+): TemplateEdit => ({
   id,
   name: `${template.group}: ${template.name}${isConfluence ? ' (Confluence)' : ''}`,
-  after: !isConfluence && isSameText(template, text) ? undefined : text,
+  after: !isConfluence && isSameText(standard, text) ? undefined : text,
 });
 
 function editsIn(json: string, find: (id: string) => Slot | undefined): Answer<readonly TemplateEdit[]> {
@@ -202,13 +211,14 @@ function editsIn(json: string, find: (id: string) => Slot | undefined): Answer<r
     if (slot === undefined) return refused(`Baton has no template “${clip(id, 80)}”. Remove it from the file.`);
     const faults = lint(slot.template, text);
     if (faults.length > 0) return refused(`Template “${id}”: ${toSentences(faults)}`);
-    edits.push(toEdit(slot, text));
+    // A text in the file is the template's own, even if it equals the one that it would follow.
+    edits.push(toEdit(slot, text, slot.template.follows === undefined ? slot.template : undefined));
   }
   return answered(edits);
 }
 
 function toView(template: ListedTemplate, texts: SiteTexts, at: Instant): TemplateView {
-  const { id, group, name, reader, only, main, label, body } = template;
+  const { id, group, name, reader, only, main, follows } = template;
   const ofPages = confluenceIdOf(id);
   return {
     id,
@@ -217,11 +227,12 @@ function toView(template: ListedTemplate, texts: SiteTexts, at: Instant): Templa
     reader,
     only,
     main,
+    follows,
     ...exampleLinesOf(template, texts.wording, at),
     hasLabel: hasLabel(template),
     hasSubject: hasSubject(template),
     variables: variablesOf(template),
-    standard: { label, body },
+    standard: standardOf(template, texts.wording),
     custom: texts.wording[id],
     revision: revisionOf(texts, id),
     confluence: template.isForPages

@@ -1,10 +1,10 @@
-import type { CustomText, Revision, TemplateText } from '../../messaging/core/wording';
+import type { CustomText, Revision } from '../../messaging/core/wording';
 import type { Template, VariableView } from '../../messaging/templates/catalog';
 import type { TextRun } from '../../messaging/templates/markup';
 
 export type { CustomText, Revision };
 
-export type TemplateView = Pick<Template, 'id' | 'name' | 'reader' | 'only' | 'main'> & {
+export type TemplateView = Pick<Template, 'id' | 'name' | 'reader' | 'only' | 'main' | 'follows'> & {
   group: string;
   /** The message's label as a reader might see it. */
   title: string;
@@ -14,7 +14,8 @@ export type TemplateView = Pick<Template, 'id' | 'name' | 'reader' | 'only' | 'm
   /** Whether the message is about a single work item or page. */
   hasSubject: boolean;
   variables: readonly VariableView[];
-  standard: TemplateText;
+  /** The default, or else the site's text for the template that this one follows. */
+  standard: CustomText;
   /** The site's custom text. Omitted while the site uses the default. */
   custom?: CustomText;
   revision: number;

@@ -2,7 +2,7 @@ import { type Instant, toAccountId, toExternalId } from '../../base/shared/brand
 import { HOUR_MS } from '../../base/shared/durations';
 import { formatUtc } from '../../base/time/instant';
 import { productOf } from '../../messaging/blocks/elements';
-import type { CustomText, Wording } from '../../messaging/core/wording';
+import { type CustomText, customTextIn, type Wording } from '../../messaging/core/wording';
 import type { Template } from '../../messaging/templates/catalog';
 import { compose, type MessageContent, type ReaderContext } from '../../messaging/templates/content';
 import { plainTime } from '../../messaging/templates/language';
@@ -66,7 +66,11 @@ export function exampleOf(
 
 /** The label and the body in one line each, for the list of templates. */
 export function exampleLinesOf(template: Template, wording: Wording, at: Instant): { title: string; example: string } {
-  const [slack] = previewOf({ template, text: wording[template.id] ?? template, scene: { at } }).messages;
+  const [slack] = previewOf({
+    template,
+    text: customTextIn(wording, template, false) ?? template,
+    scene: { at },
+  }).messages;
   const content = { ...exampleOf(template, { at }), about: undefined };
   return {
     title: formatPhrase(compose(content, { row: {}, wording }, 'slack').headline, plainFormat(new Map(), formatUtc)),

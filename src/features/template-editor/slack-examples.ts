@@ -12,7 +12,7 @@ export async function exampleMessages(services: Services): Promise<readonly Slac
 
   function example(template: Template, isPage: boolean): SlackExample {
     const scene = { at: services.clock.now(), subject: isPage ? EXAMPLE_PAGE : undefined };
-    const content = exampleOf(template, scene, customTextIn(wording, template.id, isPage));
+    const content = exampleOf(template, scene, customTextIn(wording, template, isPage));
     const { blocks } = renderSlackMessage(content, { row: exampleRowOf(template), people: new Map(), wording });
     return { name: isPage ? `${template.name} (Confluence)` : template.name, blocks };
   }

@@ -13,9 +13,15 @@ export type Wording = Readonly<Record<string, CustomText>>;
 
 export const confluenceIdOf = (templateId: string): string => `${templateId}@confluence`;
 
-/** A message about a page uses Jira's text until Confluence has its own. */
-export const customTextIn = (wording: Wording | undefined, id: string, isPage: boolean): CustomText | undefined =>
-  (isPage ? wording?.[confluenceIdOf(id)] : undefined) ?? wording?.[id];
+/** A message about a page uses Jira's text until Confluence has its own. A template without either uses the one it follows. */
+export function customTextIn(
+  wording: Wording | undefined,
+  { id, follows }: { readonly id: string; readonly follows?: string },
+  isPage: boolean,
+): CustomText | undefined {
+  const own = (isPage ? wording?.[confluenceIdOf(id)] : undefined) ?? wording?.[id];
+  return own ?? (follows === undefined ? undefined : customTextIn(wording, { id: follows }, isPage));
+}
 
 /** A revision without `text` means that the template was reset. */
 export type Revision = { revision: number; at: number; by: string; text?: CustomText };

@@ -8,6 +8,8 @@ type Entry<Name> = TemplateText & {
   /** The audience shown in the editor, such as "Approver". */
   readonly reader: string;
   readonly variables: readonly Name[];
+  /** The type whose edited text this one uses until it is edited itself. It must have no other variables than this one. */
+  readonly follows?: string;
   /** Overrides the catalog's setting. */
   readonly isForPages?: boolean;
   /**
@@ -82,6 +84,7 @@ export function defineCatalog<V extends Variables, Type extends string>(
   const toTemplate = (type: string, entry: Entry<string>): Template => ({
     ...entry,
     id: `${prefix}.${type}`,
+    follows: entry.follows && `${prefix}.${entry.follows}`,
     isForPages: entry.isForPages ?? isForPages,
     fields,
     variables: Object.fromEntries(Object.entries(variables).filter(([name]) => entry.variables.includes(name))),

@@ -104,7 +104,7 @@ type ComposeContext = Omit<ReaderContext, 'people'> & Partial<Pick<ReaderContext
 export const customTextFor = (
   { template, about, isAboutPages = typeof about === 'object' && about.kind === 'page' }: MessageContent,
   wording: Wording | undefined,
-): CustomText | undefined => customTextIn(wording, template.id, isAboutPages);
+): CustomText | undefined => customTextIn(wording, template, isAboutPages);
 
 export function compose(content: MessageContent, reading: ComposeContext, surface: Surface): ComposedMessage {
   const { row, wording, commentsInChannels } = reading;

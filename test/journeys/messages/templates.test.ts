@@ -82,6 +82,33 @@ it('uses the Confluence template only for pages, and falls back to the Jira temp
   );
 });
 
+it('uses the edited request for an automatic start, until that has its own text', async () => {
+  story = await openStory();
+  const automatic = 'approval.request-automatic';
+  const save = async (id: string, text?: object) => accepted(await story.admin('templates/save', { id, text }));
+  const standard = (await save(automatic)).find((each) => each.id === automatic)?.standard;
+  // A request by the reader has the text of an automatic start.
+  await story.define('Launch', [step(['ben'], { exclude: [] })]);
+  async function labels(): Promise<readonly (string | undefined)[]> {
+    for (const place of [SHOP_1, RETURN_POLICY]) await story.start('Launch', { place, by: 'ben' });
+    await story.settle(10);
+    return story
+      .messages('ben')
+      .slice(-2)
+      .map(({ text }) => text.split(':')[0]);
+  }
+
+  await save('approval.request', { label: 'Item', body: 'Decide.' });
+  await save('approval.request@confluence', { label: 'Page', body: 'Read.' });
+  expect(await labels()).toEqual(['Item', 'Page']);
+
+  await save(automatic, standard);
+  expect(await labels()).toEqual(['Approval requested', 'Approval requested']);
+
+  await save(automatic, { label: 'Item', body: 'Decide.' });
+  expect(await labels()).toEqual(['Item', 'Page']);
+});
+
 it('exports and imports a Confluence template, even if it equals the default', async () => {
   story = await openStory();
   const [request] = accepted(await story.admin('templates/list'));

@@ -22,6 +22,7 @@ export const templatesTexts = {
     edited: 'Edited',
     standard: 'Default',
     sameAsJira: 'Same as Jira',
+    sameAs: (name: string): string => `Same as “${name}”`,
     jiraOnly: 'Not sent for Confluence',
     messageColumn: 'Message',
     readerColumn: 'To',
@@ -37,6 +38,9 @@ export const templatesTexts = {
     specialCases,
     defaultCases: (names: readonly string[]): string =>
       `These special cases still have the default text: ${names.join(', ')}. Open them from the menu beside the title.`,
+    followedBy: (name: string): string => `“${name}” uses this text too, until you edit it.`,
+    follows: (name: string): string => `This message uses the text of “${name}” until you edit it.`,
+    noOwnText: 'No text of its own',
     caseTitle: (main: string, name: string): string => `${main}: ${name}`,
     caseItem: (name: string, isEdited: boolean): string => (isEdited ? `${name} (edited)` : name),
     sameAsJira: 'Same as Jira',

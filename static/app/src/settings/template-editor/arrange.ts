@@ -43,3 +43,9 @@ export function matches(template: TemplateView, search: string, all: All): boole
     .split(/\s+/)
     .every((word) => words.includes(word));
 }
+
+/** The template whose edited text this one uses in the product, if it has none of its own. */
+export function followedBy(template: TemplateView, all: All, isConfluence: boolean): TemplateView | undefined {
+  const hasText = (each: TemplateView): boolean => (isConfluence ? isEdited(each) : each.custom !== undefined);
+  return hasText(template) ? undefined : all.find((each) => each.id === template.follows && hasText(each));
+}

@@ -18,7 +18,7 @@ import { hasFormLevelError } from '../../ui/refusals';
 import { Tabs } from '../../ui/tab-list';
 import { Instant } from '../../ui/time';
 import { parseSubject } from '../definitions/subject';
-import { casesOf, isEdited, mainOf } from './arrange';
+import { casesOf, followedBy, isEdited, mainOf } from './arrange';
 import { Fields, inputId } from './fields';
 import { Preview, usePreview } from './preview';
 import styles from './templates.module.css';
@@ -56,7 +56,9 @@ const refusalIn = (answer: Answer<unknown> | undefined) => (answer?.ok === false
 
 export function Editor({ template, product, all, subjects, setSubjects, back }: Props): ReactElement {
   const { route, goTo } = useNavigation();
-  const { standard, custom: ofJira = standard } = template;
+  const followed = followedBy(template, all, product === 'confluence');
+  const ofPages = product === 'confluence' ? followed?.confluence?.custom : undefined;
+  const inherited = ofPages ?? template.custom ?? template.standard;
   const { id, initial, custom, revision: savedRevision } = savedTextOf(template, product);
   const [draft, setDraft] = useState<Draft>();
   // The editor stays mounted when the product changes, so that its tabs keep the focus.
@@ -69,7 +71,7 @@ export function Editor({ template, product, all, subjects, setSubjects, back }: 
   });
   const test = useChange('templates/test');
   const subject = template.hasSubject ? subjects[product] : '';
-  const preview = usePreview(id, text ?? ofJira, subject);
+  const preview = usePreview(id, text ?? inherited, subject);
   const refusal = refusalIn(save.data);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the outcomes belong to the text with this ID.
@@ -89,7 +91,7 @@ export function Editor({ template, product, all, subjects, setSubjects, back }: 
     void outdate(['templates/list', 'templates/history']);
   }
   function writeOwn(): void {
-    flushSync(() => edit(ofJira));
+    flushSync(() => edit(inherited));
     document.getElementById(inputId(template.hasLabel ? 'label' : 'body'))?.focus();
   }
   function afterSave(answer: Answer<readonly TemplateView[]>): void {
@@ -101,18 +103,22 @@ export function Editor({ template, product, all, subjects, setSubjects, back }: 
   }
   const send = (basedOn = revision): void => save.mutate({ id, text, revision: basedOn }, { onSuccess: afterSave });
   const sendTest = (): void =>
-    test.mutate({ id, text: text ?? ofJira, shown: preview.shown, subject: parseSubject(subject) });
+    test.mutate({ id, text: text ?? inherited, shown: preview.shown, subject: parseSubject(subject) });
 
   const form = (
     <div key={id} className={styles.editor}>
       <div>
         {text === undefined ? (
-          <Empty title={texts.sameAsJira} action={<Button onClick={writeOwn}>{texts.writeOwn}</Button>}>
-            {texts.usesJira}
+          <Empty
+            title={ofPages ? texts.noOwnText : texts.sameAsJira}
+            action={<Button onClick={writeOwn}>{texts.writeOwn}</Button>}
+          >
+            {ofPages ? null : texts.usesJira}
           </Empty>
         ) : (
           <Fields template={template} text={text} faults={refusal?.faults ?? preview.faults} onChange={edit} />
         )}
+        {followed && <SectionMessage>{texts.follows(titleOf(followed, all))}</SectionMessage>}
         <DefaultCases template={template} product={product} all={all} text={text} />
         {savedRevision > 0 && (
           <Fold title={texts.history} note={texts.historyNote} isLazy>
@@ -191,7 +197,7 @@ function CaseMenu({ template, all }: Pick<Props, 'template' | 'all'>): ReactElem
   return <Menu name={label} label={label} items={items} />;
 }
 
-/** A special case doesn't follow its main message, which is easy to miss after rewording that. */
+/** Most special cases say something that the main message doesn't, so they can't follow its text. */
 function DefaultCases({
   template,
   product,
@@ -199,10 +205,19 @@ function DefaultCases({
   text = template.custom,
 }: Pick<Props, 'template' | 'product' | 'all'> & Pick<Draft, 'text'>): ReactNode {
   if (text === undefined || isSame(text, template.standard)) return null;
-  const names = casesOf(template, all)
-    .filter((each) => (product === 'confluence' ? !isEdited(each) : each.custom === undefined))
-    .map(({ name }) => name);
-  return names.length > 0 && <SectionMessage>{texts.defaultCases(names)}</SectionMessage>;
+  const isConfluence = product === 'confluence';
+  const unedited = casesOf(mainOf(template, all), all).filter((each) =>
+    isConfluence ? !isEdited(each) : each.custom === undefined,
+  );
+  const following = unedited.filter(({ follows }) => follows === template.id);
+  const others = unedited.filter(
+    (each) => template.main && !following.includes(each) && !followedBy(each, all, isConfluence),
+  );
+  const sentences = [
+    ...following.map(({ name }) => texts.followedBy(name)),
+    ...(others.length === 0 ? [] : [texts.defaultCases(others.map(({ name }) => name))]),
+  ];
+  return sentences.length > 0 && <SectionMessage>{sentences.join(' ')}</SectionMessage>;
 }
 
 const TestResults = ({ answer }: { answer: Answer<readonly TestResult[]> | undefined }): ReactNode =>

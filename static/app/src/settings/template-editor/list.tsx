@@ -5,7 +5,7 @@ import { templatesTexts } from '../../texts/templates';
 import { Empty } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { Table } from '../../ui/table';
-import { arrange, casesOf, isEdited, matches } from './arrange';
+import { arrange, casesOf, followedBy, isEdited, matches } from './arrange';
 import styles from './templates.module.css';
 
 const texts = templatesTexts.list;
@@ -65,6 +65,11 @@ function Rows({ rows, all, open }: Props & { rows: readonly TemplateView[] }): R
       </span>
     );
   }
+  function jiraState(template: TemplateView): ReactNode {
+    const followed = followedBy(template, all, false);
+    if (followed !== undefined) return texts.sameAs(followed.name);
+    return template.custom ? EDITED : texts.standard;
+  }
   return (
     <div className={styles.list}>
       <Table
@@ -74,7 +79,7 @@ function Rows({ rows, all, open }: Props & { rows: readonly TemplateView[] }): R
           { title: texts.messageColumn, cell: nameOf },
           { title: texts.readerColumn, cell: ({ reader }) => reader },
           { title: texts.textColumn, cell: ({ title, example }) => example || title },
-          { title: templatesTexts.products.jira, cell: ({ custom }) => (custom ? EDITED : texts.standard) },
+          { title: templatesTexts.products.jira, cell: jiraState },
           { title: templatesTexts.products.confluence, cell: confluenceState },
         ]}
       />
