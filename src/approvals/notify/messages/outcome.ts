@@ -40,13 +40,7 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     comment: only && comments?.get(only.decision.sequence),
     isRequester: row.recipient === approval.requester || row.recipient === actingRequester(approval),
   });
-  const missing = missingNote(approval);
-  const notes = [
-    ...(missing === undefined ? [] : [[missing]]),
-    ...removalNotes(approval, row.recipient),
-    ...changedSinceNotes(approval),
-    ...overruledNotes(approval),
-  ];
+  const notes = outcomeNotes(approval, row.recipient);
   // The reason follows the notes, and would seem to explain the last of them.
   const doing = approval.cancelled === 'restarted' ? 'restarting' : 'cancelling';
   const label = notes.length === 0 ? 'Reason' : `Reason for ${doing}`;
@@ -57,6 +51,17 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     quotes: approval.cancellation && [[`${label}: ${oneLine(approval.cancellation.reason)}`]],
     details: only === undefined ? decisionLines(source, all) : [],
   };
+}
+
+/** What qualifies the result. An outcome can be sent long after it was reached. */
+export function outcomeNotes(approval: ClosedApproval, reader?: PersonId): readonly Phrase[] {
+  const missing = missingNote(approval);
+  return [
+    ...(missing === undefined ? [] : [[missing]]),
+    ...removalNotes(approval, reader),
+    ...changedSinceNotes(approval),
+    ...overruledNotes(approval),
+  ];
 }
 
 /** A request lists its decisions, so the sentence about the result is left out unless it says more than they do. */

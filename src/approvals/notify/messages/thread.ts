@@ -1,6 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
-import { joinPhrases, phrase } from '../../../messaging/templates/phrase';
-import type { Approval, Step } from '../../core/model';
+import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
+import type { Approval, ClosedApproval, Step } from '../../core/model';
 import { isEscalatedTo } from '../../core/steps/steps';
 import { countText } from '../words/status';
 import {
@@ -12,7 +12,7 @@ import {
   type StepDecision,
   say,
 } from './message';
-import { approvalResult, removalNotes } from './outcome';
+import { approvalResult, outcomeNotes } from './outcome';
 
 const MAX_IN_REPLY = 5;
 /** Earlier versions of Baton wrote one reply for every five minutes, with the topic `progress-<number>`. */
@@ -40,6 +40,14 @@ function reportedIn(approval: Approval, step: Step, topic: string | undefined): 
 export const hasNothingToReport = (approval: Approval, step: Step, topic: string): boolean =>
   !periodOf(approval, topic).isUndo && reportedIn(approval, step, topic).length === 0;
 
+/** A reply that was held up mustn't announce an approval that has stopped counting. */
+function endNotes({ status, outdatedAt, missingSteps, validity }: ClosedApproval): readonly Phrase[] {
+  if (validity === 'lapsed') return [['The approval is no longer valid.']];
+  // The note about missing steps already says so.
+  const isOutdated = status === 'approved' && outdatedAt !== undefined && missingSteps === undefined;
+  return isOutdated ? [['The approval is outdated.']] : [];
+}
+
 /**
  * A reply in the channel's thread: the final outcome, or a decision with the count at that time. A reply never says
  * what the approval is waiting for, because it isn't updated when that changes.
@@ -49,7 +57,7 @@ export function threadReply(source: MessageSource, step: Step): ApprovalMessage 
   if (row.topic === undefined && approval.status !== 'pending') {
     return {
       ...say(source, 'channel-outcome', { result: approvalResult(approval) }),
-      notes: removalNotes(approval),
+      notes: [...outcomeNotes(approval), ...endNotes(approval)],
       facts: [],
     };
   }
