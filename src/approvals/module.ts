@@ -65,6 +65,7 @@ const approval: EngineRecordType = {
         ...deps,
         commentsOf: deps.remarks.commentsIn,
         retryAction: async (...retry) => (await import('./slack/retry-action')).retryAction(deps, ...retry),
+        requestAgain: async (...click) => (await import('./slack/request-again')).requestAgain(deps, ...click),
       });
     },
   },

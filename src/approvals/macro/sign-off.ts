@@ -76,7 +76,7 @@ function pendingVerdict(compared: PageComparison<PendingApproval>, context: Sign
   if (approval.steps.some(({ status }) => status === 'returned'))
     return { ...common, tone: 'warning', headline: 'Changes requested', notes: [[notApproved(version, context)]] };
   if (approval.outdatedAt !== undefined) {
-    const note = `${notApproved(version, context)} The page changed after the request. Restart the approval, or undo the change.`;
+    const note = `${notApproved(version, context)} The page changed after the request. The requester can restart the approval, or undo the change.`;
     return { ...common, tone: 'warning', headline: 'Approval outdated', notes: [[note]] };
   }
   return { ...common, tone: 'waiting', headline: `Version ${version} ${waitingText(decide)}` };

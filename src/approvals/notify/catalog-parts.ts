@@ -53,5 +53,6 @@ export const VARIABLES = {
 
 export const COMMON = ['definition', 'requester', 'step'] as const;
 export const OPEN = { facts: ['Launch check'], buttons: ['Open in Jira', 'View details'], link: 'Open in Jira' };
+export const RESTART = { ...OPEN, buttons: ['Request again', ...OPEN.buttons] };
 
 export const CHANGED = 'The {{changes}}{{^changes}}content{{/changes}} changed';

@@ -1,5 +1,5 @@
 import { type CatalogEntries, defineCatalog, type ValuesOf } from '../../messaging/templates/catalog';
-import { CHANGED, COMMON, OPEN, VARIABLES } from './catalog-parts';
+import { CHANGED, COMMON, OPEN, RESTART, VARIABLES } from './catalog-parts';
 import { NOTICE_ENTRIES } from './notice-catalog';
 
 const REQUEST_VARIABLES = [
@@ -34,6 +34,7 @@ const ENTRIES = {
   },
   'request-automatic': {
     name: 'Request, started automatically or by the reader',
+    follows: 'request',
     reader: 'Approver',
     variables: REQUEST_VARIABLES,
     label: 'Approval requested',
@@ -50,6 +51,7 @@ const ENTRIES = {
   },
   'request-vote-automatic': {
     name: 'Request to vote, started automatically or by the reader',
+    follows: 'request-vote',
     reader: 'Approver',
     variables: [...REQUEST_VARIABLES, 'options'],
     label: 'Vote requested',
@@ -292,8 +294,8 @@ const ENTRIES = {
     reader: 'Requester, approvers',
     variables: [...OUTCOME, 'isRequester'],
     label: 'Expired',
-    body: '{{result}}{{#isRequester}} You can restart the approval.{{/isRequester}}',
-    example: { ...OPEN, values: { result: 'Nobody decided by the deadline.' } },
+    body: '{{result}}{{#isRequester}} You can request approval again.{{/isRequester}}',
+    example: { ...RESTART, values: { result: 'Nobody decided by the deadline.' } },
   },
   cancelled: {
     name: 'Cancelled',

@@ -1,5 +1,5 @@
 import type { CatalogEntries } from '../../messaging/templates/catalog';
-import { CHANGED, COMMON, OPEN, type VARIABLES } from './catalog-parts';
+import { CHANGED, COMMON, OPEN, RESTART, type VARIABLES } from './catalog-parts';
 
 /** Messages other than requests and outcomes, such as notices about a change, a question or a problem. */
 export const NOTICE_ENTRIES = {
@@ -57,24 +57,24 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'changes'],
     label: 'Approval outdated',
-    body: `${CHANGED}, which put the approval on hold. Restart the approval, or undo the change.`,
-    example: OPEN,
+    body: `${CHANGED}, which put the approval on hold. Request approval again, or undo the change.`,
+    example: RESTART,
   },
   'outdated-approved': {
     name: 'Outdated after the approval',
     reader: 'Requester',
     variables: [...COMMON, 'changes'],
     label: 'Approval outdated',
-    body: `${CHANGED} after the approval. Start a new approval for the new version.`,
-    example: OPEN,
+    body: `${CHANGED} after the approval. Request approval again for the new version.`,
+    example: RESTART,
   },
   'outdated-incomplete': {
     name: 'Outdated, because another step is needed',
     reader: 'Requester',
     variables: [...COMMON, 'missing'],
     label: 'Approval outdated',
-    body: 'After a change, {{missing}}. Restart the approval, or undo the change.',
-    example: OPEN,
+    body: 'After a change, {{missing}}. Request approval again, or undo the change.',
+    example: RESTART,
   },
   question: {
     name: 'Question',
@@ -145,7 +145,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'moderator'],
     label: 'Access needed',
-    body: 'All votes are in, but {{moderator}} couldn’t open this {{item}}. Give them access and remind them, or ask an admin to close the vote.',
+    body: 'All votes are in, but {{moderator}} couldn’t open this {{item}}. Give them access and remind them under Approvals, or ask an admin to close the vote.',
     example: OPEN,
   },
   unavailable: {
@@ -315,8 +315,8 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'until'],
     label: 'No longer valid',
-    body: '{{#until}}The approval was valid until {{until}}. {{/until}}Start a new approval if you still need one.',
-    example: OPEN,
+    body: '{{#until}}The approval was valid until {{until}}. {{/until}}Request approval again if you still need it.',
+    example: RESTART,
   },
   'loop-stopped': {
     name: 'Automatic start stopped',

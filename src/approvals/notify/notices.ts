@@ -34,6 +34,7 @@ import {
   unavailableIn,
   unchecked,
   voteTurn,
+  withRestart,
   withStandInNote,
 } from './messages/notice';
 import { outcomeMessage } from './messages/outcome';
@@ -111,7 +112,7 @@ const NOTICES = {
     asks: (approval) =>
       approval.status === 'expired' && isPortalRequest(approval) ? requesterAndPortalOwner(approval) : [],
     end: ENDS.deletion,
-    content: outcome,
+    content: withRestart(outcome),
   },
   [CLOSING_EMAIL]: {
     label: 'the end of a request that was sent by email',
@@ -295,7 +296,7 @@ const NOTICES = {
     asks: requesterAndPortalOwner,
     causeOf: ({ outdatedAt }) => outdatedAt,
     end: ENDS.outdated,
-    content: outdated,
+    content: withRestart(outdated),
   },
   'asked-again': {
     label: 'being asked again after a change',
@@ -318,7 +319,7 @@ const NOTICES = {
     isSettled: ({ listing }) => listing?.isRenewed === true,
     asks: requesterAndPortalOwner,
     end: ENDS.renewed,
-    content: lapsed,
+    content: withRestart(lapsed),
   },
   'loop-stopped': {
     label: 'an approval that would start again and again',

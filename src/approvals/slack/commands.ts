@@ -33,8 +33,11 @@ const kindOf = (action: string): DecisionKind | undefined =>
 
 type Handler = (action: UserAction, approval: Approval) => Result<SlackCommand, RefusedClick>;
 
-/** `engine.ts` handles “Try again”, which doesn't change the approval. */
-const HANDLERS: Record<Exclude<CommandSource<typeof BUTTONS, typeof FORMS>, 'retry-action'>, Handler> = {
+/** `engine.ts` handles “Try again” and “Request again”, which aren't stored as clicks. */
+const HANDLERS: Record<
+  Exclude<CommandSource<typeof BUTTONS, typeof FORMS>, 'retry-action' | 'request-again'>,
+  Handler
+> = {
   approve: decisionHandler('approve'),
   reject: decisionHandler('reject'),
   'request-changes': decisionHandler('request-changes'),

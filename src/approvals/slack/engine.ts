@@ -24,9 +24,11 @@ type Deps = DialogServices & {
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
   retryAction: (approval: Approval, queued: unknown) => Promise<ClickOutcome>;
+  requestAgain: (stored: StoredApproval, queued: unknown, id: CommandId) => Promise<ClickOutcome>;
 };
 
 const RETRY = 'retry-action';
+const REQUEST_AGAIN = 'request-again';
 
 /** The buttons, forms and answers of approvals in Slack. */
 export function createApprovalClicks(deps: Deps): SlackClicks {
@@ -65,6 +67,12 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
     return ok({ what, isSlow: true, run: () => deps.retryAction(approval, what) });
   }
 
+  function restartCommand(stored: StoredApproval, { by, message }: UserAction): ReturnType<SlackRecord['commandFor']> {
+    if (message?.kind !== 'notice' || isExternal(by)) return err(refused('not-found'));
+    const what = { type: REQUEST_AGAIN, by, notice: message.round };
+    return ok({ what, isSlow: true, run: (id) => deps.requestAgain(stored, what, id) });
+  }
+
   function toRecord(stored: StoredApproval): SlackRecord {
     const { state: approval } = stored;
     const readAt = clock.now();
@@ -73,6 +81,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
       accountsAsked: ({ step }) => accountsIn(approval, step),
       commandFor(action) {
         if (action.action === RETRY) return retryCommand(approval, action);
+        if (action.action === REQUEST_AGAIN) return restartCommand(stored, action);
         const what = commandFor(approval, action);
         if (!what.ok) return what;
         return ok({
@@ -100,6 +109,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
       const stored = await approvals.load(record);
       if (stored === undefined) return err(refused('not-found'));
       if (Object(what).type === RETRY) return deps.retryAction(stored.state, what);
+      if (Object(what).type === REQUEST_AGAIN) return deps.requestAgain(stored, what, id);
       const command = queuedCommand(stored.state, what);
       const outcome = await submit(stored, command, { ...id, ...receipt });
       if (!outcome.ok && command.type === 'decide') await approvals.noteRefused(stored, command, receipt.receivedAt);

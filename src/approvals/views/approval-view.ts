@@ -1,3 +1,4 @@
+import { keepsEarlier, needsNewApproval } from '../core/verdict/follow-up';
 import type { Instant, PersonId } from '../../base/shared/brand';
 import { DEACTIVATED_REASON } from '../../base/shared/replacement-limits';
 import { dateFormatterFor } from '../../base/time/dates';
@@ -57,6 +58,8 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     state: approval.status,
     outdated: approval.outdatedAt !== undefined,
     setAside: approval.listing?.setAside,
+    awaitsRestart: needsNewApproval(approval) || undefined,
+    keepsEarlier: keepsEarlier(approval) || undefined,
     overdueSince: overdueSince(approval),
     missing: missingNote(approval),
     changes: (changed?.changes ?? []).map(toChangeView),

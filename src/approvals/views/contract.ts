@@ -189,6 +189,10 @@ export type ApprovalView = {
   outdated: boolean;
   /** Set if the approval doesn't count, because another approval was rejected or a newer one determines the verdict. */
   setAside?: 'overruled' | 'replaced';
+  /** Set if the approval is outdated, expired, or no longer valid, and no newer one has replaced it. */
+  awaitsRestart?: true;
+  /** Set if an earlier approval counts while this one is open. A restart ends that. */
+  keepsEarlier?: true;
   /** The missed deadline of an open step that keeps waiting. */
   overdueSince?: number;
   /** The detail fields and the fields used by conditions, each with its name and value. */

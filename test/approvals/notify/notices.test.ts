@@ -88,7 +88,7 @@ it.each<[Topic, string, string, Approval, Shown?]>([
   ['lapsed', 'No longer valid', 'was valid until', closedApproval({ validUntil: START })],
   ['deadlock', 'Approval stuck', 'The request had no approvers.', stuck('nobody-to-ask')],
   ['deadlock', 'Approval stuck', 'Step Leads had no approvers.', stuck('nobody-to-ask', 'Leads')],
-  ['deadlock', 'Approval stuck', '. Step 1 had no approvers.', stuck('nobody-to-ask', 'Step 1')],
+  ['deadlock', 'Approval stuck', 'Step 1 had no approvers.', stuck('nobody-to-ask', 'Step 1')],
   ['deadlock', 'Approval stuck', 'Leads were deactivated.', stuck('nobody-active', 'Leads')],
   ['deadlock', 'Approval stuck', 'more than 100 approvers', stuck('too-many-people')],
   [
@@ -114,6 +114,7 @@ it.each<[Topic, string, string, Approval, Shown?]>([
     expect(message.text).toContain(words);
     expect(mail.text).toContain(words);
     expect(message.text).not.toMatch(PRESENT_STATE);
+    expect(message.text).not.toMatch(/step:? step/i);
     expect(buttonsOf(message).slice(-2)).toMatchObject([{ action_id: 'open' }, { action_id: 'view' }]);
   },
 );
@@ -128,4 +129,14 @@ it('leaves comments out of messages to readers without access, emails to externa
   ];
 
   expect(JSON.stringify(all)).not.toContain('Add a map');
+});
+
+it.each<[Topic, Approval]>([
+  ['outdated', made(watching('mark'), NEW)],
+  ['lapsed', closedApproval({ validUntil: START, validity: 'lapsed' })],
+])('offers the requester a way to request again in the notice "%s"', async (topic, approval) => {
+  const first = (more?: Shown) => buttonsOf(inSlack(approval, noticeTo(topic, more)))[0]?.action_id;
+
+  expect([first(), first({ recipient: BEN }), first({ hidden: true })]).toEqual(['request-again', 'open', 'open']);
+  expect((await inMail(approval, noticeTo(topic))).text).toContain('select Restart in the Approvals panel');
 });

@@ -87,7 +87,7 @@ describe('the timeline of an approval', () => {
       staffing([[ADA, delegate(DEV, START + HOUR_MS)], BEN], { clock: stepClock({ dueAt: START + DAY_MS }) }),
     );
 
-    expect(shown(approval)).toMatch(/1\. [^*]+\* open, since <!date[^>]*>, 0 of \d approvals, due <!date/);
+    expect(shown(approval)).toMatch(/\*Approvers\* open, since <!date[^>]*>, 0 of \d approvals, due <!date/);
     expect(shown(approval)).toMatch(/<@U-ada> is asked, or as a delegate <@U-dev> until <!date/);
     expect(shown(approval, { at: START + HOUR_MS })).not.toContain('as a delegate');
   });
@@ -194,7 +194,7 @@ describe('the details modal', () => {
     expect(JSON.stringify(view).length).toBeLessThan(200_000);
     const text = textsOf(view).join('\n');
     expect(text.match(/ approved <!date/g)).toHaveLength(100);
-    for (const n of steps.keys()) expect(text).toContain(`*${n + 1}. `);
+    for (const n of steps.keys()) expect(text).toContain(steps.length === 1 ? '*Approvers*' : `*${n + 1}. `);
   });
 
   it('stays within Slack’s limits with many former approvers, and still shows part of every step', () => {

@@ -1,7 +1,7 @@
 import type { ApprovalId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { SubjectState } from '../../../site/subjects/core/model';
-import { renews } from '../approval';
+import { isDeleted, renews } from '../approval';
 import { lacksPeople } from '../check-request';
 import type { Definition } from '../definition';
 import { isDirect } from '../direct';
@@ -32,3 +32,17 @@ export function renewalOf(
 
 /** A direct request has at most one successor. A second would replace the first while that one is still open. */
 export const restartsOnce = ({ definition }: Approval): boolean => isDirect(definition);
+
+/** Whether the approval has stopped counting, or can't go on, although no one ended or replaced it. */
+export const needsNewApproval = (approval: Approval): boolean =>
+  !isDeleted(approval) &&
+  approval.listing?.replacedBy === undefined &&
+  approval.status !== 'rejected' &&
+  approval.status !== 'cancelled' &&
+  (approval.outdatedAt !== undefined ||
+    approval.status === 'expired' ||
+    (approval.status === 'approved' && approval.validity === 'lapsed'));
+
+/** Whether this open approval leaves the one before it in force. Its own restart wouldn't, because it lies between them. */
+export const keepsEarlier = ({ follows, listing }: Approval): boolean =>
+  follows !== undefined && listing?.ends?.id === follows;

@@ -100,6 +100,7 @@ export function renderColleagueMail(approval: Approval, message: ApprovalMessage
   const asks = message.offers?.decide !== undefined;
   const text = `${asks ? 'Decide' : 'Open'} in ${productOf(subject)}`;
   const where = subject.kind === 'page' ? 'under Approvals, below the title' : 'in the Approvals panel';
+  const restartHint = message.offers?.restart && phrase`To request approval again, select Restart ${where}.`;
   const senderName = senderNameOf(approval, message, reading, 'via Baton');
   const replies = senderName ? aboutReplies(approval, `add a comment to the ${itemOf(subject)}`) : [];
   return renderMail(
@@ -108,7 +109,7 @@ export function renderColleagueMail(approval: Approval, message: ApprovalMessage
     { text, url: subject.url, isPrimary: asks },
     {
       senderName,
-      hint: asks ? phrase`You decide ${where}.${replies}` : undefined,
+      hint: asks ? phrase`You decide ${where}.${replies}` : restartHint,
       why: `Baton sent this email because ${roleOf(approval, reading)}.`,
     },
   );

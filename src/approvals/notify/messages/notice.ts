@@ -1,3 +1,6 @@
+import { keepsEarlier, needsNewApproval } from '../../core/verdict/follow-up';
+import { may } from '../../core/authority';
+import { isExternal } from '../../../base/shared/brand';
 import { stepLabel } from '../../../base/shared/step-names';
 import { NEVER } from '../../../base/time/instant';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
@@ -295,3 +298,14 @@ export const standInNote = ({ requester }: Approval): Phrase =>
 
 export const withStandInNote = (approval: Approval, message: ApprovalMessage): ApprovalMessage =>
   approval.ownerStandsIn ? { ...message, notes: [...(message.notes ?? []), standInNote(approval)] } : message;
+
+/** Offers the restart that the notice suggests, if its reader may restart. */
+export const withRestart =
+  (content: (source: MessageSource) => ApprovalMessage) =>
+  (source: MessageSource): ApprovalMessage => {
+    const { approval, row } = source;
+    const id = row.recipient;
+    const isOffered =
+      id !== undefined && !isExternal(id) && needsNewApproval(approval) && may(approval, { id }, 'restart');
+    return { ...content(source), ...(isOffered && { offers: { restart: { endsEarlier: keepsEarlier(approval) } } }) };
+  };

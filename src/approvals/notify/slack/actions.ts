@@ -54,6 +54,7 @@ export const BUTTONS = {
   'answer-question': { label: 'Answer…', style: 'primary', action: opensForm('answer-question') },
   withdraw: { label: 'Undo', action: COMMAND },
   'retry-action': { label: 'Try again', style: 'primary', action: COMMAND },
+  'request-again': { label: 'Request again', style: 'primary', action: COMMAND },
   remind: { label: 'Remind', action: COMMAND },
   read: { label: 'Read', action: opensForm('read') },
   'next-request': { label: 'Next request', style: 'primary', action: opensForm('read') },

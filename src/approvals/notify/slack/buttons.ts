@@ -39,6 +39,7 @@ export type OfferedActions = {
   readonly undo?: boolean;
   readonly remind?: boolean;
   readonly retry?: boolean;
+  readonly restart?: { readonly endsEarlier: boolean };
   readonly checkAccess?: boolean;
   /** Leaves only the link to the subject. */
   readonly isLinkOnly?: boolean;
@@ -62,6 +63,7 @@ export function messageButtons(
     undo,
     remind,
     retry,
+    restart,
     newer,
     isLinkOnly,
     outside,
@@ -94,6 +96,7 @@ export function messageButtons(
     ...(answer ? [button('answer-question', token)] : []),
     ...undoButtons,
     ...(retry ? [button('retry-action', token)] : []),
+    ...(restart ? [restartButton(subject, token, restart.endsEarlier)] : []),
     ...(remind ? [remindButton(subject, token)] : []),
     openButton(subject),
     rest.length === 0 ? details : menuOf([...rest, details]),
@@ -152,6 +155,18 @@ export const reviewButton = (subject: Subject, token: string, behavior: SlackBeh
 
 export const remindButton = (subject: Subject, token: string): Button =>
   button('remind', token, `Remind everyone who hasn’t decided on ${shortNameOf(subject)}`);
+
+const restartButton = (subject: Subject, token: string, endsEarlier: boolean): Button => ({
+  ...button('request-again', token, `Request approval of ${shortNameOf(subject)} again`),
+  confirm: {
+    title: label('Request again?'),
+    text: label(
+      `A new approval asks everyone about the content as it is now.${endsEarlier ? ' The earlier approval, which still counts, ends at once.' : ''}`,
+    ),
+    confirm: label(BUTTONS['request-again'].label),
+    deny: label('Cancel'),
+  },
+});
 
 /** Links to the subject, where people sign in before they decide. */
 const decisionLink = (subject: Subject, kind: DecisionKind): Button => ({

@@ -45,6 +45,9 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
   const turn = findTurn(approval);
   const seen = useSeenContent(turn === undefined ? [] : [turn]);
   const answers = turn === undefined ? [] : forTurn(turn, seen);
+  const others = forApproval(approval, checked.value?.approval.may);
+  const restart =
+    approval.awaitsRestart && approval.may.restart ? others.find(({ name }) => name === 'restart') : undefined;
   const decision = turn === undefined ? decisionBy(approval, viewer) : undefined;
   const badge = badgeOf({ ...approval, isReturned: steps.some(({ state }) => state === 'returned') });
   const notes = turn === undefined ? [] : taskNotes(turn.task, people.nameOf);
@@ -61,7 +64,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
         {badge.tone === 'waiting' ? null : <Status {...badge} />}
         <Menu
           name={heading}
-          items={[...answers.filter((each) => !isButton(each)), ...forApproval(approval, checked.value?.approval.may)]}
+          items={[...answers.filter((each) => !isButton(each)), ...others.filter((each) => each !== restart)]}
           loadItems={approval.isUnchecked && checked.check}
         />
       </header>
@@ -93,6 +96,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
             {label}
           </PlainButton>
         ))}
+        {restart && <PlainButton onClick={restart.choose}>{restart.label}</PlainButton>}
         {decision && <Status {...ownDecisionBadge(decision.kind)} />}
         <UndoButton approval={approval} mutation={mutation} data-undo />
       </div>

@@ -24,7 +24,7 @@ export function Changes({ approval }: { approval: ApprovalView }): ReactNode {
   return (
     <div className={isOutdated ? `${styles.changes} ${styles.outdated}` : styles.changes}>
       <Fold key={String(startsOpen)} title={title} startsOpen={startsOpen}>
-        {isOutdated ? <p className="subtle">{texts.outdatedHint}</p> : null}
+        {isOutdated ? <p className="subtle">{texts.outdatedHint(may.restart)}</p> : null}
         <dl>{shown.map((change) => toDiff(change, people))}</dl>
       </Fold>
     </div>

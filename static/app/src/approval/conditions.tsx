@@ -28,7 +28,7 @@ export function Conditions({ approval, people }: { approval: ApprovalView; peopl
       )}
       {missing === undefined ? null : (
         <Message tone="warning" title={missing}>
-          <p>{texts.outdatedHint}</p>
+          <p>{texts.outdatedHint(approval.may.restart)}</p>
         </Message>
       )}
     </>

@@ -80,12 +80,12 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
   }
 
   function forApproval(approval: ApprovalView, may = approval.may): readonly Control[] {
-    const { id: approvalId, definitionName, steps } = approval;
+    const { id: approvalId, definitionName, steps, keepsEarlier } = approval;
     const { closeVote } = may;
     const isOnlyStep = steps.length === 1 || undefined;
     const nameOf = (step: number): string => steps[step]?.name ?? '';
     const confirmed = (action: ConfirmableAction): Control =>
-      control(action.type, () => openDialog('confirm', { approvalId, definitionName, action }, finish));
+      control(action.type, () => openDialog('confirm', { approvalId, definitionName, action, keepsEarlier }, finish));
     const direct = (type: 'archive' | 'unarchive'): Control =>
       control(type, () => mutation.mutate({ call: 'approvals/act', approvalId, action: { type } }));
     const withPerson = (type: 'reassign' | 'add-approver'): Control =>

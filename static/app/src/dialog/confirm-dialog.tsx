@@ -10,7 +10,13 @@ import type { DialogProps } from './dialogs';
 const APPEARANCES = { remind: 'primary', restart: 'primary', cancel: 'warning', delete: 'danger' } as const;
 const MAX_REASON_CHARS = 500;
 
-export function ConfirmDialog({ approvalId, definitionName, action, close }: DialogProps<'confirm'>): ReactElement {
+export function ConfirmDialog({
+  approvalId,
+  definitionName,
+  action,
+  keepsEarlier,
+  close,
+}: DialogProps<'confirm'>): ReactElement {
   const mutation = useApprovalMutation(close);
   const { title, effect } = texts.confirm[action.type];
   const [reason, setReason] = useState('');
@@ -27,7 +33,9 @@ export function ConfirmDialog({ approvalId, definitionName, action, close }: Dia
       send={send}
       close={close}
     >
-      <p>{effect}</p>
+      <p>
+        {effect} {action.type === 'restart' && keepsEarlier && <strong>{texts.endsEarlier}</strong>}
+      </p>
       {takesReason && (
         <TextAreaField
           label={texts.optionalReason}

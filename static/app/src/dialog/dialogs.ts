@@ -44,7 +44,7 @@ type Dialogs = {
     },
   ) => AppliedChange;
   resubmit: (input: ApprovalRef & { step: number }) => AppliedChange;
-  confirm: (input: ApprovalRef & { action: ConfirmableAction }) => AppliedChange;
+  confirm: (input: ApprovalRef & { action: ConfirmableAction; keepsEarlier?: boolean }) => AppliedChange;
   approver: (input: { type: 'reassign' | 'add-approver'; approval: ApprovalView }) => AppliedChange;
   'remove-approver': (input: { approval: ApprovalView }) => AppliedChange;
   'move-due-date': (input: { approval: ApprovalView }) => AppliedChange;

@@ -41,7 +41,8 @@ export const approvalTexts = {
   tryAgain: 'Try again',
   reply: (name: string, note: string) => `${name} submitted again: “${note}”`,
   askedAgain: (isPage: boolean) => `Requested again because the ${isPage ? 'page' : 'work item'} changed`,
-  outdatedHint: 'Restart the approval, or undo the change.',
+  outdatedHint: (mayRestart: boolean) =>
+    `${mayRestart ? 'Restart' : 'The requester can restart'} the approval, or undo the change.`,
   before: 'Before:',
   after: 'After:',
   emptyValue: '(empty)',

@@ -70,6 +70,7 @@ export const dialogTexts = {
       effect: 'This can’t be undone. Admins can still see its history.',
     },
   },
+  endsEarlier: 'The earlier approval, which still counts, ends at once.',
   reasonReaders: 'The approvers and the requester read it. Channels, customers, and external approvers don’t.',
   keep: 'Keep approval',
 

@@ -74,8 +74,8 @@ it.each<[string, string, Approval]>([
     late({ onExpiry: 'approve' }, pair, decision(ADA)),
   ],
   ['Rejected', `Rejected automatically: nobody decided by ${DUE}.`, late({ onExpiry: 'reject' })],
-  ['Expired', `Nobody decided by ${DUE}. You can restart the approval.`, late({})],
-  ['Expired', `Only Ada decided by ${DUE}. You can restart the approval.`, late({}, pair, decision(ADA))],
+  ['Expired', `Nobody decided by ${DUE}. You can request approval again.`, late({})],
+  ['Expired', `Only Ada decided by ${DUE}. You can request approval again.`, late({}, pair, decision(ADA))],
 ])('reports the outcome "%s" with the text: %s', async (label, body, approval) => {
   const { subject, text } = await inMail(approval, noticeTo('outcome'));
 
