@@ -244,7 +244,7 @@ describe('an archived approval', () => {
 });
 
 it.each(['request', 'reminder'])('keeps saying who is next in the %s of a step that has passed', async (kind) => {
-  await story.define('Go', [step(['ben']), step(['cleo', 'dev']), step(['ben'])]);
+  await story.define('Go', [step(['ben']), step(['cleo', 'dev'], { allow: { requestChanges: true } })]);
   await story.start('Go');
   if (kind === 'reminder') accepted(await story.act('ada', { type: 'remind', step: 0 }));
   const index = story.messages('ben').length - 1;
@@ -257,6 +257,6 @@ it.each(['request', 'reminder'])('keeps saying who is next in the %s of a step t
   await story.decide('cleo', 'approve');
   expect(said()).toContain('Waiting for Dev Ellis.');
 
-  await story.decide('dev', 'request-changes', 'Add a map.');
+  accepted(await story.decide('dev', 'request-changes', 'Add a map.'));
   expect(said()).not.toContain('Waiting for');
 });

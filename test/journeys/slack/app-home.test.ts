@@ -15,7 +15,7 @@ it('shows each person their pending approvals from Jira and Confluence, and acce
 
   expect(wordsOf(before)).toContain('SHOP-1 · Release checkout 2.4 on Thursday');
   expect(wordsOf(before)).toContain('Return policy');
-  expect(JSON.stringify(before.blocks)).toMatch(/on Thursday","style":\{"bold":true.*"divider".*Return policy/);
+  expect(JSON.stringify(before.blocks)).toMatch(/policy","style":\{"bold":true.*"divider".*Thursday","style":\{"bold"/);
   expect(choicesOf(before).filter((each) => each === 'approve')).toHaveLength(2);
   expect(wordsOf(story.home('ben'))).toMatch(/^You approved /);
   expect(choicesOf(story.home('ben')).filter((each) => each === 'approve')).toHaveLength(1);
