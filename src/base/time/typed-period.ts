@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import type { Instant } from '../shared/brand';
 import { err, ok, type Result } from '../shared/result';
-import { typedDay, typedWeekday } from './typed-day';
+import { aYearLater, readingsOf, typedDay, typedWeekday } from './typed-day';
 import { instantOf, isTimeZone } from './wall-clock';
 
 /** `from` is missing for a period that begins now. `endsMidDay` is set unless the period ends at midnight. */
@@ -24,6 +24,8 @@ export type PeriodProblem =
   /** A time in the hour that repeats when the clocks go back. */
   | 'repeated-time'
   | 'no-end'
+  /** The period ends on a date without a year that has recently passed. */
+  | 'day-passed'
   /** The time was given without a day, and has already passed on the implied day. */
   | 'time-passed';
 
@@ -45,17 +47,46 @@ const MINUTES_IN: Record<string, number> = { m: 1, h: 60, d: 1_440, w: 10_080 };
  * time zone falls back to UTC.
  */
 export function readTypedPeriod(typed: string, timeZone: string, at: Instant): ParseResult<TypedPeriod> {
-  const zone = isTimeZone(Temporal, timeZone) ? timeZone : 'UTC';
-  const now = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(zone);
+  const now = zoned(at, timeZone);
+  const period = periodOf(typed, now);
+  if (!period.ok || period.value.until > at || aYearLater(typed, now.toPlainDate()) === typed) return period;
+  // `through` yesterday ends when `until` today does, but only the first names a day that has passed.
+  const endsToday = period.value.until >= now.startOfDay().epochMilliseconds && /\b(until|till?) /.test(typed);
+  return endsToday ? period : err('day-passed');
+}
+
+/** Returns what a person may have meant by a period that was refused, in words that can be read in only one way. */
+export function clearPeriodsFor(typed: string, timeZone: string, at: Instant): readonly string[] {
+  const today = zoned(at, timeZone).toPlainDate();
+  const period = readTypedPeriod(typed, timeZone, at);
+  const hasPassed = !period.ok && period.error === 'day-passed';
+  const texts = hasPassed ? [aYearLater(typed, today)] : readingsOf(typed, today);
+  return [...new Set(texts)].filter((text) => {
+    const read = readTypedPeriod(text, timeZone, at);
+    return read.ok && read.value.until > (read.value.from ?? at);
+  });
+}
+
+const zoned = (at: Instant, timeZone: string): Zoned =>
+  Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(isTimeZone(Temporal, timeZone) ? timeZone : 'UTC');
+
+function periodOf(typed: string, now: Zoned): ParseResult<TypedPeriod> {
   const text = withBothEnds(typed.replace(/(?<![ap]\.m)[.!]$/, ''));
   const { start, word, end } = RANGE.exec(text)?.groups ?? {};
   if (word === undefined || end === undefined) return withoutRange(text, now);
 
   const from = start === undefined || start === 'now' ? ok(now) : momentOf(start, now);
   if (!from.ok) return from;
-  const begin = from.value.epochMilliseconds > at ? from.value : now;
-  const until = endOf(word, end, begin, now);
-  return until.ok ? ok(toPeriod(begin, until.value, now)) : until;
+  if (typedWeekday(start ?? '') === now.dayOfWeek) return err('which-week');
+  const begin = from.value.epochMilliseconds > now.epochMilliseconds ? from.value : now;
+  const hasBegunEarlier = from.value.epochMilliseconds < now.startOfDay().epochMilliseconds;
+  const until = endOf(word, end, word === 'for' && hasBegunEarlier ? from.value : begin, now);
+  if (!until.ok) return until;
+  // In `from dec 1 until dec 10 2027`, the year also applies to the start.
+  const nextYear = from.value.add({ years: 1 });
+  const isNextYear =
+    hasBegunEarlier && !/\d{4}/.test(start ?? '') && nextYear.epochMilliseconds < until.value.epochMilliseconds;
+  return ok(toPeriod(isNextYear ? nextYear : begin, until.value, now));
 }
 
 /** Expands the short forms, so that a single pattern can parse them all. */
@@ -118,7 +149,7 @@ const partsOf = (text: string): { day?: string; time?: string } =>
 const isWholeDay = (text: string): boolean => partsOf(text).time === undefined;
 
 function problemWith(day: string): PeriodProblem {
-  if (/^next |^\d\d?[/.]\d\d?([/.]\d*)?$/.test(day)) return 'unclear-day';
+  if (/^next |^\d\d?[/.-]\d\d?([/.-]\d*)?$/.test(day)) return 'unclear-day';
   return /(^| )\d\d?$/.test(day) ? 'unclear-time' : 'unreadable';
 }
 

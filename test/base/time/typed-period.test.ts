@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readTypedPeriod } from '../../../src/base/time/typed-period';
+import { clearPeriodsFor, readTypedPeriod } from '../../../src/base/time/typed-period';
 
 /** Wednesday, October 21, in Berlin. The clocks go back on the 25th. */
 const NOW = Date.parse('2026-10-21T10:00+02:00');
@@ -68,6 +68,7 @@ it.each([
   ['until friday at 9', 'unclear-time'],
   ['midnight', 'start-or-end'],
   ['on wednesday', 'which-week'],
+  ['from wednesday until friday', 'which-week'],
   ['through wednesday', 'which-week'],
   ['until wednesday 14:00', 'which-week'],
   ['wednesday from 2pm to 4pm', 'which-week'],
@@ -101,4 +102,42 @@ it.each([
 
 it('reads a time in the person’s time zone', () => {
   expect(read('until 14:00', 'America/New_York')).toMatchObject({ value: { until: Date.parse('2026-10-21T18:00Z') } });
+});
+
+const noonOn = (date: string): number => Date.parse(`${date}T12:00Z`);
+
+it.each([
+  ['2026-12-16', 'from dec 14 until dec 18', undefined, '2026-12-18'],
+  ['2026-12-16', 'from 14 dec through friday', undefined, '2026-12-19'],
+  ['2026-12-16', 'from dec 14 for 5 days', undefined, '2026-12-19'],
+  ['2026-12-16', 'from nov 2 until jan 4', undefined, '2027-01-04'],
+  ['2026-12-16', 'until jan 4', undefined, '2027-01-04'],
+  ['2026-12-16', 'until dec 14 2027', undefined, '2027-12-14'],
+  ['2026-12-16', 'from dec 28 until jan 4', '2026-12-28', '2027-01-04'],
+  ['2026-12-16', 'from aug 2 until aug 16', '2027-08-02', '2027-08-16'],
+  ['2026-12-16', 'from dec 1 until dec 10 2027', '2027-12-01', '2027-12-10'],
+  ['2027-01-02', 'from dec 28 until jan 4', undefined, '2027-01-04'],
+])('on %s, reads “%s” as a period from %s until %s', (today, text, from, until) => {
+  expect(readTypedPeriod(text, 'UTC', noonOn(today))).toEqual({
+    ok: true,
+    value: { from: from && Date.parse(from), until: Date.parse(until) },
+  });
+});
+
+it.each([
+  ['2026-12-16', 'until dec 14', 'day-passed', ['until dec 14 2027']],
+  ['2026-12-16', 'through 15th december', 'day-passed', ['through 15th december 2027']],
+  ['2026-12-16', 'on dec 14', 'day-passed', ['on dec 14 2027']],
+  ['2026-12-16', 'until 14 dec 9:00', 'day-passed', ['until 14 dec 2027 9:00']],
+  ['2026-12-16', 'from dec 7 until dec 11', 'day-passed', ['from dec 7 2027 until dec 11 2027']],
+  ['2027-01-02', 'until dec 30', 'day-passed', ['until dec 30 2027']],
+  ['2026-12-16', 'until 3/4', 'unclear-day', ['until mar 4', 'until apr 3']],
+  ['2026-12-16', 'until 03/04/2027', 'unclear-day', ['until mar 4 2027', 'until apr 3 2027']],
+  ['2026-12-16', 'until 3-4-27', 'unclear-day', ['until mar 4 2027', 'until apr 3 2027']],
+  ['2026-12-16', 'from 21.12. until 4.1.', 'unclear-day', ['from dec 21 until jan 4']],
+  ['2026-12-16', 'until next friday', 'unclear-day', ['until dec 18', 'until dec 25']],
+  ['2026-12-16', 'until next week', 'unclear-day', []],
+])('on %s, refuses “%s” as %s, and proposes %j', (today, text, error, proposed) => {
+  expect(readTypedPeriod(text, 'UTC', noonOn(today))).toEqual({ ok: false, error });
+  expect(clearPeriodsFor(text, 'UTC', noonOn(today))).toEqual(proposed);
 });

@@ -74,6 +74,8 @@ it('asks about a period with two readings and changes nothing, but plans a singl
 
   expect(await story.command('ben', 'away on monday')).toContain('Which week do you mean?');
   expect(await story.command('ben', 'away tuesday to friday')).toContain('Are you still away on that last day?');
+  expect(await story.command('ben', 'away until oct 9')).toMatch(/has passed.* `\/baton away until oct 9 2027`/);
+  expect(await story.command('ben', 'back on 3/4')).toContain('`/baton away until mar 4` or `/baton away until apr 3`');
   expect(await story.own('delegations/list', 'ben')).toEqual({ ok: true, value: [] });
 
   expect(await story.command('ben', 'away tomorrow')).toContain('You’ll be away from');

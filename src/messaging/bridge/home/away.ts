@@ -34,8 +34,22 @@ const PROBLEMS: Record<PeriodProblem, string> = {
   'repeated-time':
     'Is that before or after the clocks go back? That time comes twice, so enter an earlier or a later one.',
   'no-end': `Add when you’re back, such as \`${APP_COMMAND} away from monday until friday\`.`,
+  'day-passed': 'That day has passed. Which year do you mean? Add it after the date.',
   'time-passed': 'That time has passed by then. Add the day or `pm`, such as `until tomorrow 9:00` or `until 2:30pm`.',
 };
+
+/** These take the place of the general advice when Baton can spell out what the person may have meant. */
+const QUESTIONS: Partial<Record<PeriodProblem, string>> = {
+  'unclear-day': 'People read that day in different ways. Which day do you mean? Type',
+  'day-passed': 'That day has passed. Which year do you mean? Add it, as in',
+};
+
+function questionFor(problem: PeriodProblem, clearPeriods: readonly string[]): string {
+  const question = QUESTIONS[problem];
+  if (question === undefined || clearPeriods.length === 0) return PROBLEMS[problem];
+  return `${question} ${clearPeriods.map((period) => `\`${APP_COMMAND} away ${period}\``).join(' or ')}.`;
+}
+
 const OUT_OF_RANGE =
   'Enter a first day back between tomorrow and a year from now, or a later time today. It must be after the start.';
 const TOO_MANY = `You have too many planned absences. Remove one in ${APP_NAME}’s Home tab.`;
@@ -64,14 +78,14 @@ export function createAwayCommands(deps: Deps): AwayCommands {
 
   return {
     async during(sender, typed, connection) {
-      const [account, timeZone, { readTypedPeriod }] = await Promise.all([
+      const [account, timeZone, { readTypedPeriod, clearPeriodsFor }] = await Promise.all([
         accountOf(sender),
         ownForms.timeZoneOf(sender, connection),
         import('../../../base/time/typed-period'),
       ]);
       if (!account.ok) return delegationRefused(account.error);
       const period = readTypedPeriod(typed, timeZone, clock.now());
-      if (!period.ok) return PROBLEMS[period.error];
+      if (!period.ok) return questionFor(period.error, clearPeriodsFor(typed, timeZone, clock.now()));
       const saved = await saveAbsence(deps, sender.team, account.value, period.value);
       if (saved.ok) return saved.value;
       return saved.error.type === 'faults' && saved.error.faults[0]?.field === 'rules' ? TOO_MANY : OUT_OF_RANGE;
