@@ -42,6 +42,8 @@ function linesOf(event: ScheduleEvent): readonly Line[] {
     case 'swap.requested':
     case 'swap.refused':
     case 'shift.started':
+    case 'reminder.sent':
+    case 'reminder.corrected':
     case 'gaps.found':
     case 'absence.reported':
     case 'leave.announced':
@@ -75,6 +77,8 @@ export const describeScheduleEntry: EntryDescriber = (entry) => {
 
 function sentenceOf(event: ScheduleEvent): AuditText | undefined {
   if (event.type === 'shift.started') return [{ person: event.who }, ' began a shift'];
+  if (event.type === 'reminder.sent') return ['Baton reminded ', { person: event.who }, ' of a shift'];
+  if (event.type === 'reminder.corrected') return ['Baton corrected its reminder to ', { person: event.who }];
   if (event.type === 'lead.announced') return ['Baton told ', { person: event.who }, ' that they lead the pool'];
   if (event.type === 'gaps.found') return [`Baton found a gap from ${formatUtc(event.from)}`];
   if (event.type === 'absence.reported')

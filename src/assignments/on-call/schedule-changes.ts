@@ -5,12 +5,14 @@ import type { EntityWrite, Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
+import { loadWorkingTime } from '../../base/time/calendar';
+import { officeHoursIn, withoutWholeDays } from '../../base/time/office-hours';
 import { loadZones } from '../../base/time/zone';
 import type { LateAnswers } from '../../messaging/bridge/clicks/late-answers';
 import type { Delegations } from '../../site/people/delegations';
 import type { Profiles } from '../../site/people/profiles';
 import type { RightsCheck } from '../../site/subjects/access/rights';
-import type { ScheduleCommand, ScheduleRefusal } from '../core/on-call/command';
+import type { ScheduleCommand, ScheduleRefusal, WorkingHours } from '../core/on-call/command';
 import type { Crew } from '../core/on-call/coverage';
 import { decide, emptySchedule, retire } from '../core/on-call/decide';
 import { execute, needsMembership } from '../core/on-call/execute';
@@ -58,6 +60,18 @@ export type ScheduleChanges = {
   refreshAll(): Promise<void>;
 };
 
+/** People without working hours get office hours. The schedule's holidays count for everyone. */
+async function workingHoursIn(pool: Pool, schedule: Schedule): Promise<WorkingHours> {
+  return {
+    time: await loadWorkingTime(),
+    of(person) {
+      const own = pool.people.find(({ id }) => id === person)?.hours ?? pool.hours;
+      const calendar = own?.hours.length ? withoutWholeDays(own) : officeHoursIn(own?.timeZone ?? schedule.timeZone);
+      return { ...calendar, holidays: [...(own?.holidays ?? []), ...schedule.holidays] };
+    },
+  };
+}
+
 export function createScheduleChanges(deps: Deps): ScheduleChanges {
   const { store, clock, queue, log, ids, correlation, pools, delegations, profiles, actors, membership } = deps;
   const records = createRecords({ store, clock, codec: scheduleCodec });
@@ -74,7 +88,8 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     const [crew, zones] = await Promise.all([crewOf(pool), loadZones()]);
     return async (schedule, command, now) => {
       const { standIns } = command.type === 'review' ? await findStandIns(deps, pool, now.at) : {};
-      const context = { ...now, zones, crew: { ...crew, standIns } };
+      const hours = command.type === 'review' ? await workingHoursIn(pool, schedule) : undefined;
+      const context = { ...now, zones, hours, crew: { ...crew, standIns } };
       if (!('by' in command)) return decide(schedule, command, context);
       const rights = await actors.accountRightsOf(command.by);
       const hasLeftPool = needsMembership(command) && !(await membership.isMember(pool, command.by));

@@ -12,6 +12,9 @@ const instant = z.number();
 const span = z.object({ from: instant, until: instant });
 const shift = z.object({ ...span.shape, person: account });
 
+/** A person's shifts in a row. `series` tells apart the turns that they have at the same time, as in two layers. */
+const turn = z.object({ ...shift.shape, series: z.string() });
+
 const layer = z.object({
   id: z.string(),
   /** In turn order, beginning at `start`. */
@@ -75,6 +78,14 @@ const addressed = { id, to: account, until: instant };
 const notice = z.discriminatedUnion('topic', [
   z.object({ ...addressed, topic: z.literal('new-lead') }),
   z.object({ ...addressed, topic: z.literal('shift-started') }),
+  /** Lists the shifts between `from` and `until`. A shift has no `until` if it has no known end. */
+  z.object({
+    ...addressed,
+    topic: z.literal('shift-ahead'),
+    from: instant,
+    shifts: z.array(z.object({ from: instant, until: z.optional(instant), isBackup: z.boolean() })),
+    hasMore: z.optional(z.literal(true)),
+  }),
   z.object({
     ...addressed,
     topic: z.literal('shifts-changed'),
@@ -112,6 +123,12 @@ const schedule = z.object({
   notices: z.array(notice),
   /** The current shift as of the last review. `until` is undefined if the shift has no known end. */
   onCall: z.optional(z.object({ id, person: account, until: z.optional(instant), next: maybeAccount })),
+  /** When the latest shifts ended, which tells whether a shift repeats yesterday's. */
+  recentShifts: z.optional(z.array(z.object({ person: account, until: instant }))),
+  /** The turns that have begun, or that their people were told of by the working day before. */
+  knownTurns: z.optional(z.array(turn)),
+  /** The shifts that messages have named since the last review. */
+  announced: z.optional(z.array(shift)),
   /** The gaps that were already reported to the lead. */
   gaps: z.array(span),
   userGroup: z.optional(userGroup),
@@ -164,6 +181,8 @@ export const scheduleEvent = z.discriminatedUnion('type', [
   /** A click failed its check. The audit entry leaves out `submission`. */
   z.object({ type: z.literal('swap.refused'), by: account, because: refusal, submission: z.optional(click) }),
   z.object({ type: z.literal('shift.started'), who: account }),
+  z.object({ type: z.literal('reminder.sent'), who: account }),
+  z.object({ type: z.literal('reminder.corrected'), who: account, id }),
   z.object({ type: z.literal('gaps.found'), count: z.number(), from: instant }),
   z.object({ type: z.literal('absence.reported'), by: account, who: account }),
   z.object({ type: z.literal('leave.announced'), who: account }),
@@ -188,6 +207,7 @@ type Shape<Schema> = DeepReadonly<z.output<Schema>>;
 
 export type TimeSpan = Shape<typeof span>;
 export type Shift = Shape<typeof shift>;
+export type Turn = Shape<typeof turn>;
 export type Layer = Shape<typeof layer>;
 export type Rotation = Shape<typeof rotation>;
 export type RotationDraft = Shape<typeof rotationDraft>;

@@ -94,6 +94,22 @@ describe('a schedule', () => {
     );
   });
 
+  it('reminds a backup on the last working day before, and keeps that message true', async () => {
+    const told = () => story.slackOf('tom').filter((words) => words.includes('Platform'));
+    const rotation = { timeZone: 'UTC', holidays: ['2026-10-14'] };
+    const layers = [DAILY, { people: [TOM, BEN], start: '2026-10-15', handOver: '09:00' }];
+    accepted(await call('lena', 'schedule/save', { rotation: { ...rotation, layers } }));
+    expect(told()).toEqual([]);
+
+    await story.hours(24);
+    expect(told()).toEqual([
+      expect.stringMatching(/^On-call reminder: Platform\nYou’re a backup from .*10-15 09:00.* to .*10-22 09:00/),
+    ]);
+
+    accepted(await save([DAILY]));
+    expect(told()).toEqual([expect.stringContaining('This message is out of date.')]);
+  });
+
   it('shows an absence as a gap, and reveals the reason only to the lead', async () => {
     await story.command('cleo', 'away until wednesday');
     await story.settle(1);

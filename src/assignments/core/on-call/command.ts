@@ -1,5 +1,6 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { Result } from '../../../base/shared/result';
+import type { Calendar, WorkingTime } from '../../../base/time/calendar';
 import type { Zones } from '../../../base/time/zone';
 import type {
   Override,
@@ -38,12 +39,16 @@ export type CommandOf<Type extends ScheduleCommand['type']> = Extract<ScheduleCo
 
 export type ScheduleRefusal = Extract<ScheduleEvent, { type: 'swap.refused' }>['because'];
 
+export type WorkingHours = { readonly time: WorkingTime; readonly of: (person: AccountId) => Calendar };
+
 /** `sequence` is the number of the next event. */
 export type ScheduleContext = {
   readonly at: Instant;
   readonly sequence: number;
   readonly zones: Zones;
   readonly crew: Crew;
+  /** When people can be reminded of their shifts. Only a review looks them up. */
+  readonly hours?: WorkingHours;
 };
 
 export type ScheduleChange = { readonly next: Schedule; readonly events: readonly ScheduleEvent[] };

@@ -17,6 +17,7 @@ import { continueRotation } from './layer';
 import { LIMITS } from './limits';
 import { moveSwaps } from './move-swaps';
 import { changeNotices, withNotices } from './notices';
+import { withAnnounced } from './reminders';
 import { canLeave, isScheduled, withoutTurns, withReplaced, wouldServeTwice } from './replace';
 import { review } from './review';
 import { SHOWN_DAYS } from './rotation';
@@ -41,8 +42,11 @@ export const emptySchedule = (pool: string): Schedule => ({
  * Every change by a person triggers a review. The caller has already checked the person's rights and validated the
  * input.
  */
-export const decide = (schedule: Schedule, command: ScheduleCommand, context: ScheduleContext): ScheduleResult =>
-  apply('by' in command ? { ...schedule, reviewAt: context.at } : schedule, command, context);
+export function decide(schedule: Schedule, command: ScheduleCommand, context: ScheduleContext): ScheduleResult {
+  if (!('by' in command)) return apply(schedule, command, context);
+  const applied = apply({ ...schedule, reviewAt: context.at }, command, context);
+  return applied.ok ? ok(withAnnounced(applied.value, context.sequence)) : applied;
+}
 
 function apply(schedule: Schedule, command: ScheduleCommand, context: ScheduleContext): ScheduleResult {
   switch (command.type) {
@@ -203,10 +207,14 @@ function announceLeave(
 }
 
 /** Retires the schedule of an archived pool. */
-export const retire = (schedule: Schedule): ScheduleChange =>
-  endSwaps({ ...schedule, notices: [], onCall: undefined, reviewAt: NEVER }, (swap) =>
-    isOpen(swap) ? 'outdated' : undefined,
-  );
+export function retire(schedule: Schedule): ScheduleChange {
+  const retired = { ...schedule, notices: [], onCall: undefined, knownTurns: [], recentShifts: [], reviewAt: NEVER };
+  const { next, events } = endSwaps(retired, (swap) => (isOpen(swap) ? 'outdated' : undefined));
+  const withdrawn = schedule.notices
+    .filter(({ topic }) => topic === 'shift-ahead')
+    .map(({ id, to }): ScheduleEvent => ({ type: 'reminder.corrected', who: to, id }));
+  return { next, events: [...events, ...withdrawn] };
+}
 
 type Edit = {
   readonly next: Schedule;

@@ -1,9 +1,10 @@
-import { DAY_MS } from '../../../base/shared/durations';
+import { DAY_MS, HOUR_MS } from '../../../base/shared/durations';
 import { NEVER } from '../../../base/time/instant';
 import type { Schedule, ScheduleNotice, TimeSpan } from '../../schema/schedule-schema';
 import { andThen, type ScheduleChange, type ScheduleContext } from './command';
 import { type CoverageSpan, coverageOf, firstShiftIn, gapsIn } from './coverage';
 import { withNotices } from './notices';
+import { correctReminders, remindOfTurns } from './reminders';
 import { hasShifts, LOOKAHEAD_DAYS } from './rotation';
 import { daysFrom, overlap } from './spans';
 import { expireSwaps, expiryOf, isOpen } from './swaps';
@@ -13,20 +14,23 @@ const REVIEW_MS = 3_600_000;
 const LEAD_NOTICE_DAYS = 7;
 const GAP_WARNING_DAYS = 7;
 
-/** Brings a schedule up to date: expires swap requests, announces a new lead or shift, and reports gaps. */
+/** Brings a schedule up to date: expires swap requests, announces a new lead or shifts, and reports gaps. */
 export function review(schedule: Schedule, context: ScheduleContext): ScheduleChange {
   const { at, zones, crew } = context;
-  const coverage = coverageOf(schedule, zones(schedule.timeZone), crew, daysFrom(at, LOOKAHEAD_DAYS));
+  // The steps share one zone, because it remembers the times that it has computed.
+  const zone = zones(schedule.timeZone);
+  const coverage = coverageOf(schedule, zone, crew, daysFrom(at, LOOKAHEAD_DAYS));
   const current: Schedule = {
     ...schedule,
     overrides: schedule.overrides.filter(({ until }) => until > at),
     notices: schedule.notices.filter(({ until }) => until > at),
+    recentShifts: schedule.recentShifts?.filter(({ until }) => until + DAY_MS + HOUR_MS > at),
     swaps: schedule.swaps.filter(
       (swap) => isOpen(swap) || Math.max(swap.until, swap.inReturn?.until ?? 0) + DAY_MS > at,
     ),
   };
-  const { next, events } = [announceLead, announceShift, reportGaps].reduce(
-    (change, step) => andThen(change, context, (...given) => step(...given, coverage)),
+  const { next, events } = [announceLead, announceShift, correctReminders, remindOfTurns, reportGaps].reduce(
+    (change, step) => andThen(change, context, (...given) => step(...given, coverage, zone)),
     expireSwaps(current, context),
   );
   const times = [
@@ -34,7 +38,7 @@ export function review(schedule: Schedule, context: ScheduleContext): ScheduleCh
     next.onCall?.until ?? coverage[0]?.until ?? NEVER,
     ...next.swaps.filter(isOpen).map(expiryOf),
   ];
-  return { next: { ...next, reviewAt: hasShifts(next) ? Math.min(...times) : NEVER }, events };
+  return { next: { ...next, announced: undefined, reviewAt: hasShifts(next) ? Math.min(...times) : NEVER }, events };
 }
 
 function announceLead(schedule: Schedule, { at, sequence, crew: { lead, space } }: ScheduleContext): ScheduleChange {
@@ -59,8 +63,17 @@ function announceShift(
     return { next: { ...schedule, onCall: { ...known, until, next } }, events: [] };
   }
   const notice: ScheduleNotice = { id: sequence, topic: 'shift-started', to: person, until: until ?? at + DAY_MS };
+  const { recentShifts: recent = [] } = schedule;
+  // A regular daily shift is announced only once. A day can have 23 or 25 hours.
+  const isRegular =
+    coverage[0]?.missing === undefined &&
+    recent.some((each) => each.person === person && Math.abs(each.until + DAY_MS - (until ?? NEVER)) <= HOUR_MS);
+  const recentShifts = until === undefined ? recent : [...recent, { person, until }];
   return {
-    next: withNotices({ ...schedule, onCall: { id: sequence, person, until, next } }, [notice]),
+    next: withNotices(
+      { ...schedule, recentShifts, onCall: { id: sequence, person, until, next } },
+      isRegular ? [] : [notice],
+    ),
     events: [{ type: 'shift.started', who: person }],
   };
 }

@@ -30,6 +30,14 @@ const ENTRIES = {
     body: '{{#until}}Until {{until}}.{{#next}} Then {{next}} takes over.{{/next}}{{/until}}{{^until}}For the next five weeks at least.{{/until}}',
     example: OPEN,
   },
+  'shift-ahead': {
+    name: 'Shift is coming up',
+    reader: 'Pool member',
+    variables: ['shifts'],
+    label: 'On-call reminder',
+    body: '{{shifts}}\nIf you can’t make it, swap shifts with a colleague.',
+    example: OPEN,
+  },
   'shifts-changed': {
     name: 'Shifts changed',
     reader: 'Pool member',

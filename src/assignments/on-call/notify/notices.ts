@@ -10,6 +10,7 @@ import {
   OUTDATED_CONTENT,
   type ScheduleContent,
   shiftStarted,
+  shiftsAhead,
   shiftsChanged,
   swapOutcomeContent,
   swapRequestContent,
@@ -67,6 +68,12 @@ const NOTICES: Record<Topic, NoticeType> = {
     isSettled: isOver,
     isUrgent: true,
     content: stored('shift-started', shiftStarted),
+  },
+  'shift-ahead': {
+    label: 'Shift reminder',
+    isKept: true,
+    isSettled: isOver,
+    content: stored('shift-ahead', shiftsAhead),
   },
   'shifts-changed': {
     label: 'Shifts changed',

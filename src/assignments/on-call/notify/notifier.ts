@@ -140,6 +140,11 @@ function plan({ notices }: Schedule, owed: readonly OwedEvent<ScheduleEvent>[]):
         .filter(({ id }) => owed.some(({ sequence }) => sequence === id))
         .map(({ topic, to, id }) => noticeRow(topic, to, id)),
     ],
-    updated: ended.map(requestOf),
+    updated: [
+      ...ended.map(requestOf),
+      ...owed.flatMap(({ event }) =>
+        event.type === 'reminder.corrected' ? [noticeRow('shift-ahead', event.who, event.id)] : [],
+      ),
+    ],
   };
 }

@@ -20,6 +20,16 @@ const countOrEmpty = (count: number): string => (count > 0 ? String(count) : '')
 export const shiftStarted = ({ id }: ScheduleNotice, { onCall }: Schedule): ScheduleContent | undefined =>
   onCall?.id === id ? say('shift-started', { until: onCall.until, next: onCall.next }) : undefined;
 
+export function shiftsAhead({ shifts, hasMore }: Extract<ScheduleNotice, { topic: 'shift-ahead' }>): ScheduleContent {
+  const lines = shifts.map(({ from, until, isBackup }) => {
+    const when = until === undefined ? phrase`${{ at: from }} on` : during({ from, until });
+    return isBackup ? phrase`You’re a backup from ${when}.` : phrase`You’re on call from ${when}.`;
+  });
+  return say('shift-ahead', {
+    shifts: joinPhrases(hasMore ? [...lines, ['See the schedule for more.']] : lines, '\n'),
+  });
+}
+
 export function shiftsChanged({
   changes,
   more,

@@ -1,4 +1,4 @@
-import type { ScheduleCommand, ScheduleRefusal } from '../../../../src/assignments/core/on-call/command';
+import type { ScheduleCommand, ScheduleRefusal, WorkingHours } from '../../../../src/assignments/core/on-call/command';
 import { decide, emptySchedule } from '../../../../src/assignments/core/on-call/decide';
 import { type Rota, toRota } from '../../../../src/assignments/core/on-call/rotation';
 import {
@@ -43,6 +43,8 @@ export class GivenSchedule {
   notices: readonly ScheduleNotice[] = [];
   readonly members = new Set([LEAD, IDA, JON, KIM, LEO]);
   readonly absences = new Map<AccountId, readonly TimeSpan[]>();
+  /** Without them, no one is reminded of a shift. */
+  hours?: WorkingHours;
   now = time('2027-02-02T12:00');
 
   constructor(layers: readonly LayerInput[] = [layer()], more: Partial<RotationInput> = {}) {
@@ -51,7 +53,13 @@ export class GivenSchedule {
 
   run(command: ScheduleCommand): ScheduleRefusal | undefined {
     const crew = { lead: LEAD, members: this.members, absences: this.absences };
-    const decided = decide(this.state, command, { at: this.now, sequence: this.sequence + 1, zones, crew });
+    const decided = decide(this.state, command, {
+      at: this.now,
+      sequence: this.sequence + 1,
+      zones,
+      crew,
+      hours: this.hours,
+    });
     if (!decided.ok) return decided.error;
     this.state = decided.value.next;
     this.notices = this.state.notices.filter(({ id }) => id > this.sequence);
