@@ -72,12 +72,14 @@ const zoned = (at: Instant, timeZone: string): Zoned =>
 
 function periodOf(typed: string, now: Zoned): ParseResult<TypedPeriod> {
   const text = withBothEnds(typed.replace(/(?<![ap]\.m)[.!]$/, ''));
-  const { start, word, end } = RANGE.exec(text)?.groups ?? {};
-  if (word === undefined || end === undefined) return withoutRange(text, now);
+  const { start = 'now', word, end } = RANGE.exec(text)?.groups ?? {};
+  return word === undefined || end === undefined ? withoutRange(text, now) : rangeOf(start, word, end, now);
+}
 
-  const from = start === undefined || start === 'now' ? ok(now) : momentOf(start, now);
+function rangeOf(start: string, word: string, end: string, now: Zoned): ParseResult<TypedPeriod> {
+  const from = start === 'now' ? ok(now) : momentOf(start, now);
   if (!from.ok) return from;
-  if (typedWeekday(start ?? '') === now.dayOfWeek) return err('which-week');
+  if (typedWeekday(start) === now.dayOfWeek) return err('which-week');
   const begin = from.value.epochMilliseconds > now.epochMilliseconds ? from.value : now;
   const hasBegunEarlier = from.value.epochMilliseconds < now.startOfDay().epochMilliseconds;
   const until = endOf(word, end, word === 'for' && hasBegunEarlier ? from.value : begin, now);
@@ -85,7 +87,7 @@ function periodOf(typed: string, now: Zoned): ParseResult<TypedPeriod> {
   // In `from dec 1 until dec 10 2027`, the year also applies to the start.
   const nextYear = from.value.add({ years: 1 });
   const isNextYear =
-    hasBegunEarlier && !/\d{4}/.test(start ?? '') && nextYear.epochMilliseconds < until.value.epochMilliseconds;
+    hasBegunEarlier && !/\d{4}/.test(start) && nextYear.epochMilliseconds < until.value.epochMilliseconds;
   return ok(toPeriod(isNextYear ? nextYear : begin, until.value, now));
 }
 

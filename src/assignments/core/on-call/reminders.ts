@@ -40,28 +40,38 @@ export function remindOfTurns(
   const turns = turnsIn(schedule, zone, coverage);
   const carried = (schedule.knownTurns ?? []).flatMap((known) => turns.find((turn) => continues(known, turn)) ?? []);
   const known = new Set([...carried, ...turns.filter(({ from }) => from <= at)]);
-  const isAnnounced = ({ person, from }: Turn): boolean =>
-    schedule.announced?.some((shift) => shift.person === person && contains(shift, from)) === true;
+  const unknown = turns.filter((turn) => !known.has(turn));
 
   let change: ScheduleChange = { next: schedule, events: [] };
-  for (const to of new Set(turns.map(({ person }) => person))) {
-    const own = turns.filter((turn) => turn.person === to && !known.has(turn));
-    if (own.length === 0) continue;
-    const { dueBefore, worksAt } = outlookOf(to, hours, crew.absences.get(to) ?? [], at);
-    const due = own.filter(({ from }) => from < dueBefore);
-    const untold = due.filter((turn) => !isAnnounced(turn));
-    const [first] = untold;
-    // A late reminder waits for working hours too, unless the shift begins before them.
-    const isSent = first !== undefined && (worksAt === at || first.from <= worksAt);
-    for (const turn of isSent ? due : due.filter(isAnnounced)) known.add(turn);
-    if (!isSent) continue;
-    const span = { from: first.from, until: Math.max(...untold.map(({ until }) => until)) };
+  for (const to of new Set(unknown.map(({ person }) => person))) {
+    const { announced, toSend } = dueAmong(
+      unknown.filter(({ person }) => person === to),
+      schedule,
+      outlookOf(to, hours, crew.absences.get(to) ?? [], at),
+    );
+    for (const turn of [...announced, ...toSend]) known.add(turn);
+    if (toSend[0] === undefined) continue;
+    const span = { from: toSend[0].from, until: Math.max(...toSend.map(({ until }) => until)) };
     change = andThen(change, context, (next, { sequence: id }) => ({
       next: withNotices(next, [withShifts({ ...span, id, to, topic: 'shift-ahead' }, coverage)]),
       events: [{ type: 'reminder.sent', who: to }],
     }));
   }
   return { ...change, next: { ...change.next, knownTurns: [...known] } };
+}
+
+function dueAmong(
+  turns: readonly Turn[],
+  { announced = [] }: Schedule,
+  { isAtWork, worksAt, dueBefore }: Outlook,
+): { readonly announced: readonly Turn[]; readonly toSend: readonly Turn[] } {
+  const isAnnounced = ({ person, from }: Turn): boolean =>
+    announced.some((shift) => shift.person === person && contains(shift, from));
+  const due = turns.filter(({ from }) => from < dueBefore);
+  const untold = due.filter((turn) => !isAnnounced(turn));
+  // A late reminder waits for working hours too, unless the shift begins before them.
+  const isTime = isAtWork || untold.some(({ from }) => from <= worksAt);
+  return { announced: due.filter(isAnnounced), toSend: isTime ? untold : [] };
 }
 
 /** A turn's start moves on as its shifts pass. */
@@ -74,12 +84,9 @@ const continues = (known: Turn, turn: Turn): boolean =>
  * `worksAt` is when the person is next in their working hours. `dueBefore` is the end of their next working day, which
  * skips the days that they're away for.
  */
-function outlookOf(
-  person: AccountId,
-  { time, of }: WorkingHours,
-  absences: readonly TimeSpan[],
-  at: Instant,
-): { readonly worksAt: Instant; readonly dueBefore: Instant } {
+type Outlook = { readonly isAtWork: boolean; readonly worksAt: Instant; readonly dueBefore: Instant };
+
+function outlookOf(person: AccountId, { time, of }: WorkingHours, absences: readonly TimeSpan[], at: Instant): Outlook {
   const calendar = of(person);
   const workFrom = (from: Instant): Instant =>
     time.stopsAt(calendar, from) > from ? from : time.after(calendar, from, 1) - MINUTE_MS;
@@ -89,7 +96,7 @@ function outlookOf(
     // An absence can be endless.
     if (contains(absence, next)) next = workFrom(Math.min(absence.until, daysFrom(at, LOOKAHEAD_DAYS).until));
   }
-  return { worksAt, dueBefore: time.dayAround(calendar, next).end };
+  return { isAtWork: worksAt === at, worksAt, dueBefore: time.dayAround(calendar, next).end };
 }
 
 /** Keeps each reminder true until its last shift ends. One that has no shift left is withdrawn. */
