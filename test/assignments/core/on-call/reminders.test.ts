@@ -69,8 +69,8 @@ describe('a reminder', () => {
       OFFICE,
       [
         '04T09 jon 05T00-06T00',
-        '05T09 jon 07T00-08T00',
         '05T09 kim 06T00-07T00, 08T00-09T00',
+        '05T09 jon 07T00-08T00',
         '08T09 jon 09T00-10T00',
         '09T09 kim 10T00-11T00',
       ],
