@@ -36,11 +36,11 @@ export function createBeans({ store, people, siteUrl }: { store: JiraStore; peop
       ['48x48', '24x24', '16x16', '32x32'].map((size) => [size, `${siteUrl}/avatar/${image}?size=${size}`]),
     );
 
-  // Omits `emailAddress`, as Jira does for accounts that hide their address.
   const user = (account: Account): Json => ({
     self: `${api}/user?accountId=${encodeURIComponent(account.accountId)}`,
     accountId: account.accountId,
     accountType: account.type,
+    ...(account.showsEmail && { emailAddress: account.email }),
     avatarUrls: avatarUrls(account.name),
     displayName: account.name,
     active: account.active,

@@ -122,10 +122,10 @@ export function userHandlers(site: JiraSite) {
   } satisfies Partial<JiraHandlers>;
 }
 
-/** Matches the start of any word in the name. Email addresses are hidden, so they never match. */
-function isMatch(query: URLSearchParams, { accountId, name }: Account): boolean {
+/** Matches the start of any word in the name, or the start of an address that isn't hidden. */
+function isMatch(query: URLSearchParams, { accountId, name, email, showsEmail }: Account): boolean {
   const [text, id] = [query.get('query'), query.get('accountId')];
   if ((text === null) === (id === null)) throw refuse(400, 'Give one of query and accountId.');
   if (text === null) return accountId === id;
-  return ` ${name}`.toLowerCase().includes(` ${text.trim().toLowerCase()}`);
+  return ` ${name} ${showsEmail ? email : ''}`.toLowerCase().includes(` ${text.trim().toLowerCase()}`);
 }

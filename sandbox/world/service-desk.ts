@@ -54,8 +54,14 @@ export const MANAGER_EMAIL = { id: 'customfield_10106', name: 'Manager email' };
 
 const staffed = withAuthor(withColleagues(routingWorld, [...SHIFT_AGENTS, ...INCIDENT_TEAM]));
 
+/** Everyone else hides their address, as an Atlassian profile does by default. */
+const SHOW_EMAIL = ['ada', 'ben', 'dev'].map(accountId);
+const people = staffed.people.map((each) =>
+  SHOW_EMAIL.includes(each.accountId) ? { ...each, showsEmail: true } : each,
+);
+
 const withDesk: World = {
-  ...withCustomer(staffed),
+  ...withCustomer({ ...staffed, people }),
   workspaces: staffed.workspaces.map((each, index) =>
     index === 0 ? { ...each, members: [...each.members, MANAGER] } : each,
   ),

@@ -29,6 +29,7 @@ export const worldBody: z.ZodType<World> = z.object({
       accountId: id,
       name: z.string(),
       email: z.string(),
+      showsEmail: z.boolean().optional(),
       admin: z.boolean(),
       active: z.boolean(),
       timeZone: z.string().optional(),

@@ -30,6 +30,8 @@ export type Person = {
   name: string;
   /** The email address of the Atlassian account. */
   email: string;
+  /** The profile shows the address to anyone. Otherwise only an app with the scope for addresses can read it. */
+  showsEmail?: boolean;
   /** A Jira administrator. */
   admin: boolean;
   active: boolean;

@@ -135,9 +135,19 @@ function compareRanks(a: Comparable, b: Comparable): number {
   return a < b ? -1 : 1;
 }
 
+/**
+ * Some of the words that Jira leaves out of its index and ignores in a search, so that `the*` doesn't find "the".
+ * https://support.atlassian.com/jira-software-cloud/docs/search-syntax-for-text-fields/
+ */
+const STOP_WORDS = ['a', 'and', 'for', 'in', 'not', 'of', 'on', 'or', 'the', 'to', 'with'];
+
 function hasWords(value: Comparable, words: Comparable): boolean {
-  const present = wordsOf(value);
-  return wordsOf(words).every((word) => present.includes(word));
+  const present = wordsOf(value, /[\p{L}\p{N}]+/gu);
+  const wanted = wordsOf(words, /[\p{L}\p{N}]+\*?/gu);
+  const isPresent = (word: string): boolean =>
+    present.some((each) => (word.endsWith('*') ? each.startsWith(word.slice(0, -1)) : each === word));
+  return wanted.length > 0 && wanted.every(isPresent);
 }
 
-const wordsOf = (text: Comparable): string[] => fold(String(text)).match(/[\p{L}\p{N}]+/gu) ?? [];
+const wordsOf = (text: Comparable, word: RegExp): string[] =>
+  (fold(String(text)).match(word) ?? []).filter((each) => !STOP_WORDS.includes(each));

@@ -14,6 +14,16 @@ const crowded = {
   groups: [...world.groups, { id: 'crowd', name: 'crowd', members: crowd.map(({ accountId }) => accountId) }],
 };
 
+it('shows and matches an email address only if the profile allows it', async () => {
+  const { ask } = openJira(undefined, {
+    seeded: { ...world, people: world.people.map((each) => ({ ...each, showsEmail: each.accountId === BEN })) },
+  });
+  const search = async (text: string) => (await ask(`GET ${API}/user/search?query=${text}`)).json();
+
+  expect(await search('Ben@light')).toMatchObject([{ accountId: BEN, emailAddress: 'ben@lighthouse.example' }]);
+  expect(await search('cleo@lighthouse.example')).toEqual([]);
+});
+
 describe('a deactivated person', () => {
   it('is shown as inactive, cannot be found and cannot sign in', async () => {
     const { ask, jira } = openJira();
