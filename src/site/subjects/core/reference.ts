@@ -44,11 +44,11 @@ function fromLink(link: string): ReferenceResult {
   return found.ok ? ok({ ...found.value, host }) : found;
 }
 
-const JIRA_PATHS = ['browse', 'jira', 'issues', 'projects', 'secure', 'servicedesk'];
+const JIRA_PATHS = ['browse', 'jira', 'issues', 'projects', 'secure', 'servicedesk', 'helpcenter'];
 
-/** In a board or a search, `selectedIssue` is the work item that is open. */
+/** In a board or a search, `selectedIssue` is the work item that is open. The portal's list has `filter`. */
 function workItemIn(path: readonly (string | undefined)[], query: URLSearchParams): ReferenceResult {
-  const key = [query.get('selectedIssue'), path.at(-1)].find((each) => WHOLE_KEY.test(each ?? ''));
+  const key = [query.get('selectedIssue'), path.at(-1), query.get('filter')].find((each) => WHOLE_KEY.test(each ?? ''));
   const isJira = JIRA_PATHS.includes(path[0] ?? '');
   return key && isJira ? ok({ kind: 'work-item', id: key.toUpperCase() }) : err('unknown-link');
 }

@@ -31,6 +31,9 @@ it.each([
   `${SITE}/jira/software/projects/SHOP/boards/1?assignee=x&amp;selectedIssue=SHOP-12`,
   `${SITE}/issues/SHOP-3?jql=key%3DSHOP-4&selectedIssue=SHOP-12`,
   `${SITE}/jira/servicedesk/projects/SHOP/queues/custom/1/SHOP-12`,
+  `${SITE}/servicedesk/customer/portal/1/SHOP-12?created=true`,
+  `${SITE}/servicedesk/customer/user/requests?filter=SHOP-12`,
+  `${SITE}/helpcenter/staff/portal/1/SHOP-12`,
 ])('finds the work item in “%s”', (text) => {
   expect(findReference(text)).toEqual({ ok: true, value: { kind: 'work-item', id: 'SHOP-12', host } });
 });
