@@ -1,9 +1,9 @@
-import type { PersonId } from '../../base/shared/brand';
+import { isExternal, type PersonId } from '../../base/shared/brand';
 import { quotedStepLabel } from '../../base/shared/step-names';
 import type { Trail } from '../../messaging/delivery/describe';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
-import { exclusionReason, readersOf } from '../core/steps/steps';
+import { areHidden, exclusionReason, readersOf } from '../core/steps/steps';
 import { excludedText } from '../core/words';
 import { refusalsOn } from '../notify/starts/ids';
 
@@ -32,9 +32,26 @@ function whyNotAsked(approval: Approval, step: Step, person: PersonId): string |
   const because = exclusionReason(approval, step, person);
   const isCustomer = step.excluded.find(({ id }) => id === person)?.isCustomer;
   if (because !== undefined) return `This person ${excludedText({ because, isCustomer })}, so they can’t decide.`;
+  // A step of other people says nothing about a person whom another step has asked.
+  const isForOthers = step.approvers.length > 0 && !readersOf(step).has(person);
+  if (isForOthers && approval.steps.some((each) => hasOpened(each) && readersOf(each).has(person))) return undefined;
   if (step.status === 'left-out') return 'The step was skipped, because its condition didn’t apply.';
-  if (!('openedAt' in step) || step.openedAt === undefined) {
+  if (!hasOpened(step)) {
     return approval.status === 'pending' ? 'The step hasn’t started yet.' : 'The approval ended before this step.';
   }
-  return readersOf(step).has(person) ? undefined : 'This person isn’t an approver or a delegate.';
+  return readersOf(step).has(person) ? undefined : whyNotAmongApprovers(step, person);
+}
+
+const hasOpened = (step: Step): boolean => 'openedAt' in step && step.openedAt !== undefined;
+
+/** One person can be both an account and an address, and Baton can't always tell that they belong together. */
+function whyNotAmongApprovers(step: Step, person: PersonId): string {
+  const problem = 'deadlock' in step ? step.deadlock?.reason : undefined;
+  if (problem !== undefined && (step.approvers.length === 0 || areHidden(problem) || step.named?.id === person))
+    return 'The step is stuck, and couldn’t ask its approvers. The work item or page says why.';
+  if (isExternal(person))
+    return 'No external approver has this address. If it belongs to an account, search for the person’s name.';
+  return [...readersOf(step).keys()].some(isExternal)
+    ? 'This account wasn’t asked. If this person is an external approver, search for their email address.'
+    : 'This person isn’t an approver or a delegate.';
 }

@@ -1,6 +1,6 @@
 import { createAudit } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
-import { type PersonId, toAccountId } from '../../base/shared/brand';
+import { isExternal, type PersonId, toAccountId } from '../../base/shared/brand';
 import type { Trail } from '../../messaging/delivery/describe';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import { assignmentId, deferralOf } from '../core/assignment';
@@ -16,7 +16,8 @@ export async function trailOn(deps: Deps, subject: SubjectKey, person: PersonId 
   if (stored === undefined) return { records: [], notes: [] };
   const { asks } = stored.state;
   const records = [stored.id, ...new Set(asks.flatMap(({ bundle }) => bundle ?? []))];
-  if (person === undefined || asks.some(({ to }) => to === person)) return { records, notes: [] };
+  // Routing knows only accounts, and an address may belong to one.
+  if (person === undefined || isExternal(person) || asks.some(({ to }) => to === person)) return { records, notes: [] };
   const deferral = deferralOf(stored.state);
   if (deferral) return { records, notes: [`Routing: This work item ${deferralText(deferral)}.`] };
   return { records, notes: [`Routing: ${whyNotChosen(await loadLatestChoice(createAudit(deps), stored), person)}`] };
