@@ -240,6 +240,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'audit/exports': true,
   'people/list': true,
   'people/search': true,
+  'people/identify': true,
   'people/attention': true,
   'people/link': true,
   'person/get': true,

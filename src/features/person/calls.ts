@@ -6,8 +6,9 @@ import { REASONS } from '../history/reasons';
 import { createSlackViews } from '../linked-accounts/slack-views';
 import type { Services } from '../module';
 import { absencesOf, createAbsenceCalls } from './absences';
-import type { PeopleAttention, PeoplePage, PersonPageView, PlacesView } from './contract';
+import type { PeopleAttention, PeopleMatches, PeoplePage, PersonPageView, PlacesView } from './contract';
 import type { EngineWithPersonReferences, Mentions } from './engine';
+import { identify } from './identify';
 import { accountId, cursor } from './inputs';
 import { createRoster } from './roster';
 
@@ -17,6 +18,7 @@ const searchInput = z.object({
   filter: z.optional(z.enum(['deactivated', 'no-slack'])),
   cursor,
 });
+const identifyInput = z.object({ text: z.string().check(z.trim(), z.maxLength(1_000)) });
 
 const NO_PLACES: PlacesView = { definitions: [], pools: [], rules: [], work: { items: [], more: 0 } };
 
@@ -38,6 +40,13 @@ export function createPersonCalls(services: Services, engines: readonly EngineWi
       access: 'admin',
       input: searchInput,
       run: async (search): Promise<Answer<PeoplePage>> => answered(await roster.list(search)),
+    }),
+
+    /** Backs the search in History. */
+    'people/identify': call({
+      access: 'admin',
+      input: identifyInput,
+      run: async ({ text }): Promise<Answer<PeopleMatches>> => answered(await identify({ ...services, roster }, text)),
     }),
 
     'people/attention': call({

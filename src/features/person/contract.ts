@@ -21,6 +21,9 @@ export type PeopleFilter = 'deactivated' | 'no-slack';
 /** An empty page may still have a cursor. `isCut` means that there are more people or places than Baton has read. */
 export type PeoplePage = { rows: readonly PeopleRow[]; cursor?: string; isCut: boolean };
 
+/** `addresses` stand for external approvers. One that was typed in full is left out if Baton knows only its account. */
+export type PeopleMatches = { accounts: readonly AccountView[]; addresses: readonly string[]; isCut: boolean };
+
 /** `stopped` has the IDs of the approvals that are stuck and the definitions that can't start because of the person. */
 export type InactivePerson = AccountView & PlaceCounts & { stopped: readonly string[] };
 

@@ -1,6 +1,7 @@
 import { type AccountId, isExternal } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
+import type { AccountKinds } from '../../clients/atlassian/jira/people';
 import type { Notification } from '../../messaging/core/model';
 import { MISSES } from '../../site/people/person-cache';
 import type { Profile } from '../../site/people/profiles';
@@ -84,8 +85,8 @@ export function createRoster({ clock, profiles, rows, people, jira, everyone, sl
   }
 
   /** Combines the people known to Baton with Jira's search results for the text. */
-  async function search(text: string, isRechecked: boolean) {
-    const inJira = text === '' ? [] : await jira.searchAccounts(text);
+  async function search(text: string, isRechecked: boolean, kinds?: AccountKinds) {
+    const inJira = text === '' ? [] : await jira.searchAccounts(text, 'asUser', kinds);
     const [known, links, recent, missed] = await Promise.all([
       everyone(),
       linked(),
@@ -100,6 +101,8 @@ export function createRoster({ clock, profiles, rows, people, jira, everyone, sl
     return {
       accounts: accounts.filter((each) => matches(each, text) || inJira.includes(each.accountId)),
       mentions,
+      missed,
+      recent: recent.rows,
       isCut: isCut || known.isCut || links.isCut,
     };
   }
@@ -154,9 +157,12 @@ export function createRoster({ clock, profiles, rows, people, jira, everyone, sl
   }
 
   return {
+    search,
     list,
     attention,
     /** Always asks Jira. */
     accountOf: async (id: AccountId): Promise<Account> => toAccount(id, (await lookUp([id], 0)).get(id)),
   };
 }
+
+export type PeopleRoster = ReturnType<typeof createRoster>;

@@ -1,17 +1,31 @@
-import type { SubjectMatch } from '../../../../../src/app/contract';
-import type { ShownPerson } from '../../people/person';
+import type { AccountView, PeopleMatches, SubjectMatch } from '../../../../../src/app/contract';
+import { isSameName } from '../../../../../src/base/shared/names';
+import { fullNameOf } from '../../people/account';
+import { toExternal } from '../../people/person';
 import type { HistorySearch } from './address';
 
-/** A possible match, with a search that identifies it uniquely. If `subject` is omitted, the match is a person. */
-export type SearchSuggestion = { name: string; subject?: SubjectMatch; search: HistorySearch };
+type FoundPerson = { id: string; name: string; kind: AccountView['status'] | 'external' };
+
+/** A possible match, with a search that identifies it uniquely. It has a `subject`, or else is a person of a `kind`. */
+export type SearchSuggestion = {
+  name: string;
+  kind?: FoundPerson['kind'];
+  subject?: SubjectMatch;
+  search: HistorySearch;
+};
 
 export const isCorrelation = (text: string): boolean => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text);
 
 /** A link, a work item's key, or a page's ID, none of which can be a person's name. */
 export const isReference = (text: string): boolean => /^(https?:\S+|[a-z]\w*-\d+|\d+)$/i.test(text);
 
-export const toCandidates = (subjects: readonly SubjectMatch[], people: readonly ShownPerson[]): SearchSuggestion[] => [
-  ...people.map(({ accountId, name }) => ({ name, search: { q: undefined, page: undefined, person: accountId } })),
+export const peopleIn = ({ accounts, addresses }: PeopleMatches): readonly FoundPerson[] => [
+  ...accounts.map((each) => ({ id: each.accountId, name: fullNameOf(each), kind: each.status })),
+  ...addresses.map((name) => ({ id: toExternal(name).accountId, name, kind: 'external' as const })),
+];
+
+export const toCandidates = (subjects: readonly SubjectMatch[], people: readonly FoundPerson[]): SearchSuggestion[] => [
+  ...people.map(({ id, name, kind }) => ({ name, kind, search: { q: undefined, page: undefined, person: id } })),
   ...subjects.map((subject) => ({
     name: subject.name,
     subject,
@@ -19,9 +33,12 @@ export const toCandidates = (subjects: readonly SubjectMatch[], people: readonly
   })),
 ];
 
-/** The only candidate, or else the only one whose whole name was typed. */
+/** The only candidate, or else the only one whose whole name or title was typed. An address never wins over its account. */
 export function soleMatch(candidates: readonly SearchSuggestion[], text: string): SearchSuggestion | undefined {
-  const exact = candidates.filter(({ name }) => name.toLowerCase() === text.toLowerCase());
+  const exact = candidates.filter(
+    ({ name, kind, subject }) =>
+      kind !== 'external' && (isSameName(name, text) || (subject && isSameName(name, `${subject.query} ${text}`))),
+  );
   return [candidates, exact].find(({ length }) => length === 1)?.[0];
 }
 

@@ -1,13 +1,20 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, type ReactNode, useEffect } from 'react';
-import type { SubjectMatch } from '../../../../../src/app/contract';
+import type { Answer, PeopleMatches, SubjectMatch } from '../../../../../src/app/contract';
 import { query } from '../../api';
 import { historyTexts } from '../../texts/history';
-import { Answered, Empty, Loaded, Loading } from '../../ui/feedback';
+import { Answered, Empty, Loading } from '../../ui/feedback';
 import type { HistorySearch } from './address';
-import { correctionOf, isCorrelation, isReference, type SearchSuggestion, soleMatch, toCandidates } from './candidates';
+import {
+  correctionOf,
+  isCorrelation,
+  isReference,
+  peopleIn,
+  type SearchSuggestion,
+  soleMatch,
+  toCandidates,
+} from './candidates';
 import styles from './history.module.css';
-import { anyoneNamed } from './search-bar';
 
 const texts = historyTexts.search;
 
@@ -30,13 +37,19 @@ export function Matches(props: Props): ReactNode {
 }
 
 const CACHE_MS = 60_000;
+const NO_PEOPLE: Answer<PeopleMatches> = { ok: true, value: { accounts: [], addresses: [], isCut: false } };
 
 function Lookup({ text, search, choose, correct, children }: Props & { text: string }): ReactNode {
   const subjects = useQuery({ ...query('audit/find', { text }), staleTime: CACHE_MS });
-  const people = useQuery({ ...anyoneNamed(text), ...(isReference(text) && { enabled: false, initialData: [] }) });
+  const people = useQuery({
+    ...query('people/identify', { text }),
+    staleTime: CACHE_MS,
+    ...(isReference(text) && { enabled: false, initialData: NO_PEOPLE }),
+  });
   const found = subjects.data?.ok ? subjects.data.value : undefined;
-  const candidates = toCandidates(found?.matches ?? [], people.data ?? []);
-  const only = found && people.data && soleMatch(candidates, text);
+  const named = people.data?.ok ? people.data.value : undefined;
+  const candidates = toCandidates(found?.matches ?? [], named ? peopleIn(named) : []);
+  const only = found && named && soleMatch(candidates, text);
   const correction = only && correctionOf(search, only);
   useEffect(() => {
     if (correction !== undefined) correct(correction);
@@ -48,15 +61,15 @@ function Lookup({ text, search, choose, correct, children }: Props & { text: str
     <>
       {candidates.length > 0 ? <Candidates candidates={candidates} choose={choose} /> : null}
       <Answered query={subjects} what={texts.whatPages}>
-        {({ isCut }) => (isCut ? <p className="subtle">{texts.more}</p> : null)}
+        {({ isCut }) => (isCut || named?.isCut ? <p className="subtle">{texts.more}</p> : null)}
       </Answered>
-      <Loaded query={people} what={texts.whatPeople}>
+      <Answered query={people} what={texts.whatPeople}>
         {() =>
           found !== undefined && candidates.length === 0 ? (
             <Empty title={texts.noMatch(search.q ?? text)}>{texts.noMatchHint}</Empty>
           ) : null
         }
-      </Loaded>
+      </Answered>
     </>
   );
 }
@@ -68,12 +81,12 @@ const Candidates = ({
   <section className={styles.matches} aria-label={texts.choose}>
     <h2>{texts.choose}</h2>
     <ul>
-      {candidates.map(({ name, subject, search }) => (
+      {candidates.map(({ name, kind = 'active', subject, search }) => (
         <li key={subject?.query ?? search.person}>
           <button type="button" className="link" onClick={() => choose(search)}>
             {name}
           </button>
-          <span className="subtle">{subject === undefined ? texts.person : texts.kindOf(subject)}</span>
+          <span className="subtle">{subject === undefined ? texts.people[kind] : texts.kindOf(subject)}</span>
         </li>
       ))}
     </ul>

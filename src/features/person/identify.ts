@@ -1,0 +1,79 @@
+import { createAudit } from '../../base/ledger/audit';
+import { emailOf, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
+import { normalizeText } from '../../base/shared/names';
+import { inChunks } from '../../base/shared/parallel';
+import { findAccountsByEmail } from '../../site/people/account-search';
+import { oneAddressIn } from '../../site/people/core/addresses';
+import { normalizeEmail } from '../../site/people/core/identity';
+import type { Services } from '../module';
+import type { PeopleMatches } from './contract';
+import { type Account, isInactive, matches, toAccount } from './core/roster';
+import type { PeopleRoster } from './roster';
+
+type Deps = Pick<Services, 'store' | 'jira' | 'people' | 'profiles'> & { roster: Pick<PeopleRoster, 'search'> };
+
+const WITH_CUSTOMERS = { withCustomers: true };
+const MAX_MATCHES = 20;
+const MAX_NAME_CHARS = 255;
+/** Each address costs two REST points. */
+const MAX_COMPARED = 200;
+const ADDRESSES_AT_ONCE = 50;
+
+/** Finds the people whom a typed or pasted text can mean, by name or by email address. */
+export async function identify(deps: Deps, text: string): Promise<PeopleMatches> {
+  const address = oneAddressIn(text);
+  if (address === undefined) return peopleNamed(deps, text);
+
+  const [owners, isKnown] = await Promise.all([accountsAt(deps, address), hasHistory(deps, toExternalId(address))]);
+  if (owners.length > 0) return { accounts: owners, addresses: isKnown ? [address] : [], isCut: false };
+  // An external approver has no history until their step opens.
+  return { ...(await peopleNamed(deps, /^([^<@]*)</.exec(text)?.[1] ?? '')), addresses: [address] };
+}
+
+/** Accepts a name as Slack and email programs write it: @Dev Ellis, or "Ellis, Dev". */
+async function peopleNamed({ roster }: Deps, text: string): Promise<PeopleMatches> {
+  const name = normalizeText(text.replace(/^@|[,"“”]/g, ' ')).slice(0, MAX_NAME_CHARS);
+  if (name === '') return { accounts: [], addresses: [], isCut: false };
+  const { accounts, recent } = await roster.search(name, false, WITH_CUSTOMERS);
+  const externals = recent.flatMap(({ recipient }) => (recipient && isExternal(recipient) ? [emailOf(recipient)] : []));
+  const addresses = [...new Set(externals)].filter((each) => matches({ accountId: each, name: each }, name));
+  return {
+    accounts: accounts.slice(0, MAX_MATCHES),
+    addresses: addresses.slice(0, MAX_MATCHES),
+    isCut: Math.max(accounts.length, addresses.length) > MAX_MATCHES,
+  };
+}
+
+async function accountsAt(deps: Deps, address: string): Promise<readonly Account[]> {
+  const { jira, people, profiles } = deps;
+  const search = {
+    emails: jira.emails,
+    searchAccounts: (text: string) => jira.searchAccounts(text, 'asUser', WITH_CUSTOMERS),
+  };
+  const ids = await findAccountsByEmail(search, address, () => people.nameInSlack(address));
+  if (ids.length === 0) return knownAccountsAt(deps, address);
+  const found = await profiles.load(ids);
+  return ids.map((id) => toAccount(id, found.get(id)));
+}
+
+/** Jira's search misses deactivated accounts, and hidden addresses of people who aren't in Slack, so those come first. */
+async function knownAccountsAt({ jira, roster }: Deps, address: string): Promise<readonly Account[]> {
+  const { accounts, missed } = await roster.search('', false);
+  const likely = accounts.filter((each) => isInactive(each) || missed.includes(each.accountId));
+  for (const some of inChunks(ADDRESSES_AT_ONCE, [...new Set([...likely, ...accounts])].slice(0, MAX_COMPARED))) {
+    const addresses = await jira.emails(some.map(({ accountId }) => accountId));
+    const owners = some.filter(({ accountId }) => normalizeEmail(addresses?.get(accountId) ?? '') === address);
+    if (owners.length > 0 || addresses === undefined) return owners;
+  }
+  return [];
+}
+
+/** The audit log still names a person after their messages have been deleted. */
+async function hasHistory({ store }: Deps, person: PersonId): Promise<boolean> {
+  const first = { partition: [person], limit: 1 };
+  const [{ rows }, { entries }] = await Promise.all([
+    store.query({ entity: 'notification', index: 'by-recipient', ...first }),
+    createAudit({ store }).page({ index: 'by-person', ...first }),
+  ]);
+  return rows.length + entries.length > 0;
+}
