@@ -1,31 +1,18 @@
 import { createSandbox } from '../sandbox/sandbox';
-import { fillStore } from '../test/support/fill-store';
-import { accepted, PEOPLE, type Story, storyOf } from '../test/support/story';
+import { fillHistory, HISTORY_SEARCHES, searchHistory } from '../test/support/long-history';
+import { accepted, PEOPLE, storyOf } from '../test/support/story';
 import { holds, type Section } from './budget';
 import { measured, type Usage } from './usage';
 
 const FEW = 100;
 const MANY = 100_000;
 
-/** Fills the store with copies of one real request, an hour apart and in other approvals. */
-async function fill(story: Story, total: number): Promise<void> {
-  const { sandbox } = story;
-  const [template] = story.stored('notification').filter(({ value }) => value.recipient === PEOPLE.ben.accountId);
-  if (template === undefined) throw new Error('nothing was sent to copy');
-  const items = Array.from({ length: total - story.stored('notification').length }, (_, n) => ({
-    entityName: 'notification',
-    key: template.key.replace(':', `${n}:`),
-    value: { ...template.value, createdAt: sandbox.clock.now() - (n + 1) * 3_600_000 },
-  }));
-  await fillStore(sandbox, items);
-}
-
-type Pages = Record<'newest' | 'byPerson' | 'bySubject' | 'byDate' | 'byStatus' | 'panel', Usage>;
+type Pages = Record<'newest' | 'byPerson' | 'bySubject' | 'byDate' | 'byStatus' | 'panel' | 'searches', Usage>;
 
 async function pagesAt(total: number): Promise<Pages> {
   const story = storyOf(await createSandbox({ log: () => {} }));
   await story.start('Release approval');
-  await fill(story, total);
+  await fillHistory(story, total);
   const { sandbox } = story;
   const of = async (act: () => Promise<unknown>) => (await measured(sandbox, act)).usage;
   const search = (filter: object): Promise<Usage> =>
@@ -37,6 +24,9 @@ async function pagesAt(total: number): Promise<Pages> {
     byDate: await search({ to: sandbox.clock.now() - 86_400_000, order: 'oldest' }),
     byStatus: await search({ status: 'sent' }),
     panel: await of(() => story.panel()),
+    searches: await of(async () => {
+      for (const text of HISTORY_SEARCHES) await searchHistory(story, text);
+    }),
   };
   await sandbox.close();
   return pages;
@@ -58,6 +48,7 @@ export async function countPages(): Promise<readonly Section[]> {
         line('history, by person', 'byPerson'),
         line('history, by work item', 'bySubject'),
         line('history, by date, oldest first', 'byDate'),
+        line('history, searches for a name, two addresses, a key and a title', 'searches'),
         line('panel of a work item', 'panel'),
       ],
     },

@@ -52,6 +52,11 @@ it('opens the text of a sent message from the history in one click', async () =>
     .getByRole('blockquote')
     .getByText(/Approval requested.*@Ada Brook.*\[Approve\]/s)
     .waitFor();
+  await page.getByText('Slack user: Ben Castle (U0BEN0001), in the workspace Lighthouse.').waitFor();
+
+  await typeInto(page.getByRole('searchbox'), 'Dev Ellis <Dev@lighthouse.example>');
+  await page.keyboard.press('Enter');
+  await page.getByRole('region', { name: 'Details' }).getByText('doesn’t show you their address').waitFor();
 });
 
 it('previews and resends failed messages with two button presses, by keyboard', async () => {

@@ -43,6 +43,7 @@ describe('a company with a past', () => {
     await page
       .getByText('Dev Ellis hasn’t been asked about FIN-13 yet. Step 2, Finance, opens after Manager')
       .waitFor();
+    await page.getByRole('region', { name: 'Details' }).getByText('Their address is dev@lighthouse.example.').waitFor();
     await activate(page, 'More actions for the history');
     expect(await seriousFaults(page)).toEqual([]);
     await page.keyboard.press('Escape');

@@ -15,7 +15,7 @@ import { everything, form, step } from './definition-forms';
 
 function rootPart() {
   const changes: Form[] = [];
-  const people = { nameOf: (id: string) => id, pictureOf: () => undefined };
+  const people = { nameOf: (id: string) => id, pictureOf: () => undefined, personOf: () => undefined };
   const root: FormPart<Form> = {
     path: '',
     value: everything,

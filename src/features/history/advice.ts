@@ -5,6 +5,8 @@ import { NOT_SEEN } from '../../messaging/core/next-action';
 export const LINK_ADVICE = 'Link this person to their Slack user under People.';
 const ASK_ADVICE =
   'Ask the reader whether it arrived. They also find open requests under Baton’s My work, in Jira or Confluence.';
+const EXCLUSION_ADVICE =
+  'If the step needs another approver, add one on the work item or page. Exclusions are set under Approval definitions.';
 
 /** Advice for failure reasons whose description doesn't already suggest a remedy. */
 const ADVICE: Readonly<Record<Reason, string>> = {
@@ -14,6 +16,7 @@ const ADVICE: Readonly<Record<Reason, string>> = {
   'slack-bot': LINK_ADVICE,
   'slack-email-unconfirmed': LINK_ADVICE,
   'reader-without-access': 'Give this person access to the work item, or choose someone else.',
+  'excluded-inactive': 'To have someone else asked, replace this person under People.',
   'answer-not-seen': ASK_ADVICE,
   'too-many-attempts': 'Check Slack and the email service under Health.',
   'post-failed': 'Check Slack under Health.',
@@ -35,7 +38,5 @@ const ROUTE_EXPLANATIONS: Record<DeliveryRoute, string> = {
 export function adviceFor({ progress, route, isCopy }: Notification): string | undefined {
   if (!('reason' in progress)) return isCopy ? ROUTE_EXPLANATIONS.both : route && ROUTE_EXPLANATIONS[route];
   if (progress.status === 'fallen-back' && progress.reason === NOT_SEEN) return undefined;
-  return progress.reason.startsWith('excluded-')
-    ? 'If the step needs another approver, add one on the work item or page. Exclusions are set under Approval definitions.'
-    : ADVICE[progress.reason];
+  return ADVICE[progress.reason] ?? (progress.reason.startsWith('excluded-') ? EXCLUSION_ADVICE : undefined);
 }

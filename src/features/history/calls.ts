@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { type AccountId, isExternal } from '../../base/shared/brand';
 import { asDirect } from '../../clients/slack/remedies';
-import { NOT_ASKED, type Notification, STATUSES, type Transcript } from '../../messaging/core/model';
+import { NOT_ASKED, type Notification, type SlackMessage, STATUSES, type Transcript } from '../../messaging/core/model';
 import { isMissingInSlack, type ReplayObstacle } from '../../messaging/core/replay';
 import type { EngineHistory, RetryOutcome } from '../../messaging/delivery/describe';
 import { recordOfToken } from '../../messaging/delivery/due';
@@ -19,6 +19,7 @@ import type {
   NotificationPage,
   NotificationRow,
   ReplayableRow,
+  SlackTargetView,
   TranscriptView,
 } from './contract';
 import type { LaterRequests, LaterSearch } from './engine';
@@ -36,6 +37,7 @@ type Deps = {
   /** Returns undefined unless the key names an action. */
   retryAction: (key: string, by: AccountId) => Promise<RetryOutcome | undefined>;
   digestNoteOn: (account: AccountId) => Promise<string>;
+  slackTargetOf: (message: SlackMessage) => Promise<SlackTargetView>;
   laterRequests: (search: LaterSearch) => Promise<readonly LaterRequests[]>;
   engine: EngineHistory;
   names: ViewerNames;
@@ -43,6 +45,7 @@ type Deps = {
 };
 
 type SearchScope = { subject?: SubjectKey; records?: readonly string[]; notes: readonly string[] };
+type RowSearch = HistoryFilter & Pick<NotificationSearch, 'maxPages'>;
 type RowTest = (row: Notification) => boolean;
 
 const PAGE_SIZE = 50;
@@ -81,7 +84,7 @@ export function createHistoryCalls(deps: Deps) {
     return { subject, records, notes: (await digestNotes(filter)) ?? notes };
   }
 
-  function find(filter: HistoryFilter, { records }: SearchScope, only?: RowTest): Promise<SearchResult> {
+  function find(filter: RowSearch, { records }: SearchScope, only?: RowTest): Promise<SearchResult> {
     const matches = toRowFilter(filter, engine.productOf);
     const narrow: RowTest = (row) => matches(row) && only?.(row) !== false;
     return search({
@@ -104,8 +107,19 @@ export function createHistoryCalls(deps: Deps) {
     return answered({ ...found, rows: await toRows(found.rows, filter), notes: scope.notes });
   }
 
+  /** No index has both person and status. One page of each is enough unless both lists are long. */
+  async function findFailed(filter: HistoryFilter, scope: SearchScope): Promise<SearchResult> {
+    const failed = toReplayFilter(filter);
+    if (filter.person === undefined || scope.records !== undefined) return find(failed, scope);
+    const [byPerson, byStatus] = await Promise.all([
+      find({ ...failed, maxPages: 1 }, scope),
+      find({ ...failed, maxPages: 1, person: undefined }, scope, ({ recipient }) => recipient === filter.person),
+    ]);
+    return byPerson.cursor === undefined ? byPerson : byStatus;
+  }
+
   async function canResendAny(filter: HistoryFilter, scope: SearchScope): Promise<boolean> {
-    const { rows, cursor } = await find(toReplayFilter(filter), scope);
+    const { rows, cursor } = await findFailed(filter, scope);
     if (cursor !== undefined) return true;
     return (await replay.check(rows.map((row) => row.key))).some(({ obstacle }) => obstacle === undefined);
   }
@@ -177,7 +191,7 @@ export function createHistoryCalls(deps: Deps) {
     view: NotificationRow,
     obstacle: ReplayObstacle | undefined,
   ): Promise<Omit<NotificationDetail, 'canSendToSlack'>> {
-    const { sent, shadow, progress, updatedAt, replayed } = row;
+    const { sent, shadow, progress, updatedAt, replayed, slack } = row;
     return {
       ...view,
       ...(canRetry(row, view) ? { canRetry: true } : { obstacle: obstacle && OBSTACLES[obstacle] }),
@@ -187,6 +201,7 @@ export function createHistoryCalls(deps: Deps) {
       needsLink: adviceFor(row) === LINK_ADVICE,
       firstReason:
         progress.status === 'dead' && progress.fallback ? words.reason(asDirect(progress.fallback)) : undefined,
+      slack: slack && (await deps.slackTargetOf(slack)),
       sent: sent && { at: sent.at, ...(await toTranscriptView(sent, view)) },
       shadow: shadow && (await toTranscriptView(shadow, view)),
       retryAt: view.status === 'pending' && row.retryAt > 0 ? row.retryAt : undefined,

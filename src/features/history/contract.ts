@@ -116,6 +116,9 @@ export type ReplayableRow = NotificationRow & {
 /** `text` is set only if the viewer can open every subject that the message mentions. */
 export type TranscriptView = { text?: readonly (string | { person: string })[]; isCut?: boolean };
 
+/** `user` is omitted for a channel, and their `name` if Slack doesn't give it. */
+export type SlackTargetView = { workspace: string; user?: { id: string; name?: string } };
+
 export type NotificationDetail = ReplayableRow & {
   canResend: boolean;
   /** An admin can remove the failure from Health. */
@@ -129,6 +132,8 @@ export type NotificationDetail = ReplayableRow & {
   advice?: string;
   /** The reason why Slack wasn't used, if the fallback email also failed. */
   firstReason?: string;
+  /** Where in Slack the message went, or was to go. */
+  slack?: SlackTargetView;
   sent?: TranscriptView & { at: number };
   /** The message that a channel in shadow mode would have received. */
   shadow?: TranscriptView;

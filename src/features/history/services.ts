@@ -1,5 +1,7 @@
+import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
 import { ok } from '../../base/shared/result';
 import { byPrefix } from '../../messaging/bridge/engine';
+import type { SlackMessage } from '../../messaging/core/model';
 import type { EngineHistory } from '../../messaging/delivery/describe';
 import { searchRows } from '../../messaging/delivery/history/search';
 import { createPreferences } from '../../messaging/delivery/preferences';
@@ -7,6 +9,7 @@ import { digestNote } from '../../messaging/digest/history';
 import { createViewerNames } from '../../site/subjects/access/viewer-names';
 import type { Services } from '../module';
 import { createHistoryCalls } from './calls';
+import type { SlackTargetView } from './contract';
 import type { EngineWithTrail } from './engine';
 import { REASONS } from './reasons';
 import { createReplay } from './replay';
@@ -55,9 +58,22 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
       return (await byPrefix(services.recordTypes, row.record)?.history(services))?.retryAction?.(row, by);
     },
     digestNoteOn: async (account) => digestNote(await createPreferences(services).load(account)),
+    slackTargetOf: (message) => slackTargetOf(services, message),
     laterRequests: (search) => Promise.all(engines.flatMap((each) => each.laterRequests?.(services, search) ?? [])),
     engine,
     names,
     words: REASONS,
   });
+}
+
+/** Falls back to IDs, because History is needed most while Slack is down or disconnected. */
+async function slackTargetOf({ people, log }: Services, { team, user }: SlackMessage): Promise<SlackTargetView> {
+  const workspace = (await people.workspaceNames()).get(team) ?? team;
+  if (user === undefined) return { workspace };
+  const member = await people.memberOf({ team, user }).catch((error: unknown) => {
+    if (!(error instanceof TransientError || error instanceof PermanentError)) throw error;
+    log.warn('slack-name-not-found', { team, ...describeError(error) });
+    return undefined;
+  });
+  return { workspace, user: { id: user, name: member?.fullName ?? member?.name } };
 }

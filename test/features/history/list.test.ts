@@ -32,6 +32,7 @@ function given(
     replay: { check: unused, send: unused, sendToSlack: unused },
     retryAction: unused,
     laterRequests: unused,
+    slackTargetOf: unused,
     search: unused,
     digestNoteOn: unused,
     words: { reason: (code) => `because of ${code}` },

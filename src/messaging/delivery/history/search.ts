@@ -20,6 +20,8 @@ export type NotificationSearch = {
   /** An additional filter for criteria that no index covers. */
   readonly narrow?: (row: Notification) => boolean;
   readonly cursor?: string;
+  /** Lowers the limit of a search by time. */
+  readonly maxPages?: number;
 };
 
 export type SearchResult = {
@@ -85,12 +87,12 @@ async function searchByStatuses(
 }
 
 async function searchByTime(deps: Deps, search: NotificationSearch): Promise<SearchResult> {
-  const { from = 0, to = NEVER, isOldestFirst } = search;
+  const { from = 0, to = NEVER, isOldestFirst, maxPages = MAX_STORE_PAGES } = search;
   const query = { ...PAGE, ...indexFor(search), range: { from, to }, descending: !isOldestFirst };
   const rows: Notification[] = [];
   let { cursor } = search;
   let searchedTo: Instant | undefined;
-  for (let pages = 0; pages < MAX_STORE_PAGES; pages += 1) {
+  for (let pages = 0; pages < maxPages; pages += 1) {
     const page = await read(deps, { ...query, cursor });
     rows.push(...page.rows.filter((row) => matches(row, search)));
     cursor = page.cursor;

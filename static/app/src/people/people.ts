@@ -6,7 +6,12 @@ import { AppError } from '../retries';
 import { peopleTexts } from '../texts/people';
 import { addressOf, isClosedAccount, isExternal, parsePeople, type ShownPerson } from './person';
 
-export type PeopleNames = { nameOf: (id: string) => string; pictureOf: (id: string) => string | undefined };
+export type PeopleNames = {
+  nameOf: (id: string) => string;
+  pictureOf: (id: string) => string | undefined;
+  /** Undefined until Jira has answered. */
+  personOf: (id: string) => ShownPerson | undefined;
+};
 
 const RETRY_MS = 30_000;
 
@@ -44,6 +49,7 @@ function toPeople(people: readonly ShownPerson[], unknown = peopleTexts.unknown)
   return {
     nameOf: (id) => (isExternal(id) ? addressOf(id) : accountName(id)),
     pictureOf: (id) => known.get(id)?.picture,
+    personOf: (id) => known.get(id),
   };
 }
 

@@ -1,5 +1,8 @@
-/** For a person without an account, `accountId` is `mailto:` followed by their email address. */
-export type ShownPerson = { accountId: string; name: string; picture?: string };
+/**
+ * For a person without an account, `accountId` is `mailto:` followed by their email address. An account has an `email`
+ * only if its profile shows it to the viewer.
+ */
+export type ShownPerson = { accountId: string; name: string; picture?: string; email?: string };
 
 const EXTERNAL = 'mailto:';
 
@@ -26,9 +29,15 @@ export function parsePeople(answer: unknown, { activeOnly = false, siteUrl = '' 
     if (activeOnly && !isActive(user)) return [];
     if (!('accountId' in user) || typeof user.accountId !== 'string') return [];
     if (!('displayName' in user) || typeof user.displayName !== 'string') return [];
-    return [{ accountId: user.accountId, name: user.displayName, picture: pictureOf(user, siteUrl) }];
+    return [
+      { accountId: user.accountId, name: user.displayName, picture: pictureOf(user, siteUrl), email: emailOf(user) },
+    ];
   });
 }
+
+/** A hidden address is missing, null, or empty. */
+const emailOf = (user: object): string | undefined =>
+  ('emailAddress' in user && typeof user.emailAddress === 'string' && user.emailAddress) || undefined;
 
 function isActive(user: object): boolean {
   const active = !('active' in user) || user.active !== false;

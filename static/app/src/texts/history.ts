@@ -1,4 +1,4 @@
-import type { LaterRequestView, SubjectMatch } from '../../../../src/app/contract';
+import type { LaterRequestView, SlackTargetView, SubjectMatch } from '../../../../src/app/contract';
 import { formatNumber } from '../ui/locale';
 import { somePeople } from './health';
 import { plural } from './plural';
@@ -7,8 +7,8 @@ export const historyTexts = {
   tabs: { timeline: 'Timeline', messages: 'Messages', export: 'Audit export' },
 
   search: {
-    label: 'Search by key, page title, or name',
-    placeholder: 'Key, page title, or name',
+    label: 'Search by name, email, key, link, or title',
+    placeholder: 'Name, email, key, title',
     person: 'Person',
     recipient: 'Recipient',
     anyone: 'Anyone',
@@ -19,10 +19,17 @@ export const historyTexts = {
     choose: 'Which one do you mean?',
     kindOf: ({ kind, spaceKey }: SubjectMatch): string =>
       kind === 'page' ? `Page${spaceKey === undefined ? '' : ` in ${spaceKey}`}` : 'Work item',
-    more: 'More pages match. Add a word from the title.',
+    people: {
+      active: 'Person',
+      unknown: 'Person',
+      deactivated: 'Deactivated',
+      customer: 'Portal customer',
+      external: 'As an external approver',
+    },
+    more: 'There are more matches. Add another word.',
     noMatch: (text: string): string => `Nothing that you can open matches “${text}”`,
     noMatchHint:
-      'Enter a key such as SHOP-1, words from a page’s title, or a name. For a new or archived page, paste its link.',
+      'Enter a name, an email address, a key such as SHOP-1, or words from a title. For a new or archived page, paste its link.',
     onlyInTimeline: 'This is a correlation ID',
     onlyInTimelineHint: 'The timeline shows its events and messages.',
     openTimeline: 'Open the timeline',
@@ -47,6 +54,8 @@ export const historyTexts = {
     noMatch: 'No messages match',
     enterSubject:
       'Search for a work item or page to see why this person wasn’t asked, or choose the type Digests under More filters.',
+    enterName: 'If this address belongs to an Atlassian account, search for the person’s name.',
+    noneAbout: (name: string): string => `Baton has no messages about ${name}.`,
     removeFilter: 'Remove a filter to see more.',
   },
 
@@ -152,6 +161,12 @@ export const historyTexts = {
       mentioned: (name: string): string => `${name} was mentioned in a comment instead`,
       emailed: (name: string): string => `${name} got an email instead`,
     },
+    inSlack({ user, workspace }: SlackTargetView, channel?: string): string {
+      if (user === undefined) return `Slack channel: #${channel}, in the workspace ${workspace}.`;
+      return `Slack user: ${user.name ? `${user.name} (${user.id})` : user.id}, in the workspace ${workspace}.`;
+    },
+    address: (email: string): string => `Their address is ${email}.`,
+    hiddenAddress: 'Their Atlassian profile doesn’t show you their address.',
     hidden: 'The text is hidden, because you can’t open everything it’s about.',
     cut: 'The message was longer. Baton kept only the beginning.',
     leftOut: 'Baton left this message out on purpose.',

@@ -16,7 +16,7 @@ import { Answered, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { Instant } from '../../ui/time';
 import styles from './history.module.css';
-import { headingOf, subjectOf, surfaceLabel, typeOf } from './labels';
+import { destinationOf, headingOf, subjectOf, surfaceLabel, typeOf } from './labels';
 import { SendAnyway, useReplay } from './replay';
 
 const texts = historyTexts.detail;
@@ -60,13 +60,15 @@ export function Detail({ rowKey, loaded, close }: Props): ReactElement {
 
 function Content({ row }: RowProps): ReactElement {
   const { recipient } = row;
-  const { nameOf } = usePeople([recipient]);
+  const { nameOf, personOf } = usePeople([recipient]);
   const name = recipient && firstNameOf({ accountId: recipient, name: nameOf(recipient) });
   const advice = adviceOf(row);
+  const destination = destinationOf(row, recipient === undefined ? undefined : personOf(recipient));
   return (
     <>
       <h2>{headingOf(row, name)}</h2>
       {row.reason && <p>{row.reason}</p>}
+      {destination && <p>{destination}</p>}
       {advice && <p>{advice}</p>}
       <Fixes row={row} name={name} />
       <div>

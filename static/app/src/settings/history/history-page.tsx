@@ -48,7 +48,7 @@ export function HistoryTab({ tab, route }: { tab: Tab; route: string }): ReactEl
     if (tab === 'timeline') return <Trace text={subject?.query ?? correlation} person={person} />;
     if (correlation !== undefined) return <OnlyInTimeline correlation={correlation} />;
     if (tab === 'export') return <Export key={subject?.query} subject={subject} person={person} />;
-    return <Notifications {...props} subject={subject?.query} />;
+    return <Notifications {...props} subject={subject} />;
   }
 
   return (

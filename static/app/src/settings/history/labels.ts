@@ -1,4 +1,5 @@
 import type { NotificationDetail, NotificationView } from '../../../../../src/app/contract';
+import type { ShownPerson } from '../../people/person';
 import { historyTexts } from '../../texts/history';
 
 const texts = historyTexts.row;
@@ -47,6 +48,21 @@ export function headingOf(row: NotificationDetail, name: string | undefined): st
     case 'updated':
       return delivered;
   }
+}
+
+/**
+ * Says where a message went, or was to go. Baton stores no address of an account, so this is the present one, as far as
+ * Jira shows it to the viewer.
+ */
+export function destinationOf(row: NotificationDetail, account: ShownPerson | undefined): string {
+  if (row.status === 'suppressed') return '';
+  const { inSlack, address, hiddenAddress } = historyTexts.detail;
+  const isByAddress = row.surface === 'email' || row.needsLink;
+  const sentences = [
+    row.slack && inSlack(row.slack, row.channel),
+    isByAddress && account && (account.email === undefined ? hiddenAddress : address(account.email)),
+  ];
+  return sentences.filter(Boolean).join(' ');
 }
 
 export function resultOf({ status, isBypassed }: NotificationView): keyof typeof texts.results {

@@ -1,8 +1,9 @@
 import Button from '@atlaskit/button/new';
 import { useMutation } from '@tanstack/react-query';
 import { type ReactElement, useEffect, useRef, useState } from 'react';
-import type { MessagesPage, NotificationFilter } from '../../../../../src/app/contract';
+import type { MessagesPage, NotificationFilter, SubjectMatch } from '../../../../../src/app/contract';
 import { HeadingActions } from '../../frame/page-heading';
+import { isExternal } from '../../people/person';
 import { historyTexts } from '../../texts/history';
 import { Empty, Loaded, Outcome } from '../../ui/feedback';
 import { Menu } from '../../ui/menu';
@@ -21,8 +22,8 @@ const texts = historyTexts.page;
 const ROWS_AT_A_TIME = 25;
 
 /** Lists every notification that Baton had to send, with its outcome. */
-export function Notifications({ choices, change, subject }: ChoiceProps & { subject?: string }): ReactElement {
-  const filter = toFilter(choices, subject);
+export function Notifications({ choices, change, subject }: ChoiceProps & { subject?: SubjectMatch }): ReactElement {
+  const filter = toFilter(choices, subject?.query);
   const search = JSON.stringify({ ...filter, order: undefined });
   const list = usePages(
     ['notifications/view', search, filter.order],
@@ -71,6 +72,7 @@ export function Notifications({ choices, change, subject }: ChoiceProps & { subj
               key={search}
               list={list}
               filter={filter}
+              subjectName={subject?.name}
               reverse={() => change({ order: filter.order === 'oldest' ? undefined : 'oldest' })}
             />
           )}
@@ -83,10 +85,11 @@ export function Notifications({ choices, change, subject }: ChoiceProps & { subj
 type ResultsProps = {
   list: ReturnType<typeof usePages<MessagesPage>>;
   filter: NotificationFilter;
+  subjectName?: string;
   reverse: () => void;
 };
 
-function Results({ list, filter, reverse }: ResultsProps): ReactElement {
+function Results({ list, filter, subjectName, reverse }: ResultsProps): ReactElement {
   const [limit, setLimit] = useState(ROWS_AT_A_TIME);
   const pages = list.data?.pages.flatMap((page) => (page.ok ? [page.value] : [])) ?? [];
   const [first, last] = [pages[0], pages.at(-1)];
@@ -107,7 +110,7 @@ function Results({ list, filter, reverse }: ResultsProps): ReactElement {
         </section>
       )}
       {rows.length === 0 ? (
-        <NoRows filter={filter} isFinished={last.cursor === undefined} />
+        <NoRows filter={filter} subjectName={subjectName} isFinished={last.cursor === undefined} />
       ) : (
         <NotificationTable
           rows={rows.slice(0, limit)}
@@ -126,16 +129,18 @@ function Results({ list, filter, reverse }: ResultsProps): ReactElement {
   );
 }
 
-function NoRows({ filter, isFinished }: { filter: NotificationFilter; isFinished: boolean }): ReactElement {
+type NoRowsProps = Pick<ResultsProps, 'filter' | 'subjectName'> & { isFinished: boolean };
+
+function NoRows({ filter, subjectName, isFinished }: NoRowsProps): ReactElement {
   if (!isFinished) return <Empty title={texts.noneSoFar}>{texts.continueSearch}</Empty>;
-  if (!Object.values(filter).some(Boolean)) {
+  if (!Object.values({ ...filter, subject: undefined }).some(Boolean)) {
+    if (subjectName !== undefined) return <Empty title={texts.noMatch}>{texts.noneAbout(subjectName)}</Empty>;
     return <Empty title={texts.noneYet}>{texts.willBeListed}</Empty>;
   }
-  return (
-    <Empty title={texts.noMatch}>
-      {filter.person !== undefined && filter.subject === undefined && filter.type !== 'digest'
-        ? texts.enterSubject
-        : texts.removeFilter}
-    </Empty>
-  );
+  return <Empty title={texts.noMatch}>{hintFor(filter)}</Empty>;
+}
+
+function hintFor({ person, subject, type }: NotificationFilter): string {
+  if (person === undefined || subject !== undefined || type === 'digest') return texts.removeFilter;
+  return isExternal(person) ? texts.enterName : texts.enterSubject;
 }
