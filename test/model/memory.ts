@@ -149,8 +149,10 @@ export const awaitedIn = (defined: Defined, memory: Memory, { places }: Step): P
 export const canPass = (defined: Defined, memory: Memory, step: Step): boolean =>
   isReachable(defined, step, canDecideIn(defined, memory));
 
-export const isRejected = (defined: Defined, memory: Memory, step: Step): boolean =>
-  fails(defined, step, canDecideIn(defined, memory));
+export function isRejected(defined: Defined, memory: Memory, step: Step): boolean {
+  const kept: Place[] = step.keepsPlaceForAddress ? [{ who: 'pat', kind: 'own', had: 0 }] : [];
+  return fails(defined, { ...step, places: [...step.places, ...kept] }, canDecideIn(defined, memory));
+}
 
 /** The place in which a person decides: their own, or else that of the person whom they stand in for. */
 export function seatOf({ ben }: Memory, step: Step, by: Person): Place | undefined {

@@ -1,5 +1,5 @@
 /** Searches that play a few actions each, and so can go deeper and use definitions with more to them. */
-import { ben, both, cleo, type Rule, type Setup, type StepSetup, silent } from './setups';
+import { ben, both, cleo, type Rule, SETUPS, type Setup, type StepSetup, silent } from './setups';
 
 export type Narrow = Setup & {
   readonly plays: NonNullable<Setup['plays']>;
@@ -249,6 +249,12 @@ export const NARROW = {
   'all-watched': { ...edits('ask-again', { edits: ['spaces', 'field', 'file'] }), depth: 5 },
   'little-watched': edits('mark', { edits: ['spaces', 'field', 'file'], ignores: ['spaces', 'field', 'file'] }),
 
+  'shut-out': {
+    ...SETUPS.outsiders,
+    most: 1,
+    plays: [...DECIDE, 'edit', 'add', 'reassign', 'move', 'secure'],
+    depth: 6,
+  },
   hidden: {
     ...one,
     steps: [silent, cleo],

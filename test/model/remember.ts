@@ -300,6 +300,7 @@ function give(setup: Setup, memory: Memory, action: Giving): void {
   [place.knows, place.had] = [delegateKnows, delegateHad];
   step.places = [...step.places.filter((each) => each !== former), place];
   step.removed = step.removed?.filter((who) => who !== action.to);
+  if (action.do === 'add' && !asApprover) step.keepsPlaceForAddress = undefined;
   if (action.to === 'tom') takeDelegatesTime(placeOf(step, 'ben'));
 }
 
@@ -487,9 +488,12 @@ function followField(
   if (asks !== 'field' || status !== 'open') return;
   const who = inField(memory.content);
   const canBeAsked = who !== 'pat' || isOpenToOutsiders(setup, memory);
-  step.places = step.places.filter(
+  const staying = step.places.filter(
     (each) => !each.named || each.handedOnBy || each.answer || (each.who === who && canBeAsked),
   );
+  if (canBeAsked) step.keepsPlaceForAddress = undefined;
+  else if (staying.length < step.places.length) step.keepsPlaceForAddress = true;
+  step.places = staying;
   const isKnown = step.places.some((each) => each.who === who || each.handedOnBy?.includes(who));
   if (canBeAsked && !isKnown) step.places.push({ who, named: who, kind: 'own', had: 0, admitsOutsider: true });
 }

@@ -50,6 +50,8 @@ export type Step = {
   objectors: Person[];
   /** Those whom a Jira admin has removed. */
   removed?: Person[];
+  /** An address has no place for now, because of a security level or a move. An admin can give the place away. */
+  keepsPlaceForAddress?: true;
   isClosedByHand?: true;
   /** The due date that an admin has set. No round of the step is due before it. */
   extendedTo?: number;

@@ -143,7 +143,7 @@ export function reevaluateStep(
   const step = approval.steps[index];
   if (step?.status !== 'open' || isOnHold(step)) return { next: approval, events: [] };
 
-  const evaluation = evaluateStep(step);
+  const evaluation = evaluateStep(approval, step);
   switch (evaluation.type) {
     case 'open':
       return {

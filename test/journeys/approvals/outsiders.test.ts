@@ -180,6 +180,18 @@ describe.each(['olga', 'uma', 'pat'] as const)('the outsider %s', (name) => {
     expect(asked.story.headlines('ben').join()).toMatch(/stuck|access/i);
   });
 
+  it.each(SHUT_OUT)('is still waited for after a colleague’s rejection and %s', async (_, shutOut) => {
+    const asked = await askOutsider(name, { step: { quorum: { type: 'any' } } });
+    const { story, place } = asked;
+    const add = { type: 'add-approver', step: 0, who: PEOPLE.cleo.accountId, reason: 'Cover' } as const;
+    accepted(await story.act('ada', add, place));
+    accepted(await story.decide('cleo', 'reject', { place, comment: 'No.' }));
+
+    await asked.after(shutOut(asked));
+
+    expect(await stateOf(asked)).toBe('pending');
+  });
+
   it.each(SHUT_OUT)('cannot decide in a dialog that was open before %s', async (_, shutOut) => {
     const asked = await askOutsider(name);
     await asked.click('approve-with-comment');

@@ -152,10 +152,11 @@ export function createSite(played: Played, isBeside?: true) {
       },
     );
     const outside = step.outsiders && [idOf('oli'), PAT].filter((id) => mayBecomeOutsider(approval, step, id));
+    const typed = idOf(inField(facts.content));
     return {
       type: 'staff',
       step: index,
-      staffing: outside ? { ...staffing, outside } : staffing,
+      staffing: outside ? { ...staffing, outside, named: { id: typed, key: typed, at: 0 } } : staffing,
       clock: clockOf(approval, index, facts.at),
     };
   }

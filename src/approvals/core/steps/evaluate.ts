@@ -1,5 +1,6 @@
 import type { Vote } from '../definition';
-import type { DeadlockReason, OpenStep, StepCloseReason } from '../model';
+import type { Approval, DeadlockReason, OpenStep, StepCloseReason } from '../model';
+import { withShutOutAddress } from './outsiders';
 import { extraApproversResult, quorumResultOf } from './quorum';
 import { currentApprovers, isEscalatedTo, isRejectingOption, isUndecided } from './steps';
 import { resultOf, type VoteResult } from './vote';
@@ -17,7 +18,15 @@ export type Evaluation =
 const OPEN: Evaluation = { type: 'open' };
 const OUT_OF_REACH: Evaluation = { type: 'deadlock', reason: 'quorum-out-of-reach' };
 
-export function evaluateStep(step: OpenStep): Evaluation {
+export function evaluateStep(approval: Approval, step: OpenStep): Evaluation {
+  const evaluation = evaluateAsStaffed(step);
+  const restored = isRejection(evaluation) ? withShutOutAddress(approval, step) : undefined;
+  return restored === undefined || isRejection(evaluateAsStaffed(restored)) ? evaluation : OUT_OF_REACH;
+}
+
+const isRejection = (evaluation: Evaluation): boolean => evaluation.type === 'over' && evaluation.status === 'rejected';
+
+function evaluateAsStaffed(step: OpenStep): Evaluation {
   const escalated = evaluateEscalation(step);
   if (escalated !== undefined) return escalated;
 

@@ -1,8 +1,9 @@
 import { emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
 import { asciiAddress, asciiDomain } from '../../../site/people/core/addresses';
 import type { SubjectState } from '../../../site/subjects/core/model';
-import type { Approval, Approver, Step } from '../model';
+import type { Approval, Approver, OpenStep, Step } from '../model';
 import type { NamingProblem } from './naming-problems';
+import { hasEmptyPlace } from './quorum';
 import { requestersOf } from './stand-in';
 
 /**
@@ -90,6 +91,17 @@ export function addressProblem({ sharing }: Approval, step: Step, person: Person
   if (!isExternal(person)) return undefined;
   if (!isAtAllowedDomain(step, emailOf(person))) return 'address-not-allowed';
   return sharing?.isStopped && 'sharing-stopped';
+}
+
+/**
+ * The step as it would be if the address that is shut out had its place again. A security level or a move can be undone, so
+ * neither may turn the rejections so far into a final outcome.
+ */
+export function withShutOutAddress(approval: Approval, step: OpenStep): OpenStep | undefined {
+  const id = step.named?.id;
+  if (id === undefined || addressProblem(approval, step, id) !== 'sharing-stopped' || !hasEmptyPlace(step))
+    return undefined;
+  return { ...step, approvers: [...step.approvers, { id, round: 0, delegates: [] }] };
 }
 
 /** The text in the step's field, if that is a single-line text field with a value. */
