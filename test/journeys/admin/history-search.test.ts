@@ -93,7 +93,7 @@ describe('the search of History', () => {
     'the',
     '*',
     'x'.repeat(1_000),
-  ])('reads %.40s as text, and finds nothing', async (text) => {
+  ])('reads query %# as text, and finds nothing', async (text) => {
     expect(await find(text)).toEqual([]);
   });
 });
