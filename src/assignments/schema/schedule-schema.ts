@@ -207,7 +207,7 @@ type Shape<Schema> = DeepReadonly<z.output<Schema>>;
 
 export type TimeSpan = Shape<typeof span>;
 export type Shift = Shape<typeof shift>;
-export type Turn = Shape<typeof turn>;
+export type OnCallTurn = Shape<typeof turn>;
 export type Layer = Shape<typeof layer>;
 export type Rotation = Shape<typeof rotation>;
 export type RotationDraft = Shape<typeof rotationDraft>;

@@ -2,7 +2,14 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import { NEVER } from '../../../base/time/instant';
 import type { Zone } from '../../../base/time/zone';
-import type { Schedule, ScheduleEvent, ScheduleNotice, Shift, TimeSpan, Turn } from '../../schema/schedule-schema';
+import type {
+  Schedule,
+  ScheduleEvent,
+  ScheduleNotice,
+  Shift,
+  TimeSpan,
+  OnCallTurn,
+} from '../../schema/schedule-schema';
 import { andThen, type ScheduleChange, type ScheduleContext, type WorkingHours } from './command';
 import type { CoverageSpan } from './coverage';
 import { withNotices } from './notices';
@@ -61,11 +68,11 @@ export function remindOfTurns(
 }
 
 function dueAmong(
-  turns: readonly Turn[],
+  turns: readonly OnCallTurn[],
   { announced = [] }: Schedule,
   { isAtWork, worksAt, dueBefore }: Outlook,
-): { readonly announced: readonly Turn[]; readonly toSend: readonly Turn[] } {
-  const isAnnounced = ({ person, from }: Turn): boolean =>
+): { readonly announced: readonly OnCallTurn[]; readonly toSend: readonly OnCallTurn[] } {
+  const isAnnounced = ({ person, from }: OnCallTurn): boolean =>
     announced.some((shift) => shift.person === person && contains(shift, from));
   const due = turns.filter(({ from }) => from < dueBefore);
   const untold = due.filter((turn) => !isAnnounced(turn));
@@ -75,7 +82,7 @@ function dueAmong(
 }
 
 /** A turn's start moves on as its shifts pass. */
-const continues = (known: Turn, turn: Turn): boolean =>
+const continues = (known: OnCallTurn, turn: OnCallTurn): boolean =>
   known.person === turn.person &&
   known.series === turn.series &&
   contains({ from: known.from, until: Math.min(known.until, known.from + LONGEST_BREAK_MS) }, turn.from);

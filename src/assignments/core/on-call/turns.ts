@@ -1,7 +1,7 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import type { Zone } from '../../../base/time/zone';
-import type { Layer, Schedule, Shift, TimeSpan, Turn } from '../../schema/schedule-schema';
+import type { Layer, Schedule, Shift, TimeSpan, OnCallTurn } from '../../schema/schedule-schema';
 import type { CoverageSpan } from './coverage';
 import { turnsOf } from './layer';
 import { overlap } from './spans';
@@ -16,11 +16,11 @@ export const isOnDuty = ({ person, backups }: CoverageSpan, who: AccountId): boo
  * Returns the turns within the coverage, the earliest first. A turn is a person's shifts in a row, with the nights and
  * weekends between them. It leaves out the shifts that they miss or have given away.
  */
-export function turnsIn(schedule: Schedule, zone: Zone, coverage: readonly CoverageSpan[]): readonly Turn[] {
+export function turnsIn(schedule: Schedule, zone: Zone, coverage: readonly CoverageSpan[]): readonly OnCallTurn[] {
   const span = { from: coverage[0]?.from ?? 0, until: coverage.at(-1)?.until ?? 0 };
   return [...seriesIn(schedule, zone, span)]
     .flatMap(([series, shifts]) =>
-      inRows(shifts).flatMap((row): readonly Turn[] => {
+      inRows(shifts).flatMap((row): readonly OnCallTurn[] => {
         const served = row.flatMap((shift) => servedPartsOf(shift, coverage));
         const [first, last] = [served[0], served.at(-1)];
         return first && last ? [{ ...first, until: last.until, series }] : [];
