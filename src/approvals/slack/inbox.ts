@@ -188,7 +188,7 @@ const titleOf = (approval: Approval, card: CardNote | undefined): string =>
     : approval.definition.name;
 
 const progressOf = ({ steps }: Approval, step: WaitingApproval['step'] | OpenStep): string =>
-  steps.length === 1 ? progressText(step) : `${stepFact(step.name)}, ${progressText(step)}`;
+  steps.length === 1 ? progressText(step) : `${stepFact(step.name)} · ${progressText(step)}`;
 
 const waitsForOthers = ({ status, steps, requester }: Approval): boolean =>
   status === 'pending' &&
