@@ -285,8 +285,7 @@ export async function decisionForm(
   const people: People = named.length === 0 ? new Map() : await known(named);
   const audience = publicWordsText(customer && people.get(customer)?.name);
   const more = approver.id === by ? [] : delegateFacts(approval, seat, by, people);
-  const stepFacts = approval.steps.length === 1 ? [] : [plain(stepFact(step.name), 150)];
-  const facts = isDirect(definition) ? [] : [plain(definition.name, 150), ...stepFacts];
+  const facts = isDirect(definition) ? [] : [plain(definition.name, 150), ...stepFacts(approval, step)];
   return {
     type: 'modal',
     title: title(DECISION_LABEL[kind]),
@@ -355,3 +354,6 @@ const dueFacts = (approval: Approval, { clock }: OpenStep) =>
           `${clock.overdue ? 'Overdue since' : 'Due'} ${dueDayOf(approval, clock.dueAt) ?? slackDate(clock.dueAt)}`,
         ),
       ];
+
+const stepFacts = ({ steps }: Approval, { name }: OpenStep): ReturnType<typeof plain>[] =>
+  steps.length === 1 ? [] : [plain(stepFact(name), 150)];

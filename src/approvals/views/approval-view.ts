@@ -1,4 +1,3 @@
-import { keepsEarlier, needsNewApproval } from '../core/verdict/follow-up';
 import type { Instant, PersonId } from '../../base/shared/brand';
 import { DEACTIVATED_REASON } from '../../base/shared/replacement-limits';
 import { dateFormatterFor } from '../../base/time/dates';
@@ -16,6 +15,7 @@ import { seatOf } from '../core/steps/seat';
 import { awayUntil, lacksRequester } from '../core/steps/stand-in';
 import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
+import { keepsEarlier, needsNewApproval } from '../core/verdict/follow-up';
 import { excludedText, requesterGoneText, SUBJECT_CLOSED, stuckText, UNREADABLE } from '../core/words';
 import { cardOf } from '../notify/card';
 import { type Remark, reasonsOf, remarksOf } from '../notify/remarks';
@@ -58,8 +58,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     state: approval.status,
     outdated: approval.outdatedAt !== undefined,
     setAside: approval.listing?.setAside,
-    awaitsRestart: needsNewApproval(approval) || undefined,
-    keepsEarlier: keepsEarlier(approval) || undefined,
+    ...restartView(approval),
     overdueSince: overdueSince(approval),
     missing: missingNote(approval),
     changes: (changed?.changes ?? []).map(toChangeView),
@@ -89,6 +88,11 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     may,
   };
 }
+
+const restartView = (approval: Approval): Pick<ApprovalView, 'awaitsRestart' | 'keepsEarlier'> => ({
+  awaitsRestart: needsNewApproval(approval) || undefined,
+  keepsEarlier: keepsEarlier(approval) || undefined,
+});
 
 const remarksFor = (
   approval: Approval,

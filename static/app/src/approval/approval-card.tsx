@@ -16,7 +16,7 @@ import { badgeOf, headingOf } from './approvals';
 import { failureOf, showChange } from './change';
 import { Changes } from './changes';
 import { Conditions } from './conditions';
-import { isButton, useControls } from './controls';
+import { isAwaitedRestart, isButton, useControls } from './controls';
 import { Files } from './files';
 import { Remarks } from './remarks';
 import { useSeenContent } from './seen';
@@ -46,8 +46,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
   const seen = useSeenContent(turn === undefined ? [] : [turn]);
   const answers = turn === undefined ? [] : forTurn(turn, seen);
   const others = forApproval(approval, checked.value?.approval.may);
-  const restart =
-    approval.awaitsRestart && approval.may.restart ? others.find(({ name }) => name === 'restart') : undefined;
+  const restart = others.find((each) => isAwaitedRestart(approval, each));
   const decision = turn === undefined ? decisionBy(approval, viewer) : undefined;
   const badge = badgeOf({ ...approval, isReturned: steps.some(({ state }) => state === 'returned') });
   const notes = turn === undefined ? [] : taskNotes(turn.task, people.nameOf);

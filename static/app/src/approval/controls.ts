@@ -124,3 +124,7 @@ const BUTTONS: readonly Control['name'][] = ['approve', 'vote', 'reject', 'resub
 
 /** Controls that aren't shown as buttons go into the menu. */
 export const isButton = ({ name }: Control): boolean => BUTTONS.includes(name);
+
+/** Restart is a button where Baton's notices ask for it. An admin finds it in the menu, once their rights are known. */
+export const isAwaitedRestart = ({ awaitsRestart, may }: ApprovalView, { name }: Control): boolean =>
+  name === 'restart' && awaitsRestart === true && may.restart;

@@ -52,13 +52,23 @@ function savedTextOf(
   return product === 'confluence' && confluence ? confluence : { id, initial: standard, custom, revision };
 }
 
+/** What Confluence uses without a text of its own, and how the editor says so. */
+function inheritedTextOf(
+  template: TemplateView,
+  product: Product,
+  all: Props['all'],
+): { inherited: CustomText; title: string; hint?: string } {
+  const ofPages = product === 'confluence' ? followedBy(template, all, true)?.confluence?.custom : undefined;
+  return ofPages === undefined
+    ? { inherited: template.custom ?? template.standard, title: texts.sameAsJira, hint: texts.usesJira }
+    : { inherited: ofPages, title: texts.noOwnText };
+}
+
 const refusalIn = (answer: Answer<unknown> | undefined) => (answer?.ok === false ? answer : undefined);
 
 export function Editor({ template, product, all, subjects, setSubjects, back }: Props): ReactElement {
   const { route, goTo } = useNavigation();
-  const followed = followedBy(template, all, product === 'confluence');
-  const ofPages = product === 'confluence' ? followed?.confluence?.custom : undefined;
-  const inherited = ofPages ?? template.custom ?? template.standard;
+  const { inherited, title, hint } = inheritedTextOf(template, product, all);
   const { id, initial, custom, revision: savedRevision } = savedTextOf(template, product);
   const [draft, setDraft] = useState<Draft>();
   // The editor stays mounted when the product changes, so that its tabs keep the focus.
@@ -109,16 +119,13 @@ export function Editor({ template, product, all, subjects, setSubjects, back }: 
     <div key={id} className={styles.editor}>
       <div>
         {text === undefined ? (
-          <Empty
-            title={ofPages ? texts.noOwnText : texts.sameAsJira}
-            action={<Button onClick={writeOwn}>{texts.writeOwn}</Button>}
-          >
-            {ofPages ? null : texts.usesJira}
+          <Empty title={title} action={<Button onClick={writeOwn}>{texts.writeOwn}</Button>}>
+            {hint}
           </Empty>
         ) : (
           <Fields template={template} text={text} faults={refusal?.faults ?? preview.faults} onChange={edit} />
         )}
-        {followed && <SectionMessage>{texts.follows(titleOf(followed, all))}</SectionMessage>}
+        <Followed template={template} product={product} all={all} />
         <DefaultCases template={template} product={product} all={all} text={text} />
         {savedRevision > 0 && (
           <Fold title={texts.history} note={texts.historyNote} isLazy>
@@ -195,6 +202,11 @@ function CaseMenu({ template, all }: Pick<Props, 'template' | 'all'>): ReactElem
     .map((each) => ({ label: texts.caseItem(each.name, isEdited(each)), choose: () => goTo(`${route}/${each.id}`) }));
   const label = texts.specialCases(cases.length);
   return <Menu name={label} label={label} items={items} />;
+}
+
+function Followed({ template, product, all }: Pick<Props, 'template' | 'product' | 'all'>): ReactNode {
+  const followed = followedBy(template, all, product === 'confluence');
+  return followed && <SectionMessage>{texts.follows(titleOf(followed, all))}</SectionMessage>;
 }
 
 /** Most special cases say something that the main message doesn't, so they can't follow its text. */
