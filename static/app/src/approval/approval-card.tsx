@@ -121,7 +121,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
         people={people}
         viewer={viewer}
         startedAt={approval.startedAt}
-        isCancelled={approval.state === 'cancelled'}
+        hasFailed={approval.state !== 'pending' && approval.state !== 'approved'}
       />
       {approval.closedAt === undefined ? null : (
         <footer className={styles.note}>

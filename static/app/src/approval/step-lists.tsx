@@ -29,20 +29,22 @@ const MAX_ROWS = 8;
 /** Shows the first rows of a long list and collapses the rest. */
 export function FoldedList<T>({
   items,
+  staysShown,
   children,
 }: {
   items: readonly T[];
+  staysShown?: (item: T) => boolean;
   children: (item: T) => ReactNode;
 }): ReactNode {
   if (items.length === 0) return null;
   // Show the whole list if only one row would be hidden, since collapsing it would save no space.
-  const shown = items.length > MAX_ROWS + 1 ? MAX_ROWS : items.length;
+  const folded = items.length > MAX_ROWS + 1 ? items.slice(MAX_ROWS).filter((item) => !staysShown?.(item)) : [];
   return (
     <>
-      <ul className={styles.approvers}>{items.slice(0, shown).map(children)}</ul>
-      {shown < items.length ? (
-        <Fold title={texts.more(items.length - shown)}>
-          <ul className={styles.approvers}>{items.slice(shown).map(children)}</ul>
+      <ul className={styles.approvers}>{items.filter((item) => !folded.includes(item)).map(children)}</ul>
+      {folded.length > 0 ? (
+        <Fold title={texts.more(folded.length)}>
+          <ul className={styles.approvers}>{folded.map(children)}</ul>
         </Fold>
       ) : null}
     </>

@@ -19,13 +19,20 @@ type Props = {
   startedAt?: number;
 };
 
-type TimelineProps = Props & { steps: readonly StepView[]; isCancelled?: boolean };
+type TimelineProps = Props & { steps: readonly StepView[]; hasFailed?: boolean };
 
-/** Shows the running steps and collapses the others. A step that closes while it is on screen stays visible. */
-export function Timeline({ steps, isCancelled, ...props }: TimelineProps): ReactElement {
+/**
+ * Shows the running steps and collapses the others. A step that closes while it is on screen stays visible, and so does
+ * the last objection to an approval that has failed.
+ */
+export function Timeline({ steps, hasFailed, ...props }: TimelineProps): ReactElement {
   const groups = toGroups(steps, ({ together }) => together);
   const [firstSeen] = useState(() => splitAtRunningGroup(groups).before.length);
-  const { before, shown, after } = splitAtRunningGroup(groups, firstSeen);
+  const objected = hasFailed ? groups.findLastIndex((group) => group.some(({ item }) => hasObjection(item))) : -1;
+  const { before, shown, after } = splitAtRunningGroup(
+    groups,
+    objected === -1 ? firstSeen : Math.min(objected, firstSeen),
+  );
   const next = after[0]?.map(({ item }) => item.name).join(', ');
   const toList = (some: typeof shown): ReactElement => (
     <StepGroups groups={some}>{(step) => <Step step={step} isNamed={steps.length > 1} {...props} />}</StepGroups>
@@ -33,12 +40,7 @@ export function Timeline({ steps, isCancelled, ...props }: TimelineProps): React
   return (
     <>
       {before.length === 0 ? null : (
-        <Fold
-          title={shown.length === 0 ? texts.decisions : texts.earlier(before.flat().length)}
-          startsOpen={isCancelled && steps.some(hasObjection)}
-        >
-          {toList(before)}
-        </Fold>
+        <Fold title={shown.length === 0 ? texts.decisions : texts.earlier(before.flat().length)}>{toList(before)}</Fold>
       )}
       {shown.length === 0 ? null : toList(shown)}
       {next === undefined ? null : <Fold title={texts.next(next)}>{toList(after)}</Fold>}
@@ -46,9 +48,11 @@ export function Timeline({ steps, isCancelled, ...props }: TimelineProps): React
   );
 }
 
-/** An objection outlasts a cancellation, which "Cancelled" alone doesn't show. */
-const hasObjection = ({ approvers }: StepView): boolean =>
-  approvers.some(({ decision }) => decision?.kind === 'reject' || decision?.kind === 'request-changes');
+const objects = ({ decision }: ApproverView): boolean =>
+  decision?.kind === 'reject' || decision?.kind === 'request-changes';
+
+/** A vote rejects without anyone's rejection. */
+const hasObjection = ({ state, approvers }: StepView): boolean => state === 'rejected' || approvers.some(objects);
 
 function Step({
   step,
@@ -92,7 +96,9 @@ function Step({
         </Message>
       )}
       {vote === undefined ? null : <VoteBars vote={vote} people={people} />}
-      <FoldedList items={approvers.filter((each) => !removed.includes(each))}>{toRow}</FoldedList>
+      <FoldedList items={approvers.filter((each) => !removed.includes(each))} staysShown={objects}>
+        {toRow}
+      </FoldedList>
       {removed.length === 0 ? null : (
         <Fold title={texts.removed(removed.length)}>
           <ul className={styles.approvers}>{removed.map(toRow)}</ul>
