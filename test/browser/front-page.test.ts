@@ -20,7 +20,7 @@ it('stays within its budget, and leads through the first chapter by the ring alo
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(`${sandbox.url}/`);
   await page.getByText('Start here').waitFor();
-  await panel.getByText('Dev Ellis is the assignee').waitFor();
+  await panel.getByRole('button', { name: 'Change assignee' }).waitFor();
   expect(await wordsOn(page)).toBeLessThanOrEqual(180);
   expect(await countOn(page, 'a[href], button, input, select, textarea, summary')).toBeLessThanOrEqual(20);
   expect(await seriousFaults(page)).toEqual([]);

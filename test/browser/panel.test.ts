@@ -66,7 +66,7 @@ it('lists the approval that is waiting for the viewer first, and keeps it in pla
   await button('Approve').dblclick({ delay: 150 });
 
   expect(isLeftOf(reject, await button('Undo').boundingBox())).toBe(true);
-  await expect.poll(headings).toEqual(['Release approval', 'Legal', 'Dev Ellis is the assignee']);
+  await expect.poll(headings).toEqual(['Release approval', 'Legal']);
   await button('Undo').click();
   await button('Approve').waitFor();
 });
@@ -110,6 +110,22 @@ it('rejects by keyboard alone, and keeps the comment when the dialog is closed a
   await focusOn(page.getByRole('article', { name: 'Release approval' }));
   await page.getByRole('blockquote').getByText('No rollback plan').waitFor();
   expect((await company.approval()).state).toBe('rejected');
+
+  await page.reload();
+  await page.getByRole('listitem').filter({ hasText: 'Ben Castle' }).getByText('No rollback plan').waitFor();
+});
+
+it('shows no card that repeats Jira, and keeps its actions', async () => {
+  const page = await openPanel('ben');
+  await press(page, 'Change assignee');
+  await page.getByRole('menuitem', { name: 'Take over' }).waitFor();
+  expect(await headings()).toEqual(['Release approval']);
+
+  await openPanel('ben', 'SHOP-2');
+  await button('Find an assignee').waitFor();
+  expect(await headings()).toEqual(['Purchase']);
+  await press(page, 'Find an assignee');
+  await page.getByRole('article', { name: 'Assignment' }).getByRole('heading').waitFor();
 });
 
 it('warns before starting a duplicate of a running approval, and focuses the new one', async () => {

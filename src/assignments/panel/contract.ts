@@ -36,6 +36,8 @@ export type AssignmentView = {
   round?: number;
   headline: Phrase;
   details: readonly Phrase[];
+  /** The headline and the details say nothing that Jira's own fields don't. */
+  repeatsJira?: boolean;
   /** Describes what went wrong and how to fix it. */
   problem?: Phrase;
   /** Jira refused the assignee, and `assignments/retry-write` asks it again. */

@@ -43,7 +43,7 @@ type ViewContext = {
   readonly at: Instant;
   readonly resolved: AssignmentResolvedEvent | undefined;
 };
-type Summary = Pick<AssignmentView, 'headline' | 'details'>;
+type Summary = Pick<AssignmentView, 'headline' | 'details' | 'repeatsJira'>;
 
 /** How long to allow for a new work item's event, which can arrive after the panel has opened. */
 const EVENT_DELAY_MS = 15_000;
@@ -85,7 +85,8 @@ function isCurrent({ outcome, to }: AssignmentResolvedEvent, state: Assignment):
 function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
   const { closed, search, holder, released, withdrawn, write } = state;
   if (closed !== undefined) {
-    return { headline: ['Closed'], details: holder ? [phrase`${{ person: holder.id }} was the assignee.`] : [] };
+    const details = holder ? [phrase`${{ person: holder.id }} was the assignee.`] : [];
+    return { headline: ['Closed'], details, repeatsJira: true };
   }
   if (search !== undefined) {
     const { headline, details } = searchSummary(search, state, actor);
@@ -100,12 +101,12 @@ function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
   if (holder !== undefined) {
     const headline =
       holder.id === actor.by ? ['You’re the assignee'] : phrase`${{ person: holder.id }} is the assignee`;
-    return { headline, details: [originOf(holder), ...misplacementText(state), ...progressNotes(state), ...notes] };
+    const news = [...misplacementText(state), ...progressNotes(state), ...notes];
+    return { headline, details: [originOf(holder), ...news], repeatsJira: holder.how === 'jira' && news.length === 0 };
   }
   const remover = released?.by === undefined ? 'Someone' : { person: released.by };
-  const advice = routeAgainAdvice(state, actor);
-  const next = released ? phrase`${remover} ${releaseText(state)}. ${advice}` : [advice];
-  return { headline: ['No assignee'], details: notes.length > 0 ? notes : [next] };
+  const details = released && notes.length === 0 ? [phrase`${remover} ${releaseText(state)}.`] : notes;
+  return { headline: ['No assignee'], details, repeatsJira: details.length === 0 };
 }
 
 function pagedLines(state: Assignment, { by }: AssignmentActor): readonly Phrase[] {
@@ -130,12 +131,6 @@ function misplacementText(state: Assignment): readonly Phrase[] {
   return [
     [`${changeText(misplaced.change, { showsValues: true })}, so this work item now belongs to ${misplaced.poolName}.`],
   ];
-}
-
-/** Until the viewer's rights in Jira are checked, the actions that need them are in a menu. */
-function routeAgainAdvice(state: Assignment, actor: AssignmentActor): string {
-  const isInMenu = actor.mayAssign === undefined && !isInCharge(state, actor);
-  return `Select ${isInMenu ? 'Actions → ' : ''}Route again to find an assignee.`;
 }
 
 function searchSummary({ phase }: HolderSearch, state: Assignment, { by }: AssignmentActor): Summary {

@@ -72,11 +72,12 @@ it('refuses a person or pool that cannot take the work item, and names the field
 
 it('routes an older work item on request', async () => {
   const desk = await givenDesk();
-  expect(read((await desk.view(SHOP_2.id))?.headline)).toBe('No assignee');
+  expect(await desk.view(SHOP_2.id)).toMatchObject({ headline: ['No assignee'], repeatsJira: true });
 
   await desk.act(SHOP_2.id, 'eva', { type: 'route-again' });
 
   expect(read((await desk.view(SHOP_2.id))?.headline)).toBe('Waiting for ana to accept');
+  expect((await desk.view(SHOP_2.id))?.repeatsJira).toBeUndefined();
 });
 
 it('does not let a lead end a member’s delegation', async () => {

@@ -13,16 +13,17 @@ const MAX_BUTTONS = 2;
 /** The actions that accept an offer or a suggestion get the primary button. */
 const PRIMARY_LABELS = [texts.actions.accept, texts.actions.assign];
 
-type Props = { view: AssignmentView; checked: CheckedRights<AssignmentView | null> };
+type Props = { view: AssignmentView; checked: CheckedRights<AssignmentView | null>; isBare: boolean };
 
 /** Shows the most likely actions as buttons. The others are in a menu, including all that need rights in Jira. */
-export function AssignmentActions({ view, checked }: Props): ReactElement {
+export function AssignmentActions({ view, checked, isBare }: Props): ReactElement {
   const mutation = useAssignmentMutation(showAssignment);
   const { round, suggested, isUnchecked } = view;
   const actions = checked.value?.actions ?? view.actions;
+  const isUnassigned = view.state === 'unassigned' && !view.isSearching;
 
-  const direct = (type: ActionType): MenuItem => ({
-    label: texts.actions[type],
+  const direct = (type: ActionType, label = texts.actions[type]): MenuItem => ({
+    label,
     choose: () => mutation.mutate({ action: { type }, round }),
   });
   const asking = (type: ActionForm['type'], label = texts.actions[type]): MenuItem => ({
@@ -37,8 +38,9 @@ export function AssignmentActions({ view, checked }: Props): ReactElement {
     switch (type) {
       case 'accept':
       case 'hand-over':
-      case 'route-again':
         return [direct(type)];
+      case 'route-again':
+        return [isUnassigned ? direct(type, texts.find) : direct(type)];
       case 'reassign':
         return [asking(type)];
       case 'take-over':
@@ -49,11 +51,20 @@ export function AssignmentActions({ view, checked }: Props): ReactElement {
     }
   }
 
-  const buttons = view.actions.flatMap(controlsOf).slice(0, MAX_BUTTONS);
+  function likelyControls(): readonly MenuItem[] {
+    // Without the card, "Reassign…" could be taken for an action of the approval above it.
+    if (!isUnassigned) return isBare ? [] : view.actions.flatMap(controlsOf).slice(0, MAX_BUTTONS);
+    // Most people may assign work, so this button doesn't wait for the check. The app refuses the others.
+    const mayFind = (isUnchecked && checked.value === undefined) || actions.some(({ type }) => type === 'route-again');
+    return mayFind ? [direct('route-again', texts.find)] : [];
+  }
+
+  const buttons = likelyControls();
   const others = actions.flatMap(controlsOf).filter(({ label }) => !buttons.some((each) => each.label === label));
+  const menuLabel = isBare ? texts.bareMenu : texts.onlyMenu;
   return (
     <>
-      {buttons.length === 0 && !isUnchecked ? null : (
+      {actions.length === 0 && !isUnchecked ? null : (
         <div className="actions">
           {buttons.map(({ label, choose }) => (
             <PlainButton
@@ -68,7 +79,7 @@ export function AssignmentActions({ view, checked }: Props): ReactElement {
           <Menu
             name={texts.menu}
             items={others}
-            label={buttons.length === 0 ? texts.onlyMenu : undefined}
+            label={buttons.length === 0 ? menuLabel : undefined}
             loadItems={isUnchecked ? checked.check : undefined}
           />
         </div>

@@ -1,5 +1,5 @@
 import CheckIcon from '@atlaskit/icon/core/check-circle';
-import { lazy, type ReactElement, Suspense } from 'react';
+import { lazy, type ReactElement, type ReactNode, Suspense } from 'react';
 import type { AssignmentView, Explanation, Names } from '../../../../src/app/contract';
 import { query } from '../api';
 import { useCheckedRights } from '../panel/checked-rights';
@@ -15,24 +15,32 @@ import { isOfferedToViewer, peopleNamedIn } from './view';
 
 const TryAgain = lazy(async () => ({ default: (await import('./try-again')).TryAgain }));
 
-/** Shows who an open work item is assigned or offered to, and why. */
-export function AssignmentCard({ view, names }: { view: AssignmentView; names: Names }): ReactElement {
+/** Shows who an open work item is assigned or offered to, and why. With nothing to add to Jira, only its actions show. */
+export function AssignmentCard({ view, names }: { view: AssignmentView; names: Names }): ReactNode {
   const { headline, details, problem } = view;
   const checked = useCheckedRights(query('assignments/view'), view);
   const explanation = view.explanation && (checked.value?.explanation ?? view.explanation);
   const people = usePeople(peopleNamedIn(view), names);
   const person = view.offeredTo ?? view.suggested ?? view.holder;
+  const isBare = view.repeatsJira === true && problem === undefined && explanation === undefined;
+  if (isBare && view.actions.length === 0 && !view.isUnchecked) return null;
   return (
-    <article className={`card ${styles.card}`} aria-label={texts.title} data-mine={isOfferedToViewer(view)}>
-      <header>
-        {person === undefined ? null : <Avatar name={people.nameOf(person)} picture={people.pictureOf(person)} />}
-        <div role="status">
-          <h2>
-            <PhraseText phrase={headline} people={people} />
-          </h2>
-          <DetailLines details={details} people={people} />
-        </div>
-      </header>
+    <article
+      className={isBare ? styles.bare : `card ${styles.card}`}
+      aria-label={texts.title}
+      data-mine={isOfferedToViewer(view)}
+    >
+      {isBare ? null : (
+        <header>
+          {person === undefined ? null : <Avatar name={people.nameOf(person)} picture={people.pictureOf(person)} />}
+          <div role="status">
+            <h2>
+              <PhraseText phrase={headline} people={people} />
+            </h2>
+            <DetailLines details={details} people={people} />
+          </div>
+        </header>
+      )}
       {problem === undefined ? null : (
         <p className="warning" role="alert">
           <PhraseText phrase={problem} people={people} />
@@ -43,7 +51,7 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
           <TryAgain />
         </Suspense>
       ) : null}
-      <AssignmentActions view={view} checked={checked} />
+      <AssignmentActions view={view} checked={checked} isBare={isBare} />
       {explanation === undefined ? null : (
         <ExplanationSection
           explanation={explanation}

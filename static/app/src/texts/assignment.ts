@@ -2,6 +2,8 @@ export const assignmentTexts = {
   title: 'Assignment',
   menu: 'the assignment',
   onlyMenu: 'Actions',
+  bareMenu: 'Change assignee',
+  find: 'Find an assignee',
   actions: {
     accept: 'Accept',
     reassign: 'Reassign',
