@@ -153,9 +153,15 @@ it('explains each mistake and how to fix it, resumes after a reload, and works b
   await story.press('ada', 'approve');
 
   await page.getByText('select Request approval, and choose who approves').waitFor();
-  expect(await page.getByText('checks passed').count()).toBe(0);
+  expect(await page.getByText(/checks passed|Event Subscriptions/).count()).toBe(0);
   expect(await seriousFaults(page)).toEqual([]);
   expect(accepted(await story.admin('slack/get')).signingSecrets).toHaveLength(1);
+
+  // No Slack is beside this page, so no event arrives.
+  await page.clock.install();
+  await activate(page, 'Open Baton in Slack');
+  await page.clock.fastForward(15_000);
+  await page.getByText('turn on Event Subscriptions').waitFor();
 });
 
 it('sets up a definition if direct requests are off, and takes only two steps without Slack', async () => {

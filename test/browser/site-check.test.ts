@@ -134,7 +134,7 @@ it('checks the site in Get started, once, and shows what failed', async () => {
   opened.sandbox.assumptions.set('roles', true);
   const page = await open('get-started');
   await reads(page, PEOPLE_CHECK, 'Failed');
-  await expect.poll(() => statesIn(page)).toEqual(['Failed', 'Not checked']);
+  await expect.poll(() => statesIn(page)).toEqual(['Failed']);
   expect(await seriousFaults(page)).toEqual([]);
 
   opened.sandbox.assumptions.set('roles', false);

@@ -60,9 +60,3 @@ it('dismisses a refusal in Health, and sends an unconfirmed post anyway', async 
   await button(page, 'Send 1 message').waitFor();
   await expect.poll(() => storyOf(sandbox).messages('cleo')).toHaveLength(1);
 });
-
-it('asks for the Home tab in Get started', async () => {
-  await open('get-started');
-
-  await opened.page.getByText('Open Baton’s Home tab in Slack').waitFor();
-});

@@ -46,6 +46,8 @@ export type SlackWarning = { about: string; text: string; remedy: string; since?
 export type SlackView = {
   /** `unfinished` is the step of the app's creation that Slack hasn't confirmed. */
   app: AppNames & { exists: boolean; unfinished?: 'creation' | 'events' };
+  /** The Slack app's ID, if Baton created the app. */
+  appId?: string;
   /** The manifest for the site's own Slack app, and a link to Slack's app creation page with the manifest prefilled. */
   manifest: { yaml: string; json: string; createUrl: string };
   scopes: readonly { scope: string; why: string }[];

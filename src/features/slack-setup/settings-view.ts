@@ -33,6 +33,7 @@ export function toSlackView(
   const manifest = appManifest(addresses, appNames);
   return {
     app: { ...appNames, exists: hasApp(secrets), unfinished: secrets.unfinishedApp?.step },
+    appId: client?.appId,
     manifest: { yaml: toYamlText(manifest), json: toJsonText(manifest), createUrl: createAppUrl(manifest) },
     scopes: SCOPES,
     client: client && { id: client.id, changedAt: client.changedAt, isOld: isOld(client.changedAt, at) },

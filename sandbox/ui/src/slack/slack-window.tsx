@@ -1,4 +1,4 @@
-import { type MouseEvent, useState } from 'react';
+import { type MouseEvent, useEffect, useState } from 'react';
 import { type ShownWorld, useAction } from '../api';
 import { TestControls, useTestControl } from '../controls';
 import { Portrait, RealApp, WindowBar } from '../parts';
@@ -65,6 +65,7 @@ export function SlackWindow({ world, screens, involves }: Props) {
             key={`${screen.team.id}:${screen.user.id}`}
             screen={screen}
             workspace={workspace}
+            isAdmin={world.people.some((person) => person.admin && person.name === screen.user.name)}
             onUse={setLastUsed}
           />
         ))}
@@ -87,10 +88,10 @@ const isAsked = ({ conversations }: Screen, since = 0): boolean =>
 
 const HOME = 'home';
 
-type PaneProps = { screen: Screen; workspace: Workspace; onUse: (userId: string) => void };
+type PaneProps = { screen: Screen; workspace: Workspace; isAdmin: boolean; onUse: (userId: string) => void };
 
 /** Slack as one member sees it. Opens the conversation with the latest message until the visitor chooses another. */
-function SlackPane({ screen, workspace, onUse }: PaneProps) {
+function SlackPane({ screen, workspace, isAdmin, onUse }: PaneProps) {
   const { team, user, conversations } = screen;
   const member = { team: team.id, user: user.id };
   const [chosen, choose] = useState<string>();
@@ -111,6 +112,15 @@ function SlackPane({ screen, workspace, onUse }: PaneProps) {
     choose(HOME);
     visit.mutate(member);
   }
+
+  // Get started, which only an admin can open, links to the app.
+  useEffect(() => {
+    function follow({ origin, data }: MessageEvent): void {
+      if (isAdmin && origin === location.origin && data?.data?.url?.includes('/app_redirect?app=')) showHome();
+    }
+    addEventListener('message', follow);
+    return () => removeEventListener('message', follow);
+  });
 
   /** Follows a deep link to App Home, as Slack's own clients do. */
   function noteClick(event: MouseEvent): void {

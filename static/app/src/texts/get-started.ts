@@ -73,6 +73,7 @@ export const setupTexts = {
     title: 'Baton is ready',
     text: 'Anyone can now open a work item and select Request approval.',
     direct: 'Anyone can now open a work item or page, select Request approval, and choose who approves.',
+    slack: 'Open Baton in Slack',
     firstDefinition: 'Create a definition',
     approvals: 'Edit definitions',
     routing: 'Route new work',

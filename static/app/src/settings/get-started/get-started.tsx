@@ -1,21 +1,26 @@
 import Button from '@atlaskit/button/new';
+import ExternalIcon from '@atlaskit/icon/core/link-external';
 import SectionMessage from '@atlaskit/section-message';
 import { type ReactElement, useState } from 'react';
-import { useAnswer, useChange } from '../../api';
-import { useNavigation } from '../../frame/navigation';
+import { openTab, outdate, useAnswer, useChange } from '../../api';
+import { AppLink } from '../../frame/app-link';
+import { to } from '../../frame/destinations';
 import { PageHeading } from '../../frame/page-heading';
 import { setupTexts as texts } from '../../texts/get-started';
-import { slackTexts } from '../../texts/slack';
 import { Answered, Outcome } from '../../ui/feedback';
 import layout from '../../ui/layout.module.css';
 import { SwitchedToSlack } from '../preferences/mechanism';
 import { FirstCheck } from '../site-check/first-check';
 import styles from './get-started.module.css';
-import { isConnected, type Setup, stepsOf, usesSlack } from './progress';
+import { isConnected, type Setup, slackUrlOf, stepsOf, usesSlack } from './progress';
 import { StepList } from './step-list';
+
+/** Enough for Slack to open Baton, and to report that with an event. */
+const EVENT_WAIT_MS = 15_000;
 
 export function GetStarted(): ReactElement {
   const [isByHand, setByHand] = useState(false);
+  const [expectsEvent, setExpectsEvent] = useState(false);
   const reads = [
     useAnswer('slack/get'),
     useAnswer('setup/get'),
@@ -38,6 +43,12 @@ export function GetStarted(): ReactElement {
   const steps = setup ? stepsOf(setup) : [];
   const done = steps.filter(({ isDone }) => isDone).length;
   const unanswered = reads.find(({ data, isError }) => isError || !data?.ok);
+
+  function openSlack(url: string): void {
+    void openTab(url);
+    setTimeout(() => outdate(['site-check/get']).then(() => setExpectsEvent(true)), EVENT_WAIT_MS);
+  }
+
   return (
     <>
       <PageHeading title={texts.title} lead={setup && done === steps.length ? texts.finished : undefined}>
@@ -48,10 +59,10 @@ export function GetStarted(): ReactElement {
       {setup && (
         <div className={layout.stack}>
           <StepList setup={setup} />
-          {done === steps.length && <SetupComplete setup={setup} />}
+          {done === steps.length && <SetupComplete setup={setup} openSlack={openSlack} />}
           {setup.choices.isEmailOnly && <SwitchedToSlack />}
           {!isConnected(setup.slack) && <Alternatives setup={setup} setByHand={setByHand} />}
-          <FirstCheck hasSlack={isConnected(setup.slack)} />
+          <FirstCheck expectsEvent={expectsEvent} />
         </div>
       )}
       {unanswered && (
@@ -63,17 +74,20 @@ export function GetStarted(): ReactElement {
   );
 }
 
-function SetupComplete({ setup }: { setup: Setup }): ReactElement {
-  const { goTo } = useNavigation();
+function SetupComplete({ setup, openSlack }: { setup: Setup; openSlack: (url: string) => void }): ReactElement {
   return (
     <SectionMessage appearance="success" title={texts.ready.title}>
       <p>{setup.allowsDirect ? texts.ready.direct : texts.ready.text}</p>
-      {usesSlack(setup) && <p className="field">{slackTexts.app.events}</p>}
-      <div className="actions">
-        <Button onClick={() => goTo('approvals')}>
+      <div className={`actions ${styles.next}`}>
+        {usesSlack(setup) && (
+          <Button appearance="primary" iconAfter={ExternalIcon} onClick={() => openSlack(slackUrlOf(setup.slack))}>
+            {texts.ready.slack}
+          </Button>
+        )}
+        <AppLink to={to.settings('approvals')}>
           {setup.definitions.length === 0 ? texts.ready.firstDefinition : texts.ready.approvals}
-        </Button>
-        <Button onClick={() => goTo('routing')}>{texts.ready.routing}</Button>
+        </AppLink>
+        <AppLink to={to.settings('routing')}>{texts.ready.routing}</AppLink>
       </div>
     </SectionMessage>
   );

@@ -27,6 +27,15 @@ export type SetupStep = { id: StepId; title: string; isDone: boolean };
 export const workspaceOf = ({ connections }: SlackView): ConnectionView | undefined =>
   connections.find(({ isDefault }) => isDefault);
 
+export const workspaceUrlOf = (slack: SlackView): string =>
+  `https://app.slack.com/client/${workspaceOf(slack)?.teamId}`;
+
+/** Slack can link to an app only by its ID. Without one, the link opens the workspace. */
+export const slackUrlOf = (slack: SlackView): string =>
+  slack.appId === undefined
+    ? workspaceUrlOf(slack)
+    : `https://slack.com/app_redirect?app=${slack.appId}&team=${workspaceOf(slack)?.teamId}`;
+
 export const isConnected = (slack: SlackView): boolean => workspaceOf(slack)?.state === 'healthy';
 
 export const usesSlack = ({ slack, choices }: Setup): boolean => isConnected(slack) || !choices.isEmailOnly;

@@ -12,7 +12,7 @@ import { TextField } from '../../ui/text-field';
 import { SigningSecretForm } from '../slack-setup/credentials';
 import { TextForm } from '../text-form';
 import styles from './get-started.module.css';
-import { type Setup, type StepProps, usesSlack, workspaceOf } from './progress';
+import { type Setup, type StepProps, usesSlack, workspaceUrlOf } from './progress';
 
 const texts = setupTexts.trial;
 
@@ -74,7 +74,7 @@ function Waiting({ setup, trial, children }: { setup: Setup; trial: OpenTrial; c
   const [label, url] =
     way === 'byEmail' || !usesSlack(setup)
       ? [texts.open(trial.key), trial.url]
-      : [texts.openSlack, `https://app.slack.com/client/${workspaceOf(setup.slack)?.teamId}`];
+      : [texts.openSlack, workspaceUrlOf(setup.slack)];
   const reason = usesSlack(setup) || way === 'notDelivered' ? trial.notice?.reason : undefined;
   return (
     <>

@@ -8,9 +8,9 @@ import { useSiteCheck } from './use-site-check';
 
 /**
  * The site check in Get started. It runs by itself unless there is a recent result, and shows only what needs the admin:
- * failures, and that Slack has sent no event yet.
+ * failures, and an expected event that Slack hasn't sent.
  */
-export function FirstCheck({ hasSlack }: { hasSlack: boolean }): ReactElement {
+export function FirstCheck({ expectsEvent }: { expectsEvent: boolean }): ReactElement {
   const { goTo } = useNavigation();
   const { results, view, run, isRunning } = useSiteCheck();
   const isDue = run.isIdle && view !== undefined && !isRunning && (view.checkedAt ?? 0) < Date.now() - HOUR_MS;
@@ -19,16 +19,16 @@ export function FirstCheck({ hasSlack }: { hasSlack: boolean }): ReactElement {
     if (isDue) mutate();
   }, [isDue, mutate]);
 
-  // The admin connects Slack and opens the Home tab in other windows.
-  const awaitsEvent = hasSlack && view?.checks.some(({ id, status }) => id === 'slack-events' && status !== 'works');
+  // The admin changes the Slack app and opens its Home tab in other windows.
+  const awaitsEvent =
+    expectsEvent && view?.checks.some(({ id, status }) => id === 'slack-events' && status !== 'works');
   const { refetch } = results;
   useEffect(() => {
-    if (!awaitsEvent || isDue || isRunning) return undefined;
+    if (!awaitsEvent) return undefined;
     const reload = (): void => void refetch();
-    reload();
     window.addEventListener('focus', reload);
     return () => window.removeEventListener('focus', reload);
-  }, [awaitsEvent, isDue, isRunning, refetch]);
+  }, [awaitsEvent, refetch]);
 
   const shown =
     view?.checks.filter(({ id, status }) => status === 'failed' || (awaitsEvent && id === 'slack-events')) ?? [];
