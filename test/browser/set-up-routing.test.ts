@@ -50,4 +50,7 @@ it('lets a space admin set up routing from nothing by keyboard, within the pageâ
   await page.getByText('Version 1, published by Ben Castle').waitFor();
   await focusOn(page.getByRole('main'));
   await button(page, 'Preview routingâ€¦').waitFor();
+  await page.getByText(/: Ada Brook, Ben Castle, and Cleo Dale\./).waitFor();
+  await page.getByRole('link', { name: /^Edit the pool/ }).press('Enter');
+  await page.waitForURL(/pools\/.*\/edit$/);
 });

@@ -18,6 +18,8 @@ export type PoolSummary = {
   /** Only in lists: no published rule uses the pool. */
   isUnused?: true;
   size: number;
+  /** Only in a space's list, and only with `maySee`: the first few members. */
+  firstMembers?: readonly string[];
   /** All skills that at least one member has. */
   skills: readonly string[];
   /** Whether the viewer may call `pools/get` for this pool. */

@@ -32,6 +32,8 @@ const awayInput = z.object({
   until: z.nullable(z.number()),
 });
 
+const LISTED_MEMBERS = 6;
+
 const GONE = refused('This pool doesn’t exist, or it was archived.');
 const NOT_ADMIN = refused('Only a Jira admin can create a pool. Ask one to create it with you as its lead.');
 const NOT_LEAD = refused('Only the pool’s lead or a Jira admin can do this.');
@@ -119,7 +121,9 @@ export function createPoolCalls(deps: SettingsDeps) {
             const spaces = listed.find(({ id }) => id === pool.id)?.spaces ?? [];
             const maySee =
               summary.maySee || spaces.some((id) => id === own) || (includesUsed && (await rights.routesTo(pool.id)));
-            return { ...summary, maySee, isUnused: spaces.length === 0 || undefined };
+            const firstMembers =
+              maySee && own !== undefined ? pool.members.slice(0, LISTED_MEMBERS).map(({ id }) => id) : undefined;
+            return { ...summary, maySee, firstMembers, isUnused: spaces.length === 0 || undefined };
           }),
         );
         const shown = all.filter((pool) => (own === undefined ? pool.maySee : isUsableIn(pool, own)));

@@ -57,7 +57,8 @@ describe('pool permissions', () => {
   it('shows a pool’s members to a space admin once that space’s rules use the pool', async () => {
     const { id } = accepted(await shop.admin('pools/save', { pool: TRIAGE }));
     const space = 'SHOP';
-    expect(accepted(await shop.call('priya', 'pools/list', { space })).pools[1]).toMatchObject({ id, maySee: false });
+    const listed = accepted(await shop.call('priya', 'pools/list', { space })).pools[1];
+    expect([listed?.id, listed?.maySee, listed?.firstMembers]).toEqual([id, false, undefined]);
     expect(await shop.call('priya', 'pools/get', { id, space })).toMatchObject({ ok: false });
     await shop.call('priya', 'routing/save', {
       space,

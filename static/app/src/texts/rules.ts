@@ -6,6 +6,10 @@ export const rulesTexts = {
   label: 'Rules',
   add: 'Add rule',
   catchAll: 'Everything else',
+  members: (names: readonly string[], size: number) =>
+    `${list(size > names.length ? [...names, plural(size - names.length, '# other', '# others')] : names) || 'No members'}.`,
+  edit: 'Edit',
+  editPool: (pool: string) => `Edit the pool ${pool}`,
   checkFailed: 'Couldn’t check the rules.',
   retry: 'Try again',
   rule: (number: number) => `Rule ${number}`,

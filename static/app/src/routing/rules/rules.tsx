@@ -10,6 +10,7 @@ import { UnroutedInSpace } from '../unrouted/unrouted-in-space';
 import { ApproveThenAssign } from './approve-then-assign';
 import { describeFault } from './describe-fault';
 import { catchAllFor, draftOf, unusedKey, withCondition } from './draft';
+import { PoolMembers } from './pool-members';
 import { RoutingSwitch } from './routing-switch';
 import { RuleList } from './rule-list';
 import styles from './rules.module.css';
@@ -42,6 +43,7 @@ export function Rules({ view, editor, list }: Props): ReactElement {
         <Notice key={text} text={text} />
       ))}
       <CheckFailure check={editor.check} />
+      <PoolMembers rows={draft.rows} pools={list.pools} />
       <RuleList view={view} editor={editor} pools={list.pools} />
       <Button appearance="subtle" iconBefore={AddIcon} onClick={add}>
         {texts.add}
