@@ -207,7 +207,7 @@ it('lets an admin choose the fields of direct requests and turn them off', async
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await press(page, 'Turn off direct requests');
 
-  await page.getByText('If you turn this on, filters on batonState').waitFor();
+  await page.getByText('Lets anyone ask colleagues').waitFor();
   expect(await seriousFaults(page)).toEqual([]);
   expect(accepted(await storyOf(sandbox).admin('direct/get'))).toEqual({
     isOn: false,

@@ -114,11 +114,7 @@ export const directSection = (calls: DirectCalls): Section => ({
     return answered({
       present: accepted(await calls['direct/get'](caller, {})),
       wanted,
-      notes: [
-        wanted.isOn
-          ? 'Anyone can ask colleagues for approval, and filters on batonState count these requests.'
-          : 'Direct requests are off.',
-      ],
+      notes: [wanted.isOn ? 'Anyone can ask colleagues for approval.' : 'Direct requests are off.'],
       save: () => calls['direct/save'](caller, wanted),
     });
   },

@@ -78,7 +78,7 @@ function noteOn(
   const load = `${open} of ${capacity} open`;
   const ifMayKnow = (reason: string) => (reader.isInCharge || reader.id === id ? reason : 'Not available');
   const notes: Record<CandidateExclusion, string> = {
-    inactive: 'Can’t use Jira',
+    inactive: 'Deactivated',
     'not-assignable': 'Can’t be assigned here',
     'cannot-see': 'Can’t open this work item',
     reporter: 'Is the reporter',

@@ -6,10 +6,7 @@ export const directTexts = {
     on: 'Anyone can ask colleagues to approve a work item or page, without a definition.',
     off: 'Lets anyone ask colleagues to approve a work item or page, without a definition.',
   },
-  effect: {
-    on: 'Filters on batonState count these requests. They never open a workflow transition or meet a routing rule.',
-    off: 'If you turn this on, filters on batonState also count these requests, so check those filters first.',
-  },
+  limits: 'These requests never open a workflow transition or meet a routing rule.',
   toggle: { on: 'Turn off', off: 'Turn on' },
   toggleLabel: { on: 'Turn off direct requests', off: 'Turn on direct requests' },
   toggled: (isOn: boolean) => (isOn ? 'Direct requests are on' : 'Direct requests are off. Open ones continue.'),

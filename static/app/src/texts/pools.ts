@@ -11,7 +11,7 @@ export const loadBarsTexts = {
     'not-available': 'Not available',
     away: 'Away',
     'off-shift': 'Off hours',
-    inactive: 'Can’t use Jira',
+    inactive: 'Deactivated',
   },
 };
 

@@ -37,7 +37,7 @@ function Summary({ isOn, ...fields }: DirectView): ReactElement {
           <Status tone={isOn ? 'good' : 'quiet'} label={texts.state[state]} />
         </div>
         <p>{texts.about[state]}</p>
-        <p className="subtle">{texts.effect[state]}</p>
+        <p className="subtle">{texts.limits}</p>
         {fields.details.length + fields.watched.length === 0 ? null : <FieldNames {...fields} />}
         <Outcome change={toggle} what={texts.notSaved} />
       </div>
