@@ -62,6 +62,7 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
     await addOption(card(`Step ${number}`), 'Only if…');
     await pick(page, 'Field', 'Amount');
     await select('Comparison', 'is at least');
+    await expect.poll(() => input('Number').inputValue()).toBe('');
     await typeInto(input('Number'), amount);
     await pickInMenu(page, `Step ${number}`, 'Rename');
     await typeInto(input('Step name'), name);
@@ -98,6 +99,7 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
   await activate(card('Step 3'), 'All of them');
   await select('Must approve', 'One of them');
   await finishStep(3, 'Finance', '5000');
+  await addOption(card('Step 3'), 'Don’t allow requesting changes');
   await addOption(whole(), 'Action when approved');
   await typeInto(input('Label'), 'ready');
   await activate(page, 'the people in Approvers');
@@ -106,6 +108,7 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
   await page
     .getByText('Requests show Amount. If Summary, Description, Approvers, Amount, or Attachments changes, ask again.')
     .waitFor();
+  expect(await page.getByText(/requester can’t approve/i).count()).toBe(1);
   expect(await wordsOn(page)).toBeLessThanOrEqual(200);
   expect(await countOn(page, FIELDS)).toBeLessThanOrEqual(30);
   await page.setViewportSize({ width: 400, height: 800 });
@@ -121,7 +124,7 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
     steps: [
       { deadline: { dueInMinutes: 2_880, inWorkingDays: true, onExpiry: 'wait', timeZone: expect.any(String) } },
       { name: 'Budget', when: { of: [{ op: 'at-least', value: 1000 }] } },
-      { name: 'Finance', quorum: { type: 'any' }, when: { of: [{ value: 5000 }] } },
+      { name: 'Finance', quorum: { type: 'any' }, allow: { requestChanges: false }, when: { of: [{ value: 5000 }] } },
     ],
   });
   await page.getByText('Tom Okafor, then the people in Approvers, then Cleo Dale and Dev Ellis').waitFor();

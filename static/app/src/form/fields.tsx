@@ -77,9 +77,10 @@ export const TypeField = <T extends { type: string }>({ part, create, ...field }
 
 type NumberProps = Labels & { part: FormPart<number>; min?: number; max?: number; unit?: string };
 
-/** Treats an empty input as 0, but leaves it empty while the user is typing. */
+/** Shows 0 as an empty input, so that typing doesn't add to it. */
 export function NumberField({ part, min = 0, unit, ...field }: NumberProps): ReactElement {
-  const [typed, setTyped] = useState(String(part.value));
+  const shown = part.value === 0 ? '' : String(part.value);
+  const [typed, setTyped] = useState(shown);
   return (
     <TextField
       {...field}
@@ -87,7 +88,8 @@ export function NumberField({ part, min = 0, unit, ...field }: NumberProps): Rea
       type="number"
       width={240}
       min={min}
-      value={Number(typed) === part.value ? typed : String(part.value)}
+      value={Number(typed) === part.value ? typed : shown}
+      placeholder={min > 0 ? undefined : '0'}
       elemAfterInput={unit === undefined ? undefined : <span className={styles.unit}>{unit}</span>}
       onChange={(text) => {
         setTyped(text);

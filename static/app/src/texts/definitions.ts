@@ -119,6 +119,17 @@ export const definitionTexts = {
     afterPrevious: 'After the step above',
     next: 'Then',
     meanwhile: 'At the same time',
+    defaults: {
+      sentence: (rules: readonly string[]) => `Unless a step says otherwise, ${list(rules)}.`,
+      exclude: 'the requester can’t approve',
+      requestChanges: 'approvers can request changes',
+      comment: 'rejecting needs a comment',
+    },
+    noChanges: {
+      label: 'Don’t allow requesting changes',
+      words: 'Can’t request changes',
+      hint: 'Approvers can’t ask the requester to edit the content and submit it again.',
+    },
     requestChanges: {
       label: 'Allow requesting changes',
       words: 'Can request changes',
@@ -130,8 +141,11 @@ export const definitionTexts = {
       hint: 'Approvers can leave the decision to the others.',
     },
     exclude: 'Who can’t approve',
-    excluded: ([first = '…', ...others]: readonly string[]) =>
-      `${list([first, ...others.map((each) => each.toLowerCase())])} can’t approve`,
+    excluded([first, ...others]: readonly string[], allowsRequester: boolean): string {
+      if (first === undefined) return 'Requester can approve';
+      const names = list([first, ...others.map((each) => each.toLowerCase())]);
+      return `${names} can’t approve${allowsRequester ? ', but the requester can' : ''}`;
+    },
     exclusions: {
       requester: 'Requester',
       assignee: 'Assignee',
@@ -140,8 +154,8 @@ export const definitionTexts = {
       'earlier-deciders': 'Anyone who decided an earlier step',
     },
     comment: 'Require a comment',
-    comments: { 'on-reject': 'To reject or request changes', always: 'For every decision' },
-    commentWords: { 'on-reject': 'Comment to reject', always: 'Comment required' },
+    comments: { never: 'Never', 'on-reject': 'To reject or request changes', always: 'For every decision' },
+    commentWords: { never: 'Comment optional', 'on-reject': 'Comment to reject', always: 'Comment required' },
     conditional: 'Only if…',
     onlyIf: (condition: string) => `Only if ${condition}`,
     condition: (number: number) => `Condition of step ${number}`,

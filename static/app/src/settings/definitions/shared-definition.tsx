@@ -8,6 +8,7 @@ import { Card, Cards } from '../../sentence/cards';
 import { spaceDefinitionTexts as texts } from '../../texts/space-definitions';
 import { type Form, peopleIn } from './form';
 import { StartSentence } from './start-sentence';
+import { DefaultsLine, useStepDefaults } from './step-defaults';
 import { StepSentence } from './step-sentence';
 import { TermsSentence } from './terms-sentence';
 
@@ -16,6 +17,7 @@ type Props = { form: Form; copy: () => void; back: Back };
 /** Shows a site definition to a space admin, who can only copy it. */
 export function SharedDefinition({ form, copy, back }: Props): ReactElement {
   const people = usePeople(peopleIn(form));
+  const defaults = useStepDefaults(form);
   const part: FormPart<Form> = { path: '', value: form, faults: [], people, onChange: () => undefined };
   return (
     <>
@@ -29,10 +31,11 @@ export function SharedDefinition({ form, copy, back }: Props): ReactElement {
       <Cards>
         {items(member(part, 'steps')).map((step, index) => (
           <Card key={step.path} number={index + 1} name={step.value.name}>
-            <StepSentence part={step} index={index} form={form} />
+            <StepSentence part={step} index={index} defaults={defaults} form={form} />
           </Card>
         ))}
       </Cards>
+      <DefaultsLine {...defaults} />
       <TermsSentence part={part} />
     </>
   );

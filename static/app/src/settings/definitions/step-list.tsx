@@ -12,6 +12,7 @@ import styles from './definitions.module.css';
 import { type EditorDraft, withStepAdded, withStepCopied, withStepMoved, withStepRemoved } from './draft';
 import type { EditorState } from './editor-state';
 import type { Form } from './form';
+import { DefaultsLine, useStepDefaults } from './step-defaults';
 import { StepSentence } from './step-sentence';
 
 type Props = { editor: EditorState; part: FormPart<Form> };
@@ -25,6 +26,7 @@ export function StepList({ editor: { draft, setDraft, open }, part }: Props): Re
   const last = steps.length - 1;
   const isFull = steps.length >= MAX_STEPS;
   const [latest, setLatest] = useState<Change>();
+  const defaults = useStepDefaults(draft.form);
   const reorder = useReorder(last, move);
 
   function change(index: number, after: EditorDraft, text: string): void {
@@ -74,7 +76,7 @@ export function StepList({ editor: { draft, setDraft, open }, part }: Props): Re
             handle={last > 0 && <DragHandle label={texts.move(index + 1)} {...reorder.handle(index)} />}
             tools={menuOf(index)}
           >
-            <StepSentence part={step} index={index} form={draft.form} />
+            <StepSentence part={step} index={index} defaults={defaults} form={draft.form} />
           </Card>
         ))}
       </Cards>
@@ -96,6 +98,7 @@ export function StepList({ editor: { draft, setDraft, open }, part }: Props): Re
           </button>
         ) : null}
       </div>
+      <DefaultsLine {...defaults} />
     </section>
   );
 }

@@ -20,13 +20,16 @@ import { useManagerFaults } from './manager';
 import { offeredAmong } from './offered';
 import { useOutsidersOption } from './outsiders';
 import { isQuorumShown, quorumSetting, rejectionsOption } from './quorum';
+import type { StepDefaults } from './step-defaults';
 import { voteOption } from './vote';
 
 type StepPart = FormPart<StepForm>;
 
 const texts = definitionTexts.step;
 
-export function StepSentence({ part, index, form }: { part: StepPart; index: number; form: Form }): ReactElement {
+type Props = { part: StepPart; index: number; form: Form; defaults: StepDefaults };
+
+export function StepSentence({ part, index, form, defaults }: Props): ReactElement {
   const fields = useFields().list;
   const isVote = part.value.vote !== undefined;
   const allow = member(part, 'allow');
@@ -47,9 +50,9 @@ export function StepSentence({ part, index, form }: { part: StepPart; index: num
   const options = [
     [useOutsidersOption(part, form), condition, ...deadlineOptions(member(part, 'deadline'), form.terms)],
     [
-      exclusionOption(member(part, 'exclude'), useSource()),
-      commentOption(member(part, 'comment')),
-      flag(member(allow, 'requestChanges'), texts.requestChanges),
+      exclusionOption(member(part, 'exclude'), defaults, useSource()),
+      commentOption(member(part, 'comment'), defaults),
+      changesOption(member(allow, 'requestChanges'), defaults.requestChanges && !isVote),
       flag(member(allow, 'abstain'), texts.abstain),
     ],
     [voteOption(part), rejectionsOption(part), deliveryOption(member(part, 'delivery'), texts.delivery)],
@@ -79,11 +82,18 @@ const orderSetting = (together: FormPart<boolean>): SentenceSetting => ({
   form: <SegmentedField {...bind(together)} label={texts.order} options={ORDERS} />,
 });
 
-const exclusionOption = (exclude: FormPart<StepForm['exclude']>, source: EditorSource): OptionalSetting => ({
+const exclusionOption = (
+  exclude: FormPart<StepForm['exclude']>,
+  defaults: StepDefaults,
+  source: EditorSource,
+): OptionalSetting => ({
   path: exclude.path,
   label: texts.exclude,
-  isSet: exclude.value.length > 0,
-  words: texts.excluded(exclude.value.map((each) => texts.exclusions[each])),
+  isSet: exclude.value.join() !== defaults.exclude.join(),
+  words: texts.excluded(
+    exclude.value.map((each) => texts.exclusions[each]),
+    defaults.exclude.length > 0 && !exclude.value.includes('requester'),
+  ),
   form: (
     <ChecksField
       part={exclude}
@@ -91,16 +101,20 @@ const exclusionOption = (exclude: FormPart<StepForm['exclude']>, source: EditorS
       options={offeredAmong(optionsOf(texts.exclusions), source, exclude.value)}
     />
   ),
-  remove: () => exclude.onChange([]),
+  remove: () => exclude.onChange(defaults.exclude),
 });
 
-const commentOption = ({ value, onChange, ...place }: FormPart<StepForm['comment']>): OptionalSetting =>
-  optional<'on-reject' | 'always'>(
-    { ...place, value: value === 'never' ? undefined : value, onChange: (next) => onChange(next ?? 'never') },
-    {
-      label: texts.comment,
-      create: () => 'on-reject',
-      words: (when) => texts.commentWords[when],
-      form: (when) => <RadioField {...bind(when)} label={texts.comment} options={optionsOf(texts.comments)} />,
-    },
-  );
+const commentOption = (comment: FormPart<StepForm['comment']>, defaults: StepDefaults): OptionalSetting => ({
+  path: comment.path,
+  label: texts.comment,
+  isSet: comment.value !== defaults.comment,
+  words: texts.commentWords[comment.value],
+  form: <RadioField {...bind(comment)} label={texts.comment} options={optionsOf(texts.comments)} />,
+  add: () => comment.onChange('on-reject'),
+  remove: () => comment.onChange(defaults.comment),
+});
+
+const changesOption = (part: FormPart<boolean>, isDefault: boolean): OptionalSetting =>
+  isDefault
+    ? flag({ ...part, value: !part.value, onChange: (isOff) => part.onChange(!isOff) }, texts.noChanges)
+    : flag(part, texts.requestChanges);
