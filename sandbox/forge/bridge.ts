@@ -139,11 +139,25 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
     submitted.set(key, inputs);
   }
 
-  /** Jira and Confluence show the app only to people who can see the work item or page. */
-  function issueOf({ type }: UiModule, { accountId, issueKey = '' }: Viewer) {
+  /**
+   * Jira and Confluence open the app only for people who can see the work item or page. A frame that is already open
+   * can still call the app, so that Baton's own check is tested.
+   */
+  function requireReader({ place }: UiModule, { accountId, issueKey = '', contentId = '' }: Viewer): void {
+    if (place === 'issue' && !products.jira.workItem(issueKey)?.readers.includes(accountId))
+      throw new Error(`You can’t open ${issueKey}.`);
+    // The sandbox treats every page as public, so that the macro can be seen anonymously.
+    if (
+      place === 'content' &&
+      accountId !== ANONYMOUS &&
+      !products.confluence.page(contentId)?.readers.includes(accountId)
+    )
+      throw new Error(`You can’t open the page ${contentId}.`);
+  }
+
+  function issueOf({ type }: UiModule, { issueKey = '' }: Viewer) {
     const item = products.jira.workItem(issueKey);
-    if (item?.readers.includes(accountId) !== true)
-      throw new Error(`There is no work item ${issueKey}. Add issueKey to the URL.`);
+    if (item === undefined) throw new Error(`There is no work item ${issueKey}. Add issueKey to the URL.`);
     if (type === 'jira:issuePanel' && !item.hasPanel) throw new Error(`Add the panel to ${item.key} first.`);
     const project = products.jira.directory().projects.find(({ key }) => key === item.key.split('-')[0]);
     return {
@@ -166,11 +180,9 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
     return { project: { id: project.id, key, type: 'software' } };
   }
 
-  function contentOf({ accountId, contentId = '' }: Viewer) {
+  function contentOf({ contentId = '' }: Viewer) {
     const page = products.confluence.page(contentId);
-    // The sandbox treats every page as public, so that the macro can be seen anonymously.
-    if (page === undefined || (accountId !== ANONYMOUS && !page.readers.includes(accountId)))
-      throw new Error(`There is no page ${contentId}. Add contentId to the URL.`);
+    if (page === undefined) throw new Error(`There is no page ${contentId}. Add contentId to the URL.`);
     const space = products.confluence.spaces().find(({ id }) => id === page.spaceId);
     // Live docs are pages with this subtype.
     const subtype = page.kind === 'live' ? 'live' : null;
@@ -243,6 +255,7 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
         return await resolvers.invoke({ module: moduleKey, functionKey, payload, accountId, context });
       }
       case 'getContext':
+        requireReader(module, viewer);
         return { ...resolvers.contextOf(module, { accountId, context }), theme: { colorMode: 'light' } };
       case 'createHistory':
         if (FULL_PAGES.includes(module.place)) return undefined;

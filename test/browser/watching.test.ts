@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { MINUTE_MS } from '../../src/base/shared/durations';
 import type { Checkout } from '../support/checkout';
+import { PEOPLE } from '../support/story';
 import { addressOf, pageForEach, press } from './page';
 import { openBusyCompany } from './screens';
 
@@ -122,6 +123,16 @@ it('spends no REST points when the viewer switches windows', async () => {
 
   await expect.poll(() => calls.length).toBeGreaterThan(1);
   expect(pointsSpent()).toBe(before);
+});
+
+it('tells a viewer who has lost access so, and shows them nothing new', async () => {
+  const { page } = await openPanel('cleo');
+  opened.sandbox.jira.hideProject('SHOP', [PEOPLE.cleo.accountId]);
+
+  await company.decide('ben', 'approve');
+
+  await page.getByText('You can’t open this work item in Jira.').waitFor();
+  expect(await page.getByRole('article').count()).toBe(0);
 });
 
 it('checks the viewer’s permissions only when the assignment’s menu opens', async () => {
