@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
-import { PEOPLE, storyOf } from '../support/story';
+import { PEOPLE, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { pageForEach, press } from './page';
 import { followRing, stepOn } from './ring';
@@ -29,6 +29,25 @@ it('plays “A policy page” by the ring: approve, raise a limit, ask again, re
   expect(await seriousFaults(page)).toEqual([]);
   await followRing(page);
   expect(await dialog.count()).toBe(0);
+});
+
+it('leads back to Cleo if Ben approves in her place, and can start the chapter again', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  const place = { kind: 'page', id: '50003' } as const;
+  await page.getByRole('tab', { name: 'A policy page' }).click();
+  await story.define('Either', [step(['ben', 'cleo'], { quorum: { type: 'any' } })]);
+  await story.start('Either', { place });
+  await stepOn(page, 'Cleo can read').waitFor();
+  await story.decide('ben', 'approve', { place });
+  await stepOn(page, 'The travel policy needs a review').waitFor();
+  await followRing(page, stepOn(page, 'Cleo can read'));
+
+  await press(page, 'Start this chapter again');
+  await press(page, 'Start over');
+
+  await stepOn(page, 'The travel policy needs a review').waitFor();
+  await page.getByRole('heading', { name: 'Travel and expenses' }).waitFor();
 });
 
 it('edits a description in place, attaches and removes files, and keeps a page’s markup inert', async () => {

@@ -46,7 +46,7 @@ it('asks for confirmation before starting over', async () => {
   await openChapter(page, 'A supplier');
 
   await page.getByRole('button', { name: 'Start over…' }).click();
-  await page.getByText('Everything you did here is lost.', { exact: false }).waitFor();
+  await page.getByText('What you did in all chapters is lost.', { exact: false }).waitFor();
   expect(sandbox.clock.now()).toBeGreaterThanOrEqual(before);
   await page.getByRole('button', { name: 'Start over', exact: true }).click();
 

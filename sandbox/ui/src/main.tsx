@@ -29,6 +29,7 @@ function App() {
   const { data: pages = [], isFetched: hasPages } = usePages();
   // Used as a key to remount the frames after a reset. Otherwise they would keep showing the old world.
   const [generation, setGeneration] = useState(1);
+  const [firstChapter, setFirstChapter] = useState<string>();
   const faults = useSandboxState().data?.faults ?? [];
   const mails = useMail().data ?? [];
   const [isTesting, setTesting] = useTestSwitch();
@@ -52,7 +53,8 @@ function App() {
   const first = items.data[0]?.key ?? '';
   const href = hrefOf(place || first);
   const sandbox = { ...world.data, items: items.data, pages, screens, faults, mails, href, route, visit };
-  function reset(): void {
+  function reset(chapter?: string): void {
+    setFirstChapter(chapter);
     location.hash = first;
     setViewers([]);
     setGeneration(generation + 1);
@@ -61,7 +63,7 @@ function App() {
     <>
       <TopBar isTesting={isTesting} onTesting={setTesting} onReset={reset} />
       <main>
-        <Story key={generation} sandbox={sandbox} onReset={reset}>
+        <Story key={generation} sandbox={sandbox} firstChapter={firstChapter} onReset={reset}>
           {({ id, viewer = 'Ada', involves, controls = [] }) => (
             <ShownControls.Provider value={isTesting ? 'all' : controls}>
               <div className="stage">

@@ -5,17 +5,22 @@ import { type NextControl, nextControl, type RingTarget, visibleBoxOf } from './
 const LOOK_MS = 150;
 /** A form closes a moment before its step is done. Meanwhile, the ring must not lead back to the start. */
 const REST_MS = 3_000;
+/** Longer than a frame takes to load, or Baton to send a message. */
+const LOST_MS = 6_000;
+
+type Props = { path: readonly RingTarget[]; onLost: (isLost: boolean) => void };
 
 /**
  * Rings the next control of the path. It never scrolls the page or takes the focus. Its button does both, and shows
  * when it has the focus or the control is out of sight.
  */
-export function Ring({ path }: { path: readonly RingTarget[] }): ReactElement {
+export function Ring({ path, onLost }: Props): ReactElement {
   const ring = useRef<HTMLDivElement>(null);
   const [tip, setTip] = useState<string>();
   const [isOutOfSight, setOutOfSight] = useState(false);
   const ringed = useRef<HTMLElement>();
   const restsUntil = useRef(0);
+  const foundAt = useRef(performance.now());
 
   useEffect(() => {
     function wanted(): NextControl | undefined {
@@ -38,6 +43,8 @@ export function Ring({ path }: { path: readonly RingTarget[] }): ReactElement {
       if (ring.current !== null) draw(ring.current, box);
       setTip(next?.tip);
       setOutOfSight(next !== undefined && box === undefined && !isModal);
+      if (next !== undefined || isModal) foundAt.current = performance.now();
+      onLost(performance.now() - foundAt.current > LOST_MS);
     }
     look();
     const timer = setInterval(look, LOOK_MS);
@@ -46,7 +53,7 @@ export function Ring({ path }: { path: readonly RingTarget[] }): ReactElement {
       clearInterval(timer);
       removeEventListener('scroll', look, true);
     };
-  }, [path]);
+  }, [path, onLost]);
 
   function goThere(): void {
     ringed.current?.scrollIntoView({ block: 'center' });

@@ -44,7 +44,7 @@ export function policyChapter(sandbox: SandboxView): Chapter | undefined {
     steps: [
       {
         title: 'The travel policy needs a review.',
-        hint: 'Select “Approvals” under its title, and request approval from Cleo.',
+        hint: 'Open the approvals under its title, and request approval from Cleo.',
         path: requesting,
         done: isAsked || first !== undefined,
       },
@@ -65,7 +65,7 @@ export function policyChapter(sandbox: SandboxView): Chapter | undefined {
       },
       {
         title: 'The new version isn’t approved.',
-        hint: 'Select “Approval outdated” under the title, and ask Cleo again.',
+        hint: 'Open the approvals under the title, and ask Cleo again.',
         path: requesting,
         done: isAsked || second !== undefined,
       },

@@ -1,4 +1,4 @@
-import { type ReactElement, type ReactNode, useState } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useState } from 'react';
 import { numbered, Tabs } from '../parts';
 import { hrefOf } from '../places';
 import { Ring } from '../ring/ring';
@@ -9,17 +9,26 @@ import type { Chapter, SandboxView, Step } from './progress';
 import { StepButton } from './step-button';
 
 /** `children` renders the windows for the open chapter. */
-type Props = { sandbox: SandboxView; onReset: () => void; children: (chapter: Chapter) => ReactNode };
+type Props = {
+  sandbox: SandboxView;
+  firstChapter?: string;
+  onReset: (chapter?: string) => void;
+  children: (chapter: Chapter) => ReactNode;
+};
 
 const MAIN_CHAPTERS = 6;
-const STEP_BUTTON: readonly RingTarget[] = [{ within: '.step', name: /./ }];
+const STEP_BUTTON: readonly RingTarget[] = [{ within: '.step', name: /./, kind: '.step > button' }];
 
 /** Opens the first chapter, and stays there until the visitor chooses another. */
-export function Story({ sandbox, onReset, children }: Props): ReactNode {
+export function Story({ sandbox, firstChapter, onReset, children }: Props): ReactNode {
   const chapters = useChapters(sandbox);
-  const [chosen, setChosen] = useState<string>();
+  const [chosen, setChosen] = useState(firstChapter);
   const [showsAll, setShowsAll] = useState(false);
   const open = chapters.find(({ id }) => id === chosen) ?? chapters[0];
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only the start leads to the chapter's first page.
+  useEffect(() => {
+    if (firstChapter !== undefined) choose(firstChapter);
+  }, []);
   if (open === undefined) return null;
 
   /** Resets the view: the previous chapter may have ended as another person, or in the settings. */
@@ -39,7 +48,7 @@ export function Story({ sandbox, onReset, children }: Props): ReactNode {
     .map((chapter) => ({
       id: chapter.id,
       label: `${isFinished(chapter) ? '✓ ' : ''}${chapter.title}`,
-      content: () => <CurrentStep steps={chapter.steps} onward={onward} />,
+      content: () => <CurrentStep steps={chapter.steps} onward={onward} onReset={() => onReset(chapter.id)} />,
     }));
   const more = sandbox.isReinstalled ? (
     <StartOver label="Bring back the other chapters…" onReset={onReset} />
@@ -74,8 +83,14 @@ function useChapters(sandbox: SandboxView): readonly Chapter[] {
 
 const isFinished = ({ steps }: Chapter): boolean => steps.every(({ done }) => done);
 
-/** A finished chapter stays at its last step, which tells the outcome. */
-function CurrentStep({ steps, onward }: { steps: readonly Step[]; onward: Step['action'] }): ReactElement | null {
+type StepProps = { steps: readonly Step[]; onward: Step['action']; onReset: () => void };
+
+/**
+ * A finished chapter stays at its last step, which tells the outcome. A visitor can leave a chapter's path in more ways
+ * than its steps can tell, so any chapter that has begun can start again. That offer stands out once the ring is lost.
+ */
+function CurrentStep({ steps, onward, onReset }: StepProps): ReactElement | null {
+  const [isLost, setLost] = useState(false);
   const step = steps.find(({ done }) => !done) ?? steps.at(-1);
   if (step === undefined) return null;
   const position = steps.indexOf(step) + 1;
@@ -90,6 +105,12 @@ function CurrentStep({ steps, onward }: { steps: readonly Step[]; onward: Step['
           <strong>{step.title}</strong> {step.hint}
         </p>
         {action && <StepButton key={step.title} {...action} />}
+        {!step.done && (isLost || position > 1) && (
+          <div className="step-again" data-lost={isLost}>
+            {isLost && 'Can’t find it?'}
+            <StartOver label="Start this chapter again" onReset={onReset} />
+          </div>
+        )}
         <span className="step-count">
           Step {position} of {steps.length}
           {numbered(steps).map(({ number }) => (
@@ -97,7 +118,7 @@ function CurrentStep({ steps, onward }: { steps: readonly Step[]; onward: Step['
           ))}
         </span>
       </div>
-      <Ring key={step.title} path={action === undefined ? (step.path ?? []) : STEP_BUTTON} />
+      <Ring key={step.title} path={action === undefined ? (step.path ?? []) : STEP_BUTTON} onLost={setLost} />
     </>
   );
 }

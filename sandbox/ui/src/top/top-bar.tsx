@@ -1,3 +1,4 @@
+import { useQueryClient } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import { resetWorld, travel, useAction, useSandboxState, useWorld } from '../api';
 import { Failure, toDay } from '../parts';
@@ -55,11 +56,14 @@ function Clock(): ReactElement {
 export function StartOver({ label, onReset }: { label: string; onReset: () => void }): ReactElement {
   const [isAsking, setAsking] = useState(false);
   const past = useWorld().data?.past !== undefined;
-  const reset = useAction(() => resetWorld({ past }));
-  const finish = () => {
+  const queries = useQueryClient();
+  // A callback of `mutate` would be dropped, because the new data can take this button off the page.
+  const reset = useAction(async () => {
+    await resetWorld({ past });
+    await queries.invalidateQueries();
     setAsking(false);
     onReset();
-  };
+  });
 
   if (!isAsking) {
     return (
@@ -70,8 +74,8 @@ export function StartOver({ label, onReset }: { label: string; onReset: () => vo
   }
   return (
     <fieldset className="start-over" disabled={reset.isPending}>
-      <legend>Start over? Everything you did here is lost.</legend>
-      <button type="button" onClick={() => reset.mutate(undefined, { onSuccess: finish })}>
+      <legend>Start over? What you did in all chapters is lost.</legend>
+      <button type="button" onClick={() => reset.mutate(undefined)}>
         {reset.isPending ? 'Starting over…' : 'Start over'}
       </button>
       <button type="button" onClick={() => setAsking(false)}>
