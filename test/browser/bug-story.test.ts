@@ -47,15 +47,10 @@ it('plays “Route a bug” at night, from the bug report to a manual reassignme
   await slackOf('Lena Vogt').waitFor();
 });
 
-async function play(chapter: string, steps: readonly string[]): Promise<void> {
-  await openChapter(opened.page, chapter);
-  for (const hasText of steps)
-    await opened.page.locator('[aria-current="step"]', { hasText }).getByRole('button').click();
-}
-
 it('plays “Nobody accepts”, from the person on call to the lead', async () => {
   const { page, sandbox } = opened;
-  await play('Nobody accepts', ['Ben finds an urgent bug', 'Ignore the offer', 'Ignore the repeats']);
+  await openChapter(page, 'Nobody accepts');
+  await reach('Baton tells Ada');
 
   for (const name of ['Sam Reyes', 'Priya Nair'])
     await slackOf(name).getByText('Nobody has accepted yet').last().waitFor();
@@ -66,7 +61,7 @@ it('plays “Nobody accepts”, from the person on call to the lead', async () =
 
 it('plays “A bad day”, in which exactly one offer is sent, by email', async () => {
   const { page, sandbox } = opened;
-  await play('A bad day', ['Break three things', 'Ben finds an urgent bug', 'Sit out the outage']);
+  await openChapter(page, 'A bad day');
 
   await followRing(page);
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { storyOf } from '../support/story';
-import { pageForEach, press, startApproval } from './page';
-import { endOfChapter, followRing, stepOn } from './ring';
+import { pageForEach } from './page';
+import { followRing, stepOn } from './ring';
 
 const opened = pageForEach({ path: '/' });
 
@@ -9,15 +9,12 @@ it('plays “Slack is down”: Ben gets one email, and the admin sees why', asyn
   const { page, sandbox } = opened;
   const settings = page.frameLocator('iframe[title="Baton’s settings"]');
   await page.getByRole('tab', { name: 'Slack is down' }).click();
-  await press(page, 'Take Slack down');
-  await startApproval(page.frameLocator('.work-item iframe'), 'Purchase');
 
   await followRing(page, stepOn(page, 'Admins see what is down'));
   await settings.getByText('Slack hasn’t been reachable since').first().waitFor();
   await followRing(page, stepOn(page, 'Ben’s row'));
   await settings.getByRole('row', { name: /Ben Castle.*Emailed instead/ }).waitFor();
-  await press(page, 'Bring Slack back');
-  await endOfChapter(page).waitFor();
+  await followRing(page);
 
   const story = storyOf(sandbox);
   await story.hours(1);

@@ -4,7 +4,7 @@ import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
 import { accountId } from '../../sandbox/world/world';
 import { openChapter, pageForEach } from './page';
-import { followRing } from './ring';
+import { followRing, stepOn } from './ring';
 
 const DAY_MS = 86_400_000;
 
@@ -18,12 +18,11 @@ async function open(): Promise<Sandbox> {
 const opened = pageForEach({ path: '/', open });
 
 const slackOf = (name: string): Locator => opened.page.getByRole('region', { name: `Slack of ${name}` });
-const step = (hasText: string): Locator => opened.page.locator('[aria-current="step"]', { hasText });
-const take = (title: string): Promise<void> => step(title).getByRole('button').click();
+const reach = (step: string): Promise<void> => followRing(opened.page, stepOn(opened.page, step));
 
 async function acceptAs(name: string, because: RegExp): Promise<void> {
   const panel = opened.page.frameLocator('.work-item iframe');
-  await step(`Why ${name}?`).waitFor();
+  await reach(`Why ${name}?`);
   await panel.getByText(`Why ${name}?`).click();
   await panel.getByText(because).first().waitFor();
   await followRing(opened.page);
@@ -40,14 +39,9 @@ it('plays “A customer asks” by following the ring', async () => {
 
 it('plays “Approve, then assign”, in which the rejected request is offered to no one', async () => {
   const { page, sandbox } = opened;
-  const ben = slackOf('Ben Castle');
   await openChapter(page, 'Approve, then assign');
-  await take('wants a massage chair');
-  await ben.getByRole('button', { name: /^Reject/ }).click();
-  await page.locator('dialog[open]').getByRole('button', { name: 'Reject' }).click();
+  await reach('Cleo also needs a laptop');
   await page.frameLocator('.work-item iframe').getByText('Offered to no one').waitFor();
-  await take('needs a laptop');
-  await ben.getByRole('button', { name: /^Approve/ }).click();
   await acceptAs('Omar Haddad', /waited for the approval/);
 
   expect(['HELP-2', 'HELP-3'].map((key) => sandbox.jira.workItem(key)?.assignee)).toEqual([
@@ -60,8 +54,6 @@ it('plays “Approve, then assign”, in which the rejected request is offered t
 it('plays “The priority comes late”, from the agent on shift to the person on call', async () => {
   const { page, sandbox } = opened;
   await openChapter(page, 'The priority comes late');
-  await take('reports an outage');
-  await take('If Omar hasn’t accepted');
   await acceptAs('Yuki Tanaka', /priority changed to Highest/);
 
   expect(sandbox.jira.workItem('HELP-2')?.assignee).toBe(accountId('yuki'));
@@ -75,8 +67,7 @@ it('plays “The priority comes late”, from the agent on shift to the person o
 it('plays “A shift ends”, from the night shift to the day shift', async () => {
   const { page, sandbox } = opened;
   await openChapter(page, 'A shift ends');
-  await take('asks for help as a shift ends');
-  await take('Don’t accept as Omar');
+  await reach('Baton asks the next agent');
   await slackOf('Omar Haddad').getByText('Your shift ended').first().waitFor();
   await acceptAs('Nora Lind', /asked before/);
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
 import { pageForEach, press } from './page';
-import { endOfChapter, followRing, stepOn } from './ring';
+import { followRing, stepOn } from './ring';
 
 const opened = pageForEach({
   path: '/',
@@ -34,8 +34,7 @@ it('plays “See the whole picture”, from a company with no history to Tom’s
   await followRing(page, baton.getByText(/^Tom takes over in all/));
   await followRing(page, stepOn(page, 'Tom takes over'));
   await baton.getByText('3 approvals are stuck').waitFor({ state: 'detached' });
-  await press(page, 'Skip ahead');
-  await endOfChapter(page).waitFor();
+  await followRing(page);
 
   await page.getByRole('switch', { name: 'Test controls' }).click();
   await page.getByRole('tab', { name: 'Work item' }).click();

@@ -1,0 +1,69 @@
+import type { Locator, Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { createSandbox } from '../../sandbox/sandbox';
+import { companyWorld } from '../../sandbox/world/service-desk';
+import { openChapter, pageForEach, press } from './page';
+import { followRing, stepOn } from './ring';
+
+// The other chapters are played by the ring in the tests of their own stories.
+const opened = pageForEach({
+  path: '/',
+  open: () => createSandbox({ world: companyWorld, clock: 'running', port: 0, log: () => undefined }),
+});
+
+const tip = (hasText: string): Locator => opened.page.locator('.ring:popover-open', { hasText });
+
+async function popupOf(open: () => Promise<void>): Promise<Page> {
+  const [popup] = await Promise.all([opened.page.waitForEvent('popup', { timeout: 60_000 }), open()]);
+  return popup;
+}
+
+it.each(['Ask anyone', 'The amount changes', 'A vote', 'Someone is away'])(
+  'plays “%s” by the ring',
+  async (chapter) => {
+    await openChapter(opened.page, chapter);
+
+    await followRing(opened.page);
+
+    await opened.page.getByRole('tab', { name: `✓ ${chapter}` }).waitFor();
+  },
+);
+
+it('plays “A supplier” by the ring, which ends at the email’s link', async () => {
+  const { page } = opened;
+  await openChapter(page, 'A supplier');
+  await followRing(page, tip('Follow the link'));
+
+  const mail = page.frameLocator('.mails details[open] iframe');
+  const decision = await popupOf(() => mail.getByRole('link').first().click());
+  await decision.getByRole('button', { name: 'Approve' }).click();
+
+  await followRing(page);
+});
+
+it('offers to start a chapter again when an early approval has left the ring nowhere to go', async () => {
+  const { page } = opened;
+  await openChapter(page, 'The amount changes');
+  await followRing(page, stepOn(page, 'Don’t approve yet'));
+  await press(page, 'Approve');
+
+  await followRing(page, stepOn(page, 'Can’t find it?'));
+
+  await page.getByRole('button', { name: 'Start this chapter again' }).waitFor();
+});
+
+it('plays “Set up Baton” by the ring, and then opens Baton in Slack', async () => {
+  const { page, sandbox } = opened;
+  const baton = page.frameLocator('iframe[title="Baton’s settings"]');
+  await openChapter(page, 'Set up Baton');
+
+  const apps = await popupOf(() => followRing(page, tip('Paste the token')));
+  await page.keyboard.insertText(await apps.getByText('xoxe.xoxp-').innerText());
+  const consent = await popupOf(() => followRing(page, baton.getByText('Waiting for Slack')));
+  await consent.getByRole('button', { name: 'Allow' }).click();
+  await stepOn(page, 'Slack is connected').waitFor();
+  await followRing(page);
+
+  await baton.getByRole('button', { name: 'Open Baton in Slack' }).press('Enter');
+  await expect.poll(() => sandbox.slack.counts()['views.publish']).toBeGreaterThan(0);
+});
