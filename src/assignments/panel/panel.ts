@@ -3,7 +3,7 @@ import { createAudit } from '../../base/ledger/audit';
 import type { Ports, Product } from '../../base/ports';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../base/shared/brand';
-import { formatIn } from '../../base/time/instant';
+import { dayAndTime } from '../../base/time/instant';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { call } from '../../features/call';
@@ -105,7 +105,7 @@ export function createPanelCalls(deps: Deps) {
     const person = (id: AccountId) => names.get(id)?.name ?? 'someone else';
     const hasTime = phrase.some((part) => typeof part === 'object' && 'at' in part);
     const zone = hasTime ? ((await readerZoneOf(deps, reader, 'find')) ?? 'UTC') : 'UTC';
-    const time = (at: number) => formatIn(zone, at);
+    const time = (at: number) => dayAndTime(at, zone);
     return refused(formatPhrase(phrase, { text: (text) => text, person, time }), FIELDS[refusal]);
   }
 

@@ -6,11 +6,6 @@ export const NEVER: Instant = 8.64e15;
 // Formatters are created on each call, because creating them at load time would delay the first click after a cold
 // start.
 
-export const formatIn = (timeZone: string, at: Instant): string =>
-  `${new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short', timeZone }).format(at)} ${timeZone}`;
-
-export const formatUtc = (at: Instant): string => formatIn('UTC', at);
-
 /** The time of day in a time zone, as `HH:MM`. */
 export const timeOfDay = (timeZone: string, at: Instant): string =>
   new Intl.DateTimeFormat('en-GB', { timeZone, hourCycle: 'h23', hour: '2-digit', minute: '2-digit' }).format(at);
@@ -39,6 +34,8 @@ export const calendarDay = (at: Instant, timeZone = 'UTC'): string =>
 /** "Dec 22, 2026, 5:00 PM CET". */
 export const dayAndTime = (at: Instant, timeZone?: string): string =>
   `${calendarDay(at, timeZone)}, ${clockTime(at, timeZone)}`;
+
+export const formatUtc = (at: Instant): string => dayAndTime(at);
 
 /** Each locale abbreviates only the zones of its own region, and gives the others as an offset from GMT. */
 export function zoneName(at: Instant, timeZone = 'UTC'): string {

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { ChangeDescriber } from '../../base/ledger/change-log';
 import { plural } from '../../base/shared/format';
-import { NEVER } from '../../base/time/instant';
+import { formatUtc, NEVER } from '../../base/time/instant';
 
 const terms = z.object({
   from: z.number(),
@@ -16,10 +16,8 @@ const absenceChanged = z.object({
   after: z.optional(terms),
 });
 
-const toUtc = (at: number): string => `${new Date(at).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-
 function periodOf({ from, until, definitions }: z.output<typeof terms>): string {
-  const period = until === NEVER ? `From ${toUtc(from)}` : `${toUtc(from)} to ${toUtc(until)}`;
+  const period = until === NEVER ? `From ${formatUtc(from)}` : `${formatUtc(from)} to ${formatUtc(until)}`;
   return definitions === 'all'
     ? period
     : `${period}, for ${plural(definitions.length, '# definition', '# definitions')}`;

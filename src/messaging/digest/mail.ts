@@ -1,5 +1,5 @@
 import { emailOf, isExternal, type PersonId } from '../../base/shared/brand';
-import { formatIn } from '../../base/time/instant';
+import { dayAndTime } from '../../base/time/instant';
 import type { Mail } from '../../clients/mail/mail-api';
 import { oneLine } from '../../clients/mail/text';
 import { dueWords, type OpenTask } from '../core/inbox';
@@ -50,8 +50,8 @@ function factsOf(task: OpenTask, { account, people, timeZone }: DigestContent): 
   const facts = [
     title,
     ...(requester === undefined ? [] : [`requested by ${requester === account ? 'you' : person(requester)}`]),
-    `waiting since ${formatIn(timeZone, since)}`,
-    ...(dueAt === undefined ? [] : [`${dueWords(task)} ${task.dueDay ?? formatIn(timeZone, dueAt)}`]),
+    `waiting since ${dayAndTime(since, timeZone)}`,
+    ...(dueAt === undefined ? [] : [`${dueWords(task)} ${task.dueDay ?? dayAndTime(dueAt, timeZone)}`]),
     ...(inPlaceOf === undefined ? [] : [`for ${person(inPlaceOf)}`]),
   ];
   const more = lines.map((line) =>

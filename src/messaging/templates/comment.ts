@@ -1,5 +1,5 @@
 import { type AccountId, isExternal } from '../../base/shared/brand';
-import { formatIn } from '../../base/time/instant';
+import { dayAndTime } from '../../base/time/instant';
 import {
   type AdfBlock,
   type AdfDocument,
@@ -23,7 +23,7 @@ const LINE_BREAK: AdfInline = { type: 'hardBreak' };
 const timeFor =
   ({ timeZone = 'UTC' }: ReaderContext): Format['time'] =>
   (at) =>
-    formatIn(timeZone, at);
+    dayAndTime(at, timeZone);
 
 /**
  * Renders a comment. Jira and Confluence email everyone who is mentioned, so people appear as plain names. Only people

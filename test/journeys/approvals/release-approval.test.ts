@@ -79,7 +79,7 @@ describe('an approval by two people in Slack', () => {
       'Release approval: approved',
       'Ada Brook',
       'Ben Castle',
-      'in Slack on 12 Oct 2026, 08:02 UTC',
+      'in Slack on Oct 12, 2026, 8:02 AM UTC',
     ]) {
       expect(comment).toContain(words);
     }

@@ -130,7 +130,7 @@ describe('after a rejection', () => {
     const older = await start();
     const newer = await start();
     expect(JSON.stringify(story.message('ben').blocks)).toMatch(
-      /also ends the approval from 12 Oct 2026, \d\d:\d\d UTC\./,
+      /also ends the approval from Oct 12, 2026, \d+:\d\d AM UTC\./,
     );
 
     await decide(newer, 'ben', 'reject');

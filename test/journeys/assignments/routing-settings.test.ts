@@ -171,7 +171,7 @@ describe('warnings', () => {
     const layers = [{ people: [accountId('ben')], start: '2026-10-14', handOver: '09:00' }];
     accepted(await shop.admin('schedule/save', { poolId, rotation: { timeZone: 'UTC', layers } }));
     expect(await warningsOf({ pool: poolId, strategy: 'on-call' })).toEqual([
-      warning('rules[0].strategy', 'to 14 Oct 2026, 18:00 Asia/Tokyo'),
+      warning('rules[0].strategy', 'to Oct 14, 2026, 6:00 PM GMT+9'),
     ]);
   });
 });

@@ -15,7 +15,7 @@ it('uses the reader’s time zone in the confirmation of a rejection', async () 
   await story.openHome('ben');
 
   for (const shown of [story.message('ben'), story.home('ben')])
-    expect(JSON.stringify(shown)).toMatch(/ends the approval from 12 Oct 2026, 17:\d\d Asia\/Tokyo/);
+    expect(JSON.stringify(shown)).toMatch(/ends the approval from Oct 12, 2026, 5:\d\d PM GMT\+9/);
 });
 
 it('uses the reader’s time zone when the panel refuses an action', async () => {

@@ -32,7 +32,7 @@ describe('the text of a digest email', () => {
     expect(subject).toBe('Waiting for you: 1 approval');
     expect(text).toContain('No deadline\n- OPS-1 Open the new bridge\n');
     expect(text).toContain('requested by Rita, waiting since');
-    expect(text).toContain('14:30 Asia/Kolkata');
+    expect(text).toContain('2:30 PM GMT+5:30');
     expect(text).toContain('Waiting for others: 2 approvals that you started.');
     expect(html).toContain(
       '<a href="https://lighthouse.example/browse/OPS-1" style="color:#1868db">OPS-1 Open the new bridge</a>',

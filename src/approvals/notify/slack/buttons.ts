@@ -1,6 +1,6 @@
 import type { ActionsBlock, Button, ConfirmationDialog } from '@slack/types';
 import type { Instant } from '../../../base/shared/brand';
-import { formatIn } from '../../../base/time/instant';
+import { dayAndTime } from '../../../base/time/instant';
 import { CHECK_ACCESS } from '../../../messaging/blocks/actions';
 import { label, menuOf, plain, productOf, shortNameOf } from '../../../messaging/blocks/elements';
 import type { ButtonType } from '../../../messaging/bridge/engine';
@@ -243,7 +243,7 @@ export const endsText = (
 const rejectDialog = (subject: Subject, ends: Listing['ends'], timeZone = 'UTC'): ConfirmationDialog => ({
   title: label('Reject?'),
   text: plain(
-    `${ends ? endsText(ends, (at) => formatIn(timeZone, at)) : `You’re about to reject ${shortNameOf(subject)}.`} The requester can see your decision.`,
+    `${ends ? endsText(ends, (at) => dayAndTime(at, timeZone)) : `You’re about to reject ${shortNameOf(subject)}.`} The requester can see your decision.`,
     300,
   ),
   confirm: label('Reject'),

@@ -4,7 +4,7 @@ import { describeError, PermanentError, TransientError, UnknownOutcomeError } fr
 import { list, plural } from '../../../base/shared/format';
 import { lazilyFor } from '../../../base/shared/lazily';
 import { nameKey } from '../../../base/shared/names';
-import { formatIn } from '../../../base/time/instant';
+import { dayAndTime } from '../../../base/time/instant';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Project, RoutingPermission } from '../../../clients/atlassian/jira/routing';
 import { type ReaderZoneDeps, readerZoneOf } from '../../../messaging/delivery/reader-zone';
@@ -172,7 +172,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     if (gap === undefined) return [];
     const zone = (await readerZoneOf(deps, reader, 'find')) ?? 'UTC';
     return [
-      `Nobody in ${name} is on call from ${formatIn(zone, gap.from)} to ${formatIn(zone, gap.until)}, so work would wait. Add someone to the schedule.`,
+      `Nobody in ${name} is on call from ${dayAndTime(gap.from, zone)} to ${dayAndTime(gap.until, zone)}, so work would wait. Add someone to the schedule.`,
     ];
   }
 

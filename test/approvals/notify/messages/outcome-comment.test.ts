@@ -94,8 +94,8 @@ it('names the outcome, and mentions the requester and approvers whose names are 
   const [head, list] = content;
   expect(wordsOf(head)).toBe('Release: rejected. Requested by @rita.');
   expect((list?.content ?? []).map(wordsOf)).toEqual([
-    '@ben approved in Slack on 2 Mar 2026, 09:00 UTC (First)',
-    '@cleo rejected in Slack on 2 Mar 2026, 09:00 UTC (Second)',
+    '@ben approved in Slack on Mar 2, 2026, 9:00 AM UTC (First)',
+    '@cleo rejected in Slack on Mar 2, 2026, 9:00 AM UTC (Second)',
   ]);
 });
 
@@ -135,7 +135,7 @@ describe('the outcome', () => {
     [
       'approved for a limited time',
       closedApproval({ validUntil: START + 30 * DAY_MS }),
-      'approved. Requested by @rita. Valid until 1 Apr 2026, 09:00 UTC.',
+      'approved. Requested by @rita. Valid until Apr 1, 2026, 9:00 AM UTC.',
     ],
     [
       'approved, with changed content',
@@ -162,7 +162,7 @@ describe('a decision in the comment', () => {
   ] as const)('says where it was made: %s', (where, via) => {
     const { next } = played([userStep([BEN])], decided(BEN, { via }));
 
-    expect(commentLines(next)).toContain(`@ben approved ${where} on 2 Mar 2026, 09:00 UTC`);
+    expect(commentLines(next)).toContain(`@ben approved ${where} on Mar 2, 2026, 9:00 AM UTC`);
   });
 
   it('is listed whether it is an approval, an abstention or a rejection', () => {
@@ -189,13 +189,15 @@ describe('a decision in the comment', () => {
       })),
     }));
 
-    expect(commentLines({ ...approval, steps })).toContain('@dev approved for @ada in Slack on 2 Mar 2026, 09:00 UTC');
+    expect(commentLines({ ...approval, steps })).toContain(
+      '@dev approved for @ada in Slack on Mar 2, 2026, 9:00 AM UTC',
+    );
   });
 
   it('names an external approver by email address', () => {
     const { next } = played([externalStep(['eve@partner.example'])], decided(EVE, { via: 'email' }));
 
-    expect(commentLines(next)).toContain('eve@partner.example approved by email on 2 Mar 2026, 09:00 UTC');
+    expect(commentLines(next)).toContain('eve@partner.example approved by email on Mar 2, 2026, 9:00 AM UTC');
   });
 
   it('lists the chosen options and the result of a vote', () => {
@@ -209,8 +211,8 @@ describe('a decision in the comment', () => {
     );
 
     expect(commentLines(next).slice(2)).toEqual([
-      '@cleo voted for “Yes” and “No” in Jira on 2 Mar 2026, 09:00 UTC',
-      '@dev voted for “Yes” in Jira on 2 Mar 2026, 09:00 UTC',
+      '@cleo voted for “Yes” and “No” in Jira on Mar 2, 2026, 9:00 AM UTC',
+      '@dev voted for “Yes” in Jira on Mar 2, 2026, 9:00 AM UTC',
       '“Yes” won. Votes: Yes 3, No 1.',
     ]);
   });
