@@ -58,7 +58,7 @@ it('plays “Set up Baton” by the ring, and then opens Baton in Slack', async 
   await openChapter(page, 'Set up Baton');
 
   const apps = await popupOf(() => followRing(page, tip('Paste the token')));
-  await page.keyboard.insertText(await apps.getByText('xoxe.xoxp-').innerText());
+  await page.keyboard.insertText(String(await apps.getByText('xoxe.xoxp-').textContent()));
   const consent = await popupOf(() => followRing(page, baton.getByText('Waiting for Slack')));
   await consent.getByRole('button', { name: 'Allow' }).click();
   await stepOn(page, 'Slack is connected').waitFor();

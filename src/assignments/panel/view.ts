@@ -83,7 +83,7 @@ function isCurrent({ outcome, to }: AssignmentResolvedEvent, state: Assignment):
 }
 
 function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
-  const { closed, search, holder, released, withdrawn, write } = state;
+  const { closed, search, holder, withdrawn, write } = state;
   if (closed !== undefined) {
     const details = holder ? [phrase`${{ person: holder.id }} was the assignee.`] : [];
     return { headline: ['Closed'], details, repeatsJira: true };
@@ -104,9 +104,14 @@ function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
     const news = [...misplacementText(state), ...progressNotes(state), ...notes];
     return { headline, details: [originOf(holder), ...news], repeatsJira: holder.how === 'jira' && news.length === 0 };
   }
-  const remover = released?.by === undefined ? 'Someone' : { person: released.by };
-  const details = released && notes.length === 0 ? [phrase`${remover} ${releaseText(state)}.`] : notes;
+  const details = notes.length > 0 ? notes : releaseLines(state);
   return { headline: ['No assignee'], details, repeatsJira: details.length === 0 };
+}
+
+function releaseLines(state: Assignment): readonly Phrase[] {
+  const { released } = state;
+  if (released === undefined) return [];
+  return [phrase`${released.by === undefined ? 'Someone' : { person: released.by }} ${releaseText(state)}.`];
 }
 
 function pagedLines(state: Assignment, { by }: AssignmentActor): readonly Phrase[] {

@@ -29,6 +29,10 @@ export function Ring({ path, onLost }: Props): ReactElement {
       if (sendsForm) restsUntil.current = performance.now() + REST_MS;
       return sendsForm || performance.now() > restsUntil.current ? next : undefined;
     }
+    function noteIfLost(next: NextControl | undefined, isModal: boolean): void {
+      if (next !== undefined || isModal) foundAt.current = performance.now();
+      onLost(performance.now() - foundAt.current > LOST_MS);
+    }
     function look(): void {
       const next = wanted();
       const isModal = document.querySelector(':modal') !== null;
@@ -43,8 +47,7 @@ export function Ring({ path, onLost }: Props): ReactElement {
       if (ring.current !== null) draw(ring.current, box);
       setTip(next?.tip);
       setOutOfSight(next !== undefined && box === undefined && !isModal);
-      if (next !== undefined || isModal) foundAt.current = performance.now();
-      onLost(performance.now() - foundAt.current > LOST_MS);
+      noteIfLost(next, isModal);
     }
     look();
     const timer = setInterval(look, LOOK_MS);

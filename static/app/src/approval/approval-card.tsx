@@ -121,7 +121,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
         people={people}
         viewer={viewer}
         startedAt={approval.startedAt}
-        hasFailed={approval.state !== 'pending' && approval.state !== 'approved'}
+        hasFailed={!['pending', 'approved'].includes(approval.state)}
       />
       {approval.closedAt === undefined ? null : (
         <footer className={styles.note}>

@@ -17,11 +17,10 @@ const TryAgain = lazy(async () => ({ default: (await import('./try-again')).TryA
 
 /** Shows who an open work item is assigned or offered to, and why. With nothing to add to Jira, only its actions show. */
 export function AssignmentCard({ view, names }: { view: AssignmentView; names: Names }): ReactNode {
-  const { headline, details, problem } = view;
+  const { problem } = view;
   const checked = useCheckedRights(query('assignments/view'), view);
   const explanation = view.explanation && (checked.value?.explanation ?? view.explanation);
   const people = usePeople(peopleNamedIn(view), names);
-  const person = view.offeredTo ?? view.suggested ?? view.holder;
   const isBare = view.repeatsJira === true && problem === undefined && explanation === undefined;
   if (isBare && view.actions.length === 0 && !view.isUnchecked) return null;
   return (
@@ -30,17 +29,7 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
       aria-label={texts.title}
       data-mine={isOfferedToViewer(view)}
     >
-      {isBare ? null : (
-        <header>
-          {person === undefined ? null : <Avatar name={people.nameOf(person)} picture={people.pictureOf(person)} />}
-          <div role="status">
-            <h2>
-              <PhraseText phrase={headline} people={people} />
-            </h2>
-            <DetailLines details={details} people={people} />
-          </div>
-        </header>
-      )}
+      {isBare ? null : <Header view={view} people={people} />}
       {problem === undefined ? null : (
         <p className="warning" role="alert">
           <PhraseText phrase={problem} people={people} />
@@ -60,6 +49,21 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
         />
       )}
     </article>
+  );
+}
+
+function Header({ view, people }: { view: AssignmentView; people: PeopleNames }): ReactElement {
+  const person = view.offeredTo ?? view.suggested ?? view.holder;
+  return (
+    <header>
+      {person === undefined ? null : <Avatar name={people.nameOf(person)} picture={people.pictureOf(person)} />}
+      <div role="status">
+        <h2>
+          <PhraseText phrase={view.headline} people={people} />
+        </h2>
+        <DetailLines details={view.details} people={people} />
+      </div>
+    </header>
   );
 }
 
