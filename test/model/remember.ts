@@ -384,7 +384,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     passToHeirs(step);
     if (isEdited && startsAnew(setup, defined)) beginRound(memory, step, -STILL_MINUTES);
     if (isOpening(step, now, seen)) open(defined, memory, step);
-    if (mayStartOver(approval, now, seen)) {
+    if (mayStartOver(approval, step, now, seen)) {
       dropForeignPlaces(defined, memory, step, now);
       askNewManager(defined, memory, step);
     }
@@ -396,9 +396,12 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
   if (shown.outcome !== approval.outcome) noteOutcome(setup, memory, seen);
 }
 
-/** A step that starts over after a move can fail at once, by the rejections that stand. */
-const mayStartOver = ({ outcome }: Approval, { status }: ShownStep, { action, shown }: Seen): boolean =>
-  status !== 'returned' && (!shown.outcome || ((action.do === 'move' || action.do === 'report') && !outcome));
+/** A step that starts over after a move can fail at once, by the rejections that stand. A returned one waits for its undo. */
+function mayStartOver({ outcome }: Approval, before: Step, { status }: ShownStep, { action, shown }: Seen): boolean {
+  const isDue =
+    action.do === 'move' || action.do === 'report' || (action.do === 'undo' && before.status === 'returned');
+  return status !== 'returned' && (!shown.outcome || (isDue && !outcome));
+}
 
 /** Whether the step begins a round whose requests go out at once. */
 function isOpening({ status }: Step, now: ShownStep, { action, n }: Seen): boolean {
