@@ -26,6 +26,14 @@ it('shows an absence only to the absent person, the lead and admins', async () =
   expect(notes).toEqual(['Away', 'Away', 'Away', 'Not available']);
 });
 
+it('says that a member who has left is deactivated', async () => {
+  const desk = await givenDesk();
+  desk.jira.setActive(BERT, false);
+  await desk.sandbox.travel(25 * 3_600_000);
+
+  expect((await desk.notes(await desk.report(), 'lea')).bert).toBe('Deactivated');
+});
+
 it('shows and changes nothing for a person who may not see the work item', async () => {
   const desk = await givenDesk();
   const id = await desk.report();
