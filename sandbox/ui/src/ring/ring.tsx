@@ -5,6 +5,8 @@ import { type NextControl, nextControl, type RingTarget, visibleBoxOf } from './
 const LOOK_MS = 150;
 /** A form closes a moment before its step is done. Meanwhile, the ring must not lead back to the start. */
 const REST_MS = 3_000;
+/** After a click that sent the form, only a busy machine keeps the step from being done. */
+const SENT_REST_MS = 15_000;
 /** Longer than a frame takes to load, or Baton to send a message. */
 const LOST_MS = 6_000;
 
@@ -23,14 +25,22 @@ export function Ring({ path, onLost }: Props): ReactElement {
   const foundAt = useRef(performance.now());
 
   useEffect(() => {
+    function rest(ms: number): void {
+      restsUntil.current = Math.max(restsUntil.current, performance.now() + ms);
+      foundAt.current = Math.max(foundAt.current, restsUntil.current - REST_MS);
+    }
+    const restAfterSending = (): void => rest(SENT_REST_MS);
     function wanted(): NextControl | undefined {
       const next = nextControl(path);
       const sendsForm = next?.isLast && next.control.matches('[type="submit"], dialog .slack-button');
-      if (sendsForm) restsUntil.current = performance.now() + REST_MS;
+      if (sendsForm) {
+        rest(REST_MS);
+        next.control.addEventListener('click', restAfterSending);
+      }
       return sendsForm || performance.now() > restsUntil.current ? next : undefined;
     }
     function noteIfLost(next: NextControl | undefined, isModal: boolean): void {
-      if (next !== undefined || isModal) foundAt.current = performance.now();
+      if (next !== undefined || isModal) foundAt.current = Math.max(foundAt.current, performance.now());
       onLost(performance.now() - foundAt.current > LOST_MS);
     }
     function look(): void {
