@@ -1,4 +1,4 @@
-import type { FrameLocator, Locator, Page } from 'playwright-core';
+import type { FrameLocator, Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { step, storyOf } from '../support/story';
 import { addWebhook } from '../support/webhooks';

@@ -244,6 +244,7 @@ function changePeople(setup: Setup, memory: Memory, action: Giving | Of<'remove'
   const [approval, step] = [at(memory.approvals, action.n), stepOf(memory, action)];
   if (action.do === 'remove') remove(setup, step, action);
   else give(setup, memory, action);
+  if (action.do === 'add' && placeOf(step, action.to)?.kind === 'own') step.keepsPlaceForAddress = undefined;
   if (setup.isDirect && action.by === approval.requester)
     approval.chosen = [
       ...step.places.flatMap(({ who, kind }) => (kind === 'own' ? [who] : [])),
@@ -300,7 +301,6 @@ function give(setup: Setup, memory: Memory, action: Giving): void {
   [place.knows, place.had] = [delegateKnows, delegateHad];
   step.places = [...step.places.filter((each) => each !== former), place];
   step.removed = step.removed?.filter((who) => who !== action.to);
-  if (action.do === 'add' && !asApprover) step.keepsPlaceForAddress = undefined;
   if (action.to === 'tom') takeDelegatesTime(placeOf(step, 'ben'));
 }
 

@@ -3,12 +3,12 @@ import { MINUTE_MS } from '../../../base/shared/durations';
 import { NEVER } from '../../../base/time/instant';
 import type { Zone } from '../../../base/time/zone';
 import type {
+  OnCallTurn,
   Schedule,
   ScheduleEvent,
   ScheduleNotice,
   Shift,
   TimeSpan,
-  OnCallTurn,
 } from '../../schema/schedule-schema';
 import { andThen, type ScheduleChange, type ScheduleContext, type WorkingHours } from './command';
 import type { CoverageSpan } from './coverage';

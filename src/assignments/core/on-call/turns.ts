@@ -1,7 +1,7 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import type { Zone } from '../../../base/time/zone';
-import type { Layer, Schedule, Shift, TimeSpan, OnCallTurn } from '../../schema/schedule-schema';
+import type { Layer, OnCallTurn, Schedule, Shift, TimeSpan } from '../../schema/schedule-schema';
 import type { CoverageSpan } from './coverage';
 import { turnsOf } from './layer';
 import { overlap } from './spans';
