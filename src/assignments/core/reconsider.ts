@@ -2,7 +2,7 @@ import type { AccountId } from '../../base/shared/brand';
 import type { Pause } from '../../base/shared/pause';
 import { dueAfterPause } from '../../base/shared/pause';
 import type { Assignment } from '../schema/assignment-schema';
-import { deferralOf, isPaused, isResting, nomineeOf, pagesIn } from './assignment';
+import { deferralOf, isPaused, isResting, nomineeOf, offerOf, pagesIn } from './assignment';
 import { followLeads } from './choose/lead';
 import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce } from './choose/match';
 import { rematch } from './choose/rematch';
@@ -71,6 +71,10 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
   const switched = adoptStranded(followSettings(before, facts), facts, roster);
   const { rules } = facts;
   if (rules === undefined || !isRouted(switched.next, facts)) return { transition: switched, roster: NO_ROSTER };
+  const offer = offerOf(switched.next);
+  // A person may have taken the work up before going away, so Jira is read before their offer moves on.
+  if (offer !== undefined && roster.away.has(offer.to) && facts.item === undefined)
+    return { transition: set(switched, { unread: switched.next.unread ?? { isFound: true } }), roster: NO_ROSTER };
 
   const match = matchOf(switched.next, facts);
   const today = { ...facts, ...roster, rules, match, notYet: notYetIn(facts) };

@@ -48,6 +48,12 @@ export function differsFromMatch(
 
 const instantOf = (value: unknown): Instant => Date.parse(String(value)) || 0;
 
+export const progressIn = (
+  space: Pick<RoutedSpace, 'statusMap'> | undefined,
+  status: string,
+  category: unknown,
+): WorkProgress => space?.statusMap[status] ?? BY_CATEGORY.get(category) ?? 'to-do';
+
 export function toReportedItem(
   { id, key, fields }: WorkItem,
   space: Pick<RoutedSpace, 'statusMap'> | undefined,
@@ -62,7 +68,7 @@ export function toReportedItem(
     updatedAt: instantOf(fields.updated),
     assignee: personOf(fields.assignee),
     status: idOf(fields.status),
-    progress: space?.statusMap[idOf(fields.status) ?? ''] ?? BY_CATEGORY.get(category) ?? 'to-do',
+    progress: progressIn(space, idOf(fields.status) ?? '', category),
   };
 }
 

@@ -7,15 +7,11 @@ import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
-import { NEVER } from '../../base/time/instant';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
-import type { Quota } from '../../clients/atlassian/quota';
 import type { SlackIdentity } from '../../site/people/trust';
 import type { VerifiedActor } from '../../site/subjects/core/rights';
-import { offerOf } from '../core/assignment';
 import type { AssignmentCommand, AssignmentRefusal } from '../core/command';
 import { execute } from '../core/execute';
-import { extendAfterPause } from '../core/reconsider';
 import { type AssignmentTransition, begin, emit } from '../core/transition';
 import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentClick } from '../schema/event-schema';
@@ -30,7 +26,6 @@ type Deps = FreshFactsDeps &
   Pick<Ports, 'clock' | 'log' | 'correlation'> & {
     assignments: Pick<Assignments, 'records' | 'wakeRouter'>;
     accountOf: SlackIdentity['accountOf'];
-    quota: Pick<Quota, 'lastPause'>;
   };
 
 /** A command from the panel or the web API, whose caller waits for the result. */
@@ -67,9 +62,7 @@ export function createCommands(deps: Deps) {
   /** `last` is the transition that the next command starts from. */
   async function decideClicks({ state, sequence, submitted = [] }: StoredAssignment, facts: FreshFacts) {
     const at = clock.now();
-    const pause = at >= (offerOf(state)?.until ?? NEVER) ? await deps.quota.lastPause() : undefined;
-    const extended = extendAfterPause(begin(state, { at, sequence: sequence + 1 }), pause);
-    let last = await facts.applyFacts(extended, submitted[0]?.receivedAt ?? at);
+    let last = await facts.applyFacts(begin(state, { at, sequence: sequence + 1 }), submitted[0]?.receivedAt ?? at);
     const changes: Change[] = [{ ...last, cause: { correlation } }];
     const applied: AssignmentClick[] = [];
     for (const click of submitted) {

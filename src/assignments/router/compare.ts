@@ -5,20 +5,54 @@ import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { logFieldsOf } from '../core/assignment';
 import type { Changelog } from '../core/jira/changelog';
 import { isUnexplained, noteRepair, reconcile } from '../core/jira/repair';
-import type { AssignmentTransition } from '../core/transition';
+import { isTakenUpIn, mayBeTakenUp, type TakeUp, takeUpsIn } from '../core/jira/take-up';
+import { type AssignmentTransition, set } from '../core/transition';
+import { progressIn } from '../events/item';
 import { hasProperty, propertyOf } from '../notify/state-property';
 import type { AssignedItem } from '../schema/assignment-schema';
+import type { RoutedSpace } from '../schema/table-schema';
 import type { RouterRun } from './run';
 
-type History = Pick<RouterRun, 'ownAccount'> & { jira: Pick<RouterRun['jira'], 'workItemWithHistory'> };
+type History = Pick<RouterRun, 'ownAccount'> & { jira: Pick<RouterRun['jira'], 'workItemWithHistory' | 'statusesOf'> };
+
+/** What the changelog adds to a read of the work item. */
+type Explanation = { readonly changelog?: Changelog; readonly takeUps: readonly TakeUp[] };
 
 /** The changelog costs REST points, so it is read only for a change that no event explains. */
-export async function compareItem(
+export async function explain(
   run: History,
   t: AssignmentTransition,
   item: AssignedItem,
+  space: RoutedSpace | undefined,
+): Promise<Explanation> {
+  if (!mayBeTakenUp(t, item))
+    return { changelog: isUnexplained(t, item) ? await changelogOf(run, item) : undefined, takeUps: [] };
+  const changelog = await changelogOf(run, item);
+  const transitions = takeUpsIn(changelog, t.next, item);
+  // The changelog doesn't give the category of a status that the work item has left again.
+  const statuses = transitions.some(({ status }) => status !== item.status)
+    ? await run.jira.statusesOf(item.space)
+    : [];
+  const progressOf = (status: string) =>
+    status === item.status
+      ? item.progress
+      : progressIn(space, status, statuses.find(({ id }) => id === status)?.category);
+  return { changelog, takeUps: transitions.filter(({ status }) => isTakenUpIn(progressOf(status))) };
+}
+
+/** Brings the assignment in line with the work item. `takeUp` checks and applies a take-up as if it were a click. */
+export async function compareItem(
+  t: AssignmentTransition,
+  item: AssignedItem,
+  { changelog, takeUps }: Explanation,
+  takeUp: (t: AssignmentTransition, found: TakeUp) => Promise<AssignmentTransition>,
 ): Promise<AssignmentTransition> {
-  return reconcile(t, item, isUnexplained(t, item) ? await changelogOf(run, item) : undefined);
+  if (takeUps.length === 0) return reconcile(t, item, changelog);
+  let taken = t;
+  for (const found of takeUps) taken = await takeUp(taken, found);
+  const by = changelog?.find(({ status }) => status !== undefined)?.by;
+  const { unread = { isFound: true } } = t.next;
+  return reconcile(set(taken, { unread: { ...unread, by } }), item, changelog);
 }
 
 async function changelogOf(run: History, { id, updatedAt }: AssignedItem): Promise<Changelog> {
@@ -33,7 +67,7 @@ async function changelogOf(run: History, { id, updatedAt }: AssignedItem): Promi
       by,
       isOwn: by === own,
       replaced: assignee && { assignee: assignee.from ? toAccountId(assignee.from) : undefined },
-      isTransition: changeOf('status') !== undefined,
+      status: changeOf('status')?.to,
       isMove: changeOf('Key', 'project') !== undefined,
     };
   });

@@ -4,17 +4,21 @@ import { PermanentError } from '../../base/shared/errors';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
 import { nameKey } from '../../base/shared/names';
 import { ok } from '../../base/shared/result';
+import { NEVER } from '../../base/time/instant';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
+import type { Quota } from '../../clients/atlassian/quota';
 import type { ApprovalFacts } from '../../features/approval-facts';
 import type { RightsCheck } from '../../site/subjects/access/rights';
 import type { ActorRights, VerifiedActor } from '../../site/subjects/core/rights';
 import { idOf } from '../../site/subjects/reading/field-value';
-import { nomineeOf, pagesIn, subjectOf } from '../core/assignment';
+import { nomineeOf, offerOf, pagesIn, subjectOf } from '../core/assignment';
 import { withAppliedRule } from '../core/choose/match';
 import { rematchBeforeDecision } from '../core/choose/rematch';
 import type { AssignmentCommand } from '../core/command';
-import { type CheckedCommand, isDeclining, poolThatChose } from '../core/execute';
+import { type CheckedCommand, execute, isDeclining, poolThatChose } from '../core/execute';
+import { commandFor, mayBeTakenUp, type TakeUp } from '../core/jira/take-up';
+import { extendAfterPause } from '../core/reconsider';
 import { type AssignmentTransition, set } from '../core/transition';
 import type { Membership } from '../definition/membership';
 import type { Pools } from '../definition/pools';
@@ -24,13 +28,14 @@ import { differsFromMatch, fieldsFor, toItem, toItemFacts } from '../events/item
 import type { Assignment } from '../schema/assignment-schema';
 import type { RoutedSpace } from '../schema/table-schema';
 import type { StoredAssignment } from '../store/store';
-import { compareItem } from './compare';
+import { compareItem, explain } from './compare';
 import { openRules } from './rules';
 
 export type FreshFactsDeps = StandInDeps & {
   clock: Clock;
   approvalFacts: Pick<ApprovalFacts, 'on'>;
-  jira: Pick<Jira, 'workItems' | 'workItemWithHistory' | 'ownAccount'>;
+  jira: Pick<Jira, 'workItems' | 'workItemWithHistory' | 'ownAccount' | 'statusesOf'>;
+  quota: Pick<Quota, 'lastPause'>;
   actors: RightsCheck;
   membership: Membership;
   pools: Pick<Pools, 'load' | 'listed'>;
@@ -75,18 +80,38 @@ export function openFacts(deps: FreshFactsDeps, all: readonly StoredAssignment[]
   /**
    * Applies a change whose event is late or lost. The router reads the work item again later and reacts to the change.
    */
-  async function applyItem(t: AssignmentTransition): Promise<AssignmentTransition> {
-    const known = t.next.item;
+  async function applyFacts(before: AssignmentTransition, decidedAt: Instant): Promise<AssignmentTransition> {
+    const t = await withPause(before);
+    const { item: known, unread = {} } = t.next;
     const workItem = await workItemOf(t.next);
-    const item = workItem && toItem(workItem, await spaceOf(idOf(workItem.fields.project) ?? known.space), known);
-    if (item === undefined || item.updatedAt < known.updatedAt) return t;
-    if (COMPARED.every((name) => item[name] === known[name])) return t;
-    return set(await compareItem(history, t, item), { unread: {} });
+    const space = await spaceOf(idOf(workItem?.fields.project) ?? known.space);
+    const item = workItem && toItem(workItem, space, known);
+    if (item === undefined || item.updatedAt < known.updatedAt) return applyRules(t, decidedAt);
+    if (COMPARED.every((name) => item[name] === known[name]) && !mayBeTakenUp(t, item)) return applyRules(t, decidedAt);
+
+    const explanation = await explain(history, t, item, space);
+    // An answer that was given before the work was taken up comes first.
+    if ((explanation.takeUps[0]?.at ?? 0) > decidedAt)
+      return set(await applyRules(t, decidedAt), { item: known, unread });
+    return applyRules(set(await compareItem(t, item, explanation, takeUp), { unread: {} }), decidedAt);
+  }
+
+  async function withPause(t: AssignmentTransition): Promise<AssignmentTransition> {
+    return t.at < (offerOf(t.next)?.until ?? NEVER) ? t : extendAfterPause(t, await deps.quota.lastPause());
+  }
+
+  /** Checks and applies a take-up like a click of the same moment. The transition itself doesn't void the offer. */
+  async function takeUp(before: AssignmentTransition, found: TakeUp): Promise<AssignmentTransition> {
+    const t = set(await applyRules(await withPause(before), found.at - 1), { item: before.next.item });
+    const command = commandFor(t.next, found);
+    if (command === undefined) return t;
+    const actor = await actorOf(t.next, command);
+    const { next, sequence, events } = execute(t.next, { command, actor, receivedAt: found.at }, t);
+    return { ...t, next, sequence, events: [...t.events, ...events] };
   }
 
   /** Ends an offer that today's facts no longer support, before a command can accept it. */
-  async function applyFacts(known: AssignmentTransition, decidedAt: Instant): Promise<AssignmentTransition> {
-    const t = await applyItem(known);
+  async function applyRules(t: AssignmentTransition, decidedAt: Instant): Promise<AssignmentTransition> {
     const { item, routing } = t.next;
     const [space, workItem] = [await spaceOf(item.space), await workItemOf(t.next)];
     if (!space?.isOn || !workItem || !routing || (nomineeOf(t.next) ?? pagesIn(t.next)[0]) === undefined) return t;
@@ -142,7 +167,7 @@ export function openFacts(deps: FreshFactsDeps, all: readonly StoredAssignment[]
     });
   }
 
-  return { applyFacts, actorOf, workItemOf };
+  return { applyFacts, takeUp, actorOf, workItemOf };
 }
 
 /** The rules are read only if this is true. An approval's own event may still be on its way. */

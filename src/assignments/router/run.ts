@@ -13,16 +13,17 @@ import { hide } from '../core/jira/observe';
 import { type AssignmentTransition, set } from '../core/transition';
 import type { AssignabilityCheck } from '../definition/assignable';
 import type { Pools } from '../definition/pools';
-import { findStandIns, type StandInDeps } from '../definition/stand-ins';
+import { findStandIns } from '../definition/stand-ins';
 import type { Tables } from '../definition/tables';
 import type { Teams } from '../definition/teams';
 import type { Assignment } from '../schema/assignment-schema';
 import type { Bundles } from '../slack/bundles/bundles';
 import type { Assignments } from '../store/assignments';
 import type { AssignmentQueries } from '../store/store';
+import type { FreshFactsDeps } from './fresh-facts';
 import { openRules } from './rules';
 
-export type RouterDeps = StandInDeps &
+export type RouterDeps = FreshFactsDeps &
   Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation' | 'isLicensed'> & {
     jira: Pick<
       Jira,

@@ -24,7 +24,8 @@ import { PROPERTY_KEY } from '../notify/state-property';
 import type { AssignedItem, Assignment, HolderSearch } from '../schema/assignment-schema';
 import type { StoredAssignment } from '../store/store';
 import type { CheckedClicks } from './commands';
-import { compareItem, compareProperty } from './compare';
+import { compareItem, compareProperty, explain } from './compare';
+import { openFacts } from './fresh-facts';
 import type { RouterRun } from './run';
 import { FIRST_LOOK_SECONDS } from './second-looks';
 import { stillWaiting, waitForShare } from './share';
@@ -125,8 +126,9 @@ export function createSync(run: RouterRun): Sync {
       return (await mayHaveNewSla(state, since + FIRST_LOOK_SECONDS * 1_000)) || hasLostRule(state);
     // The router loads deferred work only when it is due, or when the rules or a switch have changed.
     if (phase.type === 'deferred') return true;
-    if (phase.type === 'due' || phase.until <= at) return true;
-    return isResting(state) && ((phase.checkAt ?? NEVER) <= at || hasLostRule(state));
+    // Jira is read before an offer moves on, because the person may have taken the work up.
+    if (phase.type === 'due' || Math.min(phase.until, phase.checkAt ?? NEVER) <= at) return true;
+    return isResting(state) && hasLostRule(state);
   }
 
   /** Work in progress can't move by itself, so it waits for the daily comparison, which costs no further points. */
@@ -189,8 +191,9 @@ export function createSync(run: RouterRun): Sync {
     await finish(before, async () => ({ ...(await syncOne(before, read.workItem, false)), workItem: undefined }));
   }
 
-  function lagsBehind(read: AssignedItem, { item, unmatched }: Assignment): boolean {
-    const updatedAt = Math.max(item.updatedAt, unmatched?.what === undefined ? (unmatched?.at ?? 0) : 0);
+  function lagsBehind(read: AssignedItem, { item, unmatched, unread }: Assignment): boolean {
+    const editedAt = unmatched?.what === undefined ? unmatched?.at : undefined;
+    const updatedAt = Math.max(item.updatedAt, editedAt ?? 0, unread?.transitionAt ?? 0);
     return read.updatedAt < updatedAt && at - updatedAt < READ_LAG_MS;
   }
 
@@ -201,10 +204,14 @@ export function createSync(run: RouterRun): Sync {
   ): Promise<SyncedAssignment> {
     const { item: known, postponed } = stored.state;
     if (workItem === undefined) return { stored, transition: run.hide(transition, postponed?.since) };
-    const item = toItem(workItem, (await run.tableIn(idOf(workItem.fields.project) ?? known.space)).space, known);
+    const { space } = await run.tableIn(idOf(workItem.fields.project) ?? known.space);
+    const item = toItem(workItem, space, known);
     if (lagsBehind(item, stored.state)) throw new TransientError('jira lags');
 
-    const read = await compareItem(run, transition, item);
+    const explanation = await explain(run, transition, item, space);
+    const read = await compareItem(transition, item, explanation, (t, found) =>
+      openFacts(run, [stored]).takeUp(t, found),
+    );
     const seen = checksProperty(stored, isComparison) ? await compareProperty(run, read, workItem) : read;
     const written = needsWrite(seen.next, isComparison) && !run.isLate() ? await write(seen, postponed?.since) : seen;
     return {

@@ -9,7 +9,8 @@ export type LoggedEdit = {
   readonly isOwn: boolean;
   /** Set if the edit replaced the assignee. */
   readonly replaced?: { readonly assignee?: AccountId };
-  readonly isTransition: boolean;
+  /** For a transition, the ID of the new status. */
+  readonly status?: string;
   readonly isMove: boolean;
 };
 
@@ -38,11 +39,11 @@ export const isArrivalUnclear = (known: Assignment, item: AssignedItem): boolean
 
 export function arrivalIn(changelog: Changelog, known: Assignment): Arrival {
   const unseen = changelog.filter(({ at }) => at > known.item.updatedAt);
-  const reopening = known.closed && unseen.findLast(({ isTransition }) => isTransition);
+  const reopening = known.closed && unseen.findLast(({ status }) => status !== undefined);
   const arrivedAt = unseen.findIndex((edit) => edit.isMove || edit === reopening);
   const assignment = unseen.slice(0, Math.max(0, arrivedAt)).find(({ replaced }) => replaced !== undefined);
   return {
     wasEmptied: assignment?.isOwn === false,
-    wasTransitioned: unseen.some((edit) => edit.isTransition && !edit.isMove && edit !== reopening),
+    wasTransitioned: unseen.some((edit) => edit.status !== undefined && !edit.isMove && edit !== reopening),
   };
 }

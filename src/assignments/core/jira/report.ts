@@ -16,6 +16,7 @@ import { followsFacts } from './change';
 import { observe, override } from './observe';
 import { markUnstarted } from './progress';
 import { isTarget, noteMissed, noteRepair } from './repair';
+import { canBeTakenUp } from './take-up';
 
 /** A work item as an event or a search reported it. The report may be outdated by the time it arrives. */
 export type ItemReport = {
@@ -129,13 +130,19 @@ export function applyReport(t: AssignmentTransition, report: ItemReport): Assign
 
   const isLatest = replaced !== undefined && item.updatedAt >= (unread?.assigned?.at ?? 0);
   const assigned = isLatest ? { at: item.updatedAt, to: item.assignee, by } : unread?.assigned;
-  const noted = set(t, {
-    unread: { ...unread, isFound: undefined, by: item.updatedAt < known.updatedAt ? unread?.by : by, assigned },
-  });
-  return continuesKnownState(t.next, report)
+  const actor = item.updatedAt < known.updatedAt ? unread?.by : by;
+  const transitionAt = mayTakeUp(t.next, report)
+    ? Math.max(item.updatedAt, unread?.transitionAt ?? 0)
+    : unread?.transitionAt;
+  const noted = set(t, { unread: { ...unread, isFound: undefined, by: actor, assigned, transitionAt } });
+  return continuesKnownState(t.next, report) && transitionAt === undefined
     ? observe(noted, { ...known, ...item })
     : wakeIfHidden(noteSentBack(noted, item));
 }
+
+/** An earlier event may be missing, so only the changelog shows whether a person who is asked took the work up. */
+const mayTakeUp = (known: Assignment, { item, wasOpen = false }: ItemReport): boolean =>
+  canBeTakenUp(known) && item.progress !== 'closed' && (wasOpen || item.status !== known.item.status);
 
 /**
  * Unstarted work has left the in-progress status that it arrived in. If it returns to that status before the next read,

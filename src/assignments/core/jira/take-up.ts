@@ -1,0 +1,56 @@
+import type { AccountId, Instant } from '../../../base/shared/brand';
+import { NEVER } from '../../../base/time/instant';
+import type { AssignedItem, Assignment } from '../../schema/assignment-schema';
+import { isOfferedTo, leadsOf, offerOf } from '../assignment';
+import type { WorkProgress } from '../codes';
+import type { AssignmentCommand } from '../command';
+import type { AssignmentTransition } from '../transition';
+import { assigneeChanges, type Changelog } from './changelog';
+
+/** A person who is asked to take the work, and takes it up in Jira, has accepted it. */
+
+/** A transition by a person who was being asked. `status` is the ID of the status that it led to. */
+export type TakeUp = { readonly by: AccountId; readonly at: Instant; readonly status: string };
+
+export const isTakenUpIn = (progress: WorkProgress | undefined): boolean =>
+  progress === 'in-progress' || progress === 'waiting' || progress === 'blocked';
+
+export const canBeTakenUp = (assignment: Assignment): boolean =>
+  offerOf(assignment) !== undefined || assignment.search?.paging !== undefined;
+
+/**
+ * Whether the changelog may hold a take-up. The work item can be back in its known status, so any edit is suspect
+ * before another person is asked.
+ */
+export function mayBeTakenUp({ next: known, at }: AssignmentTransition, item: AssignedItem): boolean {
+  if (!canBeTakenUp(known) || item.updatedAt <= known.item.updatedAt) return false;
+  if (item.progress === 'closed' || item.space !== known.item.space) return false;
+  const { until = at, checkAt = NEVER } = offerOf(known) ?? {};
+  const isDue = known.search?.paging !== undefined || Math.min(until, checkAt) <= at;
+  return isDue || item.status !== known.item.status || known.unread?.transitionAt !== undefined;
+}
+
+/** The transitions that are new to Baton, oldest first. A choice of another assignee wins over all of them. */
+export function takeUpsIn(changelog: Changelog, known: Assignment, item: AssignedItem): readonly TakeUp[] {
+  const unseen = changelog.filter(({ at }) => at > known.item.updatedAt);
+  const choices = assigneeChanges(unseen, item).filter(({ isOwn }) => !isOwn);
+  return unseen.toReversed().flatMap(({ by, at, status }) => {
+    if (by === undefined || status === undefined || at < askedSince(known, by)) return [];
+    // Many workflows assign the work item to the person who makes the transition.
+    return choices.every((choice) => choice.to === by && choice.at >= at) ? [{ by, at, status }] : [];
+  });
+}
+
+/** Jira is read before anyone is paged, so every edit that is new to Baton came after the page. */
+function askedSince(assignment: Assignment, person: AccountId): Instant {
+  const { search, escalation, routing } = assignment;
+  const offer = offerOf(assignment);
+  if (isOfferedTo(assignment, person)) return offer?.to === person ? offer.at : 0;
+  return (escalation && leadsOf(routing).includes(person) ? search?.paging?.since : undefined) ?? NEVER;
+}
+
+/** What the person's button would do, if they are still asked. A lead who is paged has no offer to accept. */
+export function commandFor(assignment: Assignment, { by, at }: TakeUp): AssignmentCommand | undefined {
+  if (at < askedSince(assignment, by)) return undefined;
+  return { type: isOfferedTo(assignment, by) ? 'accept' : 'take-over', by };
+}
