@@ -17,6 +17,7 @@ import { watchAbsentHolder } from './waiting/absent-holder';
 import { attend, endRelief, followUrgency } from './waiting/attend';
 import { followDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
 import { reviewPlacement } from './waiting/misplaced';
+import { followResumed } from './waiting/resumed';
 import { watchStart } from './waiting/start-clock';
 import { adoptStranded, adoptUnderRule, homeRuleOf, standbyRuleOf } from './waiting/stranded';
 
@@ -56,6 +57,7 @@ const STEPS: readonly ((t: AssignmentTransition, today: RoutingContext) => Assig
   watchStart,
   attend,
   watchAbsentHolder,
+  followResumed,
   beginNewRound,
   leaveSwitchedPool,
   stopWithoutRule,

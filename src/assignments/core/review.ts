@@ -1,6 +1,6 @@
-import type { AccountId } from '../../base/shared/brand';
+import type { AccountId, Instant } from '../../base/shared/brand';
 import type { Absence } from '../../site/people/core/absence';
-import type { Assignment, WriteRefusal } from '../schema/assignment-schema';
+import type { Assignment, Holder, WriteRefusal } from '../schema/assignment-schema';
 import { deferralOf, isPaused, isStarted, isUnwritten, type Offer, outlastsDeadline } from './assignment';
 import type { ItemFacts, RulesInForce } from './choose/match';
 import { interrupt, watchShift } from './choose/shift';
@@ -21,6 +21,11 @@ import {
 } from './transition';
 import { keepAsking } from './waiting/paging';
 
+/** Whether the holder can still work in the space, by what Jira has answered since `since`. */
+export type HolderCheck = { readonly who: AccountId; readonly since: Instant; readonly departure?: Departure };
+/** By the ID of the work item. */
+export type HolderChecks = ReadonlyMap<string, HolderCheck>;
+
 /** The router's facts about the people involved in one work item. */
 export type Roster = {
   /** By pool id. */
@@ -32,6 +37,8 @@ export type Roster = {
   readonly leaves?: ReadonlyMap<AccountId, Absence | undefined>;
   /** People who may not see the work item, according to a fresh answer from Jira. */
   readonly hiddenFrom: readonly AccountId[];
+  /** Set in the daily comparison, and for work that has just resumed. */
+  readonly holderCheck?: HolderCheck;
   /**
    * Set if the rule prefers this person. A parent that is waiting for a customer doesn't count toward anyone's load.
    */
@@ -118,17 +125,34 @@ function timeOut(t: AssignmentTransition, offer: Offer): AssignmentTransition {
 const escalationForDeparture = ({ escalation }: Assignment): Assignment['escalation'] =>
   escalation?.because === 'holder-away' ? undefined : escalation;
 
+/** An answer from before the person got the work is outdated. */
+const checkOf = ({ id, since }: Holder, { holderCheck: check }: Roster): HolderCheck | undefined =>
+  check?.who === id && since <= check.since ? check : undefined;
+
+/** Access, and the permissions of a holder who didn't come from a pool, aren't looked up in every run. */
+function mayStillApply(
+  departure: Departure | undefined,
+  { item }: Assignment,
+  holder: Holder,
+  roster: Roster,
+): boolean {
+  const isUnchecked = checkOf(holder, roster) === undefined;
+  if (departure === 'cannot-see') return isUnchecked || item.security !== undefined;
+  return departure === 'not-assignable' && holder.pool === undefined && isUnchecked;
+}
+
 function reviewHolder(t: AssignmentTransition, roster: Roster): AssignmentTransition {
   const { holder, routing, search } = t.next;
   const escalation = escalationForDeparture(t.next);
   if (holder === undefined || routing === undefined || search !== undefined || isUnwritten(t.next)) return t;
-  const departure = departureOf(holder.id, holder.pool, roster);
+  const found = checkOf(holder, roster)?.departure;
+  const departure = found ?? departureOf(holder.id, holder.pool, roster);
   if (departure === undefined) {
-    // Keep a `cannot-see` escalation: access is checked only when it may have changed, so it may still be missing.
-    if (escalation?.because !== 'holder-gone' || escalation.departure === 'cannot-see') return t;
+    if (escalation?.because !== 'holder-gone' || mayStillApply(escalation.departure, t.next, holder, roster)) return t;
     return emit(set(t, { escalation: undefined }), { type: 'assignment.withdrawn', because: 'started' });
   }
-  if (holder.pool === undefined && departure === 'inactive' && t.at - holder.since < PROFILE_AGE_MS) return t;
+  const isDoubtful = found === undefined && holder.pool === undefined && departure === 'inactive';
+  if (isDoubtful && t.at - holder.since < PROFILE_AGE_MS) return t;
   if (isStarted(t.next)) {
     return escalation === undefined ? escalate(t, { because: 'holder-gone', departure }) : t;
   }

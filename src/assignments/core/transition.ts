@@ -67,6 +67,9 @@ export function markAnswered(t: AssignmentTransition, before: Assignment, person
   return set(t, { asks: t.next.asks.map((each) => (hasEnded(each) ? { ...each, isAnswered: true } : each)) });
 }
 
+export const markRepeated = (t: AssignmentTransition, round: number): AssignmentTransition =>
+  set(t, { asks: t.next.asks.map((each) => (each.round === round ? { ...each, isRepeated: true } : each)) });
+
 export const endSearch = (t: AssignmentTransition): AssignmentTransition =>
   set(t, { search: undefined, escalation: undefined, released: undefined, withdrawn: undefined });
 

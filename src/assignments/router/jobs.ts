@@ -1,4 +1,6 @@
 import { hasSubmissions } from '../../base/ledger/stored-clicks';
+import { HOUR_MS } from '../../base/shared/durations';
+import { lazily } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import { assignmentId, spaceKeyOf } from '../core/assignment';
 import { withAppliedRule } from '../core/choose/match';
@@ -9,6 +11,7 @@ import type { Roster } from '../core/review';
 import type { AssignmentTransition } from '../core/transition';
 import { toItemFacts } from '../events/item';
 import type { StoredAssignment } from '../store/store';
+import { checkHolders } from './holders';
 import type { RouterRun } from './run';
 import type { SyncedAssignment } from './sync';
 
@@ -21,19 +24,23 @@ export type StoredJob = RoutingJob & {
 const MAX_CONCURRENT = 8;
 
 /** Looks up today's facts and people for each work item, and reconsiders it. */
-export const prepareJobs = (run: RouterRun, all: readonly SyncedAssignment[]): Promise<readonly StoredJob[]> =>
-  inParallel(MAX_CONCURRENT, all, async (synced) => {
+export function prepareJobs(run: RouterRun, all: readonly SyncedAssignment[]): Promise<readonly StoredJob[]> {
+  const resumed = all.map(({ transition }) => transition.next).filter(({ holder }) => holder?.isResumed);
+  const checksOfResumed = lazily(() => checkHolders(run, resumed, run.at - HOUR_MS));
+  return inParallel(MAX_CONCURRENT, all, async (synced) => {
     const { stored, transition } = synced;
     // An offer must not time out while a click is waiting to be checked.
     if (hasSubmissions(stored)) return { stored, transition, roster: NO_ROSTER };
     try {
       const facts = await factsOf(run, synced);
-      const roster = await rosterOf(run, synced, facts);
+      const checks = resumed.includes(transition.next) ? await checksOfResumed() : run.holderChecks;
+      const roster = { ...(await rosterOf(run, synced, facts)), holderCheck: checks.get(stored.state.item.id) };
       return { stored, given: { before: transition, facts, roster }, ...reconsider(transition, facts, roster) };
     } catch (error) {
       return { stored, transition: run.postpone(transition, error, stored.state.postponed?.since), roster: NO_ROSTER };
     }
   });
+}
 
 async function factsOf(run: RouterRun, { transition: t, workItem }: SyncedAssignment): Promise<RoutingFacts> {
   const { item, search, postponed } = t.next;

@@ -8,6 +8,7 @@ import { ConflictError, describeError, UnreadableError } from '../../base/shared
 import { NEVER } from '../../base/time/instant';
 import { recordOfToken } from '../../messaging/delivery/due';
 import { asksSince, peopleCountedFor } from '../core/assignment';
+import type { HolderChecks } from '../core/review';
 import { peopleToUncount } from '../core/step';
 import type { MemberClicks } from '../slack/bundles/member-clicks';
 import { nextLookAt, type StoredAssignment } from '../store/store';
@@ -15,6 +16,7 @@ import { routingTask } from '../store/tasks';
 import { loadWorkers, type StoredWorker } from '../store/workers';
 import type { AssignmentCommands, CheckedClicks } from './commands';
 import { bundleAsks, commitSteps } from './commit';
+import { checkHolders } from './holders';
 import { prepareJobs, type StoredJob } from './jobs';
 import { planSteps, type StoredStep } from './plan';
 import { queueRelays } from './relays';
@@ -31,6 +33,8 @@ export type RunRequest = {
   readonly reads?: boolean;
   /** Limits the reads to work items that may have changed since this time. */
   readonly since?: Instant;
+  /** Set for a page of the comparison of all open work, which also checks the holders. */
+  readonly page?: { readonly startedAt: Instant };
   /** The row of a clicked message, which is redrawn after the run. */
   readonly clicked?: ClickedRow;
 };
@@ -39,6 +43,9 @@ export type Router = {
   /** Returns the requested ids that the run didn't have time to process. */
   run(request: RunRequest): Promise<readonly string[]>;
 };
+
+/** The assignments to compare with Jira, and what Jira has said about the holders. */
+type Comparison = { readonly reread: Set<string>; readonly holderChecks?: HolderChecks };
 
 const MAX_PER_RUN = 500;
 /** After a large run, the router pauses to leave store capacity for other work. New work and clicks still wake it. */
@@ -72,13 +79,13 @@ export function createRouter(
     }
   }
 
-  async function idsToReread({ ids = [], reads, since }: RunRequest): Promise<readonly string[]> {
-    if (!reads) return [];
-    if (since === undefined) return ids;
+  async function prepare({ ids = [], reads, since, page }: RunRequest): Promise<Comparison> {
+    if (!reads || (since ?? page) === undefined) return { reread: new Set(reads ? ids : []) };
     const run = openRun(deps);
     const states = (await loadReadable(run, ids)).map(({ state }) => state);
-    const unchanged = await findUnchanged(run, states, since);
-    return ids.filter((id) => !unchanged.includes(id));
+    const holderChecks = page ? await checkHolders(run, states, page.startedAt) : run.holderChecks;
+    const unchanged = since === undefined ? [] : await findUnchanged({ ...run, holderChecks }, states, since);
+    return { reread: new Set(ids.filter((id) => !unchanged.includes(id))), holderChecks };
   }
 
   /** An ask must not time out while a click on it waits in its bundle. */
@@ -90,8 +97,12 @@ export function createRouter(
     return over.length > 0 && (await deps.memberClicks.passOnTo(over)) ? loadReadable(run, ids) : loaded;
   }
 
-  async function work(ids: readonly string[], reread: Set<string>, done: Map<string, StoredStep>): Promise<Instant> {
-    const run = openRun(deps);
+  async function work(
+    ids: readonly string[],
+    { reread, holderChecks }: Comparison,
+    done: Map<string, StoredStep>,
+  ): Promise<Instant> {
+    const run = openRun(deps, holderChecks);
     const sync = createSync(run);
     const due = await run.queries.due(run.at, run.at + LOOK_AHEAD_MS, MAX_PER_RUN);
     let left: ReadonlySet<string> = new Set([...ids, ...(await withMostUrgent(run, due.ids))]);
@@ -111,10 +122,10 @@ export function createRouter(
   return {
     async run(request) {
       const { ids = [] } = request;
-      const reread = new Set(await idsToReread(request));
+      const comparison = await prepare(request);
       const done = new Map<string, StoredStep>();
       try {
-        await alarm.at(await holdTimed(() => work(ids, reread, done)));
+        await alarm.at(await holdTimed(() => work(ids, comparison, done)));
       } catch (error) {
         if (!(error instanceof ConflictError)) throw error;
         await alarm.soon([]);

@@ -10,6 +10,7 @@ import type { ApprovalFacts } from '../../features/approval-facts';
 import type { AccessDiagnosis } from '../../site/subjects/access/access';
 import { logFieldsOf, subjectOf } from '../core/assignment';
 import { hide } from '../core/jira/observe';
+import type { HolderChecks } from '../core/review';
 import { type AssignmentTransition, set } from '../core/transition';
 import type { AssignabilityCheck } from '../definition/assignable';
 import type { Pools } from '../definition/pools';
@@ -27,7 +28,14 @@ export type RouterDeps = FreshFactsDeps &
   Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation' | 'isLicensed'> & {
     jira: Pick<
       Jira,
-      'workItems' | 'countMatches' | 'searchWorkItems' | 'workItemWithHistory' | 'ownAccount' | 'assign' | 'setProperty'
+      | 'workItems'
+      | 'countMatches'
+      | 'searchWorkItems'
+      | 'workItemWithHistory'
+      | 'ownAccount'
+      | 'assign'
+      | 'setProperty'
+      | 'mayBrowse'
     >;
     quota: Pick<Quota, 'lastPause' | 'roomFor' | 'spend'>;
     access: AccessDiagnosis;
@@ -36,7 +44,7 @@ export type RouterDeps = FreshFactsDeps &
     queries: AssignmentQueries;
     tables: Pick<Tables, 'space' | 'rules' | 'version'>;
     pools: Pick<Pools, 'all' | 'listed'>;
-    assignable: Pick<AssignabilityCheck, 'among'>;
+    assignable: AssignabilityCheck;
     teams: Teams;
     bundles: Pick<Bundles, 'create' | 'joinLatest' | 'joinOrCreate'>;
   };
@@ -45,13 +53,14 @@ export type RouterDeps = FreshFactsDeps &
 const WORK_MS = 12_000;
 
 /** One router run. It looks everything up once, and makes all decisions as of its start time. */
-export function openRun(deps: RouterDeps) {
+export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()) {
   const { clock, log, teams, access } = deps;
   const at = clock.now();
 
   return {
     ...deps,
     at,
+    holderChecks,
     isLate: (): boolean => clock.now() > at + WORK_MS,
     ...openRules(deps),
     isLicensed: lazily(deps.isLicensed),

@@ -54,7 +54,7 @@ async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean
   if (followsFacts(state)) return isSecured || space.tableVersion !== (matched ?? routing)?.table;
   if (holder === undefined || !isHeldOutsideRules(state, space.since)) return false;
   const { isActive, leave } = await run.presenceOf(holder.id);
-  return isSecured || !isActive || leave !== undefined;
+  return isSecured || !isActive || (leave ?? run.holderChecks.get(item.id)?.departure) !== undefined;
 }
 
 /** Matches the work items that are still in their space, and still have the property that Baton wrote. */

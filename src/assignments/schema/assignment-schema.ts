@@ -159,8 +159,15 @@ export const searchRequest = {
   change: z.optional(change),
 };
 
-/** An on-call offer that has no deadline. `round` is the person's latest message. */
-const page = z.object({ to: account, round: z.number(), why, pool: z.string(), repeatAt: z.optional(instant) });
+/** An on-call offer that has no deadline. `round` is the person's latest message. Older records lack `askedAt`. */
+const page = z.object({
+  to: account,
+  round: z.number(),
+  askedAt: z.optional(instant),
+  why,
+  pool: z.string(),
+  repeatAt: z.optional(instant),
+});
 
 /** The repeats of an unanswered on-call question. `routing` has the pool that was asked first. */
 const paging = z.object({
@@ -262,6 +269,8 @@ const holder = z.object({
   lookAt: z.optional(instant),
   /** When the holder's absence starts or ends, or the lead is due to be notified of it. */
   absenceCheckAt: z.optional(instant),
+  /** The work has stopped waiting or being blocked, and the router hasn't looked at it since. */
+  isResumed: flag,
   /** Set during a hand-over: the rule and the explanation that apply again if the holder keeps the work item. */
   heldUnder: z.optional(z.object({ routing, explainedAt: z.optional(z.number()) })),
 });
@@ -331,6 +340,8 @@ export const withdrawal = z.enum([
 const attention = z.object({
   priority: maybeText,
   reprioritizedAt: z.optional(instant),
+  /** When the work last stopped waiting or being blocked. */
+  resumedAt: z.optional(instant),
   sla: z.optional(sla),
   /** The person who was warned about this SLA. */
   warned: maybeAccount,

@@ -69,6 +69,19 @@ describe('a person who is offered work, and starts it in Jira', () => {
     expect(desk.assignee(id)).toBe('ana');
   });
 
+  it('has accepted if they sent it back, and both events arrive after a later edit', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+    desk.sandbox.faults.add([{ at: UPDATED, kind: 'delay', delayMs: 120_000, times: 2 }]);
+    await desk.after(desk.jira.start(id, ANA));
+    await desk.after(desk.jira.reopen(id, ANA));
+    await desk.after(desk.story.editItem(id, EVA, { summary: 'Voucher' }));
+
+    await desk.story.settle(3);
+
+    expect(desk.assignee(id)).toBe('ana');
+  });
+
   it('keeps it if they go away before Baton has heard of the start', async () => {
     const desk = await givenDesk();
     const id = await desk.report();

@@ -33,10 +33,10 @@ describe('a comparison of work that was idle at the last one', () => {
   const lose = ({ sandbox }: Desk, event: string) =>
     sandbox.faults.add([{ at: `event:avi:jira:${event}:issue`, kind: 'delay', delayMs: 1e10 }]);
 
-  it('costs the same for twelve accepted work items as for one', async () => {
-    const one = await compare((await givenIdle()).desk);
+  it('costs the same for twelve accepted work items of three people as for three', async () => {
+    const three = await compare((await givenIdle(3)).desk);
 
-    expect(await compare((await givenIdle(12)).desk)).toBe(one);
+    expect(await compare((await givenIdle(12)).desk)).toBe(three);
   });
 
   it('finds a flag whose event was lost, also after a comparison that did not finish', async () => {
@@ -94,7 +94,7 @@ describe('a comparison of work that was idle at the last one', () => {
     await compare(desk);
     desk.jira.setActive(ANA, false);
 
-    await desk.story.hours(50);
+    await desk.story.hours(24);
 
     expect(desk.state(id).routing?.pool).toBe(desk.poolId);
   });

@@ -11,6 +11,7 @@ import {
   startSearch,
   withdraw,
 } from '../transition';
+import { noteResumed } from '../waiting/resumed';
 import { followStatus, noteProgress } from './progress';
 
 /** Who set the assignee in Jira and when, as far as that is known. */
@@ -42,12 +43,10 @@ export function observe(
   if (isArrival) return arrive(set(seen, { closed: undefined }), before, wasEmptied);
 
   const checked = before.item.security === item.security ? seen : setSearch(seen, { hiddenFrom: undefined });
-  const isManual = isManualChange(before, item);
-  return noteProgress(
-    isManual ? overrideOrTakeBack(checked, choiceOf(before, item)) : confirmIfWritten(checked),
-    before,
-    by,
-  );
+  const followed = isManualChange(before, item)
+    ? overrideOrTakeBack(checked, choiceOf(before, item))
+    : noteResumed(confirmIfWritten(checked), before);
+  return noteProgress(followed, before, by);
 }
 
 /** Workflows and moves often clear the assignee. That counts as a release only if a person did it afterward. */

@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { NEVER } from '../../../base/time/instant';
 import type { AssignedItem, Assignment } from '../../schema/assignment-schema';
-import { isOfferedTo, leadsOf, offerOf } from '../assignment';
+import { isOfferedTo, leadsOf, offerOf, pageFor } from '../assignment';
 import type { WorkProgress } from '../codes';
 import type { AssignmentCommand } from '../command';
 import type { AssignmentTransition } from '../transition';
@@ -23,30 +23,32 @@ export const canBeTakenUp = (assignment: Assignment): boolean =>
  * before another person is asked.
  */
 export function mayBeTakenUp({ next: known, at }: AssignmentTransition, item: AssignedItem): boolean {
-  if (!canBeTakenUp(known) || item.updatedAt <= known.item.updatedAt) return false;
-  if (item.progress === 'closed' || item.space !== known.item.space) return false;
+  if (!canBeTakenUp(known) || item.progress === 'closed' || item.space !== known.item.space) return false;
+  const { transitionAt = NEVER } = known.unread ?? {};
   const { until = at, checkAt = NEVER } = offerOf(known) ?? {};
   const isDue = known.search?.paging !== undefined || Math.min(until, checkAt) <= at;
-  return isDue || item.status !== known.item.status || known.unread?.transitionAt !== undefined;
+  const isEdited = item.updatedAt > known.item.updatedAt;
+  return transitionAt <= item.updatedAt || (isEdited && (isDue || item.status !== known.item.status));
 }
 
-/** The transitions that are new to Baton, oldest first. A choice of another assignee wins over all of them. */
+/** The transitions that people made while they were asked, oldest first. A choice of another assignee wins. */
 export function takeUpsIn(changelog: Changelog, known: Assignment, item: AssignedItem): readonly TakeUp[] {
-  const unseen = changelog.filter(({ at }) => at > known.item.updatedAt);
-  const choices = assigneeChanges(unseen, item).filter(({ isOwn }) => !isOwn);
-  return unseen.toReversed().flatMap(({ by, at, status }) => {
+  const choices = assigneeChanges(changelog, item).filter(({ at, isOwn }) => !isOwn && at > known.item.updatedAt);
+  return changelog.toReversed().flatMap(({ by, at, status }) => {
     if (by === undefined || status === undefined || at < askedSince(known, by)) return [];
     // Many workflows assign the work item to the person who makes the transition.
     return choices.every((choice) => choice.to === by && choice.at >= at) ? [{ by, at, status }] : [];
   });
 }
 
-/** Jira is read before anyone is paged, so every edit that is new to Baton came after the page. */
+/** `NEVER` for a person who isn't asked. Where no time is stored, the edits since the last read count. */
 function askedSince(assignment: Assignment, person: AccountId): Instant {
-  const { search, escalation, routing } = assignment;
-  const offer = offerOf(assignment);
-  if (isOfferedTo(assignment, person)) return offer?.to === person ? offer.at : 0;
-  return (escalation && leadsOf(routing).includes(person) ? search?.paging?.since : undefined) ?? NEVER;
+  const { search, escalation, routing, item } = assignment;
+  const [offer, page, unseenFrom] = [offerOf(assignment), pageFor(assignment, person), item.updatedAt + 1];
+  if (offer?.to === person) return offer.at;
+  if (page !== undefined) return page.askedAt ?? unseenFrom;
+  const isLeadAsked = escalation !== undefined && leadsOf(routing).includes(person);
+  return isLeadAsked ? Math.max(search?.paging?.since ?? NEVER, unseenFrom) : NEVER;
 }
 
 /** What the person's button would do, if they are still asked. A lead who is paged has no offer to accept. */

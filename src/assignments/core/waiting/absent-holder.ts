@@ -25,11 +25,12 @@ export function watchAbsentHolder(t: AssignmentTransition, { leaves }: Roster): 
 
 /**
  * The lead or the holder knew about the absence. This is also how a lead confirms that the holder can keep the work,
- * until the work item gets another pool or priority, or the absence is extended.
+ * until the work item gets another pool or priority, or stops waiting, or the absence is extended.
  */
 function wasChosenDuring({ attention }: Assignment, holder: Holder, { from, until }: Absence): boolean {
   const { how, since, belongsTo, absenceCheckAt = until } = holder;
-  const isUnchanged = belongsTo === undefined && (attention?.reprioritizedAt ?? 0) <= since && until <= absenceCheckAt;
+  const changedAt = Math.max(attention?.reprioritizedAt ?? 0, attention?.resumedAt ?? 0);
+  const isUnchanged = belongsTo === undefined && changedAt <= since && until <= absenceCheckAt;
   return isUnchanged && since > from && (how === 'chosen' || how === 'taken-over');
 }
 

@@ -81,8 +81,10 @@ const earliest = (one: Instant | undefined, other: Instant | undefined): Instant
   one === undefined ? other : Math.min(one, other ?? one);
 
 /** The router skips closed and unrouted work, so a check on such work would stay due forever. */
-const absenceCheckAt = ({ holder, routing, closed, withdrawn }: Assignment): Instant | undefined =>
-  routing !== undefined && closed === undefined && withdrawn !== 'turned-off' ? holder?.absenceCheckAt : undefined;
+function holderCheckAt({ holder, routing, closed, withdrawn }: Assignment): Instant | undefined {
+  if (routing === undefined || closed !== undefined || withdrawn === 'turned-off') return undefined;
+  return holder?.isResumed ? IMMEDIATELY : holder?.absenceCheckAt;
+}
 
 /** When the router must next process the assignment. */
 export function dueAt(assignment: Assignment): Instant | undefined {
@@ -135,6 +137,6 @@ function nextStepAt(assignment: Assignment): Instant | undefined {
         ? Math.min(phase.retryAt, phase.escalateAt)
         : phase.retryAt;
     case undefined:
-      return earliest(write?.retryAt, earliest(startClockAt(assignment), absenceCheckAt(assignment)));
+      return earliest(write?.retryAt, earliest(startClockAt(assignment), holderCheckAt(assignment)));
   }
 }

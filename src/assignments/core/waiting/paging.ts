@@ -4,7 +4,7 @@ import type { Page, Paging } from '../../schema/assignment-schema';
 import { leadsOf, type Offer, offerOf } from '../assignment';
 import { route } from '../choose/route';
 import { candidatesOf, IDLE, type Team, type Workers } from '../choose/team';
-import { type AssignmentTransition, ask, emit, escalate, set, setSearch } from '../transition';
+import { type AssignmentTransition, ask, emit, escalate, markRepeated, setSearch } from '../transition';
 
 /**
  * An on-call question repeats and widens until someone answers. The search asks the layers and the fallback pool, as
@@ -40,7 +40,7 @@ export function keepAsking(t: AssignmentTransition, { to, round, why, at }: Offe
   const paging = search.paging ?? { since: t.at, routing, pages: [], widenAt: t.at };
   const repeatAt = until(paging.since + EVERYONE_MS, Math.max(t.at, at + MIN_GAP_MS));
   return setSearch(t, {
-    paging: { ...paging, pages: [...paging.pages, { to, round, why, pool: routing.pool, repeatAt }] },
+    paging: { ...paging, pages: [...paging.pages, { to, round, askedAt: at, why, pool: routing.pool, repeatAt }] },
   });
 }
 
@@ -95,6 +95,7 @@ function widen(t: AssignmentTransition, paging: Paging, run: PagingRun): Assignm
   const added: Page = {
     to,
     round: t.sequence,
+    askedAt: t.at,
     why: 'on-call',
     pool: routing.pool,
     repeatAt: until(end, t.at + gapMs(paging)),
@@ -178,6 +179,3 @@ function mayDisturb({ next, at }: AssignmentTransition, { to, pool, why }: Page,
   const { isWorking = false, isOnCall = false } = teams.get(pool)?.dutyAt(to, at) ?? {};
   return why === 'on-call' || isWorking || isOnCall;
 }
-
-const markRepeated = (t: AssignmentTransition, round: number): AssignmentTransition =>
-  set(t, { asks: t.next.asks.map((each) => (each.round === round ? { ...each, isRepeated: true } : each)) });
