@@ -46,17 +46,18 @@ export const editing = (
   weight: number,
   fits: (ticket: LiveTicket, day: Day) => boolean,
   plan: (scene: Scene) => Change,
+  editorsOf: (ticket: LiveTicket, day: Day) => readonly string[] = peopleOn,
 ): Action => ({
   weight,
   isPossible: (day) => ticketsFor(type, day).some((ticket) => fits(ticket, day)),
   async run(day) {
     const { random, sandbox } = day.stage;
     const ticket = random.pick(ticketsFor(type, day).filter((each) => fits(each, day)));
-    const by = random.pick(peopleOn(ticket));
+    const by = random.pick(editorsOf(ticket, day));
     const { detail = '', choice, act } = plan({ day, random, jira: sandbox.jira, ticket, by });
     const words = `${handleOf(by)} in Jira: ${type} ${ticket.titles[0]} ${detail}`.trim();
     const done = await inJira(day, choice ? `${words} to ${choice.to ?? 'no one'}` : words, act);
-    ticket.edits.push({ type, choice, wasAssigned: ticket.assignee !== undefined, ...done });
+    ticket.edits.push({ type, by: handleOf(by), choice, wasAssigned: ticket.assignee !== undefined, ...done });
   },
 });
 

@@ -24,6 +24,8 @@ export type Edit = {
     | 'late-write'
     | 'delete';
   readonly at: number;
+  /** Set for a person's edit of an existing work item. */
+  readonly by?: string;
   /** Set if the edit set or cleared the assignee. */
   readonly choice?: { readonly to: string | undefined };
   /** Whether the work item had an assignee before the edit. */

@@ -7,7 +7,7 @@ import { acceptAtOnce, declineAtOnce, press, pressStale } from './actions/answer
 import { decideApproval, requestApproval } from './actions/approvals';
 import { customerReplies, deactivateOnCall, endShift, raiseHeld } from './actions/attention';
 import { writeLate } from './actions/drift';
-import { close, move, remove, sendBack, startAccepted, tamper } from './actions/jira';
+import { close, move, remove, sendBack, startAccepted, takeUp, tamper } from './actions/jira';
 import { addOverride, removeOverride } from './actions/schedules';
 import { writeByApi } from './actions/scripts';
 import { leaveOrJoin, spaceInShadow, spaceOff } from './actions/teams';
@@ -73,6 +73,17 @@ const RARE_DAYS: readonly RareDay[] = [
     rule: { startMinutes: 60 },
     waitingStatus: STATUS.inReview,
     steps: [create, accept, ...[startAccepted, endShift, customerReplies].map(ifPossible)],
+  },
+  {
+    lines: ['reply of a customer while the assignee is away'],
+    pool: { people: ['ben'] },
+    waitingStatus: STATUS.inReview,
+    steps: [create, accept, ifPossible(startAccepted), awayForAWeek('ben'), waitAnHour, ifPossible(customerReplies)],
+  },
+  {
+    lines: ['offer accepted by starting the work'],
+    rule: { strategy: 'on-call', acceptMinutes: 30 },
+    steps: [create, ifPossible(takeUp), create, waitAnHour, ifPossible(takeUp)],
   },
   { lines: ['lead told of work that isn’t ready'], needsTriage: true, steps: [create] },
   {

@@ -5,6 +5,8 @@ import { isChoice, openOfferAfter, requestIn, type WorkCase, type WorkEvent } fr
 import type { Absence, Edit } from './log';
 import { isAway } from './people';
 import { STATUS } from './plan';
+import { takeUpBehind } from './promises/hands';
+import { replyDuringLeave } from './promises/overdue';
 import { poolNamed, ruleNamed, waitsAt } from './rules';
 
 /** The lines of the tally for changes to work items and people while Baton routes. */
@@ -41,6 +43,12 @@ export const CHANGE_KINDS: readonly Kind[] = [
   ],
   ['end of an assignee’s shift', 1, ({ day }) => day.routing.endedShifts.length],
   ['reply of a customer to held work', 1, events(({ wasWaiting }) => wasWaiting === true)],
+  [
+    'reply of a customer while the assignee is away',
+    1,
+    ({ work, day }) => work.cases.filter((each) => replyDuringLeave(day, each) !== undefined).length,
+  ],
+  ['offer accepted by starting the work', 2, events((event, each) => takeUpBehind(each, event) !== undefined)],
   ['deactivated person on call', 1, ({ day }) => day.routing.deactivatedOnCall.length],
   ['unattended work that moved', 1, unattended('assigned')],
   ['pool asked to take over unattended work', 1, unattended('offered')],

@@ -4,6 +4,7 @@ import { ADMIN, APP, accountOf, handleOf, PEOPLE } from '../../cast';
 import { catchUp } from '../../catch-up';
 import type { Day } from '../../day-log';
 import { present } from '../../happening';
+import { workMessagesIn } from '../../slack-message';
 import { type Change, editing, isOpen, peopleOn, type Scene } from '../editing';
 import { type LiveTicket, PROPERTY, type Ticket } from '../log';
 import { PRIORITIES, SPACES, STATUS } from '../plan';
@@ -125,6 +126,31 @@ const toStarted = ({ jira, ticket, by }: Scene): Change => ({ act: () => jira.st
 
 export const start = editing('start', 6, isToDo, toStarted);
 export const startAccepted = editing('start', 4, isAccepted, toStarted);
+
+/** The people whose Slack shows an Accept button for the ticket. The message may be outdated. */
+function peopleAskedFor(ticket: LiveTicket, { stage }: Day): readonly string[] {
+  const asked = workMessagesIn(stage.sandbox)
+    .filter(({ token, buttons }) => token?.startsWith(`asg-${ticket.id}`) && buttons.includes('accept'))
+    .map(({ handle }) => handle);
+  return peopleOn(ticket).filter((account) => asked.includes(handleOf(account)));
+}
+
+/** The workflow's transition from "To do" to "In review". */
+const START = '11';
+
+/** A person who is asked starts the work without selecting Accept. Some workflows assign it to them as they do. */
+export const takeUp = editing(
+  'start',
+  8,
+  (ticket, day) => isToDo(ticket) && peopleAskedFor(ticket, day).length > 0,
+  (scene) => {
+    const { random, jira, ticket, by } = scene;
+    if (ticket.assignee === by || random.chance(0.7)) return toStarted(scene);
+    const move = { transition: START, fields: { assignee: { accountId: by } } };
+    return { choice: { to: handleOf(by) }, act: () => jira.transition(ticket.id, move, by) };
+  },
+  peopleAskedFor,
+);
 
 /** Where "In review" means waiting for a customer, this is the customer's reply. */
 export const sendBack = editing(

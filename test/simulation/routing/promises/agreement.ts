@@ -8,6 +8,7 @@ import { PROPERTY, switchesOf, type Ticket } from '../log';
 import { hoursOf } from '../people';
 import type { StoredAssignment } from '../records';
 import { waitsAt } from '../rules';
+import { takeUpBehind } from './hands';
 import { isRightlyPaused } from './switches';
 
 /** Nothing is left to do, and the audit log and each person's open work agree with the records. */
@@ -88,12 +89,13 @@ function ticketPromises(each: WorkCase, day: Day): string[] {
   ];
 }
 
-/** Whether the work was started while it had an assignee, and no later edit puts that in doubt. */
+/** Whether the work was started while it had an assignee, or to accept it, and no later edit puts that in doubt. */
 function isClearlyStarted(each: WorkCase, day: Day): boolean {
   const last = each.edits.findLast(({ type }) => ['start', 'send-back', 'assign', 'move', 'reopen'].includes(type));
   // A status that is set in the instant of creation is the one that the work item arrives in.
   const isArrival = last?.at === each.edits[0]?.at;
-  return last?.type === 'start' && last.wasAssigned === true && !isArrival && !waitsAt(day, each, last.at);
+  const wasHeld = last?.wasAssigned === true || each.events.some((event) => takeUpBehind(each, event) === last);
+  return last?.type === 'start' && wasHeld && !isArrival && !waitsAt(day, each, last.at);
 }
 
 function itemPromises({ item, holder, search, write }: StoredAssignment, shown: WorkItemView): string[] {

@@ -29,12 +29,14 @@ export const handPromises = (work: WorkEvidence): string[] => [
         ...answerPromises(event, before, work.day),
         ...commandPromises(event, before, work.day),
         ...brokenOf({
-          'has no click or call behind it': isCommand(event) && !hasAsked(work.day, each, event),
+          'has no click, call or start of the work behind it':
+            isCommand(event) && !hasAsked(work.day, each, event) && takeUpBehind(each, event) === undefined,
           'has no choice in Jira behind it': event.type === 'overridden' && !wasChosen(each, event),
         }),
       ].map((text) => `entry ${event.sequence} (${event.type}) ${text}`);
     }),
     ...manualPromise(each, work.day),
+    ...each.edits.flatMap((edit) => takeUpPromise(each, edit, work.day)),
   ]),
   ...replyPromises(work),
 ];
@@ -57,6 +59,39 @@ function isStillAsked(person: string | undefined, before: readonly WorkEvent[], 
   const last = search.findLast(({ type, to, who }) => (to ?? who) === person && type !== 'escalated');
   const isOnCall = search.some(({ ruleName }) => ruleNamed(day, ruleName)?.strategy === 'on-call');
   return isOnCall && (last?.type === 'paged' || last?.because === 'timed-out');
+}
+
+/** The transition with which the person accepted: one that they made after they were asked. */
+export function takeUpBehind({ edits, events }: WorkCase, event: WorkEvent): Edit | undefined {
+  const { type, how, by, at, sequence } = event;
+  if (type !== 'accepted' && how !== 'taken-over') return undefined;
+  const before = events.slice(0, sequence - 1);
+  const search = before.slice(before.findLastIndex((each) => each.type === 'requested') + 1);
+  const asked = search.find(({ to, others }) => [to, ...(others ?? [])].includes(by));
+  return asked && edits.find((edit) => edit.type === 'start' && edit.by === by && asked.at <= edit.at && edit.at <= at);
+}
+
+const SETTLES = ['accepted', 'reassigned', 'overridden', 'released', 'closed', 'withdrawn', 'deferred', 'requested'];
+
+/**
+ * A person who starts the work while they are asked has accepted it, even if the event is lost. Their offer doesn't run
+ * out or move on, and no one is paged. An answer that was on its way, or another choice in Jira, can still come first.
+ */
+function takeUpPromise({ edits, events }: WorkCase, edit: Edit, day: Day): string[] {
+  const { type, by, at } = edit;
+  const before = events.filter((event) => event.at < at);
+  const offer = openOfferAfter(before);
+  const isOffered = offer?.outcome === 'offered' && offer.to === by && at < (offer.until ?? 0);
+  if (type !== 'start' || !(isOffered || isStillAsked(by, before, day))) return [];
+  if (edits.some((other) => other !== edit && other.type !== 'create' && (other.choice || other.type === 'move')))
+    return [];
+  const next = events
+    .slice(before.length)
+    .find((event) => SETTLES.includes(event.type) || event.type === 'paged' || (event.who ?? event.to) === by);
+  const isOverlooked = next?.type === 'paged' || ['timed-out', 'off-shift', 'away'].includes(next?.because ?? '');
+  return next !== undefined && isOverlooked && next.at > at + LAG_MS
+    ? [`${by} started it while they were asked, and entry ${next.sequence} (${next.type}) overlooks that`]
+    : [];
 }
 
 const isCommand = ({ type, because, cause, by }: WorkEvent): boolean =>
@@ -117,6 +152,8 @@ function manualPromise(each: WorkCase, day: Day): string[] {
   const edit = edits.findLast(({ choice }) => choice !== undefined);
   const assignee = shown?.assignee && handleOf(shown.assignee);
   if (shown === undefined || edit === undefined || edit.choice?.to === assignee) return [];
+  // A workflow that assigns the person who takes the work up is no choice against the rules.
+  if (events.some((event) => takeUpBehind(each, event) === edit)) return [];
   const hasArrived = edits.some(({ type, at }) => at > edit.at && (type === 'move' || type === 'reopen'));
   if (hasArrived || events.some((event) => event.at >= edit.at && mayReplace(event, edit, each, day))) return [];
   return [`a person chose ${edit.choice?.to ?? 'no one'} in Jira, and the assignee is ${assignee ?? 'no one'}`];

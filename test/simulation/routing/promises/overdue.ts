@@ -102,6 +102,25 @@ export function leftUnanswered(
   return silence > 2 * Math.max(60, acceptMinutes) ? 'got no answer on call, and no one is asked again' : undefined;
 }
 
+/** The time of a customer's reply, if it is the last edit, and the assignee is then away for days to come. */
+export function replyDuringLeave(day: Day, each: WorkCase): number | undefined {
+  const { type, at = 0 } = each.edits.at(-1) ?? {};
+  const isReply = type === 'send-back' && waitsAt(day, each, at - 1);
+  return isReply && isAway(day, handleOf(each.shown?.assignee ?? ''), at, at + 3 * DAY_MS) ? at : undefined;
+}
+
+/** Whatever was asked or answered while the work waited, a colleague or the lead is asked within an hour of the reply. */
+export function leftAfterReply({ day }: WorkEvidence, each: WorkCase): string | undefined {
+  const at = replyDuringLeave(day, each);
+  const { events, kept } = each;
+  const hasWaited = events.some(({ isWaiting }) => isWaiting);
+  if (at === undefined || !hasWaited || kept?.search?.phase.type === 'offered') return undefined;
+  const hasHeard = events.some((event) => event.at >= at && (isMessage(event) || changesHands(event)));
+  return hasHeard || day.stage.now() < at + 60 * MINUTE_MS
+    ? undefined
+    : 'got a reply while its assignee is away, and no one has heard of it';
+}
+
 /** A lead hears of work that has waited under "not yet" for a working day. */
 export function leftWaiting({ day }: WorkEvidence, { events }: WorkCase): string | undefined {
   const now = day.stage.now();
