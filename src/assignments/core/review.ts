@@ -141,6 +141,9 @@ function mayStillApply(
   return departure === 'not-assignable' && holder.pool === undefined && isUnchecked;
 }
 
+const mayBeOutdated = (departure: Departure, { pool, since }: Holder, at: Instant): boolean =>
+  pool === undefined && departure === 'inactive' && at - since < PROFILE_AGE_MS;
+
 function reviewHolder(t: AssignmentTransition, roster: Roster): AssignmentTransition {
   const { holder, routing, search } = t.next;
   const escalation = escalationForDeparture(t.next);
@@ -151,8 +154,7 @@ function reviewHolder(t: AssignmentTransition, roster: Roster): AssignmentTransi
     if (escalation?.because !== 'holder-gone' || mayStillApply(escalation.departure, t.next, holder, roster)) return t;
     return emit(set(t, { escalation: undefined }), { type: 'assignment.withdrawn', because: 'started' });
   }
-  const isDoubtful = found === undefined && holder.pool === undefined && departure === 'inactive';
-  if (isDoubtful && t.at - holder.since < PROFILE_AGE_MS) return t;
+  if (found === undefined && mayBeOutdated(departure, holder, t.at)) return t;
   if (isStarted(t.next)) {
     return escalation === undefined ? escalate(t, { because: 'holder-gone', departure }) : t;
   }

@@ -1,4 +1,4 @@
-import type { AccountId } from '../../../base/shared/brand';
+import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { AssignedItem, Assignment } from '../../schema/assignment-schema';
 import type { RoutedSpace } from '../../schema/table-schema';
 import { isStarted, isUnwritten, isWaiting } from '../assignment';
@@ -131,9 +131,7 @@ export function applyReport(t: AssignmentTransition, report: ItemReport): Assign
   const isLatest = replaced !== undefined && item.updatedAt >= (unread?.assigned?.at ?? 0);
   const assigned = isLatest ? { at: item.updatedAt, to: item.assignee, by } : unread?.assigned;
   const actor = item.updatedAt < known.updatedAt ? unread?.by : by;
-  const transitionAt = mayTakeUp(t.next, report)
-    ? Math.max(item.updatedAt, unread?.transitionAt ?? 0)
-    : unread?.transitionAt;
+  const transitionAt = latestTransitionAt(t.next, report);
   const noted = set(t, { unread: { ...unread, isFound: undefined, by: actor, assigned, transitionAt } });
   return continuesKnownState(t.next, report) && transitionAt === undefined
     ? observe(noted, { ...known, ...item })
@@ -141,8 +139,11 @@ export function applyReport(t: AssignmentTransition, report: ItemReport): Assign
 }
 
 /** An earlier event may be missing, so only the changelog shows whether a person who is asked took the work up. */
-const mayTakeUp = (known: Assignment, { item, wasOpen = false }: ItemReport): boolean =>
-  canBeTakenUp(known) && item.progress !== 'closed' && (wasOpen || item.status !== known.item.status);
+function latestTransitionAt(known: Assignment, { item, wasOpen = false }: ItemReport): Instant | undefined {
+  const earlier = known.unread?.transitionAt;
+  const isTransition = item.progress !== 'closed' && (wasOpen || item.status !== known.item.status);
+  return isTransition && canBeTakenUp(known) ? Math.max(item.updatedAt, earlier ?? 0) : earlier;
+}
 
 /**
  * Unstarted work has left the in-progress status that it arrived in. If it returns to that status before the next read,
