@@ -129,16 +129,17 @@ const escalationForDeparture = ({ escalation }: Assignment): Assignment['escalat
 const checkOf = ({ id, since }: Holder, { holderCheck: check }: Roster): HolderCheck | undefined =>
   check?.who === id && since <= check.since ? check : undefined;
 
-/** Access, and the permissions of a holder who didn't come from a pool, aren't looked up in every run. */
-function mayStillApply(
-  departure: Departure | undefined,
-  { item }: Assignment,
-  holder: Holder,
-  roster: Roster,
-): boolean {
+/**
+ * Ends the question to the lead once the holder can work again. Access, and the permissions of a holder who didn't come
+ * from a pool, aren't looked up in every run.
+ */
+function endDeparture(t: AssignmentTransition, holder: Holder, roster: Roster): AssignmentTransition {
+  const { escalation, item } = t.next;
+  if (escalation?.because !== 'holder-gone') return t;
   const isUnchecked = checkOf(holder, roster) === undefined;
-  if (departure === 'cannot-see') return isUnchecked || item.security !== undefined;
-  return departure === 'not-assignable' && holder.pool === undefined && isUnchecked;
+  if (escalation.departure === 'cannot-see' && (isUnchecked || item.security !== undefined)) return t;
+  if (escalation.departure === 'not-assignable' && holder.pool === undefined && isUnchecked) return t;
+  return emit(set(t, { escalation: undefined }), { type: 'assignment.withdrawn', because: 'started' });
 }
 
 const mayBeOutdated = (departure: Departure, { pool, since }: Holder, at: Instant): boolean =>
@@ -150,10 +151,7 @@ function reviewHolder(t: AssignmentTransition, roster: Roster): AssignmentTransi
   if (holder === undefined || routing === undefined || search !== undefined || isUnwritten(t.next)) return t;
   const found = checkOf(holder, roster)?.departure;
   const departure = found ?? departureOf(holder.id, holder.pool, roster);
-  if (departure === undefined) {
-    if (escalation?.because !== 'holder-gone' || mayStillApply(escalation.departure, t.next, holder, roster)) return t;
-    return emit(set(t, { escalation: undefined }), { type: 'assignment.withdrawn', because: 'started' });
-  }
+  if (departure === undefined) return endDeparture(t, holder, roster);
   if (found === undefined && mayBeOutdated(departure, holder, t.at)) return t;
   if (isStarted(t.next)) {
     return escalation === undefined ? escalate(t, { because: 'holder-gone', departure }) : t;
