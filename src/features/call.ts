@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import type { Administrator } from '../base/shared/administrator';
 import { type Answer, type RefusedAnswer, refused } from '../base/shared/answer';
+import type { Administrator } from '../base/shared/brand';
 import { type DeepReadonly, parseOrThrow } from '../base/shared/parse';
 import type { ListLimits } from '../base/shared/size';
 import { throwIfOversized } from '../base/shared/size';

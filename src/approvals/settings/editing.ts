@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import type { Administrator } from '../../base/shared/administrator';
 import { type Answer, answered, type Fault, refused, refusedFor } from '../../base/shared/answer';
+import type { Administrator } from '../../base/shared/brand';
 import { type AccountId, type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { nameKey } from '../../base/shared/names';

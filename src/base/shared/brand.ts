@@ -37,3 +37,5 @@ export const toListedPerson = (email: string): PersonId =>
   isFormer(toPersonId(email)) ? toPersonId(email) : toExternalId(email);
 export const toSlackUserId = (text: string) => text as SlackUserId;
 export const toSlackTeamId = (text: string) => text as SlackTeamId;
+
+export type Administrator = { readonly accountId: AccountId; readonly siteUrl?: string | undefined };

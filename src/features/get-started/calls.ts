@@ -1,9 +1,8 @@
 import * as z from 'zod/mini';
 import { APP_COMMAND } from '../../base/app-names';
 import type { ChangeLogPorts } from '../../base/ledger/change-log';
-import type { Administrator } from '../../base/shared/administrator';
 import { type Answer, answered, refused } from '../../base/shared/answer';
-import type { AccountId } from '../../base/shared/brand';
+import type { AccountId, Administrator } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import type { Connections } from '../../messaging/workspaces/connections';
 import { isUsable } from '../../messaging/workspaces/model';

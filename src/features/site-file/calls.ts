@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
 import { type ChangeLogPorts, logChange } from '../../base/ledger/change-log';
-import type { Administrator } from '../../base/shared/administrator';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
+import type { Administrator } from '../../base/shared/brand';
 import { InvalidInputError } from '../../base/shared/errors';
 import { call } from '../call';
 import type { ItemView } from './contract';

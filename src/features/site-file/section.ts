@@ -1,5 +1,5 @@
-import type { Administrator } from '../../base/shared/administrator';
 import type { Answer } from '../../base/shared/answer';
+import type { Administrator } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
 import type { Lazy } from '../module';
 import type { ItemName, SiteItem } from './file-schema';

@@ -1,6 +1,6 @@
 import type * as z from 'zod/mini';
-import type { Administrator } from '../../base/shared/administrator';
 import { type Answer, answered } from '../../base/shared/answer';
+import type { Administrator } from '../../base/shared/brand';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { SiteItem } from './file-schema';
 import { accepted, type Section } from './section';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import type { Administrator } from '../../base/shared/administrator';
 import { type Answer, answered, refused } from '../../base/shared/answer';
+import type { Administrator } from '../../base/shared/brand';
 import { toSlackTeamId } from '../../base/shared/brand';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { ItemName, SiteItem } from '../site-file/file-schema';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import type { Administrator } from '../../base/shared/administrator';
 import { type Answer, answered } from '../../base/shared/answer';
+import type { Administrator } from '../../base/shared/brand';
 import { parseOrThrow } from '../../base/shared/parse';
 import { requiredSettings, settingsWithDefaults } from '../../messaging/workspaces/settings';
 import { channelNote } from '../site-file/references';

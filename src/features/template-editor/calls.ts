@@ -1,9 +1,8 @@
 import * as z from 'zod/mini';
 import type { ChangeDescriber } from '../../base/ledger/change-log';
 import type { Clock } from '../../base/ports';
-import type { Administrator } from '../../base/shared/administrator';
 import { type Answer, answered, refused, refusedFor, toSentences } from '../../base/shared/answer';
-import type { AccountId, Instant } from '../../base/shared/brand';
+import type { AccountId, Administrator, Instant } from '../../base/shared/brand';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
 import { parseJson } from '../../base/shared/size';
 import { clip } from '../../messaging/blocks/limits';

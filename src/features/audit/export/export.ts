@@ -1,9 +1,8 @@
 import * as z from 'zod/mini';
 import { pagesOf } from '../../../base/ledger/paging';
 import type { EntityName, Ports, Store } from '../../../base/ports';
-import type { Administrator } from '../../../base/shared/administrator';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
-import type { Instant } from '../../../base/shared/brand';
+import type { Administrator, Instant } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import { readOrThrow } from '../../../base/shared/parse';
 import { NEVER } from '../../../base/time/instant';
