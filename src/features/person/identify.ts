@@ -2,6 +2,7 @@ import { createAudit } from '../../base/ledger/audit';
 import { emailOf, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
 import { normalizeText } from '../../base/shared/names';
 import { inChunks } from '../../base/shared/parallel';
+import { hasRowsFor } from '../../messaging/delivery/history/search';
 import { findAccountsByEmail } from '../../site/people/account-search';
 import { oneAddressIn } from '../../site/people/core/addresses';
 import { normalizeEmail } from '../../site/people/core/identity';
@@ -70,10 +71,9 @@ async function knownAccountsAt({ jira, roster }: Deps, address: string): Promise
 
 /** The audit log still names a person after their messages have been deleted. */
 async function hasHistory({ store }: Deps, person: PersonId): Promise<boolean> {
-  const first = { partition: [person], limit: 1 };
-  const [{ rows }, { entries }] = await Promise.all([
-    store.query({ entity: 'notification', index: 'by-recipient', ...first }),
-    createAudit({ store }).page({ index: 'by-person', ...first }),
+  const [hasRows, { entries }] = await Promise.all([
+    hasRowsFor({ store }, person),
+    createAudit({ store }).page({ index: 'by-person', partition: [person], limit: 1 }),
   ]);
-  return rows.length + entries.length > 0;
+  return hasRows || entries.length > 0;
 }

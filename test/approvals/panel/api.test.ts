@@ -281,6 +281,7 @@ describe('the inbox', () => {
       requester: RITA,
       step: 0,
       stepName: 'Review',
+      isOnlyStep: true,
       since: HERE.startedAt,
       task: {
         type: 'decide',

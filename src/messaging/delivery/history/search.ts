@@ -46,6 +46,11 @@ export function searchRows(deps: Deps, search: NotificationSearch): Promise<Sear
     : searchByStatuses(deps, statuses, search);
 }
 
+export async function hasRowsFor({ store }: Pick<Deps, 'store'>, person: string): Promise<boolean> {
+  const { rows } = await store.query({ ...PAGE, ...indexFor({ person }), limit: 1 });
+  return rows.length > 0;
+}
+
 /** Where each unfinished status continues. Its rows up to the rank `after` have been returned. */
 const positions = z
   .array(z.object({ status: z.enum(STATUSES), cursor: z.optional(z.string()), after: z.number() }))
