@@ -168,7 +168,7 @@ describe('the outcome', () => {
     await story.hours(2);
 
     expect(heard()).toEqual(['Hardware: expired.']);
-    expect(toOwner()).toMatch(/Expired.*You can restart.*You stand in for/s);
+    expect(toOwner()).toMatch(/Expired.*You can request approval again.*You stand in for/s);
   });
 
   it('reaches the owner too, if the reporter can open the work item', async () => {
