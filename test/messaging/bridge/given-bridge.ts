@@ -235,6 +235,7 @@ export function givenBridge(setting: Setting = {}) {
     reading: { read: noDialog },
     directory: { find: noDialog },
     retryAction: () => Promise.reject(new Error('no action has failed')),
+    requestAgain: () => Promise.reject(new Error('no action has failed')),
     store,
     clock,
     correlation: 'correlation-1',
