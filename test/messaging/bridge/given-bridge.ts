@@ -235,7 +235,7 @@ export function givenBridge(setting: Setting = {}) {
     reading: { read: noDialog },
     directory: { find: noDialog },
     retryAction: () => Promise.reject(new Error('no action has failed')),
-    requestAgain: () => Promise.reject(new Error('no action has failed')),
+    requestAgain: () => Promise.reject(new Error('no approval has ended')),
     store,
     clock,
     correlation: 'correlation-1',
