@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { close } from '../../../src/assignments/core/jira/observe';
+import { begin } from '../../../src/assignments/core/transition';
 import { changesProperty, propertyOf } from '../../../src/assignments/notify/state-property';
 import type { Holder } from '../../../src/assignments/schema/assignment-schema';
 import { toAccountId } from '../../../src/base/shared/brand';
@@ -39,6 +41,15 @@ describe('the JQL property, after a hand-over', () => {
     const ended = { ...held, holder, search: undefined, routing: { ...held.routing, poolName: 'Platform' } };
 
     expect(propertyOf(ended).value.pool).toBe('Support');
+  });
+
+  it('names the former pool, as the record does, if the work is closed meanwhile', () => {
+    const holder = { ...held.holder, heldUnder: { routing: held.routing } };
+    const handingOver = { ...held, holder, routing: { ...held.routing, poolName: 'Platform' } };
+
+    const { next } = close(begin(handingOver, { at: 1, sequence: 9 }), {});
+
+    expect([next.routing?.poolName, propertyOf(next).value.pool]).toEqual(['Support', 'Support']);
   });
 
   it('is written again when another edit takes the work back to its pool', () => {

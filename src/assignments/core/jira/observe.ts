@@ -6,6 +6,7 @@ import {
   emit,
   endSearch,
   followJira,
+  restoreRule,
   set,
   setSearch,
   startSearch,
@@ -62,9 +63,10 @@ export const hasArrived = ({ closed, item: known }: Assignment, { space, progres
   progress !== 'closed' && (closed !== undefined || known.space !== space);
 
 export function close(t: AssignmentTransition, how: { by?: AccountId; isDeleted?: true }): AssignmentTransition {
-  const { closed, holder } = t.next;
+  const restored = restoreRule(endSearch(t));
+  const { closed, holder } = restored.next;
   // Reopened work gets a new start deadline.
-  const ended = set(endSearch(t), {
+  const ended = set(restored, {
     holder: holder && { ...holder, startClock: undefined },
     write: undefined,
     unread: undefined,
