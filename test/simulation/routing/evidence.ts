@@ -19,6 +19,8 @@ export type WorkCase = Ticket & {
 export type WorkEvidence = WorkRecords & {
   readonly day: Day;
   readonly cases: readonly WorkCase[];
+  /** Also of work items that are no tickets, and were routed because they moved. */
+  readonly acceptances: readonly { readonly record: string; readonly by?: string }[];
   readonly schedules: ReadonlyMap<Pool, readonly ScheduleEvent[]>;
   readonly rows: readonly StoredRow[];
   readonly messages: readonly SeenMessage[];
@@ -35,9 +37,13 @@ export function gatherWork(day: Day, { audit, rows }: Records): WorkEvidence {
       .sort((one, other) => one.sequence - other.sequence);
     return { ...ticket, kept, events, shown: sandbox.jira.workItem(ticket.id) };
   });
+  const acceptances = audit
+    .filter(({ record }) => records.assignments.some(({ key }) => key === record))
+    .map(({ record, event }) => ({ record, ...workEvent.parse(event) }))
+    .filter(({ type }) => type === 'accepted');
   const own = rows.filter(({ approvalId }) => /^(asg|bdl|sch)-/.test(approvalId));
   const schedules = new Map(day.routing.pools.map((pool) => [pool, scheduleLogOf(pool, audit)]));
-  return { ...records, day, cases, schedules, rows: own, messages: workMessagesIn(sandbox) };
+  return { ...records, day, cases, acceptances, schedules, rows: own, messages: workMessagesIn(sandbox) };
 }
 
 /** The maximum age of the data that an invocation acts on. */

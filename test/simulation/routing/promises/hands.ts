@@ -167,18 +167,17 @@ function mayReplace(event: WorkEvent, { at, choice }: Edit, each: WorkCase, day:
   return rule?.takesBack === true || (isCommand(event) && ['requested', 'reassigned', 'released'].includes(type));
 }
 
-function replyPromises({ day, cases, schedules }: WorkEvidence): string[] {
-  const hasAccepted = (who: string) =>
-    cases.some(({ events }) => events.some(({ type, by }) => type === 'accepted' && by === who));
+function replyPromises({ day, acceptances, schedules }: WorkEvidence): string[] {
+  const hasAccepted = (who: string) => acceptances.some(({ by }) => by === who);
   return day.routing.clicks.flatMap((sent) => {
     const { click, operation } = sent;
-    const own = cases.filter(
-      ({ kept }) => kept !== undefined && (click.on.token?.startsWith('bdl-') || click.on.token?.startsWith(kept.key)),
+    const own = acceptances.filter(
+      ({ record }) => click.on.token?.startsWith('bdl-') || click.on.token?.startsWith(record),
     );
     const isTrue =
       click.action === 'accept-swap'
         ? [...schedules.values()].flat().some(({ swap, by }) => swap?.status === 'accepted' && by === click.handle)
-        : own.some(({ events }) => events.some(({ type, by }) => type === 'accepted' && by === click.handle));
+        : own.some(({ by }) => by === click.handle);
     const lies = [
       ...operation.replies.filter((text) => text.startsWith('You accepted') && !isTrue),
       ...(hasAccepted(click.handle) ? [] : confirmationsOf(day, sent)),
