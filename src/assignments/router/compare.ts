@@ -1,6 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { toAccountId } from '../../base/shared/brand';
+import type { Ports } from '../../base/ports';
+import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
+import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { logFieldsOf } from '../core/assignment';
 import type { Changelog } from '../core/jira/changelog';
@@ -11,9 +13,9 @@ import { progressIn } from '../events/item';
 import { hasProperty, propertyOf } from '../notify/state-property';
 import type { AssignedItem } from '../schema/assignment-schema';
 import type { RoutedSpace } from '../schema/table-schema';
-import type { RouterRun } from './run';
 
-type History = Pick<RouterRun, 'ownAccount'> & { jira: Pick<RouterRun['jira'], 'workItemWithHistory' | 'statusesOf'> };
+type History = { ownAccount: () => Promise<AccountId>; jira: Pick<Jira, 'workItemWithHistory' | 'statusesOf'> };
+type Repairs = { jira: Pick<Jira, 'setProperty'>; log: Ports['log']; isLate: () => boolean };
 
 /** What the changelog adds to a read of the work item. */
 type Explanation = { readonly changelog?: Changelog; readonly takeUps: readonly TakeUp[] };
@@ -79,7 +81,7 @@ async function changelogOf(run: History, { id, updatedAt }: AssignedItem): Promi
  * rewrite replaced a newer value.
  */
 export async function compareProperty(
-  run: RouterRun,
+  run: Repairs,
   t: AssignmentTransition,
   { id, properties }: WorkItem,
 ): Promise<AssignmentTransition> {
