@@ -60,7 +60,7 @@ export function createApprovalServices(services: Services) {
     }),
   );
   const answers = onDemand(async () =>
-    (await import('./notify/slack/click-answers')).createClickAnswers(services.bridge.answers),
+    (await import('./notify/slack/click-answers')).createClickAnswers(services.bridge.answers, services.clock),
   );
   const roles = onDemand(async () => (await import('./process/roles')).createRoles({ ...services, definitions }));
   const upkeep = onDemand(async () => {

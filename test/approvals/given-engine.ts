@@ -112,12 +112,15 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   }
   const delivered: Notification[] = [];
   const told: string[] = [];
-  const answers = createClickAnswers({
-    delayed: async () => void told.push('(shows the delay)'),
-    confirm: async (_click, text) => void told.push(text(String, String)),
-    refuse: async (_click, { text, written }) =>
-      void told.push([text(String, String), written ?? []].flat().join('\n')),
-  });
+  const answers = createClickAnswers(
+    {
+      delayed: async () => void told.push('(shows the delay)'),
+      confirm: async (_click, text) => void told.push(text(String, String)),
+      refuse: async (_click, { text, written }) =>
+        void told.push([text(String, String), written ?? []].flat().join('\n')),
+    },
+    clock,
+  );
   const upkeep = (more: Partial<Parameters<typeof upkeepWith>[0]> = {}) => {
     const approverLookup = createApproverLookup({
       jira: { emails: async () => undefined },

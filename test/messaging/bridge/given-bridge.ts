@@ -418,7 +418,7 @@ export function givenBridge(setting: Setting = {}) {
   };
   /** Processes the stored clicks as the relay does when the facts are unchanged. */
   async function check() {
-    const answers = createClickAnswers(bridge.answers);
+    const answers = createClickAnswers(bridge.answers, clock);
     for (const each of waiting.splice(0)) {
       if (each.command.type === 'reassign-in-slack') throw new Error('no approval is reassigned');
       const now = { at: clock.now(), sequence: present.sequence + 1 };

@@ -1,4 +1,6 @@
 import type { OwedEvent } from '../../../base/ledger/record';
+import type { Clock } from '../../../base/ports';
+import { MINUTE_MS } from '../../../base/shared/durations';
 import { inParallel } from '../../../base/shared/parallel';
 import type { LateAnswers } from '../../../messaging/bridge/clicks/late-answers';
 import { isFromQuote } from '../../core/content/seen';
@@ -10,9 +12,11 @@ import { refused } from './answers';
 import { doneText } from './confirmations';
 
 const MAX_CONCURRENT = 4;
+/** An answer quotes today's changes, but access was checked with the refusal. So one that was held up quotes none. */
+const CHECK_HOLDS_MS = MINUTE_MS;
 
 /** Tells people the result of their stored clicks. */
-export function createClickAnswers(slack: LateAnswers) {
+export function createClickAnswers(slack: LateAnswers, clock: Clock) {
   return {
     applied(click: ApprovalClick, approval: Approval): Promise<void> {
       const { by, command } = click;
@@ -32,12 +36,13 @@ export function createClickAnswers(slack: LateAnswers) {
     delayed: (click: ApprovalClick): Promise<void> => slack.delayed(click),
 
     async refusals(approval: Approval, owed: readonly OwedEvent<ApprovalEvent>[]): Promise<void> {
-      await inParallel(MAX_CONCURRENT, owed, async ({ event }) => {
+      await inParallel(MAX_CONCURRENT, owed, async ({ event, at }) => {
         if (event.type !== 'command.refused' || event.submission === undefined) return;
         const { submission, because, step, by } = event;
         const { command } = submission;
         const written = textIn(command);
-        const seen = command.type === 'decide' && !isFromQuote(command.seen) ? command.seen : undefined;
+        const isChecked = clock.now() - at < CHECK_HOLDS_MS;
+        const seen = isChecked && command.type === 'decide' && !isFromQuote(command.seen) ? command.seen : undefined;
         await slack.refuse(submission, refused(because, { approval, step, by, seen }, written));
       });
     },
