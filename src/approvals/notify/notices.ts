@@ -40,7 +40,7 @@ import {
 import { outcomeMessage } from './messages/outcome';
 import { withoutOwnDecision } from './messages/request';
 import { isOverFor, placesOf } from './planning/closing';
-import { ENDS, isTurnOver, type NoticeEnd } from './planning/notice-ends';
+import { ENDS, isTurnOver, type NoticeEnd, needsNoRequest } from './planning/notice-ends';
 
 type Check = (approval: Approval, notice: PlannedNotification) => boolean;
 type AskedPeopleSelector = (approval: Approval, notice: PlannedNotification) => readonly PersonId[];
@@ -111,7 +111,7 @@ const NOTICES = {
     isOutOfReach: isSubjectDeleted,
     asks: (approval) =>
       approval.status === 'expired' && isPortalRequest(approval) ? requesterAndPortalOwner(approval) : [],
-    end: ENDS.deletion,
+    end: ENDS.outcome,
     content: withRestart(outcome),
   },
   [CLOSING_EMAIL]: {
@@ -316,9 +316,9 @@ const NOTICES = {
   lapsed: {
     label: 'an approval that is no longer valid',
     isKept: false,
-    isSettled: ({ listing }) => listing?.isRenewed === true,
+    isSettled: needsNoRequest,
     asks: requesterAndPortalOwner,
-    end: ENDS.renewed,
+    end: ENDS.lapsed,
     content: withRestart(lapsed),
   },
   'loop-stopped': {

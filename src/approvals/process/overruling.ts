@@ -70,8 +70,9 @@ export async function markLines(
   await inParallel(1, resolved, ({ id }) => queue.push('delivery', { record: id, rows: [] }));
 }
 
-/** Whether an outdated approval has just been replaced, or one that had lapsed or needed a renewal has been renewed. */
+/** Whether an approval that was outdated, expired, or lapsed has just been replaced, or one with an end has been renewed. */
 function endsNotice(was: Approval, { listing }: Approval): boolean {
+  if (listing?.isRequestedAgain && !was.listing?.isRequestedAgain) return true;
   if (was.status !== 'approved') return false;
   const isReplaced = was.listing?.replacedBy === undefined && listing?.replacedBy !== undefined;
   const isRenewed = !was.listing?.isRenewed && listing?.isRenewed === true;

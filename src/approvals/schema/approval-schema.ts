@@ -300,6 +300,8 @@ const listing = optionalLazy(() => {
     ),
     /** Set if this approval has an end, and a newer one is approved and final. */
     isRenewed: optionalTrue,
+    /** Set if a newer approval was started after this one expired or lapsed. */
+    isRequestedAgain: optionalTrue,
     /** The approvals among the baselines that no longer count. */
     voidBaselines: z.optional(z.array(approvalId)),
     /** Where the subject is now, if it has moved since the approval stopped following it. */

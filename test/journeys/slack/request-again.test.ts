@@ -1,7 +1,7 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
-import { actionsOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
+import { actionsOf, wordsOf } from '../../support/slack-reading';
+import { accepted, openStory, PEOPLE, type Story, step, TEAM } from '../../support/story';
 
 let story: Story;
 beforeEach(async () => {
@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 
 const rename = (summary: string) => story.editItem('SHOP-1', PEOPLE.ada.accountId, { summary });
-const terms = { undoMinutes: 0, changes: { onChange: 'mark' } };
+const terms = { undoMinutes: 0, changes: { onChange: 'mark' }, validity: { days: 1, renewDaysBefore: 0 } };
 const open = async () => (await story.panel()).approvals.filter(({ state }) => state === 'pending');
 
 const ENDINGS: Record<string, () => Promise<unknown>> = {
@@ -20,6 +20,10 @@ const ENDINGS: Record<string, () => Promise<unknown>> = {
     await rename('Other');
   },
   'has expired': () => story.hours(3),
+  'is no longer valid': async () => {
+    await story.decide('ben', 'approve');
+    await story.hours(50);
+  },
 };
 
 async function ask(): Promise<void> {
@@ -38,15 +42,46 @@ it.each(Object.keys(ENDINGS))('asks again with one click if the approval %s', as
   expect(actionsOf(story.message('ben'))).toContain('approve');
 });
 
-it.each<[string, () => Promise<unknown>]>([
-  ['Slack', () => story.press('ada', 'request-again')],
-  ['the panel', async () => accepted(await story.act('ada', { type: 'restart' }))],
-])('starts nothing if the approval was already restarted in %s', async (_where, restart) => {
+const RESTARTS: Record<string, () => Promise<unknown>> = {
+  'in Slack': () => story.press('ada', 'request-again'),
+  'in the panel': async () => accepted(await story.act('ada', { type: 'restart' })),
+  'by someone else': () => story.start('Go', { by: 'cleo' }),
+};
+
+describe.each(Object.keys(ENDINGS))('the notice about an approval that %s', (ending) => {
+  // An open approval can only be restarted.
+  it.each(Object.keys(RESTARTS).filter((where) => !ending.endsWith('open') || !where.startsWith('by')))(
+    'loses its button once approval is requested again %s',
+    async (where) => {
+      await ask();
+      await ENDINGS[ending]?.();
+      const offers = () => story.messages('ada').filter((each) => actionsOf(each).includes('request-again'));
+      const [notice] = offers();
+      expect(notice).toBeDefined();
+
+      await RESTARTS[where]?.();
+      await story.settle(2);
+
+      expect(offers()).toEqual([]);
+      expect(wordsOf(story.messages('ada').find(({ ts }) => ts === notice?.ts))).toMatch(
+        /^Resolved: SHOP-1.*nothing more/s,
+      );
+    },
+  );
+});
+
+it('starts nothing at a second click', async () => {
   await ask();
   await story.hours(3);
-  await restart();
+  const { channel, ts } = story.message('ada');
+  const click = { team: TEAM, channel, ts, user: PEOPLE.ada.slack, actionId: 'request-again' };
+  const { url, headers, body } = story.sandbox.slack.requestOfClick(click);
+  accepted(await story.act('ada', { type: 'restart' }));
 
-  expect((await story.press('ada', 'request-again')).told).toContain('already requested again');
+  await story.sandbox.webTrigger(url, { method: 'POST', headers, body });
+  await story.settle(1);
+
+  expect(story.whispers('ada').join()).toContain('already requested again');
   expect(await open()).toHaveLength(1);
 });
 

@@ -15,9 +15,7 @@ export type Listing = NonNullable<Approval['listing']>;
  */
 export function placesInLine(
   onSubject: readonly Approval[],
-): (
-  approval: Approval,
-) => Pick<Listing, 'replacedBy' | 'earlier' | 'isRenewed' | 'setAside' | 'ends' | 'voidBaselines'> {
+): (approval: Approval) => Omit<Listing, 'movedTo' | 'movedToId' | 'comparedVersion' | 'sameTextIn'> {
   const present = onSubject.toSorted(newestFirst);
   const successors = new Map(present.map((each) => [each.id, listedInsteadOf(each, present)]));
 
@@ -35,6 +33,7 @@ export function placesInLine(
       voidBaselines: voidBaselinesOf(approval, present),
       earlier: earlier?.status === 'approved' ? earlierNote(approval, earlier, present) : undefined,
       isRenewed: isRenewed(approval, present) || undefined,
+      isRequestedAgain: successors.get(id)?.some((each) => startedAfterEnd(approval, each)) || undefined,
     };
   };
 }
@@ -50,6 +49,11 @@ const isRenewed = (approval: Approval, onSubject: readonly Approval[]): boolean 
   approval.status === 'approved' &&
   approval.validUntil !== undefined &&
   successorsOf(approval, onSubject).some((each) => each.status === 'approved' && each.settled && !isDeleted(each));
+
+function startedAfterEnd(approval: Approval, { startedAt }: Approval): boolean {
+  if (approval.status === 'expired') return startedAt >= approval.closedAt;
+  return approval.status === 'approved' && approval.validUntil !== undefined && startedAt >= approval.validUntil;
+}
 
 function setAsideReasonOf(approval: Approval, onSubject: readonly Approval[]): Listing['setAside'] {
   if (approval.status !== 'pending' && approval.status !== 'approved') return undefined;

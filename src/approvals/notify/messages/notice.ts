@@ -291,7 +291,7 @@ export const NOT_RENEWED: Record<RenewalFault, string> = {
 };
 
 export const resolved = (source: MessageSource): ApprovalMessage =>
-  say(source, source.row.topic === 'outcome' ? 'restored' : 'resolved');
+  say(source, source.row.topic === 'outcome' && source.approval.status === 'cancelled' ? 'restored' : 'resolved');
 
 export const standInNote = ({ requester }: Approval): Phrase =>
   phrase`You stand in for ${{ person: requester }}, who can’t open the work item.`;

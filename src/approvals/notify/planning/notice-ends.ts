@@ -62,7 +62,21 @@ const endsWithModeratorAccess: NoticeEnd =
     return latest !== undefined && !latest.hidden;
   };
 
+/** Whether a notice that says to request approval again has been followed. */
+export const needsNoRequest = ({ listing }: Approval): boolean =>
+  listing?.isRenewed === true || listing?.isRequestedAgain === true;
+
+/** An expiry ends with a new request, and the deletion of a page with its restoration. Other outcomes stay. */
+const endsWithOutcome: NoticeEnd = (approval) => {
+  if (approval.status === 'expired') return endsOnce(needsNoRequest)(approval);
+  return approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && approval.subject.kind === 'page'
+    ? () => approval.subjectRestored === true
+    : undefined;
+};
+
 export const ENDS = {
+  outcome: endsWithOutcome,
+  lapsed: endsOnce(needsNoRequest),
   stuck: endsOnce(
     (_, step) => step?.status !== 'open' || (step.deadlock === undefined && !isEscalationExhausted(step)),
   ),
@@ -87,9 +101,4 @@ export const ENDS = {
     async ({ failure }, load) =>
       failure !== undefined && (await load([{ kind: 'effect', step: 0, round: failure.round }])).some(isDone),
   refusedEdit: () => async (_, load) => (await load([{ kind: 'state-property', step: 0, round: 0 }])).some(isDone),
-  // Only a page can be restored.
-  deletion: (approval) =>
-    approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && approval.subject.kind === 'page'
-      ? () => approval.subjectRestored === true
-      : undefined,
 } satisfies Record<string, NoticeEnd>;
