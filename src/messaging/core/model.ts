@@ -191,13 +191,14 @@ export type Notification = PlannedNotification & {
   /**
    * Set once the people who can act on this failure have their notices. `asks` is the row's value at that time. `held`
    * lists the people who are notified in the next hourly bundle instead. `mark` describes what is now wrong on the
-   * subject.
+   * subject. `concernsNoOne` is set if there was no one to tell.
    */
   readonly reported?: {
     readonly at: Instant;
     readonly asks: boolean;
     readonly held?: readonly AccountId[];
     readonly mark?: string;
+    readonly concernsNoOne?: true;
   };
   /** Attempts since the last success or change of route. */
   readonly attempts: number;

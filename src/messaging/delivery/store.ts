@@ -121,7 +121,13 @@ const data = z.object({
     }),
   ),
   reported: optionalLazy(() =>
-    z.object({ at: anyNumber, asks: z.boolean(), held: z.optional(accounts), mark: optionalText }),
+    z.object({
+      at: anyNumber,
+      asks: z.boolean(),
+      held: z.optional(accounts),
+      mark: optionalText,
+      concernsNoOne: optionalTrue,
+    }),
   ),
   attempts: anyNumber,
   retryAt: anyNumber,

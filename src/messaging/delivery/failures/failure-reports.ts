@@ -3,7 +3,7 @@ import { keyPart } from '../../../base/ledger/document';
 import type { Clock, Store } from '../../../base/ports';
 import { type AccountId, isExternal, isFormer } from '../../../base/shared/brand';
 import { HOUR_MS } from '../../../base/shared/durations';
-import { detailsOf, isMissed } from '../../core/failure';
+import { detailsOf, isMissed, isMissedRequest } from '../../core/failure';
 import { awaitsReport, type Notification, type PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { type NotificationStore, notificationKey } from '../store';
@@ -28,8 +28,10 @@ export async function planFailureReports(
   unconfirmed: ReadonlySet<string>,
 ): Promise<Reports> {
   const { clock, rows } = deps;
-  const failed = delivered.flatMap((row) => (row !== undefined && awaitsReport(row) ? [row] : []));
-  const reports = await Promise.all(
+  const failed = delivered.flatMap((row) =>
+    row !== undefined && (awaitsReport(row) || mayMatterNow(row)) ? [row] : [],
+  );
+  const judgments = await Promise.all(
     failed.map(async (row) => {
       const mark = await snapshot.wrongMarkOf?.(row);
       // If the reader has just been given access, no notice about access reports this failure.
@@ -37,6 +39,7 @@ export async function planFailureReports(
       return { row, mark, notices: await noticesFor(judged, snapshot, mark) };
     }),
   );
+  const reports = judgments.filter(({ row, notices }) => awaitsReport(row) || notices.length > 0);
   // Several rows may share a notice.
   const distinct = new Map(
     reports.flatMap(({ notices }) => notices.map((each) => [notificationKey(snapshot.record, each), each])),
@@ -50,12 +53,21 @@ export async function planFailureReports(
         // If this write loses a race, the row stays due and the sweep marks it.
         await rows.replace({
           ...row,
-          reported: { at: clock.now(), asks: row.asks, held: held.length > 0 ? held : undefined, mark },
+          reported: {
+            at: clock.now(),
+            asks: row.asks,
+            held: held.length > 0 ? held : undefined,
+            mark,
+            concernsNoOne: (row.asks && notices.length === 0) || undefined,
+          },
         });
       }
     },
   };
 }
+
+/** The record may have come to depend on the reader, for example if a delegate has been given a place of their own. */
+const mayMatterNow = (row: Notification): boolean => isMissedRequest(row) && row.reported?.concernsNoOne === true;
 
 type Notice = PlannedNotification & { readonly recipient: AccountId };
 
