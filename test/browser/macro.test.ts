@@ -38,7 +38,7 @@ it('inserts the macro, accepts a decision in it, shows it as outdated after an e
   await story.editPage(place.id, PEOPLE.ada.accountId, { text: `${MACRO_LINE}\nSixty days.` });
   await macro.getByText('You’re reading version 3, which isn’t approved. Ben Castle and Cleo Dale approved').waitFor();
   await press(macro, 'Read version 2');
-  await page.getByText('Customers may return goods within thirty days.').waitFor();
+  await page.getByText('Customers may return goods within thirty days.', { exact: true }).waitFor();
   await page.goto(
     `${sandbox.url}/wiki/pages/diffpagesbyversion.action?pageId=50001&selectedPageVersions=2&selectedPageVersions=3`,
   );
