@@ -58,6 +58,9 @@ const readAll = (sandbox: Sandbox, isMeant: (message: SlackMessage) => boolean):
     return messages.map((message) => read(message, owners.get(message.channel) ?? 'nobody'));
   });
 
+/** What a message says while a click on it waits. */
+export const PROGRESS = /(Saving|Undoing|Sending) (your|<@\w+>’s) \w+…/;
+
 /** The warning that the store hasn't taken a click. Its answer is still to come. */
 export const NOT_SAVED = /Baton hasn’t saved your decision yet/;
 

@@ -2,7 +2,7 @@ import { APP, accountOf, emailOf, membersOf, PEOPLE, PLACES, type Place, slackOf
 import type { SentClick } from '../clicking';
 import type { Day } from '../day-log';
 import { mayStandIn } from '../outside';
-import { answersTo, HIDDEN, type SeenMessage, type Version } from '../slack-message';
+import { answersTo, HIDDEN, PROGRESS, type SeenMessage, type Version } from '../slack-message';
 import type { Edit, WorldLog } from '../world-log';
 import { type Case, type Evidence, nameOf, rowAt } from './evidence';
 
@@ -17,8 +17,9 @@ export function accessPromises(evidence: Evidence): string[] {
     const versions = seen.versions();
     const leaks = PLACES.flatMap((place) => {
       // A reader keeps a name that they have, but one that was taken away needs access to come back.
-      const namings = versions.filter(
-        ({ text }, index) => isNamedIn(text, place) && !isNamedIn(versions[index - 1]?.text ?? '', place),
+      const drawn = versions.filter((version) => !isEchoOfClick(day, seen, version, place));
+      const namings = drawn.filter(
+        ({ text }, index) => isNamedIn(text, place) && !isNamedIn(drawn[index - 1]?.text ?? '', place),
       );
       return namings.flatMap(({ from, text }) =>
         mayHaveSeen(day.world, { place, ...seen, at: from }) ||
@@ -35,6 +36,22 @@ export function accessPromises(evidence: Evidence): string[] {
   });
   return [...direct, ...quotePromises(evidence), ...mailPromises(evidence), ...channelPromises(evidence)];
 }
+
+/**
+ * A click puts "Saving…" under the message that its reader has in front of them. If Slack applies that late, it shows
+ * them a name that they have just seen. The version after it is judged like any other.
+ */
+const isEchoOfClick = ({ clicks, stage }: Day, seen: SeenMessage, { from, text }: Version, place: Place): boolean =>
+  PROGRESS.test(text) &&
+  clicks.some(
+    ({ click: { on, madeAt }, sentAt, operation }) =>
+      on.channel === seen.channel &&
+      on.ts === seen.ts &&
+      sentAt <= from &&
+      from <= madeAt + LAG_MS &&
+      isNamedIn(on.versions().findLast((each) => each.from <= madeAt)?.text ?? '', place) &&
+      stage.responses.some(({ by, kind }) => by === operation && kind === 'late progress'),
+  );
 
 /** No one can open a page in the trash, so its requester is told the title under which they asked. */
 const isOwnTrashedPage = ({ cases }: Pick<Evidence, 'cases'>, place: Place, handle: string, text: string): boolean =>

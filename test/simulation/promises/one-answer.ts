@@ -5,7 +5,7 @@ import type { Day, SentForm } from '../day-log';
 import { isUnreachable } from '../invariants/answered';
 import { brokenOf } from '../routing/evidence';
 import { mayHaveHitFault } from '../scheduler';
-import { answersTo } from '../slack-message';
+import { answersTo, PROGRESS } from '../slack-message';
 import type { Attempt, Run } from '../stage';
 import type { Evidence } from './evidence';
 
@@ -88,8 +88,6 @@ function formPromise(day: Day, form: SentForm): string[] {
     'gets no answer': formsOwedAnswer(day).includes(form) && answersSince(day, team, handle, sentAt).length === 0,
   }).map((text) => `${operation.name}, which ${text}`);
 }
-
-const PROGRESS = /(Saving|Undoing|Sending) (your|<@\w+>’s) \w+…/;
 
 /** Nothing can follow the progress if the click's own run ends there, or can use neither the queue nor the store. */
 const isCutShort = ({ answer, operation: { faults } }: SentClick): boolean =>
