@@ -29,7 +29,6 @@ import {
   question,
   renewing,
   resolved,
-  standInNote,
   unavailable,
   unavailableIn,
   unchecked,
@@ -39,39 +38,16 @@ import {
 } from './messages/notice';
 import { outcomeMessage } from './messages/outcome';
 import { withoutOwnDecision } from './messages/request';
+import {
+  type AskedPeopleSelector,
+  type Check,
+  type Content,
+  forwarded,
+  type NoticeType,
+  originalReaderOf,
+} from './notice-type';
 import { isOverFor, placesOf } from './planning/closing';
-import { ENDS, isTurnOver, type NoticeEnd, needsNoRequest } from './planning/notice-ends';
-
-type Check = (approval: Approval, notice: PlannedNotification) => boolean;
-type AskedPeopleSelector = (approval: Approval, notice: PlannedNotification) => readonly PersonId[];
-type Content = (source: MessageSource, step: Step) => ApprovalMessage;
-
-/** A notice informs one person without asking for a decision. `planning/event-rules.ts` says who gets it, and when. */
-type NoticeType = {
-  /** Describes the notice in the notification history. */
-  readonly label: string;
-  /** Whether the message follows the approval's events after it is sent. */
-  readonly isKept: boolean;
-  /** Whether an unsent notice is no longer needed. */
-  readonly isSettled: Check;
-  readonly content: Content;
-  /** Set for a notice about a state. Its message says "Resolved" once that state has ended. */
-  readonly end?: NoticeEnd;
-  /** Whether resending the notice after a failure would mislead the reader. */
-  readonly isStale?: Check;
-  /** Whether Baton itself can't open the subject, in which case "a page you can't open" would be misleading. */
-  readonly isOutOfReach?: Check;
-  /** Set if the approval is waiting for the reader of the notice. */
-  readonly isAwaited?: true;
-  /** The people who need to act on the notice. If one of them is deactivated, the notice goes to their stand-ins. */
-  readonly asks?: AskedPeopleSelector;
-  /** Identifies the cause of a notice that is repeated, so that a stand-in gets it only once. */
-  readonly causeOf?: (approval: Approval, notice: PlannedNotification) => number | undefined;
-  /** Set if the reader has to act before the step's deadline. */
-  readonly hasDeadline?: true;
-  /** The kind of comments that the notice quotes while the approval is pending. */
-  readonly quotes?: 'decisions' | 'questions';
-};
+import { ENDS, isTurnOver, needsNoRequest } from './planning/notice-ends';
 
 const never: Check = () => false;
 const always: Check = () => true;
@@ -379,51 +355,8 @@ export function noticeTypeOf(row: Pick<PlannedNotification, 'topic'>): NoticeTyp
   return type && isForwarded(row) ? forwarded(type) : type;
 }
 
-/** Whose notice was forwarded. Of several people, the last is the owner, who would have received it if they were active. */
 export const meantFor = (approval: Approval, notice: PlannedNotification): PersonId =>
-  noticeTypeOf({ topic: ownTopicOf(notice) })
-    ?.asks?.(approval, notice)
-    .at(-1) ?? approval.requester;
-
-/** The stand-in gets the same message, without the buttons that only the original recipient could use. */
-function forwarded({
-  label,
-  isSettled,
-  content,
-  end,
-  asks,
-  isStale,
-  isOutOfReach,
-  hasDeadline,
-  quotes,
-}: NoticeType): NoticeType {
-  const asSent = (approval: Approval, notice: PlannedNotification): PlannedNotification => ({
-    ...notice,
-    recipient: asks?.(approval, notice)[0],
-  });
-  return {
-    label: `${label}, meant for someone else`,
-    isKept: false,
-    isSettled: (approval, notice) => isSettled(approval, asSent(approval, notice)),
-    end,
-    isStale,
-    isOutOfReach,
-    hasDeadline,
-    quotes,
-    content(source, step) {
-      const { approval, row } = source;
-      const message = content({ ...source, row: { ...row, ...asSent(approval, row) } }, step);
-      const person = meantFor(approval, row);
-      const remedy =
-        approval.status === 'pending' ? ' A Jira admin can replace them in Baton’s settings, under People.' : '';
-      const why =
-        isPortalRequest(approval) && (person === approval.requester || person === row.recipient)
-          ? standInNote(approval)
-          : phrase`This was meant for ${{ person }}, who is deactivated.${remedy}`;
-      return { ...message, notes: [...(message.notes ?? []), why], offers: { retry: message.offers?.retry } };
-    },
-  };
-}
+  originalReaderOf(noticeTypeOf({ topic: ownTopicOf(notice) }) ?? {}, approval, notice);
 
 export const noticeRow = (
   topic: Topic,

@@ -1,0 +1,86 @@
+import type { PersonId } from '../../base/shared/brand';
+import type { PlannedNotification } from '../../messaging/core/model';
+import { phrase } from '../../messaging/templates/phrase';
+import type { Approval, Step } from '../core/model';
+import { isPortalRequest } from '../core/steps/stand-in';
+import type { ApprovalMessage, MessageSource } from './messages/message';
+import { standInNote } from './messages/notice';
+import type { NoticeEnd } from './planning/notice-ends';
+
+export type Check = (approval: Approval, notice: PlannedNotification) => boolean;
+export type AskedPeopleSelector = (approval: Approval, notice: PlannedNotification) => readonly PersonId[];
+export type Content = (source: MessageSource, step: Step) => ApprovalMessage;
+
+/** A notice informs one person without asking for a decision. `planning/event-rules.ts` says who gets it, and when. */
+export type NoticeType = {
+  /** Describes the notice in the notification history. */
+  readonly label: string;
+  /** Whether the message follows the approval's events after it is sent. */
+  readonly isKept: boolean;
+  /** Whether an unsent notice is no longer needed. */
+  readonly isSettled: Check;
+  readonly content: Content;
+  /** Set for a notice about a state. Its message says "Resolved" once that state has ended. */
+  readonly end?: NoticeEnd;
+  /** Whether resending the notice after a failure would mislead the reader. */
+  readonly isStale?: Check;
+  /** Whether Baton itself can't open the subject, in which case "a page you can't open" would be misleading. */
+  readonly isOutOfReach?: Check;
+  /** Set if the approval is waiting for the reader of the notice. */
+  readonly isAwaited?: true;
+  /** The people who need to act on the notice. If one of them is deactivated, the notice goes to their stand-ins. */
+  readonly asks?: AskedPeopleSelector;
+  /** Identifies the cause of a notice that is repeated, so that a stand-in gets it only once. */
+  readonly causeOf?: (approval: Approval, notice: PlannedNotification) => number | undefined;
+  /** Set if the reader has to act before the step's deadline. */
+  readonly hasDeadline?: true;
+  /** The kind of comments that the notice quotes while the approval is pending. */
+  readonly quotes?: 'decisions' | 'questions';
+};
+
+/** Whose notice was forwarded. Of several people, the last is the owner, who would have received it if they were active. */
+export const originalReaderOf = (
+  { asks }: Pick<NoticeType, 'asks'>,
+  approval: Approval,
+  notice: PlannedNotification,
+): PersonId => asks?.(approval, notice).at(-1) ?? approval.requester;
+
+/** The stand-in gets the same message, without the buttons that only the original recipient could use. */
+export function forwarded({
+  label,
+  isSettled,
+  content,
+  end,
+  asks,
+  isStale,
+  isOutOfReach,
+  hasDeadline,
+  quotes,
+}: NoticeType): NoticeType {
+  const asSent = (approval: Approval, notice: PlannedNotification): PlannedNotification => ({
+    ...notice,
+    recipient: asks?.(approval, notice)[0],
+  });
+  return {
+    label: `${label}, meant for someone else`,
+    isKept: false,
+    isSettled: (approval, notice) => isSettled(approval, asSent(approval, notice)),
+    end,
+    isStale,
+    isOutOfReach,
+    hasDeadline,
+    quotes,
+    content(source, step) {
+      const { approval, row } = source;
+      const message = content({ ...source, row: { ...row, ...asSent(approval, row) } }, step);
+      const person = originalReaderOf({ asks }, approval, row);
+      const remedy =
+        approval.status === 'pending' ? ' A Jira admin can replace them in Baton’s settings, under People.' : '';
+      const why =
+        isPortalRequest(approval) && (person === approval.requester || person === row.recipient)
+          ? standInNote(approval)
+          : phrase`This was meant for ${{ person }}, who is deactivated.${remedy}`;
+      return { ...message, notes: [...(message.notes ?? []), why], offers: { retry: message.offers?.retry } };
+    },
+  };
+}
