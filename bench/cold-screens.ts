@@ -78,7 +78,7 @@ function replay(invocation: RecordedInvocation, child: string, folder: string): 
 const withoutVersions = (result: unknown): string =>
   JSON.stringify(result, (key, value) => (key === 'version' ? undefined : value));
 
-async function recordCases(): Promise<readonly Case[]> {
+export async function recordCases(): Promise<readonly Case[]> {
   const recorded: RecordedInvocation[] = [];
   const recording = Object.fromEntries(HANDLERS.map((name) => [name, recordInto(recorded, name)]));
   const sandbox = await createSandbox({ log: () => {}, app: { ...handlers, ...recording } });
@@ -125,9 +125,10 @@ const recordInto =
     const answers: StoreAnswer[] = [];
     setForgeFetch(async (target: unknown, path: string, init?: RequestInit) => {
       const response: Response = await forgeFetch(target, path, init);
-      const body = parseJson(await response.clone().text());
-      answers.push({ path, asked: String(init?.body ?? ''), status: response.status, body });
-      return response;
+      const { status, headers } = response;
+      const text = await response.text();
+      answers.push({ path, asked: String(init?.body ?? ''), status, body: parseJson(text) });
+      return new Response(text || null, { status, headers });
     });
     try {
       const result: unknown = await Reflect.apply(handlers[handler], undefined, input);
