@@ -16,18 +16,24 @@ const SPOT = `(() => {
   return { x: x + width / 2, y: y + height / 2, tip: ring.textContent, step };
 })()`;
 const STEADY_MS = 250;
-const PATIENCE_MS = 20_000;
+const PATIENCE_MS = 40_000;
+/** A new message can push the ring out of sight again, which brings back the same button in the same place. */
+const AGAIN_MS = 3_000;
 
 /** Plays a visitor who only clicks inside the ring and does what its tip says, until `goal` shows. */
 export async function followRing(page: Page, goal: Locator = endOfChapter(page)): Promise<void> {
   let before: Spot | undefined;
   let used: Spot | undefined;
+  let clickedAt = 0;
   for (let usedAt = Date.now(); Date.now() - usedAt < PATIENCE_MS; await setTimeout(STEADY_MS)) {
     const spot = await page.evaluate<Spot | undefined>(SPOT);
     if (await goal.isVisible()) return;
-    if (spot !== undefined && isDeepStrictEqual(spot, before) && !isDeepStrictEqual(spot, used)) {
+    const isNew = !isDeepStrictEqual(spot, used);
+    const isAgain = spot?.tip === 'Show what’s next' && Date.now() - clickedAt > AGAIN_MS;
+    if (spot !== undefined && isDeepStrictEqual(spot, before) && (isNew || isAgain)) {
       await use(page, spot);
-      [used, usedAt] = [spot, Date.now()];
+      clickedAt = Date.now();
+      if (isNew) [used, usedAt] = [spot, clickedAt];
     }
     before = spot;
   }
