@@ -1,6 +1,7 @@
 import { createAudit } from '../../base/ledger/audit';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
+import { TransientError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { REASONS } from '../../features/history/reasons';
 import type { Viewer } from '../../site/subjects/viewer';
@@ -62,13 +63,16 @@ function createPresentation({
     });
   }
 
-  /** Returns the approval as the caller sees it. */
+  /** Returns the approval as the caller sees it. Their change is stored by now, so a failed lookup mustn't refuse it. */
   async function showOne(
     stored: StoredApproval,
     viewer: Viewer,
     { checksRights = true } = {},
   ): Promise<Answer<ApprovalView>> {
-    const [view] = await toViews([stored], viewer.accountId, checksRights);
+    const [view] = await toViews([stored], viewer.accountId, checksRights).catch((error: unknown) => {
+      if (!checksRights || !(error instanceof TransientError)) throw error;
+      return presentUnchecked([stored], viewer.accountId);
+    });
     return view === undefined ? refused(refusedText('not-found', kindOf(viewer))) : answered(view);
   }
 

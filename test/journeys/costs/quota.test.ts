@@ -1,8 +1,9 @@
+import { isDeepStrictEqual } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
 import { FAILED } from '../../../src/messaging/bridge/words';
 import { openApi } from '../../support/api-client';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, type PersonName, RETURN_POLICY, type Story, step } from '../../support/story';
 import { openWorkStory, type WorkStory } from '../../support/work-story';
 
 const MINUTE_MS = 60_000;
@@ -26,6 +27,38 @@ async function pausedWithApproval(more: Record<string, unknown> = {}): Promise<s
   exhaust();
   return id;
 }
+
+describe('a pause that begins during an action', () => {
+  const dev = PEOPLE.dev.accountId;
+  const ACTIONS: Record<string, () => Promise<{ ok: boolean }>> = {
+    'a decision': () =>
+      story.onItem('approvals/decide', 'ben', { approvalId, decision: 'approve', requestId: REQUEST_ID }),
+    'a cancellation': () => act({ type: 'cancel' }),
+    'a restart': () => act({ type: 'restart' }),
+    'a reminder': () => act({ type: 'remind', step: 0 }),
+    'a new approver': () => act({ type: 'add-approver', step: 0, who: dev, reason: 'Knows it' }, 'ben'),
+  };
+  const REQUEST_ID = '6f1c2b1e-0000-4000-8000-000000000001';
+  let approvalId: string;
+  const act = (action: object, by: PersonName = 'cleo') =>
+    story.onItem('approvals/act', by, { approvalId, action, requestId: REQUEST_ID });
+
+  it.each(Object.keys(ACTIONS))('refuses %s only if nothing has changed', async (name) => {
+    for (let points = 0, isDone = false; !isDone; points += 1) {
+      expect(points).toBeLessThan(40);
+      if (points > 0) await story.sandbox.close();
+      story = await openStory();
+      await story.define('Sign-off', [step(['ben', 'ada'], { quorum: { type: 'all' } })]);
+      approvalId = (await story.start('Sign-off', { by: 'cleo' })).id;
+      const before = story.stored('approval');
+      story.sandbox.quota.leave(points);
+
+      isDone = (await ACTIONS[name]?.())?.ok === true;
+
+      expect(isDeepStrictEqual(story.stored('approval'), before), `with ${points} points left`).toBe(!isDone);
+    }
+  });
+});
 
 describe('a pause', () => {
   it.each(['global', 'tenant'] as const)('stops all calls after the first refusal of a %s quota', async (scope) => {
