@@ -2,17 +2,46 @@ import { describe, expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { restore } from '../../stored/fixtures';
-import { berlin } from '../../support/help-desk';
+import { account, berlin } from '../../support/help-desk';
 import { ofType } from '../../support/service-desk';
 import { accepted } from '../../support/story';
 import { ACCEPT, ANA, DECLINE, EVA } from './given-desk';
-import { FRIDAY, givenShifts, MONDAY, SATURDAY } from './given-shifts';
+import { FRIDAY, givenShifts, MONDAY, SATURDAY, shift } from './given-shifts';
 
 const UNASKED = { needsAcceptance: false, startMinutes: 15 };
 const FOUR_HOURS = ofType('problem');
 
 const LOW = { priority: { name: 'Low' } };
 const WITH_ANA = { ...LOW, assignee: { accountId: ANA } };
+
+describe.each(['on-call', 'least-loaded'])(
+  'work that comes to belong to its holder’s own pool, under %s',
+  (strategy) => {
+    it.each([
+      ['15:00', 'chloe'],
+      ['10:00', undefined],
+    ])('goes by her hours in that pool, at %s', async (time, asked) => {
+      const desk = await givenShifts({ at: berlin(FRIDAY, '09:00'), pool: { hours: undefined } });
+      const people = [{ id: account('dev'), hours: shift('06:00', '14:00') }, { id: account('chloe') }];
+      const own = await desk.pool({ name: 'Billing', people });
+      const layers = [
+        { people: [account('chloe')], current: account('chloe'), start: '2026-12-16', handOver: '09:00' },
+      ];
+      accepted(
+        await desk.story.admin('schedule/save', { poolId: own, rotation: { timeZone: 'Europe/Berlin', layers } }),
+      );
+      const when = { op: 'is', fact: 'priority', values: ['Highest'] };
+      await desk.rules([{ when, pool: own, strategy, acceptMinutes: 10 }, { pool: desk.support }]);
+      const id = await desk.report({ ...LOW, assignee: { accountId: account('dev') } });
+      await desk.to(FRIDAY, time);
+
+      await desk.setPriority(id, 'Highest');
+      await desk.story.settle(5);
+
+      expect(desk.asked(id)).toBe(asked);
+    });
+  },
+);
 
 describe.each(['accepted', 'created with an assignee'])('work that was %s and becomes an incident', (how) => {
   async function givenRaised(time: string) {

@@ -6,7 +6,7 @@ import { ACCEPT, ANA, BERT, CHLOE, EVA } from './given-desk';
 
 export const [FRIDAY, SATURDAY, MONDAY] = [18, 19, 21];
 
-const shift = (from: string, to: string) => ({
+export const shift = (from: string, to: string) => ({
   ...OFFICE_HOURS,
   hours: OFFICE_HOURS.hours.map(({ day }) => ({ day, from, to })),
 });

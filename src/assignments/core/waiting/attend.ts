@@ -107,8 +107,11 @@ function watchedWork({ next, at }: AssignmentTransition, roster: Roster): Watche
 
 /** Being on call counts only for on-call work. */
 function dutyOf({ id, why, belongsTo }: Holder, routing: Routing, { teams, leaves }: Roster): Timetable | undefined {
-  const team = teams.get(routing.pool);
-  if (team === undefined) return undefined;
+  const routed = teams.get(routing.pool);
+  if (routed === undefined) return undefined;
+  // Only a person's own pool knows their hours.
+  const known = [routed, belongsTo && teams.get(belongsTo.pool)];
+  const team = known.find((each) => each?.members.some((one) => one.id === id)) ?? routed;
   const member = team.members.find((each) => each.id === id);
   const rotas = [routing, belongsTo].flatMap((each) => (each?.isOnCall ? (teams.get(each.pool) ?? []) : []));
   const duty = anyOf([
