@@ -1,7 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../../src/messaging/workspaces/settings';
-import { buttonsOf, wordsOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, RETURN_POLICY as place, type Story, step, TEAM } from '../../support/story';
+import { actionsOf, buttonsOf, wordsOf } from '../../support/slack-reading';
+import {
+  accepted,
+  openStory,
+  PEOPLE,
+  type PersonName,
+  RETURN_POLICY as place,
+  type Story,
+  step,
+  TEAM,
+} from '../../support/story';
 
 const SUPPLIER = 'signatory@supplier.example';
 
@@ -249,6 +258,46 @@ describe('a question', () => {
     for (const html of [mailsTo(story)[1]?.html, (await visit(story, linkTo(story))).html]) {
       expect(html).toMatch(/&lt;b&gt;Is VAT included.*&lt;i&gt;Yes/s);
     }
+  });
+
+  async function replaceRequester(story: Story): Promise<void> {
+    const places = [{ kind: 'approval', id: (await story.approval('ada', place)).id }];
+    const replacement = { person: PEOPLE.ada.accountId, to: PEOPLE.ben.accountId, reason: 'Left', places };
+    accepted(await story.admin('replacement/start', { ...replacement, requestId: 'replace-1' }));
+    await story.settle(10);
+  }
+  const toAnswer = (story: Story, who: PersonName) =>
+    story.messages(who).filter((each) => actionsOf(each).includes('answer-question'));
+
+  it('passes to the person who replaces the requester', async () => {
+    const story = await openApproval();
+    await ask(story, 'Is VAT included?');
+    await story.settle(10);
+
+    await replaceRequester(story);
+
+    expect([toAnswer(story, 'ada').length, toAnswer(story, 'ben').length]).toEqual([0, 1]);
+    await story.press('ben', 'answer-question');
+    await story.submit('ben', { comment: 'Yes' });
+    await story.settle(10);
+    expect(mailsTo(story).at(-1)?.text).toContain('Yes');
+  });
+
+  it('reaches a new requester when it is open again after requested changes', async () => {
+    const story = await openStory();
+    const asks = { type: 'external', emails: [SUPPLIER] };
+    await story.define('Offer', [step([], { asks, allow: { requestChanges: true } })]);
+    await story.start('Offer', { place });
+    await ask(story, 'Is VAT included?');
+    await submit(story, linkTo(story), { decision: 'request-changes', comment: 'Add the total' });
+    await story.settle(10);
+    await replaceRequester(story);
+    expect(toAnswer(story, 'ben')).toEqual([]);
+
+    accepted(await story.act('ben', { type: 'resubmit', step: 0 }, place));
+    await story.settle(10);
+
+    expect([toAnswer(story, 'ada').length, toAnswer(story, 'ben').length]).toEqual([0, 1]);
   });
 
   it('is refused if it is empty, too long, or over the limit of three', async () => {

@@ -42,30 +42,44 @@ const answersTo = ({ sequence }: StoredEntry, { entries }: Case): readonly Store
 function answerPromises(asked: StoredEntry, each: Case): string[] {
   const requesters = requestersSince(each, asked.sequence);
   const answers = answersTo(asked, each);
-  const readersOf = (topic: string): string =>
-    each.rows.flatMap((row) => (row.topic === topic && row.round === asked.sequence ? [row.recipient] : [])).join();
+  const readersOf = (topic: string): readonly string[] =>
+    each.rows.flatMap((row) => (row.topic === topic && row.round === asked.sequence ? [row.recipient ?? ''] : []));
+  const readers = readersOf('question');
   const { steps } = historyOf(each, each.entries.slice(0, asked.sequence));
   return brokenOf({
     'is about a step that is not open': steps[Number(asked.event.step)]?.status !== 'open',
-    'does not go to the requester alone': !requesters.includes(readersOf('question')),
+    'does not go to the requester alone': readers.length === 0 || readers.some((one) => !requesters.includes(one)),
+    'waits for a requester who never got it':
+      needsAnswer(asked, each) && !readers.includes(each.kept.approval.requester),
     'has several answers': answers.length > 1,
     'is not answered by the requester': answers.some(({ event }) => !requesters.includes(String(event.by))),
-    'has an answer that does not go to its person alone': answers.length > 0 && readersOf('answer') !== asked.event.by,
+    'has an answer that does not go to its person alone':
+      answers.length > 0 && readersOf('answer').join() !== asked.event.by,
   });
 }
 
-function buttonPromises(asked: StoredEntry, each: Case, evidence: Evidence): string[] {
-  const { approval } = each.kept;
-  const row = each.rows.find(({ topic, round }) => topic === 'question' && round === asked.sequence);
-  const seen = row && evidence.messages.find((one) => rowAt(evidence, one) === row && !isReplaced(row, one));
-  if (seen === undefined || isCutOff(evidence.day, seen)) return [];
-  const step = approval.steps[Number(asked.event.step)];
-  // A delegate is not among the approvers.
-  const approver = step?.approvers.find(({ id, left }) => id === asked.event.by && left === undefined);
-  const isOpen = answersTo(asked, each).length === 0 && step?.status === 'open' && approver?.decision === undefined;
-  const hasButton = seen.buttons.includes(ANSWER_BUTTON);
-  return brokenOf({
-    'needs no answer, and still has its button': !isOpen && hasButton,
-    'has no button': isOpen && isAsking(approval) && approver !== undefined && !seen.isHidden && !hasButton,
-  });
-}
+/** A delegate is not among the approvers. */
+const approverOf = ({ event }: StoredEntry, { kept }: Case) =>
+  kept.approval.steps[Number(event.step)]?.approvers.find(({ id, left }) => id === event.by && left === undefined);
+
+const isOpen = (asked: StoredEntry, each: Case): boolean =>
+  answersTo(asked, each).length === 0 &&
+  each.kept.approval.steps[Number(asked.event.step)]?.status === 'open' &&
+  approverOf(asked, each)?.decision === undefined;
+
+const needsAnswer = (asked: StoredEntry, each: Case): boolean =>
+  isOpen(asked, each) && isAsking(each.kept.approval) && approverOf(asked, each) !== undefined;
+
+const buttonPromises = (asked: StoredEntry, each: Case, evidence: Evidence): string[] =>
+  each.rows
+    .filter(({ topic, round }) => topic === 'question' && round === asked.sequence)
+    .flatMap((row) => {
+      const seen = evidence.messages.find((one) => rowAt(evidence, one) === row && !isReplaced(row, one));
+      if (seen === undefined || isCutOff(evidence.day, seen)) return [];
+      const isRequester = row.recipient === each.kept.approval.requester;
+      const hasButton = seen.buttons.includes(ANSWER_BUTTON);
+      return brokenOf({
+        'needs no answer, and still has its button': !isOpen(asked, each) && hasButton,
+        'has no button': needsAnswer(asked, each) && isRequester && !seen.isHidden && !hasButton,
+      });
+    });

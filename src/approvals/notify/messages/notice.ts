@@ -85,6 +85,9 @@ export function outdated(source: MessageSource): ApprovalMessage {
 export function question(source: MessageSource): ApprovalMessage {
   const asked = questionAt(source.approval, source.row.round);
   const isOpen = asked !== undefined && awaitsAnswer(source.approval, asked);
+  const { requester, definition } = source.approval;
+  if (isOpen && source.row.recipient !== requester && source.row.recipient !== definition.owner)
+    return resolved(source);
   const person = asked?.answer?.by;
   if (person !== undefined && person !== source.row.recipient)
     return say(source, 'question-answered-by', { ...questionValues(source), person });

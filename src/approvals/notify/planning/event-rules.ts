@@ -261,7 +261,7 @@ const placeTaken = (step: number, holder: PersonId, by: PersonId): Notice | unde
 const toldOfStandstill = (approval: Approval): readonly PersonId[] => withOwner(approval, approval.requester);
 
 /** A customer who gets the words as a comment has a working day to respond before the owner is told. */
-function toldAtOnce(approval: Approval, isPublic: boolean): readonly PersonId[] {
+export function toldAtOnce(approval: Approval, isPublic: boolean): readonly PersonId[] {
   if (isPublic) return approval.ownerStandsIn ? [] : [approval.requester];
   // If the customer is the requester, delivery finds out whether the owner has to stand in.
   return customerOf(approval) === approval.requester ? [approval.requester] : toldOfStandstill(approval);

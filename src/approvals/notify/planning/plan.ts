@@ -5,11 +5,11 @@ import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { awaitsRestore, effectsOf, isRenewal } from '../../core/approval';
 import { isSecondCause } from '../../core/content/outdated';
-import { isShownToCustomer, withOwner } from '../../core/customer';
+import { isShownToCustomer } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { decisionOf, readerSeat } from '../../core/steps/seat';
-import { actingRequester, standInsFor } from '../../core/steps/stand-in';
+import { standInsFor } from '../../core/steps/stand-in';
 import { readersOf, roundOf } from '../../core/steps/steps';
 import { lastAnswerIn } from '../../core/steps/vote';
 import { LABELS, labelsOf } from '../../core/verdict/label-state';
@@ -19,6 +19,7 @@ import { decidedTopic, undoneTopic } from '../messages/thread';
 import { noticeRow } from '../notices';
 import { isOpened, noticesFor, openedSteps, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
 import { withStandIn } from './forwarding';
+import { planQuestions } from './questions';
 import { moderatorReminderRound, olderReminders, recentReminders } from './reminder-rounds';
 
 /** An event with its sequence number. */
@@ -44,6 +45,10 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
     );
   const requests = [...steps].flatMap((index) => requestsOf(approval, index, events));
   const renewed = events.filter(({ event }) => isRenewalStep(approval, event));
+  const questions = planQuestions(
+    approval,
+    events.map(({ event }) => event),
+  );
   const isLate = areAfterOutcome(approval, events);
   return {
     created: [
@@ -51,6 +56,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
       ...events.flatMap((each) => progressReplies(approval, each)),
       ...(isSettledBy(approval, events) ? channelOutcomes(approval) : []),
       ...notices,
+      ...questions.created,
       ...subjectUpdates(approval, events),
       ...events.flatMap((each) => customerCommentsFor(approval, each)),
       ...labelUpdates(approval, events),
@@ -60,7 +66,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
       ...[...steps].flatMap((index) => earlierRequestsOf(approval, index)),
       ...[...steps].flatMap((index) => requestsOfLeavers(approval, index)),
       ...deciderUpdates(approval, steps),
-      ...questionUpdates(approval, events),
+      ...questions.updated,
       // The outcome's comment may have been held back by an edit that is now undone.
       ...(isLate && isShownToCustomer(approval) ? [customerRow(CUSTOMER_OUTCOME)] : []),
       ...approval.steps.flatMap((step, index) => updatesOf(approval, { step, index }, events)),
@@ -286,22 +292,6 @@ function labelUpdates(approval: Approval, events: readonly NumberedEvent[]): rea
   const isJustApproved = isValid && events.at(-1)?.event.type === 'approval.settled';
   return isJustApproved ? [] : [{ kind: 'state-property', topic: LABELS, step: 0, round: 0 }];
 }
-
-/** A question loses its button when it is answered, or when its approver can no longer decide. */
-const questionUpdates = (approval: Approval, events: readonly NumberedEvent[]): readonly PlannedNotification[] =>
-  (approval.questions ?? [])
-    .filter(({ step, sequence }) =>
-      events.some(({ event }) =>
-        event.type === 'question.answered'
-          ? event.question === sequence
-          : stepsChangedBy(approval, event).includes(step),
-      ),
-    )
-    .flatMap(({ step, sequence: round }) =>
-      [...new Set(withOwner(approval, actingRequester(approval)))].map((recipient) =>
-        noticeRow('question', { step, recipient, round }),
-      ),
-    );
 
 type IndexedStep = { readonly step: Step; readonly index: number };
 
