@@ -12,6 +12,7 @@ import { withChosenPeople } from './requests';
 import { createScheduler, newOperation, type Operation, type Scheduler } from './scheduler';
 import { createSlackTrouble, type SlackTrouble } from './slack-trouble';
 import { createStory, type Story } from './story';
+import { keepStrays } from './strays';
 import { createFaultInjector } from './troubles';
 import { withModeratedVote } from './vote-plans';
 
@@ -258,7 +259,7 @@ export async function openStage({
       await scheduler.quiet();
       scheduler.forget();
       scheduler.letPass();
-      sandbox = await open();
+      sandbox = keepStrays(sandbox, await open());
       scheduler.hold();
       story.tell('and starts again');
     },

@@ -17,6 +17,12 @@ export async function noteStray(sandbox: Sandbox, call: () => Promise<void>): Pr
   found.set(sandbox, [...(found.get(sandbox) ?? []), ...postsIn(sandbox).filter((each) => !before.has(each))]);
 }
 
+/** Slack keeps its messages when the process restarts. */
+export function keepStrays(before: Sandbox, after: Sandbox): Sandbox {
+  found.set(after, found.get(before) ?? []);
+  return after;
+}
+
 export const isStray = (sandbox: Sandbox, place: Place): boolean => found.get(sandbox)?.includes(keyOf(place)) === true;
 
 export const straysAmong = (sandbox: Sandbox, places: readonly Place[]): number =>
