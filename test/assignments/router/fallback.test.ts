@@ -55,6 +55,29 @@ describe('the fallback pool', () => {
     expect(desk.asked(id)).toBe('ana');
   });
 
+  it('doesn’t put off the question to the lead if it can’t take the work either', async () => {
+    const hoursFrom = (from: string, to: string) => ({
+      ...OFFICE_HOURS,
+      hours: OFFICE_HOURS.hours.map(({ day }) => ({ day, from, to })),
+    });
+    const desk = await givenFallback({
+      startAt: berlin(16, '10:00'),
+      first: { people: [{ id: ANA }, { id: BERT, hours: hoursFrom('18:00', '20:00') }] },
+      second: { people: [{ id: EVA, hours: hoursFrom('18:00', '20:00') }], hours: OFFICE_HOURS },
+      rule: { acceptMinutes: 120 },
+    });
+    const id = await desk.report();
+    await desk.act(id, 'ana', DECLINE);
+    await desk.until(berlin(16, '11:30'));
+    await desk.type('bert', 'away for 14 days');
+    await desk.story.settle(15);
+    expect([desk.state(id).routing?.pool, desk.told('lea')]).toEqual([desk.fallbackPool, []]);
+
+    await desk.until(berlin(16, '12:10'));
+
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Assignee needed/)]);
+  });
+
   it.each([{}, { hours: OFFICE_HOURS }])('is not woken by a rule that isn’t on call (%#)', async (second) => {
     const desk = await givenFallback({ second });
     await desk.onCall(desk.fallbackPool, 'eva');

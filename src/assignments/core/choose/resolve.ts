@@ -262,7 +262,7 @@ function wait(t: AssignmentTransition, attempt: Attempt, choice: RoutingChoice):
   const phase = waitingPhase({
     obstacle,
     known,
-    leadDueAt: leadDueAt(t),
+    leadDueAt: leadDueAt(t, attempt),
     rule,
     team,
     fallback,
@@ -282,11 +282,14 @@ function wait(t: AssignmentTransition, attempt: Attempt, choice: RoutingChoice):
 }
 
 /** Undefined once the lead has been asked. A new round begins only after the lead was due to be asked. */
-function leadDueAt(t: AssignmentTransition): Instant | undefined {
+function leadDueAt(t: AssignmentTransition, { search: before, team }: Attempt): Instant | undefined {
   const { search, escalation } = t.next;
   if (escalation !== undefined) return undefined;
   if (beginsNewRound(t) || search?.cause === 'unattended') return t.at;
-  return search?.phase.type === 'waiting' ? search.phase.escalateAt : undefined;
+  if (search?.phase.type === 'waiting') return search.phase.escalateAt;
+  // The wait goes on in the fallback pool, whose lead may have other hours.
+  const hasWaited = before.isFallback && before.phase.type === 'waiting' ? before.phase : undefined;
+  return hasWaited && Math.max(hasWaited.escalateAt, team.after(team.lead, 0));
 }
 
 const beginsNewRound = ({ events }: AssignmentTransition): boolean =>
