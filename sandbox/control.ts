@@ -25,10 +25,12 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
       return sandbox.state();
     },
     clock({ advanceMs }) {
+      sandbox.realtime.skip(advanceMs);
       clock.advance(advanceMs);
       return { now: clock.now() };
     },
     async travel({ advanceMs }) {
+      sandbox.realtime.skip(advanceMs);
       await sandbox.travel(advanceMs);
       return { now: clock.now() };
     },

@@ -17,6 +17,8 @@ export type Realtime = {
   subscribe(subscription: Subscription, onEvent: (payload: unknown) => void): () => void;
   /** The latest events, oldest first, whether or not anyone heard them. */
   published(): Published[];
+  /** Extends the subscriptions before a visitor skips time. Their open pages don't live through it, and so renew nothing. */
+  skip(ms: number): void;
 };
 
 type RealtimeService = Realtime & {
@@ -147,6 +149,9 @@ export function createRealtime({ manifest, site, clock, faults, gate }: Deps): R
       return () => void subscribers.delete(subscriber);
     },
     published: () => events.map(({ channel, payload, at }) => ({ channel, payload, at })),
+    skip(ms) {
+      for (const each of subscribers) each.grant &&= { ...each.grant, exp: each.grant.exp + ms / 1000 };
+    },
     deliverDue() {
       const due = delayed.filter(({ dueAt }) => dueAt <= clock.now());
       delayed = delayed.filter((each) => !due.includes(each));

@@ -91,6 +91,19 @@ it('silently ends a subscription when its token expires after an hour', async ()
   expect(() => listen({ token })).toThrow('TOKEN_EXPIRED');
 });
 
+it('keeps a subscription through time that a visitor skips, because their page can’t renew it', async () => {
+  const { sandbox, sign, send, listen } = await open();
+  const heard = listen({ token: await sign('subscribe') });
+
+  sandbox.realtime.skip(2 * HOUR_MS);
+  sandbox.clock.advance(2 * HOUR_MS);
+  await send('after the jump', await sign('publish'));
+  sandbox.clock.advance(HOUR_MS);
+  await send('too late', await sign('publish'));
+
+  expect(heard).toEqual(['after the jump']);
+});
+
 it('replays the events of the last seconds on request', async () => {
   const { sandbox, sign, send, listen } = await open();
   await send('old');
