@@ -225,6 +225,8 @@ it('says once what changed since the viewer was asked, and approves only after a
 });
 
 it('refuses the first decision after each edit, from a button or a dialog, and keeps the comment', async () => {
+  // The panel must not hear of the edits by itself.
+  company.sandbox.faults.add([{ at: 'realtime:deliver', kind: 'lost', times: 1_000 }]);
   const page = await openPanel('ben');
   await company.editItem('SHOP-1', PEOPLE.ada.accountId, { summary: 'Twice the price' });
   await press(page, 'Approve');
