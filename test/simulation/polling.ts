@@ -65,7 +65,10 @@ export type Polls = ReadonlyMap<string, readonly Poll[]>;
 
 type Cause = Pick<Poll, 'at' | 'readFrom' | 'operation'>;
 
-const write = z.object({ entityName: z.string().optional(), key: z.string() });
+const write = z.object({ entityName: z.string().optional(), key: z.string(), value: z.unknown() });
+const place = z.object({ id: z.string(), decision: z.object({ sequence: z.number() }).optional() });
+const steps = z.array(z.object({ status: z.string(), approvers: z.array(place) }));
+const record = z.object({ data: z.object({ approval: z.object({ status: z.string(), steps }) }) });
 const writes = z.union([
   z.object({ set: z.array(write) }).transform(({ set }) => set),
   write.transform((one) => [one]),
@@ -79,6 +82,8 @@ export function startPolling(stage: Stage, { url, secret }: ApiAccess): Polls {
   const texts = new Map<string, string>();
   /** The approvals to poll. Each stays here until a poll gets through, which a rate limit or a pause can prevent. */
   const due = new Map<string, Cause>();
+  const missed = new Set<string>();
+  const written = new Map<string, string>();
   /** A poll can write too, and must not poll again for that. */
   const polling = new AsyncLocalStorage<true>();
   const request = { method: 'GET', headers: { authorization: `Bearer ${secret}` } };
@@ -98,7 +103,8 @@ export function startPolling(stage: Stage, { url, secret }: ApiAccess): Polls {
   async function pollOne(id: string, change: Cause): Promise<void> {
     const response = await stage.sandbox.webTrigger(`${url}/v1/approvals/${id}`, request);
     const text = await response.text();
-    if (response.status < 500) due.delete(id);
+    if (response.status >= 500) missed.add(id);
+    else for (const each of [due, missed]) each.delete(id);
     if (response.status === 404) noteDeleted(id, change);
     if (!response.ok || texts.get(id) === text) return;
     const poll = { ...answer.parse(JSON.parse(text)).approval, ...change };
@@ -111,16 +117,19 @@ export function startPolling(stage: Stage, { url, secret }: ApiAccess): Polls {
     for (const [id, change] of due) await pollOne(id, change);
   }
 
-  function markDue(key: string, change: Cause): void {
+  function markDue(key: string, value: unknown, change: Cause): void {
     // What the web API says of an approved approval also depends on the others of its line.
     for (const id of approvedBeside(key)) due.set(id, due.get(id) ?? change);
-    due.set(key, change);
+    // While polls don't get through, a write that changes no step or decision mustn't take the credit for one that did.
+    const state = JSON.stringify(record.parse(value));
+    if (!missed.has(key) || written.get(key) !== state) due.set(key, change);
+    written.set(key, state);
   }
 
   stage.afterWrite(async (body, run) => {
     const change = { at: stage.now(), readFrom: run?.begunAt ?? stage.now(), operation: run?.operation };
-    for (const { entityName, key } of writes.safeParse(body).data ?? [])
-      if (entityName === 'approval') markDue(key, change);
+    for (const { entityName, key, value } of writes.safeParse(body).data ?? [])
+      if (entityName === 'approval') markDue(key, value, change);
     if (!polling.getStore()) await stage.scheduler.aside(() => polling.run(true, pollDue));
   });
   return polls;
