@@ -46,7 +46,7 @@ export function processApproval(
   const current = applyFacts(start, fresh.reading, fresh.lookups);
   const afterClicks = clicks.reduce((run, click) => handleClick(run, click, fresh), current);
   const { run, refusal }: ProcessedApproval =
-    call === undefined ? { run: afterClicks } : handle(afterClicks, call, fresh);
+    call === undefined ? { run: afterClicks } : handleAfterClicks({ current, afterClicks }, call, fresh);
   if (hasMore) return { run, refusal };
 
   const { steps } = start.approval;
@@ -59,6 +59,19 @@ export function processApproval(
   const done = applyAll(run, [tick], fresh.at);
   const files = fresh.reading?.state.content.attachments;
   return { run: files ? append(done, { next: withAddedFiles(done.approval, files), events: [] }) : done, refusal };
+}
+
+/** Submitting again can't answer a request for changes that is still a waiting click, because no one has read it. */
+function handleAfterClicks(
+  { current, afterClicks }: Record<'current' | 'afterClicks', ApprovalRun>,
+  call: DirectCall,
+  fresh: FreshApprovalFacts,
+): ProcessedApproval {
+  const { command } = call;
+  const isEarly = command.type === 'resubmit' && current.approval.steps[command.step]?.status !== 'returned';
+  return isEarly
+    ? { run: afterClicks, refusal: handle(current, call, fresh).refusal }
+    : handle(afterClicks, call, fresh);
 }
 
 function handleClick(before: ApprovalRun, click: ApprovalClick, fresh: FreshApprovalFacts): ApprovalRun {

@@ -203,3 +203,21 @@ it('tells an external approver about an edit to watched content, even before its
   expect(html).toMatch(/Changed since you were asked.*to “Twice the price”.*Approve the changed version\?/s);
   expect(html).not.toContain('50,000');
 });
+
+it('keeps a request for changes that still waits as a click when a stale page submits again', async () => {
+  const story = await openStory();
+  await story.define('Go', [step(['ben'], { allow: { requestChanges: true } })]);
+  const { id: approvalId } = await story.start('Go');
+  await story.press('ben', 'request-changes-form');
+  const user = PEOPLE.ben.slack;
+  const viewId = story.sandbox.slack.open({ team: TEAM, user }).views.at(-1)?.id ?? '';
+  await story.sandbox.slack.submit({ viewId, user, values: { comment: 'Add the total' } });
+
+  const input = { approvalId, action: { type: 'resubmit', step: 0 }, requestId: 'submit-1' };
+  expect(await story.onItem('approvals/act', 'ada', input)).toMatchObject({ ok: false });
+  await story.settle(1);
+
+  expect((await story.approval()).steps[0]).toMatchObject({ state: 'returned' });
+  expect(wordsOf(story.message('ada'))).toContain('Add the total');
+  await story.sandbox.close();
+});
