@@ -115,7 +115,10 @@ export function openChannelOutcomes(
     const sameChannel = outcomes.filter((other) => other.topic === undefined && channelOf(other) === channel);
     if (channel === undefined || sameChannel.some((other) => existing(other) !== undefined)) return false;
     // A request that hasn't been posted yet will be suppressed along with its reply, so prefer one that was posted.
-    return each === (sameChannel.findLast((other) => isPostedOrPosting(requestOf(other))) ?? sameChannel.at(-1));
+    const begun = sameChannel.filter((other) => isPostedOrPosting(requestOf(other)));
+    // A post that is under way may still fail, which is safe only if there is a round to fall back on.
+    const safe = begun.filter((other) => possibleParentsOf(other).some((parent) => existing(parent)?.slack?.posted));
+    return each === (safe.at(-1) ?? begun.at(-1) ?? sameChannel.at(-1));
   });
 }
 

@@ -210,6 +210,22 @@ it('posts the outcome in the sent request’s thread if a later request is still
   expect(open).toEqual([outcomes[0]]);
 });
 
+it.each([
+  ['post', { step: 1, round: 0 }, 0],
+  ['direct', { step: 1, round: 0 }, 0],
+  ['post', { step: 0, round: 1 }, 1],
+] as const)('waits for a %s of %o with the outcome only if it has a thread to fall back on', (doing, later, chosen) => {
+  const sent = request({ slack: { ...place, posted: { channel: 'C1', ts: '1.0' } } });
+  const begun = request({ progress: { status: 'pending' }, claim: { doing, until: START } });
+  const outcomes = [{ step: 0, round: 0 }, later].map((each) => ({ kind: 'channel-outcome', ...each }) as const);
+
+  const open = openChannelOutcomes(outcomes, ({ kind, step, round }) =>
+    kind === 'channel-request' ? [sent, begun][step + round] : undefined,
+  );
+
+  expect(open).toEqual([outcomes[chosen]]);
+});
+
 it('reports a decision in the latest request’s thread, unless it was already reported in an earlier round', () => {
   const replies = [0, 1].map((round) => ({ kind: 'channel-outcome', topic: 'decided-1', step: 0, round }) as const);
   const openIfSentIn = (sent?: number) =>
