@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import type { Day } from '../day-log';
-import { recordsIn } from '../records';
+import { mayStandIn } from '../outside';
+import type { StoredRow } from '../records';
 import { accepted } from '../settings';
-import { postsOf } from './evidence';
+import { gather, postsOf } from './evidence';
 import { isUnsure } from './notices';
 
 const page = z.object({ rows: z.array(z.object({ key: z.string() })), cursor: z.string().optional() });
@@ -26,7 +27,18 @@ export async function failedIn({ stage }: Day, functionKey: string): Promise<rea
 export async function replayAll(day: Day): Promise<readonly string[]> {
   for (const keys of await failedIn(day, 'notifications/preview-replay'))
     await accepted(day.stage, 'notifications/replay', { keys });
-  return recordsIn(day.stage.sandbox)
-    .rows.filter((row) => row.status === 'dead' && row.asks && postsOf(row) === 0 && !isUnsure(row))
+  const { records, cases } = gather(day);
+  // A row learns that a delegation has run out only at the next lookup, which a hidden subject can put off.
+  const isFormerDelegate = ({ approvalId, step, recipient: delegate = '' }: StoredRow): boolean =>
+    cases.some(
+      ({ plan, kept }) =>
+        kept.key === approvalId &&
+        kept.approval.steps[step]?.approvers.every(
+          ({ id: person }) => person !== delegate && !mayStandIn(day, { plan, delegate, person, at: day.stage.now() }),
+        ),
+    );
+  return records.rows
+    .filter((row) => row.status === 'dead' && row.asks && postsOf(row) === 0 && !isUnsure(row))
+    .filter((row) => row.kind !== 'approval-request' || !isFormerDelegate(row))
     .map(({ key }) => `replay: ${key} was missed, and is not sent again`);
 }
