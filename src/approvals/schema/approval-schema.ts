@@ -300,7 +300,7 @@ const listing = optionalLazy(() => {
     ),
     /** Set if this approval has an end, and a newer one is approved and final. */
     isRenewed: optionalTrue,
-    /** Set if a newer approval was started after this one expired or lapsed. */
+    /** Set if a newer approval, other than a renewal, was started after this one expired or lapsed. */
     isRequestedAgain: optionalTrue,
     /** The approvals among the baselines that no longer count. */
     voidBaselines: z.optional(z.array(approvalId)),

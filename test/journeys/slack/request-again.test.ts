@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 
 const rename = (summary: string) => story.editItem('SHOP-1', PEOPLE.ada.accountId, { summary });
-const terms = { undoMinutes: 0, changes: { onChange: 'mark' }, validity: { days: 1, renewDaysBefore: 0 } };
+const terms = { undoMinutes: 0, changes: { onChange: 'mark' }, validity: { days: 1 } };
 const open = async () => (await story.panel()).approvals.filter(({ state }) => state === 'pending');
 
 const ENDINGS: Record<string, () => Promise<unknown>> = {
@@ -23,6 +23,7 @@ const ENDINGS: Record<string, () => Promise<unknown>> = {
   'is no longer valid': async () => {
     await story.decide('ben', 'approve');
     await story.hours(50);
+    expect(story.headlines('ada').at(-1)).toMatch(/^No longer valid/);
   },
 };
 

@@ -1,4 +1,4 @@
-import { currentContent, isDeleted, isSameContent } from '../approval';
+import { currentContent, isDeleted, isRenewal, isSameContent } from '../approval';
 import { rejectsFilesOf } from '../content/attachments';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
@@ -50,7 +50,10 @@ const isRenewed = (approval: Approval, onSubject: readonly Approval[]): boolean 
   approval.validUntil !== undefined &&
   successorsOf(approval, onSubject).some((each) => each.status === 'approved' && each.settled && !isDeleted(each));
 
-function startedAfterEnd(approval: Approval, { startedAt }: Approval): boolean {
+/** A renewal doesn't count. It may start only at the lapse, of which the requester still has to hear. */
+function startedAfterEnd(approval: Approval, newer: Approval): boolean {
+  const { startedAt } = newer;
+  if (isRenewal(newer)) return false;
   if (approval.status === 'expired') return startedAt >= approval.closedAt;
   return approval.status === 'approved' && approval.validUntil !== undefined && startedAt >= approval.validUntil;
 }
