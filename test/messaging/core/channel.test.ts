@@ -211,10 +211,10 @@ it('posts the outcome in the sent request’s thread if a later request is still
 });
 
 it.each([
-  ['post', { step: 1, round: 0 }, 0],
-  ['direct', { step: 1, round: 0 }, 0],
-  ['post', { step: 0, round: 1 }, 1],
-] as const)('waits for a %s of %o with the outcome only if it has a thread to fall back on', (doing, later, chosen) => {
+  ['the sent request while a later step is being posted', 'post', { step: 1, round: 0 }, 0],
+  ['the sent request while a later step falls back to direct messages', 'direct', { step: 1, round: 0 }, 0],
+  ['the new round while that is being posted', 'post', { step: 0, round: 1 }, 1],
+] as const)('puts the outcome under %s', (_where, doing, later, chosen) => {
   const sent = request({ slack: { ...place, posted: { channel: 'C1', ts: '1.0' } } });
   const begun = request({ progress: { status: 'pending' }, claim: { doing, until: START } });
   const outcomes = [{ step: 0, round: 0 }, later].map((each) => ({ kind: 'channel-outcome', ...each }) as const);

@@ -288,8 +288,8 @@ function leadDueAt(t: AssignmentTransition, { search: before, team }: Attempt): 
   if (beginsNewRound(t) || search?.cause === 'unattended') return t.at;
   if (search?.phase.type === 'waiting') return search.phase.escalateAt;
   // The wait goes on in the fallback pool, whose lead may have other hours.
-  const hasWaited = before.isFallback && before.phase.type === 'waiting' ? before.phase : undefined;
-  return hasWaited && Math.max(hasWaited.escalateAt, team.after(team.lead, 0));
+  const formerWait = before.isFallback && before.phase.type === 'waiting' ? before.phase : undefined;
+  return formerWait && Math.max(formerWait.escalateAt, team.after(team.lead, 0));
 }
 
 const beginsNewRound = ({ events }: AssignmentTransition): boolean =>
