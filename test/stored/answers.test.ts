@@ -4,8 +4,8 @@ import { readJsonLines } from './fixtures';
 import { breakingChanges, ROOT, readShapes, type Shapes } from './shapes';
 
 /**
- * `answers.jsonl` has what `readShapes` returned at commits e43797b3 and 7c39e691, except that `notifications/list`
- * keeps the kind `approval-request` of commit 26606d9. Pin a new call or member with new lines;
+ * `answers.jsonl` has what `readShapes` returned at commits e43797b3, 7c39e691, and 5bcd8685, except that
+ * `notifications/list` keeps the kind `approval-request` of commit 26606d9. Pin a new call or member with new lines;
  * never change existing ones.
  */
 const released: Shapes = {};

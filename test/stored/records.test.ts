@@ -25,8 +25,9 @@ import { type Line, readLines, type Value } from './fixtures';
 /**
  * Records and tasks written by commit 26606d9, which must stay readable for as long as Baton exists. They were selected
  * from its journeys and simulations to cover every union member, enum value and optional member that occurred. Later
- * lines of `tasks.jsonl` cover every kind of task up to commit 7c39e691. Add new shapes as new lines; never change
- * existing ones. `upgrade.jsonl` was written by commit e43797b3, `running.jsonl` by dcd7f67d, and `busy.jsonl` by 7c39e691.
+ * lines of `tasks.jsonl` cover every kind of task up to commit 5bcd8685. Add new shapes as new lines; never change
+ * existing ones. `upgrade.jsonl` was written by commit e43797b3, `running.jsonl` by dcd7f67d, `busy.jsonl` by 7c39e691,
+ * and `notices.jsonl` by 5bcd8685.
  */
 const lines: readonly Line[] = [
   'records.jsonl',
@@ -35,6 +36,7 @@ const lines: readonly Line[] = [
   'upgrade.jsonl',
   'running.jsonl',
   'busy.jsonl',
+  'notices.jsonl',
 ].flatMap(readLines);
 
 /** Opens the record with the current code and writes it back. */
@@ -80,11 +82,14 @@ const rewrites: Partial<Record<EntityName, Rewrite>> = {
 };
 const ids = { next: (prefix: string) => `${prefix}-new` };
 
-/** An unchecked click becomes a submission, and a delegation to an address can't be saved again. Both are tested below. */
+/**
+ * An unchecked click becomes a submission. A delegation can't be saved again unchanged if it names an address, or has
+ * been ended or announced. Both are tested below.
+ */
 const isMigrated = (name: string, value: Value): boolean =>
   name === 'approval'
     ? Object(value.data).submitted === undefined && approvalCodec.parse(value).submitted !== undefined
-    : name === 'delegation' && JSON.stringify(value).includes('mailto:');
+    : name === 'delegation' && /mailto:|"endedBy"|"toldIn"/.test(JSON.stringify(value));
 
 it('turns an unchecked click in an open step into a submission that survives a rewrite', () => {
   const unchecked = recordsOf('approval').filter(({ value }) => isMigrated('approval', value));
@@ -101,10 +106,10 @@ it('turns an unchecked click in an open step into a submission that survives a r
   }
 });
 
-it('keeps a delegation to an email address', async () => {
-  const toAddress = recordsOf('delegation').filter(({ value }) => isMigrated('delegation', value));
-  expect(toAddress).not.toEqual([]);
-  for (const { key, value } of toAddress) {
+it('keeps a delegation that names an email address, or has been ended or announced', async () => {
+  const kept = recordsOf('delegation').filter(({ value }) => isMigrated('delegation', value));
+  expect(kept).not.toEqual([]);
+  for (const { key, value } of kept) {
     const { store } = await storeWith('delegation', key, value);
     const found = await createDelegations({ store, clock: fakeClock(), ids }).rulesOf([toPersonId(key)]);
 

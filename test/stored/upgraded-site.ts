@@ -3,17 +3,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { openDocuments } from '../../sandbox/documents';
+import { START } from '../../sandbox/sandbox';
+import type { World } from '../../sandbox/world/world';
+import { asRecord } from '../../src/base/shared/parse';
 import { APP_ID } from '../support/atlassian-twins';
 import { actionsOf, wordsOf } from '../support/slack-reading';
 import { openStory, PEOPLE, type PersonName, type Place, type Story, TEAM } from '../support/story';
 import { type BusyTitle, createBusySubjects } from './busy-subjects';
 import { pushQueued, readJsonLines, readLines, restore, withQueued } from './fixtures';
+import { createRoutineWork, NOTICES_WORLD } from './notices-subjects';
 import { createRunningSubjects, type RunningTitle } from './running-subjects';
 import { createSubjects, type Title } from './upgrade-subjects';
 
 const ADA = PEOPLE.ada.accountId;
 
-const slackLine = z.union([
+/** A document of the sandbox, or how far one of its counters has advanced. */
+const sandboxLine = z.union([
   z.strictObject({ collection: z.string(), id: z.string(), value: z.unknown() }),
   z.strictObject({ counter: z.string(), value: z.number() }),
 ]);
@@ -33,6 +38,9 @@ type Release<T extends string> = {
   /** The name of its fixture files. */
   readonly name: string;
   readonly deployedAt: number;
+  readonly world?: World;
+  /** A file with the documents of Jira and Confluence that `restoreSubjects` doesn't create. */
+  readonly productsFile?: string;
   /** Set if the subjects must be older than the definitions. `restoreSubjects` then advances the clock. */
   readonly createdAt?: number;
   /** Brings Jira and Confluence to where they were at the deployment. */
@@ -107,13 +115,46 @@ export const openBusySite = (): Promise<UpgradedSite<BusyTitle>> =>
     },
   });
 
+/**
+ * `notices.jsonl` and `notices-slack.jsonl` are the same for commit 5bcd8685, with few audit entries and cached people.
+ * `notices-products.jsonl` has the work items and pages with their histories, and the times of the scheduled triggers.
+ * Cleo has requested most approvals, and Ada owns the definitions. The daily check has finished the first of two pages,
+ * and starts wait for the site's share until 2:00. Two rows were put in the store directly: that share, and Ida's
+ * delegation to an email address, which only earlier versions could save.
+ */
+export const openNoticesSite = (): Promise<UpgradedSite<string>> =>
+  takeOver({
+    name: 'notices',
+    world: NOTICES_WORLD,
+    productsFile: 'notices-products.jsonl',
+    createdAt: START,
+    deployedAt: Date.parse('2026-10-21T01:03:29.516Z'),
+    async restoreSubjects(story, deployedAt) {
+      await createRoutineWork(story);
+      story.sandbox.clock.advance(deployedAt - story.sandbox.clock.now());
+      return placesIn('notices-products.jsonl');
+    },
+  });
+
+function placesIn(file: string): (title: string) => Place {
+  const places = new Map<unknown, Place>();
+  for (const line of readJsonLines(file, sandboxLine)) {
+    if (!('collection' in line)) continue;
+    const { title, summary } = asRecord(line.value);
+    if (line.collection === 'confluence:page') places.set(title, { kind: 'page', id: line.id });
+    if (line.collection === 'jira:work-item') places.set(summary, { kind: 'work-item', id: line.id });
+  }
+  return (title) => places.get(title) ?? { kind: 'page', id: 'none' };
+}
+
 /** The current code takes over at the moment of the deployment; no task has run yet. */
 async function takeOver<T extends string>(release: Release<T>): Promise<UpgradedSite<T>> {
   const lines = readLines(`${release.name}.jsonl`);
   const folder = mkdtempSync(join(tmpdir(), 'baton-upgrade-'));
   const database = join(folder, 'site.sqlite');
   const placeOf = await restoreProducts(database, release);
-  restoreSlack(database, `${release.name}-slack.jsonl`);
+  if (release.productsFile !== undefined) restoreSandbox(database, release.productsFile);
+  restoreSandbox(database, `${release.name}-slack.jsonl`);
 
   const story = await openStory({ database, app: withQueued(lines) });
   const { sandbox } = story;
@@ -144,18 +185,18 @@ async function takeOver<T extends string>(release: Release<T>): Promise<Upgraded
 
 async function restoreProducts<T extends string>(
   database: string,
-  { deployedAt, createdAt, restoreSubjects }: Release<T>,
+  { deployedAt, createdAt, world, restoreSubjects }: Release<T>,
 ) {
-  const story = await openStory({ database, prepare: false, startAt: createdAt ?? deployedAt });
+  const story = await openStory({ database, world, prepare: false, startAt: createdAt ?? deployedAt });
   const placeOf = await restoreSubjects(story, deployedAt);
   story.sandbox.kvs.clear();
   await story.sandbox.close();
   return placeOf;
 }
 
-function restoreSlack(database: string, file: string): void {
+function restoreSandbox(database: string, file: string): void {
   const documents = openDocuments(database);
-  for (const line of readJsonLines(file, slackLine)) {
+  for (const line of readJsonLines(file, sandboxLine)) {
     if ('collection' in line) documents.collection(line.collection).put(line.id, line.value);
     else for (let n = 0; n < line.value; n += 1) documents.next(line.counter);
   }
