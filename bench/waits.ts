@@ -96,7 +96,7 @@ async function timeApprovals(office: Office, name: string): Promise<readonly Lin
   };
 
   const space = { id: spaceId, key: sandbox.world.spaces[0]?.key };
-  const payload = { definitionId, requestId: `request-${name}` };
+  const payload = { definitionId, requestId: `request-${name}`, readsRightsLater: true };
   const startOnPage = () =>
     sandbox.invoke({
       module: 'approval-byline',

@@ -77,7 +77,7 @@ export async function request(company: Company, { subject, review: { id, label }
   const { story, call } = company;
   const by = company.anyone();
   if (label === undefined) {
-    const input = { definitionId: id, requestId: `request-${subject.id}` };
+    const input = { definitionId: id, requestId: `request-${subject.id}`, readsRightsLater: true };
     accepted(await call(by, subject, 'approvals/list'));
     accepted(await call(by, subject, 'approvals/preview', { definitionId: id }));
     accepted(await call(by, subject, 'approvals/start', input));

@@ -25,7 +25,7 @@ const MAX_TEXT_CHARS = 600;
 const listInput = z.optional(z.object({ pageId }));
 const getInput = z.object({ approvalId });
 const previewInput = z.extend(requestInput, { pageId });
-const startInput = z.extend(previewInput, { requestId });
+const startInput = z.extend(previewInput, { requestId, readsRightsLater: z.optional(z.boolean()) });
 
 /** The calls for the approvals on the current subject, and for the definitions that can be started there. */
 export function createSubjectCalls(deps: PanelContext) {
@@ -118,17 +118,18 @@ export function createSubjectCalls(deps: PanelContext) {
 
     /**
      * `requestId` is an idempotency key: repeating the call doesn't start a second approval. If any form fields are
-     * invalid, `faults` has a complete sentence for each.
+     * invalid, `faults` has a complete sentence for each. With `readsRightsLater`, the answer comes sooner, but its `may`
+     * lacks what only an admin may do.
      */
     'approvals/start': call({
       access: 'user',
       input: startInput,
-      async run({ requestId: id, ...input }, viewer): Promise<Answer<ApprovalView>> {
+      async run({ requestId: id, readsRightsLater, ...input }, viewer): Promise<Answer<ApprovalView>> {
         const found = await readSubject(onPage(viewer, input.pageId));
         if (!found.ok) return found.error;
         const request = { state: found.value, requester: viewer.accountId, requestId: id, input };
         const begun = await requestApproval(deps, request);
-        if (begun.ok) return deps.showOne(begun.value, viewer, { checksRights: false });
+        if (begun.ok) return deps.showOne(begun.value, viewer, { checksRights: !readsRightsLater });
         const [{ message, field }] = begun.error;
         return { ...refused(message, field), faults: field === 'definitionId' ? undefined : begun.error.map(toFault) };
       },

@@ -67,6 +67,23 @@ const askedIn = ({ steps }: ApprovalView, index = 0) =>
 const allowExternal = async () => accepted(await story.admin('space-policy/save', { allowsExternal: true }));
 const wordsTo = (who: PersonName): string => story.messages(who).map(wordsOf).join('\n');
 
+describe('the answer of a start', () => {
+  it.each([SHOP_1, RETURN_POLICY])('tells a Jira admin whom they may reassign and add on a $kind', async (place) => {
+    const { may } = await givenApproval([step(['cleo'])], { by: 'ada', place });
+
+    expect(may).toMatchObject({ reassign: [{ step: 0 }], addTo: [0] });
+  });
+
+  it('leaves those rights unchecked for a caller who reads them later', async () => {
+    story = await openStory({ world });
+    const input = { definitionId: await story.define('Finance', [step(['cleo'])]), requestId: 'request-1' };
+
+    const view = accepted(await story.onItem('approvals/start', 'ada', { ...input, readsRightsLater: true }));
+
+    expect(view).toMatchObject({ isUnchecked: true, may: { reassign: [], addTo: [] } });
+  });
+});
+
 describe('an admin of a space', () => {
   it.each([SHOP_1, RETURN_POLICY])('has only a requester’s rights on their own request on a $kind', async (place) => {
     await givenApproval([step(['cleo'], EXCLUDES_REQUESTER)], { by: 'ben', place });

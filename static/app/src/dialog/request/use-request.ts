@@ -78,7 +78,7 @@ export function useRequest({ view, pageId, definitionId: wanted, close }: Reques
     if (refuse(checkDraft(draft, pickers))) return;
     const request = toRequest(draft, pickers, localZone());
     start.mutate(
-      { call: 'approvals/start', ...request, pageId },
+      { call: 'approvals/start', ...request, pageId, readsRightsLater: true },
       { onSuccess: (answer) => refuse(Object.fromEntries(fields.map((field) => [field, refusalAt(answer, field)]))) },
     );
   }
