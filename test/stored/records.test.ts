@@ -27,7 +27,7 @@ import { type Line, readLines, type Value } from './fixtures';
  * from its journeys and simulations to cover every union member, enum value and optional member that occurred. Later
  * lines of `tasks.jsonl` cover every kind of task up to commit 5bcd8685. Add new shapes as new lines; never change
  * existing ones. `upgrade.jsonl` was written by commit e43797b3, `running.jsonl` by dcd7f67d, `busy.jsonl` by 7c39e691,
- * and `notices.jsonl` by 5bcd8685.
+ * and `notices.jsonl` by 5bcd8685, as were a shift's reminder and an offer's closing email in `records.jsonl`.
  */
 const lines: readonly Line[] = [
   'records.jsonl',
