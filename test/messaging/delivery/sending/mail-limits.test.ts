@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { TransientError } from '../../../../src/base/shared/errors';
+import { UnansweredMailError } from '../../../../src/clients/mail/mail-api';
 import { toNotificationView } from '../../../../src/features/history/view';
 import { createReasonText } from '../../../../src/messaging/delivery/failures/words';
 import { ADA, personOutsideSlack } from '../../../support/builders';
@@ -24,4 +25,24 @@ it('shows in the history that the mail plan’s quota is used up, until the emai
   clock.advance(WAIT_MS);
   await wake(ADA);
   expect(await shown()).toMatchObject({ status: 'fallen-back', reason: expect.not.stringContaining('is used up') });
+});
+
+it.each([
+  ['repeats an unconfirmed email while the service still recognizes it', 1, 2, 'fallen-back'],
+  ['gives up on an unconfirmed email after a day, because it could arrive twice', 24, 1, 'dead'],
+])('%s', async (_, hours, expectedTries, status) => {
+  const snapshot = snapshotOf([ADA]);
+  let tries = 0;
+  function email({ row }: { row: { kind: string } }): void {
+    if (row.kind !== 'request') return;
+    tries += 1;
+    if (tries === 1) throw new UnansweredMailError('timeout', { retryAfterMs: 600_000 });
+  }
+  const { notify, rowOf, clock, wake } = givenMessenger({ snapshot, personOf: personOutsideSlack, answers: { email } });
+  await notify(snapshot, [MADE]);
+
+  clock.advance(hours * 3_600_000);
+  await wake(ADA);
+
+  expect([tries, (await rowOf(ADA))?.progress.status]).toEqual([expectedTries, status]);
 });

@@ -54,6 +54,24 @@ describe('a message', () => {
     );
   });
 
+  it('puts words that were struck through before words that were replaced', () => {
+    const before = p('Book your flight early in the year.', 'We pay for taxis and for trains.');
+    const after = p('Book your hotel early in the year.', 'We pay <s>for taxis and</s> for trains.');
+
+    expect(messageOf(compared(before, after))).toMatch(/taxis.*\n.*hotel/);
+  });
+
+  it('keeps links and mentions in the second of two added paragraphs', () => {
+    const added = p('Book early.', `Ask ${mention('abc')} or <a href="https://desk.example">the desk</a>.`);
+
+    const [passage] = compared(p('Travel'), p('Travel') + added).passages;
+
+    expect(passage?.pieces).toContainEqual(expect.objectContaining({ text: 'the desk', href: 'https://desk.example' }));
+    expect(passage?.pieces).toContainEqual(
+      expect.objectContaining({ text: expect.stringContaining('[~accountid:abc]') }),
+    );
+  });
+
   it('keeps a line for a removal among many numbers', () => {
     const lines = [4, 1, 0, 0, 0, 0, 0].map((rank) => ({ rank, where: '', pieces: [] }));
 
