@@ -38,8 +38,8 @@ const first: Choose = () => 0;
 export function createAgenda({ store, deliveries, schedules, clock }: Deps): Agenda {
   const running = new Set<Promise<void>>();
 
-  function due(): { module: string; start(): () => Promise<void> }[] {
-    const pending = store.due(clock.now(), LOOKAHEAD).map((delivery) => ({
+  function due(limit: number): { module: string; start(): () => Promise<void> }[] {
+    const pending = store.due(clock.now(), limit).map((delivery) => ({
       module: delivery.module,
       start() {
         store.start(delivery.position);
@@ -54,7 +54,7 @@ export function createAgenda({ store, deliveries, schedules, clock }: Deps): Age
   }
 
   function takeJob(choose: Choose): Job | undefined {
-    const candidates = due();
+    const candidates = due(choose === first ? 1 : LOOKAHEAD);
     const chosen = candidates.length === 0 ? undefined : candidates[choose(candidates.length)];
     if (chosen === undefined) return undefined;
     const run = chosen.start();

@@ -60,7 +60,10 @@ export function createDeliveryStore({ database }: Pick<Documents, 'database'>) {
      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
   );
   const order = database.prepare('UPDATE forge_work SET turn = position + ? WHERE position = ?');
-  const prune = database.prepare(`DELETE FROM forge_work WHERE status IN ('done', 'cancelled') AND pushed_at < ?`);
+  // By the index of statuses, which SQLite prefers, each push would go through a whole day's finished work.
+  const prune = database.prepare(
+    `DELETE FROM forge_work INDEXED BY forge_work_pushed WHERE status IN ('done', 'cancelled') AND pushed_at < ?`,
+  );
   // Avoid a bare `LIMIT ?`, which makes SQLite recompile the statement on every run.
   const due = database.prepare(
     `SELECT * FROM forge_work WHERE status = 'waiting' AND due_at <= ?
