@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
+import { SHARED_CHUNKS } from './chunks.ts';
 
 /** The theme names used by `data-theme` in main.tsx. */
 const THEMES = ['light', 'dark', 'spacing', 'typography', 'shape', 'motion'];
@@ -19,13 +20,6 @@ const designTokens = (): Plugin => ({
   },
 });
 
-/**
- * Tiny modules that the panel shares with other pages. In one chunk they compress better than in a chunk each. List only
- * modules that import nothing but each other and the entry chunk's modules, so that chunks can't form a cycle.
- */
-const SMALL_HELPERS =
-  /\/(shared\/(format|durations|attachments\/[\w-]+)|texts\/(plural|panel|approval)|assignment\/view|ui\/(dates|time|facts|arrow-keys|stable-order|outside-link|page-links)|approval\/(history-text|seen|steps)|src\/request-id)\.tsx?$/;
-
 // Forge serves the bundle under its own path, so all URLs in the bundle are relative.
 export default defineConfig({
   base: './',
@@ -35,7 +29,7 @@ export default defineConfig({
     chunkSizeWarningLimit: 900,
     rolldownOptions: {
       output: {
-        codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: 'helpers', test: SMALL_HELPERS }] },
+        codeSplitting: { includeDependenciesRecursively: false, groups: SHARED_CHUNKS },
       },
     },
   },
