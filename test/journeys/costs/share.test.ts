@@ -393,7 +393,8 @@ describe('jobs', () => {
       await story.admin('replacement/start', { person, to: dev, reason: 'Left', requestId: 'replace-1', places }),
     );
 
-    await story.settle(31 * 60);
+    await story.hours(29);
+    await story.settle(2 * 60);
 
     expect(accepted(await story.admin('replacement/status', { person }))).toMatchObject({ state: 'done', replaced: 1 });
   }, 60_000);
@@ -409,7 +410,7 @@ describe('jobs', () => {
     accepted(await story.admin('unrouted/start', { space: 'SHOP', ids }));
     const isRouted = () => story.stored('assignment').some(({ key }) => key === `asg-${ids[0]}`);
 
-    await story.settle(29 * 60);
+    await story.hours(29);
     expect(isRouted()).toBe(false);
     await story.settle(3 * 60);
     expect(isRouted()).toBe(true);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Fault } from '../../../sandbox/faults';
 import type { ScheduleView } from '../../../src/app/contract';
+import { lazilyFor } from '../../../src/base/shared/lazily';
 import { choicesOf, wordsOf } from '../../support/slack-reading';
 import {
   accepted,
@@ -273,6 +274,8 @@ async function recordInvocations({ play, faults = [], outcome }: Scenario) {
   return { invocations: [...invocations.values()], undisturbed: await outcome(story) };
 }
 
+const recordOnce = lazilyFor(recordInvocations);
+
 type Death = Extract<Fault, { kind: 'death' }>;
 
 /** Signals to open pages count as reads, because they change nothing that lasts. */
@@ -297,7 +300,7 @@ describe('nothing is lost or sent twice when a function dies at any call to the 
   it.each(CASES)(
     'when %s dies while %s',
     async (key, _name, scenario) => {
-      const { invocations, undisturbed } = await recordInvocations(scenario);
+      const { invocations, undisturbed } = await recordOnce(scenario);
       const deaths = invocations.filter((each) => each.function === key).flatMap(deathsIn);
       expect(deaths).not.toEqual([]);
 
@@ -310,6 +313,7 @@ describe('nothing is lost or sent twice when a function dies at any call to the 
         expect.soft(await scenario.outcome(story), where).toEqual(undisturbed);
         expect.soft(story.sandbox.state().dropped, where).toEqual([]);
         expect.soft(story.sandbox.faults.list(), where).not.toContainEqual(expect.objectContaining({ kind: 'death' }));
+        await story.sandbox.close();
       }
     },
     600_000,

@@ -1,10 +1,10 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { fakeSlack } from '../../support/fake-slack';
 import { choicesOf, wordsOf } from '../../support/slack-reading';
@@ -31,14 +31,17 @@ const workItems = z.array(
 
 type Baton = Awaited<ReturnType<typeof runBaton>>;
 
-/** `npm start` without the build, as a process that can be killed and started again with the same database. */
+// One build is quicker than compiling the source at each start.
+beforeAll(() => void execFileSync(process.execPath, ['sandbox/build.js', 'sandbox']));
+
+/** `npm start` without its pages, as a process that can be killed and started again with the same database. */
 async function runBaton(env: Record<string, string> = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'baton-'));
   let child: ChildProcess | undefined;
   let url = '';
 
   async function start(): Promise<void> {
-    const started = spawn(process.execPath, ['--import', 'tsx', 'sandbox/main.ts'], {
+    const started = spawn(process.execPath, ['dist/baton.js'], {
       env: { ...process.env, PORT: '0', SANDBOX_DB: join(folder, 'baton.sqlite'), ...env },
       stdio: ['ignore', 'pipe', 'inherit'],
     });
