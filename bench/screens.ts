@@ -1,6 +1,5 @@
-import { chromium } from 'playwright-core';
 import { build } from 'vite';
-import { launchOptions } from '../test/browser/browser';
+import { launchBrowser } from '../test/browser/launch';
 import { type Cost, measureScreen, openBusyCompany, SCREENS, type Screen, stopPolling } from '../test/browser/screens';
 import { atMost, type Section } from './budget';
 import { printTable, round } from './table';
@@ -34,7 +33,7 @@ export async function countScreens(): Promise<readonly Section[]> {
 }
 
 async function measure(): Promise<readonly (Screen & Cost)[]> {
-  const browser = await chromium.launch(await launchOptions());
+  const browser = await launchBrowser();
   const { sandbox } = await openBusyCompany();
   try {
     const measured: (Screen & Cost)[] = [];

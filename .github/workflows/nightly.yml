@@ -8,6 +8,9 @@ on:
 permissions:
   contents: read
 
+env:
+  REQUIRE_BROWSER: 'true'
+
 jobs:
   search:
     name: ${{ matrix.name }}

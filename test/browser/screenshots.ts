@@ -3,9 +3,9 @@
  * those pictures. With any other argument, it saves only the screens whose name contains it, and the external page.
  */
 
-import { chromium, type Page } from 'playwright-core';
-import { launchOptions } from './browser';
+import type { Page } from 'playwright-core';
 import { saveDocsPictures } from './docs-pictures';
+import { launchBrowser } from './launch';
 import { openBusyCompany } from './screens';
 import { DISTINCT_SCREENS, openExternalPage, THEMES, viewsOf, WIDTHS } from './views';
 
@@ -13,7 +13,7 @@ const [, , wanted = ''] = process.argv;
 // A failure would be hard to find among the app's log lines.
 console.info = () => undefined;
 console.warn = () => undefined;
-const browser = await chromium.launch(await launchOptions());
+const browser = await launchBrowser();
 
 async function save(page: Page, view: string, theme: string): Promise<void> {
   const name = view.toLowerCase().replace(/[^a-z]+/g, '-');

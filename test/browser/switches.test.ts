@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { RELEASES, step, TEAM } from '../support/story';
 import { openWorkStory, type WorkStory } from '../support/work-story';
@@ -93,10 +94,12 @@ it('lists where a channel is used, and switches it to off, shadow mode, and on',
 it('starts a newly chosen channel in shadow mode', async () => {
   const { page } = opened;
   await open('slack');
+  // With slow calls, the single read below also proves that a step ends only when the page is at rest.
+  await page.route('**/__bridge*', (route) => setTimeout(250).then(() => route.continue()));
   await pick(page, 'Default channel', 'releases');
   await activate(page, 'Try shadow mode first');
 
-  await expect
-    .poll(() => story.admin('slack/channels-in-use'), { timeout: 10_000 })
-    .toMatchObject({ value: [{ name: 'releases', isDefault: true, isShadow: true, isConfirmed: false }] });
+  expect(await story.admin('slack/channels-in-use')).toMatchObject({
+    value: [{ name: 'releases', isDefault: true, isShadow: true, isConfirmed: false }],
+  });
 });
