@@ -36,7 +36,9 @@ function readAs(company: Company, who: Name): readonly Entry[] {
     .filter(({ to }) => to.accountId === accountId(who))
     .map(({ at, subject, text }) => ({ at, heading: `Email: ${subject}`, body: withoutLinks(text), notifies: true }));
   const deeds = company.diary.filter((deed) => deed.who === who).map(({ at, what }) => ({ at, heading: `(${what})` }));
-  return [...deeds, ...messages, ...emails].toSorted((one, other) => one.at - other.at);
+  // Within one instant, the order of messages can depend on random IDs.
+  const received = [...messages, ...emails].toSorted((one, other) => (textOf(one) < textOf(other) ? -1 : 1));
+  return [...deeds, ...received].toSorted((one, other) => one.at - other.at);
 }
 
 /** Each post, followed by its thread. */
@@ -70,6 +72,8 @@ function readVersions(company: Company, message: SlackMessage): string {
     .map(({ label, text }) => label + text)
     .join('\n');
 }
+
+const textOf = ({ heading, body = '' }: Entry): string => heading + body;
 
 const asPosted = (message: SlackMessage) => message.history[0] ?? message;
 
