@@ -84,7 +84,7 @@ module.exports = {
       {
         orphan: true,
         pathNot:
-          '^src/(index|from-slack)\\.ts$|^sandbox/(build|forge/bridge-client)\\.js$|^test/sandbox/forge/front-end/|^bench/bolt-app\\.ts$|\\.d\\.ts$|\\.config\\.ts$',
+          '^src/(index|from-slack)\\.ts$|^sandbox/(build|forge/bridge-client)\\.js$|^test/sandbox/forge/front-end/|^test/(support/batch-log|browser/skip-without-browser)\\.ts$|^bench/bolt-app\\.ts$|\\.d\\.ts$|\\.config\\.ts$',
       },
       {},
     ),
