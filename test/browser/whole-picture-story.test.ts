@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
-import { pageForEach, press } from './page';
+import { pageForEach } from './page';
 import { followRing, stepOn } from './ring';
 
 const opened = pageForEach({
@@ -19,7 +19,9 @@ it('plays “See the whole picture”, from a company with no history to Tom’s
   await stories.getByRole('tab', { name: 'See the whole picture' }).click();
   await expect.poll(() => stories.getByRole('tab').count()).toBe(6);
 
-  await press(page, 'Start over with a past');
+  // Unlike a press, this doesn't wait for the page to come to rest, which takes as long as playing the past.
+  await page.getByRole('button', { name: 'Start over with a past' }).last().focus();
+  await page.keyboard.type('\n');
   await baton.getByText('Toner for the label printers').waitFor({ timeout: PAST_TIMEOUT_MS });
   await followRing(page, stepOn(page, 'Which step is slowest?'));
   await baton.getByText('Toner for the label printers').waitFor({ state: 'detached' });
