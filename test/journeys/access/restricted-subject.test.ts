@@ -41,6 +41,26 @@ it('lets people with access approve a restricted policy page, and shows it to no
   expect((await story.approval('ada', place)).state).toBe('approved');
 });
 
+it.each([
+  ['an approver', {}, 'Approval requested'],
+  ['a voter', { vote: { options: [{ name: 'Yes' }, { name: 'No' }] } }, 'Vote requested'],
+])('stops asking %s without access while the approval is outdated', async (_, more, asking) => {
+  const story = await openStory();
+  const { confluence } = story.sandbox;
+  const original = confluence.page(place.id)?.text;
+  await story.define('Policy review', [step(['ben', 'cleo'], more)], { terms: { changes: { onChange: 'mark' } } });
+  confluence.restrict(place.id, { users: [ada.accountId, ben.accountId, BATON] }, ada.accountId);
+  await story.start('Policy review', { place });
+
+  await story.editPage(place.id, ada.accountId, { text: 'No refunds.' });
+  expect(story.headlines('cleo')).toEqual(['Approval outdated: a page you can’t open']);
+  expect(JSON.stringify(story.message('cleo'))).not.toMatch(/Return policy|refunds|thirty/);
+  expect(actionsOf(story.message('cleo'))).toEqual(['check-access']);
+
+  await story.editPage(place.id, ada.accountId, { text: original });
+  expect(story.headlines('cleo')).toEqual([`${asking}: a page you can’t open`]);
+});
+
 it('pauses an approval while Baton can’t see its page, and continues afterward', async () => {
   const story = await openStory();
   const { confluence } = story.sandbox;

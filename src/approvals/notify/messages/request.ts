@@ -94,7 +94,8 @@ const pendingNotes = (approval: Approval): readonly Phrase[] => [
 /** The request for a reader without access. It offers no decision and shows only the state of the approval. */
 function hiddenRequest(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
   const { approval, row, isEmail } = source;
-  if (readerSeat(approval, reader, row.step).ok) {
+  const hasSeat = readerSeat(approval, reader, row.step).ok;
+  if (hasSeat && approval.outdatedAt === undefined) {
     const approver = principalOf(approval, row.step, reader);
     const denied = approver === undefined ? 'request-hidden' : 'request-hidden-delegate';
     const message = row.isAccessUnknown
@@ -106,7 +107,7 @@ function hiddenRequest(source: MessageSource, step: Step, reader: PersonId): App
     approval.status === 'pending'
       ? noDecisionMessage(source, step, reader)
       : say(source, approval.status, { result: 'There is nothing for you to do.' });
-  return { ...message, facts: [] };
+  return { ...message, facts: [], offers: hasSeat ? { checkAccess: true } : message.offers };
 }
 
 function openRequest(source: MessageSource, seat: Seat, reader: PersonId): ApprovalMessage {
