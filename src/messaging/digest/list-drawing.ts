@@ -50,13 +50,14 @@ export async function loadLines(
   return lines.flat();
 }
 
-/** The rules of a single message apply. A row that is up to date has already been checked for this snapshot. */
+/** The rules of a single message apply: a yes holds for the snapshot that was checked, and a no is checked each time. */
 async function withAccess(
   { access, clock }: ListDrawingDeps,
   { row, snapshot }: CheckedLine,
   isNew: boolean,
 ): Promise<Notification> {
-  if (!isNew && row.claim === undefined && row.shown >= snapshot.sequence) return row;
+  const isUpToDate = !isNew && row.claim === undefined && row.shown >= snapshot.sequence;
+  if (isUpToDate && !row.hidden) return row;
   const claimed = markClaimed(row, isNew ? 'post' : 'update', clock.now());
   const found = await causedBy(latestCorrelation(row), () => accessOfReaders(access, claimed, snapshot));
   return { ...row, ...toStoredAccess(found) };

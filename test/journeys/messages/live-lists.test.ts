@@ -196,6 +196,23 @@ describe('a line', () => {
     expect(first().button?.action_id).toBe('read');
   });
 
+  it.each([
+    ['is approved', () => site.approve('Order 2')],
+    ['is renamed', () => site.rename('Order 2', 'New Order 2')],
+    ['is hidden', () => Promise.resolve(site.hide('Order 2')).then(() => site.rename('Order 2', 'New Order 2'))],
+  ])('shows its title to a reader who has access again, when another line %s', async (_, changeOtherLine) => {
+    await openList();
+    site.hide('Order 1');
+    await site.rename('Order 1', 'New Order 1');
+    await site.settle(1);
+    site.sandbox.jira.restrict(site.placeOf('Order 1').id, undefined, ada.accountId);
+
+    await changeOtherLine();
+    await site.settle(1);
+
+    expect(first().button?.action_id).toBe('read');
+  });
+
   it('closes in every list of reminders, however old', async () => {
     await openList();
     const approvalIds = (await site.inbox('ben')).map(({ approvalId }) => approvalId);
