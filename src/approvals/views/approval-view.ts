@@ -58,6 +58,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     state: approval.status,
     outdated: approval.outdatedAt !== undefined,
     setAside: approval.listing?.setAside,
+    turns: [],
     ...restartView(approval),
     overdueSince: overdueSince(approval),
     missing: missingNote(approval),

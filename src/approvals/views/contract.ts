@@ -3,6 +3,7 @@ import type { NoticeView } from '../../features/history/contract';
 import type { DelegationView } from '../../site/people/core/delegation-view';
 import type { UnknownAccessReason } from '../../site/subjects/core/access';
 import type { ApprovalOutcome, DecisionKind, DecisionSurface, Step } from '../core/model';
+import type { Task } from '../core/turns/turn';
 import type { DecidingApproval } from '../core/verdict/verdict';
 
 export type DefinitionSummary = {
@@ -98,10 +99,10 @@ export type StepView = {
   closedBy?: string;
 };
 
-/** The actions that the viewer may take now. */
 /** The approvals that a rejection would overrule, and the newest of them. */
 type EndedView = { count: number; id: string; startedAt: number };
 
+/** The actions that the viewer may take now. */
 export type AllowedActionsView = {
   decide?: {
     step: number;
@@ -153,6 +154,8 @@ export type ChangeView = { part: string; before: string; after: string; text?: H
 export type ChangeSectionView = {
   heading: string;
   approved?: { by: HistoryText; at: number };
+  /** Such as "Last edited by Eva Stone, and earlier by Dev Ellis". */
+  editedBy?: HistoryText;
   url?: string;
   sentences: readonly HistoryText[];
   passages: readonly { caption: HistoryText; pieces: readonly { text: HistoryText; mark?: 'removed' | 'added' }[] }[];
@@ -172,6 +175,9 @@ export type ShownChangeView = {
   sections: readonly ChangeSectionView[];
 };
 
+/** What the approval waits for, and from whom. For `renew`, it waits for Baton, and `who` are the editors. */
+export type TurnView = { task: Task; who: readonly string[]; step: number; since: number };
+
 export type ApprovalView = {
   id: string;
   definitionId: string;
@@ -189,7 +195,14 @@ export type ApprovalView = {
   outdated: boolean;
   /** Set if the approval doesn't count, because another approval was rejected or a newer one determines the verdict. */
   setAside?: 'overruled' | 'replaced';
-  /** Set if the approval is outdated, expired, or no longer valid, and no newer one has replaced it. */
+  turns: readonly TurnView[];
+  /** When Baton asks the approvers about an edit. */
+  renewsAt?: number;
+  /** A sentence that says why Baton didn't. */
+  notRenewed?: string;
+  /** Set while Baton can't read the subject. Says how to give it access. */
+  unreadable?: string;
+  /** Set if the next step is to request approval again, and no one has yet. */
   awaitsRestart?: true;
   /** Set if an earlier approval counts while this one is open. A restart ends that. */
   keepsEarlier?: true;
@@ -201,6 +214,8 @@ export type ApprovalView = {
   missing?: string;
   /** Changes since the approval was started or decided. */
   changes: readonly ChangeView[];
+  /** The same changes, word by word. A viewer who can decide has theirs in `may.decide`. */
+  sections?: readonly ChangeSectionView[];
   /** The changes that caused people to be asked again. */
   askedAgain?: { at: number; changes: readonly ChangeView[] };
   /**
@@ -214,6 +229,8 @@ export type ApprovalView = {
   version?: number;
   /** The approved page version, with its URL. */
   approvedVersion?: { version: number; url: string };
+  /** For any other approval of a page: the version that was approved before it. */
+  lastApprovedVersion?: { version: number; url: string };
   /** Compares the page with the version that was approved, or that the approvers were asked about before. */
   changesUrl?: string;
   requester: string;
@@ -308,7 +325,9 @@ export type InboxTask =
   /** All votes are in, and the viewer is the moderator. */
   | { type: 'close-vote'; tied: readonly TiedOption[]; content?: string }
   /** An approver asked for changes to the viewer's request. */
-  | { type: 'resubmit'; by?: string; remark?: string };
+  | { type: 'resubmit'; by?: string; remark?: string }
+  /** The viewer has to request approval again, or to give Baton access. `text` says so in a sentence. */
+  | { type: 'follow-up'; text: string };
 
 export type ListedApproval = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'subject' | 'requester' | 'note'> & {
   startedAt: number;

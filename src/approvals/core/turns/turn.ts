@@ -1,0 +1,41 @@
+import type { Instant, PersonId } from '../../../base/shared/brand';
+
+/** What an approval can wait for. */
+export type Task =
+  | 'decide'
+  | 'close-vote'
+  | 'answer'
+  /** Make the changes that an approver asked for, and submit again. */
+  | 'resubmit'
+  /** Get a stuck step moving. */
+  | 'unblock'
+  /** Follow up with approvers whom Baton has stopped reminding. */
+  | 'chase'
+  /** Wait for an approver who is away, or ask someone else. */
+  | 'cover-absence'
+  /** Let Baton read the subject of an open approval, or of an approved one. */
+  | 'lift-hold'
+  | 'allow-check'
+  /** Baton is about to ask the approvers about an edit. This turn is Baton's, and its people are only told. */
+  | 'renew'
+  /** Improve an edit that wasn't approved, or take it back. */
+  | 'revise'
+  /** Request approval again. */
+  | 'replace-outdated'
+  | 'replace-expired'
+  | 'replace-ending'
+  | 'replace-lapsed';
+
+export type Turn = {
+  readonly who: PersonId;
+  readonly task: Task;
+  /** 0 if the turn is about the whole approval. */
+  readonly step: number;
+  readonly since: Instant;
+  /** Tells apart the questions, absences, or ballots of one step. */
+  readonly key?: number;
+  /** Set if the person needs no notice, because they began the turn themselves or hear of it in another way. */
+  readonly isSilent?: boolean;
+  /** Set if someone else is responsible too, so that no one has to stand in for this person. */
+  readonly isShared?: boolean;
+};
