@@ -9,6 +9,8 @@ import type { Approval } from './model';
 import { type ApprovalRun, append, applyAll, eventsOf } from './run';
 import { mustStartOver } from './steps/foreign-places';
 import { withUnnamedPlaces } from './steps/outsiders';
+import { followOpenEdits } from './turns/editors';
+import { followTurns } from './turns/follow-read';
 
 /**
  * Updates an approval with what was read. Facts that can block a step are applied first, and facts that can unblock one
@@ -32,10 +34,8 @@ export function applyFacts(
   const shown = withDisplay(named, reading.state, run.now.sequence);
   const listed = followFiles(shown, reading, after.now.sequence);
   const isNewRound = events.some((each) => each.type === 'content.changed' && each.meaning === 'ask-again');
-  return append(
-    after,
-    isNewRound ? { ...listed, next: watchFiles(listed.next, listedMark(listed.next), reading) } : listed,
-  );
+  const next = isNewRound ? watchFiles(listed.next, listedMark(listed.next), reading) : listed.next;
+  return followTurns(run, append(after, { ...listed, next }), reading);
 }
 
 /** Applies the facts that determine which steps are open, and therefore which need an approver lookup. */
@@ -43,7 +43,8 @@ export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReadin
   const { subject, facts, content, involved, isClosed, closedSince } = reading.state;
   const { definedSteps: steps } = reading;
   const followConditions = { type: 'follow-conditions', facts, content } as const;
-  const observed = applyAll(run, [
+  const withAuthors = append(run, { next: followOpenEdits(run.approval, reading, run.now.at), events: [] });
+  const observed = applyAll(withAuthors, [
     ...(steps === undefined ? [] : [{ type: 'adopt-conditions', steps } as const]),
     { type: 'follow-subject', subject },
     { type: 'follow-sharing', subject, facts },

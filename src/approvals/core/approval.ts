@@ -91,7 +91,17 @@ export function renewalTimeOf({ terms }: Pick<Approval, 'terms'>, validUntil: In
   return days === 0 ? validUntil : (Math.floor(validUntil / DAY_MS) - days) * DAY_MS;
 }
 
-export const isRenewal = ({ automatic, follows }: Approval): boolean => automatic === true && follows !== undefined;
+/** Whether Baton started the approval because the validity of the one before it was ending. */
+export const isRenewal = ({ automatic, follows, afterEdit }: Approval): boolean =>
+  automatic === true && follows !== undefined && afterEdit !== 'renewal';
+
+/** Whether the requester hears nothing if it is approved. The admin of a run gets one message at its end instead. */
+export const isApprovedQuietly = ({ runBy, automatic, firstRequester }: Approval): boolean =>
+  runBy !== undefined || (automatic === true && firstRequester !== undefined);
+
+/** Whether an edit after the outcome outdates the approval. */
+export const isOutdatedByEdits = ({ terms }: Approval): boolean =>
+  terms.changes.onChange === 'mark' || terms.changes.onChange === 'ask-again';
 
 /** Whether the renewal was put off until the page leaves the archive. */
 export const awaitsUnarchiving = (approval: Approval): boolean =>

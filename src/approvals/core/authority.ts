@@ -7,6 +7,7 @@ import type { AdminRole, Approval, CommandCaller } from './model';
 import { inScope } from './scope';
 import { actingRequester, requestersOf } from './steps/stand-in';
 import { hasNoPlace } from './steps/vacancies';
+import { mayTakeOver } from './turns/edit-state';
 
 /** Who may manage an approval. What approvers and moderators may do follows from their place in a step instead. */
 
@@ -22,25 +23,17 @@ const POWERS = {
   requester: REQUESTER,
   /** The definition's owner can respond for a customer who doesn't. */
   'portal-owner': ['resubmit'],
+  /** An editor or the owner of a page that needs approval again. */
+  editor: ['restart'],
 } as const;
 
 export type Role = keyof typeof POWERS;
 export type Power = (typeof POWERS)[Role][number];
 
-type ApprovalOwnership = Pick<
-  Approval,
-  'requester' | 'formerRequesters' | 'definition' | 'ownerStandsIn' | 'runBy' | 'steps' | 'terms' | 'subject'
->;
-
 export const JIRA_ADMIN: AdminRole = { type: 'jira-admin' };
 
 /** The caller's roles in this approval, most privileged first. `step` is the step that they want to change. */
-function rolesOf(
-  approval: ApprovalOwnership,
-  { id, role }: CommandCaller,
-  power: Power,
-  step?: number,
-): readonly Role[] {
+function rolesOf(approval: Approval, { id, role }: CommandCaller, power: Power, step?: number): readonly Role[] {
   const { requester, definition } = approval;
   const isRequester = id === requester || id === actingRequester(approval);
   const isVoid =
@@ -48,39 +41,36 @@ function rolesOf(
   const own: readonly Role[] = isDirect(definition) ? ['direct-requester', 'requester'] : ['requester'];
   const ofRun: readonly Role[] = repairsOwnRun(approval, { id, role }, power, step) ? ['run-admin'] : [];
   const ofPortal: readonly Role[] = id === definition.owner && isShownToCustomer(approval) ? ['portal-owner'] : [];
-  return [...(role === undefined || isVoid ? [] : [role.type]), ...ofRun, ...(isRequester ? own : []), ...ofPortal];
+  const ofPage: readonly Role[] = mayTakeOver(approval, id) ? ['editor'] : [];
+  const asAdmin = role === undefined || isVoid ? [] : [role.type];
+  return [...asAdmin, ...ofRun, ...(isRequester ? own : []), ...ofPortal, ...ofPage];
 }
 
 /**
  * A space's admin is the requester of every approval in their run over its existing pages, but may still hand a stuck
  * step to a colleague. They add a person only if there is no place to reassign.
  */
-function repairsOwnRun(
-  { runBy, steps }: ApprovalOwnership,
-  { id, role }: CommandCaller,
-  power: Power,
-  index?: number,
-): boolean {
+function repairsOwnRun({ runBy, steps }: Approval, { id, role }: CommandCaller, power: Power, index?: number): boolean {
   if (id !== runBy || role?.type !== 'space-admin' || !inScope(role.scope, role.subject)) return false;
   const step = index === undefined ? undefined : steps[index];
   return step?.status === 'open' && step.deadlock !== undefined && (power !== 'add' || hasNoPlace(step));
 }
 
 /** The caller's most privileged role that has this power. */
-const roleWith = (approval: ApprovalOwnership, by: CommandCaller, power: Power, step?: number): Role | undefined =>
+const roleWith = (approval: Approval, by: CommandCaller, power: Power, step?: number): Role | undefined =>
   rolesOf(approval, by, power, step).find((role) => POWERS[role].some((each) => each === power));
 
-export const may = (approval: ApprovalOwnership, by: CommandCaller, power: Power, step?: number): boolean =>
+export const may = (approval: Approval, by: CommandCaller, power: Power, step?: number): boolean =>
   roleWith(approval, by, power, step) !== undefined;
 
 /** Anyone who may submit again for a customer may also answer for them. */
-export const mayAnswer = (approval: ApprovalOwnership, id: PersonId, role?: AdminRole): boolean =>
+export const mayAnswer = (approval: Approval, id: PersonId, role?: AdminRole): boolean =>
   id === actingRequester(approval) ||
   (!isExternal(id) && isShownToCustomer(approval) && may(approval, { id, role }, 'resubmit'));
 
 /** The role that lets the caller give a place to `to`. Ignores any rights that come from the caller's own place. */
 export function roleForGivingPlace(
-  approval: ApprovalOwnership,
+  approval: Approval,
   by: CommandCaller,
   power: 'add' | 'reassign',
   to: PersonId,
@@ -94,7 +84,7 @@ export function roleForGivingPlace(
 
 function roleLimitRefusal(
   role: Role,
-  approval: ApprovalOwnership,
+  approval: Approval,
   by: CommandCaller,
   to: PersonId,
 ): ApprovalRefusal | undefined {
@@ -113,7 +103,7 @@ function addressRefusal(role: Role, by: CommandCaller): ApprovalRefusal | undefi
 }
 
 /** An outsider sees what an email address sees, so making one takes the same right. */
-export function mayMakeOutsiders(approval: ApprovalOwnership, by: CommandCaller): boolean {
+export function mayMakeOutsiders(approval: Approval, by: CommandCaller): boolean {
   const role = roleWith(approval, by, 'add');
   return role !== undefined && addressRefusal(role, by) === undefined;
 }

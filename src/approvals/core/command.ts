@@ -10,6 +10,7 @@ import type {
   CommandCaller,
   DecisionKind,
   DecisionSurface,
+  EditRenewalFault,
   ExcludedPerson,
   RenewalFault,
   Step,
@@ -186,6 +187,10 @@ export type ApprovalCommand =
     }
   /** Records why Baton could not start the renewal. If `because` is missing, the renewal did start after all. */
   | { readonly type: 'give-up-renewal'; readonly because?: RenewalFault }
+  /** The renewal that was planned for `renewAt` has started or isn't needed, unless `because` says why it failed. */
+  | { readonly type: 'end-edit-renewal'; readonly renewAt?: Instant; readonly because?: EditRenewalFault }
+  /** Ends the turns about edits and lost access, because the definition was archived. */
+  | { readonly type: 'make-dormant' }
   /** Records that an automatic start was skipped, because Baton's own changes would restart the approval endlessly. */
   | { readonly type: 'stop-loop' }
   /** Records whether the subject is done or archived, and since when if the product reports it. */

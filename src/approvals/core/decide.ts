@@ -24,6 +24,7 @@ import { tick } from './deadlines/tick';
 import type { Approval, ClosedApproval, PendingApproval } from './model';
 import { followSilences } from './steps/round';
 import type { ApprovalCommandTime, ApprovalTransition } from './transition';
+import { endEditRenewal, makeDormant } from './turns/commands';
 
 /** Pure: the same approval, command and instant always give the same transition or refusal. */
 export function decide(
@@ -84,6 +85,10 @@ function dispatch(
       return shelve(approval, command, at);
     case 'give-up-renewal':
       return giveUpRenewal(approval, command);
+    case 'end-edit-renewal':
+      return endEditRenewal(approval, command, at);
+    case 'make-dormant':
+      return makeDormant(approval);
     case 'stop-loop':
       return ok({ next: approval, events: [{ type: 'approval.loop-stopped' }] });
     case 'ask':

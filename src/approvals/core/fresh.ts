@@ -6,7 +6,7 @@ import type { ApprovalCommand, ApprovalRefusal } from './command';
 import type { Workday } from './deadlines/overdue';
 import type { Readers } from './deadlines/time-to-object';
 import type { StepDefinition } from './definition';
-import type { AdminRole, Approval } from './model';
+import type { AdminRole, Approval, PageEditor } from './model';
 
 declare const fresh: unique symbol;
 
@@ -21,6 +21,10 @@ export type SubjectReading = {
   readonly baselines?: Approval['baselines'];
   /** Whether every edit since the last read was minor. */
   readonly isMinor: boolean;
+  /** The authors of the page versions that are new to the approval, oldest first. */
+  readonly authors?: { readonly people: readonly PageEditor[]; readonly isComplete: boolean };
+  /** What the current definition means for an approved page that was edited. */
+  readonly definition?: 'renews' | 'active' | 'archived';
   /** For each step, the key of the address in its field. Only if the approval has outsiders. */
   readonly addressKeys?: readonly string[];
   /** The current definition's steps, for an older record that doesn't store its step conditions. */

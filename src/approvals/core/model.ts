@@ -9,6 +9,9 @@ export type PendingApproval = Extract<Approval, { status: 'pending' }>;
 export type ClosedApproval = Exclude<Approval, PendingApproval>;
 export type ApprovalOutcome = ClosedApproval['status'];
 export type RenewalFault = NonNullable<ClosedApproval['notRenewed']>;
+export type PageEditor = NonNullable<Approval['editors']>[number];
+export type PageEdits = NonNullable<Approval['edited']>;
+export type EditRenewalFault = NonNullable<PageEdits['notRenewed']>['because'];
 export type FieldValue = NonNullable<Approval['fields']>['atStart'][number];
 
 export type Step = Approval['steps'][number];

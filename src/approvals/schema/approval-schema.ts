@@ -194,8 +194,11 @@ const stepTerms = {
   /** The due date that a Jira admin has granted. No later round is due before it. */
   extendedTo: optionalInstant,
 };
-/** Set after an edit, until the new round's requests go out at `at`. `since` is the time of the first edit. */
-const nextRequest = optionalLazy(() => z.object({ since: instant, at: instant }));
+/**
+ * Set after an edit, until the new round's requests go out at `at`. `since` is the time of the first edit. `only` has
+ * the positions of the approvers who get one. Without it, all of them do.
+ */
+const nextRequest = optionalLazy(() => z.object({ since: instant, at: instant, only: z.optional(z.array(index)) }));
 
 const running = {
   /** When the current round began. */
@@ -302,6 +305,12 @@ const listing = optionalLazy(() => {
     isRenewed: optionalTrue,
     /** Set if a newer approval, other than a renewal, was started after this one expired or lapsed. */
     isRequestedAgain: optionalTrue,
+    /** Set if this approval's content has changed, and a newer one is approved and final. */
+    isRetired: optionalTrue,
+    /** The last request after this approval of a page, if none of them is open or approved. */
+    failed: z.optional(z.object({ closedAt: instant, digest: anyText, requester: account })),
+    /** Set on a failed request after an edit, once the page needs nothing more from its editors. */
+    isFollowedUp: optionalTrue,
     /** The approvals among the baselines that no longer count. */
     voidBaselines: z.optional(z.array(approvalId)),
     /** Where the subject is now, if it has moved since the approval stopped following it. */
@@ -313,6 +322,45 @@ const listing = optionalLazy(() => {
     sameTextIn: optionalNumber,
   });
 });
+const renewalFault = z.enum([
+  'definition-archived',
+  'out-of-scope',
+  'no-step-applies',
+  'page-too-large',
+  'subject-gone',
+  'not-licensed',
+  'outside-space',
+  'owner-without-access',
+  'external-not-allowed',
+  /** The definition has changed, and the people chosen earlier no longer fit its steps. */
+  'needs-people',
+  /** A newer approval is already in force, so the requester is not notified. */
+  'succeeded',
+  /** The renewal starts when the page leaves the archive, so the requester is not notified. */
+  'page-archived',
+]);
+/** `isMember` is set for an active member of Confluence. Apps and guests can edit too. */
+const editor = { id: account, isMember: optionalTrue };
+const edited = optionalLazy(() =>
+  z.object({
+    /** When the turn about these edits began. */
+    since: instant,
+    /** If that was after a later request had failed, the time at which that request closed. */
+    after: optionalInstant,
+    /** The last editor comes last. `since` is their first edit in this turn, if they have made one. */
+    by: z.array(z.object({ ...editor, since: optionalInstant })),
+    /** Set if `by` lacks someone. */
+    isIncomplete: optionalTrue,
+    /** When Baton asks the approvers again, or why it couldn't. */
+    renewAt: optionalInstant,
+    notRenewed: z.optional(
+      z.object({
+        because: z.enum([...renewalFault.options, 'no-member', 'editors-unknown', 'switched-off', 'request-open']),
+        at: instant,
+      }),
+    ),
+  }),
+);
 const terms = {
   id: z.pipe(anyText, z.transform(toApprovalId)),
   definition: z.object({
@@ -340,8 +388,32 @@ const terms = {
   hasOtherReporter: optionalTrue,
   /** The page's title when the requester asked, which they may be shown even after the page is gone. */
   requestedTitle: optionalText,
-  /** Requesters who were replaced, in this approval or its predecessor. */
+  /** Requesters who were replaced, in this approval or its predecessor, and editors who count as requesters. */
   formerRequesters: z.optional(z.array(account)),
+  /** When the requester took another one's place. */
+  requesterSince: optionalInstant,
+  /** Set once an edit has led to an approval in this line: the requester before that. */
+  firstRequester: z.optional(account),
+  /** Set on the renewal of an approval that a person had requested. */
+  wasRequestedByHand: optionalTrue,
+  /** `since` is when Baton first saw this person as the owner. */
+  pageOwner: optionalLazy(() => z.object({ id: account, since: instant })),
+  /** Set if this request is about edits of an approved page. It is a `renewal` if those edits started it. */
+  afterEdit: z.optional(z.enum(['renewal', 'request'])),
+  /** For a request after an edit, the page version that was last approved. */
+  approvedBefore: optionalNumber,
+  /** Who edited the page between its last approval, or else this request, and the outcome. The last one comes last. */
+  editors: optionalLazy(() => z.array(z.object(editor))),
+  /** The edits of the page since this approval was approved. */
+  edited,
+  /** The page version up to which `editors` and `edited` have the authors. */
+  authorsKnownTo: optionalNumber,
+  /** The last edit of which people were told: its event, and the content before it. Without `sequence`, no one was. */
+  editNews: optionalLazy(() => z.object({ at: instant, sequence: optionalNumber, from: optionalText })),
+  /** Set while edits and lost access are no one's turn, because the subject or the definition is archived or deleted. */
+  isDormant: optionalTrue,
+  /** When the approval last stopped being dormant. */
+  resumedAt: optionalInstant,
   /** The people who objected before this direct request was restarted. The requester can't remove or replace them. */
   objectors: z.optional(z.array(person)),
   addressOwners,
@@ -445,24 +517,7 @@ const terms = {
   listing,
   steps: z.array(step),
 };
-const renewalFault = z.enum([
-  'definition-archived',
-  'out-of-scope',
-  'no-step-applies',
-  'page-too-large',
-  'subject-gone',
-  'not-licensed',
-  'outside-space',
-  'owner-without-access',
-  'external-not-allowed',
-  /** The definition has changed, and the people chosen earlier no longer fit its steps. */
-  'needs-people',
-  /** A newer approval is already in force, so the requester is not notified. */
-  'succeeded',
-  /** The renewal starts when the page leaves the archive, so the requester is not notified. */
-  'page-archived',
-]);
-const cancelReason = z.enum(['by-requester', 'by-admin', 'subject-deleted', 'restarted', 'overruled']);
+const cancelReason = z.enum(['by-requester', 'by-admin', 'subject-deleted', 'restarted', 'overruled', 'edit-undone']);
 export const approval = z.discriminatedUnion('status', [
   z.object({ ...terms, status: z.literal('pending') }),
   z.object({

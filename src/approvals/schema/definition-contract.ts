@@ -134,6 +134,8 @@ const changes = z.strictObject({
   ignoreMinorEdits: z._default(z.boolean(), false),
   ignoreWhitespace: z._default(z.boolean(), true),
   files: z.optional(z.boolean()),
+  /** With `ask-again`: when an approved page is edited, Baton asks its approvers again. */
+  renew: z.optional(z.boolean()),
 });
 /** Settings for the whole approval. A running approval keeps the settings it started with. */
 export const definedTerms = z.strictObject({

@@ -231,7 +231,7 @@ export const approvalEvent = z.lazy(() =>
     /** A decision was taken back after the approval had closed. */
     z.object({
       type: z.literal('approval.reopened'),
-      /** Set if a run's approval was approved, which its admin isn't told. */
+      /** Set if the requester wasn't told of the outcome. */
       wasUntold: z.optional(z.literal(true)),
       by: person,
       because: z.optional(z.enum([...revokedBecause.options, 'unreadable'])),
@@ -244,6 +244,8 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('approval.loop-stopped') }),
     /** Another approval has changed whether rejecting this one would end any others. */
     z.object({ type: z.literal('line.changed'), endsOthers: z.boolean(), isBaseline: z.optional(z.boolean()) }),
+    /** A closed approval's turns have changed without another event. `isBack` means that earlier ones apply again. */
+    z.object({ type: z.literal('turns.changed'), isBack: z.optional(z.literal(true)) }),
     z.object({ type: z.literal('approval.shelved'), as: z.enum(['archived', 'deleted', 'none']), by: account }),
   ]),
 );

@@ -4,6 +4,7 @@ import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval, ClosedApproval } from '../model';
 import { type ApprovalTransition, andThen, closeApproval, SYSTEM } from '../transition';
+import { turnEvents } from '../turns/closed-turns';
 
 export function cancel(
   approval: Approval,
@@ -29,10 +30,14 @@ export function cancel(
  * Records the deletion without changing the outcome, because the product reports a deletion only once and the approval
  * may still be reopened.
  */
-const noteDeletion = (approval: ClosedApproval): Result<ApprovalTransition, ApprovalRefusal> =>
-  approval.subjectDeleted || approval.status === 'cancelled' || approval.status === 'expired'
-    ? err('approval-closed')
-    : ok({ next: { ...approval, subjectDeleted: true }, events: [] });
+function noteDeletion(approval: ClosedApproval): Result<ApprovalTransition, ApprovalRefusal> {
+  const { status, subjectDeleted } = approval;
+  const isDormant = status === 'approved' || approval.isDormant;
+  const isKnown = subjectDeleted && isDormant === approval.isDormant;
+  if (isKnown || status === 'cancelled' || status === 'expired') return err('approval-closed');
+  const next = { ...approval, subjectDeleted: true, isDormant } as const;
+  return ok({ next, events: turnEvents(approval, next) });
+}
 
 /** Cancels an approval that reopens after its subject was deleted, just as if it had been open at the time. */
 export function cancelIfDeleted(

@@ -3,15 +3,10 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, PendingApproval, Step } from '../model';
-import {
-  type ApproverAbsence,
-  actingRequester,
-  awayUntil,
-  requesterAwaitedSince,
-  standInsFor,
-} from '../steps/stand-in';
+import { type ApproverAbsence, actingRequester, awayUntil, standInsFor } from '../steps/stand-in';
 import { awaitedIn } from '../steps/vote';
 import { type ApprovalTransition, withStep } from '../transition';
+import { latestStartOf, requesterTurnsOf } from '../turns/requester-turns';
 
 type StaffCommand = Extract<ApprovalCommand, { type: 'staff' }>;
 type FoundAbsences = NonNullable<Staffing['away']>;
@@ -105,7 +100,8 @@ export function noteRequester(
   const requesterCheck = { at, goneSince: isGone ? (before ?? at) : undefined };
   const events: ApprovalEvent[] = isGone && before === undefined ? [{ type: 'requester.deactivated' }] : [];
   // At the first check of a wait, its notices have yet to go out.
-  const wasTold = (approval.requesterCheck?.at ?? 0) >= (requesterAwaitedSince(approval) ?? Number.POSITIVE_INFINITY);
+  const wasTold =
+    (approval.requesterCheck?.at ?? 0) >= (latestStartOf(requesterTurnsOf(approval)) ?? Number.POSITIVE_INFINITY);
   if (wasTold && ownerStandsIn !== approval.ownerStandsIn)
     events.push({ type: 'requester.access-changed', ownerStandsIn: ownerStandsIn === true });
   const checked = { ...approval, ownerStandsIn, requesterCheck };

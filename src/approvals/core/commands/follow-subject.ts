@@ -1,7 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isClosedAfter } from '../../../site/subjects/core/closure';
-import { awaitsRestore, awaitsUnarchiving } from '../approval';
+import { awaitsRestore, awaitsUnarchiving, isDeleted } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval } from '../model';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
@@ -49,9 +49,23 @@ export function noteAccess(
     if (unreadable === undefined) return err('unchanged');
     return ok(reevaluateSteps({ next: readable, events: [{ type: 'subject.readable' }] }, { at, by: SYSTEM }));
   }
-  if (approval.status !== 'pending') return err('unchanged');
-  const next = { ...withoutEndedAbsences(approval, at), unreadable: { since: unreadable?.since ?? at, checkedAt: at } };
+  if (unreadable === undefined && !needsAccess(approval)) return err('unchanged');
+  const current = approval.status === 'pending' ? withoutEndedAbsences(approval, at) : approval;
+  const next = { ...current, unreadable: { since: unreadable?.since ?? at, checkedAt: at } };
   return ok({ next, events: unreadable === undefined ? [{ type: 'subject.unreadable' }] : [] });
+}
+
+/** Whether an approved approval has yet to learn that Baton can't read its subject. */
+export const trustsItsAccess = (approval: Approval): boolean =>
+  approval.status === 'approved' && approval.unreadable === undefined && needsAccess(approval);
+
+/** Whether it matters that Baton can't read the subject: the approval is open, or says that the content is approved. */
+function needsAccess(approval: Approval): boolean {
+  if (approval.status !== 'approved') return approval.status === 'pending';
+  const { outdatedAt, validity, listing, subjectDeleted, isDormant, resumedAt, terms } = approval;
+  const isGone = subjectDeleted && (isDormant || resumedAt === undefined);
+  const counts = outdatedAt === undefined && validity !== 'lapsed' && !listing?.setAside && !isDeleted(approval);
+  return counts && !isGone && terms.changes.onChange !== 'ignore';
 }
 
 /** A subject that was closed at the start counts as closed only once it has been reopened and closed again. */

@@ -53,7 +53,7 @@ function observeContent(
   if (observation.changes.length === 0) return contentRestored(approval, seen, at);
   if (approval.status === 'pending' && asksAgain(approval))
     return ok(reevaluateSteps(askAgain(approval, observation, 'when-still'), { at, by: SYSTEM }));
-  if (isKnown(approval, observation)) return err('unchanged');
+  if (needsNoRecord(approval, observation)) return err('unchanged');
   if (isReturned(approval)) return ok(requestedChange(approval, observation));
   return ok(recordChange(approval, observation, onChange === 'tell' ? 'tell' : 'mark'));
 }
@@ -65,6 +65,10 @@ const isReturned = ({ steps }: Approval): boolean => steps.some(({ status }) => 
 
 const asksAgain = (approval: Approval): boolean =>
   approval.status === 'pending' && approval.terms.changes.onChange === 'ask-again' && !isReturned(approval);
+
+/** Once a newer approval has taken over, one change is enough, so that an edit's cost doesn't grow with a page's age. */
+const needsNoRecord = (approval: Approval, observation: ObservedContent): boolean =>
+  (approval.listing?.isRetired === true && approval.changed !== undefined) || isKnown(approval, observation);
 
 /** Baton takes its label off an outdated approval's subject, which changes the digest but is not another edit. */
 function isKnown({ changed, status, terms }: Approval, { seen, changes }: ObservedContent): boolean {

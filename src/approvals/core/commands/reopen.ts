@@ -5,6 +5,7 @@ import type { ApprovalEvent } from '../event';
 import type { Approval, OpenStep, PendingApproval, Step, StepClock } from '../model';
 import { askLater } from '../steps/round';
 import { endOfGroup, indexesOf, toOpenStep, toWaitingStep } from '../steps/steps';
+import { withEditors } from '../turns/editors';
 
 /** Restores the state before a decision: the step's group runs again, and the steps after it go back to waiting. */
 export function reopen(
@@ -43,7 +44,8 @@ export function reopenEvents(before: Approval, { steps }: PendingApproval): read
 function toPending(approval: Approval): PendingApproval {
   if (approval.status === 'pending') return approval;
   const { closedAt, finalAt, settled, cancelled, validUntil, validity, notRenewed, shelved, ...pending } = approval;
-  return { ...pending, status: 'pending' };
+  const { edited, isDormant, ...rest } = pending;
+  return withEditors<PendingApproval>({ ...rest, status: 'pending' }, edited?.by ?? []);
 }
 
 /**

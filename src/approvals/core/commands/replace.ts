@@ -49,7 +49,7 @@ export function replace(
     ...approval,
     definition: { ...approval.definition, owner: substituteId(approval.definition.owner, command) },
   };
-  const requesters = approval.requester === from ? withRequester(approval, to) : {};
+  const requesters = approval.requester === from ? { ...withRequester(approval, to), requesterSince: at } : {};
   const requested = asRequester ? { ...owned, ...requesters, requesterCheck: undefined } : owned;
   const next = places.reduce((current, place) => replaceAt(current, place, command, at), requested);
 

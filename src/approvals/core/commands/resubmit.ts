@@ -19,6 +19,7 @@ import {
   SYSTEM,
   withStep,
 } from '../transition';
+import { editNewsAfter } from '../turns/edit-news';
 import { askAgain, changeEvent } from './ask-again';
 import { withoutExcluded } from './merge-approvers';
 
@@ -65,8 +66,9 @@ export function resubmit(
   if (mustStartOver(approval, index, seen)) {
     const again = askAgain(approval, { seen, changes, at }, 'now');
     const after = reevaluateSteps(again, { at, by: SYSTEM });
+    const edit = { meaning: 'ask-again', sequence: sequence + 1, at, authors: [by] } as const;
     return ok({
-      next: { ...after.next, changedFrom, replies: withReply(after.next) },
+      next: { ...after.next, editNews: editNewsAfter(approval, edit), changedFrom, replies: withReply(after.next) },
       events: [submitted, ...after.events],
     });
   }

@@ -27,6 +27,8 @@ export type NewApproval = FieldSource &
     readonly runBy?: AccountId;
     /** The person or app whose change started the approval. */
     readonly changedBy?: AccountId;
+    /** The page's owner. */
+    readonly owner?: AccountId;
     /** Whether the subject is done or archived. */
     readonly isClosed?: boolean;
   };
@@ -68,6 +70,10 @@ export function start(
     requester,
     requestedTitle: subject.kind === 'page' && !automatic && follows === undefined ? subject.title : undefined,
     formerRequesters: about.formerRequesters,
+    firstRequester: about.firstRequester,
+    wasRequestedByHand: about.wasRequestedByHand,
+    afterEdit: about.afterEdit,
+    pageOwner: about.owner && { id: about.owner, since: at },
     ownerStandsIn: about.ownerStandsIn,
     objectors: about.objectors,
     startedAt: at,

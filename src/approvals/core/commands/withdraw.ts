@@ -1,5 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { ok, type Result } from '../../../base/shared/result';
+import { isApprovedQuietly } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ApprovalActor, Approver } from '../model';
@@ -64,7 +65,7 @@ function removeDecision(
 
   const reopened = reopen(approval, { index, step: { ...step, approvers } }, at);
   const events: ApprovalEvent[] = [withdrawn, ...reopenEvents(approval, reopened)];
-  const wasUntold = (approval.runBy !== undefined && approval.status === 'approved') || undefined;
+  const wasUntold = (isApprovedQuietly(approval) && approval.status === 'approved') || undefined;
   if (approval.status !== 'pending') events.unshift({ type: 'approval.reopened', by: decider, wasUntold });
   const advanced = andThen({ next: reopened, events }, (current) => advance(current, at, by));
   return reevaluateSteps(advanced, { at, by });

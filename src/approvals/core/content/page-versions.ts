@@ -41,3 +41,7 @@ export function approvedVersionOf(approval: Approval): ApprovedVersion | undefin
   const latest = currentContent(approval).version;
   return { version, url: versionUrl(subject, version), changesUrl: changesUrl(subject, version, latest) };
 }
+
+/** The page version that was approved before this request. */
+export const lastApprovedVersionOf = ({ baselines, approvedBefore }: Approval): number | undefined =>
+  approvedBefore ?? baselines?.find(({ approved }) => approved !== undefined)?.content.version;

@@ -13,8 +13,10 @@ import {
   type Step,
   type StepClock,
 } from '../model';
-import { actingRequester, isPortalRequest, isRequesterPresent, requesterAwaitedSince } from '../steps/stand-in';
+import { actingRequester, isPortalRequest } from '../steps/stand-in';
 import { areHidden } from '../steps/steps';
+import { editRenewalAt } from '../turns/edit-renewal';
+import { isRequesterPresent, latestStartOf, requesterTurnsOf } from '../turns/requester-turns';
 import { expiryOf, nextOverdueReminderAt } from './overdue';
 
 export const MAX_REQUESTER_REMINDERS = 5;
@@ -154,18 +156,29 @@ function nextNudgesOf(approval: Approval, step: Step): readonly (Instant | undef
   return [remindAt[reminded], escalations[escalated]?.at];
 }
 
-function dueTimesAfterClosing({
-  finalAt,
-  settled,
-  shelved,
-  terms,
-  validUntil,
-  validity,
-}: ClosedApproval): readonly Instant[] {
-  if (shelved?.as === 'deleted') return [];
-  if (!settled) return [finalAt];
-  if (validUntil === undefined || validity === undefined || validity === 'lapsed') return [];
-  return [validity === 'valid' ? renewalTimeOf({ terms }, validUntil) : validUntil];
+function dueTimesAfterClosing(approval: ClosedApproval): readonly Instant[] {
+  if (approval.shelved?.as === 'deleted') return [];
+  if (!approval.settled) return [approval.finalAt];
+  return [nextValidityStepAt(approval), editRenewalAt(approval), nextAccessRetryAt(approval)].filter(
+    (at) => at !== undefined,
+  );
+}
+
+function nextValidityStepAt({ terms, validUntil, validity }: ClosedApproval): Instant | undefined {
+  if (validUntil === undefined || validity === undefined || validity === 'lapsed') return undefined;
+  return validity === 'valid' ? renewalTimeOf({ terms }, validUntil) : validUntil;
+}
+
+/** When to retry an approved subject that Baton can't read. After a month, only an event or a visit does that. */
+export function nextAccessRetryAt({
+  status,
+  unreadable,
+  isDormant,
+  routineAfter = 0,
+}: ClosedApproval): Instant | undefined {
+  if (status !== 'approved' || unreadable === undefined || isDormant) return undefined;
+  const hasGivenUp = unreadable.checkedAt - unreadable.since > 30 * DAY_MS;
+  return hasGivenUp ? undefined : Math.max(readAgainAt(unreadable), routineAfter);
 }
 
 /** The requester is reminded on the step's remaining reminder dates, or once a working day if there are none. */
@@ -185,7 +198,7 @@ const nextReminderOf = (step: ReturnedStep): Instant | undefined => requesterRem
  */
 export function nextRequesterCheckAt(approval: Approval): Instant | undefined {
   const { requesterCheck, away, steps, routineAfter = 0 } = approval;
-  const since = requesterAwaitedSince(approval);
+  const since = latestStartOf(requesterTurnsOf(approval));
   if (since === undefined) return nextAccessCheckAt(approval);
   if (requesterCheck === undefined || requesterCheck.at < since) return since;
   const reminders = steps.flatMap((step) => (step.status === 'returned' ? requesterRemindersOf(step) : []));

@@ -3,7 +3,7 @@ import { DAY_MS } from '../../../base/shared/durations';
 import { awaitsUnarchiving, lastComparedVersion } from '../approval';
 import { checksSeen } from '../content/seen';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../model';
-import { nextApproverLookupAt, readAgainAt } from './clock';
+import { nextAccessRetryAt, nextApproverLookupAt, readAgainAt } from './clock';
 import { expiryOf } from './overdue';
 
 const WEEK_MS = 7 * DAY_MS;
@@ -30,7 +30,7 @@ export const followsEdits = (approval: Approval): boolean =>
 /** Whether the subject is due to be read even though no one has acted. */
 export function isReadDue(approval: Approval, at: Instant): boolean {
   const { status, unreadable, steps, subject } = approval;
-  if (status !== 'pending') return false;
+  if (status !== 'pending') return at >= (nextAccessRetryAt(approval) ?? Number.POSITIVE_INFINITY);
   if (unreadable !== undefined) return at >= readAgainAt(unreadable);
   // Even if edits don't matter, a deletion does.
   const isDaily = subject.kind === 'page' && followsEdits(approval);

@@ -12,7 +12,8 @@ import { latestOf } from './succession';
 export type RequesterChoices = Pick<Approval, 'chosen' | 'note' | 'due'>;
 
 export type CarriedOver = RequesterChoices &
-  Pick<Approval, 'follows' | 'restart' | 'line' | 'formerRequesters' | 'ownerStandsIn' | 'objectors'>;
+  Pick<Approval, 'follows' | 'restart' | 'line' | 'formerRequesters' | 'ownerStandsIn' | 'objectors'> &
+  Pick<Approval, 'firstRequester' | 'wasRequestedByHand' | 'afterEdit'>;
 
 export const chosenFor = ({ chosen = [] }: Pick<Approval, 'chosen'>, index: number): readonly AccountId[] =>
   chosen.find(({ step }) => step === index)?.people ?? [];
@@ -31,6 +32,7 @@ export function carriedOver(former: Approval, { steps }: Pick<Definition, 'steps
   return {
     follows: former.id,
     formerRequesters: former.formerRequesters,
+    firstRequester: former.firstRequester,
     ownerStandsIn: former.ownerStandsIn,
     line: isDirect(former.definition) ? lineOf(former) : undefined,
     objectors: objectors.length === 0 ? undefined : objectors,

@@ -4,7 +4,7 @@ import { currentContent } from '../approval';
 import { expiryOf } from '../deadlines/overdue';
 import { withGap } from '../deadlines/time-to-object';
 import type { Approval, Approver, OpenStep, Step, StepClock, StepTerms } from '../model';
-import { isObjection, isUndecided, termsOf, toOpenStep, toWaitingStep } from './steps';
+import { isObjection, isUndecided, roundOf, termsOf, toOpenStep, toWaitingStep } from './steps';
 
 /**
  * A round is one question about one content: a step's requests, clock, escalations, decisions and silences. Every new
@@ -37,10 +37,10 @@ const withNewRequests = (approvers: readonly Approver[], which: (approver: Appro
   approvers.map((each) => (each.left === undefined && which(each) ? withNewRequest(each) : each));
 
 /** An objection that Baton had to refuse since the last edit still keeps the approver from counting as silent. */
-const withNewRequest = ({ round, objectedIn, ...approver }: Approver): Approver => ({
+const withNewRequest = ({ round, objectedIn, ...approver }: Approver, next = round + 1): Approver => ({
   ...approver,
-  round: round + 1,
-  objectedIn: objectedIn === round ? round + 1 : undefined,
+  round: next,
+  objectedIn: objectedIn === round ? next : undefined,
 });
 
 /** Begins a round whose requests go out at once. */
@@ -75,17 +75,36 @@ export function askLater(step: Step, at: Instant): Step {
 
 function nextRequestOf(step: Step, at: Instant): OpenStep['nextRequest'] {
   const since = (step.status === 'open' ? step.nextRequest?.since : undefined) ?? at;
-  return { since, at: Math.min(at + EDIT_DEBOUNCE_MS, since + LONGEST_WAIT_MS) };
+  return { since, at: Math.min(at + EDIT_DEBOUNCE_MS, since + LONGEST_WAIT_MS), only: clearedPositionsIn(step) };
 }
+
+/**
+ * An undecided approver keeps their request, which shows the edit. Undefined if everyone needs a new one, because their
+ * requests had closed, or their silence would approve.
+ */
+function clearedPositionsIn(step: Step): readonly number[] | undefined {
+  if (step.status !== 'open' || step.deadline?.onExpiry === 'approve') return undefined;
+  const earlier = step.nextRequest === undefined ? [] : step.nextRequest.only;
+  return (
+    earlier &&
+    step.approvers.flatMap(({ decision }, position) => (decision || earlier.includes(position) ? [position] : []))
+  );
+}
+
+export const getsNextRequest = ({ nextRequest, approvers }: OpenStep, approver: Approver): boolean =>
+  nextRequest !== undefined && (nextRequest.only?.includes(approvers.indexOf(approver)) ?? true);
 
 /** Sends the delayed requests, and starts `clock`. Anyone who joined after the last edit already has a request. */
 export function withRequestsSent(step: OpenStep, clock: StepClock | undefined, at: Instant): OpenStep {
   const { nextRequest: _, ...rest } = step;
+  const isDue = (each: Approver) => isUndecided(each) && each.askedAbout !== undefined && getsNextRequest(step, each);
+  // A channel gets a new message with the step's highest round.
+  const round = roundOf(step) + 1;
   const { escalations, escalated } = step.clock ?? clock ?? { escalations: [], escalated: 0 };
   return {
     ...rest,
     openedAt: at,
-    approvers: withNewRequests(step.approvers, (each) => isUndecided(each) && each.askedAbout !== undefined),
+    approvers: step.approvers.map((each) => (isDue(each) ? withNewRequest(each, round) : each)),
     clock: clock && { ...clock, escalations, escalated },
   };
 }

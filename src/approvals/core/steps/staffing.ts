@@ -18,13 +18,13 @@ import {
 import type { InvolvedPeople } from '../../../site/subjects/core/model';
 import type { Staffing } from '../command';
 import type { StepExclusion } from '../definition';
-import type { ExcludedPerson } from '../model';
-import { requestersOf } from './stand-in';
+import type { Approval, ExcludedPerson } from '../model';
+import { requestersOf, unapprovedEditorsOf } from './stand-in';
 
 type FoundPerson = Pick<ExcludedPerson, 'id' | 'isCustomer'> & { readonly active: boolean };
 export type FoundPeople = { readonly people: readonly FoundPerson[] };
 
-export type StaffingContext = {
+export type StaffingContext = Pick<Approval, 'afterEdit' | 'editors'> & {
   readonly exclude: readonly StepExclusion[];
   readonly requester: AccountId;
   readonly formerRequesters?: readonly AccountId[];
@@ -96,10 +96,11 @@ type ExclusionsByPerson = ReadonlyMap<PersonId, StepExclusion>;
  * Doesn't cover earlier deciders. That set can still change, so they are excluded later, when the result is applied.
  */
 export function barredBy(
-  context: Pick<StaffingContext, 'exclude' | 'requester' | 'formerRequesters' | 'involved'>,
+  context: Pick<StaffingContext, 'exclude' | 'requester' | 'formerRequesters' | 'involved' | 'afterEdit' | 'editors'>,
 ): ReadonlyMap<AccountId, StepExclusion> {
   const { exclude, involved } = context;
-  const barred = new Map<AccountId, StepExclusion>();
+  const editors = exclude.includes('last-editor') ? unapprovedEditorsOf(context) : [];
+  const barred = new Map<AccountId, StepExclusion>(editors.map((id) => [id, 'last-editor']));
   for (const because of exclude.filter((each) => each !== 'earlier-deciders')) {
     const people = because === 'requester' ? requestersOf(context) : [involved[because]];
     for (const id of people) if (id !== undefined && !barred.has(id)) barred.set(id, because);

@@ -52,22 +52,6 @@ export const actingRequester = ({
 }: Pick<Approval, 'requester' | 'definition' | 'ownerStandsIn'>): AccountId =>
   ownerStandsIn ? definition.owner : requester;
 
-/** When the approval began waiting for its requester to resubmit or restart it. */
-export function requesterAwaitedSince({ status, outdatedAt, steps }: Approval): Instant | undefined {
-  const times = [outdatedAt ?? [], ...steps.map((step) => (step.status === 'returned' ? step.returnedAt : []))].flat();
-  return status !== 'pending' || times.length === 0 ? undefined : Math.max(...times);
-}
-
-/** Whether the approval is waiting for a deactivated requester. */
-export const lacksRequester = (approval: Approval): boolean =>
-  approval.requesterCheck?.goneSince !== undefined && requesterAwaitedSince(approval) !== undefined;
-
-/** Whether a reminder would reach the requester while the approval is waiting for them. */
-export function isRequesterPresent(approval: Approval): boolean {
-  const requester = actingRequester(approval);
-  return standInsFor(approval, requester, { gone: lacksRequester(approval) ? [requester] : [] }).includes(requester);
-}
-
 /** Includes former requesters who were replaced. Restrictions on the requester still apply to them. */
 export const requestersOf = ({
   requester,
@@ -83,3 +67,10 @@ export const withRequester = (
   ownerStandsIn: undefined,
   formerRequesters: requestersOf(approval).filter((each) => each !== to),
 });
+
+/** In a request after an edit, a step that excludes the last editor excludes everyone who edited the approved page. */
+export const unapprovedEditorsOf = ({
+  afterEdit,
+  editors = [],
+}: Pick<Approval, 'afterEdit' | 'editors'>): readonly AccountId[] =>
+  afterEdit === undefined ? [] : editors.map(({ id }) => id);

@@ -15,7 +15,7 @@ import type {
   StepTerms,
 } from '../model';
 import { countPlaces } from './quorum';
-import { requestersOf } from './stand-in';
+import { requestersOf, unapprovedEditorsOf } from './stand-in';
 import { withSuccessors } from './succession';
 
 /** The fields that a step has in every status. */
@@ -138,10 +138,12 @@ export const isUndecided = ({ left, decision, barred }: Approver): boolean =>
  * Why a person is not allowed to decide in a step. Before the first lookup, only the requester is known to be excluded.
  */
 export function exclusionReason(
-  approval: Pick<Approval, 'requester' | 'formerRequesters'>,
+  approval: Pick<Approval, 'requester' | 'formerRequesters' | 'afterEdit' | 'editors'>,
   { exclude, excluded, barred = [] }: Pick<Step, 'exclude' | 'excluded' | 'barred'>,
   person: PersonId,
 ): ExcludedPerson['because'] | undefined {
+  if (exclude.includes('last-editor') && unapprovedEditorsOf(approval).some((each) => each === person))
+    return 'last-editor';
   if (exclude.includes('requester') && requestersOf(approval).some((each) => each === person)) return 'requester';
   return [...barred, ...excluded].find(({ id }) => id === person)?.because;
 }

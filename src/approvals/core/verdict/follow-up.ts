@@ -8,6 +8,7 @@ import { isDirect } from '../direct';
 import type { Approval, RenewalFault } from '../model';
 import { inScope } from '../scope';
 import { type CarriedOver, carriedOver } from '../steps/chosen';
+import { awaitsRequest, awaitsRevision } from '../turns/edit-state';
 import { successorsOf } from './verdict';
 
 /** Whether an approval can be renewed or restarted. `carriedOver` defines what the new approval inherits. */
@@ -33,15 +34,14 @@ export function renewalOf(
 /** A direct request has at most one successor. A second would replace the first while that one is still open. */
 export const restartsOnce = ({ definition }: Approval): boolean => isDirect(definition);
 
-/** Whether the approval has stopped counting, or can't go on, although no one ended or replaced it. */
-export const needsNewApproval = (approval: Approval): boolean =>
-  !isDeleted(approval) &&
-  approval.listing?.replacedBy === undefined &&
-  approval.status !== 'rejected' &&
-  approval.status !== 'cancelled' &&
-  (approval.outdatedAt !== undefined ||
-    approval.status === 'expired' ||
-    (approval.status === 'approved' && approval.validity === 'lapsed'));
+/** Whether the next step is to request approval again, and no one has done so yet. */
+export function needsNewApproval(approval: Approval): boolean {
+  if (isDeleted(approval)) return false;
+  if (awaitsRequest(approval) || awaitsRevision(approval)) return true;
+  if (approval.listing?.replacedBy !== undefined || approval.listing?.isFollowedUp) return false;
+  if (approval.status === 'pending') return approval.outdatedAt !== undefined;
+  return approval.status === 'expired' || approval.validity === 'lapsed';
+}
 
 /** Whether this open approval leaves the one before it in force. Its own restart wouldn't, because it lies between them. */
 export const keepsEarlier = ({ follows, listing }: Approval): boolean =>

@@ -3,6 +3,7 @@ import { rejectsFilesOf } from '../content/attachments';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval } from '../model';
+import { failedRequestAfter, isFollowedUp, isRetired } from './after-edit';
 import { voidBaselinesOf } from './earlier-approvals';
 import { newestFirst } from './order';
 import { AS_RECORDED, endedByRejecting, holdsIn, lineIn, overrulerOf, successorsOf, verdictOf } from './verdict';
@@ -32,6 +33,9 @@ export function placesInLine(
       ends: rejectionImpactOf(approval, present),
       voidBaselines: voidBaselinesOf(approval, present),
       earlier: earlier?.status === 'approved' ? earlierNote(approval, earlier, present) : undefined,
+      isRetired: isRetired(approval, present) || undefined,
+      failed: failedRequestAfter(approval, present),
+      isFollowedUp: isFollowedUp(approval, present) || undefined,
       isRenewed: isRenewed(approval, present) || undefined,
       isRequestedAgain: successors.get(id)?.some((each) => startedAfterEnd(approval, each)) || undefined,
     };
@@ -84,7 +88,8 @@ function listedInsteadOf(approval: Approval, present: readonly Approval[]): read
 function isOvertaken(approval: Approval, other: Approval, present: readonly Approval[]): boolean {
   if (!isDirect(approval.definition) || !isDirect(other.definition) || isDeleted(other)) return false;
   if (other.id === approval.id || other.status === 'cancelled' || newestFirst(other, approval) > 0) return false;
-  if (approval.status === 'approved') return approval.settled && !holdsIn(present, approval, AS_RECORDED);
+  if (approval.status === 'approved')
+    return approval.outdatedAt !== undefined || (approval.settled && !holdsIn(present, approval, AS_RECORDED));
   const [rejected, latest] = [closingContent(approval), currentContent(other)];
   const isLaterText = !isSameContent(latest, rejected) && (latest.version ?? 0) > (rejected.version ?? 0);
   return approval.status === 'rejected' && isLaterText;
@@ -100,7 +105,21 @@ export function isRetracted(approval: Approval, onSubject: readonly Approval[]):
 /** Whether the stored listings of a subject's approvals are out of date. */
 export function isListedWrongly(onSubject: readonly Approval[]): boolean {
   const placeOf = placesInLine(onSubject);
-  const textOf = ({ replacedBy, earlier, isRenewed, setAside, ends, voidBaselines }: Listing = {}) =>
-    [replacedBy, earlier?.id, earlier?.hasEnded, isRenewed, setAside, ends?.id, ends?.count, voidBaselines].join();
-  return onSubject.some((each) => textOf(placeOf(each)) !== textOf(each.listing));
+  return onSubject.some((each) => placeText(placeOf(each)) !== placeText(each.listing));
+}
+
+function placeText(listing: Listing = {}): string {
+  const { replacedBy, earlier, isRenewed, setAside, ends, voidBaselines } = listing;
+  const afterEdits = [listing.isRetired, listing.failed?.closedAt, listing.isFollowedUp];
+  return [
+    replacedBy,
+    earlier?.id,
+    earlier?.hasEnded,
+    isRenewed,
+    setAside,
+    ends?.id,
+    ends?.count,
+    voidBaselines,
+    afterEdits,
+  ].join();
 }

@@ -4,7 +4,7 @@ import { isInSpace, type Space } from '../../../site/subjects/core/spaces';
 import { isDeleted, isTrial } from '../approval';
 import { overdueSince } from '../deadlines/overdue';
 import type { Approval, ClosedApproval, PendingApproval } from '../model';
-import { lacksRequester } from '../steps/stand-in';
+import { lacksRequester } from '../turns/requester-turns';
 
 // The values in this file are stored in indexes. If you change one, add a pass in `events/backfill/passes.ts`.
 

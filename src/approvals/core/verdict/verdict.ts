@@ -117,6 +117,18 @@ export function successorsOf(approval: Approval, onSubject: readonly Approval[])
   return counting.filter((each) => each.id !== approval.id && (newestFirst(each, approval) < 0 || each === rejection));
 }
 
+/** The others, newest first, whether or not they count. */
+export function splitByAge(
+  approval: Approval,
+  all: readonly Approval[],
+): Record<'older' | 'newer', readonly Approval[]> {
+  const others = all.filter(({ id }) => id !== approval.id).sort(newestFirst);
+  return {
+    older: others.filter((each) => newestFirst(approval, each) < 0),
+    newer: others.filter((each) => newestFirst(approval, each) > 0),
+  };
+}
+
 /** The rejection that overrules an approval. If there are several, a final one wins, because it can't be undone. */
 export function overrulerOf(approval: Approval, line: readonly Approval[]): ClosedApproval | undefined {
   if (approval.status === 'rejected') return undefined;

@@ -1,0 +1,120 @@
+import type { AccountId, Instant } from '../../../base/shared/brand';
+import { isDeleted, renewalTimeOf } from '../approval';
+import { isPutOff } from '../commands/renewal';
+import { withOwner } from '../customer';
+import type { ApprovalEvent } from '../event';
+import type { Approval, ClosedApproval } from '../model';
+import { actingRequester } from '../steps/stand-in';
+import { awaitsRequest, awaitsRevision, contactOf, mayTakeOver } from './edit-state';
+import { requesterAndPortalOwner, turnsFor } from './requester-turns';
+import type { Task, Turn } from './turn';
+
+/** The part of `turnsOf` for an approval that has an outcome. */
+export const closedTurnsOf = (approval: ClosedApproval): readonly Turn[] =>
+  isDeleted(approval) ? [] : [...subjectTurnsOf(approval), ...expiryTurns(approval), ...validityTurns(approval)];
+
+/** The turns about an edit, or about a subject that Baton can't read. */
+export function subjectTurnsOf(approval: Approval): readonly Turn[] {
+  if (approval.status === 'pending' || approval.shelved !== undefined || approval.isDormant) return [];
+  if (awaitsRevision(approval)) return firstPerPerson(revisionTurns(approval));
+  if (!awaitsRequest(approval)) return accessTurns(approval);
+  return approval.edited?.renewAt === undefined
+    ? firstPerPerson(requestTurns(approval))
+    : editorTurns(approval, 'renew');
+}
+
+/** The event that has a closed approval's notices planned again, if its turns differ, or those of a failed request may. */
+export function turnEvents(before: Approval, after: Approval): readonly ApprovalEvent[] {
+  const concernsFailed = after.listing?.failed !== undefined && before.isDormant !== after.isDormant;
+  return concernsFailed || turnsText(before) !== turnsText(after) ? [{ type: 'turns.changed' }] : [];
+}
+
+const turnsText = (approval: Approval): string =>
+  JSON.stringify(approval.status === 'pending' ? [] : closedTurnsOf(approval));
+
+/** The requester of an approval that followed an edit was only its editor, and doesn't look after the page. */
+export const validityContactOf = (approval: Approval): AccountId =>
+  approval.firstRequester === undefined ? actingRequester(approval) : contactOf(approval);
+
+const editorTurns = ({ edited, resumedAt = 0 }: ClosedApproval, task: Task): readonly Turn[] =>
+  (edited?.by ?? []).flatMap(({ id: who, isMember, since }) =>
+    isMember && since !== undefined
+      ? [{ who, task, step: 0, since: Math.max(since, edited?.notRenewed?.at ?? 0, resumedAt), isShared: true }]
+      : [],
+  );
+
+function requestTurns(approval: ClosedApproval): readonly Turn[] {
+  const { edited, outdatedAt = 0, resumedAt = 0, subject } = approval;
+  const task = 'replace-outdated';
+  const since = Math.max(edited?.since ?? outdatedAt, edited?.notRenewed?.at ?? 0, resumedAt);
+  if (subject.kind === 'work-item')
+    return turnsFor(approval, requesterAndPortalOwner(approval), { task, step: 0, since });
+  const able = ableEditorsAmong(approval, edited?.by);
+  return [
+    contactTurn(approval, ableContactOf(approval), { task, since }),
+    ...editorTurns(approval, task).filter(({ who }) => able.some((each) => each === who)),
+  ];
+}
+
+function revisionTurns(approval: ClosedApproval): readonly Turn[] {
+  const { requester, closedAt: since, cancelled, editors } = approval;
+  const turn = { task: 'revise', step: 0, since } as const;
+  const others = [requester, ...ableEditorsAmong(approval, editors)].map((who) => ({ ...turn, who, isShared: true }));
+  return [{ ...turn, who: ableContactOf(approval) }, ...others].map((each) => ({
+    ...each,
+    isSilent: each.who === requester && cancelled === 'by-requester',
+  }));
+}
+
+const mayRequestAgain = (approval: Approval, person: AccountId): boolean =>
+  person === approval.requester || mayTakeOver(approval, person);
+
+const ableEditorsAmong = (approval: Approval, editors: Approval['editors'] = []): readonly AccountId[] =>
+  editors.map(({ id }) => id).filter((id) => mayRequestAgain(approval, id));
+
+/** An owner who is a chosen approver can't request approval, so the turn stays with the requester. */
+function ableContactOf(approval: Approval): AccountId {
+  const contact = contactOf(approval);
+  return mayRequestAgain(approval, contact) ? contact : approval.requester;
+}
+
+/** The turn of a page's new owner begins when Baton learns of them. */
+function contactTurn(
+  { pageOwner, requester }: Approval,
+  who: AccountId,
+  { task, since }: { task: Task; since: Instant },
+): Turn {
+  const isAsOwner = who === pageOwner?.id && who !== requester;
+  return { who, task, step: 0, since: isAsOwner ? Math.max(since, pageOwner.since) : since };
+}
+
+const firstPerPerson = (turns: readonly Turn[]): readonly Turn[] =>
+  turns.filter((turn) => turns.find(({ who }) => who === turn.who) === turn);
+
+/** Lost access matters only while the approval says that the subject is approved. */
+function accessTurns(approval: ClosedApproval): readonly Turn[] {
+  const { status, unreadable, outdatedAt, validity, listing, subject } = approval;
+  const counts = status === 'approved' && outdatedAt === undefined && validity !== 'lapsed' && !listing?.replacedBy;
+  if (unreadable === undefined || !counts) return [];
+  const who = subject.kind === 'page' ? contactOf(approval) : actingRequester(approval);
+  return [{ who, task: 'allow-check', step: 0, since: unreadable.since }];
+}
+
+function expiryTurns(approval: ClosedApproval): readonly Turn[] {
+  const { status, afterEdit, listing, closedAt } = approval;
+  if (status !== 'expired' || afterEdit !== undefined || listing?.isRequestedAgain) return [];
+  return turnsFor(approval, requesterAndPortalOwner(approval), { task: 'replace-expired', step: 0, since: closedAt });
+}
+
+/** No one has to act if a newer approval has taken over, or the page is archived. */
+function validityTurns(approval: ClosedApproval): readonly Turn[] {
+  const { validUntil, validity, notRenewed, listing } = approval;
+  if (validUntil === undefined || isPutOff(notRenewed) || listing?.isRenewed) return [];
+  const contact = validityContactOf(approval);
+  const turnsAbout = (task: Task, since: Instant): readonly Turn[] =>
+    turnsFor(approval, withOwner(approval, contact), contactTurn(approval, contact, { task, since }));
+  return [
+    ...(notRenewed === undefined ? [] : turnsAbout('replace-ending', renewalTimeOf(approval, validUntil))),
+    ...(validity === 'lapsed' && !listing?.isRequestedAgain ? turnsAbout('replace-lapsed', validUntil) : []),
+  ];
+}

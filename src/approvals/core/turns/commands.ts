@@ -1,0 +1,26 @@
+import type { Instant } from '../../../base/shared/brand';
+import { err, ok, type Result } from '../../../base/shared/result';
+import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import type { Approval } from '../model';
+import type { ApprovalTransition } from '../transition';
+import { turnEvents } from './closed-turns';
+
+/** Baton's own commands that end a closed approval's turns, or pass them on. */
+
+/** Leaves the renewal alone if another edit has planned it anew in the meantime. */
+export function endEditRenewal(
+  approval: Approval,
+  { renewAt, because }: Extract<ApprovalCommand, { type: 'end-edit-renewal' }>,
+  at: Instant,
+): Result<ApprovalTransition, ApprovalRefusal> {
+  const { edited } = approval;
+  if (edited?.renewAt === undefined || edited.renewAt !== renewAt) return err('unchanged');
+  const next = { ...approval, edited: { ...edited, renewAt: undefined, notRenewed: because && { because, at } } };
+  return ok({ next, events: turnEvents(approval, next) });
+}
+
+export function makeDormant(approval: Approval): Result<ApprovalTransition, ApprovalRefusal> {
+  if (approval.status === 'pending' || approval.isDormant) return err('unchanged');
+  const next = { ...approval, isDormant: true } as const;
+  return ok({ next, events: turnEvents(approval, next) });
+}

@@ -1,0 +1,56 @@
+import type { AccountId } from '../../../base/shared/brand';
+import { isOutdatedByEdits } from '../approval';
+import type { Approval, PageEditor } from '../model';
+import { latestOf } from '../steps/succession';
+
+/** Where a subject stands on its way back to approval after an edit, and who may take the next step. */
+
+/** Whether an approved approval has stopped counting after an edit, and no request has been made about that edit. */
+export function awaitsRequest(approval: Approval): boolean {
+  const { status, outdatedAt, edited, listing } = approval;
+  if (status !== 'approved') return false;
+  if (listing?.failed !== undefined) return isOutdatedByEdits(approval) && edited?.after === listing.failed.closedAt;
+  return outdatedAt !== undefined && listing?.replacedBy === undefined;
+}
+
+/** Whether the request was rejected, expired, or was cancelled by a person. */
+export function hasFailed(approval: Approval): boolean {
+  if (approval.status !== 'cancelled') return approval.status === 'rejected' || approval.status === 'expired';
+  return approval.cancelled === 'by-requester' || approval.cancelled === 'by-admin';
+}
+
+/** Whether a request about an edit has failed, and nothing has happened to the page since. */
+export const awaitsRevision = (approval: Approval): boolean =>
+  approval.afterEdit !== undefined && hasFailed(approval) && !approval.listing?.isFollowedUp;
+
+/** The people who edited the page since its approved content. The last editor comes last. */
+export const editorsOf = ({ status, edited, editors }: Approval): readonly PageEditor[] =>
+  (status === 'approved' ? edited?.by : editors) ?? [];
+
+/** Whether a person chose to request this approval, rather than a rule, a run over a space, or an edit. */
+export const isRequestedByHand = ({ automatic, wasRequestedByHand, runBy, firstRequester }: Approval): boolean =>
+  runBy === undefined && firstRequester === undefined && (!automatic || wasRequestedByHand === true);
+
+/** Who looks after the subject between its approvals. */
+export const contactOf = (approval: Approval): AccountId =>
+  isRequestedByHand(approval) ? approval.requester : (approval.pageOwner?.id ?? approval.requester);
+
+/** Whether an editor or the page's owner may request approval again, in their own name. */
+export function mayTakeOver(approval: Approval, person: AccountId): boolean {
+  const isAboutEdit = awaitsRevision(approval) || (awaitsRequest(approval) && approval.edited !== undefined);
+  const isEditor = editorsOf(approval).some(({ id, isMember }) => id === person && isMember);
+  return isAboutEdit && (isEditor || approval.pageOwner?.id === person) && !wouldLoseApprover(approval, person);
+}
+
+/** No one can be chosen for their own request, and a step may exclude the other editors along with the requester. */
+function wouldLoseApprover(approval: Approval, requester: AccountId): boolean {
+  const editors = editorsOf(approval).map(({ id }) => id);
+  return (approval.chosen ?? []).some(({ step: index, people }) => {
+    const step = approval.steps[index];
+    const lost = step && excludesEditors(step) ? [requester, ...editors] : [requester];
+    return step !== undefined && people.some((id) => lost.includes(latestOf(step, id)));
+  });
+}
+
+export const excludesEditors = ({ exclude }: Pick<Approval['steps'][number], 'exclude'>): boolean =>
+  exclude.includes('requester') || exclude.includes('last-editor');

@@ -1,0 +1,123 @@
+import type { Instant } from '../../../base/shared/brand';
+import { isFormer } from '../../../base/shared/brand';
+import { currentContent, isOutdatedByEdits, lastComparedVersion } from '../approval';
+import { closingContent } from '../content/page-versions';
+import type { SubjectReading } from '../fresh';
+import type { Approval, ClosedApproval, PageEditor, PageEdits } from '../model';
+import { withRenewalTime } from './edit-renewal';
+
+/** Records who has edited a page. Baton can miss a version, so it never says who wrote which words. */
+
+export const MAX_EDITORS = 50;
+
+/** The page version after which authors are new to the approval. */
+export function authorsKnownTo(approval: Approval): number {
+  if (approval.authorsKnownTo !== undefined) return approval.authorsKnownTo;
+  return approval.changed === undefined ? lastComparedVersion(approval) : (closingContent(approval).version ?? 0);
+}
+
+/** Adds new authors to an open approval. It must run before the approvers are looked up, because it can exclude some. */
+export function followOpenEdits(approval: Approval, reading: SubjectReading, at: Instant): Approval {
+  const { authors, content } = reading;
+  if (approval.status !== 'pending') return approval;
+  const owned = approval.pageOwner ? withPageOwner(approval, reading, at) : approval;
+  if (authors === undefined || (content.version ?? 0) <= authorsKnownTo(approval)) return owned;
+  return withEditors({ ...owned, authorsKnownTo: content.version }, authors.people);
+}
+
+/**
+ * Adds editors to an open approval. If an edit led to the request, they all count as its requesters, so that a
+ * colleague's small correction doesn't let anyone approve their own edit. A person may still choose to ask an editor.
+ */
+export function withEditors<A extends Approval>(approval: A, added: readonly PageEditor[]): A {
+  const { afterEdit, firstRequester, requester, formerRequesters = [], chosen = [] } = approval;
+  if (added.length === 0) return approval;
+  const editors = lastOfEach([...(approval.editors ?? []), ...added]).map(({ id, isMember }) => ({ id, isMember }));
+  if (afterEdit === undefined || firstRequester === undefined) return { ...approval, editors };
+
+  const exempt = [requester, ...(afterEdit === 'request' ? chosen.flatMap(({ people }) => people) : [])];
+  const others = editors.map(({ id }) => id).filter((id) => !exempt.includes(id));
+  return { ...approval, editors, formerRequesters: [...new Set([...formerRequesters, ...others])] };
+}
+
+const lastOfEach = <E extends PageEditor>(editors: readonly E[]): readonly E[] =>
+  editors.filter((editor, index) => editors.findLastIndex(({ id }) => id === editor.id) === index);
+
+function withPageOwner<A extends Approval>(approval: A, { state: { owner } }: SubjectReading, at: Instant): A {
+  const isNew = owner !== undefined && !isFormer(owner) && owner !== approval.pageOwner?.id;
+  return isNew ? { ...approval, pageOwner: { id: owner, since: at } } : approval;
+}
+
+/** Records what a read found about an approved page. `approval` has been compared with it, and `before` hasn't. */
+export function followApprovedEdits(
+  before: Approval,
+  approval: Approval,
+  reading: SubjectReading,
+  at: Instant,
+): Approval {
+  const { status, subject, listing, edited, pageOwner } = approval;
+  if (status !== 'approved' || subject.kind !== 'page' || listing?.isRetired) return approval;
+  const { version = 0, digest } = reading.content;
+  const isNewText = currentContent(approval).digest !== currentContent(before).digest;
+  const owned = isNewText || pageOwner ? withPageOwner(approval, reading, at) : approval;
+  const current = withDormancy(owned, reading, at);
+
+  // A live doc's version can appear after its text.
+  const isNewVersion = version > authorsKnownTo(before) && digest === currentContent(approval).digest;
+  if (!isNewText && !isNewVersion) return current;
+  if (!isNewText && edited === undefined)
+    return hasApprovedText(current) ? { ...current, authorsKnownTo: version } : current;
+  return { ...current, authorsKnownTo: version, edited: editsAfter(current, reading, { isNewText, at }) };
+}
+
+const hasApprovedText = (approval: Approval): boolean =>
+  currentContent(approval).digest === closingContent(approval).digest;
+
+function withDormancy(approval: ClosedApproval, { state, definition }: SubjectReading, at: Instant): ClosedApproval {
+  const isDormant = state.isClosed || definition === 'archived' || undefined;
+  if (isDormant === approval.isDormant) return approval;
+  return { ...approval, isDormant, resumedAt: isDormant ? approval.resumedAt : at };
+}
+
+function editsAfter(
+  approval: ClosedApproval,
+  { authors, definition }: SubjectReading,
+  { isNewText, at }: { readonly isNewText: boolean; readonly at: Instant },
+): PageEdits | undefined {
+  const { listing, edited } = approval;
+  const isRestored = hasApprovedText(approval);
+  // Restoring the text doesn't take back a rejection.
+  const isStillRefused = listing?.failed !== undefined && listing.replacedBy !== undefined;
+  if (isRestored && !isStillRefused) return undefined;
+
+  const turn = edited === undefined || isNewText ? turnOfEdit(approval, at) : edited;
+  const { people = [], isComplete = true } = authors ?? {};
+  const edits = isRestored
+    ? withAuthors({ ...turn, by: [], isIncomplete: undefined }, { people: people.slice(-1), isComplete: true }, at)
+    : withAuthors(turn, { people, isComplete }, at);
+  if (definition !== 'renews' && turn.renewAt === undefined) return edits;
+  return withRenewalTime(approval, edits, { isByPerson: isRestored || people.some(({ isMember }) => isMember), at });
+}
+
+function withAuthors(
+  edits: PageEdits,
+  { people, isComplete }: NonNullable<SubjectReading['authors']>,
+  at: Instant,
+): PageEdits {
+  const added = people.map((each) => ({ ...each, since: edits.by.find(({ id }) => id === each.id)?.since ?? at }));
+  const by = lastOfEach([...edits.by, ...added]);
+  return { ...edits, by, isIncomplete: edits.isIncomplete || !isComplete || by.length > MAX_EDITORS || undefined };
+}
+
+/** The first edit begins a turn, and so does the first after a failed request. Any other joins the present one. */
+function turnOfEdit(approval: ClosedApproval, at: Instant): PageEdits {
+  const { edited, listing, outdatedAt = at } = approval;
+  const failed = isOutdatedByEdits(approval) ? listing?.failed : undefined;
+  if (failed === undefined) return edited ?? { since: outdatedAt, by: [] };
+  if (edited === undefined) return { since: at, after: failed.closedAt, by: [] };
+  // Baton doesn't repeat a request for the text that has failed.
+  if (currentContent(approval).digest === failed.digest) return { ...edited, after: undefined };
+  if (edited.after === failed.closedAt) return edited;
+  const by = edited.by.map(({ id, isMember }) => ({ id, isMember }));
+  return { since: at, after: failed.closedAt, by, isIncomplete: edited.isIncomplete };
+}

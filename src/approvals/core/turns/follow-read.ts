@@ -1,0 +1,31 @@
+import type { SubjectReading } from '../fresh';
+import type { Approval } from '../model';
+import { type ApprovalRun, append, eventsOf } from '../run';
+import { turnEvents } from './closed-turns';
+import { editNewsAfter } from './edit-news';
+import { followApprovedEdits } from './editors';
+
+/** Works out whom a read concerns. `start` is the run before its facts were applied, and `run` the one after. */
+export function followTurns(start: ApprovalRun, run: ApprovalRun, reading: SubjectReading): ApprovalRun {
+  const before = start.approval;
+  const { at } = run.now;
+  const events = eventsOf(run).slice(eventsOf(start).length);
+  const next = withOngoingDeadlocks(before, followApprovedEdits(before, run.approval, reading, at));
+
+  const edit = events.filter((each) => each.type === 'content.changed').find(({ changes }) => changes.length > 0);
+  if (edit === undefined) return append(run, { next, events: events.length === 0 ? turnEvents(before, next) : [] });
+  const sequence = start.now.sequence + events.indexOf(edit);
+  const authors = reading.authors?.people ?? [];
+  const editNews = editNewsAfter({ ...before, pageOwner: next.pageOwner }, { ...edit, sequence, at, authors });
+  return append(run, { next: { ...next, editNews }, events: [] });
+}
+
+/** A step that starts over after an edit, and is stuck for the same reason, is no news. */
+function withOngoingDeadlocks(before: Approval, after: Approval): Approval {
+  const steps = after.steps.map((step, index) => {
+    const former = before.steps[index];
+    if (step.status !== 'open' || former?.status !== 'open' || step.deadlock === former.deadlock) return step;
+    return step.deadlock?.reason === former.deadlock?.reason ? { ...step, deadlock: former.deadlock } : step;
+  });
+  return steps.every((step, index) => step === after.steps[index]) ? after : { ...after, steps };
+}

@@ -1,0 +1,71 @@
+import type { AccountId } from '../../../base/shared/brand';
+import { isOutdatedByEdits, isSameContent } from '../approval';
+import { closingContent } from '../content/page-versions';
+import type { Approval } from '../model';
+import type { CarriedOver } from '../steps/chosen';
+import { withRequester } from '../steps/stand-in';
+import { lastApprovedBefore } from '../verdict/after-edit';
+import { renewsEdits } from './edit-renewal';
+import { editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from './edit-state';
+import { authorsKnownTo, withEditors } from './editors';
+
+/** What the next request takes over from an edited page: its requester, and the editors whom its steps may exclude. */
+
+/** It replaces these parts of `carriedOver`. */
+export type NextRequester = CarriedOver & { readonly requester: AccountId };
+
+/** A restart keeps its requester, who could otherwise approve their own request. After an edit, others can take over. */
+export function restartedBy(former: Approval, by: AccountId): NextRequester {
+  const { requester, status, edited, firstRequester } = former;
+  // Request now only brings the renewal forward, so it excludes the same people.
+  const isEarlyRenewal = edited?.renewAt !== undefined && edited.by.some(({ id }) => id === by);
+  if ((by !== requester || isEarlyRenewal) && mayTakeOver(former, by)) return takenOverBy(former, by);
+  const hasApprovedEditors = status === 'approved' && edited !== undefined && firstRequester !== undefined;
+  return hasApprovedEditors ? { requester, formerRequesters: undefined } : { requester };
+}
+
+/** Those who asked for content that was approved have no part in the new request. */
+export const takenOverBy = (former: Approval, requester: AccountId): NextRequester => ({
+  requester,
+  formerRequesters: former.status === 'approved' ? undefined : withRequester(former, requester).formerRequesters,
+  firstRequester: former.firstRequester ?? former.requester,
+  note: undefined,
+  due: undefined,
+});
+
+/** A renewal at the end of the validity excludes no editor of content that was approved. */
+export function renewedByValidity(former: Approval): NextRequester {
+  const { requester, formerRequesters, firstRequester, subject } = former;
+  if (firstRequester !== undefined) return { requester: firstRequester, formerRequesters: undefined };
+  const wasRequestedByHand = (subject.kind === 'page' && isRequestedByHand(former)) || undefined;
+  return { requester, formerRequesters, wasRequestedByHand };
+}
+
+/** Whether several people, or Baton, may each request approval again. */
+export const hasSharedTurn = (approval: Approval): boolean =>
+  hasFailed(approval) ? approval.afterEdit !== undefined : approval.edited !== undefined && isOutdatedByEdits(approval);
+
+/** They all use this ID for their request, so that they start one approval between them. */
+export const turnRequestIdOf = ({ id, edited, resumedAt }: Approval): string =>
+  ['turn', id, edited?.since, edited?.after, resumedAt].join(':');
+
+/** Gives a new approval of a page the editors since its last one. Its first read adds those whom that one has missed. */
+export function withInheritedEditors<A extends Approval>(started: A, others: readonly Approval[]): A {
+  const approved = started.subject.kind === 'page' ? lastApprovedBefore(started, others) : undefined;
+  if (approved === undefined || isSameContent(closingContent(approved), started.basis)) return started;
+  if (!isOutdatedByEdits(approved)) return withEditors(started, editorsOf(approved));
+  const mayBeMinor = approved.terms.changes.ignoreMinorEdits && approved.outdatedAt === undefined;
+  const isSameVersion = approved.outdatedAt === undefined && started.basis.version === authorsKnownTo(approved);
+  if (mayBeMinor || isSameVersion) return started;
+
+  // A rule, or the end of the validity, can come before the renewal that the edit would have started.
+  const isInPlaceOfRenewal = started.automatic && renewsEdits(approved);
+  const request = {
+    ...started,
+    afterEdit: started.afterEdit ?? 'request',
+    firstRequester: started.firstRequester ?? (isInPlaceOfRenewal ? started.requester : undefined),
+    approvedBefore: closingContent(approved).version,
+    authorsKnownTo: authorsKnownTo(approved),
+  };
+  return withEditors(request, editorsOf(approved));
+}

@@ -1,0 +1,63 @@
+import type { Instant, PersonId } from '../../../base/shared/brand';
+import { customerOf, withOwner } from '../customer';
+import type { Approval, Step } from '../model';
+import { actingRequester, standInsFor } from '../steps/stand-in';
+import { changeRequestIn, deciderOf } from '../steps/steps';
+import type { Turn } from './turn';
+
+/** The part of `turnsOf` without which an open approval can't go on: submitting again, and restarting. */
+export function requesterTurnsOf(approval: Approval): readonly Turn[] {
+  const { status, outdatedAt, steps } = approval;
+  if (status !== 'pending') return [];
+  const resubmit = steps.flatMap((step, index) => resubmitTurns(approval, step, index));
+  if (outdatedAt === undefined) return resubmit;
+  const restart = { task: 'replace-outdated', step: 0, since: outdatedAt } as const;
+  return [...turnsFor(approval, requesterAndPortalOwner(approval), restart), ...resubmit];
+}
+
+function resubmitTurns(approval: Approval, step: Step, index: number): readonly Turn[] {
+  if (step.status !== 'returned') return [];
+  const asked = changeRequestIn(step);
+  const turn = { task: 'resubmit', step: index, since: step.returnedAt } as const;
+  const turns = responseTurns(approval, turn, asked?.decision.isPublic === true);
+  const isOwnDoing = asked !== undefined && deciderOf(asked) === approval.requester;
+  const isPresent = approval.requesterCheck?.goneSince === undefined;
+  return isOwnDoing && isPresent ? turns.map((each) => ({ ...each, isSilent: true })) : turns;
+}
+
+/** The turns to respond to an approver. A customer who gets the words as a comment has time before the owner is told. */
+export function responseTurns(approval: Approval, turn: Omit<Turn, 'who'>, isPublic: boolean): readonly Turn[] {
+  const { requester, ownerStandsIn } = approval;
+  const isOwnerSpared = isPublic || (customerOf(approval) === requester && !ownerStandsIn);
+  return turnsFor(approval, requesterAndPortalOwner(approval), turn).map((each) => {
+    const isSilent = isOwnerSpared && (each.who !== requester || ownerStandsIn === true);
+    return { ...each, isSilent, isShared: isSilent && each.who !== actingRequester(approval) };
+  });
+}
+
+export const requesterAndPortalOwner = (approval: Approval): readonly PersonId[] =>
+  withOwner(approval, actingRequester(approval));
+
+/** One turn for each person. That of a new requester begins when they take over. */
+export function turnsFor(approval: Approval, people: readonly PersonId[], turn: Omit<Turn, 'who'>): readonly Turn[] {
+  const { requester, requesterSince = 0 } = approval;
+  return [...new Set(people)].map((who) => ({
+    ...turn,
+    who,
+    since: who === requester ? Math.max(turn.since, requesterSince) : turn.since,
+  }));
+}
+
+/** When the newest of these turns began. */
+export const latestStartOf = (turns: readonly Turn[]): Instant | undefined =>
+  turns.length === 0 ? undefined : Math.max(...turns.map(({ since }) => since));
+
+/** Whether the approval is waiting for a deactivated requester. */
+export const lacksRequester = (approval: Approval): boolean =>
+  approval.requesterCheck?.goneSince !== undefined && requesterTurnsOf(approval).length > 0;
+
+/** Whether a reminder would reach the requester while the approval is waiting for them. */
+export function isRequesterPresent(approval: Approval): boolean {
+  const requester = actingRequester(approval);
+  return standInsFor(approval, requester, { gone: lacksRequester(approval) ? [requester] : [] }).includes(requester);
+}
