@@ -3,10 +3,13 @@ import { causedBy, pendingCorrelation } from '../base/ledger/tracing';
 import type { ApprovalListener } from '../features/approval-facts';
 import { createPublisher } from '../features/webhooks/publish';
 import { WEBHOOKS } from '../features/webhooks/store';
+import type { Notification } from '../messaging/core/model';
 import type { Notify, Snapshot } from '../messaging/core/notifier';
 import { withCause } from '../messaging/core/trace';
 import { noteLeftOut } from '../messaging/delivery/history/left-out';
 import { redrawAll } from '../messaging/delivery/sending/redraw-all';
+import { outdates } from './core/content/outdated';
+import { isDirect } from './core/direct';
 import type { ApprovalEvent } from './core/event';
 import type { Approval } from './core/model';
 import { forScripts } from './core/verdict/for-scripts';
@@ -15,11 +18,12 @@ import { isListedWrongly } from './core/verdict/line';
 import { withAddressNotices } from './notify/planning/address-notices';
 import { withDelegateNotices } from './notify/planning/delegate-notices';
 import { plan } from './notify/planning/plan';
+import { turnNoticesOf } from './notify/planning/turn-notices';
 import { withUncheckedNotices } from './notify/planning/unchecked-notices';
 import { leftOutBy } from './notify/planning/unsent';
 import { notePagesInUse } from './notify/subject/page-properties';
 import { approvalPublication } from './notify/webhook-events';
-import { cancelOverruled, markLines } from './process/overruling';
+import { cancelNeedless, markLines } from './process/overruling';
 import type { ApprovalServices } from './services';
 import { toAuditEntry } from './store/entries';
 import type { StoredApproval } from './store/store';
@@ -71,9 +75,13 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
       return lastRead;
     };
     const present = withCause(stored.owed, snapshot(stored, read));
-    const own = await withUncheckedNotices(plan(stored.state, owed), stored.state, owed, services.store);
+    const notices = await loadNotices(stored.state, owed);
+    const own = await withUncheckedNotices(plan(stored.state, owed, notices), stored.state, owed, services.store);
     const planned = await withAddressNotices(own, stored.state, owed, delegations);
     await notify(present, await withDelegateNotices(planned, stored.state, owed, delegations));
+    // Delivery resolves notices along with other rows, and this event may have planned none.
+    if (owed.some(({ event }) => event.type === 'turns.changed'))
+      await services.queue.push('delivery', { record: stored.id, rows: [] });
     if (owed.some(({ event }) => event.type === 'approval.shelved')) await redrawAll(services, present);
     await noteLeftOut(services, present, leftOutBy(stored.state, owed));
     const onSubject = lastRead ?? (await read());
@@ -83,6 +91,13 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     await followVerdict(stored, owed, { onSubject, present });
     if (stored.state.automatic && owed.some(({ event }) => event.type === 'approval.started'))
       await countLargeStart(services, planned.created.length);
+  }
+
+  /** Most changes need no notice, and read none. */
+  async function loadNotices(approval: Approval, owed: StoredApproval['owed']): Promise<readonly Notification[]> {
+    const expected = turnNoticesOf(approval).map(({ notice }) => notice);
+    const isNeeded = expected.length > 0 || owed.some(({ event }) => event.type === 'person.replaced');
+    return isNeeded ? services.rows.noticesOf(approval.id, expected) : [];
   }
 
   /** Only existing reminders and notices need an update here, because every later event plans the requests again. */
@@ -117,16 +132,18 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const movesInLists = isListedWrongly(all);
     const toTell = subject.kind === 'work-item' && (movesInLists || owed.some(mayChangeState)) ? listeners : [];
     for (const each of toTell) await each.handle({ workItemId: subject.id, definition: definition.id }, services.store);
-    await cancelOverruled(services, onSubject);
+    await cancelNeedless(services, onSubject);
     if (movesInLists) await markLines(services, all);
   }
 
   /**
    * A new approval must be placed in its line before its requests are rendered, because they say what a rejection would
-   * end.
+   * end. An outdated direct request must know whether a newer one has replaced it.
    */
   async function withPlace(stored: StoredApproval): Promise<StoredApproval> {
-    if (!stored.owed.some(({ event }) => event.type === 'approval.started')) return stored;
+    const isStarting = stored.owed.some(({ event }) => event.type === 'approval.started');
+    const isOutdating = isDirect(stored.state.definition) && stored.owed.some(({ event }) => outdates(event));
+    if (!isStarting && !isOutdating) return stored;
     const all = statesOf(await storedOn(stored.state.subject));
     if (!isListedWrongly(all)) return stored;
     await markLines(services, all, stored.state.id);
@@ -147,7 +164,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
 /**
  * These events never change whether an approval counts as approved. If they close it, a separate event reports that.
  */
-const WITHIN_STEPS = /^(step|decision|question|approver|requester|command|line)\./;
+const WITHIN_STEPS = /^(step|decision|question|approver|requester|command|line|turns)\./;
 
 const mayChangeState = ({ event }: { readonly event: ApprovalEvent }): boolean => !WITHIN_STEPS.test(event.type);
 

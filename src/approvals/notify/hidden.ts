@@ -19,6 +19,8 @@ export const approvalView = defineView<Approval>((approval, access) => ({
   attachments: undefined,
   addedFiles: undefined,
   edits: undefined,
+  editors: undefined,
+  edited: approval.edited && { ...approval.edited, by: [] },
   note: undefined,
   restart: approval.restart && { by: approval.restart.by },
   cancellation: undefined,

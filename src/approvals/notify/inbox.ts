@@ -6,14 +6,18 @@ import type { Notification } from '../../messaging/core/model';
 import type { WaitingClick } from '../../messaging/core/notifier';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import { defineView, type View } from '../../site/subjects/core/view';
+import { isExpired } from '../core/deadlines/due';
 import type { Approval, Approver, OpenStep, ReturnedStep, Step } from '../core/model';
 import { hasRemarks } from '../core/steps/remarks';
-import { type Seat, seatOf, stepRefusal } from '../core/steps/seat';
+import { type Seat, seatOf } from '../core/steps/seat';
 import { changeRequestIn } from '../core/steps/steps';
-import { awaitsModerator, lastAnswerAt } from '../core/steps/vote';
+import { lastAnswerAt } from '../core/steps/vote';
+import type { Task } from '../core/turns/turn';
+import { turnsOf } from '../core/turns/turns';
 import type { StoredApproval } from '../store/store';
 import { type ApprovalCard, cardOf } from './card';
 import { approvalView } from './hidden';
+import { noticeTypeOf } from './notices';
 
 type Deps = {
   clock: Clock;
@@ -43,10 +47,10 @@ export function createInbox({ clock, rows, byIds, openOf, changesAsked, comments
     const [asked, started] = await Promise.all([loadRequests(account), openOf(account)]);
     const returned = await inParallel(
       MAX_CONCURRENT,
-      resubmitTasks(started),
+      started.flatMap((approval) => turnTasks(approval, account, 'resubmit')),
       async (each): Promise<WaitingApproval> => {
         const remark = await changesAsked(each.approval.id, each.step);
-        return remark === undefined ? each : { ...each, remark };
+        return remark === undefined || each.type !== 'resubmit' ? each : { ...each, remark };
       },
     );
     return { waiting: [...returned, ...asked], started };
@@ -88,7 +92,9 @@ export type WaitingApproval =
   /** All votes are in, and the person is the moderator. */
   | (StepRef<OpenStep> & { readonly type: 'close-vote' })
   /** An approver asked the person for changes; `remark` is the comment. */
-  | (StepRef<ReturnedStep> & { readonly type: 'resubmit'; readonly remark?: string });
+  | (StepRef<ReturnedStep> & { readonly type: 'resubmit'; readonly remark?: string })
+  /** A page needs a new request, or Baton needs access to it. */
+  | (StepRef<Step> & { readonly type: 'follow-up'; readonly since: Instant; readonly text: string });
 
 export const waitingView = defineView<WaitingApproval>((waiting, access) => ({
   ...waiting,
@@ -99,9 +105,9 @@ export const waitingView = defineView<WaitingApproval>((waiting, access) => ({
 
 const COMMENTS_IN_LIST = 3;
 
-/** Undefined for a reader without access. */
+/** Undefined for a reader without access, and for a follow-up, which isn't about the old request. */
 export function cardOfTask(waiting: View<WaitingApproval>, id: AccountId): ApprovalCard | undefined {
-  if (waiting.access !== 'yes') return undefined;
+  if (waiting.access !== 'yes' || waiting.type === 'follow-up') return undefined;
   return cardOf(
     waiting.approval,
     waiting.type === 'decide'
@@ -112,7 +118,7 @@ export function cardOfTask(waiting: View<WaitingApproval>, id: AccountId): Appro
 
 type DecideTask = { type: 'decide' };
 type ResubmitTask = Extract<WaitingApproval, { type: 'resubmit' }>;
-type RequestRow = Pick<Notification, 'key' | 'kind' | 'record' | 'step'>;
+type RequestRow = Pick<Notification, 'key' | 'kind' | 'record' | 'step' | 'topic'>;
 
 /** Turns the messages that still need action into tasks, one per step, keeping the message order. */
 function tasksFromRows(
@@ -122,12 +128,15 @@ function tasksFromRows(
 ): readonly WaitingApproval[] {
   // Each round of a step has a separate row, so skip steps that are already listed.
   const seen = new Set<string>();
-  return asked.flatMap(({ key: token, kind, record, step: index }): readonly WaitingApproval[] => {
+  return asked.flatMap(({ key: token, kind, record, step: index, topic }): readonly WaitingApproval[] => {
     const approval = approvals.get(toApprovalId(record));
-    const place = `${kind}#${record}#${index}`;
-    if (approval === undefined || approval.outdatedAt !== undefined || seen.has(place)) return [];
+    const task = noticeTypeOf({ topic })?.task;
+    const place = `${task ?? kind}#${record}#${index}`;
+    if (approval === undefined || seen.has(place)) return [];
     seen.add(place);
-    if (kind === 'notice') return moderatorTask(approval, index, { account, at });
+    if (kind === 'notice')
+      return turnTasks(approval, account, task).filter((each) => each.index === index && !isExpired(each.step, at));
+    if (approval.outdatedAt !== undefined) return [];
     const seat = seatOf(approval, account, { at, only: index });
     return seat.ok ? [decisionAwaited(approval, seat.value, token)] : [];
   });
@@ -144,24 +153,22 @@ export const decisionAwaited = (
   token,
 });
 
-function moderatorTask(
-  approval: Approval,
-  index: number,
-  { account, at }: { account: AccountId; at: Instant },
-): readonly WaitingApproval[] {
-  const step = approval.steps[index];
-  if (step?.status !== 'open' || step.vote?.moderator !== account) return [];
-  if (!awaitsModerator(approval, step) || stepRefusal(step, at) !== undefined) return [];
-  return [{ type: 'close-vote', approval, index, step }];
-}
+const FOLLOW_UPS: Partial<Record<Task, string>> = {
+  'replace-outdated': 'Your turn: the page changed after its approval. Request approval again.',
+  revise: 'Your turn: the edit wasn’t approved. Edit the page, or request approval again.',
+  'allow-check': 'Your turn: Baton can’t check this page. Add Baton under its Restrictions.',
+};
 
-/** The steps in a person's own approvals that were returned for changes. */
-export const resubmitTasks = (started: readonly Approval[]): readonly ResubmitTask[] =>
-  started.flatMap((approval) =>
-    approval.steps.flatMap((step, index): readonly ResubmitTask[] =>
-      step.status === 'returned' ? [{ type: 'resubmit', approval, index, step }] : [],
-    ),
-  );
+/** The person's turns of one kind. */
+const turnTasks = (approval: Approval, account: AccountId, wanted: Task | undefined): readonly WaitingApproval[] =>
+  turnsOf(approval).flatMap(({ who, task, step: index, since }): readonly WaitingApproval[] => {
+    const step = approval.steps[index];
+    if (who !== account || task !== wanted || step === undefined) return [];
+    if (task === 'resubmit' && step.status === 'returned') return [{ type: task, approval, index, step }];
+    if (task === 'close-vote' && step.status === 'open') return [{ type: task, approval, index, step }];
+    const text = FOLLOW_UPS[task];
+    return text === undefined ? [] : [{ type: 'follow-up', approval, index, step, since, text }];
+  });
 
 export function waitingSince(waiting: WaitingApproval): Instant {
   switch (waiting.type) {
@@ -171,12 +178,14 @@ export function waitingSince(waiting: WaitingApproval): Instant {
       return lastAnswerAt(waiting.step);
     case 'resubmit':
       return waiting.step.returnedAt;
+    case 'follow-up':
+      return waiting.since;
   }
 }
 
 /** A returned step has no deadline until it is resubmitted. */
 export const dueOf = (waiting: WaitingApproval): Instant | undefined =>
-  waiting.type === 'resubmit' ? undefined : waiting.step.clock?.dueAt;
+  waiting.step.status === 'open' ? waiting.step.clock?.dueAt : undefined;
 
 /** The approver on whose behalf the reader decides as a delegate. */
 export const inPlaceOf = (waiting: WaitingApproval, account: AccountId): PersonId | undefined =>
@@ -194,6 +203,8 @@ export function turnLines(waiting: WaitingApproval): readonly Sentence[] {
       return [];
     case 'close-vote':
       return [() => 'Your turn: everyone has voted. Close the vote.'];
+    case 'follow-up':
+      return [() => waiting.text];
     case 'resubmit': {
       const asker = changesAskedBy(waiting);
       const { remark } = waiting;

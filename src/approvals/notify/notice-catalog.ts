@@ -1,5 +1,6 @@
 import type { CatalogEntries } from '../../messaging/templates/catalog';
-import { CHANGED, COMMON, OPEN, RESTART, type VARIABLES } from './catalog-parts';
+import { COMMON, OPEN, RESTART, type VARIABLES } from './catalog-parts';
+import { EDIT_ENTRIES } from './edit-catalog';
 
 /** Messages other than requests and outcomes, such as notices about a change, a question or a problem. */
 export const NOTICE_ENTRIES = {
@@ -28,54 +29,7 @@ export const NOTICE_ENTRIES = {
     only: 'slack',
     example: OPEN,
   },
-  'changed-undecided': {
-    name: 'Content changed, before deciding',
-    reader: 'Approver',
-    variables: [...COMMON, 'changes'],
-    label: 'Content changed',
-    body: `${CHANGED}. Check the new version before you decide.`,
-    example: OPEN,
-  },
-  changed: {
-    name: 'Content changed, decisions count',
-    reader: 'Requester, approvers',
-    variables: [...COMMON, 'changes'],
-    label: 'Content changed',
-    body: `${CHANGED}. That didn’t reset any decisions.`,
-    example: OPEN,
-  },
-  'changed-asked-again': {
-    name: 'Content changed, asked again',
-    reader: 'Requester',
-    variables: [...COMMON, 'changes'],
-    label: 'Content changed',
-    body: `${CHANGED}, so people who had already decided were asked again.`,
-    example: OPEN,
-  },
-  outdated: {
-    name: 'Approval outdated',
-    reader: 'Requester',
-    variables: [...COMMON, 'changes'],
-    label: 'Approval outdated',
-    body: `${CHANGED}, which put the approval on hold. Request approval again, or undo the change.`,
-    example: RESTART,
-  },
-  'outdated-approved': {
-    name: 'Outdated after the approval',
-    reader: 'Requester',
-    variables: [...COMMON, 'changes'],
-    label: 'Approval outdated',
-    body: `${CHANGED} after the approval. Request approval again for the new version.`,
-    example: RESTART,
-  },
-  'outdated-incomplete': {
-    name: 'Outdated, because another step is needed',
-    reader: 'Requester',
-    variables: [...COMMON, 'missing'],
-    label: 'Approval outdated',
-    body: 'After a change, {{missing}}. Request approval again, or undo the change.',
-    example: RESTART,
-  },
+  ...EDIT_ENTRIES,
   question: {
     name: 'Question',
     reader: 'Requester',

@@ -1,17 +1,23 @@
 import type { PersonId } from '../../base/shared/brand';
 import type { PlannedNotification } from '../../messaging/core/model';
+import type { EndCheck } from '../../messaging/core/notifier';
 import { phrase } from '../../messaging/templates/phrase';
 import type { Approval, Step } from '../core/model';
 import { isPortalRequest } from '../core/steps/stand-in';
+import type { Task } from '../core/turns/turn';
 import type { ApprovalMessage, MessageSource } from './messages/message';
 import { standInNote } from './messages/notice';
-import type { NoticeEnd } from './planning/notice-ends';
 
 export type Check = (approval: Approval, notice: PlannedNotification) => boolean;
 export type AskedPeopleSelector = (approval: Approval, notice: PlannedNotification) => readonly PersonId[];
+/** Says when a notice is resolved. Returns undefined if the notice reports no state of this approval. */
+export type NoticeEnd = (approval: Approval) => EndCheck | undefined;
 export type Content = (source: MessageSource, step: Step) => ApprovalMessage;
 
-/** A notice informs one person without asking for a decision. `planning/event-rules.ts` says who gets it, and when. */
+/**
+ * A notice informs one person without asking for a decision. It stands for a turn (`planning/turn-notices.ts`), reports an
+ * event (`planning/event-rules.ts`), or reports a fault of delivery.
+ */
 export type NoticeType = {
   /** Describes the notice in the notification history. */
   readonly label: string;
@@ -26,8 +32,10 @@ export type NoticeType = {
   readonly isStale?: Check;
   /** Whether Baton itself can't open the subject, in which case "a page you can't open" would be misleading. */
   readonly isOutOfReach?: Check;
-  /** Set if the approval is waiting for the reader of the notice. */
-  readonly isAwaited?: true;
+  /** Set if the notice stands for a turn. */
+  readonly task?: Task;
+  /** Whether My work lists the notice until it is settled. */
+  readonly isAwaited?: Check;
   /** The people who need to act on the notice. If one of them is deactivated, the notice goes to their stand-ins. */
   readonly asks?: AskedPeopleSelector;
   /** Identifies the cause of a notice that is repeated, so that a stand-in gets it only once. */
@@ -65,7 +73,10 @@ export function forwarded({
     label: `${label}, meant for someone else`,
     isKept: false,
     isSettled: (approval, notice) => isSettled(approval, asSent(approval, notice)),
-    end,
+    end(approval) {
+      const hasEnded = end?.(approval);
+      return hasEnded && ((row, load) => hasEnded({ ...row, ...asSent(approval, row) }, load));
+    },
     isStale,
     isOutOfReach,
     hasDeadline,
@@ -84,3 +95,10 @@ export function forwarded({
     },
   };
 }
+
+/** For a fault of delivery. Its notice also ends for a reader whom someone else has replaced. */
+export const forFault = (asks: AskedPeopleSelector, end: NoticeEnd): Pick<NoticeType, 'asks' | 'end'> => ({
+  asks,
+  end: (approval) => async (row, load) =>
+    !asks(approval, row).some((each) => each === row.recipient) || (await end(approval)?.(row, load)) === true,
+});

@@ -5,32 +5,36 @@ import { CLOSING_EMAIL, FORWARDED, ownTopicOf, type PlannedNotification } from '
 import { failureLines } from '../../messaging/delivery/failures/failure-text';
 import { phrase } from '../../messaging/templates/phrase';
 import { questionAt } from '../core/commands/questions';
-import { withOwner } from '../core/customer';
-import { stepOverdueSince } from '../core/deadlines/overdue';
 import type { Approval, Approver, Step } from '../core/model';
 import { hasLostPlace } from '../core/steps/outsiders';
 import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
-import { changeRequestIn, isUndecided } from '../core/steps/steps';
-import { lastAnswerIn } from '../core/steps/vote';
+import { isUndecided } from '../core/steps/steps';
+import { requesterAndPortalOwner } from '../core/turns/requester-turns';
+import type { Task } from '../core/turns/turn';
+import {
+  askedAgain,
+  cannotCheck,
+  contentChanged,
+  editWaiting,
+  notApproved,
+  outdated,
+  sentForApproval,
+} from './messages/edit-notices';
 import { actionFailed, notDelivered, wrongMark } from './messages/failure';
 import { type ApprovalMessage, type MessageSource, nameFor, say, stepFacts } from './messages/message';
 import {
   answer,
-  askedAgain,
   changesRequested,
-  contentChanged,
   deadlock,
   delegateNamed,
   lapsed,
   noAccess,
   outcome,
-  outdated,
   overdue,
   question,
   renewing,
   resolved,
   unavailable,
-  unavailableIn,
   unchecked,
   voteTurn,
   withRestart,
@@ -42,19 +46,20 @@ import {
   type AskedPeopleSelector,
   type Check,
   type Content,
+  forFault,
   forwarded,
   type NoticeType,
   originalReaderOf,
 } from './notice-type';
 import { isOverFor, placesOf } from './planning/closing';
-import { ENDS, isTurnOver, needsNoRequest } from './planning/notice-ends';
+import { ENDS, isTurnOver } from './planning/notice-ends';
+import { forTurn } from './turn-notice';
 
 const never: Check = () => false;
 const always: Check = () => true;
 const isClosed: Check = ({ status }) => status !== 'pending';
 
 const theRequester: AskedPeopleSelector = (approval) => [actingRequester(approval)];
-const requesterAndPortalOwner = (approval: Approval) => withOwner(approval, actingRequester(approval));
 const theOwner: AskedPeopleSelector = ({ definition }) => [definition.owner];
 const requesterAndOwner: AskedPeopleSelector = (approval) => [actingRequester(approval), approval.definition.owner];
 
@@ -76,6 +81,12 @@ const isApproverDone: Check = (approval, notice) => {
   const approver = approverIn(approval, notice);
   return approval.steps[notice.step]?.status !== 'open' || (approver !== undefined && !isUndecided(approver));
 };
+
+/** Nothing else would keep a page in view. A work item has its workflow, and an open approval is listed anyway. */
+const isAboutClosedPage: Check = ({ status, subject }) => status !== 'pending' && subject.kind === 'page';
+
+/** The message says how its turn ended, such as with which answer, instead of "Resolved". */
+const SAYS_ITS_OWN_END = { end: undefined };
 
 /** Keyed by topic. Topics are stored with the notification, so they must never change. */
 const NOTICES = {
@@ -100,19 +111,16 @@ const NOTICES = {
   'changes-requested': {
     label: 'requested changes',
     isKept: false,
-    isSettled: ({ steps }, { step }) => steps[step]?.status !== 'returned',
-    asks: theRequester,
-    causeOf: ({ steps }, { step }) => changeRequestIn(steps[step])?.decision.sequence,
+    ...forTurn('resubmit'),
     quotes: 'decisions',
     content: withStepName(changesRequested),
   },
   'vote-turn': {
     label: 'a vote that waits for its moderator',
     isKept: true,
-    isSettled: isTurnOver,
-    asks: ({ steps }, { step }) => [steps[step]?.vote?.moderator].filter((each) => each !== undefined),
-    causeOf: ({ steps }, { step }) => steps[step] && lastAnswerIn(steps[step]),
-    isAwaited: true,
+    ...forTurn('close-vote'),
+    ...SAYS_ITS_OWN_END,
+    isAwaited: always,
     hasDeadline: true,
     content: withStepName(voteTurn),
   },
@@ -120,9 +128,11 @@ const NOTICES = {
   question: {
     label: 'a question',
     isKept: true,
+    ...forTurn('answer'),
+    ...SAYS_ITS_OWN_END,
+    // A question has one message, which must be there if its step opens again.
     isSettled: (approval, { round }) => questionAt(approval, round)?.answer !== undefined,
     quotes: 'questions',
-    asks: theRequester,
     content: withStepName(question),
   },
   answer: {
@@ -135,40 +145,37 @@ const NOTICES = {
   deadlock: {
     label: 'a stuck step',
     isKept: false,
-    isSettled: never,
-    isStale({ steps }, notice) {
-      const step = steps[notice.step];
-      return step?.status !== 'open' || step.deadlock === undefined;
-    },
-    asks: requesterAndOwner,
-    end: ENDS.stuck,
+    ...forTurn('unblock'),
     content: withStepName(deadlock),
   },
   overdue: {
     label: 'an overdue step',
     isKept: false,
-    isSettled: ({ steps }, { step }) => stepOverdueSince(steps[step]) === undefined,
-    asks: theRequester,
-    end: ENDS.overdue,
+    ...forTurn('chase'),
     content: withStepName(overdue),
   },
   // The round is the time at which the absence was reported.
   unavailable: {
     label: 'an approver who isn’t available',
     isKept: false,
-    isSettled: (approval, notice) => unavailableIn(approval, notice).length === 0,
+    ...forTurn('cover-absence'),
     hasDeadline: true,
-    asks: theRequester,
     content: withStepName(unavailable),
   },
   'no-access': {
     label: 'a work item or page that Baton can’t open',
     isKept: false,
-    isSettled: ({ unreadable }) => unreadable === undefined,
+    ...forTurn('lift-hold'),
     isOutOfReach: always,
-    asks: requesterAndOwner,
-    end: ENDS.unreadable,
     content: noAccess,
+  },
+  'cannot-check': {
+    label: 'an approved work item or page that Baton can’t open',
+    isKept: false,
+    ...forTurn('allow-check'),
+    isAwaited: isAboutClosedPage,
+    isOutOfReach: always,
+    content: cannotCheck,
   },
   'not-delivered': {
     label: 'a request that wasn’t delivered',
@@ -177,8 +184,7 @@ const NOTICES = {
     // Never resend this notice: the request itself may be resent, which would make the notice wrong.
     isStale: always,
     hasDeadline: true,
-    asks: theRequester,
-    end: ENDS.undelivered,
+    ...forFault(theRequester, ENDS.undelivered),
     content: withStepName((source) => notDelivered(source, approverIn(source.approval, source.row)?.id)),
   },
   'moderator-not-reached': {
@@ -187,8 +193,7 @@ const NOTICES = {
     isSettled: ({ steps }, { step }) => steps[step]?.status !== 'open',
     isStale: always,
     hasDeadline: true,
-    asks: theRequester,
-    end: ENDS.moderatorMissed,
+    ...forFault(theRequester, ENDS.moderatorMissed),
     content: withStepName((source) => ({
       ...say(source, 'moderator-not-reached', { moderator: source.row.failure?.recipient }),
       ...failureLines(source.row.failure),
@@ -198,8 +203,7 @@ const NOTICES = {
     label: 'an action that failed',
     isKept: false,
     isSettled: never,
-    asks: requesterAndOwner,
-    end: ENDS.failedAction,
+    ...forFault(requesterAndOwner, ENDS.failedAction),
     content: actionFailed,
   },
   'customer-not-told': {
@@ -220,23 +224,21 @@ const NOTICES = {
     label: 'a page that Baton may not edit',
     isKept: false,
     isSettled: never,
-    asks: theRequester,
-    end: ENDS.refusedEdit,
+    ...forFault(theRequester, ENDS.refusedEdit),
     content: (source) => say(source, 'cannot-edit', {}),
   },
   'wrong-mark': {
     label: 'a label or value that wrongly says approved',
     isKept: false,
     isSettled: never,
-    asks: requesterAndOwner,
+    ...forFault(requesterAndOwner, ENDS.wrongMark),
     content: wrongMark,
   },
   'approver-no-access': {
     label: 'an approver who can’t open the work item or page',
     isKept: false,
     isSettled: isApproverDone,
-    asks: theRequester,
-    end: ENDS.withoutAccess,
+    ...forFault(theRequester, ENDS.withoutAccess),
     content: withStepName((source) =>
       say(source, 'approver-no-access', { approver: approverIn(source.approval, source.row)?.id }),
     ),
@@ -246,8 +248,7 @@ const NOTICES = {
     isKept: false,
     isSettled: (approval, notice) => isTurnOver(approval, { ...notice, recipient: notice.failure?.recipient }),
     hasDeadline: true,
-    asks: theRequester,
-    end: ENDS.moderatorWithoutAccess,
+    ...forFault(theRequester, ENDS.moderatorWithoutAccess),
     content: withStepName((source) => say(source, 'moderator-no-access', { moderator: source.row.failure?.recipient })),
   },
   // The reader's decision was refused, and Baton has no way to reply to the click.
@@ -260,41 +261,46 @@ const NOTICES = {
   },
   'content-changed': {
     label: 'a change of the content',
-    isKept: false,
+    isKept: true,
     isSettled: never,
     content: contentChanged,
   },
+  'edit-waiting': {
+    label: 'an edit that needs approval',
+    isKept: true,
+    ...forTurn('renew'),
+    content: withRestart(editWaiting),
+  },
   outdated: {
     label: 'an outdated approval',
-    isKept: false,
-    isSettled: never,
-    isStale: ({ outdatedAt }) => outdatedAt === undefined,
-    asks: requesterAndPortalOwner,
-    causeOf: ({ outdatedAt }) => outdatedAt,
-    end: ENDS.outdated,
+    isKept: true,
+    ...forTurn('replace-outdated'),
+    isAwaited: isAboutClosedPage,
     content: withRestart(outdated),
+  },
+  'not-approved': {
+    label: 'an edit that wasn’t approved',
+    isKept: false,
+    ...forTurn('revise'),
+    isAwaited: isAboutClosedPage,
+    content: withRestart(notApproved),
   },
   'asked-again': {
     label: 'being asked again after a change',
-    isKept: false,
-    isSettled: never,
-    isStale: isClosed,
+    isKept: true,
+    isSettled: isClosed,
     content: askedAgain,
   },
   renewing: {
     label: 'an approval that ends soon',
     isKept: false,
-    isSettled: never,
-    asks: (approval) => (approval.status !== 'pending' && approval.notRenewed ? requesterAndPortalOwner(approval) : []),
-    end: ENDS.renewed,
+    ...forTurn('replace-ending'),
     content: renewing,
   },
   lapsed: {
     label: 'an approval that is no longer valid',
     isKept: false,
-    isSettled: needsNoRequest,
-    asks: requesterAndPortalOwner,
-    end: ENDS.lapsed,
+    ...forTurn('replace-lapsed'),
     content: withRestart(lapsed),
   },
   'loop-stopped': {
@@ -346,6 +352,10 @@ const NOTICES = {
 
 export type Topic = keyof typeof NOTICES;
 
+/** Undefined for a turn that a request or the outcome announces. */
+export const topicOf = (task: Task): Topic | undefined =>
+  (Object.keys(NOTICES) as Topic[]).find((topic) => noticeTypeOf({ topic })?.task === task);
+
 export const isForwarded = ({ topic }: Pick<PlannedNotification, 'topic'>): boolean =>
   topic?.startsWith(FORWARDED) === true;
 
@@ -370,21 +380,24 @@ export const noticeRow = (
   isKept: NOTICES[topic].isKept || undefined,
 });
 
-/** The requester can remind undecided approvers from any notice. */
+/** The turns that the definition's owner doesn't get in the requester's place. */
+const OWNERS_OWN: readonly Task[] = ['unblock', 'lift-hold', 'close-vote'];
+
+/** The requester can remind undecided approvers from a notice that is updated when it no longer applies. */
 export function noticeMessage(source: MessageSource, step: Step): ApprovalMessage {
   const { approval, row } = source;
-  const { content, isOutOfReach, asks }: NoticeType = noticeTypeOf(row) ?? NOTICES.outcome;
+  const { content, isOutOfReach, asks, task, end }: NoticeType = noticeTypeOf(row) ?? NOTICES.outcome;
   const isWaiting = step.status === 'open' && approval.outdatedAt === undefined && step.approvers.some(isUndecided);
   const isUnnamed = row.hidden && isOutOfReach?.(approval, row);
   const about = isUnnamed ? (source.knownName ?? approval.definition.name) : approval.subject;
-  if (row.isResolved) return { ...resolved(source), about };
+  if (row.isResolved) return { ...(sentForApproval(source) ?? resolved(source)), about };
   const message = {
-    offers: { remind: isWaiting && row.recipient === actingRequester(approval) },
+    offers: { remind: isWaiting && end?.(approval) !== undefined && row.recipient === actingRequester(approval) },
     ...content(source, step),
     about,
   };
   const isExpiry = row.topic === 'outcome' && approval.status === 'expired';
-  const isForRequester = asks === theRequester || asks === requesterAndPortalOwner || isExpiry;
+  const isForRequester = asks === theRequester || (task !== undefined && !OWNERS_OWN.includes(task)) || isExpiry;
   return isForRequester ? withStandInNote(approval, message) : message;
 }
 

@@ -54,9 +54,11 @@ function occasionOf({ steps }: Approval, { kind, at, step }: RemarkRef): Phrase 
 const signed = (person: PersonId, reader: PersonId | undefined, words: Phrase): Remark =>
   person === reader ? { label: phrase`You${words}` } : { by: person, label: phrase`${{ person }}${words}` };
 
-function restartRemarks({ restart, status }: Approval, reader: PersonId | undefined): readonly Remark[] {
+function restartRemarks({ restart, status, afterEdit }: Approval, reader: PersonId | undefined): readonly Remark[] {
   if (restart === undefined || status !== 'pending') return [];
   const { by, reason } = restart;
+  // The changes already say why an edited page is back.
+  if (afterEdit !== undefined && reason === undefined) return [];
   const words = ` restarted this approval${reason === undefined ? ASKED_AGAIN : ''}`;
   return [{ ...signed(by, reader, [words]), value: reason, isWhole: true }];
 }

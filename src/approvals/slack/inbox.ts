@@ -15,7 +15,7 @@ import { unknownAccessText, type View } from '../../site/subjects/core/view';
 import { seenInRequest } from '../core/content/seen';
 import { overdueSince, stepOverdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
-import type { Approval, OpenStep } from '../core/model';
+import type { Approval, OpenStep, ReturnedStep } from '../core/model';
 import { hasLostPlace, hasOutsidePlace } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { isPortalRequest } from '../core/steps/stand-in';
@@ -104,7 +104,8 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     subject,
     title: titleOf(approval, card),
     requester,
-    progress: [...pageFactsOf(card ?? {}), progressOf(approval, step)].join(' · '),
+    progress:
+      waiting.type === 'follow-up' ? '' : [...pageFactsOf(card ?? {}), progressOf(approval, waiting.step)].join(' · '),
     since: waitingSince(waiting),
     dueAt: dueOf(waiting),
     dueDay: dueDayOf(approval, dueOf(waiting)),
@@ -187,7 +188,7 @@ const titleOf = (approval: Approval, card: CardNote | undefined): string =>
     ? `“${clip(oneLine(card.note), NOTE_CHARS)}”`
     : approval.definition.name;
 
-const progressOf = ({ steps }: Approval, step: WaitingApproval['step'] | OpenStep): string =>
+const progressOf = ({ steps }: Approval, step: OpenStep | ReturnedStep): string =>
   steps.length === 1 ? progressText(step) : `${stepFact(step.name)} · ${progressText(step)}`;
 
 const waitsForOthers = ({ status, steps, requester }: Approval): boolean =>

@@ -7,7 +7,7 @@ import { shortNameOf } from '../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../messaging/blocks/limits';
 import type { ClickOutcome } from '../../messaging/bridge/engine';
 import { needsNewApproval } from '../core/verdict/follow-up';
-import { successorsOf } from '../core/verdict/verdict';
+import { placesInLine } from '../core/verdict/line';
 import { restart } from '../panel/restart';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
@@ -37,10 +37,12 @@ export async function requestAgain(
   const state = await services.subjects.read(approval.subject);
   if (state === undefined || !(await services.rights.rightsOf(state.subject, by)).ok) return refuseAs('no-access');
   const onSubject = (await services.storedOn(approval.subject)).map((each) => each.state);
-  if (successorsOf(approval, onSubject).length > 0) return refuseAs('already-restarted');
+  // The stored listing can be a few seconds behind.
+  const listed = { ...approval, listing: placesInLine(onSubject)(approval) };
+  const isReplaced = listed.listing.replacedBy !== undefined;
   // An earlier run may have stopped between cancelling this approval and starting the next.
-  const isHalfDone = approval.status === 'cancelled' && approval.cancelled === 'restarted';
-  if (!needsNewApproval(approval) && !isHalfDone) return refuseAs('unchanged');
+  const isHalfDone = approval.status === 'cancelled' && approval.cancelled === 'restarted' && !isReplaced;
+  if (!needsNewApproval(listed) && !isHalfDone) return refuseAs(isReplaced ? 'already-restarted' : 'unchanged');
 
   const result = await restart(services, { stored, state, by, request: `slack:${notice}` }, cause);
   if (!result.ok) return refuse(result.error.code, result.error.message);

@@ -30,7 +30,16 @@ export type Kind = (typeof KINDS)[number];
 export const MAX_SINGLE_MESSAGES = 3;
 export const LIST_KINDS = ['request', 'reminder', 'notice'] as const satisfies Kind[];
 /** Notices of different topics get separate lists. Overdue notices have none. */
-export const LIST_TOPICS = ['deadlock', 'renewing', 'lapsed'] as const;
+export const LIST_TOPICS = [
+  'deadlock',
+  'renewing',
+  'lapsed',
+  'edit-waiting',
+  'outdated',
+  'content-changed',
+  'not-approved',
+  'cannot-check',
+] as const;
 export type ListRef = {
   readonly reader: AccountId;
   readonly kind: (typeof LIST_KINDS)[number];

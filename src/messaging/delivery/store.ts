@@ -235,6 +235,14 @@ export function createNotificationStore(store: Store) {
       return loadAll([...keys]);
     },
 
+    /** A record's notices. The index can lag, so each is read again, along with the `expected` ones. */
+    async noticesOf(record: string, expected: readonly PlannedNotification[]): Promise<readonly Notification[]> {
+      const keys = new Set(expected.map((each) => notificationKey(record, each)));
+      for await (const page of pagesOf(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` }))
+        for (const { key, value } of page) if (parseRow(key, value).kind === 'notice') keys.add(key);
+      return loadAll([...keys]);
+    },
+
     /** Loads the existing requests to the people of a record's steps. */
     async requestsOf(
       record: string,

@@ -8,6 +8,8 @@ const LIST_EXAMPLE = { about: '', facts: ['The list follows here.'], link: 'Open
 const LIST = { isForPages: true, example: LIST_EXAMPLE };
 const TO_REVIEW = { ...LIST, example: { ...LIST_EXAMPLE, buttons: ['Review'] } };
 const counted = (one: string, many: string): string => `{{size}} {{#isOne}}${one}{{/isOne}}{{^isOne}}${many}{{/isOne}}`;
+const EDITED =
+  '{{size}} approved {{#isAboutPages}}page{{/isAboutPages}}{{^isAboutPages}}item{{/isAboutPages}}{{#isOne}} was{{/isOne}}{{^isOne}}s were{{/isOne}} edited';
 const AS_DELEGATE = '{{#approver}}You decide in place of {{approver}}.{{/approver}}';
 
 export const digestCatalog = defineCatalog(
@@ -19,6 +21,7 @@ export const digestCatalog = defineCatalog(
     startedTotal: variable.count('How many of the reader’s requests are waiting for others, if any', 2),
     size: variable.count('How many approvals in the list are left', 12),
     isOne: variable.flag('Only one approval is left'),
+    isAboutPages: variable.flag('The list has only pages'),
     sender: variable.person('The person who asked, if all approvals have the same', 'Ada Brook'),
     reason: variable.comment('The reason for asking the reader, if all approvals have the same', 'Cleo has left.'),
     approver: variable.person('The approver for whom the reader decides, if all approvals have the same', 'Cleo Dale'),
@@ -82,6 +85,46 @@ export const digestCatalog = defineCatalog(
       reader: 'Requester',
       label: `${counted('approval is', 'approvals are')} no longer valid`,
       body: 'Open those that you still need, and request approval again.',
+      variables: ['size', 'isOne'],
+      ...LIST,
+    },
+    'edit-waiting': {
+      name: 'List of edits that need approval',
+      reader: 'Editor',
+      label: `${counted('of your edits needs', 'of your edits need')} approval`,
+      body: 'Baton asks the approvers by itself. You’ll hear if they don’t approve.',
+      variables: ['size', 'isOne'],
+      ...LIST,
+    },
+    outdated: {
+      name: 'List of outdated approvals',
+      reader: 'Editors, contact person',
+      label: EDITED,
+      body: 'Their approvals are outdated. Open each one, and select Request again.',
+      variables: ['size', 'isOne', 'isAboutPages'],
+      ...LIST,
+    },
+    'content-changed': {
+      name: 'List of edits after the approval',
+      reader: 'Contact person',
+      label: EDITED,
+      body: 'That didn’t reset their approvals. You’ll get no message about further edits until they are approved again.',
+      variables: ['size', 'isOne', 'isAboutPages'],
+      ...LIST,
+    },
+    'not-approved': {
+      name: 'List of edits that weren’t approved',
+      reader: 'Editors, contact person',
+      label: `${counted('edit wasn’t', 'edits weren’t')} approved`,
+      body: 'Open each page to see why. Then edit it, restore its approved version, or request approval again.',
+      variables: ['size', 'isOne'],
+      ...LIST,
+    },
+    'cannot-check': {
+      name: 'List of approvals that Baton can’t check',
+      reader: 'Contact person',
+      label: `Baton can’t check ${counted('approval', 'approvals')}`,
+      body: 'These may have changed since their approval, and keep their labels. Add Baton under each page’s Restrictions, or let it browse each work item.',
       variables: ['size', 'isOne'],
       ...LIST,
     },

@@ -24,6 +24,7 @@ export function listOpening(
   const values = {
     size: left,
     isOne: left === 1,
+    isAboutPages,
     sender: shared('sender'),
     reason: shared('reason'),
     approver: shared('inPlaceOf'),

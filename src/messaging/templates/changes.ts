@@ -19,12 +19,25 @@ const STYLES = { removed: 'strike', added: 'bold' } as const;
 
 type Approved = NonNullable<ChangeSection['approved']>;
 
-/** "Approved by Ben, Cleo and 2 others" */
-export function approvedBy({ by, others = 0 }: Approved): readonly (string | { readonly person: string })[] {
+type NamingText = readonly (string | { readonly person: string })[];
+
+/** " by Ben, Cleo and 2 others" */
+function byPeople(people: Approved['by'], others: number): NamingText {
   const rest = others === 0 ? [] : [others === 1 ? '1 other' : `${others} others`];
-  const names = [...by.map((person) => ({ person })), ...rest];
+  const names = [...people.map((person) => ({ person })), ...rest];
   const before = (index: number) => (index === names.length - 1 ? ' and ' : ', ');
-  return ['Approved', ...names.flatMap((name, index) => [index === 0 ? ' by ' : before(index), name])];
+  return names.flatMap((name, index) => [index === 0 ? ' by ' : before(index), name]);
+}
+
+export const approvedBy = ({ by, others = 0 }: Approved): NamingText => ['Approved', ...byPeople(by, others)];
+
+const MAX_EARLIER_EDITORS = 4;
+
+/** "Last edited by Eva, and earlier by Dev". Empty without editors. */
+export function editedByPhrase([last, ...earlier]: Approved['by']): NamingText {
+  if (last === undefined) return [];
+  const rest = byPeople(earlier.slice(0, MAX_EARLIER_EDITORS), earlier.slice(MAX_EARLIER_EDITORS).length);
+  return ['Last edited by ', { person: last }, ...(rest.length === 0 ? [] : [', and earlier', ...rest])];
 }
 
 export const approvedPhrase = (approved: Approved): Phrase =>
@@ -32,9 +45,10 @@ export const approvedPhrase = (approved: Approved): Phrase =>
 
 /** For places without styles or links. */
 export const changePhrases = (sections: readonly ChangeSection[]): readonly Phrase[] =>
-  sections.flatMap(({ heading, approved, sentences, passages, notes }) => [
+  sections.flatMap(({ heading, approved, editedBy, sentences, passages, notes }) => [
     [heading],
     ...(approved ? [approvedPhrase(approved)] : []),
+    ...(editedBy ? [editedByPhrase(editedBy)] : []),
     ...[...sentences, ...passages.map(plainPassage), ...notes].map(splitAtPeople),
   ]);
 
@@ -58,10 +72,11 @@ export function changeLines(sections: readonly ChangeSection[], people: People, 
     ];
   }
 
-  return sections.flatMap(({ heading, approved, url, sentences, passages, notes }, index) => [
+  return sections.flatMap(({ heading, approved, editedBy, url, sentences, passages, notes }, index) => [
     ...(index === 0 ? [] : [[]]),
     toLine(heading, { styles: ['bold'] }),
     ...(approved ? [toLine(approvedPhrase(approved))] : []),
+    ...(editedBy ? [toLine(editedByPhrase(editedBy))] : []),
     ...(url ? [toLine(COMPARE_LABEL, { url })] : []),
     ...sentences.map((each) => splitAtPeople(each).map((part) => ({ part }))),
     ...passages.flatMap(quote),

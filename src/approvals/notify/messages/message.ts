@@ -2,11 +2,11 @@ import type { Instant, PersonId } from '../../../base/shared/brand';
 import { listParts } from '../../../base/shared/format';
 import { stepLabel } from '../../../base/shared/step-names';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
+import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { MessageContent } from '../../../messaging/templates/content';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { changeText, partName } from '../../../site/subjects/core/change-text';
+import { partName } from '../../../site/subjects/core/change-text';
 import type { ContentChange } from '../../../site/subjects/core/model';
-import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import type { FieldNames } from '../../../site/subjects/reading/field-names';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
 import type { Approval, Step } from '../../core/model';
@@ -17,6 +17,7 @@ import { type ApprovalCard, formerHolderOf } from '../card';
 import { approvalCatalog, type MessageType, type Values } from '../catalog';
 import type { OfferedActions } from '../slack/buttons';
 import { duePhrase } from '../words/due';
+import { latestChangesOf, latestSectionsOf } from '../words/sections';
 import { progressText, tallyText } from '../words/status';
 import { detailsFor } from './details';
 
@@ -124,21 +125,13 @@ export const byName = (parts: Phrase): Phrase =>
 export const changedParts = (changes: readonly ContentChange[] = []): Phrase =>
   listOf(changes.map((change) => [partName(change)]));
 
-const MAX_QUOTED_CHANGES = 4;
-
-/** One line for each change, with the old and the new value. */
-export const quotedChanges = (changes: readonly ContentChange[] = []): readonly Phrase[] =>
-  changes.slice(0, MAX_QUOTED_CHANGES).map((each) => splitAtPeople(changeText(each)));
-
-/** A message that names the changed parts and quotes their old and new values. */
-export const sayChanged = (
-  source: MessageSource,
-  type: MessageType,
-  changes?: readonly ContentChange[],
-): ApprovalMessage => ({
-  ...say(source, type, { changes: changedParts(changes) }),
-  quotes: quotedChanges(changes),
-});
+/** A message that names the changed parts, and shows the changes as approvers get them. */
+export function sayChanged(source: MessageSource, type: MessageType, values: Values = {}): ApprovalMessage {
+  const { approval, row } = source;
+  const message = say(source, type, { ...values, changes: changedParts(latestChangesOf(approval).changes) });
+  const maySee = row.recipient !== undefined && !row.hidden && !readsFromOutside(row);
+  return maySee ? { ...message, changed: { sections: latestSectionsOf(approval), isFirst: false } } : message;
+}
 
 export type StepDecision = DecidedApprover & { readonly step: Step; readonly decider: PersonId };
 

@@ -4,7 +4,6 @@ import { NEVER } from '../../../base/time/instant';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Doubt } from '../../../site/subjects/core/condition';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
-import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { expectedEffects } from '../../core/approval';
 import { may } from '../../core/authority';
 import { answererOf, awaitsAnswer, questionAt } from '../../core/commands/questions';
@@ -13,26 +12,16 @@ import { customerOf, isShownToCustomer } from '../../core/customer';
 import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import { isDirect } from '../../core/direct';
-import type { Approval, ClosedApproval, DeadlockReason, ExcludedPerson, RenewalFault, Step } from '../../core/model';
+import type { Approval, ClosedApproval, DeadlockReason, ExcludedPerson, Step } from '../../core/model';
 import { isNamingProblem } from '../../core/steps/naming-problems';
-import { seatOf } from '../../core/steps/seat';
 import type { ApproverAbsence } from '../../core/steps/stand-in';
 import { changeRequestIn, exclusionReason } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { keepsEarlier, needsNewApproval } from '../../core/verdict/follow-up';
 import { CUSTOMERS, deadlockCauseText, emptyFieldText, REMEDY } from '../../core/words';
 import type { Values } from '../catalog';
-import { approvedForOther, fieldLines, stepsText } from '../words/conditions';
-import {
-  type ApprovalMessage,
-  changedParts,
-  listOf,
-  type MessageSource,
-  namesFor,
-  quotedChanges,
-  say,
-  sayChanged,
-} from './message';
+import { NOT_RENEWED } from '../words/renewal';
+import { type ApprovalMessage, listOf, type MessageSource, namesFor, say } from './message';
 import { outcomeMessage, quoted, stepResult, tiedOptionNames } from './outcome';
 
 /**
@@ -42,17 +31,6 @@ import { outcomeMessage, quoted, stepResult, tiedOptionNames } from './outcome';
 
 const closed = ({ approval }: MessageSource): ClosedApproval | undefined =>
   approval.status === 'pending' ? undefined : approval;
-
-const changesIn = ({ approval }: MessageSource) => (approval.changed ?? approval.askedAgain)?.changes;
-
-export const askedAgain = (source: MessageSource): ApprovalMessage =>
-  sayChanged(source, 'changed-asked-again', changesIn(source));
-
-export function contentChanged(source: MessageSource): ApprovalMessage {
-  const { approval, row } = source;
-  const mayDecide = row.recipient !== undefined && seatOf(approval, row.recipient).ok;
-  return sayChanged(source, mayDecide ? 'changed-undecided' : 'changed', changesIn(source));
-}
 
 /** Only rows from earlier versions report a renewal that has started. */
 export function renewing(source: MessageSource): ApprovalMessage {
@@ -65,22 +43,6 @@ export function renewing(source: MessageSource): ApprovalMessage {
 
 export const lapsed = (source: MessageSource): ApprovalMessage =>
   say(source, 'lapsed', { until: closed(source)?.validUntil });
-
-const AGAIN = { space: 'after a move to another space', reporter: 'for the new reporter' };
-
-export function outdated(source: MessageSource): ApprovalMessage {
-  const { approval } = source;
-  const { missingSteps, changed } = approval;
-  if (missingSteps === undefined)
-    return sayChanged(source, approval.status === 'approved' ? 'outdated-approved' : 'outdated', changesIn(source));
-  const other = approvedForOther(approval, missingSteps);
-  const missing = `${stepsText(approval, missingSteps)} became necessary${other ? ` again ${AGAIN[other]}` : ''}`;
-  return {
-    ...say(source, 'outdated-incomplete', { missing }),
-    notes: changed?.changes.length ? [phrase`The ${changedParts(changed.changes)} changed after the request.`] : [],
-    quotes: [...quotedChanges(changed?.changes), ...fieldLines(approval).map(splitAtPeople)],
-  };
-}
 
 export function question(source: MessageSource): ApprovalMessage {
   const asked = questionAt(source.approval, source.row.round);
@@ -169,7 +131,7 @@ export function overdue(source: MessageSource, step: Step): ApprovalMessage {
 }
 
 /** The absences that a notice reports, limited to people the step is still waiting for. */
-export function unavailableIn(
+function unavailableIn(
   approval: MessageSource['approval'],
   { step: index, round }: MessageSource['row'],
 ): readonly ApproverAbsence[] {
@@ -269,7 +231,7 @@ const CAUSES: Partial<Record<ExcludedPerson['because'], string>> = {
   'earlier-deciders': 'decided another step',
 };
 
-/** The texts in this table and the next one follow the word “because”. */
+/** These texts follow the word “because”. */
 const EXCLUDED: Record<ExcludedPerson['because'], string> = {
   requester: 'they requested this approval',
   assignee: 'they were the assignee',
@@ -277,20 +239,6 @@ const EXCLUDED: Record<ExcludedPerson['because'], string> = {
   'last-editor': 'they edited the page last',
   'earlier-deciders': 'they decided another step',
   inactive: 'their account was deactivated',
-};
-export const NOT_RENEWED: Record<RenewalFault, string> = {
-  'definition-archived': 'the definition was archived',
-  'out-of-scope': 'the definition no longer applied here',
-  'page-too-large': 'the page was too large',
-  'no-step-applies': 'no step applied',
-  'subject-gone': 'Baton couldn’t open the work item or page',
-  'not-licensed': 'this site had no active license for Baton',
-  'needs-people': 'the definition had changed, and the approvers had to be chosen again',
-  'outside-space': 'the definition belonged to another space',
-  'owner-without-access': 'Baton couldn’t confirm that the definition’s owner had access',
-  'external-not-allowed': 'the definition named external approvers, which weren’t allowed',
-  succeeded: 'a newer one already counted',
-  'page-archived': 'the page was archived',
 };
 
 export const resolved = (source: MessageSource): ApprovalMessage =>
@@ -310,5 +258,6 @@ export const withRestart =
     const id = row.recipient;
     const isOffered =
       id !== undefined && !isExternal(id) && needsNewApproval(approval) && may(approval, { id }, 'restart');
-    return { ...content(source), ...(isOffered && { offers: { restart: { endsEarlier: keepsEarlier(approval) } } }) };
+    const restart = { endsEarlier: keepsEarlier(approval), isEarly: row.topic === 'edit-waiting' };
+    return { ...content(source), ...(isOffered && { offers: { restart } }) };
   };

@@ -12,6 +12,7 @@ const CANCELLED: Record<CancelReason, string> = {
   'by-admin': 'cancelled by an admin',
   'subject-deleted': 'cancelled',
   restarted: 'cancelled and restarted',
+  'edit-undone': 'cancelled, because the edit was undone',
   overruled: 'cancelled, because another approval of the same definition was rejected',
 };
 

@@ -118,6 +118,8 @@ function cancellation({ cancelled, requester, subject }: ClosedApproval, reader:
       return ['The approval was restarted.'];
     case 'overruled':
       return [`Baton cancelled the approval, because another one for this ${itemOf(subject)} was rejected.`];
+    case 'edit-undone':
+      return ['The edit was undone.'];
     case undefined:
       return ['The approval was cancelled.'];
   }

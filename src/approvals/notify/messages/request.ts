@@ -223,7 +223,7 @@ export function sharedState(source: MessageSource, step: Step): ApprovalMessage 
   const { approval, row } = source;
   if (approval.status !== 'pending') return outcomeInRequest(source, approval);
   if (approval.outdatedAt !== undefined) {
-    return sayChanged(source, 'request-outdated', approval.changed?.changes);
+    return sayChanged(source, 'request-outdated');
   }
   if (step.status === 'waiting' || step.status === 'resolving') {
     return say(source, 'not-yet');

@@ -37,7 +37,7 @@ export function failureNoticesFor(
     return [noticeRow(topic, { step: failed.step, recipient: definition.owner, round: failed.round })];
   }
   if (!isMissedRequest(failed)) return [];
-  if (failed.kind === 'notice') return [noticeRow('moderator-not-reached', { ...failed, recipient: requester })];
+  if (failed.topic === 'vote-turn') return [noticeRow('moderator-not-reached', { ...failed, recipient: requester })];
   const notice = causesAccessNotice(failed) ? undefined : accessNoticeFor(approval, failed);
   return notice === undefined ? [] : [noticeRow('not-delivered', notice)];
 }

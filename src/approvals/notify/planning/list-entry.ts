@@ -1,6 +1,7 @@
 import { type AccountId, isExternal } from '../../../base/shared/brand';
 import { ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
 import type { ListEntry } from '../../../messaging/core/notifier';
+import { editedByPhrase } from '../../../messaging/templates/changes';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Approver, ClosedApproval, OpenStep, Step } from '../../core/model';
 import { hasOutsidePlace } from '../../core/steps/outsiders';
@@ -8,12 +9,13 @@ import { readerSeat } from '../../core/steps/seat';
 import { isPortalRequest } from '../../core/steps/stand-in';
 import { stuckStepText } from '../../core/words';
 import type { Approval } from '../../schema/approval-schema';
-import { NOT_RENEWED } from '../messages/notice';
+import { approvalResult } from '../messages/outcome';
 import { isPersonalFor } from '../messages/request';
 import { isForwarded, meantFor } from '../notices';
 import { changeFor, SINCE_ASKED } from '../words/changed';
 import { dueDayOf } from '../words/due';
-import { isRenewalOfChanged, renewalFacts } from '../words/renewal';
+import { isRenewalOfChanged, NOT_RENEWED, notRenewedText, renewalFacts } from '../words/renewal';
+import { namedEditorsOf } from '../words/sections';
 
 /** How a request, a reminder or a notice appears in a list. Undefined if it has to go alone, or its line has closed. */
 export function listEntryIn(approval: Approval, planned: PlannedNotification): ListEntry | undefined {
@@ -50,7 +52,7 @@ function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader:
   const line =
     approval.status === 'pending'
       ? stepLine(approval, approval.steps[planned.step], topic)
-      : validityLine(approval, topic);
+      : (validityLine(approval, topic) ?? editLine(approval, topic));
   if (line === undefined) return undefined;
   const forwarded = isForwarded(planned) ? [phrase`Meant for ${{ person: meantFor(approval, planned) }}`] : [];
   const note = noteOf([...(line.note ? [line.note] : []), ...forwarded]);
@@ -72,6 +74,15 @@ function validityLine(
   if (topic === 'lapsed') return { topic, note: phrase`Was valid until ${{ at }}` };
   if (topic !== 'renewing' || notRenewed === undefined) return undefined;
   return { topic, note: phrase`Valid until ${{ at }}. Not renewed because ${NOT_RENEWED[notRenewed]}` };
+}
+
+function editLine(approval: ClosedApproval, topic: string | undefined): NoticeLine | undefined {
+  if (approval.shelved !== undefined) return undefined;
+  if (topic === 'edit-waiting' || topic === 'cannot-check') return { topic };
+  if (topic === 'not-approved') return { topic, note: approvalResult(approval) };
+  if (approval.status !== 'approved' || (topic !== 'outdated' && topic !== 'content-changed')) return undefined;
+  const facts = [editedByPhrase(namedEditorsOf(approval)), [notRenewedText(approval) ?? []].flat()];
+  return { topic, note: noteOf(facts.filter((each) => each.length > 0)) };
 }
 
 const dueIn = (approval: Approval, { clock }: OpenStep): Pick<ListEntry, 'dueAt' | 'dueDay'> => ({

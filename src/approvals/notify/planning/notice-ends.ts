@@ -1,15 +1,12 @@
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
-import type { EndCheck } from '../../../messaging/core/notifier';
 import { ONLY_PORTAL } from '../../../messaging/core/settled';
-import { isEscalationExhausted } from '../../core/deadlines/escalate';
-import { stepOverdueSince } from '../../core/deadlines/overdue';
 import type { Approval, Step } from '../../core/model';
 import { isUndecided, readersOf } from '../../core/steps/steps';
-import { awaitsModerator, lastAnswerIn } from '../../core/steps/vote';
-import { isModeratorReminder, moderatorReminderRound, recentReminders } from './reminder-rounds';
-
-/** Says when a notice is resolved. Returns undefined if the notice reports no state of this approval. */
-export type NoticeEnd = (approval: Approval) => EndCheck | undefined;
+import { awaitsModerator } from '../../core/steps/vote';
+import { LABELS } from '../../core/verdict/label-state';
+import type { NoticeEnd } from '../notice-type';
+import { forTurn } from '../turn-notice';
+import { moderatorReminderRound, recentReminders } from './reminder-rounds';
 
 /** For a state that gets a new notice if it comes back, so that the old one stays resolved. */
 const endsOnce =
@@ -41,13 +38,7 @@ const endsWithRequests =
 const isDone = ({ progress: { status } }: Notification): boolean => status !== 'pending' && status !== 'dead';
 
 /** Whether the vote no longer waits for the moderator who got this notice. */
-export function isTurnOver(approval: Approval, notice: PlannedNotification): boolean {
-  const step = approval.steps[notice.step];
-  if (step === undefined || !awaitsModerator(approval, step)) return true;
-  // Each turn has its own notice. A new turn starts when a vote is cast again, or when a move clears the last one.
-  const isOtherTurn = !isModeratorReminder(notice.round) && notice.round !== lastAnswerIn(step);
-  return step.vote?.moderator !== notice.recipient || isOtherTurn;
-}
+export const isTurnOver = forTurn('close-vote').isSettled;
 
 /** Each message to the moderator checks their access, so the latest one that was sent tells whether they have it. */
 const endsWithModeratorAccess: NoticeEnd =
@@ -62,13 +53,9 @@ const endsWithModeratorAccess: NoticeEnd =
     return latest !== undefined && !latest.hidden;
   };
 
-/** Whether a notice that says to request approval again has been followed. */
-export const needsNoRequest = ({ listing }: Approval): boolean =>
-  listing?.isRenewed === true || listing?.isRequestedAgain === true;
-
 /** An expiry ends with a new request, and the deletion of a page with its restoration. Other outcomes stay. */
 const endsWithOutcome: NoticeEnd = (approval) => {
-  if (approval.status === 'expired') return endsOnce(needsNoRequest)(approval);
+  if (approval.status === 'expired') return forTurn('replace-expired').end(approval);
   return approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && approval.subject.kind === 'page'
     ? () => approval.subjectRestored === true
     : undefined;
@@ -76,17 +63,6 @@ const endsWithOutcome: NoticeEnd = (approval) => {
 
 export const ENDS = {
   outcome: endsWithOutcome,
-  lapsed: endsOnce(needsNoRequest),
-  stuck: endsOnce(
-    (_, step) => step?.status !== 'open' || (step.deadlock === undefined && !isEscalationExhausted(step)),
-  ),
-  overdue: endsOnce((_, step) => stepOverdueSince(step) === undefined),
-  outdated: endsOnce(
-    ({ status, outdatedAt, listing }) =>
-      outdatedAt === undefined || (status === 'approved' ? listing?.replacedBy !== undefined : status !== 'pending'),
-  ),
-  renewed: endsOnce(({ listing }) => listing?.isRenewed === true),
-  unreadable: endsOnce(({ status, unreadable }) => status !== 'pending' || unreadable === undefined),
   moderatorMissed: endsOnce((approval, step) => step === undefined || !awaitsModerator(approval, step)),
   moderatorWithoutAccess: endsWithModeratorAccess,
   undelivered: endsWithRequests(isDone),
@@ -101,4 +77,11 @@ export const ENDS = {
     async ({ failure }, load) =>
       failure !== undefined && (await load([{ kind: 'effect', step: 0, round: failure.round }])).some(isDone),
   refusedEdit: () => async (_, load) => (await load([{ kind: 'state-property', step: 0, round: 0 }])).some(isDone),
+  // One notice is about the properties, and the next round about the labels.
+  wrongMark:
+    () =>
+    async ({ round }, load) =>
+      (await load([{ kind: 'state-property', topic: round === 0 ? undefined : LABELS, step: 0, round: 0 }])).some(
+        isDone,
+      ),
 } satisfies Record<string, NoticeEnd>;

@@ -1,7 +1,7 @@
 import { type Instant, isExternal } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { range } from '../../../base/shared/range';
-import type { PlannedNotification } from '../../../messaging/core/model';
+import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { awaitsRestore, effectsOf, isRenewal } from '../../core/approval';
 import { isSecondCause } from '../../core/content/outdated';
@@ -17,10 +17,12 @@ import { CUSTOMER_OUTCOME, customerCommentsFor, customerRow } from '../customer-
 import { isReportedInOutcome } from '../messages/outcome';
 import { decidedTopic, undoneTopic } from '../messages/thread';
 import { noticeRow } from '../notices';
-import { isOpened, noticesFor, openedSteps, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
+import { planEditNews } from './edit-news';
+import { isOpened, noticeFor, openedSteps, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
 import { withStandIn } from './forwarding';
-import { planQuestions } from './questions';
+import { questionUpdates } from './questions';
 import { moderatorReminderRound, olderReminders, recentReminders } from './reminder-rounds';
+import { planTurns } from './turn-notices';
 
 /** An event with its sequence number. */
 export type NumberedEvent = {
@@ -32,20 +34,25 @@ export type NumberedEvent = {
 
 /**
  * Returns the notifications that these events affect. Each shows the current state of the approval when it is rendered.
+ * `stored` has the approval's notices so far.
  */
-export function plan(approval: Approval, events: readonly NumberedEvent[]): NotificationPlan {
+export function plan(
+  approval: Approval,
+  events: readonly NumberedEvent[],
+  stored: readonly Notification[] = [],
+): NotificationPlan {
   if (events.length === 0) return { created: [], updated: [] };
   const steps = new Set(events.flatMap(({ event }) => stepsChangedBy(approval, event)));
   // What follows from a bulk action, such as a step that is stuck from the start, is relayed along with it.
   const bulk = events.filter(({ isBulk }) => isBulk);
-  const notices = events
-    .filter((each) => !isSecondCause(each, events))
-    .flatMap((each) =>
-      withOthers(approval, [each, ...bulk], [...remindersOf(approval, each.event), ...noticesOf(approval, each)]),
-    );
+  const notices = events.flatMap((each) =>
+    withOthers(approval, [each, ...bulk], [...remindersOf(approval, each.event), ...noticesOf(approval, each)]),
+  );
+  const turns = planTurns(approval, events, stored);
+  const news = events.filter((each) => !isSecondCause(each, events)).map((each) => planEditNews(approval, each));
   const requests = [...steps].flatMap((index) => requestsOf(approval, index, events));
   const renewed = events.filter(({ event }) => isRenewalStep(approval, event));
-  const questions = planQuestions(
+  const questions = questionUpdates(
     approval,
     events.map(({ event }) => event),
   );
@@ -56,7 +63,8 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
       ...events.flatMap((each) => progressReplies(approval, each)),
       ...(isSettledBy(approval, events) ? channelOutcomes(approval) : []),
       ...notices,
-      ...questions.created,
+      ...withOthers(approval, events, turns.created),
+      ...news.flatMap(({ created }) => created),
       ...subjectUpdates(approval, events),
       ...events.flatMap((each) => customerCommentsFor(approval, each)),
       ...labelUpdates(approval, events),
@@ -66,7 +74,9 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
       ...[...steps].flatMap((index) => earlierRequestsOf(approval, index)),
       ...[...steps].flatMap((index) => requestsOfLeavers(approval, index)),
       ...deciderUpdates(approval, steps),
-      ...questions.updated,
+      ...questions,
+      ...turns.updated,
+      ...news.flatMap(({ updated }) => updated),
       // The outcome's comment may have been held back by an edit that is now undone.
       ...(isLate && isShownToCustomer(approval) ? [customerRow(CUSTOMER_OUTCOME)] : []),
       ...approval.steps.flatMap((step, index) => updatesOf(approval, { step, index }, events)),
@@ -115,6 +125,7 @@ const areAfterOutcome = (approval: Approval, events: readonly NumberedEvent[]): 
       event.type === 'content.changed' ||
       event.type === 'steps.missing' ||
       event.type === 'subject.readable' ||
+      event.type === 'subject.unreadable' ||
       event.type === 'sharing.stopped' ||
       event.type === 'sharing.resumed' ||
       event.type === 'approval.shelved' ||
@@ -259,17 +270,19 @@ function remindersOf(approval: Approval, event: ApprovalEvent): readonly Planned
     .map((recipient) => ({ kind: 'reminder', step: event.step, recipient, round: event.number }));
 }
 
-const noticesOf = (approval: Approval, { sequence, event }: NumberedEvent): readonly PlannedNotification[] =>
-  noticesFor(approval, event, sequence).flatMap(({ topic, step, to, round = sequence }) =>
-    withStandIn(
-      approval,
-      [...new Set(to)].map((recipient) => noticeRow(topic, { step, recipient, round })),
-    ),
+function noticesOf(approval: Approval, { sequence, event }: NumberedEvent): readonly PlannedNotification[] {
+  const notice = noticeFor(approval, event);
+  if (notice === undefined) return [];
+  const { topic, step, to, round = sequence } = notice;
+  return withStandIn(
+    approval,
+    [...new Set(to)].map((recipient) => noticeRow(topic, { step, recipient, round })),
   );
+}
 
 /** A deleted subject gets no updates. */
 function subjectUpdates(approval: Approval, events: readonly NumberedEvent[]): readonly PlannedNotification[] {
-  if (awaitsRestore(approval)) return [];
+  if (awaitsRestore(approval) || areOnlyAboutTurns(approval, events)) return [];
   const property: PlannedNotification = { kind: 'state-property', step: 0, round: 0 };
   // A page that is restored before its cancellation is relayed gets no comment either.
   if (!isSettledBy(approval, events) || (approval.status === 'cancelled' && approval.subjectRestored))
@@ -285,9 +298,15 @@ function subjectUpdates(approval: Approval, events: readonly NumberedEvent[]): r
   ];
 }
 
+/** Such events change no verdict, and Baton can't write to a subject that it can't read. */
+const areOnlyAboutTurns = ({ status }: Approval, events: readonly NumberedEvent[]): boolean =>
+  status !== 'pending' &&
+  events.every(({ event }) => event.type === 'turns.changed' || event.type === 'subject.unreadable');
+
 /** The labels are first added by effects. After that, every event that changes the state updates them. */
 function labelUpdates(approval: Approval, events: readonly NumberedEvent[]): readonly PlannedNotification[] {
   if (approval.status !== 'approved' || approval.subjectDeleted || labelsOf(approval).size === 0) return [];
+  if (areOnlyAboutTurns(approval, events)) return [];
   const isValid = approval.outdatedAt === undefined && approval.validity !== 'lapsed';
   const isJustApproved = isValid && events.at(-1)?.event.type === 'approval.settled';
   return isJustApproved ? [] : [{ kind: 'state-property', topic: LABELS, step: 0, round: 0 }];

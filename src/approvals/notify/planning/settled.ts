@@ -75,6 +75,7 @@ export function notAskedReason(approval: Approval, index: number, person: Person
 /** Whether the notification still needs a response. An outdated approval needs none until its content is restored. */
 export function isAwaited(approval: Approval, planned: PlannedNotification): boolean {
   const { kind } = planned;
-  const asks = kind === 'request' || kind === 'channel-request' || noticeTypeOf(planned)?.isAwaited === true;
-  return asks && approval.outdatedAt === undefined && settledReason(approval, planned) === undefined;
+  const isRequest = kind === 'request' || kind === 'channel-request';
+  const asks = isRequest ? approval.outdatedAt === undefined : noticeTypeOf(planned)?.isAwaited?.(approval, planned);
+  return asks === true && settledReason(approval, planned) === undefined;
 }

@@ -39,7 +39,8 @@ export type OfferedActions = {
   readonly undo?: boolean;
   readonly remind?: boolean;
   readonly retry?: boolean;
-  readonly restart?: { readonly endsEarlier: boolean };
+  /** `isEarly` is set if Baton would request approval by itself later. */
+  readonly restart?: { readonly endsEarlier: boolean; readonly isEarly?: boolean };
   readonly checkAccess?: boolean;
   /** Leaves only the link to the subject. */
   readonly isLinkOnly?: boolean;
@@ -96,7 +97,7 @@ export function messageButtons(
     ...(answer ? [button('answer-question', token)] : []),
     ...undoButtons,
     ...(retry ? [button('retry-action', token)] : []),
-    ...(restart ? [restartButton(subject, token, restart.endsEarlier)] : []),
+    ...(restart ? [restartButton(subject, token, restart)] : []),
     ...(remind ? [remindButton(subject, token)] : []),
     openButton(subject),
     rest.length === 0 ? details : menuOf([...rest, details]),
@@ -156,17 +157,26 @@ export const reviewButton = (subject: Subject, token: string, behavior: SlackBeh
 export const remindButton = (subject: Subject, token: string): Button =>
   button('remind', token, `Remind everyone who hasn’t decided on ${shortNameOf(subject)}`);
 
-const restartButton = (subject: Subject, token: string, endsEarlier: boolean): Button => ({
-  ...button('request-again', token, `Request approval of ${shortNameOf(subject)} again`),
-  confirm: {
+function restartButton(
+  subject: Subject,
+  token: string,
+  { endsEarlier, isEarly }: NonNullable<OfferedActions['restart']>,
+): Button {
+  const plain = button(
+    'request-again',
+    token,
+    `Request approval of ${shortNameOf(subject)} ${isEarly ? 'now' : 'again'}`,
+  );
+  if (isEarly) return { ...plain, text: label('Request now') };
+  const warning = endsEarlier ? ' The earlier approval, which still counts, ends at once.' : '';
+  const confirm = {
     title: label('Request again?'),
-    text: label(
-      `A new approval asks everyone about the content as it is now.${endsEarlier ? ' The earlier approval, which still counts, ends at once.' : ''}`,
-    ),
+    text: label(`A new approval asks everyone about the content as it is now.${warning}`),
     confirm: label(BUTTONS['request-again'].label),
     deny: label('Cancel'),
-  },
-});
+  };
+  return { ...plain, confirm };
+}
 
 /** Links to the subject, where people sign in before they decide. */
 const decisionLink = (subject: Subject, kind: DecisionKind): Button => ({

@@ -2,7 +2,7 @@ import { shortNameOf, slackDate } from '../../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
 import type { Sentence } from '../../../messaging/core/inbox';
 import { asksCustomerForChanges } from '../../core/customer';
-import type { Approval, DecisionKind, Step } from '../../core/model';
+import type { Approval, ClosedApproval, DecisionKind, Step } from '../../core/model';
 import { type ClickContext, waitingFor } from './answers';
 
 type CompletedAction =
@@ -40,7 +40,7 @@ export function doneText(done: CompletedAction, { approval, step, by }: ClickCon
 
 /** An answer is never updated, so it doesn't say who has yet to decide. The request above it does. */
 function nextText(approval: Approval, index: number): string {
-  if (approval.status !== 'pending') return `${OUTCOME_TEXTS[approval.status]}${undoText(approval)}`;
+  if (approval.status !== 'pending') return outcomeText(approval);
   const step = approval.steps[index];
   if (step?.status === 'returned') return `You’ll be asked again when ${submitterOf(approval, step)} submits them.`;
 
@@ -60,7 +60,9 @@ const OUTCOME_TEXTS: Record<Exclude<Approval['status'], 'pending'>, string> = {
   cancelled: 'The approval was cancelled.',
 };
 
-const undoText = (approval: Approval): string =>
-  approval.status !== 'pending' && !approval.settled && approval.finalAt > approval.closedAt
-    ? ` You can undo your decision until ${slackDate(approval.finalAt)}.`
-    : '';
+function outcomeText({ status, settled, finalAt, closedAt }: ClosedApproval): string {
+  if (settled || finalAt <= closedAt) return OUTCOME_TEXTS[status];
+  return status === 'approved'
+    ? `It’s approved, and final from ${slackDate(finalAt)}. You can undo your decision until then.`
+    : `${OUTCOME_TEXTS[status]} You can undo your decision until ${slackDate(finalAt)}.`;
+}

@@ -48,7 +48,7 @@ const MAX_BYTES = 32_768;
 
 const LABELS: Record<DecidingApproval['state'], string> = {
   pending: 'Waiting for approval',
-  provisional: 'Approval not final yet',
+  provisional: 'Approved, not final yet',
   approved: 'Approved',
   rejected: 'Rejected',
   expired: 'Approval expired',
@@ -63,8 +63,26 @@ const CHANGED_LABELS: Partial<Record<DecidingApproval['state'], string>> = {
   approved: 'Approved, changed since',
 };
 
-const changedLabelOf = (shown: DecidingApproval): string | undefined =>
-  hasChangedSinceDecision(shown.approval) ? CHANGED_LABELS[detailOf(shown)] : undefined;
+const UNCHECKED_LABELS = { page: 'Baton can’t check this page', 'work-item': 'Baton can’t check this work item' };
+
+/** The label for content that has changed since a decision, or may have. */
+function changedLabelOf(shown: DecidingApproval): string | undefined {
+  const { approval, state } = shown;
+  const saysApproved = state === 'approved' || state === 'provisional';
+  if (saysApproved && approval.unreadable !== undefined) return UNCHECKED_LABELS[approval.subject.kind];
+  return hasChangedSinceDecision(approval) ? CHANGED_LABELS[detailOf(shown)] : undefined;
+}
+
+/** When the approval becomes final, if the lozenge and the byline say that it isn't yet. */
+export function shownFinalAt(
+  approvals: readonly Approval[],
+  at: Instant,
+  archived?: ArchivedDefinitionIds,
+): Instant | undefined {
+  const shown = overallVerdictOf(approvals, at, archived);
+  if (shown?.state !== 'provisional' || shown.approval.status === 'pending' || changedLabelOf(shown)) return undefined;
+  return shown.approval.finalAt > at ? shown.approval.finalAt : undefined;
+}
 
 /** For display only: the state in JQL stays `pending`. */
 const OVERDUE = 'Approval overdue';

@@ -1,7 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { currentContent } from '../../core/approval';
-import type { Approval } from '../../core/model';
+import type { Approval, EditRenewalFault } from '../../core/model';
 import { sinceLastApproval } from './sections';
 
 /** The approval that an open one renews, if it was approved for a limited time. */
@@ -20,7 +20,7 @@ export const isRenewalOfChanged = (approval: Approval, reader: PersonId): boolea
 /** For a request, whose sections say what changed. */
 export function renewalSentence(approval: Approval, reader: PersonId): Phrase | undefined {
   const renewed = renewedBy(approval, reader);
-  if (renewed === undefined) return undefined;
+  if (renewed === undefined || (approval.afterEdit !== undefined && renewed.compared !== undefined)) return undefined;
   const end: Phrase = renewed.hasEnded
     ? ['The last approval is no longer valid.']
     : phrase`The current approval is valid until ${{ at: renewed.validUntil }}.`;
@@ -37,3 +37,26 @@ export function renewalFacts(approval: Approval, reader: PersonId): readonly Phr
   // A note says that the comparison has a gap.
   return compared?.isUnchanged && compared.notes.length === 0 ? [['Unchanged'], end] : [end];
 }
+
+/** These texts follow the word “because”. */
+export const NOT_RENEWED: Record<EditRenewalFault, string> = {
+  'definition-archived': 'the definition was archived',
+  'out-of-scope': 'the definition no longer applied here',
+  'page-too-large': 'the page was too large',
+  'no-step-applies': 'no step applied',
+  'subject-gone': 'Baton couldn’t open the work item or page',
+  'not-licensed': 'this site had no active license for Baton',
+  'needs-people': 'the definition had changed, and the approvers had to be chosen again',
+  'outside-space': 'the definition belonged to another space',
+  'owner-without-access': 'Baton couldn’t confirm that the definition’s owner had access',
+  'external-not-allowed': 'the definition named external approvers, which weren’t allowed',
+  succeeded: 'a newer one already counted',
+  'page-archived': 'the page was archived',
+  'no-member': 'it knew of no editor who is an active member of Confluence',
+  'editors-unknown': 'it couldn’t list everyone who edited the page',
+  'switched-off': 'the definition no longer asked for that',
+  'request-open': 'an earlier request was still open',
+};
+
+export const notRenewedText = ({ edited }: Approval): string | undefined =>
+  edited?.notRenewed && `Baton didn’t ask the approvers by itself, because ${NOT_RENEWED[edited.notRenewed.because]}.`;

@@ -9,8 +9,10 @@ import { watchedParts } from '../../../site/subjects/core/watched';
 import { currentContent } from '../../core/approval';
 import { approvedBaselineFor, type Baseline, baselineBetween } from '../../core/content/baselines';
 import { currentFields, fieldChanges } from '../../core/content/fields';
-import { changesUrl } from '../../core/content/page-versions';
+import { changesUrl, closingContent } from '../../core/content/page-versions';
+import type { ChangesSinceRequest } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
+import { editorsOf } from '../../core/turns/edit-state';
 import { changeSentences, headingWithVersion, type ShownChange } from './changed';
 
 const GAPS = {
@@ -21,7 +23,7 @@ const GAPS = {
 /** The changes since one baseline, before two baselines share their room. */
 export type ChangesSince = Pick<
   ChangeSection,
-  'heading' | 'approved' | 'url' | 'isUnchanged' | 'passages' | 'notes'
+  'heading' | 'approved' | 'editedBy' | 'url' | 'isUnchanged' | 'passages' | 'notes'
 > & {
   /** Of the short fields. */
   readonly changes: readonly ContentChange[];
@@ -55,6 +57,43 @@ export function sectionsFor(
     change && sinceAsked(approval, change, { baseline: baselineBetween(approval, change.from), version }),
     sinceLastApproval(approval, id),
   );
+  return withTopLines(both);
+}
+
+/** The changes since the content that was approved or decided on, for a reader who has nothing to decide. */
+export function latestChangesOf(approval: Approval): ChangesSinceRequest {
+  const { basis, changed, askedAgain, editNews, status } = approval;
+  const reference = status === 'approved' ? closingContent(approval).digest : editNews?.from;
+  const baseline = baselineBetween(approval, reference);
+  if (baseline?.changes.length)
+    return { changes: baseline.changes, from: reference, fromVersion: baseline.content.version };
+  if (changed !== undefined) return { changes: changed.changes, from: basis.digest, fromVersion: basis.version };
+  return askedAgain ?? { changes: [] };
+}
+
+export function latestSectionsOf(approval: Approval): readonly ChangeSection[] {
+  const { changes, from, fromVersion } = latestChangesOf(approval);
+  if (changes.length === 0) return [];
+  const { version } = currentContent(approval);
+  const baseline = baselineBetween(approval, from);
+  const url = changesUrl(approval.subject, fromVersion, version);
+  const change = { heading: 'What changed', changes, url, isSinceAsked: false };
+  return withTopLines([sinceAsked(approval, change, { baseline, version })]);
+}
+
+/** The last editor comes first. */
+export const namedEditorsOf = (approval: Approval): readonly PersonId[] =>
+  editorsOf(approval)
+    .map(({ id }) => id)
+    .toReversed();
+
+function editedBy(approval: Approval, { isOutside }: Compared): ChangeSection['editedBy'] {
+  const editors = isOutside ? [] : namedEditorsOf(approval);
+  return editors.length === 0 ? undefined : editors;
+}
+
+/** The sections share the room for the most important lines. */
+function withTopLines(both: readonly ChangesSince[]): readonly ChangeSection[] {
   const shown = topLines(both.flatMap(({ lines }) => lines));
   return both.map(({ changes, lines, unlisted, next: _, notes, ...section }) => {
     const passages = shown.filter((each) => lines.includes(each));
@@ -104,13 +143,14 @@ export function sinceAsked(approval: Approval, change: ShownChange, compared: Co
   const stored = isOutside ? [] : change.changes;
   if (baseline !== undefined) {
     const fields = stored.filter(({ extent }) => extent === undefined);
-    return { heading, ...listed(approval, { ...compared, baseline }, fields) };
+    return { heading, editedBy: editedBy(approval, compared), ...listed(approval, { ...compared, baseline }, fields) };
   }
   // A record without baselines has only its stored sentences.
   const isLost = approval.baselines !== undefined && from !== undefined && !isOutside;
   const notes = isLost ? [GAPS.unknown] : [];
   return {
     heading,
+    editedBy: editedBy(approval, compared),
     url: isLost ? undefined : change.url,
     changes: stored,
     lines: [],
@@ -141,6 +181,7 @@ export function sinceApproved(
     heading: isChanged ? `Changed ${since}` : withoutChange,
     approved: isOutside ? undefined : { by: approved.by, others: approved.others, at: approved.at },
     notes: unwatched.length === 0 ? notes : [...notes, `That approval didn’t cover the ${list(unwatched)}.`],
+    editedBy: isChanged ? editedBy(approval, compared) : undefined,
     isUnchanged: !isChanged,
   };
 }
@@ -189,7 +230,7 @@ function withoutRepeats(asked: ChangesSince | undefined, approved: ChangesSince 
   const rest =
     isSame && hasChanges ? { unlisted: 0, notes: ['See the changes above.', ...approved.notes] } : { unlisted };
   const passages = isSame ? [] : without(approved.passages, asked.passages, plainPassage);
-  return [asked, { ...approved, lines, changes, passages, ...rest }];
+  return [asked, { ...approved, editedBy: undefined, lines, changes, passages, ...rest }];
 }
 
 /** Each shown change stands for one repeat, because the same edit can be made in several places. */

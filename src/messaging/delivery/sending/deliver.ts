@@ -117,9 +117,9 @@ const distinctPlanned = (all: readonly PlannedNotification[]): readonly PlannedN
   ...new Map(
     all
       .filter(({ recipient }) => !isFormer(recipient))
-      .map(({ kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany, isDaily }) => [
+      .map(({ kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany, isDaily, failure }) => [
         JSON.stringify([kind, step, recipient, round, topic, isCopy]),
-        { kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany, isDaily },
+        { kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany, isDaily, failure },
       ]),
   ).values(),
 ];

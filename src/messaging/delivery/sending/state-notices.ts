@@ -10,7 +10,8 @@ type Deps = { store: Pick<Store, 'setMany'>; rows: NotificationStore };
 /** A record doesn't know its notices, and queries lag, so the keys of its latest notices about a state are listed. */
 const listKey = (record: string): string => `state-notices:${record}`;
 const storedKeys = z.array(z.string());
-const MAX_LISTED = 50;
+/** Enough for two notices to each of a page's editors. */
+const MAX_LISTED = 120;
 const TTL_SECONDS = 365 * 86_400;
 
 export const stateNoticeRefs = ({ record, endCheckOf }: Snapshot): readonly StoreRef[] =>
@@ -33,7 +34,7 @@ export async function followStateNotices(
   const { record, endCheckOf } = snapshot;
   const listed = storedKeys.safeParse(values.get(listKey(record))).data ?? [];
   const added = delivered.flatMap((row) =>
-    row && isShownInSlack(row) && endCheckOf?.(row) && !listed.includes(row.key) ? [row.key] : [],
+    row && (isShownInSlack(row) || row.asks) && endCheckOf?.(row) && !listed.includes(row.key) ? [row.key] : [],
   );
   const keys = [...listed, ...added].slice(-MAX_LISTED);
   if (keys.length === 0) return { changed: [], unsure: [] };

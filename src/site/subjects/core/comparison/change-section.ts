@@ -6,6 +6,8 @@ export type ChangeSection = {
   readonly heading: string;
   /** For "Approved by Cleo Dale on Mar 3". `by` is empty if a deadline or a vote approved. */
   readonly approved?: { readonly by: readonly PersonId[]; readonly others?: number; readonly at: Instant };
+  /** The page's editors. The last one comes first. */
+  readonly editedBy?: readonly PersonId[];
   /** Confluence's comparison of the two versions. */
   readonly url?: string;
   /** One for each short field. */

@@ -1,0 +1,98 @@
+import type { CatalogEntries } from '../../messaging/templates/catalog';
+import { CHANGED, COMMON, OPEN, RESTART, type VARIABLES } from './catalog-parts';
+
+const ON_PAGE = { ...OPEN, buttons: ['Open in Confluence', 'View details'], link: 'Open in Confluence' };
+const withButton = (label: string) => ({ ...ON_PAGE, buttons: [label, ...ON_PAGE.buttons] });
+
+/** Notices about a subject that has changed, or may have. */
+export const EDIT_ENTRIES = {
+  'changed-undecided': {
+    name: 'Content changed, before deciding',
+    reader: 'Approver',
+    variables: [...COMMON, 'changes'],
+    label: 'Content changed',
+    body: `${CHANGED}. Check the new version before you decide.`,
+    example: OPEN,
+  },
+  changed: {
+    name: 'Content changed, decisions count',
+    reader: 'Requester, approvers',
+    variables: [...COMMON, 'changes', 'isApproved'],
+    label: 'Content changed',
+    body: `{{#isApproved}}That didn’t reset the approval. You’ll get no message about further edits until it is approved again.{{/isApproved}}{{^isApproved}}${CHANGED}. That didn’t reset any decisions.{{/isApproved}}`,
+    example: OPEN,
+  },
+  'changed-asked-again': {
+    name: 'Content changed, asked again',
+    reader: 'Requester',
+    variables: [...COMMON, 'changes'],
+    label: 'Content changed',
+    body: `${CHANGED}, so people who had already decided were asked again.`,
+    example: OPEN,
+  },
+  outdated: {
+    name: 'Approval outdated',
+    reader: 'Requester',
+    variables: [...COMMON, 'changes'],
+    label: 'Approval outdated',
+    body: `${CHANGED}, which put the approval on hold. Request approval again, or undo the change.`,
+    example: RESTART,
+  },
+  'outdated-approved': {
+    name: 'Outdated after the approval',
+    reader: 'Editors, contact person',
+    variables: [...COMMON, 'changes', 'approvedVersion'],
+    label: 'Approval outdated',
+    body: `{{#approvedVersion}}The page changed after version {{approvedVersion}} was approved.{{/approvedVersion}}{{^approvedVersion}}${CHANGED} after the approval.{{/approvedVersion}} Request approval again for the new version.`,
+    example: RESTART,
+  },
+  'outdated-incomplete': {
+    name: 'Outdated, because another step is needed',
+    reader: 'Requester',
+    variables: [...COMMON, 'missing'],
+    label: 'Approval outdated',
+    body: 'After a change, {{missing}}. Request approval again, or undo the change.',
+    example: RESTART,
+  },
+  'edit-waiting': {
+    name: 'Edit needs approval',
+    reader: 'Editor',
+    variables: [...COMMON, 'changes'],
+    label: 'Your edit needs approval',
+    body: 'Baton asks the approvers 30 minutes after the last edit. You’ll hear if they don’t approve.',
+    example: withButton('Request now'),
+  },
+  'sent-for-approval': {
+    name: 'Edit sent for approval',
+    reader: 'Editors, contact person',
+    variables: COMMON,
+    label: 'Sent for approval',
+    body: 'There’s nothing more to do.',
+    only: 'slack',
+    example: OPEN,
+  },
+  'not-approved': {
+    name: 'Edit not approved',
+    reader: 'Editors, contact person',
+    variables: [...COMMON, 'result', 'comment', 'approvedVersion'],
+    label: 'Not approved',
+    body: '{{result}}{{#comment}} “{{comment}}”{{/comment}}\nEdit the page, or {{#approvedVersion}}restore version {{approvedVersion}}{{/approvedVersion}}{{^approvedVersion}}request approval again{{/approvedVersion}}.',
+    example: withButton('Request again'),
+  },
+  'text-restored': {
+    name: 'Approved text restored',
+    reader: 'Editors, contact person',
+    variables: [...COMMON, 'approvedVersion'],
+    label: 'Approval still needed',
+    body: 'The page reads like version {{approvedVersion}} again, but its last request wasn’t approved. Request approval again.',
+    example: withButton('Request again'),
+  },
+  'cannot-check': {
+    name: 'Baton has no access after the approval',
+    reader: 'Contact person',
+    variables: [...COMMON, 'problem', 'mark'],
+    label: 'Baton can’t check this {{item}}',
+    body: '{{problem}}{{#mark}} Until then, Baton can’t take back {{mark}}.{{/mark}}',
+    example: OPEN,
+  },
+} satisfies CatalogEntries<typeof VARIABLES>;

@@ -1,0 +1,80 @@
+import { ownTopicOf } from '../../../messaging/core/model';
+import { phrase } from '../../../messaging/templates/phrase';
+import { splitAtPeople } from '../../../site/subjects/core/person-token';
+import { lastApprovedVersionOf } from '../../core/content/page-versions';
+import { seatOf } from '../../core/steps/seat';
+import { labelsOf } from '../../core/verdict/label-state';
+import { UNCHECKED } from '../../core/words';
+import { approvedForOther, fieldLines, stepsText } from '../words/conditions';
+import { notRenewedText } from '../words/renewal';
+import { type ApprovalMessage, type MessageSource, say, sayChanged } from './message';
+import { approvalResult, decisiveIn, outcomeMessage, quoted } from './outcome';
+
+/** Notices about a subject that has changed, or may have. */
+
+export const askedAgain = (source: MessageSource): ApprovalMessage => sayChanged(source, 'changed-asked-again');
+
+export function contentChanged(source: MessageSource): ApprovalMessage {
+  const { approval, row } = source;
+  const mayDecide = row.recipient !== undefined && seatOf(approval, row.recipient).ok;
+  const message = sayChanged(source, mayDecide ? 'changed-undecided' : 'changed', {
+    isApproved: approval.status === 'approved',
+  });
+  const isUndone = approval.changed === undefined && approval.editNews?.from === approval.basis.digest;
+  return isUndone ? { ...message, changed: undefined, notes: [['The edit was undone.']] } : message;
+}
+
+export const editWaiting = (source: MessageSource): ApprovalMessage =>
+  source.approval.changed ? sayChanged(source, 'edit-waiting') : say(source, 'edit-waiting');
+
+const AGAIN = { space: 'after a move to another space', reporter: 'for the new reporter' };
+
+export function outdated(source: MessageSource): ApprovalMessage {
+  const { approval } = source;
+  const { missingSteps, changed, status } = approval;
+  if (missingSteps === undefined)
+    return status === 'approved' ? outdatedByEdit(source) : sayChanged(source, 'outdated');
+  const other = approvedForOther(approval, missingSteps);
+  const missing = `${stepsText(approval, missingSteps)} became necessary${other ? ` again ${AGAIN[other]}` : ''}`;
+  return {
+    ...(changed ? sayChanged : say)(source, 'outdated-incomplete', { missing }),
+    quotes: fieldLines(approval).map(splitAtPeople),
+  };
+}
+
+function outdatedByEdit(source: MessageSource): ApprovalMessage {
+  const { approval } = source;
+  const values = { approvedVersion: approval.basis.version };
+  const isRestored = approval.changed === undefined && approval.edited !== undefined;
+  const message = isRestored ? say(source, 'text-restored', values) : sayChanged(source, 'outdated-approved', values);
+  const why = notRenewedText(approval);
+  return why === undefined ? message : { ...message, notes: [[why]] };
+}
+
+export function notApproved(source: MessageSource): ApprovalMessage {
+  const { approval, row, comments } = source;
+  if (approval.status === 'pending') return say(source, 'reopened');
+  const { notes, quotes, details, page } = outcomeMessage(source, approval);
+  const [decisive] = details?.length ? [] : decisiveIn(approval);
+  const values = {
+    result: approvalResult(approval, row.recipient),
+    comment: decisive && comments?.get(decisive.decision.sequence),
+    approvedVersion: lastApprovedVersionOf(approval),
+  };
+  return { ...say(source, 'not-approved', values), notes, quotes, details, page };
+}
+
+export function cannotCheck(source: MessageSource): ApprovalMessage {
+  const labels = [...labelsOf(source.approval).keys()];
+  return say(source, 'cannot-check', {
+    problem: UNCHECKED[source.approval.subject.kind],
+    mark: labels.length === 0 ? undefined : phrase`the ${labels.length === 1 ? 'label' : 'labels'} ${quoted(labels)}`,
+  });
+}
+
+/** Replaces a notice about an edit once someone has requested approval. Undefined if its turn ended in another way. */
+export function sentForApproval(source: MessageSource): ApprovalMessage | undefined {
+  const { listing } = source.approval;
+  const isAboutEdit = ['edit-waiting', 'outdated'].includes(ownTopicOf(source.row) ?? '');
+  return isAboutEdit && listing?.replacedBy && !listing.failed ? say(source, 'sent-for-approval') : undefined;
+}

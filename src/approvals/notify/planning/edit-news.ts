@@ -1,0 +1,42 @@
+import type { PersonId } from '../../../base/shared/brand';
+import type { NotificationPlan } from '../../../messaging/core/notifier';
+import type { ApprovalEvent } from '../../core/event';
+import type { Approval } from '../../core/model';
+import { getsNextRequest } from '../../core/steps/round';
+import { seatOf } from '../../core/steps/seat';
+import { currentApprovers } from '../../core/steps/steps';
+import { contactOf } from '../../core/turns/edit-state';
+import { noticeRow } from '../notices';
+
+type Edit = { readonly sequence: number; readonly event: ApprovalEvent };
+
+/** Reports the edit that `editNews` names, and updates that report after any other. An outdating edit is a turn instead. */
+export function planEditNews(approval: Approval, { sequence, event }: Edit): NotificationPlan {
+  // An event that an earlier version left owed has no `editNews`.
+  const { sequence: round } = approval.editNews ?? { sequence };
+  if (event.type !== 'content.changed' || event.meaning === 'mark' || round === undefined)
+    return { created: [], updated: [] };
+  const topic = event.meaning === 'tell' ? 'content-changed' : 'asked-again';
+  const readers = event.meaning === 'tell' ? toldOfChange(approval) : toldOfNewRound(approval);
+  const rows = [...new Set(readers)].map((recipient) => noticeRow(topic, { step: 0, recipient, round }));
+  const isArchived = approval.status !== 'pending' && approval.shelved !== undefined;
+  const isNews = round === sequence && event.changes.length > 0 && !isArchived;
+  return isNews ? { created: rows, updated: [] } : { created: [], updated: rows };
+}
+
+function toldOfChange(approval: Approval): readonly PersonId[] {
+  if (approval.status !== 'pending') return [contactOf(approval)];
+  const approvers = approval.steps.flatMap((step) => (step.status === 'open' ? currentApprovers(step) : []));
+  return [approval.requester, ...approvers.map(({ id }) => id)];
+}
+
+const toldOfNewRound = (approval: Approval): readonly PersonId[] =>
+  isAskedAgain(approval, approval.requester) ? [] : [approval.requester];
+
+/** Whether the person gets a new request. That request describes the change, so they need no notice. */
+export function isAskedAgain(approval: Approval, person: PersonId): boolean {
+  const seat = seatOf(approval, person);
+  if (!seat.ok) return false;
+  const { step, approver } = seat.value;
+  return step.nextRequest === undefined ? approver.round > 0 : getsNextRequest(step, approver);
+}

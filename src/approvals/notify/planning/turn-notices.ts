@@ -1,0 +1,93 @@
+import { type Notification, ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
+import type { NotificationPlan } from '../../../messaging/core/notifier';
+import { isReaderDropped } from '../../../messaging/core/settled';
+import type { ApprovalEvent } from '../../core/event';
+import type { Approval } from '../../core/model';
+import { actingRequester } from '../../core/steps/stand-in';
+import { subjectTurnsOf } from '../../core/turns/closed-turns';
+import type { Turn } from '../../core/turns/turn';
+import { turnsOf } from '../../core/turns/turns';
+import { noticeRow, noticeTypeOf, topicOf } from '../notices';
+import { standsFor } from '../turn-notice';
+
+type TimedEvent = { readonly at?: number; readonly event: ApprovalEvent };
+type TurnNotice = { readonly turn: Turn; readonly notice: PlannedNotification };
+
+/** The notice that each turn gets, unless it has one. */
+export const turnNoticesOf = (approval: Approval): readonly TurnNotice[] =>
+  turnsOf(approval).flatMap((turn) => {
+    const { task, step, who: recipient, key, since, isSilent } = turn;
+    const topic = topicOf(task);
+    if (topic === undefined || isSilent) return [];
+    return [{ turn, notice: noticeRow(topic, { step, recipient, round: key ?? since }) }];
+  });
+
+/** Plans a notice for each turn that has none among the `stored` ones. Delivery resolves those whose turn has gone. */
+export function planTurns(
+  approval: Approval,
+  events: readonly TimedEvent[],
+  stored: readonly Notification[],
+): NotificationPlan {
+  const created: PlannedNotification[] = [];
+  const updated: PlannedNotification[] = [];
+  const isEdited = events.some(({ event }) => event.type === 'content.changed' || event.type === 'steps.missing');
+  for (const { turn, notice } of turnNoticesOf(approval)) {
+    const ofTopic = stored.filter((row) => ownTopicOf(row) === notice.topic && !row.isCopy);
+    const row = ofTopic.find((each) => standsFor(each, turn) && hasDoneItsJob(approval, each, turn));
+    if (row === undefined) {
+      if (mayCreate(approval, turn, events)) created.push(withUnusedRound(notice, ofTopic));
+    } else if (isUnfinished(row, turn, events)) created.push(row);
+    else if (isEdited && row.progress.status !== 'suppressed') updated.push(row);
+  }
+  return { created: [...created, ...events.flatMap(({ event }) => passedOnFaults(approval, event, stored))], updated };
+}
+
+/** A notice that was dropped as settled has told no one. Neither has one whose reader has left since. */
+function hasDoneItsJob(approval: Approval, row: Notification, { key, who }: Turn): boolean {
+  if (key !== undefined) return row.round === key;
+  if (row.progress.status === 'suppressed') return isReaderDropped(row.progress.reason);
+  return who !== actingRequester(approval) || row.createdAt >= (approval.requesterCheck?.goneSince ?? 0);
+}
+
+/** An earlier relay of these events may have stopped halfway. A turn with a key has one row, which delivery revives. */
+const isUnfinished = ({ createdAt, progress }: Notification, { key }: Turn, events: readonly TimedEvent[]): boolean =>
+  events.some(({ at = 0 }) => at <= createdAt) || (key !== undefined && progress.status === 'suppressed');
+
+/** Retention deletes the rows of a closed approval, so it creates a notice only in the change that begins the turn. */
+function mayCreate(approval: Approval, turn: Turn, events: readonly TimedEvent[]): boolean {
+  if (approval.status === 'pending') return true;
+  const isAboutSubject = subjectTurnsOf(approval).some(({ task }) => task === turn.task);
+  return events.some(({ at = 0, event }) => {
+    if (event.type === 'approval.renewing' && turn.task === 'replace-ending') return true;
+    if (event.type === 'approval.lapsed' && turn.task === 'replace-lapsed') return true;
+    return at <= turn.since || (isAboutSubject && bringsTurnsBack(event));
+  });
+}
+
+const bringsTurnsBack = (event: ApprovalEvent): boolean =>
+  (event.type === 'turns.changed' && event.isBack === true) ||
+  (event.type === 'approval.shelved' && event.as === 'none');
+
+/** A turn that comes back gets a new message, and the old one stays resolved. */
+function withUnusedRound(notice: PlannedNotification, ofTopic: readonly Notification[]): PlannedNotification {
+  const { step, recipient, round } = notice;
+  const isUsed = ofTopic.some((row) => row.step === step && row.recipient === recipient && row.round === round);
+  return isUsed ? withUnusedRound({ ...notice, round: round + 1 }, ofTopic) : notice;
+}
+
+/** A fault of delivery is a turn that only its stored notice knows of. It passes to whoever replaces its reader. */
+function passedOnFaults(
+  approval: Approval,
+  event: ApprovalEvent,
+  stored: readonly Notification[],
+): readonly PlannedNotification[] {
+  if (event.type !== 'person.replaced') return [];
+  const isOpenFault = (row: Notification): boolean => {
+    const { task, end, asks, isSettled } = noticeTypeOf(row) ?? {};
+    const isFault = task === undefined && end !== undefined && asks?.(approval, row).includes(event.to) === true;
+    return isFault && !row.isResolved && !isSettled?.(approval, row);
+  };
+  return stored
+    .filter((row) => row.recipient === event.from && !row.isCopy && isOpenFault(row))
+    .map(({ kind, topic, step, round, failure }) => ({ kind, topic, step, round, failure, recipient: event.to }));
+}

@@ -1,0 +1,42 @@
+import type { Instant } from '../../base/shared/brand';
+import type { Notification, PlannedNotification } from '../../messaging/core/model';
+import type { Approval } from '../core/model';
+import type { Task, Turn } from '../core/turns/turn';
+import { turnsOf } from '../core/turns/turns';
+import type { NoticeType } from './notice-type';
+import { isModeratorReminder } from './planning/reminder-rounds';
+
+/** A notice that is planned, and may be stored. */
+type Notice = PlannedNotification & Partial<Pick<Notification, 'createdAt' | 'isResolved'>>;
+
+/** Derives from `turnsOf` whom a notice asks, and when it ends. */
+export function forTurn(task: Task): Required<Pick<NoticeType, 'task' | 'asks' | 'isSettled' | 'causeOf' | 'end'>> {
+  const turnsIn = (approval: Approval, { step }: Notice) =>
+    turnsOf(approval).filter((turn) => turn.task === task && turn.step === step);
+  const turnOf = (approval: Approval, notice: Notice) =>
+    turnsIn(approval, notice).find((turn) => standsFor(notice, turn));
+  return {
+    task,
+    asks: (approval, notice) => turnsIn(approval, notice).flatMap(({ who, isShared }) => (isShared ? [] : [who])),
+    isSettled: (approval, notice) => turnOf(approval, notice) === undefined,
+    causeOf(approval, notice) {
+      const turn = turnOf(approval, notice);
+      return turn?.key ?? turn?.since;
+    },
+    end: (approval) => (notice) => turnOf(approval, notice) === undefined,
+  };
+}
+
+/** Whether a notice of the turn's topic is about this turn, rather than an earlier one or someone else's. */
+export function standsFor(notice: Notice, { who, step, task, key, since }: Turn): boolean {
+  if (notice.recipient !== who || notice.step !== step) return false;
+  if (key !== undefined) return notice.round === key || (task === 'close-vote' && isModeratorReminder(notice.round));
+  return !notice.isResolved && timeOf(notice) >= since;
+}
+
+/** No event's sequence number gets this high. */
+const EARLIEST_TIME = 1_000_000;
+
+/** A notice's round is the start of its turn. Reminders, and notices of earlier versions, have a sequence number. */
+const timeOf = ({ round, createdAt = Number.POSITIVE_INFINITY }: Notice): Instant =>
+  round >= EARLIEST_TIME ? round : createdAt;
