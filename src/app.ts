@@ -49,7 +49,7 @@ export function createApp(host: Ports, config: Config, engines: readonly Engine[
     macro: async () => (await import('./app/usage')).openChargedMacro(await services()),
     portal: async (key: string, viewer: AccountId) =>
       (await import('./app/usage')).openChargedPortal(await services(), key, viewer),
-    bylineOf: async (pageId: string) => bylineOf(await services(), pageId),
+    bylineOf: async (pageId: string, reader?: AccountId) => bylineOf(await services(), pageId, reader),
     statusOf: async (subject: SubjectKey, reader?: AccountId) => lozengeOf(await services(), subject, reader),
   };
 }

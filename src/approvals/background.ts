@@ -10,6 +10,7 @@ import type { ApprovalServices } from './services';
 import { fillRequestTask, submitRequestTask } from './slack/request/tasks';
 import {
   approversTask,
+  archivedTask,
   backfillTask,
   backlogTask,
   existingTask,
@@ -38,6 +39,9 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
       ({ version }) => services.backfill.runStep(version),
       ({ isBulk }) => (isBulk ? 'routine' : undefined),
     ),
+    archivedTask.handledBy(async (task) =>
+      (await import('./events/archived-definition')).endTurnsOfDefinition(services, task),
+    ),
     existingTask.handledBy(async ({ spaceId }) => (await import('./existing/portions')).continueRun(services, spaceId)),
     fillRequestTask.handledBy(async (task) => (await openRequestForm()).runFill(task)),
     submitRequestTask.handledBy(async (task) => (await openRequestForm()).runSubmit(task)),
@@ -52,7 +56,8 @@ async function readSubjectOf(
 ): Promise<void> {
   const stored = await queries.byIds(ids);
   const state = stored[0] && (await subjects.read(stored[0].state.subject));
-  if (state !== undefined) await inParallel(1, stored, (each) => upkeep.refresh(each, state));
+  if (state === undefined) await upkeep.noteUnreadable(stored);
+  else await inParallel(1, stored, (each) => upkeep.refresh(each, state));
 }
 
 /**

@@ -38,8 +38,8 @@ export const existingPages = {
 export const lozengeOf = async (services: Services, subject: SubjectKey, reader?: AccountId) =>
   (await import('./panel/lozenge')).lozengeFor(await own(services), subject, reader);
 
-export const bylineOf = async (services: Services, pageId: string) =>
-  (await import('./panel/lozenge')).bylineFor(await own(services), pageId);
+export const bylineOf = async (services: Services, pageId: string, reader?: AccountId) =>
+  (await import('./panel/lozenge')).bylineFor(await own(services), pageId, reader);
 
 /** What a visitor of the portal can do on the request with this key. */
 export async function openPortal(services: Services, key: string, viewer: AccountId) {

@@ -75,6 +75,7 @@ export function createApprovalServices(services: Services) {
       approverLookup,
       outsiders,
       storedOn,
+      marks,
       accountOf,
       answers,
     });

@@ -28,10 +28,10 @@ export async function approvalStatus(payload: unknown, runtime?: unknown) {
  * The same for a page. Without a title, Confluence shows the one in the manifest.
  * https://developer.atlassian.com/platform/forge/manifest-reference/modules/confluence-content-byline-item/
  */
-export async function bylineTitle(payload: unknown): Promise<{ title?: string; tooltip?: string }> {
+export async function bylineTitle(payload: unknown, runtime?: unknown): Promise<{ title?: string; tooltip?: string }> {
   const { app, log } = openInvocation();
   try {
-    return await app.bylineOf(parseOrThrow(bylineRequest, payload, 'page').extension.content.id);
+    return await app.bylineOf(parseOrThrow(bylineRequest, payload, 'page').extension.content.id, readerIn(runtime));
   } catch (error) {
     log.error('status-failed', describeError(error));
     return {};

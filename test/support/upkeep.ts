@@ -19,7 +19,7 @@ const noOne = async () => ({ users: [], groups: [] });
 
 /** For tests that don't look at changed words. */
 export const NO_BASELINES = {
-  atStart: async () => [],
+  atStart: async (approval) => ({ ...approval, baselines: [] }),
   afterEdit: async () => [],
   refresh: async () => undefined,
   forget: async () => {},
@@ -30,6 +30,8 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
   createApprovalUpkeep({
     baselines: NO_BASELINES,
     markMissing: async (state) => state,
+    store: { getMany: async () => new Map() },
+    confluence: { pageVersions: async () => [], licenseOf: async () => 'member' },
     correlation: 'c-1',
     definitions: { load: async () => undefined },
     subjects: { read: async () => subjectState(), areEditsMinor: async () => false },

@@ -50,7 +50,14 @@ const workingDays = (days: number, more: Partial<Deadline> = {}): Deadline =>
 
 /** No example lets an edit go unnoticed. That includes minor edits, because the author decides what is minor. */
 const terms = (onChange: Exclude<Terms['changes']['onChange'], 'ignore'>, more: Partial<Terms> = {}): Terms => ({
-  changes: { onChange, parts: [], ignoreMinorEdits: false, ignoreWhitespace: true, files: true },
+  changes: {
+    onChange,
+    parts: [],
+    ignoreMinorEdits: false,
+    ignoreWhitespace: true,
+    files: true,
+    renew: onChange === 'ask-again' || undefined,
+  },
   undoMinutes: 5,
   onApproved: [],
   onRejected: [],
@@ -254,7 +261,8 @@ const policyPage: GalleryEntry = {
         { type: 'space-permission', permission: 'administer-space' },
         { exclude: ['requester', 'last-editor'] },
       ),
-      step('Responsible', PEOPLE, { quorum: { type: 'all' } }),
+      // The first step already needs another person, so those who are responsible may edit their policies.
+      step('Responsible', PEOPLE, { quorum: { type: 'all' }, exclude: [] }),
     ],
     terms: terms('ask-again', {
       validity: { days: 365, renewDaysBefore: 30 },

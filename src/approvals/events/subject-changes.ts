@@ -44,7 +44,7 @@ type Deps = CopyDeps &
     pending: () => AsyncIterable<readonly Approval[]>;
     definitions: Pick<Definitions, 'loadAll'>;
     scopes: Pick<ScopeLists, 'summaryRef' | 'mayConcern' | 'listedFor'>;
-    upkeep: Pick<ApprovalUpkeep, 'refresh'>;
+    upkeep: Pick<ApprovalUpkeep, 'refresh' | 'noteUnreadable'>;
     baselines: Pick<Baselines, 'forget'>;
     marks: Pick<Marks, 'update'>;
     /** Reads as the app. Undefined if the subject is gone. */
@@ -127,6 +127,7 @@ export function createSubjectChanges(deps: Deps) {
     const story = await readStory(subject, told);
     if (story === undefined) {
       await keepWhileHidden(change, candidates);
+      await upkeep.noteUnreadable(affected);
       return true;
     }
     await inParallel(MAX_CONCURRENT, affected, async (stored) => {

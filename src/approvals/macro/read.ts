@@ -6,13 +6,17 @@ import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { shownStateOf } from '../../site/subjects/reading/confluence-page';
 import type { Viewer } from '../../site/subjects/viewer';
 import { currentContent } from '../core/approval';
+import { trustsItsAccess } from '../core/commands/follow-subject';
 import type { Approval } from '../core/model';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
 import type { SignOffsView } from './contract';
 import { approvedAmong, currentAmong, type SignOffReader, toEarlierSignOffs, toSignOffs } from './view';
 
-type SignOffDeps = Pick<ApprovalServices, 'clock' | 'log' | 'confluence' | 'subjects' | 'upkeep' | 'storedOn'>;
+type SignOffDeps = Pick<
+  ApprovalServices,
+  'clock' | 'log' | 'confluence' | 'subjects' | 'approvals' | 'upkeep' | 'storedOn'
+>;
 
 type SignOffRequest = {
   readonly page: SubjectKey;
@@ -49,7 +53,8 @@ export function createReadSignOffs(deps: SignOffDeps) {
     if (behind.length === 0) return false;
     try {
       const state = await subjects.read(page);
-      if (state !== undefined) await inParallel(1, behind, (each) => upkeep.refresh(each, state));
+      if (state === undefined) await upkeep.noteUnreadable(behind);
+      else await inParallel(1, behind, (each) => upkeep.refresh(each, state));
     } catch (error) {
       log.warn('upkeep-failed', { record: behind[0]?.id, ...describeError(error) });
     }
@@ -100,7 +105,15 @@ export function createReadSignOffs(deps: SignOffDeps) {
     // The records are loaded first, so that the page is never older than what they have seen.
     const stored = await storedOn(request.page);
     const latest = await readPage({ ...request, version: undefined });
-    if (latest === undefined) return undefined;
+    if (latest === undefined) {
+      // The page may be hidden from Baton rather than from the reader.
+      await deps.approvals.queueRead(
+        statesOf(stored)
+          .filter(trustsItsAccess)
+          .map(({ id }) => id),
+      );
+      return undefined;
+    }
     const pageVersion = Math.min(request.version ?? latest.version.number, latest.version.number);
     const read = pageVersion < latest.version.number ? readEarlier : readCurrent;
     const compiled =

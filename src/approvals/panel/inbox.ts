@@ -95,7 +95,7 @@ function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {
     requester: approval.requester,
     step: index,
     stepName: step.name,
-    isOnlyStep: approval.steps.length === 1 || undefined,
+    isOnlyStep: approval.steps.length === 1 || waiting.type === 'follow-up' || undefined,
     since: waitingSince(waiting),
     dueAt,
     ...(card && toCardView(approval, card)),
@@ -119,6 +119,8 @@ function toTask(waiting: View<WaitingApproval>, viewer: AccountId, card: Approva
         tied: tiedOptions(waiting.step),
         content: waiting.access === 'yes' ? seenOf(waiting.approval) : undefined,
       };
+    case 'follow-up':
+      return { type: 'follow-up', text: waiting.text };
     case 'resubmit':
       return { type: 'resubmit', by: changesAskedBy(waiting), remark: waiting.remark };
   }

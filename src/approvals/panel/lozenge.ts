@@ -1,9 +1,9 @@
-import type { AccountId } from '../../base/shared/brand';
+import type { AccountId, Instant } from '../../base/shared/brand';
 import { clockTime } from '../../base/time/instant';
 import { readerZoneOf } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import { archivedAmong } from '../notify/archived';
-import { type Byline, toByline, toLozenge } from '../notify/subject/state-property';
+import { type Byline, shownFinalAt, toByline, toLozenge } from '../notify/subject/state-property';
 import type { ApprovalServices } from '../services';
 
 /**
@@ -19,11 +19,21 @@ export async function lozengeFor(services: ApprovalServices, subject: SubjectKey
     return { label: `Paused until ${clockTime(until, timeZone)}`, type: 'moved' };
   }
   const approvals = all.map(({ state }) => state);
-  return toLozenge(approvals, clock.now(), await archivedAmong(definitions, approvals));
+  const archived = await archivedAmong(definitions, approvals);
+  const lozenge = toLozenge(approvals, clock.now(), archived);
+  const finalAt = shownFinalAt(approvals, clock.now(), archived);
+  return lozenge && finalAt ? { ...lozenge, label: await finalAtLabel(services, finalAt, reader) } : lozenge;
 }
 
 /** Runs at every view of a page, so it reads only the store. */
-export async function bylineFor({ clock, definitions, storedOn }: ApprovalServices, id: string): Promise<Byline> {
+export async function bylineFor(services: ApprovalServices, id: string, reader?: AccountId): Promise<Byline> {
+  const { clock, definitions, storedOn } = services;
   const approvals = (await storedOn({ kind: 'page', id })).map(({ state }) => state);
-  return toByline(approvals, clock.now(), await archivedAmong(definitions, approvals));
+  const archived = await archivedAmong(definitions, approvals);
+  const byline = toByline(approvals, clock.now(), archived);
+  const finalAt = shownFinalAt(approvals, clock.now(), archived);
+  return finalAt ? { ...byline, title: await finalAtLabel(services, finalAt, reader) } : byline;
 }
+
+const finalAtLabel = async (services: ApprovalServices, finalAt: Instant, reader?: AccountId): Promise<string> =>
+  `Approved, final at ${clockTime(finalAt, await readerZoneOf(services, reader, 'cached'))}`;

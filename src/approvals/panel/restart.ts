@@ -5,6 +5,7 @@ import { may } from '../core/authority';
 import { start } from '../core/commands/start';
 import type { Approval } from '../core/model';
 import { carriedOver } from '../core/steps/chosen';
+import { hasSharedTurn, restartedBy, turnRequestIdOf } from '../core/turns/next-request';
 import { restartsOnce } from '../core/verdict/follow-up';
 import type { RefusalReason } from '../notify/words/refusals';
 import { roleFor } from '../process/read-fresh';
@@ -42,14 +43,31 @@ export const ALREADY_RESTARTED: RestartRefusal = {
 const requestIdOf = (former: Approval, request: string): string =>
   restartsOnce(former) ? `restart:${former.id}` : `restart:${former.id}:${request}`;
 
-/** The ID of the approval that this request starts in place of `former`. */
-export const successorId = (former: Approval, request: string): Approval['id'] =>
-  approvalId(former.subject, former.definition, requestIdOf(former, request));
+/** The IDs that the approval can have which this request starts in place of `former`. */
+export const successorIds = (former: Approval, request: string): readonly Approval['id'][] =>
+  [requestIdOf(former, request), turnRequestIdOf(former)].map((each) =>
+    approvalId(former.subject, former.definition, each),
+  );
 
-/**
- * Cancels the running approval and starts a new one with the current definition. The original requester is kept;
- * otherwise they could approve their own request after someone else restarts it.
- */
+/** The ID to request with, and the approval that it has started if it can be used only once. */
+async function findSuccessor(
+  { approvals }: RestartDeps,
+  former: Approval,
+  request: string,
+): Promise<{ readonly requestId: string; readonly successor?: StoredApproval }> {
+  const load = (requestId: string) => approvals.load(approvalId(former.subject, former.definition, requestId));
+  const own = requestIdOf(former, request);
+  const isFirstTurn = former.edited?.after === undefined && former.resumedAt === undefined;
+  if (restartsOnce(former) && isFirstTurn) return { requestId: own, successor: await load(own) };
+  if (!hasSharedTurn(former)) return { requestId: own, successor: restartsOnce(former) ? await load(own) : undefined };
+
+  const requestId = turnRequestIdOf(former);
+  const successor = await load(requestId);
+  const mayStartAnother = successor !== undefined && successor.state.status !== 'pending' && !restartsOnce(former);
+  return mayStartAnother ? { requestId: own } : { requestId, successor };
+}
+
+/** Cancels the running approval and starts a new one with the current definition. */
 export async function restart(
   deps: RestartDeps,
   { stored, state, by, request, reason }: Restart,
@@ -57,16 +75,19 @@ export async function restart(
 ): Promise<Result<StoredApproval, RestartRefusal>> {
   const { approvals, clock } = deps;
   const approval = stored.state;
-  const { id: follows, requester, basis } = approval;
+  const { id: follows, basis } = approval;
+  const next = restartedBy(approval, by);
+  const { requester } = next;
   const refuse = (code: RefusalReason) => err({ code, message: refusedText(code, state.subject.kind) });
   const cancellation = { type: 'cancel', by: { id: by }, reason: 'restarted', comment: reason } as const;
   const role = await roleFor(deps.roles, approval, { ...command, command: cancellation });
-  if (!may(approval, { id: by, role }, 'restart')) return refuse('not-the-requester');
-
-  const successor = restartsOnce(approval) && (await approvals.load(successorId(approval, request)));
+  const { requestId, successor } = await findSuccessor(deps, approval, request);
+  // An editor's right ends with their own request, which they may send twice.
+  const isRepeated = successor?.state.restart?.by === by;
+  if (!isRepeated && !may(approval, { id: by, role }, 'restart')) return refuse('not-the-requester');
   if (successor) return successor.state.status === 'pending' ? ok(successor) : err(ALREADY_RESTARTED);
 
-  const checked = await checkRestart(deps, approval, state);
+  const checked = await checkRestart(deps, approval, state, next);
   if (!checked.ok) return err({ code: 'cannot-restart', message: checked.error });
   const { definition, carried } = checked.value;
 
@@ -85,7 +106,6 @@ export async function restart(
   const { objectors } = carriedOver(closed.value.state, definition, clock.now());
 
   const { correlation, token } = command;
-  const requestId = requestIdOf(approval, request);
   const begun = await approvals.begin(
     definition,
     { ...carried, objectors, restart: { by, reason: reason || undefined }, state, requester, requestId, token },

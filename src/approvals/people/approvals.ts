@@ -14,7 +14,8 @@ import {
   obstacleIn,
   passesOnApprover,
 } from '../core/steps/replaceable';
-import { actingRequester, lacksRequester, requesterAwaitedSince, requestersOf } from '../core/steps/stand-in';
+import { actingRequester, requestersOf } from '../core/steps/stand-in';
+import { lacksRequester, requesterTurnsOf } from '../core/turns/requester-turns';
 import type { RefusedCall } from '../process/upkeep';
 import type { ApprovalServices } from '../services';
 import { createLaterSteps } from './later-steps';
@@ -128,7 +129,7 @@ function resultOf({ code, approval }: RefusedCall, to: AccountId): PlaceResult {
 }
 
 function waitsFor(approval: Approval, person: AccountId): ReplaceablePlace['waits'] {
-  if (actingRequester(approval) === person && requesterAwaitedSince(approval) !== undefined)
+  if (actingRequester(approval) === person && requesterTurnsOf(approval).length > 0)
     return lacksRequester(approval) ? 'stuck' : 'now';
   const needed = neededIn(approval, person);
   const open = needed.filter(({ when }) => when === 'now');

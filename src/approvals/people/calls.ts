@@ -9,8 +9,8 @@ import type { ViewerNames } from '../../site/subjects/access/viewer-names';
 import { isDeleted } from '../core/approval';
 import type { Approval, Step } from '../core/model';
 import { isNeeded, openPlacesIn, type StepRole } from '../core/steps/person-references';
-import { lacksRequester, requesterAwaitedSince } from '../core/steps/stand-in';
 import { exclusionReason } from '../core/steps/steps';
+import { lacksRequester, requesterTurnsOf } from '../core/turns/requester-turns';
 import { dueDateOf } from '../notify/words/due';
 import type { RefusedCall } from '../process/upkeep';
 import type { ApprovalServices } from '../services';
@@ -128,7 +128,7 @@ const toViews = (approval: Approval, person: AccountId, subject: PlaceSubject): 
 type Place = Pick<ApprovalPlaceView, 'role' | 'stage' | 'isNeeded' | 'isStuck' | 'dueAt' | 'dueOn' | 'canReassign'>;
 
 function requesterPlace(approval: Approval): Place {
-  const isAwaited = requesterAwaitedSince(approval) !== undefined;
+  const isAwaited = requesterTurnsOf(approval).length > 0;
   const stage = isAwaited ? 'open' : 'ahead';
   return { role: 'requester', stage, isNeeded: isAwaited, isStuck: lacksRequester(approval), canReassign: false };
 }

@@ -12,7 +12,7 @@ import {
   peopleInDefinition,
   placesInDefinition,
 } from '../core/steps/person-references';
-import { requesterAwaitedSince } from '../core/steps/stand-in';
+import { requesterTurnsOf } from '../core/turns/requester-turns';
 import type { ApprovalServices } from '../services';
 
 /** The definitions on a person's page, and the people that approvals and definitions depend on. */
@@ -38,7 +38,7 @@ const approvalMentions = (approval: Approval): readonly Mention[] =>
     const awaited = openPlacesIn(approval, person);
     const isEssential = awaited.some(({ step: index, role }) => {
       const step = approval.steps[index];
-      if (role === 'requester') return requesterAwaitedSince(approval) !== undefined;
+      if (role === 'requester') return requesterTurnsOf(approval).length > 0;
       return step?.status === 'open' && isNeeded(step, role, person);
     });
     return awaited.length === 0

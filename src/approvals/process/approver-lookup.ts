@@ -27,9 +27,10 @@ import { chosenFor } from '../core/steps/chosen';
 import { countsEveryone, tally } from '../core/steps/quorum';
 import { namesOnePerson } from '../core/steps/reporter';
 import { awayAmong, barredBy, type FoundPeople, staffingOf } from '../core/steps/staffing';
-import { actingRequester, requesterAwaitedSince } from '../core/steps/stand-in';
+import { actingRequester } from '../core/steps/stand-in';
 import { readersOf } from '../core/steps/steps';
 import { isReplacedIn } from '../core/steps/succession';
+import { latestStartOf, requesterTurnsOf } from '../core/turns/requester-turns';
 import { clockOf, workdayAfter } from './deadline-times';
 import type { NamedPeople } from './named-person';
 import type { Outsiders } from './outsiders';
@@ -173,6 +174,8 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
       exclude: step.exclude,
       requester: approval.requester,
       formerRequesters: approval.formerRequesters,
+      afterEdit: approval.afterEdit,
+      editors: approval.editors,
       involved: state.involved,
       definition,
       at,
@@ -233,7 +236,7 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     ownerStandsIn?: true,
   ): Promise<Extract<ApprovalCommand, { type: 'note-requester' }>> {
     const { requester, requesterCheck } = approval;
-    const since = requesterAwaitedSince(approval);
+    const since = latestStartOf(requesterTurnsOf(approval));
     const acting = actingRequester({ ...approval, ownerStandsIn });
     const isFirst = (requesterCheck?.at ?? 0) < (since ?? 0);
     const away = awayAmong([acting], { delegations: await delegations.rulesOf([acting]), at: clock.now() });

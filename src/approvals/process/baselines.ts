@@ -11,6 +11,7 @@ import { type Baseline, type BaselineSource, baselinesAfterEdit, knownContents }
 import { editsIn } from '../core/content/own-writes';
 import { closingContent } from '../core/content/page-versions';
 import type { Approval } from '../core/model';
+import { withInheritedEditors } from '../core/turns/next-request';
 import { earlierApprovals } from '../core/verdict/earlier-approvals';
 import type { StoredApproval } from '../store/store';
 
@@ -29,7 +30,8 @@ const loadEarlierContent = () => import('../../site/subjects/earlier/earlier-con
 
 /** Compares an approval's content with earlier content, so that drawing a request needs no read. */
 export function createBaselines(deps: Deps) {
-  async function atStart(approval: Approval, state: SubjectState): Promise<readonly Baseline[]> {
+  /** Adds to a new approval what has changed since the earlier ones, and who changed it. */
+  async function atStart(approval: Approval, state: SubjectState): Promise<Approval> {
     const read = { state, content: approval.basis };
     const [onSubject] = await Promise.all([deps.storedOn(approval.subject), keepCopies(approval, read)]);
     const others = onSubject.map((each) => each.state).filter(({ id }) => id !== approval.id);
@@ -37,7 +39,7 @@ export function createBaselines(deps: Deps) {
       const source = await sourceOf(earlier, closingContent(earlier).digest, state);
       return source ? [(await compare(approval, { ...source, approved }, read)).baseline] : [];
     });
-    return fitted(found.flat());
+    return { ...withInheritedEditors(approval, others), baselines: fitted(found.flat()) };
   }
 
   /** `after` is the approval with the edit applied. One comparison at a time, because each takes much memory. */

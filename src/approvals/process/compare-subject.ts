@@ -19,6 +19,7 @@ export const isMinorEdit = async (
   content: Fingerprint,
 ): Promise<boolean> =>
   approval.terms.changes.ignoreMinorEdits &&
+  !approval.listing?.isRetired &&
   content.digest !== currentContent(approval).digest &&
   subjects.areEditsMinor(state, lastComparedVersion(approval));
 

@@ -7,13 +7,15 @@ import { OVERRULED } from '../../messaging/core/progress';
 import type { DeliveryContext, Surfaces } from '../../messaging/delivery/sending/surfaces';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval } from '../core/model';
+import { subjectTurnsOf, turnEvents } from '../core/turns/closed-turns';
+import { undoneAmong } from '../core/verdict/after-edit';
 import { actionsOf, overruledAmong } from '../core/verdict/verdict';
 import { CUSTOMER_OUTCOME } from '../notify/customer-comments';
 import type { Approvals } from '../store/approvals';
 import type { Marks } from '../store/marks';
 import type { StoredApproval } from '../store/store';
 
-type MarkDeps = {
+export type MarkDeps = {
   correlation: string;
   queue: TaskQueue;
   approvals: Pick<Approvals, 'load' | 'records' | 'queueRelay'>;
@@ -23,15 +25,23 @@ type MarkDeps = {
 /** How soon an action runs after the rejection that held it up is undone. */
 const ASK_AGAIN_MS = 60_000;
 
-/** Runs while one of the subject's approvals still has an owed event, so a failure here is retried. */
-export async function cancelOverruled(
+/**
+ * Cancels the open approvals that are overruled, or whose edit was undone. Runs while one of the subject's approvals
+ * still has an owed event, so a failure here is retried.
+ */
+export async function cancelNeedless(
   { approvals }: { approvals: Pick<Approvals, 'note' | 'queueRelay'> },
   onSubject: readonly StoredApproval[],
 ): Promise<void> {
-  const overruled = overruledAmong(onSubject.map(({ state }) => state));
-  const open = onSubject.filter(({ state }) => overruled.includes(state));
+  const all = onSubject.map(({ state }) => state);
+  const [overruled, undone] = [overruledAmong(all), undoneAmong(all)];
+  // A waiting click may be an objection. Its own relay comes back here.
+  const open = onSubject.filter(
+    ({ state, submitted }) => overruled.includes(state) || (undone.includes(state) && !submitted?.length),
+  );
   await inParallel(1, open, async (stored) => {
-    await approvals.note(stored, { type: 'cancel', by: { type: 'system' }, reason: 'overruled' });
+    const reason = overruled.includes(stored.state) ? 'overruled' : 'edit-undone';
+    await approvals.note(stored, { type: 'cancel', by: { type: 'system' }, reason });
     await approvals.queueRelay(stored.state.id);
   });
 }
@@ -40,11 +50,8 @@ export async function cancelOverruled(
  * Updates a subject's marks. An open approval's requests warn if a rejection would end another approval, and name an
  * earlier one, so they are rerendered when that changes. `starting` hasn't sent any requests yet.
  */
-export async function markLines(
-  { approvals, marks, queue, correlation }: MarkDeps,
-  before: readonly Approval[],
-  starting?: ApprovalId,
-): Promise<void> {
+export async function markLines(deps: MarkDeps, before: readonly Approval[], starting?: ApprovalId): Promise<void> {
+  const { approvals, marks, correlation } = deps;
   const [first] = before;
   if (first === undefined) return;
   const endsOthers = ({ listing }: Approval) => listing?.ends !== undefined;
@@ -65,19 +72,25 @@ export async function markLines(
     });
     await approvals.queueRelay(id);
   });
-  // A mark adds no event, so delivery has to be asked to resolve the notices that it ends.
-  const resolved = after.filter((each) => before.some((was) => was.id === each.id && endsNotice(was, each)));
-  await inParallel(1, resolved, ({ id }) => queue.push('delivery', { record: id, rows: [] }));
+  await inParallel(1, after, (each) => followTurns(deps, before.find(({ id }) => id === each.id) ?? each, each));
 }
 
-/** Whether an approval that was outdated, expired, or lapsed has just been replaced, or one with an end has been renewed. */
-function endsNotice(was: Approval, { listing }: Approval): boolean {
-  if (listing?.isRequestedAgain && !was.listing?.isRequestedAgain) return true;
-  if (was.status !== 'approved') return false;
-  const isReplaced = was.listing?.replacedBy === undefined && listing?.replacedBy !== undefined;
-  const isRenewed = !was.listing?.isRenewed && listing?.isRenewed === true;
-  const wasEnding = was.validity === 'lapsed' || was.notRenewed !== undefined;
-  return (isReplaced && was.outdatedAt !== undefined) || (isRenewed && wasEnding);
+/** A mark adds no event, so delivery has to be asked to resolve the notices that it ends, and the relay to plan new ones. */
+async function followTurns(
+  { approvals, queue, correlation }: MarkDeps,
+  { listing }: Approval,
+  marked: Approval,
+): Promise<void> {
+  const { id, edited, afterEdit } = marked;
+  const was = { ...marked, listing };
+  if (turnEvents(was, marked).length === 0) return;
+  const isBack =
+    (edited ?? afterEdit) !== undefined && subjectTurnsOf(was).length === 0 && subjectTurnsOf(marked).length > 0;
+  const stored = isBack ? await approvals.load(id) : undefined;
+  if (stored === undefined) return queue.push('delivery', { record: id, rows: [] });
+  const events = [{ type: 'turns.changed', isBack: true }] as const;
+  await approvals.records.change(id, { id: `turns:${stored.version}`, correlation }, (next) => ok({ next, events }));
+  await approvals.queueRelay(id);
 }
 
 /**

@@ -41,10 +41,11 @@ import type { Baselines } from './baselines';
 import { isMinorEdit } from './compare-subject';
 import { workdaysOf } from './deadline-times';
 import type { Outsiders } from './outsiders';
+import { type EditorDeps, withEditFacts } from './page-editors';
 import type { Origin, Roles } from './roles';
 import { addressKeysIn } from './typed-address';
 
-export type FreshDeps = {
+export type FreshDeps = EditorDeps & {
   subjects: Pick<Subjects, 'read' | 'areEditsMinor'>;
   baselines: Pick<Baselines, 'afterEdit' | 'refresh'>;
   markMissing: MarkMissing;
@@ -161,7 +162,8 @@ export function createReadFresh(deps: FreshDeps) {
     const { changes } = approval.terms;
     const content = fingerprintWithSameScheme(approval.basis, state.content, changes);
     const isMinor = await isMinorEdit(subjects, approval, state, content);
-    const reading = { state, content, isMinor, addressKeys: approval.sharing && addressKeysIn(approval, state) };
+    const compared = { state, content, isMinor, addressKeys: approval.sharing && addressKeysIn(approval, state) };
+    const reading = await withEditFacts(deps, approval, compared);
     if (!lacksConditions(approval)) return reading;
     return { ...reading, definedSteps: (await definitions.load(approval.definition.id))?.steps ?? [] };
   }

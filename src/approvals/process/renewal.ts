@@ -6,6 +6,7 @@ import { renews } from '../core/approval';
 import { isPutOff } from '../core/commands/renewal';
 import type { Approval, RenewalFault } from '../core/model';
 import { isPortalRequest, withRequester } from '../core/steps/stand-in';
+import { type NextRequester, renewedByValidity } from '../core/turns/next-request';
 import { needsRenewal, renewalOf } from '../core/verdict/follow-up';
 import { successorsOf } from '../core/verdict/verdict';
 import type { Definitions } from '../definition/definitions';
@@ -77,9 +78,9 @@ async function requesterOf(
   { approverLookup: { isGone } }: RenewalDeps,
   approval: Approval,
   owner: AccountId,
-): Promise<Pick<Approval, 'requester' | 'formerRequesters'>> {
-  const { requester, formerRequesters } = approval;
+): Promise<NextRequester> {
+  const next = renewedByValidity(approval);
   const passesOn =
-    (await isGone(requester, 0, { withCustomers: isPortalRequest(approval) })) && !(await isGone(owner, 0));
-  return passesOn ? withRequester(approval, owner) : { requester, formerRequesters };
+    (await isGone(next.requester, 0, { withCustomers: isPortalRequest(approval) })) && !(await isGone(owner, 0));
+  return passesOn ? withRequester(next, owner) : next;
 }

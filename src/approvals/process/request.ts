@@ -14,6 +14,7 @@ import { directDefinition, isDirect, type MustApprove } from '../core/direct';
 import { type Approval, MAX_COMMENT_CHARS } from '../core/model';
 import { inScope } from '../core/scope';
 import { type CarriedOver, carriedOver, type RequesterChoices } from '../core/steps/chosen';
+import type { NextRequester } from '../core/turns/next-request';
 import type { Definitions } from '../definition/definitions';
 import type { DirectSettingsStore } from '../definition/direct-settings';
 import { type RefusalReason, refusalText } from '../notify/words/refusals';
@@ -132,15 +133,17 @@ export async function checkRestart(
   deps: RequestDeps,
   former: Approval,
   state: SubjectState,
+  next: NextRequester = { requester: former.requester },
 ): Promise<Result<Restart, string>> {
-  const { requester, steps } = former;
+  const { steps } = former;
+  const { requester } = next;
   const definitionId = former.definition.id;
   const mustApprove = steps[0]?.quorum.type === 'any' ? 'anyone' : 'everyone';
   const found = await findDefinition(deps, { requester, input: { definitionId, chosen: former.chosen, mustApprove } });
   if (!found.ok) return err(definitionRefusal(found.error, state.subject).message);
 
   const definition = found.value;
-  const carried = carriedOver(former, definition, deps.clock.now());
+  const carried = { ...carriedOver(former, definition, deps.clock.now()), ...next };
   const input = { definitionId, chosen: carried.chosen };
   const checked = await checkRequest(deps, { state, requester, definition, input });
   if (!checked.ok) return err(checked.error.message);

@@ -14,6 +14,7 @@ import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
+import { trustsItsAccess } from '../core/commands/follow-subject';
 import { asksCustomerForChanges, unpromptedQuestions } from '../core/customer';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
 import { followsEdits, needsReadAtVisit } from '../core/deadlines/due';
@@ -27,6 +28,8 @@ import type { StoredApproval } from '../store/store';
 import { upkeepTask } from '../store/tasks';
 import type { ApproverLookup } from './approver-lookup';
 import { workdayAfter } from './deadline-times';
+import { type EditRenewalDeps, renewAfterEdit } from './edit-renewal';
+import { readDefinitionState } from './page-editors';
 import {
   createProcess,
   extendForPause,
@@ -36,10 +39,10 @@ import {
   startClocks,
 } from './process';
 import type { CommandCall } from './read-fresh';
-import { isRenewing, type RenewalDeps, renew } from './renewal';
+import { isRenewing, renew } from './renewal';
 
 type Deps = ProcessDeps &
-  RenewalDeps & {
+  EditRenewalDeps & {
     approvals: Pick<Approvals, 'load' | 'queueRelay'>;
     approverLookup: Pick<ApproverLookup, 'isNewcomer' | 'lookUpRequester'>;
     access: Pick<SubjectAccess, 'accessOf'>;
@@ -89,7 +92,8 @@ export function createApprovalUpkeep(deps: Deps) {
   async function run(id: ApprovalId): Promise<void> {
     const stored = await approvals.load(id);
     if (stored === undefined || (await putOffRoutine(stored))) return;
-    if ((await advance(stored)).owed.length > 0) await approvals.queueRelay(id);
+    const { owed } = await renewAfterEdit(deps, process, await advance(stored));
+    if (owed.length > 0) await approvals.queueRelay(id);
   }
 
   /** While the quota is low, routine lookups wait for its reset. The time is stored, so that the sweep skips them. */
@@ -224,6 +228,15 @@ export function createApprovalUpkeep(deps: Deps) {
     await processAndRelay(stored, { reads: true, state, looksUp: needsLookup });
   }
 
+  /** Called if Baton couldn't read the subject of these approvals. An open one finds out through its regular reads. */
+  async function noteUnreadable(onSubject: readonly StoredApproval[]): Promise<void> {
+    const unaware = onSubject.filter(({ state }) => trustsItsAccess(state));
+    await inParallel(1, unaware, async (stored) => {
+      const isArchived = (await readDefinitionState(deps, stored.state)) === 'archived';
+      await readCurrent(isArchived ? await approvals.note(stored, { type: 'make-dormant' }) : stored);
+    });
+  }
+
   /** Reads the subject, and returns it with an approval that is up to date with exactly that read. */
   const readCurrent = (stored: StoredApproval): ReturnType<Process> => processAndRelay(stored, { reads: true });
 
@@ -258,7 +271,18 @@ export function createApprovalUpkeep(deps: Deps) {
     }
   }
 
-  return { handle, run, processWaiting, refresh, readCurrent, refreshApprovers, visit, catchUp, followPause };
+  return {
+    handle,
+    run,
+    processWaiting,
+    refresh,
+    noteUnreadable,
+    readCurrent,
+    refreshApprovers,
+    visit,
+    catchUp,
+    followPause,
+  };
 }
 
 /** The end of the wait that a product asked for, if any. A pause ends before `againAt`, which is spread out. */

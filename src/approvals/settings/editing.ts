@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import type { TaskQueue } from '../../base/ports';
 import { type Answer, answered, type Fault, refused, refusedFor } from '../../base/shared/answer';
 import type { Administrator } from '../../base/shared/brand';
 import { type AccountId, type DefinitionId, toDefinitionId } from '../../base/shared/brand';
@@ -17,12 +18,14 @@ import type { Subjects } from '../../site/subjects/subjects';
 import type { Definition, DefinitionDraft } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { isSameSpace, nameInSpace, type OwningSpace, spaceText, subjectKindOf } from '../core/owning-space';
+import { renewalWarnings } from '../definition/check/renewal';
 import { exportDefinition, type StoredDefinition } from '../definition/definition-codec';
 import type { Definitions, SaveRefusal } from '../definition/definitions';
 import { checkInSpace, type SpaceAdmin, type SpaceRuleDeps } from '../definition/space/rules';
 import { type Spaces, unlessRefused } from '../definition/space/spaces';
 import { fieldUsageOf } from '../definition/used-fields';
 import type { DryRunner } from '../process/dry-run';
+import { archivedTask } from '../store/tasks';
 import { toDefinitionRow, toDefinitionView } from '../views/definition-view';
 import type { PreviewDelivery } from '../views/delivery-preview';
 import { viewDryRun } from '../views/dry-run-view';
@@ -41,6 +44,7 @@ export type EditingDeps = DeliveryCheckDeps &
     subjects: Pick<Subjects, 'readIfVisible'>;
     confluence: Pick<Confluence, 'isConnected'>;
     vocabulary: Pick<Vocabulary, 'resolveDraft' | 'resolveDraftSpaces'>;
+    queue: Pick<TaskQueue, 'push'>;
     fieldList: FieldList;
     dryRun: DryRunner;
     previewDelivery: PreviewDelivery;
@@ -140,6 +144,7 @@ export function createEditing(deps: EditingDeps) {
       : [...asked.faults, ...(await checkFields(draft, where))];
     const problems = await problemsIn(deps.fieldList, fieldUsageOf(draft));
     const warnings = new Map([
+      ...renewalWarnings(draft).map((text) => [text, 'renew'] as const),
       ...(isImport ? approverWarnings(draft, asked.faults) : []),
       ...withoutRepeats(problems)
         .filter(({ path }) => !faults.some(({ field }) => field === path))
@@ -280,6 +285,7 @@ export function createEditing(deps: EditingDeps) {
       if (found === undefined) return GONE;
       if (!archived) return restore(found, author);
       const moved = await definitions.archive(id, author.accountId);
+      await deps.queue.push('commands', archivedTask.of({ type: 'definition-archived', definition: id, stage: 0 }));
       return moved.ok ? answered(toDefinitionRow({ definition: moved.value, state: 'archived' })) : GONE;
     },
 

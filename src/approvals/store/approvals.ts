@@ -25,7 +25,7 @@ import type { readTask } from './tasks';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'isLicensed' | 'correlation'> & {
   subjectIndex: Pick<SubjectIndex, 'enter'>;
-  baselines: { atStart(approval: Approval, state: SubjectState): Promise<Approval['baselines']> };
+  baselines: { atStart(approval: Approval, state: SubjectState): Promise<Approval> };
   markMissing: MarkMissing;
   confinement: Pick<Confinement, 'refusalToStart'>;
 };
@@ -48,12 +48,13 @@ export type StartRequest = CarriedOver & {
 /** Internal commands that need no fresh facts and can't approve anything. */
 type Note =
   | Extract<ApprovalCommand, { type: 'plan-prompts' | 'note-requester' | 'give-up-renewal' | 'stop-loop' }>
+  | Extract<ApprovalCommand, { type: 'end-edit-renewal' | 'make-dormant' }>
   /** Only for a cancelled approval, whose subject is back. */
   | { readonly type: 'note-access'; readonly isReadable: true }
   | {
       readonly type: 'cancel';
       readonly by: { readonly type: 'system' };
-      readonly reason: 'subject-deleted' | 'overruled';
+      readonly reason: 'subject-deleted' | 'overruled' | 'edit-undone';
     }
   | { readonly type: 'cancel'; readonly by: CommandCaller; readonly reason: 'subject-deleted' };
 
@@ -87,13 +88,14 @@ export function createApprovals(deps: Deps) {
     const { subject, facts, content } = await deps.markMissing(state, definition);
     const id = approvalId(subject, definition, requestId);
     const basis = fingerprintOf(content, definition.terms.changes);
-    const approval = { ...about, id, subject, facts, content, basis, automatic, isClosed: state.isClosed };
+    const { isClosed, owner } = state;
+    const approval = { ...about, id, subject, facts, content, basis, automatic, isClosed, owner };
     const started = start(definition, approval, clock.now());
     if (!started.ok) return started;
     const refusal = await refusalToStart(definition, subject);
     if (refusal !== undefined && (await records.load(id)) === undefined) return err(refusal);
 
-    const next = { ...started.value.next, baselines: await deps.baselines.atStart(started.value.next, state) };
+    const next = await deps.baselines.atStart(started.value.next, state);
     await subjectIndex.enter(subject, id);
     const { stored, repeated } = await records.create(
       id,

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { defineTask } from '../../base/ledger/task';
-import { toApprovalId } from '../../base/shared/brand';
+import { toApprovalId, toDefinitionId } from '../../base/shared/brand';
 import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 
 const approval = z.pipe(z.string(), z.transform(toApprovalId));
@@ -46,3 +46,13 @@ export const searchTask = defineTask(
 
 /** Continues a space's run over its existing pages. */
 export const existingTask = defineTask(z.object({ type: z.literal('existing-pages'), spaceId: z.string() }));
+
+/** Ends the turns of an archived definition's approvals. Continues in the stage with this index, from this position. */
+export const archivedTask = defineTask(
+  z.object({
+    type: z.literal('definition-archived'),
+    definition: z.pipe(z.string(), z.transform(toDefinitionId)),
+    stage: z.number(),
+    from: z.optional(z.string()),
+  }),
+);

@@ -12,9 +12,10 @@ import { isDirect } from '../core/direct';
 import type { Approval, Approver, ClosedStep, Decision, Step } from '../core/model';
 import { extraApprovers, tally } from '../core/steps/quorum';
 import { seatOf } from '../core/steps/seat';
-import { awayUntil, lacksRequester } from '../core/steps/stand-in';
+import { awayUntil } from '../core/steps/stand-in';
 import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
+import { lacksRequester } from '../core/turns/requester-turns';
 import { keepsEarlier, needsNewApproval } from '../core/verdict/follow-up';
 import { excludedText, requesterGoneText, SUBJECT_CLOSED, stuckText, UNREADABLE } from '../core/words';
 import { cardOf } from '../notify/card';
@@ -24,6 +25,7 @@ import { dueDateOf } from '../notify/words/due';
 import { basisText, closingReason, pendingEffectsText } from '../notify/words/status';
 import { toCardView, toRemarkViews } from './card-view';
 import type { AllowedActionsView, ApprovalView, ApproverView, ChangeView, DecisionView, StepView } from './contract';
+import { toTurnsView } from './turn-view';
 import { asksText, barredText, extraApproversText, leftText, quorumText, tieText, toAwayView } from './words';
 
 export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'stuck'> & {
@@ -58,7 +60,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     state: approval.status,
     outdated: approval.outdatedAt !== undefined,
     setAside: approval.listing?.setAside,
-    turns: [],
+    ...toTurnsView(approval, viewer),
     ...restartView(approval),
     overdueSince: overdueSince(approval),
     missing: missingNote(approval),

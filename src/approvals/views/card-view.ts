@@ -1,4 +1,4 @@
-import { approvedBy } from '../../messaging/templates/changes';
+import { approvedBy, editedByPhrase } from '../../messaging/templates/changes';
 import { plainPassage } from '../../site/subjects/core/comparison/changed-lines';
 import { captionOf } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
@@ -10,7 +10,7 @@ import type { Seat } from '../core/steps/seat';
 import { type ApprovalCard, fieldTexts } from '../notify/card';
 import type { Remark } from '../notify/remarks';
 import { addedFiles } from '../notify/words/files';
-import type { AllowedActionsView, ApprovalView, ShownChangeView } from './contract';
+import type { AllowedActionsView, ApprovalView, ChangeSectionView, ShownChangeView } from './contract';
 
 const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-changes', 'abstain'];
 
@@ -70,14 +70,23 @@ function toShownChangeView({ change, sections, version }: ApprovalCard): ShownCh
     url: first.url,
     version,
     isSinceAsked: change?.isSinceAsked === true,
-    sections: sections.map(({ sentences, passages, approved, ...section }) => ({
-      ...section,
-      approved: approved && { by: approvedBy(approved), at: approved.at },
-      sentences: sentences.map(splitAtPeople),
-      passages: passages.map((each) => ({
-        caption: splitAtPeople(captionOf(each)),
-        pieces: each.pieces.map(({ text, mark }) => ({ text: splitAtPeople(text), mark })),
-      })),
-    })),
+    sections: sections.map(toSectionView),
   };
 }
+
+export const toSectionView = ({
+  sentences,
+  passages,
+  approved,
+  editedBy,
+  ...section
+}: ApprovalCard['sections'][number]): ChangeSectionView => ({
+  ...section,
+  approved: approved && { by: approvedBy(approved), at: approved.at },
+  editedBy: editedBy && editedByPhrase(editedBy),
+  sentences: sentences.map(splitAtPeople),
+  passages: passages.map((each) => ({
+    caption: splitAtPeople(captionOf(each)),
+    pieces: each.pieces.map(({ text, mark }) => ({ text: splitAtPeople(text), mark })),
+  })),
+});

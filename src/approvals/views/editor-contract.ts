@@ -119,5 +119,5 @@ export type TrialView =
 /** `people` is set if a step can take its approvers from the field. A field without `uses` isn't offered. */
 export type FieldOption = NamedChoice & { people: boolean; isOneLine?: boolean; uses: readonly FieldUse[] };
 
-/** `warnings` are about Jira fields, each with the field's ID. They don't prevent saving. */
+/** Each of the `warnings` has the ID of a Jira field, or the name of an option. They don't prevent saving. */
 export type DraftCheck = { faults: readonly Fault[]; warnings?: readonly { id: string; text: string }[] };

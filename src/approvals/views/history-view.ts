@@ -192,7 +192,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'step.unchecked':
       return [`${stepNames(approval, [event.step])} was included, because ${uncheckedText(event)}`];
     case 'subject.unreadable':
-      return ['Baton lost access to the work item or page, so the approval waited'];
+      return ['Baton lost access to the work item or page'];
     case 'subject.readable':
       return ['Baton had access again'];
     case 'approval.closed':
@@ -207,6 +207,8 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
       return ['The approval was no longer valid'];
     case 'approval.loop-stopped':
       return ['The approval wasn’t restarted, because the only change was Baton’s own'];
+    case 'turns.changed':
+      return ['Baton updated whose turn it is'];
     case 'line.changed':
       return [lineText(event)];
     case 'approval.shelved':

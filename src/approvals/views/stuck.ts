@@ -1,6 +1,7 @@
 import type { PendingApproval } from '../core/model';
-import { actingRequester, lacksRequester } from '../core/steps/stand-in';
+import { actingRequester } from '../core/steps/stand-in';
 import { deactivatedIn } from '../core/steps/waiting';
+import { lacksRequester } from '../core/turns/requester-turns';
 import { stuckStepText } from '../core/words';
 
 const UNREADABLE = { 'work-item': 'Baton can’t open this work item', page: 'Baton can’t open this page' };

@@ -16,7 +16,7 @@ import { currentApprovers } from '../core/steps/steps';
 import { vacatedIn } from '../core/steps/vacancies';
 import { successorsOf } from '../core/verdict/verdict';
 import { refusalText } from '../notify/words/refusals';
-import { ALREADY_RESTARTED, type RestartCause, type RestartDeps, restart, successorId } from '../panel/restart';
+import { ALREADY_RESTARTED, type RestartCause, type RestartDeps, restart, successorIds } from '../panel/restart';
 import type { Outsiders } from '../process/outsiders';
 import type { StoredApproval } from '../store/store';
 import type { ApprovalAnswer } from './answers';
@@ -157,8 +157,9 @@ export function createManagement(deps: Deps) {
     if (stored === undefined || state === undefined) return NO_APPROVAL;
 
     const onSubject = (await storedOn(state.subject)).map((each) => each.state);
-    const own = onSubject.find((each) => each.id === successorId(stored.state, write.commandId));
-    if (own?.status === 'pending') return ok(await operations.answerOf(own));
+    const ids = successorIds(stored.state, write.commandId);
+    const own = onSubject.find((each) => ids.includes(each.id) && each.status === 'pending');
+    if (own !== undefined) return ok(await operations.answerOf(own));
     // A script that restarts from an old ID would otherwise ask everyone twice.
     const newer = onSubject.filter(({ follows, status }) => follows === id && status === 'pending');
     if ([...newer, ...successorsOf(stored.state, onSubject)].some(({ status }) => status === 'pending'))

@@ -17,14 +17,14 @@ type Page = typeof TRAVEL;
 
 /**
  * Ada, the admin, puts two policies under the example "Policy page", and the guide under "Yearly page review". Cleo owns
- * the pages, and Dev and Eva edit them. Ben administers the space, and Lea is responsible for the policies.
+ * the pages, and Dev and Eva edit them. Ada and Ben administer the space, and Lea is responsible for the policies.
  */
 it('keeps what people read about three handbook pages in a month', async () => {
   const company = await openCompany({
     spaces: [{ id: POLICIES, key: 'POL', name: 'Handbook', admins: [accountId('ben')] }],
     pages: [TRAVEL, REMOTE, OFFICE].map((page) => ({ ...page, spaceId: POLICIES, author: accountId('cleo') })),
   });
-  const { putUnder, edit, press, restart } = deedsIn(company);
+  const { putUnder, edit, press } = deedsIn(company);
   const month: Scene[] = [
     ['Oct 12 09:00', putUnder('Policy page', TRAVEL, REMOTE)],
     ['Oct 12 10:00', press('ben', TRAVEL, 'approve')],
@@ -38,7 +38,6 @@ it('keeps what people read about three handbook pages in a month', async () => {
     ['Oct 15 10:00', edit('dev', TRAVEL, '150', '170')],
     ['Oct 15 10:10', edit('dev', TRAVEL, '170', '180')],
     ['Oct 15 10:20', edit('eva', TRAVEL, 'ahed', 'ahead')],
-    ['Oct 15 13:00', press('ada', TRAVEL, 'request-again')],
     ['Oct 15 14:00', press('ben', TRAVEL, 'approve')],
     ['Oct 16 09:00', press('lea', TRAVEL, 'approve')],
 
@@ -48,16 +47,15 @@ it('keeps what people read about three handbook pages in a month', async () => {
 
     // An edit is rejected, and a smaller one approved.
     ['Oct 26 10:00', edit('dev', TRAVEL, '180', '450')],
-    ['Oct 26 13:00', press('ada', TRAVEL, 'request-again')],
-    ['Oct 26 14:00', press('ben', TRAVEL, 'reject-form', '450 is too much.')],
+    ['Oct 26 14:00', press('ben', TRAVEL, 'approve')],
+    ['Oct 26 15:00', press('lea', TRAVEL, 'reject-form', '450 is too much.')],
     ['Oct 27 10:00', edit('dev', TRAVEL, '450', '200')],
-    ['Oct 27 13:00', restart('ada', TRAVEL)],
+    ['Oct 27 10:05', press('dev', TRAVEL, 'request-again')],
     ['Oct 27 14:00', press('ben', TRAVEL, 'approve')],
     ['Oct 27 16:00', press('lea', TRAVEL, 'approve')],
 
     // A page is edited again while it waits, and Lea never answers.
     ['Nov 2 10:00', edit('eva', REMOTE, '20', '30')],
-    ['Nov 2 13:00', press('ada', REMOTE, 'request-again')],
     ['Nov 2 15:00', edit('eva', REMOTE, '30', '25')],
     ['Nov 3 09:00', press('ben', REMOTE, 'approve')],
   ];
@@ -68,7 +66,7 @@ it('keeps what people read about three handbook pages in a month', async () => {
 });
 
 function deedsIn(company: Company) {
-  const { sandbox, note, asAdmin, invoke, inPanel } = company;
+  const { sandbox, note, asAdmin, invoke } = company;
   return {
     putUnder:
       (example: string, ...pages: Page[]) =>
@@ -91,14 +89,6 @@ function deedsIn(company: Company) {
         note(who, `You change “${from}” to “${to}” in ${title}`);
         const text = sandbox.confluence.page(id)?.text.replace(from, to);
         return productEdits(sandbox).editPage(id, accountId(who), { text });
-      },
-    restart:
-      (who: Name, { id, title }: Page) =>
-      async () => {
-        note(who, `You restart the approval in the panel of ${title}`);
-        const place = { kind: 'page', id } as const;
-        const { approvals } = await inPanel<{ approvals: { id: string }[] }>(place, who, 'approvals/list');
-        await inPanel(place, who, 'approvals/act', { approvalId: approvals[0]?.id, action: { type: 'restart' } });
       },
     press:
       (who: Name, { title }: Page, action: string, comment?: string) =>

@@ -1,0 +1,92 @@
+import type { AccountId } from '../../base/shared/brand';
+import type { Quota } from '../../clients/atlassian/quota';
+import { NEW_WORK_POINTS, nextHour } from '../../clients/atlassian/share';
+import type { SubjectState } from '../../site/subjects/core/model';
+import type { Approval, EditRenewalFault } from '../core/model';
+import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf, renewsEdits } from '../core/turns/edit-renewal';
+import { takenOverBy, turnRequestIdOf } from '../core/turns/next-request';
+import { renewalOf } from '../core/verdict/follow-up';
+import { isListedWrongly } from '../core/verdict/line';
+import { lineIn } from '../core/verdict/verdict';
+import type { StoredApproval } from '../store/store';
+import { type MarkDeps, markLines } from './overruling';
+import { type EditorDeps, isMember } from './page-editors';
+import type { Process } from './process';
+import type { RenewalDeps } from './renewal';
+
+export type EditRenewalDeps = RenewalDeps & EditorDeps & MarkDeps & { quota: Pick<Quota, 'roomFor' | 'spend'> };
+
+/** What an edited page costs in REST points until its approvers have been asked. */
+const POINTS_PER_PAGE = 45;
+const SKIP_CACHE = 0;
+
+/** Sends an edited page back to its approvers if that is due, or passes the turn to people. Doesn't queue the relay. */
+export async function renewAfterEdit(
+  deps: EditRenewalDeps,
+  process: Process,
+  loaded: StoredApproval,
+): Promise<StoredApproval> {
+  const { clock, quota, approvals } = deps;
+  const isDue = ({ state }: StoredApproval) => clock.now() >= (editRenewalAt(state) ?? Number.POSITIVE_INFINITY);
+  const end = (stored: StoredApproval, because?: EditRenewalFault) =>
+    approvals.note(stored, { type: 'end-edit-renewal', renewAt: loaded.state.edited?.renewAt, because });
+  if (!isDue(loaded)) return loaded;
+  const listed = await updateListing(deps, loaded);
+  if (!awaitsEditRenewal(listed.state)) return end(listed);
+
+  const { free, shared } = await quota.roomFor('starts');
+  if (free + shared === 0) {
+    const state = { ...listed.state, routineAfter: nextHour(clock.now()) };
+    return (await approvals.records.save({ ...listed, state }, [], clock.now())) ?? listed;
+  }
+  await quota.spend({ starts: 1, points: POINTS_PER_PAGE - NEW_WORK_POINTS.starts });
+
+  // The read may find an edit whose event was lost, which moves the renewal or ends the need for it.
+  const { stored, state } = await process(listed, { reads: true });
+  if (!isDue(stored)) return stored;
+  if (!awaitsEditRenewal(stored.state)) return end(stored);
+  const because = state === undefined ? 'subject-gone' : await startRenewal(deps, stored.state, state);
+  if (because !== undefined) deps.log.warn('renewal-failed', { record: stored.id, reason: because });
+  // Without the new request in its listing, the approval would ask people to make one.
+  return end(await updateListing(deps, stored), because);
+}
+
+async function updateListing(deps: EditRenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
+  const onSubject = (await deps.storedOn(stored.state.subject)).map(({ state }) => state);
+  if (isListedWrongly(onSubject)) await markLines(deps, onSubject);
+  return (await deps.approvals.load(stored.state.id)) ?? stored;
+}
+
+async function startRenewal(
+  deps: EditRenewalDeps,
+  approval: Approval,
+  state: SubjectState,
+): Promise<EditRenewalFault | undefined> {
+  const definition = await deps.definitions.load(approval.definition.id);
+  if (definition === undefined) return 'definition-archived';
+  if (!renewsEdits(definition)) return 'switched-off';
+  const carried = renewalOf(approval, definition, state, deps.clock.now());
+  if (!carried.ok) return carried.error;
+  const requester = await findRequester(deps, approval);
+  if (requester === undefined) return 'no-member';
+  const onSubject = (await deps.storedOn(approval.subject)).map((each) => each.state);
+  if (lineIn(onSubject, approval).some(({ status }) => status === 'pending')) return 'request-open';
+
+  const request = {
+    ...carried.value,
+    ...takenOverBy(approval, requester),
+    state,
+    requestId: turnRequestIdOf(approval),
+    afterEdit: 'renewal',
+    automatic: true,
+    isBulk: true,
+  } as const;
+  const begun = await deps.approvals.begin(definition, request, deps.correlation);
+  return begun.ok ? undefined : begun.error;
+}
+
+/** An editor may have left since their edit. */
+async function findRequester(deps: EditRenewalDeps, approval: Approval): Promise<AccountId | undefined> {
+  for (const id of renewalRequestersOf(approval)) if (await isMember(deps, id, SKIP_CACHE)) return id;
+  return undefined;
+}

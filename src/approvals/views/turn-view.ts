@@ -1,0 +1,48 @@
+import type { PersonId } from '../../base/shared/brand';
+import { lastApprovedVersionOf, versionUrl } from '../core/content/page-versions';
+import type { Approval } from '../core/model';
+import { awaitsEditRenewal, editRenewalAt } from '../core/turns/edit-renewal';
+import { awaitsRequest } from '../core/turns/edit-state';
+import { turnsOf } from '../core/turns/turns';
+import { UNCHECKED, UNREADABLE } from '../core/words';
+import { notRenewedText } from '../notify/words/renewal';
+import { latestSectionsOf, sectionsFor } from '../notify/words/sections';
+import { toSectionView } from './card-view';
+import type { ApprovalView, TurnView } from './contract';
+
+type TurnsView = Pick<
+  ApprovalView,
+  'turns' | 'renewsAt' | 'notRenewed' | 'unreadable' | 'sections' | 'lastApprovedVersion'
+>;
+
+/** Where the approval stands: whose turn it is, and because of which changes. */
+export function toTurnsView(approval: Approval, viewer: PersonId = approval.requester): TurnsView {
+  const { status, subject, unreadable } = approval;
+  const version = status === 'approved' ? undefined : lastApprovedVersionOf(approval);
+  const sections = shownSections(approval, viewer).map(toSectionView);
+  const advice = status === 'pending' ? UNREADABLE : UNCHECKED;
+  return {
+    turns: groupedTurns(approval),
+    renewsAt: awaitsEditRenewal(approval) ? editRenewalAt(approval) : undefined,
+    notRenewed: awaitsRequest(approval) ? notRenewedText(approval) : undefined,
+    unreadable: unreadable && (status === 'pending' || status === 'approved') ? advice[subject.kind] : undefined,
+    sections: sections.length === 0 ? undefined : sections,
+    lastApprovedVersion: version === undefined ? undefined : { version, url: versionUrl(subject, version) },
+  };
+}
+
+function groupedTurns(approval: Approval): readonly TurnView[] {
+  const groups = new Map<string, TurnView>();
+  for (const { task, step, who, since } of turnsOf(approval)) {
+    const group = groups.get(`${task} ${step}`) ?? { task, step, since, who: [] };
+    groups.set(`${task} ${step}`, { ...group, who: [...new Set([...group.who, who])] });
+  }
+  return [...groups.values()];
+}
+
+function shownSections(approval: Approval, id: PersonId): ReturnType<typeof sectionsFor> {
+  if (approval.changed !== undefined) return latestSectionsOf(approval);
+  if (approval.status !== 'pending') return [];
+  const sinceApproved = sectionsFor(approval, undefined, { id }).filter(({ isUnchanged }) => !isUnchanged);
+  return sinceApproved.length > 0 ? sinceApproved : latestSectionsOf(approval);
+}
