@@ -78,7 +78,8 @@ it('accepts the decisions of outsiders from their button and their link', async 
 
 it('answers the polls of pages that were loaded before the upgrade', async () => {
   const [panel, inbox] = [watchPanel(site, 'ben', site.placeOf('Open item')), watchInbox(site, 'ben')];
-  expect((await panel(held?.panel)).view).toBeUndefined();
+  // The view has gained members, so the first poll gets it once more.
+  expect(approvalsIn(await panel(held?.panel))).toMatchObject([{ state: 'pending' }]);
 
   await site.click('ben', 'Open item');
   await site.sandbox.drain();

@@ -142,7 +142,7 @@ describe('when people act on what was sent before the upgrade', () => {
     const notice = follow('ada', 'Approval outdated: SHOP-8 Orphaned order');
     await site.start('Policy', { place: site.placeOf('Orphaned order') });
 
-    expect(headlineOf(notice())).toMatch(/^Resolved/);
+    expect(headlineOf(notice())).toMatch(/^Sent for approval/);
     expect(await changesIn('Orphaned order')).toEqual(['removed two', 'added five']);
   });
 

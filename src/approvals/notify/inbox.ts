@@ -12,7 +12,7 @@ import { hasRemarks } from '../core/steps/remarks';
 import { type Seat, seatOf } from '../core/steps/seat';
 import { changeRequestIn } from '../core/steps/steps';
 import { lastAnswerAt } from '../core/steps/vote';
-import type { Task } from '../core/turns/turn';
+import type { TurnTask } from '../core/turns/turn';
 import { turnsOf } from '../core/turns/turns';
 import type { StoredApproval } from '../store/store';
 import { type ApprovalCard, cardOf } from './card';
@@ -153,14 +153,18 @@ export const decisionAwaited = (
   token,
 });
 
-const FOLLOW_UPS: Partial<Record<Task, string>> = {
+const FOLLOW_UPS: Partial<Record<TurnTask, string>> = {
   'replace-outdated': 'Your turn: the page changed after its approval. Request approval again.',
   revise: 'Your turn: the edit wasn’t approved. Edit the page, or request approval again.',
   'allow-check': 'Your turn: Baton can’t check this page. Add Baton under its Restrictions.',
 };
 
 /** The person's turns of one kind. */
-const turnTasks = (approval: Approval, account: AccountId, wanted: Task | undefined): readonly WaitingApproval[] =>
+export const turnTasks = (
+  approval: Approval,
+  account: AccountId,
+  wanted: TurnTask | undefined,
+): readonly WaitingApproval[] =>
   turnsOf(approval).flatMap(({ who, task, step: index, since }): readonly WaitingApproval[] => {
     const step = approval.steps[index];
     if (who !== account || task !== wanted || step === undefined) return [];

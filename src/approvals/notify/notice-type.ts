@@ -4,7 +4,7 @@ import type { EndCheck } from '../../messaging/core/notifier';
 import { phrase } from '../../messaging/templates/phrase';
 import type { Approval, Step } from '../core/model';
 import { isPortalRequest } from '../core/steps/stand-in';
-import type { Task } from '../core/turns/turn';
+import type { TurnTask } from '../core/turns/turn';
 import type { ApprovalMessage, MessageSource } from './messages/message';
 import { standInNote } from './messages/notice';
 
@@ -33,7 +33,7 @@ export type NoticeType = {
   /** Whether Baton itself can't open the subject, in which case "a page you can't open" would be misleading. */
   readonly isOutOfReach?: Check;
   /** Set if the notice stands for a turn. */
-  readonly task?: Task;
+  readonly task?: TurnTask;
   /** Whether My work lists the notice until it is settled. */
   readonly isAwaited?: Check;
   /** The people who need to act on the notice. If one of them is deactivated, the notice goes to their stand-ins. */

@@ -10,7 +10,7 @@ import { hasLostPlace } from '../core/steps/outsiders';
 import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
 import { requesterAndPortalOwner } from '../core/turns/requester-turns';
-import type { Task } from '../core/turns/turn';
+import type { TurnTask } from '../core/turns/turn';
 import {
   askedAgain,
   cannotCheck,
@@ -99,7 +99,7 @@ const NOTICES = {
     asks: (approval) =>
       approval.status === 'expired' && isPortalRequest(approval) ? requesterAndPortalOwner(approval) : [],
     end: ENDS.outcome,
-    content: withRestart(outcome),
+    content: (source) => (source.approval.status === 'expired' ? withRestart(outcome) : outcome)(source),
   },
   [CLOSING_EMAIL]: {
     label: 'the end of a request that was sent by email',
@@ -353,7 +353,7 @@ const NOTICES = {
 export type Topic = keyof typeof NOTICES;
 
 /** Undefined for a turn that a request or the outcome announces. */
-export const topicOf = (task: Task): Topic | undefined =>
+export const topicOf = (task: TurnTask): Topic | undefined =>
   (Object.keys(NOTICES) as Topic[]).find((topic) => noticeTypeOf({ topic })?.task === task);
 
 export const isForwarded = ({ topic }: Pick<PlannedNotification, 'topic'>): boolean =>
@@ -381,7 +381,7 @@ export const noticeRow = (
 });
 
 /** The turns that the definition's owner doesn't get in the requester's place. */
-const OWNERS_OWN: readonly Task[] = ['unblock', 'lift-hold', 'close-vote'];
+const OWNERS_OWN: readonly TurnTask[] = ['unblock', 'lift-hold', 'close-vote'];
 
 /** The requester can remind undecided approvers from a notice that is updated when it no longer applies. */
 export function noticeMessage(source: MessageSource, step: Step): ApprovalMessage {

@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/shared/brand';
 import type { Notification, PlannedNotification } from '../../messaging/core/model';
 import type { Approval } from '../core/model';
-import type { Task, Turn } from '../core/turns/turn';
+import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { turnsOf } from '../core/turns/turns';
 import type { NoticeType } from './notice-type';
 import { isModeratorReminder } from './planning/reminder-rounds';
@@ -10,7 +10,7 @@ import { isModeratorReminder } from './planning/reminder-rounds';
 type Notice = PlannedNotification & Partial<Pick<Notification, 'createdAt' | 'isResolved'>>;
 
 /** Derives from `turnsOf` whom a notice asks, and when it ends. */
-export function forTurn(task: Task): Required<Pick<NoticeType, 'task' | 'asks' | 'isSettled' | 'causeOf' | 'end'>> {
+export function forTurn(task: TurnTask): Required<Pick<NoticeType, 'task' | 'asks' | 'isSettled' | 'causeOf' | 'end'>> {
   const turnsIn = (approval: Approval, { step }: Notice) =>
     turnsOf(approval).filter((turn) => turn.task === task && turn.step === step);
   const turnOf = (approval: Approval, notice: Notice) =>
@@ -28,7 +28,7 @@ export function forTurn(task: Task): Required<Pick<NoticeType, 'task' | 'asks' |
 }
 
 /** Whether a notice of the turn's topic is about this turn, rather than an earlier one or someone else's. */
-export function standsFor(notice: Notice, { who, step, task, key, since }: Turn): boolean {
+export function standsFor(notice: Notice, { who, step, task, key, since }: ApprovalTurn): boolean {
   if (notice.recipient !== who || notice.step !== step) return false;
   if (key !== undefined) return notice.round === key || (task === 'close-vote' && isModeratorReminder(notice.round));
   return !notice.isResolved && timeOf(notice) >= since;

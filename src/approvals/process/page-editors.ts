@@ -76,7 +76,7 @@ async function readAuthors(
   if (latest <= known) return undefined;
   const last = [state.involved['last-editor']].filter((id) => id !== undefined);
   // Unless editors get a turn or are excluded, they are only named, which isn't worth a REST point.
-  const matters = approval.status === 'approved' ? isOutdatedByEdits(approval) : approval.afterEdit !== undefined;
+  const matters = approval.status === 'approved' ? isOutdatedByEdits(approval) : approval.approvedBefore !== undefined;
   if (!matters) return { people: (await maskErased(deps, last)).map((id) => ({ id })), isComplete: true };
 
   const skipped = await readSkippedVersions(deps, state.subject.id, { known, latest });

@@ -400,7 +400,7 @@ const terms = {
   pageOwner: optionalLazy(() => z.object({ id: account, since: instant })),
   /** Set if this request is about edits of an approved page. It is a `renewal` if those edits started it. */
   afterEdit: z.optional(z.enum(['renewal', 'request'])),
-  /** For a request after an edit, the page version that was last approved. */
+  /** The page version that was last approved, if edits outdate that approval. */
   approvedBefore: optionalNumber,
   /** Who edited the page between its last approval, or else this request, and the outcome. The last one comes last. */
   editors: optionalLazy(() => z.array(z.object(editor))),

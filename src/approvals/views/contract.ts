@@ -3,7 +3,7 @@ import type { NoticeView } from '../../features/history/contract';
 import type { DelegationView } from '../../site/people/core/delegation-view';
 import type { UnknownAccessReason } from '../../site/subjects/core/access';
 import type { ApprovalOutcome, DecisionKind, DecisionSurface, Step } from '../core/model';
-import type { Task } from '../core/turns/turn';
+import type { TurnTask } from '../core/turns/turn';
 import type { DecidingApproval } from '../core/verdict/verdict';
 
 export type DefinitionSummary = {
@@ -176,7 +176,7 @@ export type ShownChangeView = {
 };
 
 /** What the approval waits for, and from whom. For `renew`, it waits for Baton, and `who` are the editors. */
-export type TurnView = { task: Task; who: readonly string[]; step: number; since: number };
+export type TurnView = { task: TurnTask; who: readonly string[]; step: number; since: number };
 
 export type ApprovalView = {
   id: string;

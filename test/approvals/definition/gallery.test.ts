@@ -95,7 +95,7 @@ describe('the gallery', () => {
       draft.steps.flatMap(({ exclude }) => (exclude.includes('requester') ? [] : [key])),
     );
 
-    expect(allowing).toEqual(['choice', 'acceptance', 'page-review']);
+    expect(allowing).toEqual(['policy-page', 'choice', 'acceptance', 'page-review']);
   });
 
   it('keeps waiting after each deadline, and counts working days unless the change is urgent', () => {

@@ -323,6 +323,8 @@ describe('an invalid link', () => {
       'Newer link sent',
       under('ask-again'),
       async ({ clock, command, post, product }) => {
+        await command({ ...byOther, by: EVE, kind: 'approve' });
+        await command(changed);
         product.state = { ...product.state, content: { parts: { summary: 'A tunnel' } } };
         await post({ decision: 'approve' });
         clock.advance(HOUR_MS);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { resubmitTasks, type WaitingApproval } from '../../../src/approvals/notify/inbox';
+import { turnTasks, type WaitingApproval } from '../../../src/approvals/notify/inbox';
 import { InvalidInputError } from '../../../src/base/shared/errors';
 import type { Subject } from '../../../src/site/subjects/core/model';
 import { BEN, CLEO, definition, OLGA, page, RITA, step, vote, workItem } from '../../support/builders';
@@ -311,7 +311,7 @@ describe('the inbox', () => {
 
   it('shows requested changes', async () => {
     const approval = approvalOf({ decisions: [[BEN, 'request-changes']] });
-    const [returned] = resubmitTasks([approval]);
+    const [returned] = turnTasks(approval, RITA, 'resubmit');
     if (returned === undefined) throw new Error('nothing was returned');
 
     expect(await entryFor({ ...returned, remark: 'Name the owner.' })).toMatchObject({

@@ -64,6 +64,7 @@ export function givenAdmin(scenario: Scenario = {}) {
     spaces: { byId: async () => undefined, byKey: async () => undefined },
     profiles: { activeOf: async () => new Map() },
     vocabulary: NO_VOCABULARY,
+    queue: { push: async () => {} },
     fieldList: {
       byId: async () => new Map(FIELDS.map((each) => [each.id, { ...each, ownIn: [] }])),
       findSpaces: async () => [],

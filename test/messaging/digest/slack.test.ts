@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Approval } from '../../../src/approvals/core/model';
-import { resubmitTasks, waitingView } from '../../../src/approvals/notify/inbox';
+import { turnTasks, waitingView } from '../../../src/approvals/notify/inbox';
 import { toRequest, toTask } from '../../../src/approvals/slack/inbox';
 import { PermanentError, TransientError } from '../../../src/base/shared/errors';
 import type { OpenTask } from '../../../src/messaging/core/inbox';
@@ -77,7 +77,7 @@ describe('the Slack message of a digest', () => {
   });
 
   it('shows the requester the comment from a request for changes', () => {
-    const [returned] = resubmitTasks([approvalOf({ decisions: [[BEN, 'request-changes']] })]);
+    const [returned] = turnTasks(approvalOf({ decisions: [[BEN, 'request-changes']] }), RITA, 'resubmit');
     const items =
       returned === undefined
         ? []
@@ -89,7 +89,11 @@ describe('the Slack message of a digest', () => {
   });
 
   it('stays short enough for Slack with twenty long comments', () => {
-    const [returned] = resubmitTasks([approvalOf({ decisions: [[BEN, 'request-changes']], subject: { title: LONG } })]);
+    const [returned] = turnTasks(
+      approvalOf({ decisions: [[BEN, 'request-changes']], subject: { title: LONG } }),
+      RITA,
+      'resubmit',
+    );
     if (returned === undefined) throw new Error('nothing was returned');
     const tasks = Array.from({ length: 20 }, () => toTask(waitingView({ ...returned, remark: LONG }, 'yes'), RITA));
 

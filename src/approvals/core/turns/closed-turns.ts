@@ -7,14 +7,14 @@ import type { Approval, ClosedApproval } from '../model';
 import { actingRequester } from '../steps/stand-in';
 import { awaitsRequest, awaitsRevision, contactOf, mayTakeOver } from './edit-state';
 import { requesterAndPortalOwner, turnsFor } from './requester-turns';
-import type { Task, Turn } from './turn';
+import type { ApprovalTurn, TurnTask } from './turn';
 
 /** The part of `turnsOf` for an approval that has an outcome. */
-export const closedTurnsOf = (approval: ClosedApproval): readonly Turn[] =>
+export const closedTurnsOf = (approval: ClosedApproval): readonly ApprovalTurn[] =>
   isDeleted(approval) ? [] : [...subjectTurnsOf(approval), ...expiryTurns(approval), ...validityTurns(approval)];
 
 /** The turns about an edit, or about a subject that Baton can't read. */
-export function subjectTurnsOf(approval: Approval): readonly Turn[] {
+export function subjectTurnsOf(approval: Approval): readonly ApprovalTurn[] {
   if (approval.status === 'pending' || approval.shelved !== undefined || approval.isDormant) return [];
   if (awaitsRevision(approval)) return firstPerPerson(revisionTurns(approval));
   if (!awaitsRequest(approval)) return accessTurns(approval);
@@ -36,14 +36,14 @@ const turnsText = (approval: Approval): string =>
 export const validityContactOf = (approval: Approval): AccountId =>
   approval.firstRequester === undefined ? actingRequester(approval) : contactOf(approval);
 
-const editorTurns = ({ edited, resumedAt = 0 }: ClosedApproval, task: Task): readonly Turn[] =>
+const editorTurns = ({ edited, resumedAt = 0 }: ClosedApproval, task: TurnTask): readonly ApprovalTurn[] =>
   (edited?.by ?? []).flatMap(({ id: who, isMember, since }) =>
     isMember && since !== undefined
       ? [{ who, task, step: 0, since: Math.max(since, edited?.notRenewed?.at ?? 0, resumedAt), isShared: true }]
       : [],
   );
 
-function requestTurns(approval: ClosedApproval): readonly Turn[] {
+function requestTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { edited, outdatedAt = 0, resumedAt = 0, subject } = approval;
   const task = 'replace-outdated';
   const since = Math.max(edited?.since ?? outdatedAt, edited?.notRenewed?.at ?? 0, resumedAt);
@@ -56,7 +56,7 @@ function requestTurns(approval: ClosedApproval): readonly Turn[] {
   ];
 }
 
-function revisionTurns(approval: ClosedApproval): readonly Turn[] {
+function revisionTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { requester, closedAt: since, cancelled, editors } = approval;
   const turn = { task: 'revise', step: 0, since } as const;
   const others = [requester, ...ableEditorsAmong(approval, editors)].map((who) => ({ ...turn, who, isShared: true }));
@@ -82,17 +82,17 @@ function ableContactOf(approval: Approval): AccountId {
 function contactTurn(
   { pageOwner, requester }: Approval,
   who: AccountId,
-  { task, since }: { task: Task; since: Instant },
-): Turn {
+  { task, since }: { task: TurnTask; since: Instant },
+): ApprovalTurn {
   const isAsOwner = who === pageOwner?.id && who !== requester;
   return { who, task, step: 0, since: isAsOwner ? Math.max(since, pageOwner.since) : since };
 }
 
-const firstPerPerson = (turns: readonly Turn[]): readonly Turn[] =>
+const firstPerPerson = (turns: readonly ApprovalTurn[]): readonly ApprovalTurn[] =>
   turns.filter((turn) => turns.find(({ who }) => who === turn.who) === turn);
 
 /** Lost access matters only while the approval says that the subject is approved. */
-function accessTurns(approval: ClosedApproval): readonly Turn[] {
+function accessTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { status, unreadable, outdatedAt, validity, listing, subject } = approval;
   const counts = status === 'approved' && outdatedAt === undefined && validity !== 'lapsed' && !listing?.replacedBy;
   if (unreadable === undefined || !counts) return [];
@@ -100,18 +100,18 @@ function accessTurns(approval: ClosedApproval): readonly Turn[] {
   return [{ who, task: 'allow-check', step: 0, since: unreadable.since }];
 }
 
-function expiryTurns(approval: ClosedApproval): readonly Turn[] {
+function expiryTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { status, afterEdit, listing, closedAt } = approval;
   if (status !== 'expired' || afterEdit !== undefined || listing?.isRequestedAgain) return [];
   return turnsFor(approval, requesterAndPortalOwner(approval), { task: 'replace-expired', step: 0, since: closedAt });
 }
 
 /** No one has to act if a newer approval has taken over, or the page is archived. */
-function validityTurns(approval: ClosedApproval): readonly Turn[] {
+function validityTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { validUntil, validity, notRenewed, listing } = approval;
   if (validUntil === undefined || isPutOff(notRenewed) || listing?.isRenewed) return [];
   const contact = validityContactOf(approval);
-  const turnsAbout = (task: Task, since: Instant): readonly Turn[] =>
+  const turnsAbout = (task: TurnTask, since: Instant): readonly ApprovalTurn[] =>
     turnsFor(approval, withOwner(approval, contact), contactTurn(approval, contact, { task, since }));
   return [
     ...(notRenewed === undefined ? [] : turnsAbout('replace-ending', renewalTimeOf(approval, validUntil))),

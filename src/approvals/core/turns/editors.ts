@@ -4,7 +4,7 @@ import { currentContent, isOutdatedByEdits, lastComparedVersion } from '../appro
 import { closingContent } from '../content/page-versions';
 import type { SubjectReading } from '../fresh';
 import type { Approval, ClosedApproval, PageEditor, PageEdits } from '../model';
-import { withRenewalTime } from './edit-renewal';
+import { renewsEdits, withRenewalTime } from './edit-renewal';
 
 /** Records who has edited a page. Baton can miss a version, so it never says who wrote which words. */
 
@@ -22,7 +22,16 @@ export function followOpenEdits(approval: Approval, reading: SubjectReading, at:
   if (approval.status !== 'pending') return approval;
   const owned = approval.pageOwner ? withPageOwner(approval, reading, at) : approval;
   if (authors === undefined || (content.version ?? 0) <= authorsKnownTo(approval)) return owned;
-  return withEditors({ ...owned, authorsKnownTo: content.version }, authors.people);
+  const isEdit = content.digest !== currentContent(approval).digest && !reading.isMinor;
+  const request = isEdit && approval.approvedBefore !== undefined ? asRequestAfterEdit(owned) : owned;
+  return withEditors({ ...request, authorsKnownTo: content.version }, authors.people);
+}
+
+/** A request by a rule, or at the end of the validity, takes the place of the renewal that the edit would have started. */
+export function asRequestAfterEdit<A extends Approval>(approval: A): A {
+  const { afterEdit = 'request', firstRequester, automatic, requester } = approval;
+  const isInPlaceOfRenewal = automatic && renewsEdits(approval);
+  return { ...approval, afterEdit, firstRequester: firstRequester ?? (isInPlaceOfRenewal ? requester : undefined) };
 }
 
 /**

@@ -5,9 +5,8 @@ import type { Approval } from '../model';
 import type { CarriedOver } from '../steps/chosen';
 import { withRequester } from '../steps/stand-in';
 import { lastApprovedBefore } from '../verdict/after-edit';
-import { renewsEdits } from './edit-renewal';
 import { editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from './edit-state';
-import { authorsKnownTo, withEditors } from './editors';
+import { asRequestAfterEdit, authorsKnownTo, withEditors } from './editors';
 
 /** What the next request takes over from an edited page: its requester, and the editors whom its steps may exclude. */
 
@@ -52,20 +51,24 @@ export const turnRequestIdOf = ({ id, edited, resumedAt }: Approval): string =>
 /** Gives a new approval of a page the editors since its last one. Its first read adds those whom that one has missed. */
 export function withInheritedEditors<A extends Approval>(started: A, others: readonly Approval[]): A {
   const approved = started.subject.kind === 'page' ? lastApprovedBefore(started, others) : undefined;
-  if (approved === undefined || isSameContent(closingContent(approved), started.basis)) return started;
-  if (!isOutdatedByEdits(approved)) return withEditors(started, editorsOf(approved));
-  const mayBeMinor = approved.terms.changes.ignoreMinorEdits && approved.outdatedAt === undefined;
-  const isSameVersion = approved.outdatedAt === undefined && started.basis.version === authorsKnownTo(approved);
-  if (mayBeMinor || isSameVersion) return started;
+  if (approved === undefined) return started;
+  const content = closingContent(approved);
+  const isSame = isSameContent(content, started.basis);
+  if (!isOutdatedByEdits(approved)) return isSame ? started : withEditors(started, editorsOf(approved));
 
-  // A rule, or the end of the validity, can come before the renewal that the edit would have started.
-  const isInPlaceOfRenewal = started.automatic && renewsEdits(approved);
-  const request = {
-    ...started,
-    afterEdit: started.afterEdit ?? 'request',
-    firstRequester: started.firstRequester ?? (isInPlaceOfRenewal ? started.requester : undefined),
-    approvedBefore: closingContent(approved).version,
-    authorsKnownTo: authorsKnownTo(approved),
-  };
-  return withEditors(request, editorsOf(approved));
+  const request = { ...started, approvedBefore: content.version };
+  if (!isSame && mayBeOutdated(approved, started))
+    return withEditors(
+      { ...asRequestAfterEdit(request), authorsKnownTo: authorsKnownTo(approved) },
+      editorsOf(approved),
+    );
+  // The approved text is back, but the request about its edit still stands in the way.
+  const former = others.find(({ id }) => id === started.follows);
+  const isRestored = approved.edited !== undefined || (former?.afterEdit !== undefined && former.status !== 'approved');
+  return isRestored ? asRequestAfterEdit(request) : request;
 }
+
+/** The approval may have yet to hear of a new version. If it ignores minor edits, it may have heard and not minded. */
+const mayBeOutdated = (approved: Approval, { basis }: Approval): boolean =>
+  approved.outdatedAt !== undefined ||
+  (!approved.terms.changes.ignoreMinorEdits && basis.version !== authorsKnownTo(approved));

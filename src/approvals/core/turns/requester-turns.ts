@@ -3,10 +3,10 @@ import { customerOf, withOwner } from '../customer';
 import type { Approval, Step } from '../model';
 import { actingRequester, standInsFor } from '../steps/stand-in';
 import { changeRequestIn, deciderOf } from '../steps/steps';
-import type { Turn } from './turn';
+import type { ApprovalTurn } from './turn';
 
 /** The part of `turnsOf` without which an open approval can't go on: submitting again, and restarting. */
-export function requesterTurnsOf(approval: Approval): readonly Turn[] {
+export function requesterTurnsOf(approval: Approval): readonly ApprovalTurn[] {
   const { status, outdatedAt, steps } = approval;
   if (status !== 'pending') return [];
   const resubmit = steps.flatMap((step, index) => resubmitTurns(approval, step, index));
@@ -15,7 +15,7 @@ export function requesterTurnsOf(approval: Approval): readonly Turn[] {
   return [...turnsFor(approval, requesterAndPortalOwner(approval), restart), ...resubmit];
 }
 
-function resubmitTurns(approval: Approval, step: Step, index: number): readonly Turn[] {
+function resubmitTurns(approval: Approval, step: Step, index: number): readonly ApprovalTurn[] {
   if (step.status !== 'returned') return [];
   const asked = changeRequestIn(step);
   const turn = { task: 'resubmit', step: index, since: step.returnedAt } as const;
@@ -26,7 +26,11 @@ function resubmitTurns(approval: Approval, step: Step, index: number): readonly 
 }
 
 /** The turns to respond to an approver. A customer who gets the words as a comment has time before the owner is told. */
-export function responseTurns(approval: Approval, turn: Omit<Turn, 'who'>, isPublic: boolean): readonly Turn[] {
+export function responseTurns(
+  approval: Approval,
+  turn: Omit<ApprovalTurn, 'who'>,
+  isPublic: boolean,
+): readonly ApprovalTurn[] {
   const { requester, ownerStandsIn } = approval;
   const isOwnerSpared = isPublic || (customerOf(approval) === requester && !ownerStandsIn);
   return turnsFor(approval, requesterAndPortalOwner(approval), turn).map((each) => {
@@ -39,7 +43,11 @@ export const requesterAndPortalOwner = (approval: Approval): readonly PersonId[]
   withOwner(approval, actingRequester(approval));
 
 /** One turn for each person. That of a new requester begins when they take over. */
-export function turnsFor(approval: Approval, people: readonly PersonId[], turn: Omit<Turn, 'who'>): readonly Turn[] {
+export function turnsFor(
+  approval: Approval,
+  people: readonly PersonId[],
+  turn: Omit<ApprovalTurn, 'who'>,
+): readonly ApprovalTurn[] {
   const { requester, requesterSince = 0 } = approval;
   return [...new Set(people)].map((who) => ({
     ...turn,
@@ -49,7 +57,7 @@ export function turnsFor(approval: Approval, people: readonly PersonId[], turn: 
 }
 
 /** When the newest of these turns began. */
-export const latestStartOf = (turns: readonly Turn[]): Instant | undefined =>
+export const latestStartOf = (turns: readonly ApprovalTurn[]): Instant | undefined =>
   turns.length === 0 ? undefined : Math.max(...turns.map(({ since }) => since));
 
 /** Whether the approval is waiting for a deactivated requester. */

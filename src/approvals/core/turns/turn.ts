@@ -1,7 +1,7 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 
 /** What an approval can wait for. */
-export type Task =
+export type TurnTask =
   | 'decide'
   | 'close-vote'
   | 'answer'
@@ -26,9 +26,9 @@ export type Task =
   | 'replace-ending'
   | 'replace-lapsed';
 
-export type Turn = {
+export type ApprovalTurn = {
   readonly who: PersonId;
-  readonly task: Task;
+  readonly task: TurnTask;
   /** 0 if the turn is about the whole approval. */
   readonly step: number;
   readonly since: Instant;

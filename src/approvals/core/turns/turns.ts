@@ -7,10 +7,10 @@ import { actingRequester } from '../steps/stand-in';
 import { awaitedIn, awaitsModerator, lastAnswerAt, lastAnswerIn } from '../steps/vote';
 import { closedTurnsOf, validityContactOf } from './closed-turns';
 import { requesterTurnsOf, responseTurns, turnsFor } from './requester-turns';
-import type { Turn } from './turn';
+import type { ApprovalTurn } from './turn';
 
 /** Who has to do what now, and since when. A notice is sent when its turn appears, and resolved when it goes. */
-export function turnsOf(approval: Approval): readonly Turn[] {
+export function turnsOf(approval: Approval): readonly ApprovalTurn[] {
   if (approval.status !== 'pending') return closedTurnsOf(approval);
   return [
     ...requesterTurnsOf(approval),
@@ -20,14 +20,14 @@ export function turnsOf(approval: Approval): readonly Turn[] {
   ];
 }
 
-const stepTurns = (approval: PendingApproval, step: OpenStep, index: number): readonly Turn[] =>
+const stepTurns = (approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] =>
   [stuckTurns, decisionTurns, overdueTurns, absenceTurns].flatMap((turnsIn) => turnsIn(approval, step, index));
 
 /** Who hears of an open approval's problems. */
 const caretakerOf = (approval: Approval): PersonId =>
   isRenewal(approval) ? validityContactOf(approval) : actingRequester(approval);
 
-function holdTurns(approval: PendingApproval): readonly Turn[] {
+function holdTurns(approval: PendingApproval): readonly ApprovalTurn[] {
   const { unreadable, definition } = approval;
   if (unreadable === undefined) return [];
   return turnsFor(approval, [caretakerOf(approval), definition.owner], {
@@ -37,7 +37,7 @@ function holdTurns(approval: PendingApproval): readonly Turn[] {
   });
 }
 
-function stuckTurns(approval: PendingApproval, step: OpenStep, index: number): readonly Turn[] {
+function stuckTurns(approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] {
   const exhaustedAt = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.at : undefined;
   const since = step.deadlock?.since ?? exhaustedAt;
   if (since === undefined) return [];
@@ -48,9 +48,9 @@ function stuckTurns(approval: PendingApproval, step: OpenStep, index: number): r
   });
 }
 
-function decisionTurns(approval: PendingApproval, step: OpenStep, index: number): readonly Turn[] {
+function decisionTurns(approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] {
   if (approval.outdatedAt !== undefined) return [];
-  const turn: Omit<Turn, 'who' | 'step'> = awaitsModerator(approval, step)
+  const turn: Omit<ApprovalTurn, 'who' | 'step'> = awaitsModerator(approval, step)
     ? { task: 'close-vote', since: lastAnswerAt(step), key: lastAnswerIn(step) }
     : { task: 'decide', since: step.openedAt };
   return awaitedIn(approval, step).map((who) => ({ ...turn, who, step: index }));
@@ -61,14 +61,14 @@ function overdueTurns(
   approval: PendingApproval,
   { clock, autoRemindedAt = 0 }: OpenStep,
   index: number,
-): readonly Turn[] {
+): readonly ApprovalTurn[] {
   if (clock?.overdue === undefined || clock.overdue.nextAt !== undefined) return [];
   const since = Math.max(clock.dueAt, autoRemindedAt);
   return turnsFor(approval, [caretakerOf(approval)], { task: 'chase', step: index, since });
 }
 
 /** An absence gets one notice, even if several steps wait for that person. */
-function absenceTurns(approval: PendingApproval, step: OpenStep, index: number): readonly Turn[] {
+function absenceTurns(approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] {
   const inOtherSteps = approval.steps
     .slice(0, index)
     .flatMap((each) => (each.status === 'open' ? longAbsencesIn(approval, each) : []));
@@ -90,7 +90,7 @@ function longAbsencesIn(approval: PendingApproval, step: OpenStep): readonly Ins
   return [...new Set(absences.flatMap(({ toldAt }) => toldAt ?? []))];
 }
 
-const questionTurns = (approval: PendingApproval): readonly Turn[] =>
+const questionTurns = (approval: PendingApproval): readonly ApprovalTurn[] =>
   (approval.questions ?? [])
     .filter((question) => awaitsAnswer(approval, question))
     .flatMap(({ step, at, sequence, isPublic }) =>

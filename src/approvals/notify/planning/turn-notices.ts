@@ -5,13 +5,13 @@ import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { actingRequester } from '../../core/steps/stand-in';
 import { subjectTurnsOf } from '../../core/turns/closed-turns';
-import type { Turn } from '../../core/turns/turn';
+import type { ApprovalTurn } from '../../core/turns/turn';
 import { turnsOf } from '../../core/turns/turns';
 import { noticeRow, noticeTypeOf, topicOf } from '../notices';
 import { standsFor } from '../turn-notice';
 
 type TimedEvent = { readonly at?: number; readonly event: ApprovalEvent };
-type TurnNotice = { readonly turn: Turn; readonly notice: PlannedNotification };
+type TurnNotice = { readonly turn: ApprovalTurn; readonly notice: PlannedNotification };
 
 /** The notice that each turn gets, unless it has one. */
 export const turnNoticesOf = (approval: Approval): readonly TurnNotice[] =>
@@ -43,18 +43,21 @@ export function planTurns(
 }
 
 /** A notice that was dropped as settled has told no one. Neither has one whose reader has left since. */
-function hasDoneItsJob(approval: Approval, row: Notification, { key, who }: Turn): boolean {
+function hasDoneItsJob(approval: Approval, row: Notification, { key, who }: ApprovalTurn): boolean {
   if (key !== undefined) return row.round === key;
   if (row.progress.status === 'suppressed') return isReaderDropped(row.progress.reason);
   return who !== actingRequester(approval) || row.createdAt >= (approval.requesterCheck?.goneSince ?? 0);
 }
 
 /** An earlier relay of these events may have stopped halfway. A turn with a key has one row, which delivery revives. */
-const isUnfinished = ({ createdAt, progress }: Notification, { key }: Turn, events: readonly TimedEvent[]): boolean =>
-  events.some(({ at = 0 }) => at <= createdAt) || (key !== undefined && progress.status === 'suppressed');
+const isUnfinished = (
+  { createdAt, progress }: Notification,
+  { key }: ApprovalTurn,
+  events: readonly TimedEvent[],
+): boolean => events.some(({ at = 0 }) => at <= createdAt) || (key !== undefined && progress.status === 'suppressed');
 
 /** Retention deletes the rows of a closed approval, so it creates a notice only in the change that begins the turn. */
-function mayCreate(approval: Approval, turn: Turn, events: readonly TimedEvent[]): boolean {
+function mayCreate(approval: Approval, turn: ApprovalTurn, events: readonly TimedEvent[]): boolean {
   if (approval.status === 'pending') return true;
   const isAboutSubject = subjectTurnsOf(approval).some(({ task }) => task === turn.task);
   return events.some(({ at = 0, event }) => {

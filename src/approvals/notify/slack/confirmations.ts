@@ -63,6 +63,6 @@ const OUTCOME_TEXTS: Record<Exclude<Approval['status'], 'pending'>, string> = {
 function outcomeText({ status, settled, finalAt, closedAt }: ClosedApproval): string {
   if (settled || finalAt <= closedAt) return OUTCOME_TEXTS[status];
   return status === 'approved'
-    ? `It’s approved, and final from ${slackDate(finalAt)}. You can undo your decision until then.`
+    ? `It’s approved. You can undo your decision until ${slackDate(finalAt)}, when it becomes final.`
     : `${OUTCOME_TEXTS[status]} You can undo your decision until ${slackDate(finalAt)}.`;
 }

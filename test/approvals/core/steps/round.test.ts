@@ -226,7 +226,7 @@ describe('the changes since an approver was asked', () => {
   });
 
   it('include a revert to the original content after a request about edited content', async () => {
-    const story = (await under('ask-again', step())).edit('Pay 5.');
+    const story = (await under('ask-again', step())).do(decision(BEN)).edit('Pay 5.');
     await story.at(5).lookUp([ADA, BEN]);
 
     expect(changesFor(story.edit('On Monday.'))).toEqual(['Pay 5. On Monday.']);

@@ -289,14 +289,13 @@ describe('plan', () => {
     expect(planned.map(({ kind }) => kind)).toEqual(['request', 'request']);
   });
 
-  it('plans one notice per event and person', () => {
+  it('plans no notice for a turn that has ended before the relay', () => {
     const again = [...returned, resubmission(asker(RITA), NEW), decision(ADA, 'request-changes')];
     const { next, events } = replayed(startedApproval(TWO_STEPS), again);
 
     const notices = plan(next, numbered(events)).filter(({ topic }) => topic === 'changes-requested');
 
-    expect(notices.map(({ round }) => events[round - 1]?.type)).toEqual(['step.returned', 'step.returned']);
-    expect(new Set(notices.map(({ round }) => round)).size).toBe(2);
+    expect(notices).toMatchObject([{ recipient: RITA, round: next.steps[0]?.returnedAt }]);
   });
 
   it('notifies a person once, even in two roles', () => {

@@ -464,8 +464,12 @@ describe('withdrawing a decision', () => {
 });
 
 describe('sending a reminder', () => {
-  const notice = (approval: Approval) =>
-    buttonsOf(inSlack(approval, noticeTo('content-changed'))).map(({ action_id }) => action_id);
+  const notice = (approval: Approval, topic = 'overdue') =>
+    buttonsOf(inSlack(approval, noticeTo(topic))).map(({ action_id }) => action_id);
+
+  it('is not offered in a notice that only reports an event', () => {
+    expect(notice(approvalOf(), 'content-changed')).toEqual(['open', 'view']);
+  });
 
   it('is offered to the requester while approvers have not decided', () => {
     expect(notice(approvalOf())).toEqual(['remind', 'open', 'view']);
