@@ -12,6 +12,7 @@ import { outdates } from './core/content/outdated';
 import { isDirect } from './core/direct';
 import type { ApprovalEvent } from './core/event';
 import type { Approval } from './core/model';
+import { awaitsRevision } from './core/turns/edit-state';
 import { forScripts } from './core/verdict/for-scripts';
 import { LABELS, labelsOfLine } from './core/verdict/label-state';
 import { isListedWrongly } from './core/verdict/line';
@@ -23,7 +24,7 @@ import { withUncheckedNotices } from './notify/planning/unchecked-notices';
 import { leftOutBy } from './notify/planning/unsent';
 import { notePagesInUse } from './notify/subject/page-properties';
 import { approvalPublication } from './notify/webhook-events';
-import { cancelNeedless, markLines } from './process/overruling';
+import { cancelNeedless, hasTurnChange, markLines } from './process/overruling';
 import type { ApprovalServices } from './services';
 import { toAuditEntry } from './store/entries';
 import type { StoredApproval } from './store/store';
@@ -121,29 +122,27 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     owed: StoredApproval['owed'],
     { onSubject, present }: { readonly onSubject: readonly StoredApproval[]; readonly present: Snapshot },
   ): Promise<void> {
-    const { subject, definition, subjectDeleted } = approval;
+    const { subject, definition } = approval;
     const all = statesOf(onSubject);
     // `plan` covers an approval's own labels. This covers labels added by other approvals in its line.
-    const others = all.filter(({ id }) => id !== approval.id);
-    const hasLabels = !subjectDeleted && labelsOfLine(approval, others).length > 0;
-    if (hasLabels && owed.some((each) => mayChangeOthersLabels(approval, each)))
+    if (hasOthersLabels(approval, all) && owed.some((each) => mayChangeOthersLabels(approval, each)))
       await notify(present, { created: [{ kind: 'state-property', topic: LABELS, step: 0, round: 0 }], updated: [] });
     // A decision within a step can lift an overruling, which shows up as a change in the lists.
     const movesInLists = isListedWrongly(all);
     const toTell = subject.kind === 'work-item' && (movesInLists || owed.some(mayChangeState)) ? listeners : [];
     for (const each of toTell) await each.handle({ workItemId: subject.id, definition: definition.id }, services.store);
     await cancelNeedless(services, onSubject);
-    if (movesInLists) await markLines(services, all);
+    if (movesInLists || all.some(hasTurnChange)) await markLines(services, all);
   }
 
   /**
    * A new approval must be placed in its line before its requests are rendered, because they say what a rejection would
-   * end. An outdated direct request must know whether a newer one has replaced it.
+   * end. An outdated direct request, or a failed one about an edit, must know whether it is still anyone's turn.
    */
   async function withPlace(stored: StoredApproval): Promise<StoredApproval> {
     const isStarting = stored.owed.some(({ event }) => event.type === 'approval.started');
     const isOutdating = isDirect(stored.state.definition) && stored.owed.some(({ event }) => outdates(event));
-    if (!isStarting && !isOutdating) return stored;
+    if (!isStarting && !isOutdating && !awaitsRevision(stored.state)) return stored;
     const all = statesOf(await storedOn(stored.state.subject));
     if (!isListedWrongly(all)) return stored;
     await markLines(services, all, stored.state.id);
@@ -170,6 +169,11 @@ const mayChangeState = ({ event }: { readonly event: ApprovalEvent }): boolean =
 
 const isApproval = ({ event }: { readonly event: ApprovalEvent }): boolean =>
   event.type === 'approval.closed' && event.outcome === 'approved';
+
+function hasOthersLabels(approval: Approval, onSubject: readonly Approval[]): boolean {
+  const others = onSubject.filter(({ id }) => id !== approval.id);
+  return !approval.subjectDeleted && labelsOfLine(approval, others).length > 0;
+}
 
 /** Approving never removes another approval's labels, and the approval's own labels are added by its actions. */
 function mayChangeOthersLabels({ status, outdatedAt }: Approval, owed: { readonly event: ApprovalEvent }): boolean {

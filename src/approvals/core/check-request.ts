@@ -84,7 +84,10 @@ const NO_ONE = { code: 'approvers-missing', message: 'Choose at least one approv
 const NOT_CHOSEN = { code: 'step-not-chosen', message: 'The definition sets the approvers of this step.' };
 const TOO_MANY = { code: 'too-many-people', message: `An approval can have up to ${MAX_PEOPLE} approvers.` };
 const TWICE = { code: 'person-repeated', message: 'Choose each person only once.' };
-const YOURSELF = { code: 'person-excluded', message: 'You can’t approve your own request. Choose someone else.' };
+export const YOURSELF = {
+  code: 'person-excluded',
+  message: 'You can’t approve your own request. Choose someone else.',
+};
 const ADDRESS = {
   code: 'person-unknown',
   message: 'Choose people by name. Only a definition can ask an email address.',

@@ -18,6 +18,7 @@ import { awaitsRestore } from '../core/approval';
 import { isConcernedBy, mayStart } from '../core/content/concern';
 import { appliesTo } from '../core/content/trigger';
 import type { Approval } from '../core/model';
+import { awaitsRevision } from '../core/turns/edit-state';
 import { labeledSince } from '../core/verdict/label-state';
 import { isListedElsewhere, moveNote } from '../core/verdict/listing';
 import type { Definitions } from '../definition/definitions';
@@ -111,7 +112,7 @@ export function createSubjectChanges(deps: Deps) {
         approval: approvalIn(properties),
         copyOf,
       });
-    const known = await byIds(entry.approvals);
+    const known = await withFailuresListed(subject, await byIds(entry.approvals));
     await notePageChange(subject, told, known);
     const affected = known.filter(({ state }) => isConcernedBy(state, edit));
     const possible = listed.filter((each) => isCandidate(each, { kind: subject.kind, container, containerId }, edit));
@@ -140,6 +141,16 @@ export function createSubjectChanges(deps: Deps) {
     const look = { story, entry: { ...entry, reported }, known, lookedAt, missedSince, told, waitingSince };
     await startAmong(candidates, look, until);
     return true;
+  }
+
+  /** An edit after a failed request begins a new turn, and can overtake the relay that lists the failure. */
+  async function withFailuresListed(
+    subject: SubjectKey,
+    known: readonly StoredApproval[],
+  ): Promise<readonly StoredApproval[]> {
+    if (!known.some(({ state, owed }) => owed.length > 0 && awaitsRevision(state))) return known;
+    await deps.marks.update(subject);
+    return byIds(known.map(({ state }) => state.id));
   }
 
   /** Nothing else will say that a hidden page was labeled or moved. */

@@ -16,9 +16,9 @@ import {
   cannotCheck,
   contentChanged,
   editWaiting,
+  endedEditNotice,
   notApproved,
   outdated,
-  sentForApproval,
 } from './messages/edit-notices';
 import { actionFailed, notDelivered, wrongMark } from './messages/failure';
 import { type ApprovalMessage, type MessageSource, nameFor, say, stepFacts } from './messages/message';
@@ -390,7 +390,7 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
   const isWaiting = step.status === 'open' && approval.outdatedAt === undefined && step.approvers.some(isUndecided);
   const isUnnamed = row.hidden && isOutOfReach?.(approval, row);
   const about = isUnnamed ? (source.knownName ?? approval.definition.name) : approval.subject;
-  if (row.isResolved) return { ...(sentForApproval(source) ?? resolved(source)), about };
+  if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
   const message = {
     offers: { remind: isWaiting && end?.(approval) !== undefined && row.recipient === actingRequester(approval) },
     ...content(source, step),

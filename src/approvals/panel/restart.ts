@@ -5,7 +5,7 @@ import { may } from '../core/authority';
 import { start } from '../core/commands/start';
 import type { Approval } from '../core/model';
 import { carriedOver } from '../core/steps/chosen';
-import { hasSharedTurn, restartedBy, turnRequestIdOf } from '../core/turns/next-request';
+import { hasSharedTurn, restartedBy, turnRequestIdOf, withPeopleOf } from '../core/turns/next-request';
 import { restartsOnce } from '../core/verdict/follow-up';
 import type { RefusalReason } from '../notify/words/refusals';
 import { roleFor } from '../process/read-fresh';
@@ -67,6 +67,9 @@ async function findSuccessor(
   return mayStartAnother ? { requestId: own } : { requestId, successor };
 }
 
+const loadFailedRequest = async ({ approvals }: RestartDeps, { listing }: Approval): Promise<Approval | undefined> =>
+  listing?.failed && (await approvals.load(listing.failed.id))?.state;
+
 /** Cancels the running approval and starts a new one with the current definition. */
 export async function restart(
   deps: RestartDeps,
@@ -87,7 +90,8 @@ export async function restart(
   if (!isRepeated && !may(approval, { id: by, role }, 'restart')) return refuse('not-the-requester');
   if (successor) return successor.state.status === 'pending' ? ok(successor) : err(ALREADY_RESTARTED);
 
-  const checked = await checkRestart(deps, approval, state, next);
+  const failed = await loadFailedRequest(deps, approval);
+  const checked = await checkRestart(deps, withPeopleOf(failed, approval), state, next);
   if (!checked.ok) return err({ code: 'cannot-restart', message: checked.error });
   const { definition, carried } = checked.value;
 
@@ -103,7 +107,7 @@ export async function restart(
   const closed = approval.status === 'pending' ? await deps.upkeep.handle(stored, cancellation, command) : ok(stored);
   if (!closed.ok) return refuse(closed.error.code);
   // Cancelling applies any waiting clicks first, and one of them may be an objection.
-  const { objectors } = carriedOver(closed.value.state, definition, clock.now());
+  const { objectors } = carriedOver(withPeopleOf(failed, closed.value.state), definition, clock.now());
 
   const { correlation, token } = command;
   const begun = await approvals.begin(

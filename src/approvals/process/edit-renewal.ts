@@ -1,10 +1,11 @@
 import type { AccountId } from '../../base/shared/brand';
+import { PermanentError } from '../../base/shared/errors';
 import type { Quota } from '../../clients/atlassian/quota';
 import { NEW_WORK_POINTS, nextHour } from '../../clients/atlassian/share';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { Approval, EditRenewalFault } from '../core/model';
 import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf, renewsEdits } from '../core/turns/edit-renewal';
-import { takenOverBy, turnRequestIdOf } from '../core/turns/next-request';
+import { takenOverBy, turnRequestIdOf, withPeopleOf } from '../core/turns/next-request';
 import { renewalOf } from '../core/verdict/follow-up';
 import { isListedWrongly } from '../core/verdict/line';
 import { lineIn } from '../core/verdict/verdict';
@@ -39,16 +40,22 @@ export async function renewAfterEdit(
     const state = { ...listed.state, routineAfter: nextHour(clock.now()) };
     return (await approvals.records.save({ ...listed, state }, [], clock.now())) ?? listed;
   }
-  await quota.spend({ starts: 1, points: POINTS_PER_PAGE - NEW_WORK_POINTS.starts });
 
   // The read may find an edit whose event was lost, which moves the renewal or ends the need for it.
   const { stored, state } = await process(listed, { reads: true });
   if (!isDue(stored)) return stored;
   if (!awaitsEditRenewal(stored.state)) return end(stored);
-  const because = state === undefined ? 'subject-gone' : await startRenewal(deps, stored.state, state);
+  const because = state === undefined ? 'subject-gone' : await startRenewal(deps, stored.state, state).catch(toFault);
+  await quota.spend({ starts: 1, points: POINTS_PER_PAGE - NEW_WORK_POINTS.starts });
   if (because !== undefined) deps.log.warn('renewal-failed', { record: stored.id, reason: because });
   // Without the new request in its listing, the approval would ask people to make one.
   return end(await updateListing(deps, stored), because);
+}
+
+/** The sweep retries anything but a refusal. */
+function toFault(error: unknown): EditRenewalFault {
+  if (error instanceof PermanentError) return 'subject-gone';
+  throw error;
 }
 
 async function updateListing(deps: EditRenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
@@ -65,11 +72,12 @@ async function startRenewal(
   const definition = await deps.definitions.load(approval.definition.id);
   if (definition === undefined) return 'definition-archived';
   if (!renewsEdits(definition)) return 'switched-off';
-  const carried = renewalOf(approval, definition, state, deps.clock.now());
+  const onSubject = (await deps.storedOn(approval.subject)).map((each) => each.state);
+  const failed = onSubject.find(({ id }) => id === approval.listing?.failed?.id);
+  const carried = renewalOf(withPeopleOf(failed, approval), definition, state, deps.clock.now());
   if (!carried.ok) return carried.error;
   const requester = await findRequester(deps, approval);
   if (requester === undefined) return 'no-member';
-  const onSubject = (await deps.storedOn(approval.subject)).map((each) => each.state);
   if (lineIn(onSubject, approval).some(({ status }) => status === 'pending')) return 'request-open';
 
   const request = {

@@ -7,7 +7,6 @@ import { OVERRULED } from '../../messaging/core/progress';
 import type { DeliveryContext, Surfaces } from '../../messaging/delivery/sending/surfaces';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval } from '../core/model';
-import { subjectTurnsOf, turnEvents } from '../core/turns/closed-turns';
 import { undoneAmong } from '../core/verdict/after-edit';
 import { actionsOf, overruledAmong } from '../core/verdict/verdict';
 import { CUSTOMER_OUTCOME } from '../notify/customer-comments';
@@ -72,25 +71,24 @@ export async function markLines(deps: MarkDeps, before: readonly Approval[], sta
     });
     await approvals.queueRelay(id);
   });
-  await inParallel(1, after, (each) => followTurns(deps, before.find(({ id }) => id === each.id) ?? each, each));
+  await inParallel(1, after.filter(hasTurnChange), ({ id }) => followTurnChange(deps, id));
 }
 
+export const hasTurnChange = ({ listing }: Approval): boolean => listing?.turnChange !== undefined;
+
 /** A mark adds no event, so delivery has to be asked to resolve the notices that it ends, and the relay to plan new ones. */
-async function followTurns(
-  { approvals, queue, correlation }: MarkDeps,
-  { listing }: Approval,
-  marked: Approval,
-): Promise<void> {
-  const { id, edited, afterEdit } = marked;
-  const was = { ...marked, listing };
-  if (turnEvents(was, marked).length === 0) return;
-  const isBack =
-    (edited ?? afterEdit) !== undefined && subjectTurnsOf(was).length === 0 && subjectTurnsOf(marked).length > 0;
-  const stored = isBack ? await approvals.load(id) : undefined;
-  if (stored === undefined) return queue.push('delivery', { record: id, rows: [] });
-  const events = [{ type: 'turns.changed', isBack: true }] as const;
-  await approvals.records.change(id, { id: `turns:${stored.version}`, correlation }, (next) => ok({ next, events }));
-  await approvals.queueRelay(id);
+async function followTurnChange({ approvals, queue, correlation }: MarkDeps, id: ApprovalId): Promise<void> {
+  await queue.push('delivery', { record: id, rows: [] });
+  const current = await approvals.load(id);
+  const clear = (state: Approval) =>
+    ok({
+      next: { ...state, listing: { ...state.listing, turnChange: undefined } },
+      events: state.listing?.turnChange === 'back' ? [{ type: 'turns.changed', isBack: true } as const] : [],
+    });
+  const cleared = await approvals.records.change(id, { id: `turns:${current?.version}`, correlation }, clear, {
+    current,
+  });
+  if (cleared?.ok && cleared.value.stored.owed.length > 0) await approvals.queueRelay(id);
 }
 
 /**

@@ -31,7 +31,9 @@ export async function withEditFacts(
   approval: Approval,
   reading: SubjectReading,
 ): Promise<SubjectReading> {
-  if (approval.subject.kind !== 'page' || approval.listing?.isRetired) return reading;
+  if (approval.listing?.isRetired) return reading;
+  if (approval.subject.kind === 'work-item')
+    return approval.isDormant ? { ...reading, definition: await readDefinitionState(deps, approval) } : reading;
   const { state } = reading;
   const [owner] = state.owner === approval.pageOwner?.id ? [state.owner] : await maskErased(deps, [state.owner]);
   return { ...reading, state: { ...state, owner }, ...(await readEditFacts(deps, approval, reading)) };
@@ -70,14 +72,17 @@ export async function readDefinitionState(
 async function readAuthors(
   deps: EditorDeps,
   approval: Approval,
-  { state }: SubjectReading,
+  { state, content }: SubjectReading,
 ): Promise<SubjectReading['authors']> {
   const [known, latest = 0] = [authorsKnownTo(approval), state.content.version];
-  if (latest <= known) return undefined;
+  // Deleting a version renumbers the later ones, so that Baton can't tell which are new.
+  const isRenumbered = latest < known && content.digest !== currentContent(approval).digest;
+  if (latest <= known && !isRenumbered) return undefined;
   const last = [state.involved['last-editor']].filter((id) => id !== undefined);
   // Unless editors get a turn or are excluded, they are only named, which isn't worth a REST point.
   const matters = approval.status === 'approved' ? isOutdatedByEdits(approval) : approval.approvedBefore !== undefined;
-  if (!matters) return { people: (await maskErased(deps, last)).map((id) => ({ id })), isComplete: true };
+  if (!matters)
+    return { people: (await maskErased(deps, last)).map((id) => ({ id })), isComplete: latest === known + 1 };
 
   const skipped = await readSkippedVersions(deps, state.subject.id, { known, latest });
   const all = await maskErased(deps, [...skipped.flatMap(({ author }) => author ?? []), ...last]);
@@ -96,7 +101,7 @@ async function readSkippedVersions(
   { known, latest }: Record<'known' | 'latest', number>,
 ) {
   const count = Math.min(latest - known - 1, MAX_EDITORS);
-  if (count === 0) return [];
+  if (count <= 0) return [];
   // The answer starts with the latest version, or with one that has come since.
   const versions = (await confluence.pageVersions(pageId, count + 2).catch(ignoreRefusal)) ?? [];
   return versions

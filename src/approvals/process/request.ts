@@ -8,7 +8,7 @@ import { isDate } from '../../base/time/check-calendar';
 import { loadWallClock } from '../../base/time/wall-clock';
 import type { Profiles } from '../../site/people/profiles';
 import type { Subject, SubjectState } from '../../site/subjects/core/model';
-import { accountsChosen, checkChosen, type EnteredChoices, type RequestRefusal } from '../core/check-request';
+import { accountsChosen, checkChosen, type EnteredChoices, type RequestRefusal, YOURSELF } from '../core/check-request';
 import { type Definition, MAX_PEOPLE } from '../core/definition';
 import { directDefinition, isDirect, type MustApprove } from '../core/direct';
 import { type Approval, MAX_COMMENT_CHARS } from '../core/model';
@@ -147,7 +147,9 @@ export async function checkRestart(
   const input = { definitionId, chosen: carried.chosen };
   const checked = await checkRequest(deps, { state, requester, definition, input });
   if (!checked.ok) return err(checked.error.message);
-  const [refusal] = checked.value.refusals;
+  // A renewal starts in its editor's name even if they are a chosen approver. The step says whether they may decide.
+  const isEditor = former.firstRequester !== undefined && requester === former.requester && !isDirect(definition);
+  const refusal = checked.value.refusals.find(({ message }) => !isEditor || message !== YOURSELF.message);
   if (refusal === undefined) return ok({ definition, carried });
   return err(`Baton can’t restart with the same approvers, so request a new approval. ${refusal.message}`);
 }

@@ -308,9 +308,11 @@ const listing = optionalLazy(() => {
     /** Set if this approval's content has changed, and a newer one is approved and final. */
     isRetired: optionalTrue,
     /** The last request after this approval of a page, if none of them is open or approved. */
-    failed: z.optional(z.object({ closedAt: instant, digest: anyText, requester: account })),
+    failed: z.optional(z.object({ id: approvalId, closedAt: instant, digest: anyText, requester: account })),
     /** Set on a failed request after an edit, once the page needs nothing more from its editors. */
     isFollowedUp: optionalTrue,
+    /** Set from the time that these notes end a turn, or bring one back, until the notices have been told to follow. */
+    turnChange: z.optional(z.enum(['ended', 'back'])),
     /** The approvals among the baselines that no longer count. */
     voidBaselines: z.optional(z.array(approvalId)),
     /** Where the subject is now, if it has moved since the approval stopped following it. */

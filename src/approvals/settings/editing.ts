@@ -227,6 +227,11 @@ export function createEditing(deps: EditingDeps) {
     return (await isFull(admin.space)) ? FULL : undefined;
   }
 
+  async function archive(id: Definition['id'], { accountId }: Author): Promise<Answer<DefinitionRow>> {
+    const moved = await definitions.archive(id, accountId);
+    return moved.ok ? answered(toDefinitionRow({ definition: moved.value, state: 'archived' })) : GONE;
+  }
+
   async function restore(found: StoredDefinition, { accountId, admin }: Author): Promise<Answer<DefinitionRow>> {
     const { definition: stored, state } = found;
     const refusal = admin && state === 'archived' ? await refusalToRestore(stored, admin) : undefined;
@@ -283,10 +288,10 @@ export function createEditing(deps: EditingDeps) {
     async archive({ id, archived }: z.output<typeof archiveInput>, author: Author): Promise<Answer<DefinitionRow>> {
       const found = await find(id, author);
       if (found === undefined) return GONE;
-      if (!archived) return restore(found, author);
-      const moved = await definitions.archive(id, author.accountId);
-      await deps.queue.push('commands', archivedTask.of({ type: 'definition-archived', definition: id, stage: 0 }));
-      return moved.ok ? answered(toDefinitionRow({ definition: moved.value, state: 'archived' })) : GONE;
+      const answer = await (archived ? archive(id, author) : restore(found, author));
+      if (answer.ok)
+        await deps.queue.push('commands', archivedTask.of({ type: 'definition-archived', definition: id, stage: 0 }));
+      return answer;
     },
 
     async dryRun(input: z.output<typeof dryRunInput>, author: Author): Promise<Answer<DryRunView>> {

@@ -6,6 +6,7 @@ import { inChunks } from '../../base/shared/parallel';
 import { asRecord } from '../../base/shared/parse';
 import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
 import type { Approval } from '../core/model';
+import { turnChangeBy } from '../core/turns/closed-turns';
 import { type Listing, placesInLine } from '../core/verdict/line';
 import { listAttributesOf } from '../core/verdict/listing';
 import { approvalCodec, type StoredApproval } from './store';
@@ -41,7 +42,8 @@ export function createMarks({ store, subjectIndex }: Deps) {
     const placeOf = placesInLine(rows.map(({ stored }) => stored.state));
     const planned = rows.map((row) => {
       const { state } = row.stored;
-      const next = { ...state, listing: compact({ ...state.listing, ...placeOf(state), ...note?.(state) }) };
+      const listing = { ...state.listing, ...placeOf(state), ...note?.(state) };
+      const next = { ...state, listing: compact({ ...listing, turnChange: turnChangeBy(listing, state) }) };
       return { next, write: toWrite(row, next), raw: row.raw };
     });
 

@@ -47,7 +47,7 @@ export const searchTask = defineTask(
 /** Continues a space's run over its existing pages. */
 export const existingTask = defineTask(z.object({ type: z.literal('existing-pages'), spaceId: z.string() }));
 
-/** Ends the turns of an archived definition's approvals. Continues in the stage with this index, from this position. */
+/** Ends a definition's turns, or brings them back. Continues in the stage with this index, from this position. */
 export const archivedTask = defineTask(
   z.object({
     type: z.literal('definition-archived'),

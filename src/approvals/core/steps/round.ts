@@ -1,4 +1,5 @@
 import type { Instant } from '../../../base/shared/brand';
+import { isExternal } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import { currentContent } from '../approval';
 import { expiryOf } from '../deadlines/overdue';
@@ -85,11 +86,17 @@ function nextRequestOf(step: Step, at: Instant): OpenStep['nextRequest'] {
 function clearedPositionsIn(step: Step): readonly number[] | undefined {
   if (step.status !== 'open' || step.deadline?.onExpiry === 'approve') return undefined;
   const earlier = step.nextRequest === undefined ? [] : step.nextRequest.only;
+  // A link in an email expires at the deadline, which starts anew.
+  const needsRequest = (each: Approver) =>
+    each.decision !== undefined || (expiryOf(step) !== undefined && usesLink(each));
   return (
     earlier &&
-    step.approvers.flatMap(({ decision }, position) => (decision || earlier.includes(position) ? [position] : []))
+    step.approvers.flatMap((each, position) => (needsRequest(each) || earlier.includes(position) ? [position] : []))
   );
 }
+
+const usesLink = ({ id, outside, delegates }: Approver): boolean =>
+  outside !== undefined || [id, ...delegates.map((each) => each.id)].some(isExternal);
 
 export const getsNextRequest = ({ nextRequest, approvers }: OpenStep, approver: Approver): boolean =>
   nextRequest !== undefined && (nextRequest.only?.includes(approvers.indexOf(approver)) ?? true);

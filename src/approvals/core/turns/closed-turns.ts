@@ -1,5 +1,5 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
-import { isDeleted, renewalTimeOf } from '../approval';
+import { isDeleted, isRenewal, renewalTimeOf } from '../approval';
 import { isPutOff } from '../commands/renewal';
 import { withOwner } from '../customer';
 import type { ApprovalEvent } from '../event';
@@ -29,12 +29,23 @@ export function turnEvents(before: Approval, after: Approval): readonly Approval
   return concernsFailed || turnsText(before) !== turnsText(after) ? [{ type: 'turns.changed' }] : [];
 }
 
+/** What a new listing does to a closed approval's turns. A change that the notices have yet to follow stays. */
+export function turnChangeBy(listing: Approval['listing'], before: Approval): 'ended' | 'back' | undefined {
+  const after = { ...before, listing };
+  if (subjectTurnsOf(before).length === 0 && subjectTurnsOf(after).length > 0) return 'back';
+  return before.listing?.turnChange ?? (turnsText(before) === turnsText(after) ? undefined : 'ended');
+}
+
 const turnsText = (approval: Approval): string =>
   JSON.stringify(approval.status === 'pending' ? [] : closedTurnsOf(approval));
 
 /** The requester of an approval that followed an edit was only its editor, and doesn't look after the page. */
-export const validityContactOf = (approval: Approval): AccountId =>
+const validityContactOf = (approval: Approval): AccountId =>
   approval.firstRequester === undefined ? actingRequester(approval) : contactOf(approval);
+
+/** Who hears of a request's problems. */
+export const caretakerOf = (approval: Approval): AccountId =>
+  isRenewal(approval) ? validityContactOf(approval) : actingRequester(approval);
 
 const editorTurns = ({ edited, resumedAt = 0 }: ClosedApproval, task: TurnTask): readonly ApprovalTurn[] =>
   (edited?.by ?? []).flatMap(({ id: who, isMember, since }) =>
@@ -49,7 +60,7 @@ function requestTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const since = Math.max(edited?.since ?? outdatedAt, edited?.notRenewed?.at ?? 0, resumedAt);
   if (subject.kind === 'work-item')
     return turnsFor(approval, requesterAndPortalOwner(approval), { task, step: 0, since });
-  const able = ableEditorsAmong(approval, edited?.by);
+  const able = (edited?.by ?? []).map(({ id }) => id).filter((id) => mayRequestAgain(approval, id));
   return [
     contactTurn(approval, ableContactOf(approval), { task, since }),
     ...editorTurns(approval, task).filter(({ who }) => able.some((each) => each === who)),
@@ -57,10 +68,11 @@ function requestTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
 }
 
 function revisionTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
-  const { requester, closedAt: since, cancelled, editors } = approval;
+  const { requester, closedAt: since, cancelled, editors = [] } = approval;
   const turn = { task: 'revise', step: 0, since } as const;
-  const others = [requester, ...ableEditorsAmong(approval, editors)].map((who) => ({ ...turn, who, isShared: true }));
-  return [{ ...turn, who: ableContactOf(approval) }, ...others].map((each) => ({
+  const members = editors.flatMap(({ id, isMember }) => (isMember ? [id] : []));
+  const others = [requester, ...members].map((who) => ({ ...turn, who, isShared: true }));
+  return [{ ...turn, who: contactOf(approval) }, ...others].map((each) => ({
     ...each,
     isSilent: each.who === requester && cancelled === 'by-requester',
   }));
@@ -68,9 +80,6 @@ function revisionTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
 
 const mayRequestAgain = (approval: Approval, person: AccountId): boolean =>
   person === approval.requester || mayTakeOver(approval, person);
-
-const ableEditorsAmong = (approval: Approval, editors: Approval['editors'] = []): readonly AccountId[] =>
-  editors.map(({ id }) => id).filter((id) => mayRequestAgain(approval, id));
 
 /** An owner who is a chosen approver can't request approval, so the turn stays with the requester. */
 function ableContactOf(approval: Approval): AccountId {
@@ -103,7 +112,11 @@ function accessTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
 function expiryTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { status, afterEdit, listing, closedAt } = approval;
   if (status !== 'expired' || afterEdit !== undefined || listing?.isRequestedAgain) return [];
-  return turnsFor(approval, requesterAndPortalOwner(approval), { task: 'replace-expired', step: 0, since: closedAt });
+  return turnsFor(approval, withOwner(approval, caretakerOf(approval)), {
+    task: 'replace-expired',
+    step: 0,
+    since: closedAt,
+  });
 }
 
 /** No one has to act if a newer approval has taken over, or the page is archived. */

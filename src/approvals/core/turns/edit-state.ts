@@ -9,7 +9,9 @@ import { latestOf } from '../steps/succession';
 export function awaitsRequest(approval: Approval): boolean {
   const { status, outdatedAt, edited, listing } = approval;
   if (status !== 'approved') return false;
-  if (listing?.failed !== undefined) return isOutdatedByEdits(approval) && edited?.after === listing.failed.closedAt;
+  const isTakenBack = approval.changed === undefined && listing?.replacedBy === undefined;
+  if (listing?.failed !== undefined && !isTakenBack)
+    return isOutdatedByEdits(approval) && edited?.after === listing.failed.closedAt;
   return outdatedAt !== undefined && listing?.replacedBy === undefined;
 }
 

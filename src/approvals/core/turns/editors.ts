@@ -2,6 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { isFormer } from '../../../base/shared/brand';
 import { currentContent, isOutdatedByEdits, lastComparedVersion } from '../approval';
 import { closingContent } from '../content/page-versions';
+import { isDirect } from '../direct';
 import type { SubjectReading } from '../fresh';
 import type { Approval, ClosedApproval, PageEditor, PageEdits } from '../model';
 import { renewsEdits, withRenewalTime } from './edit-renewal';
@@ -21,7 +22,7 @@ export function followOpenEdits(approval: Approval, reading: SubjectReading, at:
   const { authors, content } = reading;
   if (approval.status !== 'pending') return approval;
   const owned = approval.pageOwner ? withPageOwner(approval, reading, at) : approval;
-  if (authors === undefined || (content.version ?? 0) <= authorsKnownTo(approval)) return owned;
+  if (authors === undefined || content.version === authorsKnownTo(approval)) return owned;
   const isEdit = content.digest !== currentContent(approval).digest && !reading.isMinor;
   const request = isEdit && approval.approvedBefore !== undefined ? asRequestAfterEdit(owned) : owned;
   return withEditors({ ...request, authorsKnownTo: content.version }, authors.people);
@@ -36,16 +37,21 @@ export function asRequestAfterEdit<A extends Approval>(approval: A): A {
 
 /**
  * Adds editors to an open approval. If an edit led to the request, they all count as its requesters, so that a
- * colleague's small correction doesn't let anyone approve their own edit. A person may still choose to ask an editor.
+ * colleague's small correction doesn't let anyone approve their own edit. `keepsChosen` is for approvers whom a person
+ * has chosen with these edits in view, or can replace themselves.
  */
-export function withEditors<A extends Approval>(approval: A, added: readonly PageEditor[]): A {
+export function withEditors<A extends Approval>(
+  approval: A,
+  added: readonly PageEditor[],
+  keepsChosen = isDirect(approval.definition),
+): A {
   const { afterEdit, firstRequester, requester, formerRequesters = [], chosen = [] } = approval;
   if (added.length === 0) return approval;
   const editors = lastOfEach([...(approval.editors ?? []), ...added]).map(({ id, isMember }) => ({ id, isMember }));
   if (afterEdit === undefined || firstRequester === undefined) return { ...approval, editors };
 
-  const exempt = [requester, ...(afterEdit === 'request' ? chosen.flatMap(({ people }) => people) : [])];
-  const others = editors.map(({ id }) => id).filter((id) => !exempt.includes(id));
+  const exempt = [requester, ...(keepsChosen ? chosen.flatMap(({ people }) => people) : [])];
+  const others = added.map(({ id }) => id).filter((id) => !exempt.includes(id));
   return { ...approval, editors, formerRequesters: [...new Set([...formerRequesters, ...others])] };
 }
 
@@ -57,19 +63,24 @@ function withPageOwner<A extends Approval>(approval: A, { state: { owner } }: Su
   return isNew ? { ...approval, pageOwner: { id: owner, since: at } } : approval;
 }
 
-/** Records what a read found about an approved page. `approval` has been compared with it, and `before` hasn't. */
+/** Records what a read found about an approved subject. `approval` has been compared with it, and `before` hasn't. */
 export function followApprovedEdits(
   before: Approval,
   approval: Approval,
   reading: SubjectReading,
   at: Instant,
 ): Approval {
-  const { status, subject, listing, edited, pageOwner } = approval;
-  if (status !== 'approved' || subject.kind !== 'page' || listing?.isRetired) return approval;
+  const { status, subject, listing } = approval;
+  if (status !== 'approved' || listing?.isRetired) return approval;
+  const current = withDormancy(approval, reading, at);
+  return subject.kind === 'page' ? withPageEdits(before, current, reading, at) : current;
+}
+
+function withPageEdits(before: Approval, approval: ClosedApproval, reading: SubjectReading, at: Instant): Approval {
+  const { edited, pageOwner } = approval;
   const { version = 0, digest } = reading.content;
   const isNewText = currentContent(approval).digest !== currentContent(before).digest;
-  const owned = isNewText || pageOwner ? withPageOwner(approval, reading, at) : approval;
-  const current = withDormancy(owned, reading, at);
+  const current = isNewText || pageOwner ? withPageOwner(approval, reading, at) : approval;
 
   // A live doc's version can appear after its text.
   const isNewVersion = version > authorsKnownTo(before) && digest === currentContent(approval).digest;
@@ -83,7 +94,7 @@ const hasApprovedText = (approval: Approval): boolean =>
   currentContent(approval).digest === closingContent(approval).digest;
 
 function withDormancy(approval: ClosedApproval, { state, definition }: SubjectReading, at: Instant): ClosedApproval {
-  const isDormant = state.isClosed || definition === 'archived' || undefined;
+  const isDormant = (state.subject.kind === 'page' && state.isClosed) || definition === 'archived' || undefined;
   if (isDormant === approval.isDormant) return approval;
   return { ...approval, isDormant, resumedAt: isDormant ? approval.resumedAt : at };
 }
@@ -104,9 +115,12 @@ function editsAfter(
   const edits = isRestored
     ? withAuthors({ ...turn, by: [], isIncomplete: undefined }, { people: people.slice(-1), isComplete: true }, at)
     : withAuthors(turn, { people, isComplete }, at);
-  if (definition !== 'renews' && turn.renewAt === undefined) return edits;
-  return withRenewalTime(approval, edits, { isByPerson: isRestored || people.some(({ isMember }) => isMember), at });
+  if (definition !== 'renews') return withoutRenewal(edits, at);
+  return withRenewalTime(approval, edits, { isByPerson: people.some(({ isMember }) => isMember), at });
 }
+
+const withoutRenewal = (edits: PageEdits, at: Instant): PageEdits =>
+  edits.renewAt === undefined ? edits : { ...edits, renewAt: undefined, notRenewed: { because: 'switched-off', at } };
 
 function withAuthors(
   edits: PageEdits,

@@ -1,7 +1,8 @@
+import type { Instant } from '../../../base/shared/brand';
 import type { SubjectReading } from '../fresh';
 import type { Approval } from '../model';
 import { type ApprovalRun, append, eventsOf } from '../run';
-import { turnEvents } from './closed-turns';
+import { subjectTurnsOf, turnEvents } from './closed-turns';
 import { editNewsAfter } from './edit-news';
 import { followApprovedEdits } from './editors';
 
@@ -13,11 +14,19 @@ export function followTurns(start: ApprovalRun, run: ApprovalRun, reading: Subje
   const next = withOngoingDeadlocks(before, followApprovedEdits(before, run.approval, reading, at));
 
   const edit = events.filter((each) => each.type === 'content.changed').find(({ changes }) => changes.length > 0);
-  if (edit === undefined) return append(run, { next, events: events.length === 0 ? turnEvents(before, next) : [] });
+  const passed = hasTurnPassed(before, next, at) ? [{ type: 'turns.changed', isBack: true } as const] : [];
+  const isAnnounced = events.length + passed.length > 0;
+  if (edit === undefined) return append(run, { next, events: isAnnounced ? passed : turnEvents(before, next) });
   const sequence = start.now.sequence + events.indexOf(edit);
-  const authors = reading.authors?.people ?? [];
+  const authors = reading.authors?.isComplete ? reading.authors.people : [];
   const editNews = editNewsAfter({ ...before, pageOwner: next.pageOwner }, { ...edit, sequence, at, authors });
-  return append(run, { next: { ...next, editNews }, events: [] });
+  return append(run, { next: { ...next, editNews }, events: passed });
+}
+
+/** Whether a turn that began earlier has fallen to someone else, such as the requester of a page that is now theirs. */
+function hasTurnPassed(before: Approval, after: Approval, at: Instant): boolean {
+  const former = subjectTurnsOf(before).map(({ who }) => who);
+  return subjectTurnsOf(after).some(({ who, since }) => since < at && !former.includes(who));
 }
 
 /** A step that starts over after an edit, and is stuck for the same reason, is no news. */

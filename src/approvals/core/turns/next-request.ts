@@ -1,10 +1,12 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { isOutdatedByEdits, isSameContent } from '../approval';
 import { closingContent } from '../content/page-versions';
+import { isDirect } from '../direct';
 import type { Approval } from '../model';
 import type { CarriedOver } from '../steps/chosen';
 import { withRequester } from '../steps/stand-in';
 import { lastApprovedBefore } from '../verdict/after-edit';
+import { lineOf } from '../verdict/verdict';
 import { editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from './edit-state';
 import { asRequestAfterEdit, authorsKnownTo, withEditors } from './editors';
 
@@ -57,18 +59,31 @@ export function withInheritedEditors<A extends Approval>(started: A, others: rea
   if (!isOutdatedByEdits(approved)) return isSame ? started : withEditors(started, editorsOf(approved));
 
   const request = { ...started, approvedBefore: content.version };
-  if (!isSame && mayBeOutdated(approved, started))
-    return withEditors(
-      { ...asRequestAfterEdit(request), authorsKnownTo: authorsKnownTo(approved) },
-      editorsOf(approved),
-    );
+  if (!isSame && mayBeOutdated(approved, started)) return withEditsOf(approved, asRequestAfterEdit(request));
   // The approved text is back, but the request about its edit still stands in the way.
   const former = others.find(({ id }) => id === started.follows);
   const isRestored = approved.edited !== undefined || (former?.afterEdit !== undefined && former.status !== 'approved');
   return isRestored ? asRequestAfterEdit(request) : request;
 }
 
+function withEditsOf<A extends Approval>(approved: Approval, request: A): A {
+  const { requester, definition, automatic } = request;
+  const editors = editorsOf(approved);
+  // An editor who uses the form instead of Request again takes over just the same.
+  const takesOver =
+    !isDirect(definition) && requester !== approved.requester && editors.some(({ id }) => id === requester);
+  const firstRequester = takesOver ? (approved.firstRequester ?? approved.requester) : request.firstRequester;
+  return withEditors({ ...request, firstRequester, authorsKnownTo: authorsKnownTo(approved) }, editors, !automatic);
+}
+
 /** The approval may have yet to hear of a new version. If it ignores minor edits, it may have heard and not minded. */
 const mayBeOutdated = (approved: Approval, { basis }: Approval): boolean =>
   approved.outdatedAt !== undefined ||
   (!approved.terms.changes.ignoreMinorEdits && basis.version !== authorsKnownTo(approved));
+
+/** An edit must not wipe out who has objected to the `failed` request since, or who was replaced in it. */
+export function withPeopleOf(failed: Approval | undefined, approved: Approval): Approval {
+  if (failed === undefined || lineOf(failed) !== lineOf(approved)) return approved;
+  const { steps, chosen, objectors } = failed;
+  return { ...approved, steps, chosen, objectors };
+}

@@ -1,11 +1,9 @@
-import type { Instant, PersonId } from '../../../base/shared/brand';
-import { isRenewal } from '../approval';
+import type { Instant } from '../../../base/shared/brand';
 import { awaitsAnswer } from '../commands/questions';
 import { isEscalationExhausted } from '../deadlines/escalate';
 import type { Approval, OpenStep, PendingApproval } from '../model';
-import { actingRequester } from '../steps/stand-in';
 import { awaitedIn, awaitsModerator, lastAnswerAt, lastAnswerIn } from '../steps/vote';
-import { closedTurnsOf, validityContactOf } from './closed-turns';
+import { caretakerOf, closedTurnsOf } from './closed-turns';
 import { requesterTurnsOf, responseTurns, turnsFor } from './requester-turns';
 import type { ApprovalTurn } from './turn';
 
@@ -22,10 +20,6 @@ export function turnsOf(approval: Approval): readonly ApprovalTurn[] {
 
 const stepTurns = (approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] =>
   [stuckTurns, decisionTurns, overdueTurns, absenceTurns].flatMap((turnsIn) => turnsIn(approval, step, index));
-
-/** Who hears of an open approval's problems. */
-const caretakerOf = (approval: Approval): PersonId =>
-  isRenewal(approval) ? validityContactOf(approval) : actingRequester(approval);
 
 function holdTurns(approval: PendingApproval): readonly ApprovalTurn[] {
   const { unreadable, definition } = approval;

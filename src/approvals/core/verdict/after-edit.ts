@@ -40,7 +40,12 @@ export function failedRequestAfter(
     successorsOf(approval, onSubject).includes(each) || (isDirect(each.definition) && each.status !== 'cancelled');
   const failed = newer.find((each) => hasFailed(each) && (each.afterEdit !== undefined || counts(each)));
   if (failed === undefined || failed.status === 'pending') return undefined;
-  return { closedAt: failed.closedAt, digest: currentContent(failed).digest, requester: failed.requester };
+  return {
+    id: failed.id,
+    closedAt: failed.closedAt,
+    digest: currentContent(failed).digest,
+    requester: failed.requester,
+  };
 }
 
 /** Whether the page was requested, edited, restored, or put away after this request about an edit had failed. */
@@ -52,7 +57,7 @@ export function isFollowedUp(request: Approval, onSubject: readonly Approval[]):
   if (approved === undefined) return false;
   if (approved.isDormant || approved.edited?.after === request.closedAt) return true;
   const hasSeenEdit = (approved.authorsKnownTo ?? 0) >= (currentContent(request).version ?? 0);
-  return hasSeenEdit && verdictOf(lineIn(onSubject, approved), AS_RECORDED).holds;
+  return hasSeenEdit && approved.changed === undefined && successorsOf(approved, onSubject).length === 0;
 }
 
 /** The renewals that Baton cancels, because their edit was undone and the approval before them holds again. */

@@ -7,7 +7,7 @@ import { labelsOf } from '../../core/verdict/label-state';
 import { UNCHECKED } from '../../core/words';
 import { approvedForOther, fieldLines, stepsText } from '../words/conditions';
 import { notRenewedText } from '../words/renewal';
-import { type ApprovalMessage, type MessageSource, say, sayChanged } from './message';
+import { type ApprovalMessage, decisionLines, type MessageSource, say, sayChanged } from './message';
 import { approvalResult, decisiveIn, outcomeMessage, quoted } from './outcome';
 
 /** Notices about a subject that has changed, or may have. */
@@ -72,9 +72,15 @@ export function cannotCheck(source: MessageSource): ApprovalMessage {
   });
 }
 
-/** Replaces a notice about an edit once someone has requested approval. Undefined if its turn ended in another way. */
-export function sentForApproval(source: MessageSource): ApprovalMessage | undefined {
-  const { listing } = source.approval;
-  const isAboutEdit = ['edit-waiting', 'outdated'].includes(ownTopicOf(source.row) ?? '');
-  return isAboutEdit && listing?.replacedBy && !listing.failed ? say(source, 'sent-for-approval') : undefined;
+/** Replaces a notice about an edit once its turn has ended. Undefined if "Resolved" says it all. */
+export function endedEditNotice(source: MessageSource): ApprovalMessage | undefined {
+  const { approval, row } = source;
+  const topic = ownTopicOf(row);
+  // The editor may still need the reason after their first correction.
+  if (topic === 'not-approved')
+    return { ...say(source, 'resolved'), details: decisionLines(source, decisiveIn(approval)) };
+  const isRequested = approval.listing?.replacedBy !== undefined && approval.listing.failed === undefined;
+  return isRequested && (topic === 'edit-waiting' || topic === 'outdated')
+    ? say(source, 'sent-for-approval')
+    : undefined;
 }

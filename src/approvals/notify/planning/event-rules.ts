@@ -4,6 +4,7 @@ import { isApprovedQuietly, olderContentOf } from '../../core/approval';
 import { withOwner } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
+import { caretakerOf } from '../../core/turns/closed-turns';
 import { awaitsRevision } from '../../core/turns/edit-state';
 import { turnsOf } from '../../core/turns/turns';
 import type { Topic } from '../notices';
@@ -203,7 +204,8 @@ function toldOfOutcome(
   if (cause === requester || (outcome === 'approved' && isApprovedQuietly(approval))) return [];
   // "Not approved" takes the place of the outcome.
   if (awaitsRevision(approval)) return [];
-  return outcome === 'expired' ? withOwner(approval, requester) : [requester];
+  const reader = approval.ownerStandsIn ? requester : caretakerOf(approval);
+  return outcome === 'expired' ? withOwner(approval, reader) : [reader];
 }
 
 /** Approvers whose decisions still count even though the content has changed. */

@@ -192,7 +192,8 @@ function requestsOfLeavers(approval: Approval, index: number): readonly PlannedN
 /**
  * The number of earlier rounds that may have messages to update. All rounds are included when the approval closes,
  * becomes final or reopens, because the newest round may never have been sent. They are also included after an approver
- * lookup, because a new delegate may stand in for an approver who has been through more rounds.
+ * lookup, because a new delegate may stand in for an approver who has been through more rounds, and after an edit,
+ * because an approver who kept their request has skipped some.
  */
 function countOlderRounds(events: readonly NumberedEvent[], step: number): number {
   const needsAllRounds = events.some(
@@ -201,7 +202,7 @@ function countOlderRounds(events: readonly NumberedEvent[], step: number): numbe
       event.type === 'approval.settled' ||
       event.type === 'approval.reopened' ||
       event.type === 'approval.shelved' ||
-      (event.type === 'step.staffed' && event.step === step),
+      ((event.type === 'step.staffed' || event.type === 'step.asked-again') && event.step === step),
   );
   return needsAllRounds ? Number.POSITIVE_INFINITY : events.filter(({ event }) => startsNewRound(event, step)).length;
 }
