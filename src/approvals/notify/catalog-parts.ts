@@ -34,6 +34,7 @@ export const VARIABLES = {
   options: variable.list('The options of a vote', '“Tuesday” or “Thursday”', 'or'),
   tied: variable.list('The options that are tied', '“Tuesday” and “Thursday”'),
   action: variable.english('What Baton couldn’t do', 'change the status to Done'),
+  hiddenItem: variable.english('What Baton can’t open: “work item” or “page”', 'page'),
   mark: variable.english('What wrongly says approved', 'the label “approved”'),
   problem: variable.english(
     'What is wrong, and who can fix it',

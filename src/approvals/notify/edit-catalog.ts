@@ -90,8 +90,8 @@ export const EDIT_ENTRIES = {
   'cannot-check': {
     name: 'Baton has no access after the approval',
     reader: 'Contact person',
-    variables: [...COMMON, 'problem', 'mark'],
-    label: 'Baton can’t check this {{item}}',
+    variables: [...COMMON, 'hiddenItem', 'problem', 'mark'],
+    label: 'Baton can’t check this {{hiddenItem}}',
     body: '{{problem}}{{#mark}} Until then, Baton can’t take back {{mark}}.{{/mark}}',
     example: OPEN,
   },

@@ -22,6 +22,7 @@ import {
   runRoutineWork,
 } from '../core/process';
 import { type ApprovalRun, append, eventsOf, startRun } from '../core/run';
+import { withEndedTurns } from '../core/turns/follow-read';
 import type { ClickAnswers } from '../notify/slack/click-answers';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
@@ -200,7 +201,7 @@ export function createProcess(deps: ProcessDeps) {
 
     const commands: readonly Cause[] = [...clicks, ...(call === undefined ? [] : [call])];
     const own = { correlation: commands[0]?.correlation ?? correlationAfter(stored, correlation), isBulk };
-    const changes = run.transitions.map((each) => ({
+    const changes = withEndedTurns(stored.state, run).transitions.map((each) => ({
       ...each,
       cause: commands.find(({ id }) => id === each.command) ?? own,
     }));

@@ -244,7 +244,7 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('approval.loop-stopped') }),
     /** Another approval has changed whether rejecting this one would end any others. */
     z.object({ type: z.literal('line.changed'), endsOthers: z.boolean(), isBaseline: z.optional(z.boolean()) }),
-    /** A closed approval's turns have changed without another event. `isBack` means that earlier ones apply again. */
+    /** Turns have changed without another event. `isBack` means that earlier ones apply again. */
     z.object({ type: z.literal('turns.changed'), isBack: z.optional(z.literal(true)) }),
     z.object({ type: z.literal('approval.shelved'), as: z.enum(['archived', 'deleted', 'none']), by: account }),
   ]),

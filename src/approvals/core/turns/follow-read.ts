@@ -5,6 +5,7 @@ import { type ApprovalRun, append, eventsOf } from '../run';
 import { subjectTurnsOf, turnEvents } from './closed-turns';
 import { editNewsAfter } from './edit-news';
 import { followApprovedEdits } from './editors';
+import { turnsOf } from './turns';
 
 /** Works out whom a read concerns. `start` is the run before its facts were applied, and `run` the one after. */
 export function followTurns(start: ApprovalRun, run: ApprovalRun, reading: SubjectReading): ApprovalRun {
@@ -37,4 +38,13 @@ function withOngoingDeadlocks(before: Approval, after: Approval): Approval {
     return step.deadlock?.reason === former.deadlock?.reason ? { ...step, deadlock: former.deadlock } : step;
   });
   return steps.every((step, index) => step === after.steps[index]) ? after : { ...after, steps };
+}
+
+/** Only an event has notices resolved, and a turn can end without one, such as when an approver is back from an absence. */
+export function withEndedTurns(before: Approval, run: ApprovalRun): ApprovalRun {
+  if (eventsOf(run).length > 0) return run;
+  const count = (approval: Approval) => turnsOf(approval).filter(({ task }) => task !== 'decide').length;
+  return count(run.approval) < count(before)
+    ? append(run, { next: run.approval, events: [{ type: 'turns.changed' }] })
+    : run;
 }

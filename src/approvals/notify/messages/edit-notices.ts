@@ -67,6 +67,7 @@ export function notApproved(source: MessageSource): ApprovalMessage {
 export function cannotCheck(source: MessageSource): ApprovalMessage {
   const labels = [...labelsOf(source.approval).keys()];
   return say(source, 'cannot-check', {
+    hiddenItem: source.approval.subject.kind === 'page' ? 'page' : 'work item',
     problem: UNCHECKED[source.approval.subject.kind],
     mark: labels.length === 0 ? undefined : phrase`the ${labels.length === 1 ? 'label' : 'labels'} ${quoted(labels)}`,
   });

@@ -301,8 +301,9 @@ function subjectUpdates(approval: Approval, events: readonly NumberedEvent[]): r
 
 /** Such events change no verdict, and Baton can't write to a subject that it can't read. */
 const areOnlyAboutTurns = ({ status }: Approval, events: readonly NumberedEvent[]): boolean =>
-  status !== 'pending' &&
-  events.every(({ event }) => event.type === 'turns.changed' || event.type === 'subject.unreadable');
+  events.every(
+    ({ event: { type } }) => type === 'turns.changed' || (type === 'subject.unreadable' && status !== 'pending'),
+  );
 
 /** The labels are first added by effects. After that, every event that changes the state updates them. */
 function labelUpdates(approval: Approval, events: readonly NumberedEvent[]): readonly PlannedNotification[] {

@@ -3,7 +3,7 @@ import { emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
 import { calendarDay, dayAndTime } from '../../../base/time/instant';
 import type { ModalParagraph } from '../../../messaging/blocks/parts';
 import { passageSpans, type Span } from '../../../messaging/blocks/passages';
-import { approvedBy } from '../../../messaging/templates/changes';
+import { approvedBy, editedByPhrase } from '../../../messaging/templates/changes';
 import type { ComposedMessage } from '../../../messaging/templates/content';
 import { partsOf } from '../../../messaging/templates/fill';
 import { formatPhrase, joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
@@ -60,9 +60,10 @@ const filesParagraph = (files: ShownFiles): ModalParagraph =>
   );
 
 export function* sectionParagraphs(section: ChangeSection, timeZone: string | undefined): Generator<ModalParagraph> {
-  const { heading, approved, sentences, passages, notes } = section;
+  const { heading, approved, editedBy, sentences, passages, notes } = section;
   const lines = [
     ...(approved ? [`${textOf(approvedBy(approved), timeZone)} on ${calendarDay(approved.at, timeZone)}`] : []),
+    ...(editedBy ? [textOf(editedByPhrase(editedBy), timeZone)] : []),
     ...sentences,
   ];
   yield* inOneBlock([paragraph(bold(heading)), ...lines.map((text) => paragraph({ text }))]);
