@@ -1,11 +1,10 @@
-import { onTestFinished } from 'vitest';
-import { createSandbox, type Sandbox } from '../../../sandbox/sandbox';
-import type { SlackMessage } from '../../../sandbox/slack/model';
-import { accountId, defaultWorld, person, slackUserId, type World } from '../../../sandbox/world/world';
-import type { Answer } from '../../../src/app/contract';
-import { HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
-import { actionsOf, clickFor, wordsOf } from '../../support/slack-reading';
-import { accepted, type Place, TEAM } from '../../support/story';
+import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
+import type { SlackMessage } from '../../sandbox/slack/model';
+import { accountId, defaultWorld, person, slackUserId, type World } from '../../sandbox/world/world';
+import type { Answer } from '../../src/app/contract';
+import { HOUR_MS, MINUTE_MS } from '../../src/base/shared/durations';
+import { actionsOf, clickFor, wordsOf } from './slack-reading';
+import { accepted, type Place, TEAM } from './story';
 
 /** Made-up colleagues, all in Slack. Ada is the Jira admin. */
 const NAMES = {
@@ -34,10 +33,9 @@ export const instantOf = (time: string): number => Date.parse(`${time.replace(/ 
 export type Company = ReturnType<typeof companyIn>;
 export type Scene = readonly [time: string, play: () => Promise<unknown>];
 
-/** Opens a sandbox for one long story. `content` has the spaces, pages, and groups that the story needs. */
-export async function openCompany(content: Partial<World>): Promise<Company> {
+/** Opens a sandbox, which the caller has to close. `content` has the spaces, pages, and groups that the story needs. */
+export async function createCompany(content: Partial<World>): Promise<Company> {
   const sandbox = await createSandbox({ world: worldWith(content), log: () => {} });
-  onTestFinished(() => sandbox.close());
   return companyIn(sandbox);
 }
 

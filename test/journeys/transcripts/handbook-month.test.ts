@@ -2,9 +2,9 @@ import { it } from 'vitest';
 import { POLICIES } from '../../../sandbox/world/pages';
 import { accountId } from '../../../sandbox/world/world';
 import type { GalleryItem } from '../../../src/app/contract';
+import type { Company, Name, Scene } from '../../support/company';
 import { productEdits } from '../../support/product-edits';
-import { type Company, type Name, openCompany, type Scene } from './company';
-import { expectTranscripts } from './transcript';
+import { expectTranscripts, openCompany } from './transcript';
 
 const TRAVEL = {
   id: '50001',

@@ -2,10 +2,10 @@ import { it } from 'vitest';
 import { ENGINEERING } from '../../../sandbox/world/pages';
 import { accountId } from '../../../sandbox/world/world';
 import type { ApprovalAction, SubjectView } from '../../../src/app/contract';
+import { CHANNEL, type Company, instantOf, type Name, type Scene } from '../../support/company';
 import { productEdits } from '../../support/product-edits';
 import { type Place, TEAM } from '../../support/story';
-import { CHANNEL, type Company, instantOf, type Name, openCompany, type Scene } from './company';
-import { expectTranscripts } from './transcript';
+import { expectTranscripts, openCompany } from './transcript';
 
 type Mode = 'direct' | 'channel' | 'email';
 type Subject = Place & { readonly title: string };

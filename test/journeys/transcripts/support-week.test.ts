@@ -1,8 +1,8 @@
 import { it } from 'vitest';
 import { accountId, slackUserId } from '../../../sandbox/world/world';
+import { CHANNEL, type Company, CUSTOMER, type Name, type Scene } from '../../support/company';
 import { TEAM } from '../../support/story';
-import { CHANNEL, type Company, CUSTOMER, type Name, openCompany, type Scene } from './company';
-import { expectTranscripts } from './transcript';
+import { expectTranscripts, openCompany } from './transcript';
 
 const POOL = ['ana', 'ben', 'cleo'] as const;
 

@@ -1,7 +1,7 @@
-import { expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import type { SlackMessage } from '../../../sandbox/slack/model';
 import { accountId, slackUserId } from '../../../sandbox/world/world';
-import { CHANNEL, type Company, type Name } from './company';
+import { CHANNEL, type Company, createCompany, type Name } from '../../support/company';
 import { formatTime, toMarkup, toPlainText } from './plain-text';
 
 /** Five minutes of reading. */
@@ -90,4 +90,11 @@ function print(entries: readonly Entry[]): string {
   const count = entries.filter(({ notifies }) => notifies).length;
   // Versions of Node differ in the space before AM and PM.
   return `${[`Messages: ${count}`, ...printed].join('\n\n')}\n`.replaceAll('\u202f', ' ').replace(/ +$/gm, '');
+}
+
+/** Opens a sandbox for one long story. */
+export async function openCompany(content: Parameters<typeof createCompany>[0]): Promise<Company> {
+  const company = await createCompany(content);
+  onTestFinished(() => company.sandbox.close());
+  return company;
 }
