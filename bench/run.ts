@@ -6,6 +6,7 @@ import { raceColdScreens } from './cold-screens';
 import { raceCold } from './cold-start';
 import { countPermissionLists } from './confluence';
 import { raceDecide } from './decide';
+import { countRealEdits } from './edits';
 import { countExistingPages } from './existing';
 import { countHundred } from './hundred';
 import { countIdle } from './idle';
@@ -23,6 +24,7 @@ import { raceRules } from './rules';
 import { countScreens } from './screens';
 import { countBulkEdit } from './site/bulk-edit';
 import { countBulkLabel } from './site/bulk-label';
+import { countBulkRenewal } from './site/bulk-renewal';
 import { countLargeSite } from './site/large';
 import { countSite } from './site/report';
 import { countSpace } from './space';
@@ -73,6 +75,8 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   permissions: [countPermissionLists],
   space: [countSpace],
   existing: [countExistingPages],
+  edits: [countRealEdits],
+  renewals: [countBulkRenewal],
   list: [countList],
 };
 if (only !== undefined && only !== 'cold' && !Object.hasOwn(named, only)) {
