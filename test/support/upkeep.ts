@@ -32,6 +32,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     markMissing: async (state) => state,
     store: { getMany: async () => new Map() },
     confluence: { pageVersions: async () => [], licenseOf: async () => 'member' },
+    marks: { update: async () => [] },
     correlation: 'c-1',
     definitions: { load: async () => undefined },
     subjects: { read: async () => subjectState(), areEditsMinor: async () => false },

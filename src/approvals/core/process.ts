@@ -101,7 +101,9 @@ function handle(run: ApprovalRun, call: DirectCall, fresh: FreshApprovalFacts): 
     if (command.type === 'resubmit') return { run: applyFacts(applied, fresh.reading) };
     return {
       run:
-        command.type === 'withdraw' ? applyFacts(applied, fresh.reading, stillValidLookups(applied, fresh)) : applied,
+        command.type === 'withdraw'
+          ? applyFacts(applied, fresh.reading, stillValidLookups(run.approval, applied, fresh))
+          : applied,
     };
   }
   return { run: append(run, { next: afterRefusal(run, call), events: [] }), refusal: result.error };
@@ -109,10 +111,16 @@ function handle(run: ApprovalRun, call: DirectCall, fresh: FreshApprovalFacts): 
 
 /**
  * A step that starts over in another space needs a new lookup. Otherwise, the people it dropped would be added back.
+ * The same goes for the editors who were unknown while the approval was `closed`.
  */
-function stillValidLookups(run: ApprovalRun, { lookups, reading }: FreshApprovalFacts): FreshApprovalFacts['lookups'] {
-  const events =
-    reading === undefined ? [] : eventsOf(applyFactsBeforeLookups(run, reading)).slice(eventsOf(run).length);
+function stillValidLookups(
+  closed: Approval,
+  run: ApprovalRun,
+  { lookups, reading }: FreshApprovalFacts,
+): FreshApprovalFacts['lookups'] {
+  const after = reading === undefined ? run : applyFactsBeforeLookups(run, reading);
+  if (after.approval.editors !== closed.editors) return [];
+  const events = eventsOf(after).slice(eventsOf(run).length);
   return lookups.filter(({ step }) => !events.some((each) => each.type === 'steps.moved' && each.steps.includes(step)));
 }
 

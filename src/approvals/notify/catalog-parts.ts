@@ -45,6 +45,7 @@ export const VARIABLES = {
   approvedVersion: variable.count('The page version that was last approved', 2),
   needed: variable.count('How many the step needs', 2),
   isApproved: variable.flag('The approval is approved'),
+  hasRenewal: variable.flag('A renewal has started'),
   isVote: variable.flag('The step is a vote'),
   again: variable.flag('The step asks again'),
   automatic: variable.flag('The approval started automatically'),

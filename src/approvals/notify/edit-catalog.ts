@@ -11,7 +11,7 @@ export const EDIT_ENTRIES = {
     reader: 'Approver',
     variables: [...COMMON, 'changes'],
     label: 'Content changed',
-    body: `${CHANGED}. Check the new version before you decide.`,
+    body: `${CHANGED} after you were asked.`,
     example: OPEN,
   },
   changed: {

@@ -267,9 +267,9 @@ export const NOTICE_ENTRIES = {
   lapsed: {
     name: 'No longer valid',
     reader: 'Requester',
-    variables: [...COMMON, 'until'],
+    variables: [...COMMON, 'until', 'hasRenewal'],
     label: 'No longer valid',
-    body: '{{#until}}The approval was valid until {{until}}. {{/until}}Request approval again if you still need it.',
+    body: '{{#until}}The approval was valid until {{until}}. {{/until}}{{#hasRenewal}}Its renewal had started, but wasn’t approved by then.{{/hasRenewal}}{{^hasRenewal}}Request approval again if you still need it.{{/hasRenewal}}',
     example: RESTART,
   },
   'loop-stopped': {

@@ -58,7 +58,8 @@ function toFault(error: unknown): EditRenewalFault {
   throw error;
 }
 
-async function updateListing(deps: EditRenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
+/** Lets the approval know of a request that has just started, before its notices are planned. */
+export async function updateListing(deps: EditRenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
   const onSubject = (await deps.storedOn(stored.state.subject)).map(({ state }) => state);
   if (isListedWrongly(onSubject)) await markLines(deps, onSubject);
   return (await deps.approvals.load(stored.state.id)) ?? stored;

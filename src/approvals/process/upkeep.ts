@@ -28,7 +28,7 @@ import type { StoredApproval } from '../store/store';
 import { upkeepTask } from '../store/tasks';
 import type { ApproverLookup } from './approver-lookup';
 import { workdayAfter } from './deadline-times';
-import { type EditRenewalDeps, renewAfterEdit } from './edit-renewal';
+import { type EditRenewalDeps, renewAfterEdit, updateListing } from './edit-renewal';
 import { readDefinitionState } from './page-editors';
 import {
   createProcess,
@@ -119,7 +119,7 @@ export function createApprovalUpkeep(deps: Deps) {
     const current = await approvals.records.untilSaved(advanced, (each) => startClocks(deps, each));
     await queueNextRequest(current);
     try {
-      return isRenewing(current) ? await renew(deps, current) : current;
+      return isRenewing(current) ? await updateListing(deps, await renew(deps, current)) : current;
     } catch (error) {
       if (!(error instanceof PermanentError)) throw error;
       log.warn('upkeep-failed', { record: stored.id, ...describeError(error) });

@@ -7,7 +7,7 @@ import type { CarriedOver } from '../steps/chosen';
 import { withRequester } from '../steps/stand-in';
 import { lastApprovedBefore } from '../verdict/after-edit';
 import { lineOf } from '../verdict/verdict';
-import { editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from './edit-state';
+import { awaitsRevision, editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from './edit-state';
 import { asRequestAfterEdit, authorsKnownTo, withEditors } from './editors';
 
 /** What the next request takes over from an edited page: its requester, and the editors whom its steps may exclude. */
@@ -62,7 +62,9 @@ export function withInheritedEditors<A extends Approval>(started: A, others: rea
   if (!isSame && mayBeOutdated(approved, started)) return withEditsOf(approved, asRequestAfterEdit(request));
   // The approved text is back, but the request about its edit still stands in the way.
   const former = others.find(({ id }) => id === started.follows);
-  const isRestored = approved.edited !== undefined || (former?.afterEdit !== undefined && former.status !== 'approved');
+  const isRefused = others.some((each) => lineOf(each) === lineOf(started) && awaitsRevision(each));
+  const isRestored =
+    approved.edited !== undefined || isRefused || (former?.afterEdit !== undefined && former.status !== 'approved');
   return isRestored ? asRequestAfterEdit(request) : request;
 }
 

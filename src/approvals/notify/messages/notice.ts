@@ -42,7 +42,10 @@ export function renewing(source: MessageSource): ApprovalMessage {
 }
 
 export const lapsed = (source: MessageSource): ApprovalMessage =>
-  say(source, 'lapsed', { until: closed(source)?.validUntil });
+  say(source, 'lapsed', {
+    until: closed(source)?.validUntil,
+    hasRenewal: source.approval.listing?.replacedBy !== undefined,
+  });
 
 export function question(source: MessageSource): ApprovalMessage {
   const asked = questionAt(source.approval, source.row.round);
