@@ -13,6 +13,7 @@ import { addressOf, choose, focusOn, pageForEach, press, pressKeys } from './pag
 
 /** Inputs, underlined words, and options that are set. */
 const FIELDS = 'input, textarea, span[role="button"]';
+const RENEWS_EDITS = 'When an approved page is edited, ask its approvers again';
 
 let checkout: Checkout;
 const opened = pageForEach({
@@ -332,4 +333,34 @@ it('saves an imported definition whose field holds no approvers, with a warning'
   await expect
     .poll(async () => JSON.stringify(await storyOf(opened.sandbox).admin('definitions/list')))
     .toContain('Imported');
+});
+
+it('sends edited pages back to their approvers in a new definition', async () => {
+  await open('approvals/blank');
+
+  await whole().getByText(RENEWS_EDITS).waitFor();
+});
+
+it('leaves edits alone in a saved definition until the option is added', async () => {
+  const id = await checkout.define('Handbook', [step(['ben'])], { terms: { changes: { onChange: 'ask-again' } } });
+  await open(`approvals/${id}`);
+
+  await add(whole(), RENEWS_EDITS);
+
+  expect((await save('Handbook')).terms.changes.renew).toBe(true);
+});
+
+it.each([
+  ['edits are only reported', {}, { terms: { changes: { onChange: 'tell' } } }],
+  ['only work items apply', {}, { scope: { type: 'chosen', projects: ['SHOP'], spaces: [] } }],
+  ['silence approves', { deadline: { dueInMinutes: 60, onExpiry: 'approve' } }, {}],
+  ['an external approver is asked', { asks: { type: 'external', emails: ['vera@supplier.example'] } }, {}],
+])('does not offer to send edited pages back if %s', async (_, ofStep, more) => {
+  const terms = { changes: { onChange: 'ask-again' } };
+  await open(`approvals/${await checkout.define('Handbook', [step(['ben'], ofStep)], { terms, ...more })}`);
+
+  await button(whole(), 'Add an option').press('Enter');
+
+  await whole().getByRole('menu').waitFor();
+  expect(await whole().getByText(RENEWS_EDITS).count()).toBe(0);
 });

@@ -322,6 +322,11 @@ export const definitionTexts = {
     validityWords: (days: number, renews: boolean) =>
       `${plural(days, 'Valid for # day', 'Valid for # days')}${renews ? '' : ', without renewal'}`,
     renews: 'Renew automatically',
+    renewsEdits: {
+      label: 'When an approved page is edited, ask its approvers again',
+      words: 'When an approved page is edited, ask its approvers again',
+      hint: 'Baton asks 30 minutes after the last edit. A page that is already approved gets this with its next approval.',
+    },
     portal: {
       label: 'Show in the portal',
       words: 'Shown in the portal',

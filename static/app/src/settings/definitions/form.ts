@@ -32,7 +32,14 @@ export const newForm = (): Form => ({
   scope: { type: 'global' },
   steps: [newStep()],
   terms: {
-    changes: { onChange: 'ask-again', parts: [], ignoreMinorEdits: false, ignoreWhitespace: true, files: true },
+    changes: {
+      onChange: 'ask-again',
+      parts: [],
+      ignoreMinorEdits: false,
+      ignoreWhitespace: true,
+      files: true,
+      renew: true,
+    },
     undoMinutes: 5,
     onApproved: [],
     onRejected: [],

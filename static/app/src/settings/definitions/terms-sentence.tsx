@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
+import { canRenewEdits } from '../../../../../src/base/shared/edit-renewal';
 import { CalendarFields } from '../../form/calendar';
 import { describeHours, localHours } from '../../form/calendar-hours';
 import { fieldOptions, useFields } from '../../form/choice-fields';
@@ -51,7 +52,11 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
   );
   const options = [
     [...effectOptions(terms, 'onApproved', fields), ...effectOptions(terms, 'onRejected', fields)],
-    [undoOption(member(terms, 'undoMinutes')), validityOption(member(terms, 'validity'))],
+    [
+      undoOption(member(terms, 'undoMinutes')),
+      validityOption(member(terms, 'validity')),
+      editRenewalOption(part, source),
+    ],
     [calendar, deliveryOption(member(terms, 'delivery'), texts.delivery), inPortal],
   ];
   return (
@@ -121,6 +126,18 @@ function policySetting(part: ChangesPart): SentenceSetting {
     words: texts.policyWords[policy.value],
     form: <OptionField part={policy} label={texts.policy} options={optionsOf(texts.policies)} />,
   };
+}
+
+/** Where the option has no effect it isn't shown, even if it is set, because its words wouldn't be true. */
+function editRenewalOption(part: FormPart<Form>, source: EditorSource): OptionalSetting {
+  const changes = member(member(part, 'terms'), 'changes');
+  const renew = member(changes, 'renew');
+  const applies =
+    changes.value.onChange === 'ask-again' && isOffered('renew', source) && canRenewEdits(part.value.steps);
+  return flag(
+    { ...renew, value: applies && renew.value === true, onChange: (isOn) => renew.onChange(isOn || undefined) },
+    { ...texts.renewsEdits, applies },
+  );
 }
 
 const undoOption = (minutes: FormPart<number>): OptionalSetting => ({
