@@ -30,6 +30,7 @@ export function policyChapter(sandbox: SandboxView): Chapter | undefined {
     ...toPage,
     { ...inJira(/./), kind: '.byline > button' },
     inJira('Submit again'),
+    inJira('Request again'),
     tab('Ask people'),
     choosing(inJira('Approvers'), 'Cleo'),
     inJira('Request approval'),
@@ -65,7 +66,7 @@ export function policyChapter(sandbox: SandboxView): Chapter | undefined {
       },
       {
         title: 'The new version isn’t approved.',
-        hint: 'Open the approvals under the title, and ask Cleo again.',
+        hint: 'Open the approvals under the title, and select “Request again”.',
         path: requesting,
         done: isAsked || second !== undefined,
       },

@@ -1,29 +1,25 @@
-import { lazy, type ReactElement, Suspense } from 'react';
+import { lazy, type ReactElement, type ReactNode, Suspense } from 'react';
 import type { ApprovalView } from '../../../../src/app/contract';
 import { query } from '../api';
+import { Card } from '../panel/card';
 import { useCheckedRights } from '../panel/checked-rights';
 import type { PeopleNames } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
-import { formatInstant } from '../ui/dates';
-import { type Fact, Facts } from '../ui/facts';
 import { Outcome } from '../ui/feedback';
 import { Menu } from '../ui/menu';
-import { PageLinks } from '../ui/page-links';
 import { PlainButton } from '../ui/plain-button';
 import { Message, Status } from '../ui/status';
+import { useRenderAt } from '../ui/time';
 import styles from './approval.module.css';
-import { badgeOf, headingOf } from './approvals';
-import { failureOf, showChange } from './change';
-import { Changes } from './changes';
-import { Conditions } from './conditions';
-import { isAwaitedRestart, isButton, useControls } from './controls';
-import { Files } from './files';
-import { Remarks } from './remarks';
+import { approvalName } from './approvals';
+import { type AppliedChange, type ApprovalMutation, failureOf } from './change';
+import { useControls } from './controls';
+import { headingOf } from './heading';
+import { Reasons, VersionLinks } from './reasons';
 import { useSeenContent } from './seen';
-import { ShownChange } from './shown-change';
 import { ownDecisionBadge } from './steps';
 import { Timeline } from './timeline';
-import { decisionBy, findTurn, taskNotes } from './turns';
+import { canRequestAgain, decisionBy, findTurn, taskNotes } from './turns';
 import { UndoButton } from './undo-button';
 
 const Questions = lazy(async () => ({ default: (await import('./questions')).Questions }));
@@ -32,123 +28,87 @@ type Props = {
   approval: ApprovalView;
   people: PeopleNames;
   viewer: string;
+  pageVersion: number | undefined;
   /** True for the first approval that awaits the viewer, which gets the primary button. */
   isNext: boolean;
+  isEarlier: boolean;
+  onChange: (change: AppliedChange | undefined) => void;
 };
 
-/** The buttons follow the facts to decide on. The steps come last, so that other people's decisions don't move them. */
-export function ApprovalCard({ approval, people, viewer, isNext }: Props): ReactElement {
-  const { id, steps } = approval;
-  const heading = headingOf(approval, people.nameOf);
-  const { mutation, forTurn, forApproval } = useControls(people, showChange);
+/** The answer, its reason, and the next step. The people come last, so that their decisions move no button. */
+export function ApprovalCard(props: Props): ReactElement {
+  const { approval, people, viewer, pageVersion, isNext, isEarlier, onChange } = props;
+  const { id, steps, may } = approval;
+  const { mutation, forTurn, forApproval } = useControls(people, onChange);
   const checked = useCheckedRights(query('approvals/get', { approvalId: id }), approval);
   const turn = findTurn(approval);
   const seen = useSeenContent(turn === undefined ? [] : [turn]);
+  useRenderAt(approval.renewsAt, ...steps.map(({ dueAt }) => dueAt));
+
+  const cardName = approvalName(approval, people.nameOf);
+  const heading = headingOf(approval, { viewer, nameOf: people.nameOf }, { isEarlier });
   const answers = turn === undefined ? [] : forTurn(turn, seen);
   const others = forApproval(approval, checked.value?.approval.may);
-  const restart = others.find((each) => isAwaitedRestart(approval, each));
-  const decision = turn === undefined ? decisionBy(approval, viewer) : undefined;
-  const badge = badgeOf({ ...approval, isReturned: steps.some(({ state }) => state === 'returned') });
-  const notes = turn === undefined ? [] : taskNotes(turn.task, people.nameOf);
+  const buttons = [
+    ...answers.filter(({ name }) => name !== 'comment'),
+    ...others.filter(({ name }) => name === 'restart' && !isEarlier && canRequestAgain(approval)),
+  ];
+  const menuItems = [...answers, ...others].filter((each) => !buttons.includes(each));
+  const notes = turn?.task.type === 'decide' ? taskNotes(turn.task, people.nameOf) : [];
+  const confirmsDecision = may.withdraw !== undefined && turn === undefined && !heading.named?.includes(viewer);
+  const decision = confirmsDecision ? decisionBy(approval, viewer) : undefined;
+  // Decisions on earlier content would read as if they were about the change above them.
+  const showsPeople = approval.state === 'pending' || !heading.isAboutChange;
   return (
-    <article
+    <Card
       id={id}
-      className={`card ${styles.card}`}
-      aria-label={heading}
-      data-mine={turn !== undefined}
-      tabIndex={-1}
+      name={cardName}
+      heading={heading}
+      menu={<Menu name={cardName} items={menuItems} loadItems={approval.isUnchecked && checked.check} />}
     >
-      <header>
-        <h2>{heading}</h2>
-        {badge.tone === 'waiting' ? null : <Status {...badge} />}
-        <Menu
-          name={heading}
-          items={[...answers.filter((each) => !isButton(each)), ...others.filter((each) => each !== restart)]}
-          loadItems={approval.isUnchecked && checked.check}
-        />
-      </header>
-      <Facts items={requestFacts(approval, people)} />
-      <ShownChange change={approval.may.decide?.change} />
-      {approval.note && (
-        <blockquote className={styles.note}>{texts.note(approval.note, approval.noteLabel)}</blockquote>
-      )}
-      <Remarks approval={approval} nameOf={people.nameOf} />
-      <Conditions approval={approval} people={people} />
-      <Changes approval={approval} />
-      <Files files={approval.attachments} />
-      <PageLinks links={linksOf(approval)} />
+      <Reasons approval={approval} heading={heading} people={people} isEarlier={isEarlier} />
+      <VersionLinks approval={approval} pageVersion={pageVersion} isEarlier={isEarlier} />
       {notes.map((note) => (
         <p key={note} className={styles.note}>
           {note}
         </p>
       ))}
-      {approval.paused && <p className={styles.note}>{approval.paused}</p>}
       <div className={styles.turn}>
-        {answers.filter(isButton).map(({ name, label, choose }) => (
+        {buttons.map(({ name, label, choose }, index) => (
           <PlainButton
             // The key remounts the buttons for each step, so that a second click doesn't decide the next step too.
             key={`${turn?.step} ${name}`}
-            appearance={isNext && name !== 'reject' ? 'primary' : 'default'}
+            appearance={isNext && index === 0 ? 'primary' : 'default'}
             isBusy={mutation.isPending}
             onClick={choose}
           >
             {label}
           </PlainButton>
         ))}
-        {restart && <PlainButton onClick={restart.choose}>{restart.label}</PlainButton>}
         {decision && <Status {...ownDecisionBadge(decision.kind)} />}
         <UndoButton approval={approval} mutation={mutation} data-undo />
       </div>
-      {approval.failedActions?.map(({ index, text, canRetry }) => (
-        <Message key={index} tone="warning" title={texts.actionFailed}>
-          <p>{text}</p>
-          {canRetry && (
-            <div className="actions">
-              <PlainButton
-                isBusy={mutation.isPending}
-                onClick={() => mutation.mutate({ call: 'approvals/retry-action', approvalId: id, index })}
-              >
-                {texts.tryAgain}
-              </PlainButton>
-            </div>
-          )}
-        </Message>
-      ))}
+      <FailedActions approval={approval} mutation={mutation} />
       <Outcome change={mutation} what={failureOf(mutation)} />
       <Suspense>{approval.questions && <Questions approval={approval} people={people} />}</Suspense>
-      <Timeline
-        steps={steps}
-        people={people}
-        viewer={viewer}
-        startedAt={approval.startedAt}
-        hasFailed={!['pending', 'approved'].includes(approval.state)}
-      />
-      {approval.closedAt === undefined ? null : (
-        <footer className={styles.note}>
-          <Facts items={[texts.closed(formatInstant(approval.closedAt)), ...validityFacts(approval)]} />
-        </footer>
-      )}
-    </article>
+      {showsPeople && <Timeline approval={approval} people={people} heading={heading} />}
+    </Card>
   );
 }
 
-const requestFacts = (
-  { requester, automatic, startedAt, version, may }: ApprovalView,
-  { nameOf }: PeopleNames,
-): readonly Fact[] => [
-  (automatic ? texts.startedFor : texts.requestedBy)(nameOf(requester)),
-  formatInstant(startedAt),
-  version !== undefined && texts.version(may.decide?.change?.version ?? version),
-];
-
-const linksOf = ({ approvedVersion, changesUrl, may }: ApprovalView): readonly { label: string; url: string }[] => [
-  ...(approvedVersion ? [{ label: texts.readVersion(approvedVersion.version), url: approvedVersion.url }] : []),
-  ...(changesUrl && may.decide === undefined ? [{ label: texts.seeChanges, url: changesUrl }] : []),
-];
-
-const validityFacts = ({ final, may, validUntil, lapsed, outdated, setAside }: ApprovalView): readonly Fact[] => [
-  final && (may.withdraw === undefined ? texts.final : texts.undoUntil)(formatInstant(final.at)),
-  validUntil !== undefined &&
-    (lapsed || (!outdated && setAside === undefined)) &&
-    (lapsed ? texts.wasValidUntil : texts.validUntil)(formatInstant(validUntil)),
-];
+const FailedActions = ({ approval, mutation }: { approval: ApprovalView; mutation: ApprovalMutation }): ReactNode =>
+  approval.failedActions?.map(({ index, text, canRetry }) => (
+    <Message key={index} tone="warning" title={texts.actionFailed}>
+      <p>{text}</p>
+      {canRetry && (
+        <div className="actions">
+          <PlainButton
+            isBusy={mutation.isPending}
+            onClick={() => mutation.mutate({ call: 'approvals/retry-action', approvalId: approval.id, index })}
+          >
+            {texts.tryAgain}
+          </PlainButton>
+        </div>
+      )}
+    </Message>
+  ));

@@ -2,7 +2,6 @@ import type { Answer, ApprovalView, DryRunView, SubjectView } from '../../../../
 import { approvalTexts as texts } from '../texts/approval';
 import type { Badge } from '../ui/tone';
 import { peopleIn as namedIn } from './history-text';
-import { findTurn } from './turns';
 
 type Progress = Pick<ApprovalView, 'state' | 'outdated' | 'lapsed' | 'setAside' | 'overdueSince'> & {
   isReturned: boolean;
@@ -29,7 +28,10 @@ export function badgeOf({ state, outdated, lapsed, setAside, isReturned, overdue
 }
 
 /** Direct requests all have the same name, so they are distinguished by their approvers. */
-export function headingOf({ definitionName, isDirect, steps }: ApprovalView, nameOf: (id: string) => string): string {
+export function approvalName(
+  { definitionName, isDirect, steps }: ApprovalView,
+  nameOf: (id: string) => string,
+): string {
   const asked = steps.flatMap(({ approvers }) => approvers).filter(({ left }) => left === undefined);
   const names = asked.map(({ id }) => nameOf(id));
   return isDirect && names.length > 0 ? texts.directTo(definitionName, names) : definitionName;
@@ -37,25 +39,29 @@ export function headingOf({ definitionName, isDirect, steps }: ApprovalView, nam
 
 /** Returns the IDs of everyone shown in the panel. An entry is undefined if its role is unfilled. */
 export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefined)[] =>
-  approvals.flatMap(({ requester, standIn, steps, may, fields = [], replies = [], remarks = [], questions = [] }) => [
-    ...questions.map(({ answer }) => answer?.by),
-    ...[...replies, ...remarks].map(({ by }) => by),
-    ...fields.flatMap((text) => namedIn({ text })),
-    requester,
-    standIn,
-    may.decide?.inPlaceOf,
-    ...steps.flatMap(({ approvers, excluded, vote }) => [
-      ...approvers.flatMap(({ id, decision, delegates, called, removal }) => [
-        id,
-        called?.by,
-        removal?.by,
-        decision?.by,
-        ...delegates.map((delegate) => delegate.id),
+  approvals.flatMap(
+    ({ requester, standIn, steps, turns, may, fields = [], replies = [], remarks = [], questions = [] }) => [
+      ...questions.map(({ answer }) => answer?.by),
+      ...[...replies, ...remarks].map(({ by }) => by),
+      ...fields.flatMap((text) => namedIn({ text })),
+      ...turns.flatMap(({ who }) => who),
+      requester,
+      standIn,
+      may.decide?.inPlaceOf,
+      ...steps.flatMap(({ approvers, excluded, vote, planned }) => [
+        ...approvers.flatMap(({ id, decision, delegates, called, removal }) => [
+          id,
+          called?.by,
+          removal?.by,
+          decision?.by,
+          ...delegates.map((delegate) => delegate.id),
+        ]),
+        ...excluded.map(({ id }) => id),
+        vote?.moderator,
+        planned,
       ]),
-      ...excluded.map(({ id }) => id),
-      vote?.moderator,
-    ]),
-  ]);
+    ],
+  );
 
 export const peopleInDryRun = ({ steps }: Pick<DryRunView, 'steps'>): string[] =>
   steps.flatMap(({ people, excluded, escalations }) => [
@@ -67,19 +73,6 @@ export const peopleInDryRun = ({ steps }: Pick<DryRunView, 'steps'>): string[] =
 /** Returns the steps that would have no approver able to decide if the approval started now. */
 export const stuckSteps = ({ steps }: Pick<DryRunView, 'steps'>): DryRunView['steps'] =>
   steps.filter(({ included, problem }) => included && problem !== undefined);
-
-/** Sorts approvals that await the viewer first, then open ones, then the rest. Each group is sorted newest first. */
-export function sortApprovals(
-  approvals: readonly ApprovalView[],
-): Record<'current' | 'archived', readonly ApprovalView[]> {
-  const sorted = approvals.toSorted((one, other) => sortRank(one) - sortRank(other) || other.startedAt - one.startedAt);
-  return { current: sorted.filter(({ archived }) => !archived), archived: sorted.filter(({ archived }) => archived) };
-}
-
-function sortRank(approval: ApprovalView): number {
-  if (findTurn(approval) !== undefined) return 0;
-  return approval.state === 'pending' ? 1 : 2;
-}
 
 type CachedAnswer = Answer<SubjectView> | undefined;
 

@@ -1,38 +1,54 @@
 import type { ReactElement, ReactNode } from 'react';
-import type { ApproverView, DecisionView, NoticeView, StepView } from '../../../../src/app/contract';
+import type { ApproverView, DecisionView, StepView } from '../../../../src/app/contract';
 import type { PeopleNames } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { stepTexts as texts } from '../texts/approval';
-import { formatDay, formatInstant } from '../ui/dates';
+import { formatDay } from '../ui/dates';
 import { type Fact, Facts } from '../ui/facts';
 import { Status } from '../ui/status';
 import styles from './approval.module.css';
-import { approverBadge, awayText } from './steps';
+import { approverBadge, awayText, type RowContext } from './steps';
 
-type Props = { approver: ApproverView; state: StepView['state']; people: PeopleNames; isViewer: boolean };
+type Props = RowContext & {
+  approver: ApproverView;
+  step: StepView;
+  people: PeopleNames;
+  /** Set if the comment stands under the card's heading. */
+  isQuoted?: boolean;
+};
 
-export function ApproverRow({ approver, state, people, isViewer }: Props): ReactElement {
-  const { id, away, decision, notice, delegates, left, removal, onTop } = approver;
-  const badge = approverBadge(approver, state);
-  const isAwaited = badge.tone === 'waiting';
+export function ApproverRow({ approver, step, people, isQuoted, ...context }: Props): ReactElement {
+  const { id, decision } = approver;
   return (
     <li className={styles.approver}>
-      <PersonLine id={id} people={people} notes={isViewer ? [texts.you] : []} />
-      <Status {...badge} />
-      <Facts
-        items={[
-          ...(decision === undefined ? [] : decisionFacts(decision, people)),
-          removal ? texts.removedBy(people.nameOf(removal.by), removal.reason) : left,
-          away && awayText(away),
-          ...originFacts(approver, people),
-          onTop && left === undefined && (decision?.kind === 'vote' ? texts.voteOnTop : texts.onTop),
-          ...delegates.map((each) => isAwaited && texts.delegate(people.nameOf(each.id), formatDay(each.until - 1))),
-        ]}
-      />
-      {decision?.comment ? <blockquote>{decision.comment}</blockquote> : null}
-      {notice && isAwaited ? <DeliveryNotice notice={notice} /> : null}
+      <PersonLine id={id} people={people} notes={context.isWholeStep ? [step.name] : []} />
+      <Status {...approverBadge(approver, step.state, context)} />
+      <Facts items={approverFacts(approver, step, people)} />
+      {decision?.comment && !isQuoted ? <blockquote>{decision.comment}</blockquote> : null}
+      {isAwaited(approver, step) && <DeliveryNotice approver={approver} />}
     </li>
   );
+}
+
+/** Whether a row says more than the person's name and decision. */
+export const hasDetails = (approver: ApproverView, step: StepView, people: PeopleNames): boolean =>
+  approverFacts(approver, step, people).some(Boolean) ||
+  (isAwaited(approver, step) && deliveryText(approver) !== undefined);
+
+const isAwaited = (approver: ApproverView, { state }: StepView): boolean =>
+  approverBadge(approver, state).tone === 'waiting';
+
+function approverFacts(approver: ApproverView, step: StepView, people: PeopleNames): readonly Fact[] {
+  const { away, decision, left, removal, onTop } = approver;
+  const delegates = isAwaited(approver, step) ? approver.delegates : [];
+  return [
+    ...(decision === undefined ? [] : decisionFacts(decision, people)),
+    removal ? texts.removedBy(people.nameOf(removal.by), removal.reason) : left,
+    away && awayText(away),
+    ...originFacts(approver, people),
+    onTop && left === undefined && (decision?.kind === 'vote' ? texts.voteOnTop : texts.onTop),
+    ...delegates.map(({ id, until }) => texts.delegate(people.nameOf(id), formatDay(until - 1))),
+  ];
 }
 
 const originFacts = ({ added, called, predecessor }: ApproverView, { nameOf }: PeopleNames): readonly Fact[] => [
@@ -42,20 +58,22 @@ const originFacts = ({ added, called, predecessor }: ApproverView, { nameOf }: P
     : !predecessor?.hasLeft && texts.addedBy(nameOf(called.by), called.reason),
 ];
 
-const decisionFacts = ({ by, via, at, options, about }: DecisionView, { nameOf }: PeopleNames): readonly Fact[] => [
+const decisionFacts = ({ by, options, about }: DecisionView, { nameOf }: PeopleNames): readonly Fact[] => [
   options && texts.votedFor(options.join(', ')),
   by && texts.byDelegate(nameOf(by)),
-  texts.via[via](formatInstant(at)),
   about,
 ];
 
-/** Renders a line only if the request was not delivered normally. */
-function DeliveryNotice({ notice: { status, surface, reason } }: { notice: NoticeView }): ReactNode {
+function DeliveryNotice({ approver }: Pick<Props, 'approver'>): ReactNode {
+  const text = deliveryText(approver);
+  return text && <p className={approver.notice?.status === 'dead' ? 'error' : 'subtle'}>{text}</p>;
+}
+
+/** Undefined if the request was delivered normally. */
+function deliveryText({ notice }: ApproverView): string | undefined {
+  if (notice === undefined) return undefined;
+  const { status, surface, reason = '' } = notice;
   const isUnusual =
     status === 'fallen-back' || status === 'dead' || (status === 'suppressed' && surface !== 'slack-channel');
-  return isUnusual ? (
-    <p className={status === 'dead' ? 'error' : 'subtle'}>
-      {texts.notices[status]} {reason}
-    </p>
-  ) : null;
+  return isUnusual ? `${texts.notices[status]} ${reason}` : undefined;
 }

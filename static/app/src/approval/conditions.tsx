@@ -22,7 +22,7 @@ export function Conditions({ approval, people }: { approval: ApprovalView; peopl
       {lines.size === 0 ? null : (
         <ul className={styles.fields}>
           {[...lines].map((line) => (
-            <li key={line}>{line}</li>
+            <Field key={line} line={line} />
           ))}
         </ul>
       )}
@@ -32,5 +32,16 @@ export function Conditions({ approval, people }: { approval: ApprovalView; peopl
         </Message>
       )}
     </>
+  );
+}
+
+/** `line` is like "Amount: 500". */
+function Field({ line }: { line: string }): ReactElement {
+  const nameEnd = line.indexOf(': ') + 1;
+  return (
+    <li>
+      <strong>{line.slice(0, nameEnd)}</strong>
+      {line.slice(nameEnd)}
+    </li>
   );
 }

@@ -20,6 +20,9 @@ type Controls = {
   forApproval: (approval: ApprovalView, may?: ApprovalView['may']) => readonly Control[];
 };
 
+/** The order of the buttons, which is the same in Slack. */
+const DECISIONS: readonly ShownDecisionKind[] = ['approve', 'vote', 'request-changes', 'reject', 'abstain'];
+
 const control = (name: Control['name'], choose: () => void): Control => ({ name, label: texts.buttons[name], choose });
 
 /**
@@ -55,7 +58,9 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
       });
     const isQuick = canApproveAtOnce(task);
     return [
-      ...task.kinds.map((kind) => control(kind, kind === 'approve' && isQuick ? approve : ask(kind))),
+      ...DECISIONS.filter((kind) => task.kinds.includes(kind)).map((kind) =>
+        control(kind, kind === 'approve' && isQuick ? approve : ask(kind)),
+      ),
       ...(isQuick ? [control('comment', ask('approve'))] : []),
     ];
   }
@@ -70,6 +75,8 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
         return forDecision(turn, task, seen);
       case 'resubmit':
         return [resubmit(turn)];
+      case 'follow-up':
+        return [];
       case 'close-vote':
         return [
           control('close-vote', () =>
@@ -84,9 +91,11 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
     const { closeVote } = may;
     const isOnlyStep = steps.length === 1 || undefined;
     const nameOf = (step: number): string => steps[step]?.name ?? '';
-    const confirmed = (action: ConfirmableAction): Control =>
-      control(action.type, () => openDialog('confirm', { approvalId, definitionName, action, keepsEarlier }, finish));
-    const direct = (type: 'archive' | 'unarchive'): Control =>
+    const confirmed = (action: ConfirmableAction, isRequestAgain?: boolean): Control =>
+      control(action.type, () =>
+        openDialog('confirm', { approvalId, definitionName, action, keepsEarlier, isRequestAgain }, finish),
+      );
+    const direct = (type: 'archive' | 'unarchive' | 'restart'): Control =>
       control(type, () => mutation.mutate({ call: 'approvals/act', approvalId, action: { type } }));
     const withPerson = (type: 'reassign' | 'add-approver'): Control =>
       control(type, () => openDialog('approver', { type, approval: { ...approval, may } }, finish));
@@ -96,6 +105,12 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
       ...confirmed({ type: 'remind', step }),
       label: may.remind.length > 1 ? texts.remindIn(nameOf(step)) : texts.buttons.remind,
     });
+    function restart(): Control {
+      if (approval.renewsAt !== undefined) return { ...direct('restart'), label: texts.requestNow };
+      const isRequestAgain = approval.state !== 'pending' || approval.awaitsRestart;
+      const label = isRequestAgain ? texts.requestAgain : texts.buttons.restart;
+      return { ...confirmed({ type: 'restart' }, isRequestAgain), label };
+    }
     const awaited = findTurn(approval)?.task.type;
     return [
       may.resubmit && resubmit({ approvalId, definitionName, step: may.resubmit.step }),
@@ -113,18 +128,10 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
       },
       control('history', () => openDialog('history', { approvalId, definitionName })),
       ...(['archive', 'unarchive'] as const).filter((type) => may[type]).map(direct),
-      ...(['restart', 'cancel', 'delete'] as const).filter((type) => may[type]).map((type) => confirmed({ type })),
+      may.restart && restart(),
+      ...(['cancel', 'delete'] as const).filter((type) => may[type]).map((type) => confirmed({ type })),
     ].flatMap((each) => (each && each.name !== awaited ? [each] : []));
   }
 
   return { mutation, forTurn, forApproval };
 }
-
-const BUTTONS: readonly Control['name'][] = ['approve', 'vote', 'reject', 'resubmit', 'close-vote'];
-
-/** Controls that aren't shown as buttons go into the menu. */
-export const isButton = ({ name }: Control): boolean => BUTTONS.includes(name);
-
-/** Restart is a button where Baton's notices ask for it. An admin finds it in the menu, once their rights are known. */
-export const isAwaitedRestart = ({ awaitsRestart, may }: ApprovalView, { name }: Control): boolean =>
-  name === 'restart' && awaitsRestart === true && may.restart;

@@ -1,5 +1,5 @@
 import type { ReactElement, ReactNode } from 'react';
-import type { ShownChangeView } from '../../../../src/app/contract';
+import type { ApprovalView, ShownChangeView } from '../../../../src/app/contract';
 import { usePeople } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
 import { formatInstant } from '../ui/dates';
@@ -22,6 +22,25 @@ export function ShownChange({ change }: { change: ShownChangeView | undefined })
   );
 }
 
+type SectionsProps = {
+  approval: ApprovalView;
+  /** Set below a heading that says that the content has changed, and who had approved it. */
+  isAnnounced?: boolean;
+};
+
+/** Shows the same to everyone else. Their link to Confluence's comparison stands with the links to the versions. */
+export function ChangeSections({ approval: { sections = [], may }, isAnnounced }: SectionsProps): ReactNode {
+  if (sections.length === 0 || may.decide !== undefined) return null;
+  const hidesHeading = isAnnounced && sections.length === 1;
+  return (
+    <div className={styles.shownChange}>
+      {sections.map((section) => (
+        <Section key={section.heading} {...section} url={undefined} hidesHeading={hidesHeading} />
+      ))}
+    </div>
+  );
+}
+
 const TAGS = { removed: 'del', added: 'ins', kept: 'span' } as const;
 
 /** Equal lines can repeat, and none has a state. */
@@ -30,17 +49,19 @@ const keyed = <T,>(items: readonly T[]): [number, T][] => [...items.entries()];
 function Section({
   heading,
   approved,
+  editedBy,
+  hidesHeading,
   url,
   sentences,
   passages,
   notes,
-}: ShownChangeView['sections'][number]): ReactElement {
+}: ShownChangeView['sections'][number] & { hidesHeading?: boolean }): ReactElement {
   const quoted = passages.flatMap(({ caption, pieces }) => [caption, ...pieces.map(({ text }) => text)]);
-  const people = usePeople(peopleIn({ text: [approved?.by ?? [], ...sentences, ...quoted].flat() }));
+  const people = usePeople(peopleIn({ text: [approved?.by ?? [], editedBy ?? [], ...sentences, ...quoted].flat() }));
   return (
     <div>
-      <strong>{heading}</strong>
-      {approved && (
+      {!hidesHeading && <strong>{heading}</strong>}
+      {approved && !hidesHeading && (
         <p className="subtle">{texts.approvedOn(textOf({ text: approved.by }, people), formatInstant(approved.at))}</p>
       )}
       {keyed(sentences).map(([key, text]) => (
@@ -48,7 +69,7 @@ function Section({
       ))}
       {keyed(passages).map(([key, { caption, pieces }]) => (
         <p key={key} dir="auto">
-          <small>{textOf({ text: caption }, people)}</small>
+          <i>{textOf({ text: caption }, people)}</i>
           {keyed(pieces).map(([piece, { text, mark }]) => {
             const Tag = TAGS[mark ?? 'kept'];
             return <Tag key={piece}>{textOf({ text }, people)}</Tag>;
@@ -58,6 +79,7 @@ function Section({
       {notes.map((note) => (
         <p key={note}>{note}</p>
       ))}
+      {editedBy && <p className="subtle">{textOf({ text: editedBy }, people)}</p>}
       {url && <OutsideLink label={texts.compare} url={url} />}
     </div>
   );

@@ -1,18 +1,24 @@
 import type { ApproverView, DecisionView, StepView } from '../../../../src/app/contract';
 import { approvalTexts, stepTexts as texts } from '../texts/approval';
-import { formatDay, formatInstant, formatIsoDate, formatTime, isToday } from '../ui/dates';
+import { formatDate, formatDay, formatInstant, formatIsoDate, formatTime, isToday } from '../ui/dates';
 import type { Badge, Tone } from '../ui/tone';
 
-const isFinished = (state: StepView['state']): boolean => !['waiting', 'resolving', 'open', 'returned'].includes(state);
+export const isFinished = (state: StepView['state']): boolean =>
+  !['waiting', 'resolving', 'open', 'returned'].includes(state);
 
 export function progressOf({ state, approved, needed, vote }: StepView): string {
   if (state !== 'open') return texts.states[state];
   return (vote === undefined ? texts.approved : texts.voted)(approved, needed);
 }
 
+/** "today, 10:04 AM" or "Oct 12, 10:04 AM" */
+export const momentText = (at: number): string =>
+  isToday(at) ? approvalTexts.today(formatTime(at)) : formatInstant(at);
+
 export function dueText(dueAt: number, dueOn?: string): string {
-  const time = isToday(dueAt) ? approvalTexts.today(formatTime(dueAt)) : formatInstant(dueAt);
-  return (dueAt < Date.now() ? approvalTexts.wasDue : approvalTexts.due)(dueOn ? formatIsoDate(dueOn) : time);
+  return (dueAt < Date.now() ? approvalTexts.wasDue : approvalTexts.due)(
+    dueOn ? formatIsoDate(dueOn) : momentText(dueAt),
+  );
 }
 
 const DECISION_TONES: Record<DecisionView['kind'], Tone> = {
@@ -28,12 +34,53 @@ export const ownDecisionBadge = (kind: DecisionView['kind']): Badge => ({
   label: approvalTexts.youDecided[kind],
 });
 
-export function approverBadge({ decision, left }: ApproverView, state: StepView['state']): Badge {
-  if (decision !== undefined) return { tone: DECISION_TONES[decision.kind], label: texts.decided[decision.kind] };
-  if (left !== undefined || isFinished(state)) return { tone: 'quiet', label: texts.undecided.never };
-  return state === 'open'
-    ? { tone: 'waiting', label: texts.undecided.now }
-    : { tone: 'quiet', label: texts.undecided.later };
+/** What a row's surroundings already say. */
+export type RowContext = {
+  /** The row stands for its whole step, among other steps. */
+  isWholeStep?: boolean;
+  /** The step is the next to open. */
+  isNext?: boolean;
+  /** The heading says that the approval is approved. */
+  isApproved?: boolean;
+};
+
+export function approverBadge(
+  { decision, left }: ApproverView,
+  state: StepView['state'],
+  context: RowContext = {},
+): Badge {
+  const { undecided } = texts;
+  if (decision !== undefined) return decisionBadge(decision, context);
+  if (left !== undefined || isFinished(state)) return { tone: 'quiet', label: undecided.never };
+  if (state !== 'open') return laterBadge(context);
+  if (context.isWholeStep) return { tone: 'waiting', label: undecided.now, iconLabel: undecided.waiting };
+  return { tone: 'waiting', label: undecided.waiting };
+}
+
+export const laterBadge = ({ isNext }: RowContext): Badge => ({
+  tone: 'quiet',
+  label: isNext ? texts.undecided.next : texts.undecided.later,
+});
+
+function decisionBadge({ kind, at }: DecisionView, { isApproved, isWholeStep }: RowContext): Badge {
+  const [tone, decided] = [DECISION_TONES[kind], texts.decided[kind]];
+  if (kind !== 'approve') return { tone, label: decided };
+  const brief = isToday(at) ? formatTime(at) : formatDate(at);
+  if (!isApproved) return { tone, label: texts.decidedAt(decided, brief) };
+  return { tone, label: isWholeStep || isToday(at) ? brief : formatInstant(at), iconLabel: decided };
+}
+
+/**
+ * The people who get a row. Once a step is decided, those who weren't needed are left out. An admin's removal stays in
+ * view, because the step needs fewer approvals than its definition says.
+ */
+export function listedApprovers({ approvers, state, planned }: StepView): readonly ApproverView[] {
+  if (planned !== undefined) return [{ id: planned, delegates: [] }];
+  const listsUndecided = !isFinished(state) || state === 'expired';
+  return approvers.filter(({ decision, left, removal }) => {
+    if (left !== undefined) return removal !== undefined;
+    return decision !== undefined || listsUndecided;
+  });
 }
 
 /** Steps have no ID and keep their order, so their number identifies them. */

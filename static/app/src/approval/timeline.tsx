@@ -1,52 +1,90 @@
-import { type ReactElement, useState } from 'react';
-import type { ApproverView, StepView } from '../../../../src/app/contract';
+import { type ReactElement, type ReactNode, useState } from 'react';
+import type { ApprovalView, ApproverView, StepView } from '../../../../src/app/contract';
 import type { PeopleNames } from '../people/people';
 import { approvalTexts, stepTexts as texts } from '../texts/approval';
 import { formatInstant } from '../ui/dates';
-import { Facts } from '../ui/facts';
+import { type Fact, Facts } from '../ui/facts';
 import { Fold } from '../ui/fold';
-import { Message } from '../ui/status';
+import { Message, Status } from '../ui/status';
 import { useRenderAt } from '../ui/time';
 import styles from './approval.module.css';
-import { ApproverRow } from './approver-row';
+import { ApproverRow, hasDetails } from './approver-row';
+import type { Heading } from './heading';
 import { ExcludedPeople, FoldedList, StepGroups } from './step-lists';
-import { awayText, dueText, progressOf, splitAtRunningGroup, toGroups } from './steps';
+import {
+  awayText,
+  dueText,
+  isFinished,
+  laterBadge,
+  listedApprovers,
+  progressOf,
+  splitAtRunningGroup,
+  toGroups,
+} from './steps';
 
 type Props = {
+  approval: ApprovalView;
   people: PeopleNames;
-  viewer?: string;
-  /** The time of the request, if it is shown above. A step that opened then doesn't repeat it. */
-  startedAt?: number;
+  /** What a card says above the people, which isn't repeated here. */
+  heading?: Heading;
 };
 
-type TimelineProps = Props & { steps: readonly StepView[]; hasFailed?: boolean };
+const MAX_UNFOLDED_STEPS = 4;
+const MAX_UNFOLDED_DECISIONS = 2;
 
 /**
- * Shows the running steps and collapses the others. A step that closes while it is on screen stays visible, and so does
- * the last objection to an approval that has failed.
+ * Shows the people of each step. A long approval shows only its running steps, and folds the others. A step that closes
+ * while it is on screen stays visible, and so does the last objection to an approval that has failed.
  */
-export function Timeline({ steps, hasFailed, ...props }: TimelineProps): ReactElement {
-  const groups = toGroups(steps, ({ together }) => together);
-  const [firstSeen] = useState(() => splitAtRunningGroup(groups).before.length);
+export function Timeline(props: Props): ReactNode {
+  const { steps, state } = props.approval;
+  const groups = toGroups(steps, ({ together }) => together)
+    .map((group) => group.filter(({ item }) => hasNews(item, props)))
+    .filter((group) => group.length > 0);
+  const rows = steps.flatMap(listedApprovers).length;
+  const isLong = groups.length > MAX_UNFOLDED_STEPS || (state !== 'pending' && rows > MAX_UNFOLDED_DECISIONS);
+  const [firstSeen] = useState(() => (isLong ? splitAtRunningGroup(groups).before.length : 0));
+  const hasFailed = state !== 'pending' && state !== 'approved';
   const objected = hasFailed ? groups.findLastIndex((group) => group.some(({ item }) => hasObjection(item))) : -1;
   const { before, shown, after } = splitAtRunningGroup(
     groups,
     objected === -1 ? firstSeen : Math.min(objected, firstSeen),
   );
-  const next = after[0]?.map(({ item }) => item.name).join(', ');
-  const toList = (some: typeof shown): ReactElement => (
-    <StepGroups groups={some}>{(step) => <Step step={step} isNamed={steps.length > 1} {...props} />}</StepGroups>
-  );
+  const next = after[0]?.map(({ item }) => item) ?? [];
+  const toList = (some: typeof shown): ReactNode =>
+    some.length > 0 && (
+      <StepGroups groups={some}>{(step) => <Step step={step} isNext={next.includes(step)} {...props} />}</StepGroups>
+    );
+  const foldTitle =
+    shown.length === 0
+      ? { title: texts.decisions, note: texts.people(rows) }
+      : { title: texts.earlier(before.flat().length) };
   return (
     <>
-      {before.length === 0 ? null : (
-        <Fold title={shown.length === 0 ? texts.decisions : texts.earlier(before.flat().length)}>{toList(before)}</Fold>
+      {before.length > 0 && <Fold {...foldTitle}>{toList(before)}</Fold>}
+      {toList(isLong ? shown : [...shown, ...after])}
+      {isLong && next.length > 0 && (
+        <Fold title={texts.next(next.map(({ name }) => name).join(', '))}>{toList(after)}</Fold>
       )}
-      {shown.length === 0 ? null : toList(shown)}
-      {next === undefined ? null : <Fold title={texts.next(next)}>{toList(after)}</Fold>}
     </>
   );
 }
+
+/** Leaves out a step that was never needed, and an only approver whom the heading names. */
+function hasNews(step: StepView, { approval, people, heading }: Props): boolean {
+  const [first, ...others] = listedApprovers(step);
+  if (first === undefined) return step.state !== 'skipped';
+  const isOnlyApprover = approval.steps.length === 1 && others.length === 0;
+  if (!isOnlyApprover || !heading?.named?.includes(first.id)) return true;
+  const hasNotes = (step.vote ?? step.deadlock ?? step.closedBy) !== undefined;
+  return hasNotes || hasDetails(first, step, people) || formerApprovers(step).length + excludedFrom(step).length > 0;
+}
+
+/** Who isn't asked matters only while a step runs. Afterward, the history has them. */
+const formerApprovers = ({ state, approvers }: StepView): readonly ApproverView[] =>
+  isFinished(state) ? [] : approvers.filter(({ left, removal }) => left !== undefined && removal === undefined);
+
+const excludedFrom = ({ state, excluded }: StepView): StepView['excluded'] => (isFinished(state) ? [] : excluded);
 
 const objects = ({ decision }: ApproverView): boolean =>
   decision?.kind === 'reject' || decision?.kind === 'request-changes';
@@ -54,59 +92,83 @@ const objects = ({ decision }: ApproverView): boolean =>
 /** A vote rejects without anyone's rejection. */
 const hasObjection = ({ state, approvers }: StepView): boolean => state === 'rejected' || approvers.some(objects);
 
-function Step({
-  step,
-  isNamed,
-  people,
-  viewer,
-  startedAt,
-}: Props & { step: StepView; isNamed: boolean }): ReactElement {
-  const { name, state, asks, quorum, vote, openedAt, dueAt, deadlock, closedBy, approvers } = step;
-  // An admin's removal stays in view, because the step needs fewer approvals than its definition says.
-  const removed = approvers.filter(({ left, removal }) => left !== undefined && removal === undefined);
-  const asked = approvers.filter(({ left }) => left === undefined);
+function Step({ step, isNext, approval, people, heading }: Props & { step: StepView; isNext: boolean }): ReactElement {
+  const { name, state, vote, dueAt, deadlock } = step;
+  const listed = listedApprovers(step);
+  const former = formerApprovers(step);
+  const isOnlyStep = approval.steps.length === 1;
+  const isOneRow = !isOnlyStep && listed.length === 1 && vote === undefined;
+  const hasTitle = !isOnlyStep && !isOneRow;
+  const isQuoted = ({ id, decision }: ApproverView) =>
+    heading?.objections?.some(({ by, at }) => by === (decision?.by ?? id) && at === decision?.at);
   const toRow = (approver: ApproverView): ReactElement => (
     <ApproverRow
       key={approver.id}
       approver={approver}
-      state={state}
+      step={step}
       people={people}
-      isViewer={approver.id === viewer}
+      isWholeStep={isOneRow}
+      isNext={isNext}
+      isApproved={heading !== undefined && approval.state === 'approved'}
+      isQuoted={isQuoted(approver)}
     />
   );
+  const facts = stepFacts(step, approval);
   useRenderAt(dueAt);
   return (
     <div aria-current={state === 'open' ? 'step' : undefined}>
-      <div className={styles.stepTitle}>
-        {isNamed && <strong>{name}</strong>}
-        <span className="secondary">{progressOf(step)}</span>
-      </div>
-      <Facts
-        items={[
-          openedAt !== undefined && openedAt !== startedAt && approvalTexts.waitingSince(formatInstant(openedAt)),
-          dueAt !== undefined && dueText(dueAt, step.dueOn),
-          // Omit the rule if everyone must approve, since the approver list and the count already make that clear.
-          (asked.length === 0 || asked.length !== step.needed) && texts.asks(asks, quorum),
-          closedBy,
-        ]}
-      />
-      {deadlock === undefined ? null : (
-        <Message tone="warning" title={texts.stuck}>
+      {hasTitle && (
+        <>
+          <div className={styles.stepTitle}>
+            <strong>{name}</strong>
+            {state === 'waiting' ? (
+              <Status {...laterBadge({ isNext })} />
+            ) : (
+              <span className="secondary">{progressOf(step)}</span>
+            )}
+          </div>
+          <Facts items={[waitingFact(step, approval), ...facts]} />
+        </>
+      )}
+      {deadlock !== undefined && approval.unreadable === undefined && (
+        <Message tone="warning" title={isOnlyStep ? undefined : texts.stuck}>
           <p>{deadlock}</p>
         </Message>
       )}
       {vote === undefined ? null : <VoteBars vote={vote} people={people} />}
-      <FoldedList items={approvers.filter((each) => !removed.includes(each))} staysShown={objects}>
+      <FoldedList items={listed} staysShown={objects}>
         {toRow}
       </FoldedList>
-      {removed.length === 0 ? null : (
-        <Fold title={texts.removed(removed.length)}>
-          <ul className={styles.approvers}>{removed.map(toRow)}</ul>
+      {!hasTitle && facts.some(Boolean) && (
+        <div className={styles.note}>
+          <Facts items={facts} />
+        </div>
+      )}
+      {former.length === 0 ? null : (
+        <Fold title={texts.removed(former.length)}>
+          <ul className={styles.approvers}>{former.map(toRow)}</ul>
         </Fold>
       )}
-      <ExcludedPeople excluded={step.excluded} people={people} />
+      <ExcludedPeople excluded={excludedFrom(step)} people={people} />
     </div>
   );
+}
+
+const waitingFact = ({ openedAt }: StepView, { startedAt }: ApprovalView): Fact =>
+  openedAt !== undefined && openedAt !== startedAt && approvalTexts.waitingSince(formatInstant(openedAt));
+
+function stepFacts(step: StepView, { steps }: ApprovalView): readonly Fact[] {
+  const { state, asks, quorum, needed, dueAt, dueOn, closedBy, planned } = step;
+  const asked = listedApprovers(step).filter(({ left }) => left === undefined).length;
+  // If everyone must approve, the rows already make the rule clear.
+  const isRuleEvident = planned !== undefined || (asked > 0 && asked === needed);
+  // A heading has room for one due date.
+  const hasOwnDueDate = steps.some((other) => other.state === 'open' && other.dueAt !== dueAt);
+  return [
+    dueAt !== undefined && hasOwnDueDate && dueText(dueAt, dueOn),
+    !isFinished(state) && !isRuleEvident && texts.asks(asks, quorum),
+    closedBy,
+  ];
 }
 
 type VoteProps = { vote: NonNullable<StepView['vote']>; people: PeopleNames };

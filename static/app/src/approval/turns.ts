@@ -37,6 +37,14 @@ export function findTurn(approval: ApprovalView): ApproverTurn | undefined {
   return isAwaited ? at(closeVote.step, { ...closeVote, type: 'close-vote' }) : undefined;
 }
 
+/** Whether Request again or Request now is a button. An admin finds it in the menu, once their rights are known. */
+export const canRequestAgain = ({ awaitsRestart, renewsAt, may }: ApprovalView): boolean =>
+  may.restart && (awaitsRestart === true || renewsAt !== undefined);
+
+/** Whether the next step is the viewer's. A renewal starts without them. */
+export const awaitsViewer = (approval: ApprovalView): boolean =>
+  findTurn(approval) !== undefined || (canRequestAgain(approval) && approval.renewsAt === undefined);
+
 /** Returns the person who requested changes: the approver, or the delegate who acted for them. */
 function returnedBy(step: StepView | undefined): string | undefined {
   const approver = step?.approvers.find(({ decision }) => decision?.kind === 'request-changes');
@@ -59,6 +67,8 @@ export function taskNotes(task: InboxTask, nameOf: (id: string) => string): read
       return [texts.changesRequested(task.by && nameOf(task.by))];
     case 'close-vote':
       return [texts.allVoted];
+    case 'follow-up':
+      return [];
   }
 }
 

@@ -1,35 +1,50 @@
 import CheckIcon from '@atlaskit/icon/core/check-circle';
-import { lazy, type ReactElement, type ReactNode, Suspense } from 'react';
+import { lazy, type ReactElement, Suspense, useState } from 'react';
 import type { AssignmentView, Explanation, Names } from '../../../../src/app/contract';
 import { query } from '../api';
+import { Card } from '../panel/card';
 import { useCheckedRights } from '../panel/checked-rights';
-import { Avatar } from '../people/avatar';
 import { type PeopleNames, usePeople } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { assignmentTexts as texts } from '../texts/assignment';
-import { Fold } from '../ui/fold';
-import { AssignmentActions } from './actions';
+import { Outcome } from '../ui/feedback';
+import { Menu } from '../ui/menu';
+import { PlainButton } from '../ui/plain-button';
+import type { Tone } from '../ui/tone';
+import { showAssignment } from './act';
 import styles from './assignment.module.css';
-import { DetailLines, PhraseText } from './phrase-text';
-import { isOfferedToViewer, peopleNamedIn } from './view';
+import { useAssignmentControls } from './controls';
+import { PhraseText, phraseText } from './phrase-text';
+import { peopleNamedIn } from './view';
 
 const TryAgain = lazy(async () => ({ default: (await import('./try-again')).TryAgain }));
 
-/** Shows who an open work item is assigned or offered to, and why. With nothing to add to Jira, only its actions show. */
-export function AssignmentCard({ view, names }: { view: AssignmentView; names: Names }): ReactNode {
-  const { problem } = view;
+export const ASSIGNMENT_CARD_ID = 'assignment';
+
+/** The actions that accept an offer or a suggestion get the primary button, unless an approval has it. */
+const PRIMARY_LABELS = [texts.actions.accept, texts.actions.assign];
+
+type Props = { view: AssignmentView; names: Names; isNext: boolean };
+
+/** Shows who an open work item is assigned or offered to, and why. */
+export function AssignmentCard({ view, names, isNext }: Props): ReactElement {
+  const { problem, headline, details } = view;
   const checked = useCheckedRights(query('assignments/view'), view);
+  const { mutation, buttons, menu } = useAssignmentControls(view, checked, showAssignment);
+  const [isExplained, setExplained] = useState(false);
   const explanation = view.explanation && (checked.value?.explanation ?? view.explanation);
   const people = usePeople(peopleNamedIn(view), names);
-  const isBare = view.repeatsJira === true && problem === undefined && explanation === undefined;
-  if (isBare && view.actions.length === 0 && !view.isUnchecked) return null;
+  // Dots separate the facts, so their periods go.
+  const facts = details.map((each) => phraseText(each, people).replace(/\.$/, ''));
+  const heading = { tone: toneOf(view), label: phraseText(headline, people), facts };
+
+  function toggleExplanation(): void {
+    if (!isExplained && explanation?.isUnchecked) void checked.check();
+    setExplained(!isExplained);
+  }
+
   return (
-    <article
-      className={isBare ? styles.bare : `card ${styles.card}`}
-      aria-label={texts.title}
-      data-mine={isOfferedToViewer(view)}
-    >
-      {isBare ? null : <Header view={view} people={people} />}
+    <Card id={ASSIGNMENT_CARD_ID} name={texts.title} heading={heading} menu={<Menu {...menu} />}>
       {problem === undefined ? null : (
         <p className="warning" role="alert">
           <PhraseText phrase={problem} people={people} />
@@ -40,44 +55,64 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
           <TryAgain />
         </Suspense>
       ) : null}
-      <AssignmentActions view={view} checked={checked} isBare={isBare} />
-      {explanation === undefined ? null : (
-        <ExplanationSection
-          explanation={explanation}
-          people={people}
-          onOpen={explanation.isUnchecked ? checked.check : undefined}
-        />
-      )}
-    </article>
+      <div className={`actions ${styles.actions}`}>
+        {buttons.map(({ label, choose }) => (
+          <PlainButton
+            key={label}
+            appearance={isNext && PRIMARY_LABELS.includes(label) ? 'primary' : 'default'}
+            isBusy={mutation.isPending}
+            onClick={choose}
+          >
+            {label}
+          </PlainButton>
+        ))}
+        {explanation && (
+          <button type="button" className="link" aria-expanded={isExplained} onClick={toggleExplanation}>
+            {explanation.chosen === undefined ? texts.whyWaiting : texts.why(people.nameOf(explanation.chosen))}
+          </button>
+        )}
+      </div>
+      <Outcome change={mutation} what={texts.failed} />
+      {explanation && isExplained && <ExplanationSection explanation={explanation} people={people} />}
+    </Card>
   );
 }
 
-function Header({ view, people }: { view: AssignmentView; people: PeopleNames }): ReactElement {
-  const person = view.offeredTo ?? view.suggested ?? view.holder;
+function toneOf({ isSearching, holder }: AssignmentView): Tone {
+  if (isSearching) return 'waiting';
+  return holder === undefined ? 'quiet' : 'good';
+}
+
+type BareProps = { view: AssignmentView; onChange: (view: AssignmentView | undefined) => void };
+
+/** The actions of an assignment without a card, for the panel's footer. */
+export function BareActions({ view, onChange }: BareProps): ReactElement {
+  const checked = useCheckedRights(query('assignments/view'), view);
+  const { mutation, buttons, menu } = useAssignmentControls(view, checked, onChange);
   return (
-    <header>
-      {person === undefined ? null : <Avatar name={people.nameOf(person)} picture={people.pictureOf(person)} />}
-      <div role="status">
-        <h2>
-          <PhraseText phrase={view.headline} people={people} />
-        </h2>
-        <DetailLines details={view.details} people={people} />
+    <>
+      <div className={styles.bare}>
+        {buttons.map(({ label, choose }) => (
+          <PlainButton key={label} appearance="subtle" isBusy={mutation.isPending} onClick={choose}>
+            {label}
+          </PlainButton>
+        ))}
+        <Menu {...menu} label={buttons.length === 0 ? texts.bareMenu : undefined} />
       </div>
-    </header>
+      <Outcome change={mutation} what={texts.failed} />
+    </>
   );
 }
 
 function ExplanationSection({
   explanation: { chosen, summary, candidates, source },
   people,
-  onOpen,
 }: {
   explanation: Explanation;
   people: PeopleNames;
-  onOpen?: () => void;
 }): ReactElement {
   return (
-    <Fold title={chosen === undefined ? texts.whyWaiting : texts.why(people.nameOf(chosen))} onOpen={onOpen}>
+    <div className="field">
       <p>
         <PhraseText phrase={summary} people={people} />
       </p>
@@ -93,6 +128,6 @@ function ExplanationSection({
         ))}
       </ul>
       <p className="subtle">{source}</p>
-    </Fold>
+    </div>
   );
 }

@@ -5,6 +5,10 @@ export type ActionType = AssignmentAction['type'];
 export const isOfferedToViewer = (view: AssignmentView | null): boolean =>
   view?.actions.some(({ type }) => type === 'accept') === true;
 
+/** An assignment that adds nothing to Jira's own fields has only its actions. */
+export const hasCard = ({ repeatsJira, problem, explanation }: AssignmentView): boolean =>
+  !repeatsJira || problem !== undefined || explanation !== undefined;
+
 export type ActionForm = {
   type: 'reassign' | 'assign' | 'take-over';
   round?: number;

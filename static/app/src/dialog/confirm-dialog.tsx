@@ -15,10 +15,11 @@ export function ConfirmDialog({
   definitionName,
   action,
   keepsEarlier,
+  isRequestAgain,
   close,
 }: DialogProps<'confirm'>): ReactElement {
   const mutation = useApprovalMutation(close);
-  const { title, effect } = texts.confirm[action.type];
+  const { title, effect } = isRequestAgain ? texts.requestAgain : texts.confirm[action.type];
   const [reason, setReason] = useState('');
   const takesReason = action.type === 'cancel' || action.type === 'restart';
   const send = (): void =>
@@ -26,7 +27,7 @@ export function ConfirmDialog({
   return (
     <DialogForm
       title={title(definitionName)}
-      confirm={approvalTexts.buttons[action.type]}
+      confirm={isRequestAgain ? approvalTexts.requestAgain : approvalTexts.buttons[action.type]}
       cancel={action.type === 'cancel' ? texts.keep : undefined}
       appearance={APPEARANCES[action.type]}
       isSending={mutation.isPending}

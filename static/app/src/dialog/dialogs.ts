@@ -44,7 +44,10 @@ type Dialogs = {
     },
   ) => AppliedChange;
   resubmit: (input: ApprovalRef & { step: number }) => AppliedChange;
-  confirm: (input: ApprovalRef & { action: ConfirmableAction; keepsEarlier?: boolean }) => AppliedChange;
+  /** With `isRequestAgain`, a restart reads Request again, because the approval has ended or can't go on. */
+  confirm: (
+    input: ApprovalRef & { action: ConfirmableAction; keepsEarlier?: boolean; isRequestAgain?: boolean },
+  ) => AppliedChange;
   approver: (input: { type: 'reassign' | 'add-approver'; approval: ApprovalView }) => AppliedChange;
   'remove-approver': (input: { approval: ApprovalView }) => AppliedChange;
   'move-due-date': (input: { approval: ApprovalView }) => AppliedChange;

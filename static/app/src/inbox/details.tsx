@@ -3,10 +3,11 @@ import type { ReactElement } from 'react';
 import { type CallValue, query } from '../api';
 import { peopleIn } from '../approval/approvals';
 import { failureOf, showChange } from '../approval/change';
-import { Changes } from '../approval/changes';
 import { Conditions } from '../approval/conditions';
 import { useControls } from '../approval/controls';
+import { Obstacles } from '../approval/reasons';
 import { Remarks } from '../approval/remarks';
+import { ChangeSections } from '../approval/shown-change';
 import { Timeline } from '../approval/timeline';
 import { UndoButton } from '../approval/undo-button';
 import { usePeople } from '../people/people';
@@ -41,11 +42,11 @@ function Content({ approval, text, hasUndo }: CallValue<'approvals/get'> & { has
   return (
     <>
       {text && <p className={styles.text}>{text}</p>}
-      {approval.paused && <p className="secondary">{approval.paused}</p>}
+      <Obstacles approval={approval} />
       {approval.may.decide ? null : <Remarks approval={approval} nameOf={people.nameOf} />}
       <Conditions approval={approval} people={people} />
-      <Changes approval={approval} />
-      <Timeline steps={approval.steps} people={people} />
+      <ChangeSections approval={approval} />
+      <Timeline approval={approval} people={people} />
       <div className="actions">
         {controls.slice(0, MAX_BUTTONS).map(({ label, choose }) => (
           <PlainButton key={label} isCompact isBusy={mutation.isPending} onClick={choose}>

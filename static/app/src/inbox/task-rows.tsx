@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { openTab, outdate } from '../api';
 import { failureOf } from '../approval/change';
-import { type Control, isButton, useControls } from '../approval/controls';
+import { type Control, useControls } from '../approval/controls';
 import { Files } from '../approval/files';
 import type { SeenContent } from '../approval/seen';
 import { ShownChange } from '../approval/shown-change';
@@ -17,6 +17,7 @@ import { inboxTexts as texts } from '../texts/inbox';
 import { formatInstant } from '../ui/dates';
 import { Outcome, Refusal } from '../ui/feedback';
 import { Menu, type MenuItem } from '../ui/menu';
+import { OutsideLink } from '../ui/outside-link';
 import { PlainButton } from '../ui/plain-button';
 import { SelectBox } from '../ui/selection';
 import { Status } from '../ui/status';
@@ -36,6 +37,10 @@ import {
 } from './tasks';
 
 type Props<T> = { task: T; outcome: TaskResult | undefined; record: (result: TaskResult) => void };
+
+/** A row has room for two buttons. The other controls go into its menu. */
+const BUTTONS: readonly Control['name'][] = ['approve', 'vote', 'reject', 'resubmit', 'close-vote'];
+const isButton = ({ name }: Control): boolean => BUTTONS.includes(name);
 
 const SHORTCUTS: Partial<Record<Control['name'], string>> = { approve: 'Alt+A', vote: 'Alt+A', reject: 'Alt+R' };
 
@@ -85,7 +90,7 @@ export function ApprovalRow(
   return (
     <Row
       item={task}
-      {...(done ?? waiting)}
+      {...(done ?? followUpOf(task) ?? waiting)}
       details={isHidden(entry) ? undefined : <Details approvalId={entry.approvalId} />}
     >
       {entry.task.type === 'resubmit' && entry.task.remark ? <blockquote>{entry.task.remark}</blockquote> : null}
@@ -93,6 +98,16 @@ export function ApprovalRow(
       <Outcome change={mutation} what={failureOf(mutation)} />
     </Row>
   );
+}
+
+/** A follow-up is done on the work item or page, so its row says what to do and leads there. */
+function followUpOf({ entry: { task, since }, subject: { kind, url } }: ApprovalTask) {
+  if (task.type !== 'follow-up') return undefined;
+  return {
+    notice: <p>{task.text}</p>,
+    when: texts.since(formatInstant(since)),
+    actions: url !== '' && <OutsideLink label={texts.open[kind]} url={url} />,
+  };
 }
 
 export function WorkRow({ task, outcome, record }: Props<WorkTask>): ReactElement {

@@ -24,6 +24,7 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
   const { approvalId, definitionName, subject, requester, step, stepName, dueAt, task } = entry;
   const inPlaceOf = task.type === 'decide' ? task.inPlaceOf : undefined;
   const { version, formerHolder, note, noteLabel, remarks = [] } = entry;
+  const isAsked = task.type === 'decide' || task.type === 'close-vote';
   return {
     key: [approvalId, step, task.type, inPlaceOf].join(' '),
     kind: 'approval',
@@ -31,14 +32,14 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
     facts: [
       version !== undefined && approvalTexts.version(version),
       definitionName,
-      !entry.isOnlyStep && stepName,
+      !entry.isOnlyStep && task.type !== 'follow-up' && stepName,
       ...fieldsOf(entry, nameOf),
-      task.type !== 'resubmit' && approvalTexts.requestedBy(nameOf(requester)),
+      isAsked && approvalTexts.requestedBy(nameOf(requester)),
       formerHolder !== undefined && approvalTexts.inPlaceOf(nameOf(formerHolder)),
       ...taskNotes(task, nameOf),
       entry.isAccessUnknown ? texts.unknownAccess : isHidden(entry) && texts.noAccess(nameOf(requester)),
     ],
-    note: task.type === 'resubmit' ? undefined : note && approvalTexts.note(note, noteLabel),
+    note: isAsked ? note && approvalTexts.note(note, noteLabel) : undefined,
     remarks: remarkTexts(remarks, nameOf),
     dueAt,
     entry,

@@ -1,16 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
-import { type ReactElement, useState } from 'react';
+import type { ReactElement } from 'react';
 import type { Answer, PanelView } from '../../../../src/app/contract';
 import { query } from '../api';
-import { AssignmentCard } from '../assignment/assignment-card';
-import { isOfferedToViewer } from '../assignment/view';
 import { HeldNote } from '../polling/held-note';
 import { RARELY_RELOADED } from '../polling/polled';
 import { reloadWatched, useWatched } from '../polling/watch';
 import { panelTexts as texts } from '../texts/panel';
 import { Answered } from '../ui/feedback';
 import { PauseNotice } from '../ui/pause-notice';
-import { ApprovalList } from './approval-list';
+import { Cards } from './cards';
 import styles from './panel.module.css';
 import { useFirstVisit, useRefreshedAssignee, useWorkItemEdits } from './watch';
 
@@ -42,22 +40,19 @@ function PanelSections({ view }: { view: PanelView }): ReactElement {
   const approvals = usePart(query('approvals/list', {}), view.approvals);
   const assignment = usePart(query('assignments/view'), view.assignment);
   const assigned = assignment.data?.ok ? assignment.data.value : null;
-  // The sections keep their first order, so that nothing moves when the viewer accepts an offer.
-  const [isWorkFirst] = useState(isOfferedToViewer(assigned));
+  const listed = approvals.data?.ok ? approvals.data.value : undefined;
   useRefreshedAssignee(assigned);
   useWorkItemEdits(assigned?.isUntracked === true);
-  const work = (
-    <Answered query={assignment} what={texts.loading.assignment}>
-      {(part) => part && <AssignmentCard view={part} names={names} />}
-    </Answered>
-  );
   return (
     <>
-      {isWorkFirst ? work : null}
+      {(listed || assigned) && <Cards view={listed} assignment={assigned} names={names} viewer={viewer} />}
+      {/* The parts share their cards' frame, so these only show that one is loading or has failed. */}
       <Answered query={approvals} what={texts.loading.approvals}>
-        {(part) => <ApprovalList view={part} names={names} viewer={viewer} />}
+        {() => null}
       </Answered>
-      {isWorkFirst ? null : work}
+      <Answered query={assignment} what={texts.loading.assignment}>
+        {() => null}
+      </Answered>
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { list } from '../../../../src/base/shared/format';
+import { headingTexts } from './heading';
 import { plural } from './plural';
 
 export const approvalTexts = {
@@ -15,8 +15,7 @@ export const approvalTexts = {
     overruled: 'Overruled by a rejection',
     replaced: 'Replaced by a newer request',
   },
-  directTo: (name: string, people: readonly string[]) =>
-    `${name} to ${list(people.length > 3 ? [...people.slice(0, 2), `${people.length - 2} others`] : people)}`,
+  directTo: (name: string, people: readonly string[]) => `${name} to ${headingTexts.names(people)}`,
   requestedBy: (name: string) => `Requested by ${name}`,
   startedFor: (name: string) => `Started automatically for ${name}`,
   waitingSince: (when: string) => `Waiting since ${when}`,
@@ -27,13 +26,13 @@ export const approvalTexts = {
   final: (when: string) => `Can be undone until ${when}`,
   version: (version: number) => `Version ${version}`,
   readVersion: (version: number) => `Read version ${version}`,
+  readLastApproved: (version: number) => `Read version ${version}, the last approved one`,
   compare: 'Compare in Confluence',
   approvedOn: (by: string, time: string) => `${by} on ${time}`,
-  seeChanges: 'See changes',
   validUntil: (when: string) => `Valid until ${when}`,
   wasValidUntil: (when: string) => `Was valid until ${when}`,
 
-  changed: (parts: string) => `Changed since: ${parts}`,
+  quoted: (comment: string) => `“${comment}”`,
   note: (note: string, label?: string) => (label === undefined ? note : `${label}: ${note}`),
   remark: (text: string, label: string) => (text === '' ? label : `${label}: ${text}`),
   inPlaceOf: (name: string) => `In place of ${name}`,
@@ -42,10 +41,7 @@ export const approvalTexts = {
   reply: (name: string, note: string) => `${name} submitted again: “${note}”`,
   askedAgain: (isPage: boolean) => `Requested again because the ${isPage ? 'page' : 'work item'} changed`,
   outdatedHint: (mayRestart: boolean) =>
-    `${mayRestart ? 'Restart' : 'The requester can restart'} the approval, or undo the change.`,
-  before: 'Before:',
-  after: 'After:',
-  emptyValue: '(empty)',
+    `${mayRestart ? 'Request' : 'The requester can request'} approval again, or undo the change.`,
 
   buttons: {
     vote: 'Vote',
@@ -69,6 +65,8 @@ export const approvalTexts = {
     delete: 'Delete',
     history: 'History',
   },
+  requestAgain: 'Request again',
+  requestNow: 'Request now',
   extendDueDate: 'Extend the due date',
   remindIn: (step: string) => `Send a reminder in “${step}”`,
   undoUntil: (when: string) => `You can undo until ${when}`,
@@ -111,7 +109,7 @@ export const approvalTexts = {
     undo: (name: string) => `Your decision on “${name}” is undone`,
     start: (name: string, isDirect?: boolean) => (isDirect ? 'You requested approval' : `“${name}” has started`),
     cancel: (name: string) => `You cancelled “${name}”`,
-    restart: (name: string) => `You restarted “${name}”`,
+    restart: () => 'You requested approval again',
     retry: () => 'Baton is trying again, and will tell you if it fails',
     resubmit: (name: string) => `You submitted “${name}” again`,
     reassign: (name: string) => `You reassigned “${name}”`,
@@ -128,6 +126,7 @@ export const approvalTexts = {
 
 export const stepTexts = {
   decisions: 'Decisions',
+  people: (count: number) => plural(count, '# person', '# people'),
   earlier: (count: number) => plural(count, '# earlier step', '# earlier steps'),
   next: (name: string) => `Next: ${name}`,
   together: 'At the same time',
@@ -153,7 +152,6 @@ export const stepTexts = {
   choice: { single: 'Everyone chooses one.', multiple: 'Everyone can choose several.' },
   moderator: (name: string, away?: string) => `${name} closes the vote${away === undefined ? '' : ` (${away})`}.`,
 
-  you: 'you',
   decided: {
     approve: 'Approved',
     reject: 'Rejected',
@@ -161,14 +159,8 @@ export const stepTexts = {
     abstain: 'Abstained',
     vote: 'Voted',
   },
-  undecided: { now: 'Waiting', later: 'Asked later', never: 'No decision' },
-  via: {
-    slack: (when: string) => `In Slack, ${when}`,
-    jira: (when: string) => `In Jira, ${when}`,
-    confluence: (when: string) => `In Confluence, ${when}`,
-    email: (when: string) => `By email, ${when}`,
-    api: (when: string) => `Through the API, ${when}`,
-  },
+  decidedAt: (decision: string, when: string) => `${decision} ${when}`,
+  undecided: { waiting: 'Waiting', now: 'Now', next: 'Next', later: 'Later', never: 'No decision' },
   byDelegate: (name: string) => `Decided by ${name} as delegate`,
   votedFor: (options: string) => `For ${options}`,
   inPlaceOf: (name: string, hasLeft: boolean) => `In place of ${name}${hasLeft ? ', who left' : ''}`,

@@ -1,7 +1,6 @@
 export const assignmentTexts = {
   title: 'Assignment',
   menu: 'the assignment',
-  onlyMenu: 'Actions',
   bareMenu: 'Change assignee',
   find: 'Find an assignee',
   actions: {

@@ -63,12 +63,16 @@ export const dialogTexts = {
     },
     cancel: {
       title: (name: string) => `Cancel “${name}”?`,
-      effect: 'The approvers can no longer decide. You can restart the approval later.',
+      effect: 'The approvers can no longer decide. You can request approval again later.',
     },
     delete: {
       title: (name: string) => `Delete “${name}”?`,
       effect: 'This can’t be undone. Admins can still see its history.',
     },
+  },
+  requestAgain: {
+    title: () => 'Request approval again?',
+    effect: 'Baton asks the approvers about the content as it is now.',
   },
   endsEarlier: 'The earlier approval, which still counts, ends at once.',
   reasonReaders: 'The approvers and the requester read it. Channels, customers, and external approvers don’t.',

@@ -4,14 +4,9 @@ export const panelTexts = {
   title: 'Approvals and routing',
   loading: { panel: 'the panel', approvals: 'the approvals', assignment: 'the assignment' },
   approvals: 'Approvals',
-  archived: 'Archived',
+  earlier: 'Earlier',
   count: (count: number) => plural(count, '# approval', '# approvals'),
   start: 'Request approval',
-  empty: 'No approvals yet',
-  emptyHint: {
-    'work-item': 'Ask colleagues to approve this work item.',
-    page: 'Ask colleagues to approve this page.',
-  },
   noDefinition: {
     'work-item': 'No approval definition for this work item yet',
     page: 'No approval definition for this page yet',

@@ -28,12 +28,28 @@ export function Fold({ title, note, isLazy, startsOpen = false, hasError, onOpen
       onToggle={({ currentTarget }) => toggle(currentTarget.open)}
     >
       <summary>
-        <ChevronIcon label="" size="small" />
-        <span className={styles.line}>
-          <strong>{title}</strong> <span className="secondary">{note}</span>
-        </span>
+        <FoldTitle title={title} note={note} />
       </summary>
       {isOpen || !isLazy ? children : null}
     </details>
   );
 }
+
+type TitleProps = Pick<Props, 'title' | 'note'>;
+type ButtonProps = TitleProps & { isOpen: boolean; onToggle: (isOpen: boolean) => void };
+
+/** For a fold whose line has other controls too. The caller shows the content below that line. */
+export const FoldButton = ({ isOpen, onToggle, ...title }: ButtonProps): ReactElement => (
+  <button type="button" className={styles.button} aria-expanded={isOpen} onClick={() => onToggle(!isOpen)}>
+    <FoldTitle {...title} />
+  </button>
+);
+
+const FoldTitle = ({ title, note }: TitleProps): ReactElement => (
+  <>
+    <ChevronIcon label="" size="small" />
+    <span className={styles.line}>
+      <strong>{title}</strong> <span className="secondary">{note}</span>
+    </span>
+  </>
+);

@@ -10,11 +10,11 @@ import type { Badge } from './tone';
 const ICONS = { good: CheckIcon, bad: ErrorIcon, warning: WarningIcon, waiting: ClockIcon, quiet: MinusIcon };
 
 /** Shows an icon and a label, so that a state is never conveyed by color alone. */
-export function Status({ tone, label }: Badge): ReactElement {
+export function Status({ tone, label, iconLabel = '' }: Badge): ReactElement {
   const Icon = ICONS[tone];
   return (
     <span className={styles.status} data-tone={tone}>
-      <Icon label="" size="small" />
+      <Icon label={iconLabel} size="small" />
       {label}
     </span>
   );

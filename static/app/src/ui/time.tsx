@@ -16,9 +16,9 @@ export const Instant = ({ at }: Props) => (
 export const useNow = (): number =>
   useSyncExternalStore(subscribeToSeconds, () => Math.floor(Date.now() / 1_000) * 1_000);
 
-/** Renders the component again at this time, for a text that depends on whether the time has passed. */
-export function useRenderAt(at: number | undefined): void {
-  useSyncExternalStore(subscribeToSeconds, () => at !== undefined && at < Date.now());
+/** Renders the component again at these times, for a text that depends on whether they have passed. */
+export function useRenderAt(...times: readonly (number | undefined)[]): void {
+  useSyncExternalStore(subscribeToSeconds, () => times.filter((at) => at !== undefined && at < Date.now()).length);
 }
 
 function subscribeToSeconds(listener: () => void): () => void {

@@ -1,0 +1,190 @@
+import type { ApprovalView, DecisionView, StepView } from '../../../../src/app/contract';
+import { approvalTexts, stepTexts } from '../texts/approval';
+import { headingTexts as texts } from '../texts/heading';
+import { formatDate, formatInstant, formatIsoDate, formatTime, isToday } from '../ui/dates';
+import type { Fact } from '../ui/facts';
+import type { Badge } from '../ui/tone';
+import { momentText } from './steps';
+
+type SignedDecision = DecisionView & { by: string };
+
+/** Where an approval stands, as one sentence and its small print. */
+export type Heading = Badge & {
+  facts: readonly Fact[];
+  /** The approvers whom it names. */
+  named?: readonly string[];
+  /** The decisions that it reports. Their comments are its reason. */
+  objections?: readonly SignedDecision[];
+  /** Set if it says that the content has changed. */
+  isAboutChange?: boolean;
+};
+
+export type Reader = { viewer: string; nameOf: (id: string) => string };
+
+/** An earlier approval no longer counts, so it never warns. */
+export function headingOf(approval: ApprovalView, reader: Reader, { isEarlier = false } = {}): Heading {
+  const { isDirect, definitionName, archived } = approval;
+  const heading = isEarlier ? earlierHeading(approval, reader) : currentHeading(approval, reader);
+  return { ...heading, facts: [!isDirect && definitionName, ...heading.facts, archived && texts.archived] };
+}
+
+function earlierHeading(approval: ApprovalView, reader: Reader): Heading {
+  if (approval.state !== 'approved' || approval.setAside === 'overruled')
+    return { ...currentHeading(approval, reader), tone: 'quiet' };
+  const label = texts.wasApproved(approval.approvedVersion?.version);
+  return { tone: 'quiet', label, facts: [requestFact(approval, reader)] };
+}
+
+function currentHeading(approval: ApprovalView, reader: Reader): Heading {
+  const { state, setAside, closedAt, renewsAt } = approval;
+  const facts = [versionFact(approval), closedAt !== undefined && capitalize(momentText(closedAt))];
+  if (renewsAt !== undefined) return renewalHeading(approval, renewsAt, reader);
+  if (setAside === 'overruled') return { tone: 'bad', label: approvalTexts.states.overruled, facts };
+  switch (state) {
+    case 'pending':
+      return openHeading(approval, reader);
+    case 'approved':
+      return approvedHeading(approval, reader);
+    case 'rejected':
+      return { tone: 'bad', ...objectionsOf(approval, 'rejected', reader), facts: [...facts, undoFact(approval)] };
+    case 'expired':
+      return { tone: 'warning', label: texts.expired, facts };
+    case 'cancelled':
+      return { tone: 'quiet', label: approvalTexts.states.cancelled, facts };
+  }
+}
+
+/** A renewal is late while it waits for the site's share of the quota. */
+function renewalHeading(approval: ApprovalView, renewsAt: number, reader: Reader): Heading {
+  const label = renewsAt < Date.now() ? texts.renewsSoon : texts.renews(atOrOn(renewsAt));
+  const facts = [approversFact(approval, reader, approval.approvedVersion?.version)];
+  return { tone: 'waiting', label, facts, isAboutChange: true };
+}
+
+/** What holds the approval up comes first, then the viewer's own turn, then other people's. */
+function openHeading(approval: ApprovalView, reader: Reader): Heading {
+  const { steps, may, version } = approval;
+  const facts = [versionFact(approval), requestFact(approval, reader)];
+  const waiting = (label: string): Heading => ({ tone: 'waiting', label, facts });
+  const warning = (label: string): Heading => ({ tone: 'warning', label, facts });
+  const isReturned = steps.some(({ state }) => state === 'returned');
+
+  if (approval.unreadable !== undefined) return warning(texts.unreadable(version !== undefined));
+  if (may.decide !== undefined)
+    return withDueDate({ ...waiting(texts.waitingFor(texts.you)), named: [reader.viewer] }, steps[may.decide.step]);
+  if (isReturned) return returnedHeading(approval, reader);
+  if (approval.outdated) return { ...warning(texts.changedSinceRequest), isAboutChange: true };
+  if (steps.some(({ deadlock }) => deadlock !== undefined)) return warning(texts.stuck);
+  if (whoHasTo('answer', approval).includes(reader.viewer)) return waiting(texts.waitingForAnswer);
+
+  const moderators = whoHasTo('close-vote', approval);
+  if (moderators.length > 0) return waiting(texts.waitingToClose(namesOf(moderators, reader)));
+
+  const named = whoHasTo('decide', approval);
+  const open = steps.filter(({ state }) => state === 'open');
+  if (named.length === 0) return waiting(open.length === 0 ? stepTexts.states.resolving : texts.waiting);
+  const label = texts.waitingFor(namesOf(named, reader, isAnyoneEnough(open) ? 'or' : 'and'));
+  const [firstDue] = open.toSorted((one, other) => dueAtOf(one) - dueAtOf(other));
+  return withDueDate({ ...waiting(label), named }, firstDue);
+}
+
+const whoHasTo = (task: ApprovalView['turns'][number]['task'], { turns }: ApprovalView): readonly string[] =>
+  turns.flatMap((turn) => (turn.task === task ? turn.who : []));
+
+const dueAtOf = ({ dueAt }: StepView): number => dueAt ?? Number.MAX_SAFE_INTEGER;
+
+const isAnyoneEnough = (open: readonly StepView[]): boolean =>
+  open.length === 1 && open.every(({ needsAnyOne }) => needsAnyOne);
+
+function withDueDate(heading: Heading, { dueAt, dueOn }: Partial<StepView> = {}): Heading {
+  if (dueAt === undefined) return heading;
+  const moment = isToday(dueAt) ? texts.at(formatTime(dueAt)) : formatDate(dueAt);
+  const when = dueOn === undefined ? moment : formatIsoDate(dueOn);
+  if (dueAt < Date.now()) return { ...heading, tone: 'warning', label: texts.wasDue(heading.label, when) };
+  return { ...heading, label: texts.due(heading.label, when) };
+}
+
+function returnedHeading(approval: ApprovalView, reader: Reader): Heading {
+  const reported = objectionsOf(approval, 'returned', reader);
+  const last = reported.objections?.at(-1);
+  return { tone: 'warning', ...reported, facts: [versionFact(approval), last && capitalize(momentText(last.at))] };
+}
+
+const OBJECTIONS = { rejected: 'reject', returned: 'request-changes' } as const;
+
+/** A vote or a deadline can reject without anyone's rejection. */
+function objectionsOf(
+  { steps }: ApprovalView,
+  state: keyof typeof OBJECTIONS,
+  reader: Reader,
+): Pick<Heading, 'label' | 'named' | 'objections'> {
+  const stopped = steps.filter((step) => step.state === state);
+  const objections = decisionsIn(stopped, OBJECTIONS[state]);
+  if (objections.length === 0) return { label: approvalTexts.states[state] };
+  const named = objections.map(({ by }) => by);
+  return { label: texts[state](subjectOf(named, reader)), named, objections };
+}
+
+function approvedHeading(approval: ApprovalView, reader: Reader): Heading {
+  const { final, validUntil } = approval;
+  const version = approval.approvedVersion?.version;
+  const request = requestFact(approval, reader);
+  const until = validUntil === undefined ? undefined : formatDate(validUntil);
+
+  if (approval.unreadable !== undefined)
+    return { tone: 'warning', label: texts.unreadable(version !== undefined), facts: [versionFact(approval), request] };
+  if (approval.lapsed) {
+    const facts = [versionFact(approval), until && approvalTexts.wasValidUntil(until)];
+    return { tone: 'warning', label: texts.lapsed, facts };
+  }
+  if (approval.outdated) {
+    const facts = [approversFact(approval, reader)];
+    return { tone: 'warning', label: texts.outdated(version), facts, isAboutChange: true };
+  }
+  if (approval.setAside === 'replaced') return earlierHeading(approval, reader);
+  if (final !== undefined)
+    return { tone: 'waiting', label: texts.provisional(atOrOn(final.at)), facts: [versionFact(approval), request] };
+  return { tone: 'good', label: texts.approved(version), facts: [request, until && approvalTexts.validUntil(until)] };
+}
+
+/** A delegate's decision bears the delegate's name. */
+const decisionsIn = (steps: readonly StepView[], kind: DecisionView['kind']): readonly SignedDecision[] =>
+  steps
+    .flatMap(({ approvers }) => approvers)
+    .flatMap(({ id, decision }) => (decision?.kind === kind ? { ...decision, by: decision.by ?? id } : []));
+
+function versionFact({ version, approvedVersion, may }: ApprovalView): Fact {
+  const shown = may.decide?.change?.version ?? approvedVersion?.version ?? version;
+  return shown !== undefined && approvalTexts.version(shown);
+}
+
+function requestFact({ requester, automatic, startedAt, state }: ApprovalView, { viewer, nameOf }: Reader): Fact {
+  const name = requester === viewer ? texts.you : nameOf(requester);
+  if (automatic) return approvalTexts.startedFor(name);
+  if (requester === viewer && state === 'pending') return texts.youAsked(momentText(startedAt));
+  return approvalTexts.requestedBy(name);
+}
+
+function approversFact({ state, steps, closedAt }: ApprovalView, reader: Reader, version?: number): Fact {
+  const people = decisionsIn(steps, 'approve').map(({ by }) => by);
+  if (state !== 'approved' || closedAt === undefined || people.length === 0) return undefined;
+  const when = isToday(closedAt) ? texts.today : texts.on(formatDate(closedAt));
+  return texts.approvedBy(subjectOf(people, reader), when, version);
+}
+
+const undoFact = ({ final, may }: ApprovalView): Fact =>
+  final && (may.withdraw === undefined ? approvalTexts.final : approvalTexts.undoUntil)(formatTime(final.at));
+
+/** The viewer comes first, as "you". */
+function namesOf(people: readonly string[], { viewer, nameOf }: Reader, conjunction?: 'and' | 'or'): string {
+  const others = [...new Set(people)].filter((id) => id !== viewer).map(nameOf);
+  return texts.names(people.includes(viewer) ? [texts.you, ...others] : others, conjunction);
+}
+
+/** Names at the start of a sentence. An email address keeps its small letter. */
+const subjectOf = (people: readonly string[], reader: Reader): string =>
+  people.includes(reader.viewer) ? capitalize(namesOf(people, reader)) : namesOf(people, reader);
+
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+const atOrOn = (at: number): string => (isToday(at) ? texts.at(formatTime(at)) : texts.on(formatInstant(at)));

@@ -1,0 +1,38 @@
+import { list } from '../../../../src/base/shared/format';
+
+const versionOrIt = (version: number | undefined): string => (version === undefined ? 'it' : `version ${version}`);
+
+/** The heading of an approval's card, and the small print below it. */
+export const headingTexts = {
+  you: 'you',
+  names: (names: readonly string[], conjunction: 'and' | 'or' = 'and') =>
+    list(names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} others`] : names, { conjunction }),
+  at: (time: string) => `at ${time}`,
+  on: (date: string) => `on ${date}`,
+  today: 'today',
+
+  waitingFor: (names: string) => `Waiting for ${names}`,
+  waitingToClose: (names: string) => `Waiting for ${names} to close the vote`,
+  waitingForAnswer: 'Waiting for your answer',
+  waiting: 'Waiting for approval',
+  due: (heading: string, when: string) => `${heading}, due ${when}`,
+  wasDue: (heading: string, when: string) => `${heading}, was due ${when}`,
+  stuck: 'This approval is stuck',
+  unreadable: (isPage: boolean) => `Baton can’t check this ${isPage ? 'page' : 'work item'}`,
+  changedSinceRequest: 'Changed since approval was requested',
+  returned: (names: string) => `${names} requested changes`,
+  rejected: (names: string) => `${names} rejected it`,
+  expired: 'Expired before it was decided',
+
+  approved: (version?: number) => (version === undefined ? 'Approved' : `Version ${version} is approved`),
+  wasApproved: (version?: number) => (version === undefined ? 'Approved earlier' : `Version ${version} was approved`),
+  provisional: (when: string) => `Approved, final ${when}`,
+  outdated: (version?: number) => `Changed since ${versionOrIt(version)} was approved`,
+  renews: (when: string) => `Changed, goes to the approvers ${when}`,
+  renewsSoon: 'Changed, goes to the approvers soon',
+  lapsed: 'The approval is no longer valid',
+
+  youAsked: (when: string) => `You asked ${when}`,
+  approvedBy: (names: string, when: string, version?: number) => `${names} approved ${versionOrIt(version)} ${when}`,
+  archived: 'Archived',
+};
