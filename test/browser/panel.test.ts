@@ -21,6 +21,7 @@ async function openPanel(by: string, issueKey = 'SHOP-1'): Promise<Page> {
 
 const button = (name: string): Locator => opened.page.getByRole('button', { name, exact: true });
 const headings = (): Promise<string[]> => opened.page.locator('h2').allTextContents();
+const WAITING_FOR_YOU = expect.stringMatching(/^Waiting for you/);
 
 async function chooseAction(name: string): Promise<void> {
   await press(opened.page, 'More actions for Release approval');
@@ -37,7 +38,7 @@ it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
 
     expect(calls).toEqual(['panel/watch']);
     expect(scriptBytes).toBeLessThanOrEqual(120_000);
-    expect(await headings()).toEqual(['Release approval', 'Waiting for Sam Reyes to accept']);
+    expect(await headings()).toEqual([WAITING_FOR_YOU, 'Waiting for Sam Reyes to accept']);
     await page.getByText('Requested by Ada Brook').waitFor();
   },
 );
@@ -58,7 +59,7 @@ it('lists the approval that is waiting for the viewer first, and keeps it in pla
   await company.define('Legal', [step(['cleo'])]);
   await company.start('Legal');
   await openPanel('sam', 'SHOP-3');
-  expect(await headings()).toEqual(['Work offered to you', 'Release approval']);
+  expect(await headings()).toEqual(['Work offered to you', expect.stringMatching(/^Waiting for Ben Castle/)]);
   await opened.page.setViewportSize({ width: 300, height: 800 });
   await openPanel('ben');
   const reject = await button('Reject').boundingBox();
@@ -66,7 +67,9 @@ it('lists the approval that is waiting for the viewer first, and keeps it in pla
   await button('Approve').dblclick({ delay: 150 });
 
   expect(isLeftOf(reject, await button('Undo').boundingBox())).toBe(true);
-  await expect.poll(headings).toEqual(['Release approval', 'Legal']);
+  await expect
+    .poll(() => opened.page.locator('header + .facts li:first-child').allTextContents())
+    .toEqual(['Release approval', 'Legal']);
   await button('Undo').click();
   await button('Approve').waitFor();
 });
@@ -79,7 +82,7 @@ it('shows the deadline for undoing the last decision', async () => {
 
   await button('Approve').click();
 
-  await page.getByText(/You can undo until .*\d:\d\d/).waitFor();
+  await page.getByRole('heading', { name: /^Approved, final .*\d:\d\d/ }).waitFor();
 });
 
 it('moves the focus off Approve, so that a second press can’t decide the next step', async () => {
@@ -112,23 +115,23 @@ it('rejects by keyboard alone, and keeps the comment when the dialog is closed a
   expect((await company.approval()).state).toBe('rejected');
 
   await page.reload();
-  await page.getByRole('listitem').filter({ hasText: 'Ben Castle' }).getByText('No rollback plan').waitFor();
+  await page.getByRole('article').filter({ hasText: 'You rejected it' }).getByText('No rollback plan').waitFor();
 });
 
 it('shows no card that repeats Jira, and keeps its actions', async () => {
   const page = await openPanel('ben');
   await press(page, 'Change assignee');
   await page.getByRole('menuitem', { name: 'Take over' }).waitFor();
-  expect(await headings()).toEqual(['Release approval']);
+  expect(await headings()).toEqual([WAITING_FOR_YOU]);
 
   await openPanel('ben', 'SHOP-2');
   await button('Find an assignee').waitFor();
-  expect(await headings()).toEqual(['Purchase']);
+  expect(await headings()).toEqual([WAITING_FOR_YOU]);
   await press(page, 'Find an assignee');
-  await page.getByRole('article', { name: 'Assignment' }).getByRole('heading').waitFor();
+  await focusOn(page.getByRole('article', { name: 'Assignment' }));
 });
 
-it('warns before starting a duplicate of a running approval, and focuses the new one', async () => {
+it('warns before starting a duplicate of a running approval, and shows the new one first, with the focus', async () => {
   const page = await openPanel('ada');
   const dialog = dialogOn(page);
 
@@ -139,7 +142,9 @@ it('warns before starting a duplicate of a running approval, and focuses the new
   await dialog.getByText('Ben Castle and Cleo Dale').waitFor();
   await press(dialog, 'Request approval');
 
-  await focusOn(page.getByRole('article', { name: 'Release approval' }).nth(1));
+  const cards = page.getByRole('article', { name: 'Release approval' });
+  await cards.nth(1).waitFor();
+  await focusOn(cards.first());
 });
 
 it('explains only once why an approval can’t start, and starts it after the cause is fixed', async () => {

@@ -54,7 +54,7 @@ it('lets an author without Jira ask two colleagues in three clicks on a fresh in
   const dialog = dialogOn(page);
 
   await button(page, 'Approvals').click();
-  await byline.getByText('Ask colleagues to approve this page.').waitFor();
+  await expect.poll(() => byline.getByRole('region', { name: 'Approvals' }).textContent()).toBe('Request approval');
   await button(byline, 'Request approval').click();
   await focusOn(picker());
   await dialog.getByText('Remote work, version 1').waitFor();

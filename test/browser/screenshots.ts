@@ -4,8 +4,11 @@
  */
 
 import type { Page } from 'playwright-core';
+import { openCheckout } from '../support/checkout';
 import { saveDocsPictures } from './docs-pictures';
 import { launchBrowser } from './launch';
+import { PANEL_STATES, reachState } from './panel-states';
+import { atRest, watchTraffic } from './rest';
 import { openBusyCompany } from './screens';
 import { DISTINCT_SCREENS, openExternalPage, THEMES, viewsOf, WIDTHS } from './views';
 
@@ -44,7 +47,30 @@ async function saveScreens(): Promise<void> {
   }
 }
 
+async function savePanelStates(): Promise<void> {
+  for (const [name, state] of Object.entries(PANEL_STATES)) {
+    const view = `panel-state-${name}`;
+    if (!view.includes(wanted)) continue;
+    const company = await openCheckout({ port: 0, log: () => undefined });
+    const page = await browser.newPage({ locale: 'en-US', timezoneId: 'Europe/Berlin' });
+    try {
+      await watchTraffic(page);
+      const address = await reachState(page, company, state);
+      for (const theme of THEMES) {
+        await page.goto(`${address}&theme=${theme}`);
+        await page.getByRole('button', { name: 'Request approval' }).waitFor();
+        await atRest(page);
+        await save(page, view, theme);
+      }
+    } finally {
+      await page.close();
+      await company.sandbox.close();
+    }
+  }
+}
+
 try {
+  await savePanelStates();
   if (wanted !== 'docs') await saveScreens();
   if (wanted === 'docs' || wanted === '') await saveDocsPictures(browser);
 } finally {

@@ -31,7 +31,11 @@ const pointsSpent = (): number => opened.sandbox.quota.state().usedByThisSite;
 
 const LOSE_SIGNALS = { at: 'realtime:deliver', kind: 'lost', times: 1_000 } as const;
 
-const cleosDecision = (page: Page) => page.getByRole('listitem').filter({ hasText: 'Cleo Dale' }).getByText('in Slack');
+const cleosDecision = (page: Page) =>
+  page
+    .getByRole('listitem')
+    .filter({ hasText: 'Cleo Dale' })
+    .getByText(/^Approved/);
 
 /** Opens the panel of a new approval, and stops its clock once it has subscribed. */
 async function openPendingPanel() {
@@ -139,7 +143,7 @@ it('checks the viewer’s permissions only when the assignment’s menu opens', 
   const { page, calls } = await openPanel('ben', 'SHOP-3');
   expect(calls).not.toContain('assignments/view');
 
-  await press(page, 'Actions');
+  await press(page, 'More actions for the assignment');
   await page.getByRole('menuitem', { name: 'Take over' }).press('Enter');
 
   await page.getByText('You’re the assignee').waitFor();

@@ -4,11 +4,11 @@ import {
   badgeOf,
   peopleIn,
   peopleInDryRun,
-  sortApprovals,
   withApproval,
   withoutApproval,
 } from '../../static/app/src/approval/approvals';
 import { decisionBy, findTurn } from '../../static/app/src/approval/turns';
+import { arrangeCards } from '../../static/app/src/panel/card-order';
 import { approval, NOW, nothing, step } from './views';
 
 const ben = { id: 'ben', delegates: [], decision: { kind: 'vote', at: NOW, via: 'slack' } } as const;
@@ -48,10 +48,18 @@ describe('the approvals panel', () => {
     const closed = approval('closed', { state: 'approved' });
     const archived = approval('archived', { archived: true });
 
-    expect(sortApprovals([closed, old, archived, approval('new'), mine])).toEqual({
-      current: [mine, approval('new'), old, closed],
-      archived: [archived],
-    });
+    const approvals = [closed, old, archived, approval('new'), mine];
+
+    expect(arrangeCards({ approvals }, [])).toEqual([mine, approval('new'), old, closed]);
+  });
+
+  it('keeps the card of a replaced approval only while it stands above the viewer’s buttons', () => {
+    const mine = approval('mine', { may: { ...nothing, resubmit: { step: 0 } } });
+    const view = { approvals: [approval('new'), mine, approval('old', { state: 'approved' })], earlier: ['old'] };
+    const idsAfter = (...shown: string[]) => arrangeCards(view, shown).map(({ id }) => id);
+
+    expect(idsAfter('old', 'mine')).toEqual(['old', 'mine', 'new']);
+    expect(idsAfter('mine', 'old')).toEqual(['mine', 'new']);
   });
 
   it('collects every person it shows, so that their names can be loaded', () => {

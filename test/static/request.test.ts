@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DefinitionSummary, DryRunView, SubjectView } from '../../src/app/contract';
 import { DIRECT } from '../../src/approvals/core/direct';
-import { headingOf } from '../../static/app/src/approval/approvals';
+import { approvalName } from '../../static/app/src/approval/approvals';
 import {
   checkDraft,
   hasEntries,
@@ -191,9 +191,9 @@ it.each([
   ['ABCD', true, 'Direct request to A, B, and 2 others'],
   ['', true, 'Direct request'],
   ['AB', undefined, 'Direct request'],
-] as const)('names the approvers "%s" in a heading only if the request is direct', (ids, isDirect, heading) => {
+] as const)('names the approvers "%s" in a card’s name only if the request is direct', (ids, isDirect, heading) => {
   const approvers = [...[...ids].map((id) => ({ id, delegates: [] })), { id: 'X', delegates: [], left: 'Reassigned' }];
   const shown = approval('apr-1', { definitionName: 'Direct request', isDirect, steps: [step('Step', { approvers })] });
 
-  expect(headingOf(shown, String)).toBe(heading);
+  expect(approvalName(shown, String)).toBe(heading);
 });

@@ -33,6 +33,7 @@ export const approval = (id: string, more: Partial<ApprovalView> = {}): Approval
   definitionName: 'Release',
   state: 'pending',
   outdated: false,
+  turns: [],
   changes: [],
   requester: 'ada',
   automatic: false,

@@ -1,0 +1,80 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { ApprovalView, ApproverView, DecisionView, StepView } from '../../src/app/contract';
+import { headingOf } from '../../static/app/src/approval/heading';
+import { formatTime } from '../../static/app/src/ui/dates';
+import { approval, nothing, step } from './views';
+
+const at = (day: number, hour = 12): number => new Date(2026, 9, day, hour).getTime();
+const LATER = at(12, 15);
+
+beforeEach(() => void vi.useFakeTimers({ now: at(12), toFake: ['Date'] }));
+afterEach(() => void vi.useRealTimers());
+
+type Case = Partial<ApprovalView>;
+
+const READER = { viewer: 'Eva', nameOf: String };
+const APPROVED: Case = { state: 'approved', closedAt: at(1), approvedVersion: { version: 2, url: '' } };
+
+const turn = (task: ApprovalView['turns'][number]['task'], who: string[], more?: Partial<StepView>): Case => ({
+  turns: [{ task, who, step: 0, since: at(1) }],
+  steps: [step('Review', more)],
+});
+
+function decided(state: StepView['state'], kind: DecisionView['kind'], by?: string): Case {
+  const ben: ApproverView = { id: 'Ben', delegates: [], decision: { kind, by, at: at(1), via: 'slack' } };
+  return { steps: [step('Review', { state, approvers: [ben] })] };
+}
+
+it.each<[string, string, Case]>([
+  ['Waiting for Ben and Cleo', 'waiting', turn('decide', ['Ben', 'Cleo'])],
+  ['Waiting for Ben or Cleo', 'waiting', turn('decide', ['Ben', 'Cleo'], { needsAnyOne: true })],
+  ['Waiting for A, B, and 2 others', 'waiting', turn('decide', [...'ABCD'])],
+  ['Waiting for Ben, due Oct 14', 'waiting', turn('decide', ['Ben'], { dueAt: at(14) })],
+  ['Waiting for Ben, was due Oct 9', 'warning', turn('decide', ['Ben'], { dueAt: at(9) })],
+  [
+    'Waiting for you',
+    'waiting',
+    { ...turn('decide', ['Ben']), may: { ...nothing, decide: { step: 0, kinds: [], explain: [] } } },
+  ],
+  ['Waiting for you to close the vote', 'waiting', turn('close-vote', ['Eva'])],
+  ['Waiting for your answer', 'waiting', turn('answer', ['Eva'])],
+  ['Looking up the approvers', 'waiting', { steps: [step('Review', { state: 'resolving' })] }],
+  ['This approval is stuck', 'warning', turn('unblock', ['Ada'], { deadlock: 'No one is left.' })],
+  ['Baton can’t check this work item', 'warning', { unreadable: 'Let Baton browse it.' }],
+  ['Changed since approval was requested', 'warning', { outdated: true }],
+  ['Ben requested changes', 'warning', decided('returned', 'request-changes')],
+  ['Ben rejected it', 'bad', { state: 'rejected', ...decided('rejected', 'reject') }],
+  ['You rejected it', 'bad', { state: 'rejected', ...decided('rejected', 'reject', 'Eva') }],
+  ['Rejected', 'bad', { state: 'rejected', ...decided('rejected', 'vote') }],
+  ['Expired before it was decided', 'warning', { state: 'expired' }],
+  ['Cancelled', 'quiet', { state: 'cancelled', outdated: true }],
+  ['Approved', 'good', { state: 'approved' }],
+  ['Version 2 is approved', 'good', APPROVED],
+  [`Approved, final at ${formatTime(LATER)}`, 'waiting', { ...APPROVED, final: { at: LATER, following: '' } }],
+  ['Changed since version 2 was approved', 'warning', { ...APPROVED, outdated: true }],
+  ['Changed since it was approved', 'warning', { state: 'approved', outdated: true }],
+  [
+    `Changed, goes to the approvers at ${formatTime(LATER)}`,
+    'waiting',
+    { ...APPROVED, outdated: true, renewsAt: LATER },
+  ],
+  ['Changed, goes to the approvers soon', 'waiting', { ...APPROVED, outdated: true, renewsAt: at(12, 11) }],
+  ['Baton can’t check this page', 'warning', { ...APPROVED, unreadable: 'Add Baton under Restrictions.' }],
+  ['The approval is no longer valid', 'warning', { ...APPROVED, lapsed: true }],
+  ['Overruled by a rejection', 'bad', { ...APPROVED, setAside: 'overruled' }],
+])('says “%s”', (label, tone, more) => {
+  expect(headingOf(approval('a', more), READER)).toMatchObject({ label, tone });
+});
+
+it.each<Case>([{ ...APPROVED, outdated: true }, { ...APPROVED, lapsed: true }, { state: 'expired' }])(
+  'does not warn of an earlier approval with %o',
+  (more) => {
+    expect(headingOf(approval('a', more), READER, { isEarlier: true }).tone).toBe('quiet');
+  },
+);
+
+it('names who approved an outdated version, and no definition for a direct request', () => {
+  const outdated = approval('a', { ...APPROVED, ...decided('approved', 'approve'), outdated: true, isDirect: true });
+
+  expect(headingOf(outdated, READER).facts.filter(Boolean)).toEqual(['Ben approved it on Oct 1']);
+});
