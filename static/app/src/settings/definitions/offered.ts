@@ -9,7 +9,7 @@ const ONLY_IN: Readonly<Record<'jira' | 'confluence', readonly string[]>> = {
     ...['address', 'manager', 'outsiders'],
     ...['summary', 'description', 'files', 'type', 'status', 'priority', 'project'],
   ],
-  confluence: ['space-permission', 'page-owner', 'last-editor', 'title', 'body', 'ignoreMinorEdits', 'renew', 'space'],
+  confluence: ['space-permission', 'page-owner', 'last-editor', 'title', 'body', 'ignoreMinorEdits', 'space'],
 };
 
 /** In a single space, these conditions always have the same result. */

@@ -1,6 +1,5 @@
 import type { ReactElement } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
-import { canRenewEdits } from '../../../../../src/base/shared/edit-renewal';
 import { CalendarFields } from '../../form/calendar';
 import { describeHours, localHours } from '../../form/calendar-hours';
 import { fieldOptions, useFields } from '../../form/choice-fields';
@@ -17,7 +16,7 @@ import { detailsSetting, namesOf } from './details';
 import { effectOptions } from './effects';
 import { type Form, newForm, type TermsForm } from './form';
 import { isOffered, offeredAmong } from './offered';
-import { isOptionalPart, watchedIn } from './watching';
+import { isOptionalPart, offersEditRenewal, renewsEdits, watchedIn } from './watching';
 import { shortList } from './words';
 
 type ChangesPart = FormPart<TermsForm['changes']>;
@@ -52,11 +51,7 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
   );
   const options = [
     [...effectOptions(terms, 'onApproved', fields), ...effectOptions(terms, 'onRejected', fields)],
-    [
-      undoOption(member(terms, 'undoMinutes')),
-      validityOption(member(terms, 'validity')),
-      editRenewalOption(part, source),
-    ],
+    [undoOption(member(terms, 'undoMinutes')), validityOption(member(terms, 'validity')), editRenewalOption(part)],
     [calendar, deliveryOption(member(terms, 'delivery'), texts.delivery), inPortal],
   ];
   return (
@@ -129,14 +124,12 @@ function policySetting(part: ChangesPart): SentenceSetting {
 }
 
 /** Where the option has no effect it isn't shown, even if it is set, because its words wouldn't be true. */
-function editRenewalOption(part: FormPart<Form>, source: EditorSource): OptionalSetting {
+function editRenewalOption(part: FormPart<Form>): OptionalSetting {
   const changes = member(member(part, 'terms'), 'changes');
   const renew = member(changes, 'renew');
-  const applies =
-    changes.value.onChange === 'ask-again' && isOffered('renew', source) && canRenewEdits(part.value.steps);
   return flag(
-    { ...renew, value: applies && renew.value === true, onChange: (isOn) => renew.onChange(isOn || undefined) },
-    { ...texts.renewsEdits, applies },
+    { ...renew, value: renewsEdits(part.value), onChange: (isOn) => renew.onChange(isOn || undefined) },
+    { ...texts.renewsEdits, applies: offersEditRenewal(part.value) },
   );
 }
 

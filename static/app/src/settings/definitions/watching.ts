@@ -1,3 +1,4 @@
+import { canRenewEdits } from '../../../../../src/base/shared/edit-renewal';
 import { isContentField } from '../../../../../src/base/shared/fields';
 import type { Form, StepForm } from './form';
 import { onlyProductIn } from './offered';
@@ -40,6 +41,12 @@ function fieldsReadBy(form: Form): readonly string[] {
   ]);
   return [...new Set(fields)].filter(isWatchable);
 }
+
+/** Whether the option to send an edited page back to its approvers has any effect. */
+export const offersEditRenewal = ({ terms, scope, steps }: Form): boolean =>
+  terms.changes.onChange === 'ask-again' && onlyProductIn(scope) !== 'jira' && canRenewEdits(steps);
+
+export const renewsEdits = (form: Form): boolean => form.terms.changes.renew === true && offersEditRenewal(form);
 
 const keepsDecisions = ({ terms: { changes } }: Form) => changes.onChange === 'ignore' || changes.onChange === 'tell';
 
