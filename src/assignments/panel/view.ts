@@ -147,7 +147,7 @@ function searchSummary({ phase }: HolderSearch, state: Assignment, { by }: Assig
     case 'deferred':
       return deferralSummary(phase);
     case 'offered':
-      return offerSummary(phase, by);
+      return offerSummary(phase, by, routing?.poolName);
     case 'suggested':
       return {
         headline: phrase`Baton suggests ${{ person: phase.to }}`,
@@ -171,7 +171,7 @@ function searchSummary({ phase }: HolderSearch, state: Assignment, { by }: Assig
 const youOr = (person: AssignmentActor['by'], reader: AssignmentActor['by']) =>
   person === reader ? 'you' : { person };
 
-function offerSummary(offer: Offer, reader: AssignmentActor['by']): Summary {
+function offerSummary(offer: Offer, reader: AssignmentActor['by'], pool: string | undefined): Summary {
   const { to, until, isResting } = offer;
   const notes = shiftEndNotes(offer, reader);
   if (to === reader)
@@ -182,7 +182,8 @@ function offerSummary(offer: Offer, reader: AssignmentActor['by']): Summary {
   return {
     headline: phrase`Waiting for ${{ person: to }} to accept`,
     details: [
-      phrase`The offer ends ${{ at: until }}${isResting ? ', or as soon as a colleague can take it' : ''}.`,
+      ...(pool === undefined ? [] : [[pool]]),
+      phrase`Until ${{ at: until }}${isResting ? ', or until a colleague can take it' : ''}`,
       ...(isResting ? [] : notes),
     ],
   };

@@ -2,6 +2,7 @@ import CheckIcon from '@atlaskit/icon/core/check-circle';
 import { lazy, type ReactElement, Suspense, useState } from 'react';
 import type { AssignmentView, Explanation, Names } from '../../../../src/app/contract';
 import { query } from '../api';
+import { momentText } from '../approval/steps';
 import { Card } from '../panel/card';
 import { useCheckedRights } from '../panel/checked-rights';
 import { type PeopleNames, usePeople } from '../people/people';
@@ -35,7 +36,7 @@ export function AssignmentCard({ view, names, isNext }: Props): ReactElement {
   const explanation = view.explanation && (checked.value?.explanation ?? view.explanation);
   const people = usePeople(peopleNamedIn(view), names);
   // Dots separate the facts, so their periods go.
-  const facts = details.map((each) => phraseText(each, people).replace(/\.$/, ''));
+  const facts = details.map((each) => phraseText(each, people, momentText).replace(/\.$/, ''));
   const heading = { tone: toneOf(view), label: phraseText(headline, people), facts };
 
   function toggleExplanation(): void {

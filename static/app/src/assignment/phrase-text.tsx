@@ -3,11 +3,11 @@ import type { Phrase } from '../../../../src/assignments/panel/contract';
 import type { PeopleNames } from '../people/people';
 import { formatInstant } from '../ui/dates';
 
-export const phraseText = (phrase: Phrase, people: PeopleNames): string =>
+export const phraseText = (phrase: Phrase, people: PeopleNames, format = formatInstant): string =>
   phrase
     .map((part) => {
       if (typeof part === 'string') return part;
-      return 'person' in part ? people.nameOf(part.person) : formatInstant(part.at);
+      return 'person' in part ? people.nameOf(part.person) : format(part.at);
     })
     .join('');
 
