@@ -13,6 +13,7 @@ import type { StoredApproval } from '../store/store';
 import type { ApprovalView, HistoryView, SubjectView } from '../views/contract';
 import { toDefinitionSummary } from '../views/definition-view';
 import { viewDryRun } from '../views/dry-run-view';
+import { earlierAmong } from '../views/earlier';
 import type { DryRunView } from '../views/editor-contract';
 import { historyInput, toHistoryView } from '../views/history-view';
 import { approvalId, pageId, requestId, requestInput } from '../views/inputs';
@@ -66,6 +67,10 @@ export function createSubjectCalls(deps: PanelContext) {
           kind: subject.kind,
           subject: { key: subject.key, title: subject.title, version },
           approvals: await deps.present(shown, viewer.accountId),
+          earlier: earlierAmong(
+            stored.map(({ state }) => state),
+            deps.clock.now(),
+          ),
           definitions: offered.map((definition) => toDefinitionSummary({ definition, state: 'active' })),
           allowsDirect,
           slackConnected: connection !== undefined,

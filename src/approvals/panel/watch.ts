@@ -18,6 +18,7 @@ import { entryRef, parseEntry } from '../store/subject-index';
 import { waitingRef, waitingToStart } from '../store/waiting-row';
 import type { ApprovalView, SubjectView } from '../views/contract';
 import { toDefinitionSummary } from '../views/definition-view';
+import { earlierAmong } from '../views/earlier';
 import { expiryOf } from '../views/expiry';
 import type { PanelContext } from './present';
 import { noSubject } from './viewer';
@@ -35,7 +36,10 @@ type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections'> & {
 
 type PanelSnapshot = ViewSnapshot & {
   readonly stored: readonly StoredApproval[];
-  readonly content: Pick<SubjectView, 'approvals' | 'allowsDirect' | 'slackConnected' | 'isStartWaiting'> & {
+  readonly content: Pick<
+    SubjectView,
+    'approvals' | 'earlier' | 'allowsDirect' | 'slackConnected' | 'isStartWaiting'
+  > & {
     readonly offered: readonly DefinitionId[];
   };
 };
@@ -66,7 +70,18 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRows' | 'op
     const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));
     const approvals = shown.length === 0 ? [] : (await deps.presentUnchecked(shown, viewer)).map(withoutRoutineNotices);
     const isStartWaiting = waitingToStart(subject, rows, stored).length > 0 || undefined;
-    const content = { approvals, offered, isStartWaiting, allowsDirect, slackConnected: connection !== undefined };
+    const earlier = earlierAmong(
+      stored.map(({ state }) => state),
+      deps.clock.now(),
+    );
+    const content = {
+      approvals,
+      earlier,
+      offered,
+      isStartWaiting,
+      allowsDirect,
+      slackConnected: connection !== undefined,
+    };
     const states = shown.map(({ state }) => state);
     return { stored, content, expiresAt: expiryOf(states, deps.clock.now()) };
   }
@@ -99,6 +114,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRows' | 'op
         kind: subject.kind,
         subject: { ...name, version: pageVersion },
         approvals: snapshot.content.approvals,
+        earlier: snapshot.content.earlier,
         definitions: listed.map((definition) => toDefinitionSummary({ definition, state: 'active' })),
         omitsDefinitions: (isBrief && (allowsDirect || offered.length > 0)) || undefined,
         allowsDirect,

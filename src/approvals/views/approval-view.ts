@@ -177,6 +177,8 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
     quorum: quorumText(step.quorum, quorum) + extraApproversText(onTop),
     approved,
     needed,
+    needsAnyOne: needsAnyOne(step) || undefined,
+    planned: plannedApproverOf(step),
     approvers: step.approvers.map((approver) => toApproverView(approver, { step, index }, context)),
     excluded: neverAsked(step).map((each) => ({ id: each.id, because: excludedText(each) })),
     vote,
@@ -184,6 +186,17 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
     dueOn: step.status === 'open' ? dueDateOf(context, step.clock?.dueAt) : undefined,
     closedBy,
   };
+}
+
+function needsAnyOne(step: Step): boolean {
+  const { approved, needed } = tally(step);
+  const countsHeads = ['any', 'number', 'percent'].includes(step.quorum.type) && extraApprovers(step).length === 0;
+  return step.status === 'open' && countsHeads && needed - approved === 1;
+}
+
+function plannedApproverOf({ status, asks, approvers }: Step): PersonId | undefined {
+  if (status !== 'waiting' || approvers.length > 0 || asks.type !== 'user') return undefined;
+  return asks.people.length === 1 ? asks.people[0] : undefined;
 }
 
 /** Excluded people who were never approvers. Former approvers stay in the approver list, with the reason they left. */

@@ -75,7 +75,11 @@ export type StepView = {
   approved: number;
   /** How many approvals or votes are needed to close the step. */
   needed: number;
+  /** Set if one more approval passes the step, whoever gives it. */
+  needsAnyOne?: true;
   approvers: readonly ApproverView[];
+  /** The only person whom a step will ask, if its definition names them and it hasn't opened yet. */
+  planned?: string;
   excluded: readonly { id: string; because: string }[];
   vote?: {
     /** `rejects`: the approval is rejected if this option wins. */
@@ -264,6 +268,8 @@ export type SubjectView = {
   /** As of when the view was loaded. Only a page has a `version`, and only a work item has a `key`. */
   subject?: { key: string; title: string; version?: number };
   approvals: readonly ApprovalView[];
+  /** The IDs of the approvals that are archived, or that are closed and determine no verdict. */
+  earlier?: readonly string[];
   definitions: readonly DefinitionSummary[];
   /** Set in a brief panel if anything can be requested. `definitions` is then empty, and `approvals/list` has them. */
   omitsDefinitions?: true;

@@ -6,7 +6,7 @@ import { awaitsRequest } from '../core/turns/edit-state';
 import { turnsOf } from '../core/turns/turns';
 import { UNCHECKED, UNREADABLE } from '../core/words';
 import { notRenewedText } from '../notify/words/renewal';
-import { latestSectionsOf, sectionsFor } from '../notify/words/sections';
+import { latestChangesOf, latestSectionsOf, sectionsFor } from '../notify/words/sections';
 import { toSectionView } from './card-view';
 import type { ApprovalView, TurnView } from './contract';
 
@@ -41,8 +41,18 @@ function groupedTurns(approval: Approval): readonly TurnView[] {
 }
 
 function shownSections(approval: Approval, id: PersonId): ReturnType<typeof sectionsFor> {
+  if (isEditedSinceReturn(approval))
+    return latestSectionsOf(approval).map((each) => ({ ...each, heading: 'Edited since' }));
   if (approval.changed !== undefined) return latestSectionsOf(approval);
   if (approval.status !== 'pending') return [];
   const sinceApproved = sectionsFor(approval, undefined, { id }).filter(({ isUnchanged }) => !isUnchanged);
   return sinceApproved.length > 0 ? sinceApproved : latestSectionsOf(approval);
+}
+
+/** Whether the latest changes begin at the content about which an approver requested changes. */
+function isEditedSinceReturn(approval: Approval): boolean {
+  const approvers = approval.steps.flatMap((step) => (step.status === 'returned' ? step.approvers : []));
+  return approvers.some(
+    ({ decision }) => decision?.kind === 'request-changes' && decision.basis === latestChangesOf(approval).from,
+  );
 }

@@ -1,0 +1,53 @@
+import type { Instant } from '../../base/shared/brand';
+import { currentContent, isDeleted, isSameContent } from '../core/approval';
+import { isDirect } from '../core/direct';
+import type { Approval } from '../core/model';
+import { subjectTurnsOf } from '../core/turns/closed-turns';
+import { awaitsEditRenewal } from '../core/turns/edit-renewal';
+import { newestFirst } from '../core/verdict/order';
+import {
+  decidingApprovalIn,
+  isAbandoned,
+  isCancelledAfterObjection,
+  lineIn,
+  overallVerdictOf,
+} from '../core/verdict/verdict';
+
+/** The IDs of the approvals that the panel folds away. `onSubject` includes deleted approvals, as for a verdict. */
+export const earlierAmong = (onSubject: readonly Approval[], at: Instant): readonly string[] =>
+  onSubject.filter((each) => !isDeleted(each) && !hasCard(each, onSubject, at)).map(({ id }) => id);
+
+/** A card is for an approval that is open, that has the next step after an edit, or that determines a verdict. */
+function hasCard(approval: Approval, onSubject: readonly Approval[], at: Instant): boolean {
+  if (approval.status === 'pending') return true;
+  if (approval.shelved !== undefined) return false;
+  if (hasNextStep(approval)) return true;
+  if (onSubject.some((other) => isFailedRequestFor(other, approval))) return false;
+  if (overallVerdictOf(onSubject, at)?.approval === approval) return true;
+
+  const line = lineIn(onSubject, approval);
+  if (isAbandoned(line)) return false;
+  const deciding = decidingApprovalIn(line, at);
+  if (deciding?.approval !== approval) return isAboutToDecide(approval, line);
+  if (deciding.state === 'approved' || deciding.state === 'provisional') return true;
+  return !onSubject.some((other) => replacesDirectRequest(other, approval));
+}
+
+const hasNextStep = (approval: Approval): boolean => awaitsEditRenewal(approval) || subjectTurnsOf(approval).length > 0;
+
+/** A cancelled request determines no verdict, but its card already says where the edit stands. */
+const isFailedRequestFor = (request: Approval, { id, outdatedAt }: Approval): boolean =>
+  outdatedAt !== undefined && request.follows === id && hasNextStep(request);
+
+/** While a renewal's last decision can be undone, the verdict still comes from the approval before it. */
+const isAboutToDecide = (approval: Approval, line: readonly Approval[]): boolean =>
+  approval.status === 'approved' && !approval.settled && line.toSorted(newestFirst)[0] === approval;
+
+/** Each direct request has a verdict of its own. An objection stands until someone is asked about other content. */
+function replacesDirectRequest(newer: Approval, older: Approval): boolean {
+  if (!isDirect(newer.definition) || !isDirect(older.definition) || isDeleted(newer)) return false;
+  if (newer === older || newestFirst(newer, older) > 0) return false;
+  if (newer.status !== 'pending' && newer.status !== 'approved') return false;
+  const isOpposed = older.status === 'rejected' || isCancelledAfterObjection(older);
+  return !isOpposed || !isSameContent(currentContent(newer), currentContent(older));
+}
