@@ -39,10 +39,10 @@ it('gives a page that was approved four times one card, 40 words at most, and no
 
 it('stays within 40 words for a page that was approved in two steps', async () => {
   await company.start('Policy page', { place, by: 'dev' });
-  for (const by of ['ben', 'ada'] as const) accepted(await company.decide(by, 'approve', { place }));
+  for (const by of ['ben', 'cleo'] as const) accepted(await company.decide(by, 'approve', { place }));
   await company.settle();
 
-  const page = await open({ viewer: 'cleo', play: async () => place });
+  const page = await open({ viewer: 'ada', play: async () => place });
 
   await textsOf('h2').toEqual(['Version 1 is approved']);
   expect(await wordsOn(page)).toBeLessThanOrEqual(40);

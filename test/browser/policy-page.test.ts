@@ -30,7 +30,7 @@ it('submits a page again from its byline, after changes were requested in Slack'
   await dialogOn(page).getByLabel('Note (optional)').fill('Changed to sixty days.');
   await dialogOn(page).getByRole('button', { name: 'Submit again' }).click();
   await slackOf('Ben Castle').getByText('Changed to sixty days.').first().waitFor();
-  await byline.getByText('Requested again because the page changed').waitFor();
+  await byline.locator('ins', { hasText: 'sixty' }).waitFor();
 });
 
 it('lets people edit, label, restrict, delete and restore pages', async () => {

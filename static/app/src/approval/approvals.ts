@@ -39,29 +39,25 @@ export function approvalName(
 
 /** Returns the IDs of everyone shown in the panel. An entry is undefined if its role is unfilled. */
 export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefined)[] =>
-  approvals.flatMap(
-    ({ requester, standIn, steps, turns, may, fields = [], replies = [], remarks = [], questions = [] }) => [
-      ...questions.map(({ answer }) => answer?.by),
-      ...[...replies, ...remarks].map(({ by }) => by),
-      ...fields.flatMap((text) => namedIn({ text })),
-      ...turns.flatMap(({ who }) => who),
-      requester,
-      standIn,
-      may.decide?.inPlaceOf,
-      ...steps.flatMap(({ approvers, excluded, vote, planned }) => [
-        ...approvers.flatMap(({ id, decision, delegates, called, removal }) => [
-          id,
-          called?.by,
-          removal?.by,
-          decision?.by,
-          ...delegates.map((delegate) => delegate.id),
-        ]),
-        ...excluded.map(({ id }) => id),
-        vote?.moderator,
-        planned,
+  approvals.flatMap(({ requester, standIn, steps, may, fields = [], replies = [], remarks = [], questions = [] }) => [
+    ...questions.map(({ answer }) => answer?.by),
+    ...[...replies, ...remarks].map(({ by }) => by),
+    ...fields.flatMap((text) => namedIn({ text })),
+    requester,
+    standIn,
+    may.decide?.inPlaceOf,
+    ...steps.flatMap(({ approvers, excluded, vote }) => [
+      ...approvers.flatMap(({ id, decision, delegates, called, removal }) => [
+        id,
+        called?.by,
+        removal?.by,
+        decision?.by,
+        ...delegates.map((delegate) => delegate.id),
       ]),
-    ],
-  );
+      ...excluded.map(({ id }) => id),
+      vote?.moderator,
+    ]),
+  ]);
 
 export const peopleInDryRun = ({ steps }: Pick<DryRunView, 'steps'>): string[] =>
   steps.flatMap(({ people, excluded, escalations }) => [

@@ -15,7 +15,7 @@ export type Heading = Badge & {
   named?: readonly string[];
   /** The decisions that it reports. Their comments are its reason. */
   objections?: readonly SignedDecision[];
-  /** Set if it says that the content has changed. */
+  /** Set if it says that the content has changed, or may have. */
   isAboutChange?: boolean;
 };
 
@@ -39,7 +39,9 @@ function currentHeading(approval: ApprovalView, reader: Reader): Heading {
   const { state, setAside, closedAt, renewsAt } = approval;
   const facts = [versionFact(approval), closedAt !== undefined && capitalize(momentText(closedAt))];
   if (renewsAt !== undefined) return renewalHeading(approval, renewsAt, reader);
-  if (setAside === 'overruled') return { tone: 'bad', label: approvalTexts.states.overruled, facts };
+  // After a rejection and another edit, the next step is with the approval that the rejection overruled.
+  const isEditedAgain = approval.outdated && whoHasTo('replace-outdated', approval).length > 0;
+  if (setAside === 'overruled' && !isEditedAgain) return { tone: 'bad', label: approvalTexts.states.overruled, facts };
   switch (state) {
     case 'pending':
       return openHeading(approval, reader);
@@ -131,8 +133,6 @@ function approvedHeading(approval: ApprovalView, reader: Reader): Heading {
   const request = requestFact(approval, reader);
   const until = validUntil === undefined ? undefined : formatDate(validUntil);
 
-  if (approval.unreadable !== undefined)
-    return { tone: 'warning', label: texts.unreadable(version !== undefined), facts: [versionFact(approval), request] };
   if (approval.lapsed) {
     const facts = [versionFact(approval), until && approvalTexts.wasValidUntil(until)];
     return { tone: 'warning', label: texts.lapsed, facts };
@@ -140,6 +140,10 @@ function approvedHeading(approval: ApprovalView, reader: Reader): Heading {
   if (approval.outdated) {
     const facts = [approversFact(approval, reader)];
     return { tone: 'warning', label: texts.outdated(version), facts, isAboutChange: true };
+  }
+  if (approval.unreadable !== undefined) {
+    const facts = [approversFact(approval, reader, version)];
+    return { tone: 'warning', label: texts.unreadable(version !== undefined), facts, isAboutChange: true };
   }
   if (approval.setAside === 'replaced') return earlierHeading(approval, reader);
   if (final !== undefined)

@@ -30,12 +30,12 @@ export function Reasons(props: Props & { heading: Heading; people: PeopleNames }
           ),
       )}
       {!isEarlier && <Obstacles approval={approval} />}
-      <ShownChange change={may.decide?.change} />
+      <ShownChange change={may.decide?.change} known={people} />
       {note && !hasOwnReason && <blockquote className={styles.note}>{texts.note(note, noteLabel)}</blockquote>}
       <Remarks approval={approval} nameOf={people.nameOf} />
       {!isEarlier && (
         <>
-          <ChangeSections approval={approval} isAnnounced={isAboutChange} />
+          <ChangeSections approval={approval} known={people} isAnnounced={isAboutChange} />
           <Conditions approval={approval} people={people} />
           <Files files={approval.attachments} />
         </>
@@ -59,7 +59,8 @@ export function Obstacles({ approval }: Pick<Props, 'approval'>): ReactNode {
 
 /** Links to the versions of a page other than the one on screen. An approver has the comparison with their changes. */
 export function VersionLinks({ approval, isEarlier, pageVersion }: Props & { pageVersion?: number }): ReactElement {
-  const { approvedVersion: approved, lastApprovedVersion: last, changesUrl, may } = approval;
+  const { approvedVersion: approved, lastApprovedVersion: last, sections, may } = approval;
+  const changesUrl = sections?.[0]?.url ?? approval.changesUrl;
   const links = [];
   if (changesUrl !== undefined && may.decide === undefined && !isEarlier)
     links.push({ label: texts.compare, url: changesUrl });

@@ -1,14 +1,17 @@
 import type { ReactElement, ReactNode } from 'react';
 import type { ApprovalView, ShownChangeView } from '../../../../src/app/contract';
-import { usePeople } from '../people/people';
+import { type PeopleNames, usePeople } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
 import { formatInstant } from '../ui/dates';
 import { OutsideLink } from '../ui/outside-link';
 import styles from './approval.module.css';
 import { peopleIn, textOf } from './history-text';
 
+/** The names that the page already has, which aren't looked up again. */
+type Known = { known?: PeopleNames };
+
 /** Shows what has changed to a viewer who has yet to decide. */
-export function ShownChange({ change }: { change: ShownChangeView | undefined }): ReactNode {
+export function ShownChange({ change, known }: Known & { change: ShownChangeView | undefined }): ReactNode {
   if (change === undefined) return null;
   return (
     <div
@@ -16,26 +19,33 @@ export function ShownChange({ change }: { change: ShownChangeView | undefined })
       role="status"
     >
       {change.sections.map((section) => (
-        <Section key={section.heading} {...section} />
+        <Section key={section.heading} {...section} known={known} />
       ))}
     </div>
   );
 }
 
-type SectionsProps = {
+type SectionsProps = Known & {
   approval: ApprovalView;
-  /** Set below a heading that says that the content has changed, and who had approved it. */
+  /** Set below a heading that says that the content has changed. */
   isAnnounced?: boolean;
 };
 
 /** Shows the same to everyone else. Their link to Confluence's comparison stands with the links to the versions. */
-export function ChangeSections({ approval: { sections = [], may }, isAnnounced }: SectionsProps): ReactNode {
+export function ChangeSections({ approval: { sections = [], may }, isAnnounced, known }: SectionsProps): ReactNode {
   if (sections.length === 0 || may.decide !== undefined) return null;
   const hidesHeading = isAnnounced && sections.length === 1;
   return (
     <div className={styles.shownChange}>
       {sections.map((section) => (
-        <Section key={section.heading} {...section} url={undefined} hidesHeading={hidesHeading} />
+        <Section
+          key={section.heading}
+          {...section}
+          known={known}
+          url={undefined}
+          approved={undefined}
+          hidesHeading={hidesHeading}
+        />
       ))}
     </div>
   );
@@ -51,17 +61,20 @@ function Section({
   approved,
   editedBy,
   hidesHeading,
+  known,
   url,
   sentences,
   passages,
   notes,
-}: ShownChangeView['sections'][number] & { hidesHeading?: boolean }): ReactElement {
+}: ShownChangeView['sections'][number] & Known & { hidesHeading?: boolean }): ReactElement {
   const quoted = passages.flatMap(({ caption, pieces }) => [caption, ...pieces.map(({ text }) => text)]);
-  const people = usePeople(peopleIn({ text: [approved?.by ?? [], editedBy ?? [], ...sentences, ...quoted].flat() }));
+  const named = peopleIn({ text: [approved?.by ?? [], editedBy ?? [], ...sentences, ...quoted].flat() });
+  const others = usePeople(named.filter((id) => known?.personOf(id) === undefined));
+  const people = { nameOf: (id: string) => known?.personOf(id)?.name ?? others.nameOf(id) };
   return (
     <div>
       {!hidesHeading && <strong>{heading}</strong>}
-      {approved && !hidesHeading && (
+      {approved && (
         <p className="subtle">{texts.approvedOn(textOf({ text: approved.by }, people), formatInstant(approved.at))}</p>
       )}
       {keyed(sentences).map(([key, text]) => (
@@ -80,7 +93,11 @@ function Section({
         <p key={note}>{note}</p>
       ))}
       {editedBy && <p className="subtle">{textOf({ text: editedBy }, people)}</p>}
-      {url && <OutsideLink label={texts.compare} url={url} />}
+      {url && (
+        <p>
+          <OutsideLink label={texts.compare} url={url} />
+        </p>
+      )}
     </div>
   );
 }

@@ -74,8 +74,7 @@ function decisionBadge({ kind, at }: DecisionView, { isApproved, isWholeStep }: 
  * The people who get a row. Once a step is decided, those who weren't needed are left out. An admin's removal stays in
  * view, because the step needs fewer approvals than its definition says.
  */
-export function listedApprovers({ approvers, state, planned }: StepView): readonly ApproverView[] {
-  if (planned !== undefined) return [{ id: planned, delegates: [] }];
+export function listedApprovers({ approvers, state }: StepView): readonly ApproverView[] {
   const listsUndecided = !isFinished(state) || state === 'expired';
   return approvers.filter(({ decision, left, removal }) => {
     if (left !== undefined) return removal !== undefined;

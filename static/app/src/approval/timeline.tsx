@@ -37,7 +37,8 @@ const MAX_UNFOLDED_DECISIONS = 2;
  * while it is on screen stays visible, and so does the last objection to an approval that has failed.
  */
 export function Timeline(props: Props): ReactNode {
-  const { steps, state } = props.approval;
+  const { state } = props.approval;
+  const steps = props.approval.steps.map((step) => withPlannedApprover(step, props.people));
   const groups = toGroups(steps, ({ together }) => together)
     .map((group) => group.filter(({ item }) => hasNews(item, props)))
     .filter((group) => group.length > 0);
@@ -68,6 +69,12 @@ export function Timeline(props: Props): ReactNode {
       )}
     </>
   );
+}
+
+/** A later step shows its person only if their name is at hand, because a lookup costs REST points at every view. */
+function withPlannedApprover(step: StepView, people: PeopleNames): StepView {
+  const { planned: id } = step;
+  return id !== undefined && people.personOf(id) !== undefined ? { ...step, approvers: [{ id, delegates: [] }] } : step;
 }
 
 /** Leaves out a step that was never needed, and an only approver whom the heading names. */

@@ -32,7 +32,7 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
     facts: [
       version !== undefined && approvalTexts.version(version),
       definitionName,
-      !entry.isOnlyStep && task.type !== 'follow-up' && stepName,
+      !entry.isOnlyStep && stepName,
       ...fieldsOf(entry, nameOf),
       isAsked && approvalTexts.requestedBy(nameOf(requester)),
       formerHolder !== undefined && approvalTexts.inPlaceOf(nameOf(formerHolder)),

@@ -19,8 +19,8 @@ export function arrangeCards(view: Approvals, shownIds: readonly string[]): read
   return [...kept, ...added.sort((one, other) => rankOf(one) - rankOf(other) || other.startedAt - one.startedAt)];
 }
 
-/** Approvals that await the viewer come first, then open ones, then the rest. */
+/** Approvals that await the viewer come first, then those that wait for others, then the rest. */
 function rankOf(approval: ApprovalView): number {
   if (awaitsViewer(approval)) return 0;
-  return approval.state === 'pending' ? 1 : 2;
+  return approval.state === 'pending' || approval.turns.length > 0 ? 1 : 2;
 }

@@ -39,7 +39,6 @@ export const approvalTexts = {
   actionFailed: 'Action failed',
   tryAgain: 'Try again',
   reply: (name: string, note: string) => `${name} submitted again: “${note}”`,
-  askedAgain: (isPage: boolean) => `Requested again because the ${isPage ? 'page' : 'work item'} changed`,
   outdatedHint: (mayRestart: boolean) =>
     `${mayRestart ? 'Request' : 'The requester can request'} approval again, or undo the change.`,
 
