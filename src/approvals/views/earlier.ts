@@ -4,13 +4,13 @@ import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { subjectTurnsOf } from '../core/turns/closed-turns';
 import { awaitsEditRenewal } from '../core/turns/edit-renewal';
-import { newestFirst } from '../core/verdict/order';
 import {
   decidingApprovalIn,
   isAbandoned,
   isCancelledAfterObjection,
   lineIn,
   overallVerdictOf,
+  splitByAge,
 } from '../core/verdict/verdict';
 
 /** The IDs of the approvals that the panel folds away. `onSubject` includes deleted approvals, as for a verdict. */
@@ -21,7 +21,9 @@ export const earlierAmong = (onSubject: readonly Approval[], at: Instant): reado
 function hasCard(approval: Approval, onSubject: readonly Approval[], at: Instant): boolean {
   if (approval.status === 'pending') return true;
   if (approval.shelved !== undefined) return false;
-  if (hasNextStep(approval)) return true;
+  const successors = openOrApprovedAfter(approval, onSubject);
+  // A record keeps its turns until the queue has told it of a newer request.
+  if (successors.length === 0 && hasNextStep(approval)) return true;
   if (onSubject.some((other) => isFailedRequestFor(other, approval))) return false;
   if (overallVerdictOf(onSubject, at)?.approval === approval) return true;
 
@@ -30,8 +32,14 @@ function hasCard(approval: Approval, onSubject: readonly Approval[], at: Instant
   const deciding = decidingApprovalIn(line, at);
   if (deciding?.approval !== approval) return isAboutToDecide(approval, line);
   if (deciding.state === 'approved' || deciding.state === 'provisional') return true;
-  return !onSubject.some((other) => replacesDirectRequest(other, approval));
+  return !successors.some((newer) => replacesDirectRequest(newer, approval));
 }
+
+/** Direct requests count as one definition. */
+const openOrApprovedAfter = (approval: Approval, onSubject: readonly Approval[]): readonly Approval[] =>
+  splitByAge(approval, onSubject)
+    .newer.filter((each) => each.definition.id === approval.definition.id && !isDeleted(each))
+    .filter(({ status }) => status === 'pending' || status === 'approved');
 
 const hasNextStep = (approval: Approval): boolean => awaitsEditRenewal(approval) || subjectTurnsOf(approval).length > 0;
 
@@ -41,13 +49,11 @@ const isFailedRequestFor = (request: Approval, { id, outdatedAt }: Approval): bo
 
 /** While a renewal's last decision can be undone, the verdict still comes from the approval before it. */
 const isAboutToDecide = (approval: Approval, line: readonly Approval[]): boolean =>
-  approval.status === 'approved' && !approval.settled && line.toSorted(newestFirst)[0] === approval;
+  approval.status === 'approved' && !approval.settled && splitByAge(approval, line).newer.length === 0;
 
 /** Each direct request has a verdict of its own. An objection stands until someone is asked about other content. */
 function replacesDirectRequest(newer: Approval, older: Approval): boolean {
-  if (!isDirect(newer.definition) || !isDirect(older.definition) || isDeleted(newer)) return false;
-  if (newer === older || newestFirst(newer, older) > 0) return false;
-  if (newer.status !== 'pending' && newer.status !== 'approved') return false;
+  if (!isDirect(older.definition)) return false;
   const isOpposed = older.status === 'rejected' || isCancelledAfterObjection(older);
   return !isOpposed || !isSameContent(currentContent(newer), currentContent(older));
 }
