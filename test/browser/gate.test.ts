@@ -36,7 +36,7 @@ it('adds a workflow rule that blocks the transition until the chosen definition 
 
   await page.goto(addressOf('approval-panel', sandbox, 'ada', { issueKey: 'SHOP-1' }));
   await startApproval(page, 'Release approval');
-  await page.getByText('0 of 2 approved').waitFor();
+  await page.getByText('Waiting for Ben Castle and Cleo Dale').waitFor();
   for (const name of ['ben', 'cleo'] as const) {
     await page.goto(addressOf('approval-panel', sandbox, name, { issueKey: 'SHOP-1' }));
     await page.getByRole('button', { name: 'Approve', exact: true }).click();

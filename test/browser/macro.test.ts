@@ -26,7 +26,9 @@ it('inserts the macro, accepts a decision in it, shows it as outdated after an e
   await page.getByLabel('You are').selectOption(PEOPLE.cleo.accountId);
   await press(macro, 'Decide…');
   await press(dialogOn(page), 'Approve');
-  await dialogOn(page).getByRole('button', { name: 'Read version 2' }).waitFor();
+  await dialogOn(page)
+    .getByRole('heading', { name: /^(Approved, final|Version 2 is approved)/ })
+    .waitFor();
   await press(dialogOn(page), 'Close');
   await macro.getByRole('row', { name: /Second reader.*Cleo Dale.*Approved/ }).waitFor();
 

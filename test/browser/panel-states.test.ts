@@ -60,7 +60,7 @@ it.each([
   await page.getByText(reason).waitFor();
 });
 
-it('shows an editor the changed words, and lets them request again from My work', async () => {
+it('lists an outdated page in its editor’s My work, shows them the changed words, and lets them request again', async () => {
   const page = await open({ ...PANEL_STATES.outdated, viewer: 'ben' });
   await page.goto(addressOf('my-approvals', opened.sandbox, 'ben'));
   await page.getByRole('listitem', { name: 'Return policy' }).getByRole('button', { name: 'Open page' }).waitFor();
@@ -73,6 +73,8 @@ it('shows an editor the changed words, and lets them request again from My work'
   expect(await seriousFaults(page)).toEqual([]);
   await press(page, 'Request again');
   await press(dialogOn(page), 'Request again');
+  await page.getByRole('button', { name: 'Earlier 1 approval' }).waitFor();
+  await company.settle(0.1);
 
   await textsOf('h2').toEqual(['Waiting for Cleo Dale']);
   await focusOn(page.getByRole('article'));

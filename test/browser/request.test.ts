@@ -54,7 +54,7 @@ it('lets an author without Jira ask two colleagues in three clicks on a fresh in
   const dialog = dialogOn(page);
 
   await button(page, 'Approvals').click();
-  await expect.poll(() => byline.getByRole('region', { name: 'Approvals' }).textContent()).toBe('Request approval');
+  await byline.getByText('Slack isn’t connected, so approvers get email.').waitFor();
   await button(byline, 'Request approval').click();
   await focusOn(picker());
   await dialog.getByText('Remote work, version 1').waitFor();
@@ -120,7 +120,7 @@ it('shows each error next to its field, keeps all input, and lists the request b
 
   const card = page.getByRole('article', { name: 'Direct request to Ben Castle and Cleo Dale' });
   await card.getByText(NOTE).waitFor();
-  await card.getByText(/^Due /).waitFor();
+  await card.getByRole('heading', { name: /, due / }).waitFor();
   await page.getByRole('article', { name: 'Direct request to Dev Ellis' }).waitFor();
   expect(await story.approval('ada', SHOP_2)).toMatchObject({ dueOn: dayIn(3), steps: [{ needed: 1 }] });
   expect(await seriousFaults(page)).toEqual([]);

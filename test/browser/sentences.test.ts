@@ -336,7 +336,7 @@ it('saves an imported definition whose field holds no approvers, with a warning'
 });
 
 it('sends edited pages back to their approvers in a new definition', async () => {
-  await open('approvals/blank');
+  await activate(await open('approvals/new'), 'Start from scratch');
 
   await whole().getByText(RENEWS_EDITS).waitFor();
 });
