@@ -50,7 +50,7 @@ it('stays within 40 words for a page that was approved in two steps', async () =
 
 it.each([
   ['provisional', /^Approved, final at \d+:\d\d/, 'Version 3'],
-  ['asked again', /^Waiting for Cleo Dale$/, 'Read version 2, the last approved one'],
+  ['asked again', /^Waiting for Cleo Dale$/, 'Read version 2'],
   ['rejected', /^Ben Castle rejected it$/, '“The rollback plan is missing.”'],
   ['unreadable', /^Baton can’t check this page$/, 'Restrictions'],
 ] as const)('answers first, and gives the reason once, when it is %s', async (state, heading, reason) => {

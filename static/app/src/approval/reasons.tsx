@@ -61,12 +61,14 @@ export function Obstacles({ approval }: Pick<Props, 'approval'>): ReactNode {
 export function VersionLinks({ approval, isEarlier, pageVersion }: Props & { pageVersion?: number }): ReactElement {
   const { approvedVersion: approved, lastApprovedVersion: last, sections, may } = approval;
   const changesUrl = sections?.[0]?.url ?? approval.changesUrl;
+  const isLastExplained = sections?.some((section) => section.approved !== undefined);
+  const readLast = isLastExplained ? texts.readVersion : texts.readLastApproved;
   const links = [];
   if (changesUrl !== undefined && may.decide === undefined && !isEarlier)
     links.push({ label: texts.compare, url: changesUrl });
   if (approved !== undefined && (changesUrl !== undefined || approved.version !== pageVersion))
     links.push({ label: texts.readVersion(approved.version), url: approved.url });
   if (last !== undefined && last.version !== pageVersion && approved === undefined && !isEarlier)
-    links.push({ label: texts.readLastApproved(last.version), url: last.url });
+    links.push({ label: readLast(last.version), url: last.url });
   return <PageLinks links={links} />;
 }
