@@ -93,7 +93,10 @@ describe('at the end of a shift, an open offer', () => {
     const { id, ...desk } = await givenLateOffer({ bert: { hours: shift('16:00', '22:00') } });
     await desk.at('15:59');
     expect(offerOf(desk.state(id))).toMatchObject({ to: ANA, until: berlin(21, '06:10') });
-    expect((await desk.view(id))?.details.map(read)).toEqual([expect.stringContaining('as soon as a colleague can')]);
+    expect((await desk.view(id))?.details.map(read)).toEqual([
+      'Support',
+      expect.stringContaining('or until a colleague can'),
+    ]);
 
     await desk.at('16:00');
 
