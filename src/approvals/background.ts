@@ -40,7 +40,7 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
       ({ isBulk }) => (isBulk ? 'routine' : undefined),
     ),
     archivedTask.handledBy(async (task) =>
-      (await import('./events/archived-definition')).followArchiving(services, task),
+      (await import('./settings/archived-definition')).followArchiving(services, task),
     ),
     existingTask.handledBy(async ({ spaceId }) => (await import('./existing/portions')).continueRun(services, spaceId)),
     fillRequestTask.handledBy(async (task) => (await openRequestForm()).runFill(task)),

@@ -2,7 +2,7 @@ import { shortDigest } from '../../base/shared/attachments/seen-files';
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
-import { stepLabel } from '../../base/shared/step-names';
+import { stepLabel } from '../../base/shared/steps/step-names';
 import { companyFromUrl } from '../../messaging/templates/company';
 import { mailTime } from '../../messaging/templates/mail';
 import type { SubjectName, SubjectState } from '../../site/subjects/core/model';

@@ -1,6 +1,6 @@
 import { isExternal, type PersonId } from '../../base/shared/brand';
 import { list } from '../../base/shared/format';
-import { isUnnamedStep } from '../../base/shared/step-names';
+import { isUnnamedStep } from '../../base/shared/steps/step-names';
 import type { LaterRequest, LaterRequests, LaterSearch } from '../../features/history/engine';
 import type { Approval, Step } from '../core/model';
 import { currentApprovers, exclusionReason, groupsOf, isPassed, readersOf } from '../core/steps/steps';

@@ -1,5 +1,5 @@
 import { isExternal, type PersonId } from '../../base/shared/brand';
-import { quotedStepLabel } from '../../base/shared/step-names';
+import { quotedStepLabel } from '../../base/shared/steps/step-names';
 import type { Trail } from '../../messaging/delivery/describe';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';

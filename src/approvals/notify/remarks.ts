@@ -1,5 +1,5 @@
 import type { PersonId } from '../../base/shared/brand';
-import { stepLabel } from '../../base/shared/step-names';
+import { stepLabel } from '../../base/shared/steps/step-names';
 import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
 import type { Approval } from '../core/model';

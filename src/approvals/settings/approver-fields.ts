@@ -1,5 +1,5 @@
 import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/faults';
-import { stepLabel } from '../../base/shared/step-names';
+import { stepLabel } from '../../base/shared/steps/step-names';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { watchedParts } from '../../site/subjects/core/watched';
 import { MAX_PARTS } from '../definition/check/terms';

@@ -2,7 +2,7 @@ import type { KnownBlock, ModalView } from '@slack/types';
 import type { Instant, PersonId } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { plural } from '../../base/shared/format';
-import { numberedStep } from '../../base/shared/step-names';
+import { numberedStep } from '../../base/shared/steps/step-names';
 import {
   context,
   header,

@@ -2,7 +2,7 @@ import type { InputBlock, KnownBlock, ModalView, MrkdwnElement, PlainTextOption 
 import { type ApprovalId, type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { entryOf } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
-import { stepFact } from '../../base/shared/step-names';
+import { stepFact } from '../../base/shared/steps/step-names';
 import {
   context,
   label,

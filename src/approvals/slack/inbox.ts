@@ -1,7 +1,7 @@
 import { filesText } from '../../base/shared/attachments/shown-files';
 import type { AccountId } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
-import { stepFact } from '../../base/shared/step-names';
+import { stepFact } from '../../base/shared/steps/step-names';
 import { oneLine } from '../../clients/mail/text';
 import { slackDate } from '../../messaging/blocks/elements';
 import { clip } from '../../messaging/blocks/limits';

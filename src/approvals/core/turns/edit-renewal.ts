@@ -1,6 +1,6 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
-import { canRenewEdits } from '../../../base/shared/edit-renewal';
+import { canRenewEdits } from '../../../base/shared/steps/edit-renewal';
 import type { Definition } from '../definition';
 import type { Approval, ClosedApproval, PageEdits } from '../model';
 import { awaitsRequest } from './edit-state';

@@ -1,5 +1,5 @@
 import type { Instant } from '../../../base/shared/brand';
-import { stepLabel } from '../../../base/shared/step-names';
+import { stepLabel } from '../../../base/shared/steps/step-names';
 import type { Mail } from '../../../clients/mail/mail-api';
 import { productOf, spokenName } from '../../../messaging/blocks/elements';
 import type { RenderContext } from '../../../messaging/core/notifier';

@@ -1,6 +1,6 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { listParts } from '../../../base/shared/format';
-import { stepLabel } from '../../../base/shared/step-names';
+import { stepLabel } from '../../../base/shared/steps/step-names';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { MessageContent } from '../../../messaging/templates/content';

@@ -1,5 +1,5 @@
 import { isExternal } from '../../../base/shared/brand';
-import { stepLabel } from '../../../base/shared/step-names';
+import { stepLabel } from '../../../base/shared/steps/step-names';
 import { NEVER } from '../../../base/time/instant';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Doubt } from '../../../site/subjects/core/condition';

@@ -1,5 +1,5 @@
 import { list } from '../../../base/shared/format';
-import { quotedStepLabel } from '../../../base/shared/step-names';
+import { quotedStepLabel } from '../../../base/shared/steps/step-names';
 import { nameOf, toSingleLine } from '../../core/content/field-text';
 import { currentFields, fieldChanges } from '../../core/content/fields';
 import type { Approval, FieldValue } from '../../core/model';

@@ -1,6 +1,6 @@
 import type { InputBlock, KnownBlock, ModalView, PlainTextOption } from '@slack/types';
 import { plural } from '../../../base/shared/format';
-import { isUnnamedStep, numberedStep } from '../../../base/shared/step-names';
+import { isUnnamedStep, numberedStep } from '../../../base/shared/steps/step-names';
 import { REQUEST_FORM } from '../../../messaging/blocks/actions';
 import { context, label, mrkdwn, plain, section, slackDate } from '../../../messaging/blocks/elements';
 import { REQUEST_TITLE } from '../../../messaging/bridge/request-command';

@@ -1,5 +1,5 @@
 import { list } from '../../../../src/base/shared/format';
-import { isUnnamedStep } from '../../../../src/base/shared/step-names';
+import { isUnnamedStep } from '../../../../src/base/shared/steps/step-names';
 import { formatNumber } from '../ui/locale';
 import { plural } from './plural';
 

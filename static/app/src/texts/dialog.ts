@@ -1,4 +1,4 @@
-import { stepFact } from '../../../../src/base/shared/step-names';
+import { stepFact } from '../../../../src/base/shared/steps/step-names';
 import { plural } from './plural';
 
 export const dialogTexts = {

@@ -1,4 +1,4 @@
-import { stepLabel } from '../../../../src/base/shared/step-names';
+import { stepLabel } from '../../../../src/base/shared/steps/step-names';
 
 export const dryRunTexts = {
   title: 'What would happen',

@@ -1,6 +1,6 @@
 import type { PlaceCounts, ShareView } from '../../../../src/app/contract';
 import { list } from '../../../../src/base/shared/format';
-import { quotedStepLabel } from '../../../../src/base/shared/step-names';
+import { quotedStepLabel } from '../../../../src/base/shared/steps/step-names';
 import { placeCounts, stuckCount } from './person';
 import { plural } from './plural';
 

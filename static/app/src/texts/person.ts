@@ -1,6 +1,6 @@
 import type { AccountStatus, DefinitionRoleView, PlaceCounts, PoolPlaceView } from '../../../../src/app/contract';
 import { list } from '../../../../src/base/shared/format';
-import { stepLabel } from '../../../../src/base/shared/step-names';
+import { stepLabel } from '../../../../src/base/shared/steps/step-names';
 import { plural } from './plural';
 
 const approvals = (count: number): string => plural(count, '# open approval', '# open approvals');

@@ -1,4 +1,4 @@
-import { numberedStep } from '../../../../src/base/shared/step-names';
+import { numberedStep } from '../../../../src/base/shared/steps/step-names';
 import { formatNumber } from '../ui/locale';
 import { plural } from './plural';
 

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import type { DefinitionSummary } from '../../../../../src/app/contract';
-import { isUnnamedStep } from '../../../../../src/base/shared/step-names';
+import { isUnnamedStep } from '../../../../../src/base/shared/steps/step-names';
 import { peopleInDryRun } from '../../approval/approvals';
 import { DryRunProblems } from '../../approval/dry-run';
 import { peopleIn, textOf } from '../../approval/history-text';

@@ -1,4 +1,4 @@
-import { defaultStepName, isUnnamedStep } from '../../../../../src/base/shared/step-names';
+import { defaultStepName, isUnnamedStep } from '../../../../../src/base/shared/steps/step-names';
 import { moveItem } from '../../form/lists';
 import { type Form, newStep, type StepForm } from './form';
 

@@ -1,5 +1,5 @@
 import type { DefinitionForm, SpaceOfDefinition } from '../../../../../src/app/contract';
-import { defaultStepName } from '../../../../../src/base/shared/step-names';
+import { defaultStepName } from '../../../../../src/base/shared/steps/step-names';
 import { definitionTexts } from '../../texts/definitions';
 
 const texts = definitionTexts.defaults;

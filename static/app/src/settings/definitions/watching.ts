@@ -1,5 +1,5 @@
-import { canRenewEdits } from '../../../../../src/base/shared/edit-renewal';
 import { isContentField } from '../../../../../src/base/shared/fields';
+import { canRenewEdits } from '../../../../../src/base/shared/steps/edit-renewal';
 import type { Form, StepForm } from './form';
 import { onlyProductIn } from './offered';
 
