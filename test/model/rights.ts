@@ -13,6 +13,8 @@ export type Actor = {
   readonly isModerator?: boolean;
   /** Whether the step that they act on excludes them. */
   readonly isExcluded?: boolean;
+  /** Whether they have edited or own a page that was approved, and then outdated by an edit. */
+  readonly answersForEdit?: boolean;
   readonly isToken?: boolean;
 };
 
@@ -51,7 +53,7 @@ export type Act =
   /** `isNeeded` means that the quorum would be out of reach without the person. */
   | ({ readonly do: 'remove'; readonly isLast: boolean; readonly isNeeded?: boolean } & Taking);
 
-export type Role = 'jira-admin' | 'space-admin' | 'requester' | 'approver' | 'moderator';
+export type Role = 'jira-admin' | 'space-admin' | 'requester' | 'approver' | 'moderator' | 'editor';
 
 /** The roles in which a person may do something. If there are none, Baton must refuse. */
 export function rolesFor(actor: Actor, request: Request, act: Act): Role[] {
@@ -65,6 +67,7 @@ export function rolesFor(actor: Actor, request: Request, act: Act): Role[] {
     requester: actsForRequester(actor, request, act) && mayRequester(request, act),
     approver: actor.isApprover && mayApprover(actor, act),
     moderator: actor.isModerator && act.do === 'close-vote' && !(act.approvesEarly && actor.isExcluded),
+    editor: actor.answersForEdit && act.do === 'restart',
   };
   return (Object.keys(may) as Role[]).filter((role) => may[role]);
 }

@@ -65,6 +65,8 @@ export const PAGES: readonly Place[] = [
   { kind: 'page', id: '50001', key: '', title: 'Handbook', space: 'POL' },
   { kind: 'page', id: '50011', key: '', title: 'Roadmap', space: 'ENG' },
 ];
+/** The owner of both pages, who wrote their first versions. */
+export const PAGE_OWNER = 'gail';
 export const PLACES: readonly Place[] = [...ITEMS, ...PAGES];
 export const nameOfPlace = ({ key, id }: Place) => (key === '' ? `page ${id}` : key);
 
@@ -147,7 +149,7 @@ export function createWorld({ crowd, hasSpaceAdmins }: { crowd: boolean; hasSpac
       fields: { [FIELD.id]: FIELD.handles.map(accountOf), [AMOUNT.id]: AMOUNT.first },
     })),
     pages: defaultWorld.pages.flatMap((page) =>
-      PAGES.filter(({ id }) => id === page.id).map(({ title }) => ({ ...page, title, author: accountOf('gail') })),
+      PAGES.filter(({ id }) => id === page.id).map(({ title }) => ({ ...page, title, author: accountOf(PAGE_OWNER) })),
     ),
     workspaces: [
       { ...workspace, teamId: TEAM, members: [...membersHere(TEAM), ZOE], channels: CHANNELS.map(toChannel) },

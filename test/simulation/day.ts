@@ -2,6 +2,7 @@ import * as access from './actions/access';
 import type { Action } from './actions/action';
 import * as channels from './actions/channels';
 import * as delegations from './actions/delegations';
+import * as edits from './actions/edits';
 import * as facts from './actions/facts';
 import * as lines from './actions/lines';
 import * as lists from './actions/lists';
@@ -24,6 +25,8 @@ import { playBurst, playCalmBurst } from './bursts';
 import { PEOPLE } from './cast';
 import { catchUp } from './catch-up';
 import type { Day } from './day-log';
+import { EDITED } from './edit-plans';
+import { editText } from './happening';
 import { createMechanismLog } from './mechanism-log';
 import { prepareMessages } from './message-log';
 import { createOversightLog } from './oversight/log';
@@ -144,6 +147,7 @@ async function playAtRandom(day: Day, { routes, oversees, hasBursts, often = [] 
   const ofOversight = oversees ? await beginOversight(day) : [];
   for (const plan of stage.plans.filter(asksCrowd)) day.asked.push(await startPlan(day, plan));
   await startEarly(day);
+  await approveEditedPage(day);
   if (hasBursts) await playBurst(day);
   if (beginsWithOutage(stage, routes)) await messages.askDuringOutage.run(day);
   const frequent = often.map((action) => ({ ...action, weight: 15 }));
@@ -195,6 +199,16 @@ async function startEarly(day: Day): Promise<void> {
   if (hasVote) await playVote(day);
 }
 
+/** The page first gets a text that a later edit can restore. */
+export async function approveEditedPage(day: Day): Promise<void> {
+  const plan = day.stage.plans.find(({ name }) => name === EDITED);
+  if (plan === undefined) return;
+  await editText(day, plan.place);
+  day.asked.push(await startPlan(day, plan));
+  await catchUp(day);
+  await edits.approvePage.run(day);
+}
+
 /** A separate random generator makes this choice, so that it doesn't affect the rest of the day. */
 const OUTAGE_SEED_MASK = 0x140;
 const WITH_EARLY_OUTAGE = 0.4;
@@ -203,12 +217,19 @@ const WITH_EARLY_OUTAGE = 0.4;
 const beginsWithOutage = ({ seed, stressesMessages }: Stage, routes: boolean): boolean =>
   stressesMessages && (routes || createDayRandom(seed ^ OUTAGE_SEED_MASK).chance(WITH_EARLY_OUTAGE));
 
-const actionsOn = ({ plans, stressesMessages, stressesLines, stressesSpaces }: Stage): readonly Action[] => [
+const actionsOn = ({
+  plans,
+  stressesMessages,
+  stressesLines,
+  stressesSpaces,
+  stressesEdits,
+}: Stage): readonly Action[] => [
   ...(usesChannels(plans) ? IN_CHANNELS : ACTIONS),
   ...(stressesMessages ? Object.values(messages) : []),
   ...(plans.some(({ direct }) => direct) ? Object.values(requests) : []),
   ...(stressesLines ? Object.values(lines) : []),
   ...(stressesSpaces ? Object.values(spaces) : []),
+  ...(stressesEdits ? Object.values(edits) : []),
 ];
 
 async function liveWithRouting(day: Day, ofApprovals: readonly Action[]): Promise<void> {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, inject, it, onTestFinished } from 'vitest';
 import { judgeDeskDay } from './desk/day';
+import { EDIT_KINDS } from './edit-tally';
 import { judgeExistingDay } from './existing-day';
 import { LINE_KINDS, SPACE_KINDS } from './line-tally';
 import { BURST_KINDS } from './message-tally';
@@ -59,6 +60,8 @@ const stressesLinesOn = (seed: number): boolean => seed % 17 < 4;
 const stressesSpacesOn = (seed: number): boolean => (seed + 14) % 19 < 4 && seed % ROUTES_EVERY !== 0;
 /** On two of every twenty-three days without routing, people get many messages at once. */
 const hasBurstsOn = (seed: number): boolean => seed % 23 < 2 && seed % ROUTES_EVERY !== 0;
+/** On six of every thirty-seven days, people edit an approved page, unless a burst needs the last definition. */
+const stressesEditsOn = (seed: number): boolean => (seed + 17) % 37 < 6 && !hasBurstsOn(seed);
 /** Three of every thirty-one days begin with a moderated vote, unless a line needs the first definition. */
 const hasVoteOn = (seed: number): boolean => (seed + 27) % 31 < 3 && !stressesLinesOn(seed);
 /** A separate random generator chooses the days with a month, so that every kind of day has some. */
@@ -109,6 +112,7 @@ function emphasisFor(seed: number, missing: readonly string[]): Partial<DayOptio
     playsMonth: lacks(MONTH_KINDS),
     hasBursts: !routes && lacks(BURST_KINDS),
     stressesSpaces: !routes && lacks(SPACE_KINDS),
+    stressesEdits: lacks(EDIT_KINDS) && !lacks(BURST_KINDS),
   };
 }
 
@@ -126,6 +130,7 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
       stressesMessages: seed % MESSAGES_EVERY === 0,
       stressesLines: stressesLinesOn(seed),
       stressesSpaces: stressesSpacesOn(seed),
+      stressesEdits: stressesEditsOn(seed),
       choosesPeople: choosesPeopleOn(seed),
       oversees: overseesOn(seed),
       hasBursts: hasBurstsOn(seed),

@@ -18,6 +18,7 @@ export function toForm(plan: Plan): Record<string, unknown> {
       details: terms.details,
       changes: {
         onChange,
+        renew: terms.renewsAfterEdit,
         ignoreMinorEdits,
         files: terms.watchesAmount,
         parts: terms.watchesAmount ? ['summary', AMOUNT.id] : [],

@@ -24,6 +24,7 @@ export type Defect = {
   readonly stressesMessages?: boolean;
   readonly stressesLines?: boolean;
   readonly stressesSpaces?: boolean;
+  readonly stressesEdits?: boolean;
   readonly oversees?: boolean;
   readonly hasBursts?: boolean;
   /** Changes the app itself, or its outgoing calls. */

@@ -45,19 +45,19 @@ export async function happens(day: Day, words: string, act: () => Promise<unknow
   stage.story.tell(typeof done === 'number' && done >= 300 ? `${words}, which is refused: ${done}` : words);
 }
 
-export async function editText(day: Day, place: Place): Promise<void> {
+export async function editText(day: Day, place: Place, wanted?: string): Promise<void> {
   const { stage, world } = day;
   const by = stage.random.pick(readersOf(day, place));
   const minor = stage.random.chance(0.4) && place.kind === 'page';
   // Use only a few distinct texts, so that some edits revert earlier ones.
-  const text = `Version ${stage.random.int(1, 4)} of ${place.title}`;
+  const text = wanted ?? `Version ${stage.random.int(1, 4)} of ${place.title}`;
   await happens(day, `${by} writes "${text}" on ${nameOfPlace(place)}${minor ? ', which is minor' : ''}`, async () => {
     const status = await (place.kind === 'page'
       ? editPage(stage, place.id, by, { text, minor })
       : editItem(stage, place.id, by, { summary: text }));
     if (status >= 300) return status;
     const at = stage.now();
-    world.text.get(place.id)?.set(at, { text, minor, at });
+    world.text.get(place.id)?.set(at, { text, minor, by, at });
     world.editor.get(place.id)?.set(at, by);
     return status;
   });

@@ -1,9 +1,11 @@
 import type { Action } from './actions/action';
+import { editApprovedPage, requestAgainInSlack } from './actions/edits';
 import { reviewLine } from './actions/lists';
 import { commentInChannel, requestChanges, sendToSlack } from './actions/messages';
 import { start } from './actions/panel';
 import { requestMany } from './bursts';
 import { APP, accountOf, ITEMS, PEOPLE } from './cast';
+import { approveEditedPage } from './day';
 import { forgetting, pretended, showAllWorkItems, tampered } from './defects';
 import { testDefects } from './guarding';
 import { here, limit } from './happening';
@@ -56,6 +58,13 @@ const REVIEW_IN_LIST: Scenario = {
 };
 
 testDefects([
+  {
+    name: 'goes on asking for a request that was made',
+    stressesEdits: true,
+    scenario: { steps: [{ run: approveEditedPage }, editApprovedPage, requestAgainInSlack] },
+    sign: /done: .* still asks \w+ to request approval/,
+    change: { calls: pretended(/chat\.update$/, /Sent for approval/) },
+  },
   {
     name: 'never updates a list',
     scenario: REVIEW_IN_LIST,

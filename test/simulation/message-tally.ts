@@ -1,5 +1,6 @@
 import { isEmailedInOutage } from './promises/after-outage';
 import { commentsInChannels, readingsOf, roundsWithNote } from './promises/details';
+import { noticesOfWhatIsDone } from './promises/done';
 import { isResentToSlack, type Kind, postsOf } from './promises/evidence';
 import { currentLists, isOpen } from './promises/lists';
 import { bulkActionsIn, emailedLists } from './promises/many-at-once';
@@ -16,6 +17,7 @@ export const MESSAGE_KINDS: readonly Kind[] = [
   ['round with a note for an external approver', 2, roundsWithNote('external')],
   ['round with a note for a reader without access', 2, roundsWithNote('hidden')],
   ['comment in a channel', 1, (evidence) => commentsInChannels(evidence).length],
+  ['notice that asked for something which was then done', 30, (evidence) => noticesOfWhatIsDone(evidence).length],
   ['post that Slack answered with 503', 60, postsFailedWith('503')],
   ['internal_error after a post that arrived', 7, postsFailedWith('internal_error after the effect')],
   ['internal_error after a post that didn’t arrive', 7, postsFailedWith('internal_error before the effect')],

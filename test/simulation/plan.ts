@@ -79,6 +79,8 @@ export type Plan = {
   readonly terms: {
     readonly undoMinutes: number;
     readonly onChange: 'ignore' | 'tell' | 'mark' | 'ask-again';
+    /** Whether an edited page goes back to its approvers by itself. */
+    readonly renewsAfterEdit?: boolean;
     readonly ignoreMinorEdits: boolean;
     /** Whether the amount is part of the watched content. */
     readonly watchesAmount: boolean;

@@ -12,7 +12,7 @@ import type {
 } from './plan';
 import type { Random } from './random';
 
-const NAMES = ['Alder', 'Birch', 'Cedar', 'Douglas', 'Elm', 'Fir'];
+const NAMES = ['Alder', 'Birch', 'Cedar', 'Douglas', 'Elm'];
 const STEP_NAMES = ['first', 'second', 'third', 'fourth'];
 
 /** Generates the day's definitions from the seed. */

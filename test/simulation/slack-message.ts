@@ -130,6 +130,8 @@ export const clickable = (messages: readonly SeenMessage[]) => messages.filter((
 /** Matches the placeholder for a subject that the reader may not see, or whose access is unknown. */
 export const HIDDEN = /^[^:]+: an? (page|work item)\b/;
 
+export const REQUEST_AGAIN = 'request-again';
+
 const KINDS = ['approve', 'reject', 'request-changes', 'abstain', 'vote'];
 export const kindOfChoice = (id: string) => id.replace(/-form$/, '');
 

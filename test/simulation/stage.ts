@@ -3,6 +3,7 @@ import { createSandbox, type Sandbox, type SandboxOptions, START } from '../../s
 import { withListedRequests } from './burst-plans';
 import { createWorld, TEAMS } from './cast';
 import { type ClickResponse, createClickResponses } from './click-responses';
+import { withEditedPage } from './edit-plans';
 import { inSpaces, withShortLine } from './line-plans';
 import type { Plan } from './plan';
 import { createPlans, inChannels, withDetails, withWaiting } from './plans';
@@ -39,6 +40,7 @@ export type Stage = {
   readonly stressesMessages: boolean;
   readonly stressesLines: boolean;
   readonly stressesSpaces: boolean;
+  readonly stressesEdits: boolean;
   readonly hasVote: boolean;
   readonly slackTrouble: SlackTrouble;
   readonly random: Random;
@@ -81,6 +83,8 @@ export type StageOptions = {
   readonly stressesLines?: boolean;
   /** Spaces have admins and definitions of their own, and get new keys. */
   readonly stressesSpaces?: boolean;
+  /** The day begins with an approved page, which several people then edit. */
+  readonly stressesEdits?: boolean;
   /** The day begins with a vote that has a moderator. */
   readonly hasVote?: boolean;
   /** The last definition leads to lists. */
@@ -123,6 +127,7 @@ export async function openStage({
   stressesMessages = false,
   stressesLines = false,
   stressesSpaces = false,
+  stressesEdits = false,
   choosesPeople = false,
   hasVote = false,
   hasBursts = false,
@@ -212,6 +217,7 @@ export async function openStage({
     ...(choosesPeople ? [withChosenPeople] : []),
     ...(stressesLines ? [withShortLine] : []),
     ...(stressesSpaces ? [inSpaces] : []),
+    ...(stressesEdits ? [withEditedPage] : []),
   ];
   const plans = changes.reduce((all, change) => change(all, seed), plansOf(seed, random, { crowd, stressesMessages }));
   return {
@@ -219,6 +225,7 @@ export async function openStage({
     stressesMessages,
     stressesLines,
     stressesSpaces,
+    stressesEdits,
     hasVote,
     slackTrouble,
     random,

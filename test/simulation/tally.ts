@@ -1,6 +1,7 @@
 import { CHANNELS, ITEMS, OTHER_TEAM, PAGES, PEOPLE, type Place } from './cast';
 import { isInDialog, type SentClick } from './clicking';
 import type { Day } from './day-log';
+import { EDIT_KINDS } from './edit-tally';
 import { acceptedTexts, isApplied, storedClicks } from './invariants/answered';
 import { passedInSilence } from './invariants/asked';
 import { commandsOn } from './invariants/commands';
@@ -303,6 +304,7 @@ const KINDS = [
   ...REQUEST_KINDS,
   ...LINE_KINDS,
   ...SPACE_KINDS,
+  ...EDIT_KINDS,
   ...OVERSIGHT_KINDS,
   ...INVARIANT_KINDS,
   ...VOTE_KINDS,

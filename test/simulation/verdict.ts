@@ -14,6 +14,7 @@ import { channelPromises } from './promises/channels';
 import { clickPromises } from './promises/clicks';
 import { connectionPromises } from './promises/connections';
 import { commentPromises, detailPromises } from './promises/details';
+import { donePromises } from './promises/done';
 import { erasurePromises } from './promises/erasure';
 import { type Evidence, gather, nameOf } from './promises/evidence';
 import { summaryPromises, unaskedPromises } from './promises/failures';
@@ -166,6 +167,7 @@ async function playAndCheck(
     ...refusalPromises(evidence),
     ...(await connectionPromises(evidence)),
     ...noticePromises(evidence, new Set((await failedIn(day, 'notifications/search')).flat())),
+    ...donePromises(evidence),
     ...gonePromises(evidence),
     ...awayPromises(evidence),
     ...mechanismPromises(evidence),
@@ -200,7 +202,7 @@ async function playAndCheck(
   const afterMonth = [...month.broken, ...(await stuckPromises(day)), ...(await invariantPromises(day))];
   if (hasApprovedSince(day, monthFrom)) afterMonth.push(...(await verdictsAtRest(day)));
   const overdue = await passOverdueDays(day);
-  const later = [...afterMonth, ...overduePromises(overdue), ...(await erasurePromises(day))];
+  const later = [...afterMonth, ...overduePromises(overdue), ...donePromises(overdue), ...(await erasurePromises(day))];
   return {
     broken: [...new Set([...broken, ...later])],
     tally: new Map([...tally, ...deletionsIn(month), ...laterIn(overdue)]),

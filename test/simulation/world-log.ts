@@ -10,6 +10,7 @@ import {
   GROUPS,
   handleOf,
   ITEMS,
+  PAGE_OWNER,
   PAGES,
   PLACES,
   type Place,
@@ -37,7 +38,7 @@ export function createTimeline<T>(first: T): Timeline<T> {
 }
 
 type People = readonly string[];
-export type Edit = { readonly text: string; readonly minor: boolean; readonly at: number };
+export type Edit = { readonly text: string; readonly minor: boolean; readonly by: string; readonly at: number };
 
 export const labelKey = ({ id }: Pick<Place, 'id'>, label: string) => `${id} ${label}`;
 
@@ -81,7 +82,7 @@ export const createWorldLog = (PEOPLE: readonly string[]): WorldLog => ({
   members: GROUPS.map(({ handles }) => createTimeline<People>(handles)),
   field: byId<People>(ITEMS, () => FIELD.handles),
   assignee: byId<string | undefined>(ITEMS, () => undefined),
-  editor: byId(PAGES, () => 'gail'),
+  editor: byId(PAGES, () => PAGE_OWNER),
   text: byId<Edit | undefined>([...ITEMS, ...PAGES], () => undefined),
   facts: byId<Facts>(PLACES, ({ space }) => ({ space, amount: AMOUNT.first, priority: 'Medium', isClosed: false })),
   admins: createTimeline<People>(ADMINS),

@@ -7,6 +7,7 @@ import { type Order, outcomesOf } from '../oversight/log';
 import { isFault } from '../panel';
 import type { Poll } from '../polling';
 import type { Operation } from '../scheduler';
+import { editorsAndOwnerOf } from './edits';
 import { couldOpen, factsDuring, isSpaceAdmin } from './facts';
 import { type Change, type Observed, type ReadPeriod, standingFor } from './observed';
 
@@ -85,6 +86,7 @@ export function rolesOf(observed: Observed, command: Command, isApprover = wasLi
   const { by: id, isByToken: isToken, readFrom, at } = command;
   const act = actOf(observed, command);
   const hasAccess = couldOpen(observed, id, command);
+  const answersForEdit = act.do === 'restart' && editorsAndOwnerOf(observed, at).includes(id);
   const requesters = new Set(polls.slice(Math.max(0, lastBefore(polls, readFrom))).map((each) => each.requester));
   const roles = day.world.admins.between(readFrom, at).flatMap((admins) =>
     factsDuring(observed, command).flatMap(({ space }) =>
@@ -94,6 +96,7 @@ export function rolesOf(observed: Observed, command: Command, isApprover = wasLi
           hasAccess,
           isToken,
           isApprover,
+          answersForEdit,
           isModerator: isModerator(observed, command),
           isExcluded: isExcluded(observed, command, requester),
         };

@@ -4,6 +4,7 @@ import type { Asks } from '../plan';
 import { brokenOf } from '../routing/evidence';
 import { isOpenToApp } from '../world-log';
 import { type Command, commandsOn, givesTo, rolesOf } from './commands';
+import { approvalsOfOwnEdits } from './edits';
 import { isEscalationDue } from './escalation';
 import { couldOpen, factsDuring, isSpaceAdmin } from './facts';
 import { type Applied, type Observed, observedOn, type ReadPeriod, standingFor } from './observed';
@@ -18,6 +19,7 @@ const CACHED_MS = 300_000;
 export const entitled = (observed: Observed): string[] => [
   ...unentitledStart(observed),
   ...returnsOfRemoved(observed),
+  ...approvalsOfOwnEdits(observed),
   ...observed.applied.flatMap((decision) => unentitledDecision(observed, decision)),
   ...commandsOn(observed).flatMap((command) => (command.isConfirmed ? unentitledCommand(observed, command) : [])),
 ];

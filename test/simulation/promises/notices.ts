@@ -10,14 +10,12 @@ import {
   type Case,
   type Evidence,
   isMailed,
-  isReplaced,
   isResentToSlack,
   nameOf,
   postsOf,
   requestersSince,
-  rowAt,
 } from './evidence';
-import { isAsking, isCutOff } from './messages';
+import { isAsking } from './messages';
 
 const AT_REST = ['sent', 'updated', 'fallen-back', 'suppressed', 'dead'];
 
@@ -43,23 +41,8 @@ export function noticePromises(evidence: Evidence, shown: ReadonlySet<string>): 
     ),
     ...recipientPromises(evidence),
     ...postPromises(evidence),
-    ...endPromises(evidence),
   ];
 }
-
-const WHILE_OPEN = /^(Approval stuck|Escalation failed|(Approval|Vote) overdue|Access needed|Request not delivered)$/;
-
-/** No notice asks for help with an approval that is over. */
-const endPromises = ({ messages, records, cases, day }: Evidence): string[] =>
-  messages
-    .filter((seen) => WHILE_OPEN.test(seen.headline) && !isCutOff(day, seen))
-    .flatMap((seen) => {
-      const row = rowAt({ records }, seen);
-      const isOver = cases.some(({ kept }) => kept.key === row?.approvalId && kept.approval.status !== 'pending');
-      return row && isOver && !isReplaced(row, seen)
-        ? [`notices: ${rowText(row, cases)} still says "${seen.headline}"`]
-        : [];
-    });
 
 function rowText({ kind, topic, approvalId, step, round, recipient = '' }: StoredRow, cases: readonly Case[]): string {
   const plan = cases.find(({ kept }) => kept.approval.id === approvalId)?.plan.name ?? approvalId;

@@ -1,0 +1,55 @@
+import { PAGE_OWNER } from '../cast';
+import type { Edit } from '../world-log';
+import { isBoundToContent } from './facts';
+import { approvalsOf, type Observed, observedOn } from './observed';
+
+/** Who has edited a page since it was approved, according to the simulation's own log. */
+
+export const formerOf = ({ day, polls }: Observed): Observed | undefined =>
+  observedOn(day).find(({ id }) => id === polls[0]?.follows);
+
+/** The approval itself if it was approved by then, or else the last approved one that it restarts or renews. */
+function lastApprovedOf(observed: Observed | undefined, at: number): Observed | undefined {
+  if (observed === undefined || observed.plan.place.kind !== 'page') return undefined;
+  const isApproved = observed.polls.findLast((poll) => poll.at <= at)?.state === 'approved';
+  return isApproved ? observed : lastApprovedOf(formerOf(observed), at);
+}
+
+/** Begins with the edit that made the text at `from`. */
+const editsBetween = ({ day, plan }: Observed, from: number, to: number): readonly (Edit | undefined)[] =>
+  day.world.text.get(plan.place.id)?.between(from, to) ?? [];
+
+/** The people who may have the right to request approval again because of an edit: its editors, and the page's owner. */
+export function editorsAndOwnerOf(observed: Observed, at: number): readonly string[] {
+  const approved = lastApprovedOf(observed, at);
+  const close = approved && approvalsOf(approved).at(-1);
+  if (approved === undefined || close === undefined || !isBoundToContent(observed)) return [];
+  // An edit that was ignored as minor comes to light with the next one.
+  const from = observed.plan.terms.ignoreMinorEdits ? 0 : close.readFrom;
+  const editors = editsBetween(observed, from, at)
+    .slice(1)
+    .flatMap((edit) => edit?.by ?? []);
+  return editors.length === 0 ? [] : [...editors, PAGE_OWNER];
+}
+
+/** The people whose edits this request is about beyond doubt: they changed the text since it last was the approved one. */
+export function editorsBehind(observed: Observed): readonly string[] {
+  const [start] = observed.polls;
+  const approved = start && lastApprovedOf(formerOf(observed), start.readFrom);
+  const close = approved && approvalsOf(approved).at(-1);
+  if (!start || !close || !isBoundToContent(observed) || observed.plan.terms.ignoreMinorEdits) return [];
+  const approvedTexts = editsBetween(observed, close.readFrom, close.at).map((edit) => edit?.text);
+  const edits = editsBetween(observed, close.at, start.readFrom);
+  const undoneAt = edits.findLastIndex((edit) => approvedTexts.includes(edit?.text));
+  const changes = edits.filter((edit, index) => index > undoneAt && edit?.text !== edits[index - 1]?.text);
+  return [...new Set(changes.flatMap((edit) => edit?.by ?? []))];
+}
+
+/** In the request after an edit, a step that excludes the requester or the last editor excludes every editor. */
+export function approvalsOfOwnEdits(observed: Observed): string[] {
+  const excludesEditors = (step: number) =>
+    observed.plan.steps[step]?.exclude.some((each) => each === 'requester' || each === 'last-editor');
+  return observed.applied
+    .filter(({ kind, step, by }) => kind === 'approve' && excludesEditors(step) && editorsBehind(observed).includes(by))
+    .map(({ by, step }) => `${by} approves their own edit in step ${step}`);
+}
