@@ -1,6 +1,6 @@
 /** What anyone might try. */
 
-import type { Person } from './company';
+import { isMember, PAGE_OWNER, type Person } from './company';
 import { type Approval, at, type Memory, setupOf } from './memory';
 import type { Extra, Setup } from './setups';
 import type { Step } from './step';
@@ -20,14 +20,13 @@ export function actionsIn(setup: Setup, memory: Memory, most: number): Action[] 
   const hasRoom = approvals.length < most;
   // An absence matters only to clocks.
   const hasClock = setup.isDirect || setup.steps.some(({ deadline }) => deadline);
-  const edits = setup.edits?.map((kind): Action => ({ do: 'edit', kind: kind === 'title' ? undefined : kind }));
   const isUpgrading = plays(setup, 'upgrade') && !memory.isUpgraded && approvals.some(({ outcome }) => !outcome);
   const all: Action[] = [
     ...(hasRoom ? startsIn(setup, memory) : []),
     { do: 'wait' },
     { do: 'wait-almost' },
     ...onlyIf(has(setup, 'pause'), { do: 'pause' }),
-    ...(edits ?? [{ do: 'edit' }]),
+    ...editsIn(setup),
     { do: 'move' },
     ...onlyIf(has(setup, 'outsiders'), { do: 'access' }, { do: 'secure' }),
     ...SWITCHES.filter((name) => plays(setup, name)).map((name) => ({ do: name })),
@@ -38,6 +37,17 @@ export function actionsIn(setup: Setup, memory: Memory, most: number): Action[] 
     ...approvals.flatMap((approval, n) => actionsOn(setup, approval, n, hasRoom)),
   ];
   return setup.plays ? all.filter((action) => plays(setup, action.do)) : all;
+}
+
+function editsIn({ versions, edits = ['title'] }: Setup): Action[] {
+  if (versions) return versions.map((version) => ({ do: 'edit', ...version }));
+  return edits.map((kind) => ({ do: 'edit', kind: kind === 'title' ? undefined : kind }));
+}
+
+/** Where a page has editors, they and its owner try what managers do elsewhere. */
+function peopleActingOn(setup: Setup): Person[] {
+  const editors = setup.versions?.flatMap(({ by }) => (by && isMember(by) ? [by] : []));
+  return editors ? [...new Set<Person>(['rita', ...editors, PAGE_OWNER, 'ada'])] : managersOf(setup);
 }
 
 /** A direct request starts once, because a second one would be another line. */
@@ -53,7 +63,7 @@ function startsIn(setup: Setup, { approvals, on }: Memory): Action[] {
 
 function actionsOn(setup: Setup, approval: Approval, n: number, hasRoom: boolean): Action[] {
   const actions: Action[] = [];
-  for (const by of managersOf(setup)) {
+  for (const by of peopleActingOn(setup)) {
     if (hasRoom) actions.push({ do: 'restart', n, by });
     if (approval.outcome === undefined) actions.push({ do: 'cancel', n, by });
     else actions.push({ do: 'archive', n, by }, { do: 'delete', n, by });

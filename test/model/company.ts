@@ -19,6 +19,12 @@ export const MANAGERS: Partial<Record<Person, Person>> = { oli: 'ben', tom: 'cle
 /** The owner of a definition for the portal. */
 export const OWNER = 'sam';
 
+export const PAGE_OWNER = 'sam';
+
+/** The author of a page's version. */
+export type Editor = Person | 'app' | 'guest';
+export const isMember = (editor: Editor): editor is Person => editor !== 'app' && editor !== 'guest';
+
 /**
  * The kinds of edit: of the title, of a page's text without notifying watchers, of white space, of a custom field, and
  * of an attached file. Each flips one bit of the content, so a second edit of a kind goes back.

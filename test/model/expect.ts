@@ -1,6 +1,6 @@
 /** Whether Baton has to accept an action, or to refuse it. */
 
-import { DAY, inField, type Person } from './company';
+import { DAY, inField, PAGE_OWNER, type Person } from './company';
 import {
   type Acted,
   type Approval,
@@ -9,6 +9,7 @@ import {
   canPass,
   definedIn,
   hasObjected,
+  isChosen,
   isFinal,
   isGone,
   isInScope,
@@ -66,7 +67,18 @@ export function expected(setup: Setup, memory: Memory, action: Action): Expected
 }
 
 const rolesOf = ({ setup, memory, approval, acted }: Target, by: Person, act: Act): Role[] =>
-  rolesFor(actorOf(memory, by, acted), requestOf(setup, memory, approval, acted), act);
+  rolesFor(
+    { ...actorOf(memory, by, acted), answersForEdit: answersForEdit(memory, approval, by) },
+    requestOf(setup, memory, approval, acted),
+    act,
+  );
+
+/** The approval was outdated by an edit, or it is the request after an edit and has failed. */
+function answersForEdit({ editors, content }: Memory, approval: Approval, by: Person): boolean {
+  if (editors === undefined || approval.outcome === undefined) return false;
+  const isAboutEdit = approval.outcome === 'approved' ? approval.content !== content : approval.editors !== undefined;
+  return isAboutEdit && (by === PAGE_OWNER || editors.includes(by));
+}
 
 export function rolesIn(setup: Setup, memory: Memory, action: OnApproval): Role[] {
   const target = targetOf(setup, memory, action);
@@ -147,7 +159,7 @@ function without({ memory }: Target, { step, defined }: Acted, from: Person) {
 function expectedWithRight(target: Target, action: OnApproval): Expected {
   const { memory, approval, acted } = target;
   if (action.do === 'archive' || action.do === 'delete') return { must: isFinal(approval) && !approval.shelved };
-  if (action.do === 'restart') return { must: canRestart(target) };
+  if (action.do === 'restart') return { must: canRestart(target) && isOwedRestart(target, action.by) };
   if (action.do === 'replace') return expectedReplacement(target, action);
   if (acted === undefined) return { must: true };
   if (action.do === 'move-due-date' || action.do === 'shorten-due-date')
@@ -163,6 +175,13 @@ function canRestart({ setup, memory, approval }: Target): boolean {
     setup.isDirect && memory.approvals.findLast(({ isBeside }) => isBeside === approval.isBeside) !== approval;
   const isRetired = approval.isBeside && memory.on.includes('retire');
   return applies(setup, memory) && approval.shelved !== 'delete' && !isUsedUp && !isRetired;
+}
+
+/** An editor's button is on the newest approval, unless becoming the requester would take their place as an approver. */
+function isOwedRestart(target: Target, by: Person): boolean {
+  const { setup, memory, approval } = target;
+  if (rolesOf(target, by, { do: 'restart' }).some((role) => role !== 'editor')) return true;
+  return approval === memory.approvals.at(-1) && !memory.skipped?.includes(by) && !isChosen(setup, by);
 }
 
 const takesPart = ({ step }: Acted, person: Person): boolean =>

@@ -2,6 +2,7 @@
 
 import { DAY, type Person } from './company';
 import { isPastDeadline } from './deadline';
+import { isEditUndone, isRenewalDue } from './edits';
 import { expected, isHeldUp } from './expect';
 import {
   type Cause,
@@ -36,7 +37,8 @@ import {
 import { isDecision, isRequest, mayBeSilent, noteAction, noteShown, reachesClock } from './remember';
 import type { Setup } from './setups';
 import { type Place, passes, type Step } from './step';
-import type { Action, Shown, ShownStep, ShownVerdict } from './story';
+import type { Action, Asked, Shown, ShownStep, ShownVerdict } from './story';
+import { faultOfTurns } from './turns';
 
 /** A fault begins with the invariant that it breaks, or with "Honest" if Baton holds up people who did nothing wrong. */
 type Fault = string | false | undefined;
@@ -63,7 +65,9 @@ export function judge(setup: Setup, before: Memory, action: Action, shown: Shown
     const fault = faultOfLine(scene, at(shown.verdicts, index));
     if (fault) return { memory, fault };
   }
-  return { memory, fault: faultOfLabels(scenes, shown) || faultOfStates(scenes, shown) || undefined };
+  const fault =
+    faultOfLabels(scenes, shown) || faultOfStates(scenes, shown) || faultOfRequests(setup, before, action, shown);
+  return { memory, fault: fault || (shown.page && faultOfTurns(memory, shown.page)) };
 }
 
 const FIRST_LINE = [{}] as const;
@@ -82,11 +86,15 @@ type Scene = {
 
 function faultOfLine(scene: Scene, verdict: ShownVerdict): Fault {
   for (const { id } of scene.line) {
-    const fault = faultOfSteps(scene, id) || faultOfOutcome(scene, id);
+    const fault = faultOfRequester(scene, id) || faultOfSteps(scene, id) || faultOfOutcome(scene, id);
     if (fault) return fault;
   }
   return faultOfStarts(scene) || faultOfVerdict(scene, verdict) || faultOfCopies(verdict);
 }
+
+const faultOfRequester = ({ memory, shown }: Scene, n: number): Fault =>
+  at(shown.approvals, n).requester !== at(memory.approvals, n).requester &&
+  'Entitled: a request is in the wrong person’s name';
 
 const toldIn = (line: Line<number>, n: number): Told<number> =>
   at(
@@ -98,6 +106,8 @@ const toldIn = (line: Line<number>, n: number): Told<number> =>
 function faultOfStarts(scene: Scene): Fault {
   const { before, memory, action, line, which } = scene;
   const started = isRequest(action) ? [] : line.filter(({ id }) => id >= before.approvals.length);
+  if (isRenewalDue(before, memory.now))
+    return started.length !== 1 && 'Started: an edit did not go to the approvers once';
   const isDue = memory.isStartDue && !which.isBeside && !memory.on.includes('delay');
   if (isDue) memory.isStartDue = false;
   const due = [...(isDue ? [undefined] : []), ...renewalsDue(scene)];
@@ -166,6 +176,7 @@ function faultOfGrounds({ setup, which, before, memory, action }: Scene, n: numb
       return !isDue('expire') && !isDue('approve') && 'Honest: it expired before its deadline';
     case 'cancelled': {
       if ((action.do === 'cancel' || action.do === 'restart') && action.n === n) return undefined;
+      if (isEditUndone(memory, approval)) return undefined;
       // Cancelling ends a silence, so this looks at the approval as it was before.
       const approvals = memory.approvals.with(n, before.approvals[n] ?? approval);
       const line = lineIn(setup, { ...memory, approvals }, which);
@@ -272,6 +283,17 @@ function causesOf(action: Action, before: Memory, memory: Memory): Cause[] {
   if (action.do === 'cancel') return ['cancelled'];
   const rejections = ({ approvals }: Memory) => approvals.filter(({ outcome }) => outcome === 'rejected').length;
   return rejections(memory) < rejections(before) ? ['rejection-undone'] : [];
+}
+
+/** An edit is news once: an approver who hasn't decided keeps their request, except where silence approves. */
+function faultOfRequests(setup: Setup, before: Memory, action: Action, { asked }: Shown): Fault {
+  if (action.do !== 'edit' && action.do !== 'wait') return undefined;
+  const isRepeated = ({ n, step, who }: Asked): boolean => {
+    const approval = before.approvals[n];
+    if (approval === undefined || definedIn(setup, approval, step).deadline?.does === 'approve') return false;
+    return placeOf(at(approval.steps, step), who)?.hasUnansweredRequest === true;
+  };
+  return asked.some(isRepeated) && 'Honest: an undecided approver is asked twice';
 }
 
 function faultOfCopies({ holder, copies }: ShownVerdict): Fault {

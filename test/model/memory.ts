@@ -1,6 +1,17 @@
 /** All that the model keeps of a story. Two stories that leave the same memory have the same future. */
 
-import { type Content, INVOLVED, MANAGERS, OWNER, type Person, ROLE, type Space, sizeOf } from './company';
+import {
+  type Content,
+  type Editor,
+  INVOLVED,
+  isMember,
+  MANAGERS,
+  OWNER,
+  type Person,
+  ROLE,
+  type Space,
+  sizeOf,
+} from './company';
 import type { Told } from './line';
 import { type Actor, countsIn, type Request } from './rights';
 import type { Setup, StepSetup } from './setups';
@@ -12,6 +23,12 @@ export type Approval = {
   formerRequesters?: Person[];
   /** The subject's reporter now. */
   reporter: Person;
+  /** The author of the page's current version, once that has changed. */
+  lastEditor?: Editor;
+  /** The people whose edits of an approved page it is about. */
+  editors?: readonly Editor[];
+  /** Why it started, unless someone asked by hand. */
+  cause?: 'edit' | 'validity';
   /** Whether it belongs to the second line. */
   isBeside?: true;
   follows?: number;
@@ -46,6 +63,13 @@ export type Memory = {
   content: Content;
   /** The edits that Baton can't have seen, because the subject is hidden from it. */
   hiddenEdits?: Content;
+  lastEditor?: Editor;
+  /** Everyone who has edited the page since it was last approved as it stood, by their last edit. */
+  editors?: readonly Editor[];
+  /** The authors of versions that Baton hasn't read. */
+  skipped?: readonly Person[];
+  /** Set while an edit waits to go to the approvers. */
+  renewal?: { readonly dueAt: number; readonly latestAt: number };
   space: Space;
   ben?: 'away' | 'delegate' | 'leave';
   on: readonly Switch[];
@@ -99,6 +123,8 @@ export const isOpenToOutsiders = (setup: Setup, memory: Memory): boolean =>
 export const isNeeded = ({ when }: StepSetup, { content }: Memory): boolean =>
   when === undefined || when === sizeOf(content);
 export const isWatched = ({ onChange }: Setup): boolean => onChange === 'mark' || onChange === 'ask-again';
+export const isChosen = ({ isDirect, steps }: Setup, who: Person): boolean =>
+  isDirect === true && steps.some(({ asks }) => asks.includes(who));
 export const isFinal = ({ outcome, undo }: Approval): boolean => outcome !== undefined && undo === undefined;
 export const isObjection = (answer?: Answer): boolean =>
   answer?.kind === 'reject' || answer?.kind === 'request-changes';
@@ -116,7 +142,10 @@ export function definedIn(setup: Setup, approval: Approval, index: number): Defi
   const excluded = excludes.flatMap((each) => {
     if (each === 'earlier-deciders') return [];
     if (each === 'reporter') return [reporter];
-    return each === 'requester' ? [requester, ...formerRequesters] : [INVOLVED[each]];
+    if (each === 'assignee') return [INVOLVED.assignee];
+    const { lastEditor = INVOLVED['last-editor'], editors = [] } = approval;
+    // A colleague's small correction doesn't let anyone approve their own edit.
+    return [...(each === 'requester' ? [requester, ...formerRequesters] : [lastEditor]), ...editors].filter(isMember);
   });
   if (defined.from === 'manager' || (setupOf(setup, approval).isPortal && excludes.includes('requester')))
     excluded.push(requester, ...formerRequesters, reporter);
@@ -185,7 +214,7 @@ export const hasObjected = (step: Step, who: Person): boolean => {
 export const hasRejection = ({ steps }: Approval): boolean =>
   steps.some(({ places }) => places.some(({ answer }) => answer?.kind === 'reject'));
 
-const hasObjection = (step: Step): boolean =>
+export const hasObjection = (step: Step): boolean =>
   step.places.some(({ answer }) => isObjection(answer)) || step.objectors.some((who) => hasObjected(step, who));
 
 function consentSince(setup: Setup, { steps }: Approval): number {

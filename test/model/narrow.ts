@@ -57,6 +57,31 @@ const deadline = (due: StepSetup['deadline']): Narrow => ({
   depth: 5,
 });
 
+const APPROVED = [
+  { do: 'start', by: 'rita' },
+  { do: 'approve', n: 0, step: 0, by: 'ben' },
+] as const;
+/** Ben is an approver, and Tom corrects the text. */
+const BEN_AND_TOM = [{ by: 'ben' }, { by: 'tom', kind: 'minor' }] as const;
+const RENEWED = [...APPROVED, { do: 'edit', by: 'tom', kind: 'minor' }, { do: 'wait' }] as const;
+/** Eight edits, each a minute before the renewal, of which none brings back the approved text. */
+const EDITED_FOR_HOURS = (['title', ...Array<'minor'>(7).fill('minor')] as const).flatMap(
+  (kind) => [{ do: 'edit', by: 'tom', kind }, { do: 'wait-almost' }] as const,
+);
+
+const editedPage = (step: Partial<StepSetup>, more: Partial<Narrow> = {}): Narrow => ({
+  steps: [{ ...either, fail: 1, ...step }],
+  onChange: 'ask-again',
+  renewsAfterEdit: true,
+  isPage: true,
+  versions: BEN_AND_TOM,
+  opening: APPROVED,
+  plays: ['edit', 'wait', 'approve', 'restart'],
+  depth: 4,
+  most: 3,
+  ...more,
+});
+
 export const NARROW = {
   'beside-direct': {
     steps: [either],
@@ -248,6 +273,41 @@ export const NARROW = {
   'ignored-minor-edits': edits('ask-again', { isPage: true, edits: ['title', 'minor'], ignores: ['minor'] }),
   'all-watched': { ...edits('ask-again', { edits: ['spaces', 'field', 'file'] }), depth: 5 },
   'little-watched': edits('mark', { edits: ['spaces', 'field', 'file'], ignores: ['spaces', 'field', 'file'] }),
+
+  'edited-page': editedPage({}),
+  'edited-by-approver': editedPage({ excludes: ['last-editor'] }),
+  'edited-by-requester': editedPage({}, { versions: [{ by: 'ben' }, { by: 'rita', kind: 'minor' }] }),
+  'edited-by-others': editedPage(
+    { excludes: ['last-editor'] },
+    {
+      versions: [{ by: 'ben' }, { by: 'app', kind: 'minor' }, { by: 'guest', kind: 'spaces' }],
+      plays: ['edit', 'wait', 'wait-almost', 'approve', 'leave'],
+    },
+  ),
+  'edited-unseen': editedPage(
+    {},
+    {
+      versions: [
+        { by: 'tom', skipped: 'ben' },
+        { by: 'tom', kind: 'minor' },
+      ],
+    },
+  ),
+  'edited-in-vain': editedPage(
+    { deadline: { after: 240, does: 'expire' } },
+    { opening: RENEWED, plays: ['edit', 'wait', 'approve', 'reject', 'request-changes', 'cancel', 'restart'] },
+  ),
+  'edited-for-hours': editedPage({}, { opening: [...APPROVED, ...EDITED_FOR_HOURS], depth: 2 }),
+  'edited-while-valid': editedPage(
+    {},
+    { validDays: 2, renewDaysBefore: 1, plays: ['edit', 'wait', 'approve'], depth: 6 },
+  ),
+  'edited-without-renewal': editedPage({}, { renewsAfterEdit: false, plays: ['edit', 'approve', 'reject', 'restart'] }),
+  'edited-under-silence': editedPage({ ...silent, excludes: [] }, { depth: 3 }),
+  'edited-direct': editedPage(
+    {},
+    { ...direct, renewsAfterEdit: false, opening: [...APPROVED, { do: 'wait' }], depth: 3 },
+  ),
 
   'shut-out': {
     ...SETUPS.outsiders,

@@ -5,13 +5,16 @@ import {
   DAY,
   EDITS,
   type EditKind,
+  INVOLVED,
   inField,
+  isMember,
   otherSpace,
   PEOPLE,
   type Person,
   type Space,
 } from './company';
 import { isPastDeadline } from './deadline';
+import { forgetSettledEdits, isRenewalDue, noteVersions, renewerIn } from './edits';
 import { applies, isHeldUp, minutesGivenBy, rolesIn } from './expect';
 import {
   type Approval,
@@ -102,6 +105,7 @@ function noteEffect(setup: Setup, memory: Memory, action: Action): void {
       return;
     case 'edit':
       edit(setup, memory, action.kind);
+      if (setup.isPage) noteEditor(setup, memory, action);
       return;
     case 'move':
       memory.space = otherSpace(memory.space);
@@ -176,6 +180,24 @@ function edit({ ignores = [] }: Setup, memory: Memory, kind: EditKind = 'title')
     if (kind === 'minor' ? isIgnored : approval.overlooksEdit) overlook(approval);
 }
 
+function noteEditor(
+  setup: Setup,
+  memory: Memory,
+  { by = INVOLVED['last-editor'], skipped, kind = 'title' }: Of<'edit'>,
+): void {
+  const { lastEditor: former = INVOLVED['last-editor'] } = memory;
+  if (!setup.ignores?.includes(kind)) noteVersions(setup, memory, skipped ? [skipped, by] : [by]);
+  if (skipped) memory.skipped = [...new Set([...(memory.skipped ?? []), skipped])];
+  if (by === former) return;
+  memory.lastEditor = by;
+  for (const approval of memory.approvals.filter(({ outcome }) => !outcome)) {
+    approval.lastEditor = by;
+    if (!isMember(former)) continue;
+    for (const [index, step] of approval.steps.entries())
+      admit(definedIn(setup, approval, index), memory, step, former);
+  }
+}
+
 function overlook(approval: Approval): void {
   const flipped = (content?: Content) => (content === undefined ? undefined : content ^ EDITS.minor);
   approval.overlooksEdit = !approval.overlooksEdit;
@@ -229,6 +251,7 @@ function answer(setup: Setup, memory: Memory, action: Answering, kind: Decision)
   const isAlone =
     place.kind === 'escalation' || (place.who === 'tom' && isEscalated(at(setup.steps, action.step), step));
   place.answer = { kind, option: action.option, by: action.by, content, since, isAlone: isAlone || undefined };
+  place.hasUnansweredRequest = false;
   place[place.who === action.by ? 'knows' : 'delegateKnows'] = content;
   at(memory.approvals, action.n).undo = undefined;
 }
@@ -338,25 +361,33 @@ const objectorsIn = ({ objectors = [], steps }: Approval): Person[] =>
 /** Changes `memory` for what Baton shows after the action. */
 export function noteShown(setup: Setup, memory: Memory, action: Action, { approvals, asked }: Shown): void {
   for (const [n, shown] of approvals.entries()) {
-    memory.approvals[n] ??= newApproval(setupOf(setup, shown), memory, shown);
+    memory.approvals[n] ??= newApproval(setupOf(setup, shown), memory, action, shown);
     noteApproval(setupOf(setup, shown), memory, { action, n, shown });
   }
+  if (memory.renewal && memory.renewal.dueAt <= memory.now) memory.renewal = undefined;
+  forgetSettledEdits(setup, memory);
   for (const request of asked) {
     const step = stepOf(memory, request);
     const place = seatOf(memory, step, request.who);
     // An outdated approval still asks about the content before the edit.
     const approval = at(memory.approvals, request.n);
     const { content } = setupOf(setup, approval).onChange === 'mark' ? approval : memory;
-    if (place?.who === request.who) [place.knows, place.had] = [content, 0];
+    if (place?.who === request.who) [place.knows, place.had, place.hasUnansweredRequest] = [content, 0, true];
     else if (place) [place.delegateKnows, place.delegateHad] = [content, 0];
   }
 }
 
-function newApproval(setup: Setup, memory: Memory, { requester, isBeside, follows }: ShownApproval): Approval {
+function newApproval(
+  setup: Setup,
+  memory: Memory,
+  action: Action,
+  { requester, isBeside, follows }: ShownApproval,
+): Approval {
   const former = follows === undefined ? undefined : at(memory.approvals, follows);
   return {
-    requester: former?.requester ?? requester,
-    formerRequesters: former?.formerRequesters,
+    ...(former ? originOf(setup, memory, action, former) : { requester }),
+    editors: former && memory.editors,
+    lastEditor: memory.lastEditor,
     reporter: reporterOf(setup, memory),
     isBeside,
     follows,
@@ -364,6 +395,25 @@ function newApproval(setup: Setup, memory: Memory, { requester, isBeside, follow
     objectors: setup.isDirect && former && objectorsIn(former),
     content: memory.content,
     steps: setup.steps.map((): Step => ({ status: 'waiting', places: [], objectors: [], age: 0, since: 0 })),
+  };
+}
+
+/** A restart or renewal keeps its requesters, unless an edit leads to it in another person's name. */
+function originOf(
+  setup: Setup,
+  memory: Memory,
+  action: Action,
+  { requester, formerRequesters, outcome }: Approval,
+): Pick<Approval, 'requester' | 'formerRequesters' | 'cause'> {
+  if (action.do !== 'restart') {
+    const renewer = isRenewalDue(memory, memory.now) ? renewerIn(memory) : undefined;
+    return renewer ? { requester: renewer, cause: 'edit' } : { requester, formerRequesters, cause: 'validity' };
+  }
+  const isInOwnName = action.by !== requester && rolesIn(setup, memory, action).includes('editor');
+  if (!isInOwnName) return { requester, formerRequesters };
+  return {
+    requester: action.by,
+    formerRequesters: outcome === 'approved' ? undefined : [requester, ...(formerRequesters ?? [])],
   };
 }
 
@@ -392,6 +442,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     followEscalation(defined, step, now);
     noteClosing(setup, memory, seen, index);
     step.status = now.status;
+    for (const place of step.places) place.hasUnansweredRequest &&= now.awaited.includes(place.who);
   }
   if (shown.outcome !== approval.outcome) noteOutcome(setup, memory, seen);
 }

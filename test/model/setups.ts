@@ -46,6 +46,7 @@ export type Setup = {
   readonly onChange: 'ignore' | 'tell' | 'mark' | 'ask-again';
   /** The kinds of edit that the definition takes for no change. */
   readonly ignores?: readonly EditKind[];
+  readonly renewsAfterEdit?: boolean;
   readonly undo?: number;
   readonly validDays?: number;
   readonly renewDaysBefore?: number;
@@ -76,6 +77,10 @@ export type Setup = {
   readonly plays?: readonly Action['do'][];
   /** Without it, only the title is edited. */
   readonly edits?: readonly EditKind[];
+  /** The edits of a page with several editors. They and its owner also try to request approval again. */
+  readonly versions?: readonly Omit<Extract<Action, { do: 'edit' }>, 'do'>[];
+  /** The actions with which every story begins. They don't count toward its depth. */
+  readonly opening?: readonly Action[];
   /** Who tries to give a place to whom, instead of the usual attempts. */
   readonly gifts?: readonly (readonly [by: Person, to: Person])[];
 };

@@ -33,6 +33,8 @@ export type Place = {
   heir?: Person;
   /** The content that the person was last asked about, or decided on. */
   knows?: Content;
+  /** Whether they have a request for the open step on which they have never decided. */
+  hasUnansweredRequest?: boolean;
   /** The minutes since they were asked in which they, or their delegate, could have decided on that content. */
   had: number;
   /** The same for their delegate alone. */

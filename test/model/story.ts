@@ -1,5 +1,5 @@
 /** What people do, and what they see afterward. The model knows nothing else. */
-import type { EditKind, Person } from './company';
+import type { EditKind, Editor, Person } from './company';
 
 /** `n` is the approval's position among the subject's approvals. */
 type On = { readonly n: number; readonly by: Person };
@@ -41,8 +41,11 @@ export type Action =
   | ({ readonly do: 'remove'; readonly from: Person } & InStep)
   /** Replace everywhere. */
   | ({ readonly do: 'replace'; readonly from: Person; readonly to: Person } & On)
-  /** A second edit or move goes back. Without a kind, the title is edited. */
-  | { readonly do: 'edit'; readonly kind?: EditKind }
+  /**
+   * A second edit or move goes back. Without a kind, the title is edited. `skipped` is the author of a version just before
+   * this one, which Baton never reads.
+   */
+  | { readonly do: 'edit'; readonly kind?: EditKind; readonly by?: Editor; readonly skipped?: Person }
   | { readonly do: 'move' }
   | { readonly do: Switch }
   /** The open approvals turn out to be from a version of Baton that didn't store the conditions of steps. */
@@ -81,6 +84,15 @@ export type ShownVerdict = {
   readonly copies: Readonly<Record<string, boolean>>;
 };
 
+/** A person waits for Baton to ask the approvers, has to request approval, or has a part in an open request. */
+export type ShownTurn = { readonly n: number; readonly who: Editor; readonly to: 'wait' | 'request' | 'carry-on' };
+
+export type ShownPage = {
+  readonly turns: readonly ShownTurn[];
+  /** When an edit goes to the approvers. */
+  readonly renewsAt?: number;
+};
+
 /** What people see once Baton's queues are empty. */
 export type Shown = {
   /** The time that the action took. */
@@ -93,13 +105,15 @@ export type Shown = {
   readonly verdicts: readonly ShownVerdict[];
   /** Whether each surface that shows one state for the whole subject says "approved". */
   readonly states: Readonly<Record<string, boolean>>;
+  /** Only in a search with several editors. */
+  readonly page?: ShownPage;
   readonly hasLabel: boolean;
   /** Whether the label of a rejection is due, for a definition that has one. */
   readonly hasRejectionLabel?: boolean;
 };
 
 export function wordsOf(action: Action): string {
-  const words = ['by' in action ? `${action.by}: ${action.do}` : action.do];
+  const words = ['by' in action && action.by ? `${action.by}: ${action.do}` : action.do];
   if ('n' in action) words.push(`#${action.n + 1}`);
   if ('step' in action && action.step > 0) words.push(`step ${action.step + 1}`);
   if ('from' in action) words.push(action.from);
@@ -110,5 +124,6 @@ export function wordsOf(action: Action): string {
 function detailsOf(action: Action): string[] {
   if (action.do === 'start' && action.isBeside) return ['(second line)'];
   if (action.do === 'approve' && action.option) return ['(second option)'];
-  return action.do === 'edit' && action.kind ? [`(${action.kind})`] : [];
+  if (action.do !== 'edit') return [];
+  return [action.kind, action.skipped && `right after ${action.skipped}`].flatMap((each) => (each ? `(${each})` : []));
 }

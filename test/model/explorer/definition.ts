@@ -82,8 +82,9 @@ function stepOf(step: StepSetup): StepDefinition {
   });
 }
 
-const policyOf = ({ onChange, edits = [], ignores = [] }: Setup): ChangePolicy => ({
+const policyOf = ({ onChange, renewsAfterEdit, edits = [], ignores = [] }: Setup): ChangePolicy => ({
   onChange,
+  renew: renewsAfterEdit,
   parts: edits.includes('field') && !ignores.includes('field') ? ['summary', 'description', CUSTOM_FIELD] : [],
   ignoreMinorEdits: ignores.includes('minor'),
   ignoreWhitespace: ignores.includes('spaces'),

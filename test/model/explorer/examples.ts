@@ -89,6 +89,7 @@ function ignoredBy({ terms: { changes } }: DefinitionDraft): EditKind[] {
 const setupOf = (draft: DefinitionDraft, isPage: boolean): Narrow => ({
   steps: draft.steps.map(stepOf),
   onChange: draft.terms.changes.onChange,
+  renewsAfterEdit: draft.terms.changes.renew,
   ignores: ignoredBy(draft),
   undo: draft.terms.undoMinutes,
   validDays: draft.terms.validity?.days,

@@ -1,7 +1,7 @@
 /** Plays every sequence of actions up to a depth, breadth first, so the first story of each fault is a shortest one. */
 import { actionsIn } from '../actions';
 import { faultOfRefusal, judge, newBeginning, nextHonestAction } from '../judge';
-import { emptyMemory, type Memory } from '../memory';
+import { at, emptyMemory, type Memory } from '../memory';
 import { NARROW } from '../narrow';
 import { SETUPS, type Setup } from '../setups';
 import { type Action, type Shown, wordsOf } from '../story';
@@ -105,8 +105,21 @@ export function* search(setup: Played & Limits, options: Search): Generator<Find
     return way.reverse();
   }
 
+  function* afterOpening(from: Node): Generator<Finding, Node[]> {
+    const way = [from];
+    for (const [index, action] of (setup.opening ?? []).entries()) {
+      const node = at(way, index);
+      const story = { action, before: node.story };
+      const fault = tryOut(node, story, way);
+      if (way.at(-1) !== node) continue;
+      yield { fault: fault ?? 'Honest: the opening leads nowhere', story: actionsOf(story) };
+      return [];
+    }
+    return way.slice(-1);
+  }
+
   const empty: Node = { world: beginning, memory: emptyMemory(setup) };
-  let frontier = setup.draft ? yield* honestWay(empty) : [empty];
+  let frontier = yield* setup.draft ? honestWay(empty) : afterOpening(empty);
   for (let level = 1; level <= depth; level += 1) {
     const next: Node[] = [];
     for (let node = frontier.pop(); node; node = frontier.pop()) yield* expand(node, level < depth ? next : undefined);

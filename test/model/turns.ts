@@ -1,0 +1,50 @@
+/** Followed up: a page that was approved is still approved, is on its way back, or is with someone whose turn it is. */
+
+import type { Person } from './company';
+import { activeMembersAmong, contactOf, hasOpenRequest, isEditUndone, lastApprovedIn, renewerIn } from './edits';
+import { at, type Memory } from './memory';
+import type { ShownPage } from './story';
+
+export function faultOfTurns(memory: Memory, page: ShownPage): string | undefined {
+  const isWaiting = page.renewsAt !== undefined || page.turns.some(({ to }) => to !== 'carry-on');
+  const isOpen = hasOpenRequest(memory);
+  if (memory.editors === undefined)
+    return isWaiting && lastApprovedIn(memory) === memory.approvals.at(-1) && lastApprovedIn(memory)?.minutesValid !== 0
+      ? 'Followed up: a turn outlasts its edit'
+      : undefined;
+  if (isOpen) return isWaiting ? 'Followed up: a turn asks for a request that is open' : faultWhileOpen(memory, page);
+  return memory.renewal ? faultBeforeRenewal(memory, page) : faultWithPeople(memory, page);
+}
+
+const hasTurn =
+  ({ turns }: ShownPage, to: ShownPage['turns'][number]['to']) =>
+  (who: Person) =>
+    turns.some((turn) => turn.who === who && turn.to === to);
+
+function faultWhileOpen(memory: Memory, { turns }: ShownPage): string | undefined {
+  if (memory.approvals.some((each) => !each.outcome && isEditUndone(memory, each)))
+    return 'Honest: approvers are asked about an edit that was undone';
+  return turns.length === 0 ? 'Followed up: an open request is no one’s turn' : undefined;
+}
+
+function faultBeforeRenewal(memory: Memory, page: ShownPage): string | undefined {
+  // Baton may learn only when the renewal is due that no member has edited.
+  if (renewerIn(memory) === undefined) return page.renewsAt === undefined ? faultWithPeople(memory, page) : undefined;
+  if (page.renewsAt === undefined) return 'Followed up: an edit does not go back to the approvers';
+  if (page.renewsAt !== memory.renewal?.dueAt) return 'Followed up: a renewal is due at the wrong time';
+  return knownEditors(memory).every(hasTurn(page, 'wait')) ? undefined : 'Followed up: an editor is not told';
+}
+
+function faultWithPeople(memory: Memory, page: ShownPage): string | undefined {
+  if (page.renewsAt !== undefined) return 'Entitled: a renewal is due without an edit that allows it';
+  const turn = page.turns.find(({ to }) => to === 'request');
+  if (turn === undefined) return 'Followed up: an edited page is no one’s turn';
+  const people = [...knownEditors(memory), contactOf(at(memory.approvals, turn.n))];
+  return people.every(hasTurn(page, 'request'))
+    ? undefined
+    : 'Followed up: an editor or the contact person has no turn';
+}
+
+/** Baton learns who wrote a version that it skipped only when it starts the next request. */
+const knownEditors = (memory: Memory): Person[] =>
+  activeMembersAmong(memory, memory.editors).filter((who) => !memory.skipped?.includes(who));
