@@ -159,7 +159,7 @@ function without({ memory }: Target, { step, defined }: Acted, from: Person) {
 function expectedWithRight(target: Target, action: OnApproval): Expected {
   const { memory, approval, acted } = target;
   if (action.do === 'archive' || action.do === 'delete') return { must: isFinal(approval) && !approval.shelved };
-  if (action.do === 'restart') return { must: canRestart(target) && isOwedRestart(target, action.by) };
+  if (action.do === 'restart') return { must: isOwedRestart(target, action.by) };
   if (action.do === 'replace') return expectedReplacement(target, action);
   if (acted === undefined) return { must: true };
   if (action.do === 'move-due-date' || action.do === 'shorten-due-date')
@@ -180,6 +180,7 @@ function canRestart({ setup, memory, approval }: Target): boolean {
 /** An editor's button is on the newest approval, unless becoming the requester would take their place as an approver. */
 function isOwedRestart(target: Target, by: Person): boolean {
   const { setup, memory, approval } = target;
+  if (!canRestart(target)) return false;
   if (rolesOf(target, by, { do: 'restart' }).some((role) => role !== 'editor')) return true;
   return approval === memory.approvals.at(-1) && !memory.skipped?.includes(by) && !isChosen(setup, by);
 }

@@ -442,9 +442,13 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     followEscalation(defined, step, now);
     noteClosing(setup, memory, seen, index);
     step.status = now.status;
-    for (const place of step.places) place.hasUnansweredRequest &&= now.awaited.includes(place.who);
+    endRequests(step, now);
   }
   if (shown.outcome !== approval.outcome) noteOutcome(setup, memory, seen);
+}
+
+function endRequests({ places }: Step, { awaited }: ShownStep): void {
+  for (const place of places) place.hasUnansweredRequest &&= awaited.includes(place.who);
 }
 
 /** A step that starts over after a move can fail at once, by the rejections that stand. A returned one waits for its undo. */
