@@ -58,6 +58,8 @@ const approval = z.object({
       settled: z.boolean().default(false),
       cancelled: z.string().optional(),
       follows: z.string().optional(),
+      afterEdit: z.string().optional(),
+      firstRequester: z.string().optional(),
       outdatedAt: z.number().optional(),
       unreadable: z.unknown().optional(),
       subjectClosedAt: z.number().optional(),

@@ -18,7 +18,15 @@ export type SeenList = SeenMessage & {
   readonly lines: readonly SeenLine[];
 };
 
-export const LIST_TITLE = /^(\d+) (approvals? ((still )?needs? |is |are )|of your requests (is|are) overdue)/;
+const LISTED = [
+  'approvals? ((still )?needs?|is|are) ',
+  'of your requests (is|are) overdue',
+  'of your edits needs? approval',
+  'approved (page|item)s? (was|were) edited',
+  'edits? (wasn’t|weren’t) approved',
+  '(?<=check \\d+ )approval',
+];
+export const LIST_TITLE = new RegExp(`^(?:Baton can’t check )?(\\d+) (${LISTED.join('|')})`);
 
 export const firstTextOf = (seen: SeenMessage): string => seen.versions()[0]?.text ?? '';
 

@@ -15,6 +15,7 @@ import { clickPromises } from './promises/clicks';
 import { connectionPromises } from './promises/connections';
 import { commentPromises, detailPromises } from './promises/details';
 import { donePromises } from './promises/done';
+import { editedPagePromises } from './promises/edits';
 import { erasurePromises } from './promises/erasure';
 import { type Evidence, gather, nameOf } from './promises/evidence';
 import { summaryPromises, unaskedPromises } from './promises/failures';
@@ -35,6 +36,7 @@ import { failedIn, replayAll } from './promises/replay';
 import { passRetention } from './promises/retention';
 import { startPromises } from './promises/starts';
 import { subjectPromises } from './promises/subjects';
+import { topicPromises } from './promises/topics';
 import { verdictPromises } from './promises/verdicts';
 import { webhookPromises } from './promises/webhooks';
 import { isDue, type Records, recordsIn } from './records';
@@ -116,7 +118,8 @@ async function playAndCheck(
   const calmAt = stage.now();
   const duringPauses = quotaPromises(stage);
   const rest = await waitUntilIdle(day);
-  const minutes = Math.round((stage.now() - calmAt) / 60_000);
+  const restedAt = stage.now();
+  const minutes = Math.round((restedAt - calmAt) / 60_000);
   stage.story.detail(`at rest after ${minutes} minutes of calm`);
   const before = gather(day);
   const untold = unaskedPromises(before);
@@ -167,7 +170,9 @@ async function playAndCheck(
     ...refusalPromises(evidence),
     ...(await connectionPromises(evidence)),
     ...noticePromises(evidence, new Set((await failedIn(day, 'notifications/search')).flat())),
+    ...topicPromises(evidence, restedAt),
     ...donePromises(evidence),
+    ...editedPagePromises(evidence),
     ...gonePromises(evidence),
     ...awayPromises(evidence),
     ...mechanismPromises(evidence),

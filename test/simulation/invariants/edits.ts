@@ -45,10 +45,16 @@ export function editorsBehind(observed: Observed): readonly string[] {
   return [...new Set(changes.flatMap((edit) => edit?.by ?? []))];
 }
 
-/** In the request after an edit, a step that excludes the requester or the last editor excludes every editor. */
+/**
+ * In the request after an edit, a step that excludes the last editor excludes every editor. So does one that excludes the
+ * requester, unless the former requester has asked again.
+ */
 export function approvalsOfOwnEdits(observed: Observed): string[] {
+  const isTakenOver = () => !formerOf(observed)?.polls.some((each) => each.requester === observed.polls[0]?.requester);
   const excludesEditors = (step: number) =>
-    observed.plan.steps[step]?.exclude.some((each) => each === 'requester' || each === 'last-editor');
+    observed.plan.steps[step]?.exclude.some(
+      (each) => each === 'last-editor' || (each === 'requester' && isTakenOver()),
+    );
   return observed.applied
     .filter(({ kind, step, by }) => kind === 'approve' && excludesEditors(step) && editorsBehind(observed).includes(by))
     .map(({ by, step }) => `${by} approves their own edit in step ${step}`);

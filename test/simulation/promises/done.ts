@@ -58,12 +58,12 @@ const DEMANDS: readonly Demand[] = [
   { to: 'give Baton access', words: /^Baton can’t check/, endsWhen: [isReadable, isShelved] },
   {
     to: 'request approval',
-    words: new RegExp(`^(Renewal needed|No longer valid|Not approved):|"${REQUEST_AGAIN}"`),
+    words: new RegExp(`^(Renewal needed|No longer valid|Not approved):|^\\d+ edits? w|"${REQUEST_AGAIN}"`),
     endsWhen: [wasRequestedAgain],
   },
   {
     to: 'get a change approved',
-    words: /^(Approval outdated|Your edit needs approval):|^\d+ approved pages? (was|were) edited/,
+    words: /^(Approval outdated|Your edit needs approval):|^\d+ of your edits|Their approvals are outdated/,
     endsWhen: [wasRequestedAgain, isChangeUndone, isPageArchived, isShelved],
   },
   { to: 'warn of a label', words: /^Still marked as approved:/, endsWhen: [isLabelGone] },
@@ -72,7 +72,7 @@ const DEMANDS: readonly Demand[] = [
 const doneIn = (text: string, notice: Notice): readonly Demand[] =>
   DEMANDS.filter(({ words, endsWhen }) => words.test(text) && endsWhen.some((hasEnded) => hasEnded(notice)));
 
-/** The notices, and the lines of lists, that Baton can update. An open line asks for what its list's title does. */
+/** The notices, and the lines of lists, that Baton can update. An open line asks for what its list does. */
 function noticesIn(evidence: Evidence): readonly Notice[] {
   const { day, messages } = evidence;
   const all = observedOn(day);
@@ -90,7 +90,7 @@ function noticesIn(evidence: Evidence): readonly Notice[] {
   });
   const listed = currentLists(evidence).flatMap((list) =>
     list.lines.flatMap((line) => {
-      const text = isOpen(line) ? `${list.title} ${textOf(line)}` : '';
+      const text = isOpen(line) ? textOf(list) : '';
       return toNotice(line.rows[0], { seen: line, firstText: firstTextOf(list), text });
     }),
   );

@@ -29,7 +29,8 @@ const canBeClicked = ({ buttons }: SeenLine): boolean => buttons.includes('read'
 export const linesOfUnconfirmedLists = (evidence: Evidence): readonly SeenLine[] =>
   evidence.lists.flatMap((list) => (rowAt(evidence, list) ? [] : (list.lines.find(canBeClicked) ?? [])));
 
-const ASKING = /^(Approval|Vote) (requested|still needed|overdue|stuck)|^(Renewal needed|No longer valid)/;
+const ASKING =
+  /^(Approval|Vote) (requested|still needed|overdue|stuck)|^(Renewal needed|No longer valid|Your edit|Not approved|Baton can’t)/;
 
 /** A line without its title says what it asks for. Any other open line has no headline. */
 export const isOpen = ({ headline, isHidden }: SeenLine): boolean => (isHidden ? ASKING.test(headline) : !headline);

@@ -1,20 +1,9 @@
 import { accountOf, handleOf, OUTSIDERS } from '../cast';
-import { isDue, type StoredApprover, type StoredEntry, type StoredRow, type StoredStep } from '../records';
+import { isDue, type StoredApprover, type StoredRow, type StoredStep } from '../records';
 import { isEmailAbout } from '../requests';
 import { straysAmong } from '../strays';
-import { OWNER } from '../world-log';
 import { closingPromises } from './closing';
-import {
-  askingOf,
-  askingsOf,
-  type Case,
-  type Evidence,
-  isMailed,
-  isResentToSlack,
-  nameOf,
-  postsOf,
-  requestersSince,
-} from './evidence';
+import { askingOf, askingsOf, type Case, type Evidence, isMailed, isResentToSlack, nameOf, postsOf } from './evidence';
 import { isAsking } from './messages';
 
 const AT_REST = ['sent', 'updated', 'fallen-back', 'suppressed', 'dead'];
@@ -35,9 +24,7 @@ export function noticePromises(evidence: Evidence, shown: ReadonlySet<string>): 
     ...hidden.map((row) => `notices: ${tell(row)} is dead, and the administrator does not see it`),
     ...mute.map((row) => `notices: ${tell(row)} is ${row.status} for no reason`),
     ...cases.flatMap((each) =>
-      [...askingPromises(each, evidence), ...topicPromises(each), ...closingPromises(each)].map(
-        (text) => `notices: ${nameOf(each)}: ${text}`,
-      ),
+      [...askingPromises(each, evidence), ...closingPromises(each)].map((text) => `notices: ${nameOf(each)}: ${text}`),
     ),
     ...recipientPromises(evidence),
     ...postPromises(evidence),
@@ -131,64 +118,6 @@ function mayAnswer(
   if (status !== 'open') return false;
   if (left || approvers.some((each) => each.decision?.by === id)) return undefined;
   return decision === undefined && barred === undefined;
-}
-
-/** Requesters and owners get a notice of each event that concerns them. */
-function topicPromises(each: Case): string[] {
-  const { plan, entries, rows, kept } = each;
-  return entries.flatMap(({ event, sequence, actor }) => {
-    const { notRenewed } = kept.approval;
-    if (/succeeded|page-archived/.test(notRenewed ?? '') && /renewing|lapsed/.test(event.type)) return [];
-    // The requester hears of a renewal only if it couldn't start.
-    if (event.type === 'approval.renewing' && notRenewed === undefined) return [];
-    const returnedBy = entries.findLast(
-      (one) => one.sequence < sequence && one.event.step === event.step && one.event.kind === 'request-changes',
-    );
-    const by = event.type === 'step.returned' ? returnedBy?.actor : actor;
-    const faultsFor = (requester: string): string[] => {
-      const owner = plan.direct ? requester : accountOf(plan.owner ?? OWNER);
-      const [topic, to] = noticeFor(event, { requester, owner, isOwn: by === requester });
-      return to.flatMap((recipient) => {
-        const { length } = rows.filter(
-          (row) =>
-            row.kind === 'notice' && row.topic === topic && row.round === sequence && row.recipient === recipient,
-        );
-        return length === 1 ? [] : [`${length} notices of ${topic} (${sequence}) to ${handleOf(recipient)}`];
-      });
-    };
-    const faults = requestersSince(each, sequence).map(faultsFor);
-    return faults.find(({ length }) => length === 0) ?? faults[0] ?? [];
-  });
-}
-
-function noticeFor(
-  { type, to, by, from, who }: StoredEntry['event'],
-  { requester, owner, isOwn }: { requester: string; owner: string; isOwn: boolean },
-): [string, readonly string[]] {
-  switch (type) {
-    case 'step.returned':
-      return ['changes-requested', isOwn ? [] : [requester]];
-    case 'step.deadlocked':
-      return ['deadlock', [...new Set([requester, owner])]];
-    // An event without a person means that no escalation level is left.
-    case 'step.escalated':
-      return ['deadlock', to === undefined ? [...new Set([requester, owner])] : []];
-    case 'approver.reassigned':
-    case 'approver.removed':
-      return ['place-taken', [String(from ?? who)].filter((holder) => holder !== by && !holder.includes('@'))];
-    case 'step.reminders-ended':
-      return ['overdue', [requester]];
-    case 'subject.unreadable':
-      return ['no-access', [...new Set([requester, owner])]];
-    case 'approval.closed':
-      return ['outcome', isOwn ? [] : [requester]];
-    case 'approval.renewing':
-      return ['renewing', [requester]];
-    case 'approval.lapsed':
-      return ['lapsed', [requester]];
-    default:
-      return ['', []];
-  }
 }
 
 /**

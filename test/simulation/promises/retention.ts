@@ -36,7 +36,7 @@ export async function passRetention({
     // Skip property rows, because a late event rewrites the property and creates a new row.
     if (!closed.has(approvalId) || kind === 'state-property') return [];
     if (posts.includes(key)) return [`retention: ${kind} ${key} was posted again`];
-    return left.has(key) ? [`retention: ${kind} ${key} of a closed record is still there`] : [];
+    return isNeedless(left.get(key)) ? [`retention: ${kind} ${key} of a closed record is still there`] : [];
   });
   const deleted = before.rows.filter(({ key }) => !left.has(key));
   // The audit log tells of a list once for each of its approvals.
@@ -47,6 +47,9 @@ export async function passRetention({
     broken: [...broken, ...messages.flatMap((row) => evidencePromises(row, after.audit))],
   };
 }
+
+/** The notice of an open turn stays, because My work finds the turn by it. `done.ts` judges whether it is open. */
+const isNeedless = (row: StoredRow | undefined): boolean => row !== undefined && !(row.kind === 'notice' && row.asks);
 
 /** A deleted message to a person has an audit entry with the ways on which it was sent, or the reason why it wasn't. */
 function evidencePromises(row: StoredRow, audit: readonly StoredEntry[]): string[] {

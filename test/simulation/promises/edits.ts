@@ -1,0 +1,31 @@
+import { editorsBehind } from '../invariants/edits';
+import { isBoundToContent, isSameContent, mayLag } from '../invariants/facts';
+import { approvalsOf, type Observed, observedOn } from '../invariants/observed';
+import { brokenOf } from '../routing/evidence';
+import type { Evidence } from './evidence';
+
+/** Hours after its last edit, a page that was approved is approved again, is with its approvers, or is someone's turn. */
+export const editedPagePromises = ({ day, cases }: Evidence): string[] =>
+  day.stage.plans.flatMap((plan) => {
+    const line = cases.filter((each) => each.plan === plan);
+    const newest = observedOn(day, { plan, until: day.stage.now() }).at(-1);
+    const isOpenOrShelved = line.some(({ kept: { approval } }) => approval.status === 'pending' || approval.shelved);
+    if (plan.place.kind !== 'page' || newest === undefined || isOpenOrShelved || !needsRequest(newest)) return [];
+    const asking = line.flatMap(({ rows }) => rows.filter(({ kind, asks }) => kind === 'notice' && asks));
+    return brokenOf({
+      'is no one’s turn': asking.length === 0,
+      'still waits for its renewal': asking.some(({ topic }) => topic === 'edit-waiting'),
+    }).map((text) => `edits: the edited page of ${plan.name} ${text}`);
+  });
+
+/** Whether an edit has outdated the approval, or it was about an edit and is rejected. */
+function needsRequest(observed: Observed): boolean {
+  const { day, plan, polls } = observed;
+  const at = day.stage.now();
+  if (!isBoundToContent(observed) || mayLag(observed) || day.world.facts.get(plan.place.id)?.at(at).isClosed)
+    return false;
+  const { state } = polls.at(-1) ?? {};
+  if (state === 'rejected') return editorsBehind(observed).length > 0;
+  const close = approvalsOf(observed).at(-1);
+  return state === 'approved' && close !== undefined && !isSameContent(observed, close, { readFrom: at, at });
+}

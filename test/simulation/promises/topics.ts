@@ -1,0 +1,147 @@
+import { accountOf, handleOf, PAGE_OWNER } from '../cast';
+import { historyOf } from '../history';
+import type { StoredEntry } from '../records';
+import { OWNER } from '../world-log';
+import { type Case, type Evidence, nameOf, requestersSince } from './evidence';
+
+/**
+ * Requesters and owners get one notice of each event that concerns them, and of each turn that becomes theirs. Faults can
+ * hold up a notice until `restedAt`, so a turn that has ended by then may have none.
+ */
+export const topicPromises = ({ cases }: Evidence, restedAt: number): string[] =>
+  cases.flatMap((each) =>
+    each.entries.flatMap((entry) => {
+      const faults = requestersSince(each, entry.sequence).map((requester) => {
+        const owner = each.plan.direct ? requester : accountOf(each.plan.owner ?? OWNER);
+        const scene = { each, cases, entry, requester, owner };
+        return [...newsFaults(scene), ...turnFaults(scene, restedAt)];
+      });
+      const fewest = faults.find(({ length }) => length === 0) ?? faults[0] ?? [];
+      return fewest.map((text) => `notices: ${nameOf(each)}: ${text}`);
+    }),
+  );
+
+type Scene = {
+  readonly each: Case;
+  readonly cases: readonly Case[];
+  readonly entry: StoredEntry;
+  readonly requester: string;
+  readonly owner: string;
+};
+type Notice = { readonly topic: string; readonly to: readonly string[] };
+type Turn = Notice & { readonly endsAt: number };
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+const noticesTo = ({ rows }: Case, topic: string, recipient: string) =>
+  rows.filter((row) => row.kind === 'notice' && row.topic === topic && row.recipient === recipient);
+
+function newsFaults(scene: Scene): string[] {
+  const { sequence } = scene.entry;
+  const { topic = '', to = [] } = newsOf(scene) ?? {};
+  return to.flatMap((recipient) => {
+    const { length } = noticesTo(scene.each, topic, recipient).filter(({ round }) => round === sequence);
+    return length === 1 ? [] : [`${length} notices of ${topic} (${sequence}) to ${handleOf(recipient)}`];
+  });
+}
+
+function newsOf({ each, entry: { event, actor }, requester }: Scene): Notice | undefined {
+  if (event.type === 'approver.reassigned' || event.type === 'approver.removed') {
+    const holder = String(event.from ?? event.who);
+    return { topic: 'place-taken', to: holder === event.by || holder.includes('@') ? [] : [holder] };
+  }
+  if (event.type !== 'approval.closed' || actor === requester || isFailedEdit(each, event)) return undefined;
+  const { afterEdit, cancelled } = each.kept.approval;
+  const needsNoWord = afterEdit === 'renewal' && (event.outcome === 'approved' || cancelled === 'edit-undone');
+  return needsNoWord ? undefined : { topic: 'outcome', to: [requester] };
+}
+
+/** "Not approved" then takes the place of the outcome. */
+function isFailedEdit({ kept: { approval } }: Case, { outcome }: StoredEntry['event']): boolean {
+  if (approval.afterEdit === undefined || outcome === 'approved') return false;
+  return outcome !== 'cancelled' || approval.cancelled === 'by-requester' || approval.cancelled === 'by-admin';
+}
+
+function turnFaults(scene: Scene, restedAt: number): string[] {
+  const { each, entry } = scene;
+  const turn = turnOf(scene);
+  if (turn === undefined) return [];
+  const { topic, to, endsAt } = turn;
+  const { step = 0 } = entry.event;
+  const isOwed = endsAt > Math.max(restedAt, entry.at);
+  const beginnings = each.entries.filter(
+    (other) => (other.event.step ?? 0) === step && turnOf({ ...scene, entry: other })?.topic === topic,
+  );
+  // A step that is stuck for a new reason keeps its notice.
+  const since = topic === 'deadlock' ? 0 : entry.at;
+  return [...new Set(to)].flatMap((recipient) => {
+    const all = noticesTo(each, topic, recipient).filter((row) => row.step === step);
+    const sent = all.filter(({ status }) => status !== 'suppressed');
+    const what = `of ${topic} (${entry.sequence}) to ${handleOf(recipient)}`;
+    if (isOwed && !all.some(({ createdAt }) => createdAt >= since)) return [`no notice ${what}`];
+    return sent.length > beginnings.length + returnsOfTurn(scene, topic) ? [`${sent.length} notices ${what}`] : [];
+  });
+}
+
+/** The turn after a failed edit ends with the next edit, and returns if that one is undone. */
+const returnsOfTurn = ({ each }: Scene, topic: string): number =>
+  topic === 'not-approved' ? each.entries.filter(({ event }) => event.type === 'turns.changed').length : 0;
+
+function turnOf(scene: Scene): Turn | undefined {
+  const { each, entry, requester, owner } = scene;
+  const { type, step, to } = entry.event;
+  const stateAfter = ({ sequence }: StoredEntry) => historyOf(each, each.entries.slice(0, sequence));
+  const firstLater = (ends: (later: StoredEntry) => boolean) =>
+    each.entries.slice(entry.sequence).find(ends)?.at ?? NEVER;
+  const stepLeaves = (status: string) =>
+    firstLater((later) => stateAfter(later).steps[Number(step)]?.status !== status);
+  const caretaker = isRenewalByValidity(each) ? contactOf(scene) : requester;
+
+  if (type === 'step.returned')
+    return { topic: 'changes-requested', to: isReturnedBy(scene) ? [] : [requester], endsAt: stepLeaves('returned') };
+  // An escalation without a person means that no level is left.
+  if (type === 'step.deadlocked' || (type === 'step.escalated' && to === undefined)) {
+    const isStillStuck = each.kept.approval.steps[Number(step)]?.deadlock !== undefined;
+    const changesAt = isStillStuck ? NEVER : firstLater(({ event }) => (event.step ?? step) === step);
+    return { topic: 'deadlock', to: [caretaker, owner], endsAt: Math.min(changesAt, stepLeaves('open')) };
+  }
+  if (type === 'step.reminders-ended') return { topic: 'overdue', to: [caretaker], endsAt: stepLeaves('open') };
+  if (type === 'subject.unreadable' && stateAfter(entry).status === 'pending') {
+    const endsAt = firstLater(({ event }) => event.type === 'subject.readable' || event.type === 'approval.closed');
+    return { topic: 'no-access', to: [caretaker, owner], endsAt };
+  }
+  return closedTurnOf(scene);
+}
+
+function closedTurnOf(scene: Scene): Turn | undefined {
+  const { each, entry, requester } = scene;
+  const { type } = entry.event;
+  const { notRenewed } = each.kept.approval;
+  if (type === 'approval.closed' && isFailedEdit(each, entry.event)) {
+    const endsAt = nextInLine(scene, /^(approval\.(started|reopened|shelved)|content\.changed|turns\.changed)$/);
+    return { topic: 'not-approved', to: entry.actor === requester ? [] : [requester], endsAt };
+  }
+  if (/succeeded|page-archived/.test(notRenewed ?? '')) return undefined;
+  // People hear of a renewal only if it couldn't start.
+  const isAboutValidity = type === 'approval.lapsed' || (type === 'approval.renewing' && notRenewed !== undefined);
+  if (!isAboutValidity) return undefined;
+  const endsAt = nextInLine(scene, /^approval\.(started|settled|shelved)$/);
+  return { topic: type.replace('approval.', ''), to: [contactOf(scene)], endsAt };
+}
+
+function nextInLine({ each, cases, entry }: Scene, type: RegExp): number {
+  const entries = cases.flatMap((other) => (other.plan === each.plan ? other.entries : []));
+  return Math.min(...entries.flatMap(({ at, event }) => (at >= entry.at && type.test(event.type) ? [at] : [])));
+}
+
+const isReturnedBy = ({ each, entry: { sequence, event }, requester }: Scene): boolean =>
+  each.entries.findLast(
+    (one) => one.sequence < sequence && one.event.step === event.step && one.event.kind === 'request-changes',
+  )?.actor === requester;
+
+const isRenewalByValidity = ({ kept: { approval }, entries }: Case): boolean =>
+  approval.follows !== undefined && approval.afterEdit !== 'renewal' && entries[0]?.event.automatic === true;
+
+/** Once an edit has led to an approval, the page's owner looks after its validity. */
+const contactOf = ({ each, requester }: Scene): string =>
+  each.kept.approval.firstRequester === undefined ? requester : accountOf(PAGE_OWNER);
