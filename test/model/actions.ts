@@ -17,12 +17,14 @@ const managersOf = ({ requester = 'rita' }: Setup): Person[] =>
 /** `most` is the most approvals that people start. */
 export function actionsIn(setup: Setup, memory: Memory, most: number): Action[] {
   const { approvals, ben } = memory;
-  const hasRoom = approvals.length < most;
+  // A page with editors has one open request at a time.
+  const hasRoomBeside = (restarted?: Approval) =>
+    approvals.length < most && !(setup.versions && approvals.some((each) => !each.outcome && each !== restarted));
   // An absence matters only to clocks.
   const hasClock = setup.isDirect || setup.steps.some(({ deadline }) => deadline);
   const isUpgrading = plays(setup, 'upgrade') && !memory.isUpgraded && approvals.some(({ outcome }) => !outcome);
   const all: Action[] = [
-    ...(hasRoom ? startsIn(setup, memory) : []),
+    ...(hasRoomBeside() ? startsIn(setup, memory) : []),
     { do: 'wait' },
     { do: 'wait-almost' },
     ...onlyIf(has(setup, 'pause'), { do: 'pause' }),
@@ -34,7 +36,7 @@ export function actionsIn(setup: Setup, memory: Memory, most: number): Action[] 
     ...onlyIf(ben !== 'leave' && !has(setup, 'outsiders'), { do: 'leave', by: 'ben' }),
     ...onlyIf(ben !== 'leave' && hasClock, { do: ben ? 'back' : 'away', by: 'ben' }),
     ...onlyIf(ben === undefined && has(setup, 'delegate'), { do: 'delegate', by: 'ben' }),
-    ...approvals.flatMap((approval, n) => actionsOn(setup, approval, n, hasRoom)),
+    ...approvals.flatMap((approval, n) => actionsOn(setup, approval, n, hasRoomBeside(approval))),
   ];
   return setup.plays ? all.filter((action) => plays(setup, action.do)) : all;
 }

@@ -5,7 +5,7 @@ import { holderOf } from './line';
 import { type Approval, at, hasObjection, isGone, isWatched, lineIn, type Memory } from './memory';
 import type { Setup } from './setups';
 
-/** A renewal is due this long after a person's last edit, and at most this long after the first. */
+/** A renewal is due this long after a member's last edit, and at most this long after the first. */
 const QUIET_MINUTES = 30;
 const LONGEST_MINUTES = 240;
 
@@ -16,6 +16,12 @@ const renewsAfterEdit = ({ renewsAfterEdit: isOn, isPage, onChange, steps }: Set
 
 export const lastApprovedIn = ({ approvals }: Memory): Approval | undefined =>
   approvals.findLast(({ outcome }) => outcome === 'approved');
+
+/** The last request about the present edits, if it has ended without an approval. */
+export function failedRequestIn({ approvals }: Memory): Approval | undefined {
+  const newest = approvals.findLast(({ isWithdrawn }) => !isWithdrawn);
+  return newest?.outcome !== undefined && newest.outcome !== 'approved' ? newest : undefined;
+}
 
 export const hasOpenRequest = ({ approvals }: Memory): boolean => approvals.some(({ outcome }) => !outcome);
 
@@ -30,10 +36,28 @@ const joined = (earlier: readonly Editor[], later: readonly Editor[]): Editor[] 
 export function noteVersions(setup: Setup, memory: Memory, authors: readonly Editor[]): void {
   const approved = lastApprovedIn(memory);
   if (approved === undefined || !isWatched(setup)) return;
-  memory.editors = joined(memory.editors ?? [], authors);
-  for (const open of memory.approvals.filter(({ outcome, follows }) => !outcome && follows !== undefined))
-    open.editors = joined(open.editors ?? [], authors);
-  if (hasOpenRequest(memory) || !renewsAfterEdit(setup) || authors.every((who) => who === 'app')) return;
+  const open = memory.approvals.filter(({ outcome }) => !outcome);
+  for (const request of open) request.editors = joined(request.editors ?? [], authors);
+  // Nothing is left of the earlier edits in a text that is restored.
+  const isRestored = approved.content === memory.content;
+  memory.editors = isRestored ? authors.slice(-1) : joined(memory.editors ?? [], authors);
+  if (open.length > 0) return;
+
+  // Baton doesn't repeat a request that has failed.
+  if (!isRestored && failedRequestIn(memory)?.content === memory.content) {
+    endTurnOfEdit(memory);
+    return;
+  }
+  memory.newEditors = isRestored ? memory.editors : joined(memory.newEditors ?? [], authors);
+  if (renewsAfterEdit(setup) && (isRestored || authors.some(isMember))) planRenewal(memory);
+}
+
+function endTurnOfEdit(memory: Memory): void {
+  memory.newEditors = undefined;
+  memory.renewal = undefined;
+}
+
+function planRenewal(memory: Memory): void {
   const { latestAt = memory.now + LONGEST_MINUTES } = memory.renewal ?? {};
   memory.renewal = { latestAt, dueAt: Math.min(latestAt, memory.now + QUIET_MINUTES) };
 }
@@ -43,27 +67,30 @@ export function forgetSettledEdits(setup: Setup, memory: Memory): void {
   if (memory.editors === undefined) return;
   const isApproved = !hasOpenRequest(memory) && holderOf(lineIn(setup, memory, {})) !== undefined;
   if (isApproved) memory.editors = undefined;
-  if (isApproved || hasOpenRequest(memory)) memory.renewal = undefined;
+  if (isApproved || hasOpenRequest(memory)) endTurnOfEdit(memory);
 }
 
 /** In whose name the page goes back. If there is no one, nothing starts. */
 export function renewerIn(memory: Memory): Person | undefined {
-  const newest = at(memory.approvals, memory.approvals.length - 1);
-  const isRestored = newest.outcome === 'rejected' && lastApprovedIn(memory)?.content === memory.content;
-  return isRestored ? newest.requester : activeMembersAmong(memory, memory.editors).at(-1);
+  const failed = failedRequestIn(memory);
+  const isRestored = lastApprovedIn(memory)?.content === memory.content;
+  return failed && isRestored ? failed.requester : activeMembersAmong(memory, memory.editors).at(-1);
 }
 
 export const isRenewalDue = (memory: Memory, now: number): boolean =>
   memory.renewal !== undefined && memory.renewal.dueAt <= now && renewerIn(memory) !== undefined;
 
 /** Whether Baton has to cancel its own request, because the page has its approved content again. */
-export const isEditUndone = (memory: Memory, request: Approval): boolean =>
-  request.cause === 'edit' &&
-  request.follows !== undefined &&
-  lastApprovedIn(memory)?.content === memory.content &&
-  memory.approvals
-    .slice(memory.approvals.findLastIndex(({ outcome }) => outcome === 'approved') + 1)
-    .every(({ outcome, steps }) => outcome !== 'expired' && !steps.some(hasObjection));
+export function isEditUndone(memory: Memory, request: Approval): boolean {
+  const approved = lastApprovedIn(memory);
+  if (!request.isEditRenewal || approved?.content !== memory.content || approved.isRenewalTime) return false;
+  const since = memory.approvals.slice(memory.approvals.indexOf(approved) + 1);
+  return since.every(({ outcome, steps }) => outcome !== 'expired' && !steps.some(hasObjection));
+}
 
 /** The requester who asked by hand, or else the page's owner. */
-export const contactOf = ({ cause, requester }: Approval): Person => (cause ? PAGE_OWNER : requester);
+export const contactOf = ({ isTakenOver, requester }: Approval): Person => (isTakenOver ? PAGE_OWNER : requester);
+
+/** Whether a direct request would lose one of its approvers if this person asked, because it excludes all editors. */
+export const costsChosenApprover = ({ isDirect, steps }: Setup, { editors = [] }: Memory, by: Person): boolean =>
+  isDirect === true && [by, ...editors.filter(isMember)].some((who) => at(steps, 0).asks.includes(who));

@@ -1,6 +1,7 @@
 /** Whether Baton has to accept an action, or to refuse it. */
 
 import { DAY, inField, PAGE_OWNER, type Person } from './company';
+import { costsChosenApprover, failedRequestIn, hasOpenRequest, lastApprovedIn } from './edits';
 import {
   type Acted,
   type Approval,
@@ -9,7 +10,6 @@ import {
   canPass,
   definedIn,
   hasObjected,
-  isChosen,
   isFinal,
   isGone,
   isInScope,
@@ -74,10 +74,11 @@ const rolesOf = ({ setup, memory, approval, acted }: Target, by: Person, act: Ac
   );
 
 /** The approval was outdated by an edit, or it is the request after an edit and has failed. */
-function answersForEdit({ editors, content }: Memory, approval: Approval, by: Person): boolean {
-  if (editors === undefined || approval.outcome === undefined) return false;
-  const isAboutEdit = approval.outcome === 'approved' ? approval.content !== content : approval.editors !== undefined;
-  return isAboutEdit && (by === PAGE_OWNER || editors.includes(by));
+function answersForEdit(memory: Memory, approval: Approval, by: Person): boolean {
+  if (memory.editors === undefined || hasOpenRequest(memory)) return false;
+  const awaiting = memory.newEditors ? lastApprovedIn(memory) : failedRequestIn(memory);
+  const editors = memory.newEditors ? memory.editors : approval.editors;
+  return approval === awaiting && (by === PAGE_OWNER || editors?.includes(by) === true);
 }
 
 export function rolesIn(setup: Setup, memory: Memory, action: OnApproval): Role[] {
@@ -177,12 +178,11 @@ function canRestart({ setup, memory, approval }: Target): boolean {
   return applies(setup, memory) && approval.shelved !== 'delete' && !isUsedUp && !isRetired;
 }
 
-/** An editor's button is on the newest approval, unless becoming the requester would take their place as an approver. */
+/** An editor has no button if becoming the requester would take a chosen approver's place. */
 function isOwedRestart(target: Target, by: Person): boolean {
-  const { setup, memory, approval } = target;
   if (!canRestart(target)) return false;
   if (rolesOf(target, by, { do: 'restart' }).some((role) => role !== 'editor')) return true;
-  return approval === memory.approvals.at(-1) && !memory.skipped?.includes(by) && !isChosen(setup, by);
+  return !costsChosenApprover(target.setup, target.memory, by);
 }
 
 const takesPart = ({ step }: Acted, person: Person): boolean =>

@@ -67,7 +67,7 @@ export function judge(setup: Setup, before: Memory, action: Action, shown: Shown
   }
   const fault =
     faultOfLabels(scenes, shown) || faultOfStates(scenes, shown) || faultOfRequests(setup, before, action, shown);
-  return { memory, fault: fault || (shown.page && faultOfTurns(memory, shown.page)) };
+  return { memory, fault: fault || (shown.page && faultOfTurns(setup, memory, shown.page)) };
 }
 
 const FIRST_LINE = [{}] as const;
@@ -131,6 +131,7 @@ function renewalsDue({ setup, which, before, memory, action }: Scene): number[] 
     const { minutesValid: had = 0 } = at(before.approvals, told.id);
     const times = days === 0 ? [0] : [days * DAY + minuteOfUtcDay(before.now + had), 0];
     const isTime = reachesClock(action) && left !== undefined && times.some((time) => had > time && left <= time);
+    approval.isRenewalTime ||= isTime;
     if (!isTime && (isArchived || !hasMissedRenewal)) return false;
     const isNeeded = !hasRenewed && !told.isDeleted && !isOverruled(line, told) && newerThan(line, told).length === 0;
     approval.hasMissedRenewal = (isNeeded && isArchived) || undefined;

@@ -7,6 +7,7 @@ import {
   isMember,
   MANAGERS,
   OWNER,
+  PAGE_OWNER,
   type Person,
   ROLE,
   type Space,
@@ -14,7 +15,7 @@ import {
 } from './company';
 import type { Told } from './line';
 import { type Actor, countsIn, type Request } from './rights';
-import type { Setup, StepSetup } from './setups';
+import { followsEditors, type Setup, type StepSetup } from './setups';
 import { type Answer, fails, isConsent, isReachable, type Place, passes, type Step } from './step';
 import type { Outcome, Switch } from './story';
 
@@ -23,12 +24,16 @@ export type Approval = {
   formerRequesters?: Person[];
   /** The subject's reporter now. */
   reporter: Person;
-  /** The author of the page's current version, once that has changed. */
+  /** The author of the page's current version. */
   lastEditor?: Editor;
   /** The people whose edits of an approved page it is about. */
   editors?: readonly Editor[];
-  /** Why it started, unless someone asked by hand. */
-  cause?: 'edit' | 'validity';
+  /** Whether an edit has made someone its requester, or the requester of an approval that it continues. */
+  isTakenOver?: boolean;
+  /** Whether Baton started it after an edit. */
+  isEditRenewal?: boolean;
+  /** Whether Baton cancelled it, because that edit was undone. */
+  isWithdrawn?: boolean;
   /** Whether it belongs to the second line. */
   isBeside?: true;
   follows?: number;
@@ -49,6 +54,8 @@ export type Approval = {
   /** Its number among the line's rejections by people. */
   rejection?: number;
   minutesValid?: number;
+  /** Whether the time has come to renew it by its validity. */
+  isRenewalTime?: boolean;
   /** Whether its renewal has started, or was refused. */
   hasRenewed?: true;
   /** Whether its page was archived when its renewal was last due. */
@@ -66,8 +73,8 @@ export type Memory = {
   lastEditor?: Editor;
   /** Everyone who has edited the page since it was last approved as it stood, by their last edit. */
   editors?: readonly Editor[];
-  /** The authors of versions that Baton hasn't read. */
-  skipped?: readonly Person[];
+  /** Those of them who have edited since the last request ended. */
+  newEditors?: readonly Editor[];
   /** Set while an edit waits to go to the approvers. */
   renewal?: { readonly dueAt: number; readonly latestAt: number };
   space: Space;
@@ -80,10 +87,11 @@ export type Memory = {
   approvals: Approval[];
 };
 
-export const emptyMemory = ({ beginsIn = 'HOME' }: Setup): Memory => ({
+export const emptyMemory = (setup: Setup): Memory => ({
   now: 0,
   content: 0,
-  space: beginsIn,
+  lastEditor: followsEditors(setup) ? PAGE_OWNER : undefined,
+  space: setup.beginsIn ?? 'HOME',
   on: [],
   rejections: 0,
   approvals: [],
@@ -123,8 +131,6 @@ export const isOpenToOutsiders = (setup: Setup, memory: Memory): boolean =>
 export const isNeeded = ({ when }: StepSetup, { content }: Memory): boolean =>
   when === undefined || when === sizeOf(content);
 export const isWatched = ({ onChange }: Setup): boolean => onChange === 'mark' || onChange === 'ask-again';
-export const isChosen = ({ isDirect, steps }: Setup, who: Person): boolean =>
-  isDirect === true && steps.some(({ asks }) => asks.includes(who));
 export const isFinal = ({ outcome, undo }: Approval): boolean => outcome !== undefined && undo === undefined;
 export const isObjection = (answer?: Answer): boolean =>
   answer?.kind === 'reject' || answer?.kind === 'request-changes';
@@ -143,9 +149,10 @@ export function definedIn(setup: Setup, approval: Approval, index: number): Defi
     if (each === 'earlier-deciders') return [];
     if (each === 'reporter') return [reporter];
     if (each === 'assignee') return [INVOLVED.assignee];
-    const { lastEditor = INVOLVED['last-editor'], editors = [] } = approval;
+    const { lastEditor = INVOLVED['last-editor'], editors = [], isTakenOver } = approval;
     // A colleague's small correction doesn't let anyone approve their own edit.
-    return [...(each === 'requester' ? [requester, ...formerRequesters] : [lastEditor]), ...editors].filter(isMember);
+    if (each === 'last-editor') return [lastEditor, ...editors].filter(isMember);
+    return [requester, ...formerRequesters, ...(isTakenOver ? editors.filter(isMember) : [])];
   });
   if (defined.from === 'manager' || (setupOf(setup, approval).isPortal && excludes.includes('requester')))
     excluded.push(requester, ...formerRequesters, reporter);

@@ -35,7 +35,7 @@ import {
   setupOf,
 } from './memory';
 import { isSilenceConsent, type Role } from './rights';
-import type { Setup, StepSetup } from './setups';
+import { followsEditors, type Setup, type StepSetup } from './setups';
 import type { Place, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
 
@@ -105,7 +105,7 @@ function noteEffect(setup: Setup, memory: Memory, action: Action): void {
       return;
     case 'edit':
       edit(setup, memory, action.kind);
-      if (setup.isPage) noteEditor(setup, memory, action);
+      if (followsEditors(setup)) noteEditor(setup, memory, action);
       return;
     case 'move':
       memory.space = otherSpace(memory.space);
@@ -187,7 +187,6 @@ function noteEditor(
 ): void {
   const { lastEditor: former = INVOLVED['last-editor'] } = memory;
   if (!setup.ignores?.includes(kind)) noteVersions(setup, memory, skipped ? [skipped, by] : [by]);
-  if (skipped) memory.skipped = [...new Set([...(memory.skipped ?? []), skipped])];
   if (by === former) return;
   memory.lastEditor = by;
   for (const approval of memory.approvals.filter(({ outcome }) => !outcome)) {
@@ -385,8 +384,11 @@ function newApproval(
 ): Approval {
   const former = follows === undefined ? undefined : at(memory.approvals, follows);
   return {
-    ...(former ? originOf(setup, memory, action, former) : { requester }),
-    editors: former && memory.editors,
+    requester,
+    ...(action.do === 'restart'
+      ? originOfRestart(setup, memory, action)
+      : former && originOfRenewal(setup, memory, former)),
+    editors: memory.editors,
     lastEditor: memory.lastEditor,
     reporter: reporterOf(setup, memory),
     isBeside,
@@ -398,23 +400,29 @@ function newApproval(
   };
 }
 
-/** A restart or renewal keeps its requesters, unless an edit leads to it in another person's name. */
-function originOf(
-  setup: Setup,
-  memory: Memory,
-  action: Action,
-  { requester, formerRequesters, outcome }: Approval,
-): Pick<Approval, 'requester' | 'formerRequesters' | 'cause'> {
-  if (action.do !== 'restart') {
-    const renewer = isRenewalDue(memory, memory.now) ? renewerIn(memory) : undefined;
-    return renewer ? { requester: renewer, cause: 'edit' } : { requester, formerRequesters, cause: 'validity' };
-  }
-  const isInOwnName = action.by !== requester && rolesIn(setup, memory, action).includes('editor');
-  if (!isInOwnName) return { requester, formerRequesters };
+type Origin = Pick<Approval, 'requester' | 'formerRequesters' | 'isTakenOver' | 'isEditRenewal'>;
+
+/** A restart keeps its requesters, unless an editor or the owner asks. Request now only brings the renewal forward. */
+function originOfRestart(setup: Setup, memory: Memory, action: Of<'restart'>): Origin {
+  const { requester, formerRequesters = [], editors = [], isTakenOver, outcome } = at(memory.approvals, action.n);
+  const isEarly = memory.renewal !== undefined && memory.editors?.includes(action.by);
+  const takesOver = (action.by !== requester || isEarly) && rolesIn(setup, memory, action).includes('editor');
+  if (!takesOver && !isTakenOver) return { requester, formerRequesters };
+  const isAboutNewEdits = outcome === 'approved' && memory.editors !== undefined;
+  const kept = [requester, ...formerRequesters, ...(isTakenOver ? editors.filter(isMember) : [])];
   return {
-    requester: action.by,
-    formerRequesters: outcome === 'approved' ? undefined : [requester, ...(formerRequesters ?? [])],
+    requester: takesOver ? action.by : requester,
+    formerRequesters: isAboutNewEdits ? undefined : [...new Set(kept)],
+    isTakenOver: true,
   };
+}
+
+/** A renewal at the end of the validity excludes no editor of content that was approved. */
+function originOfRenewal(setup: Setup, memory: Memory, { requester, formerRequesters, isTakenOver }: Approval): Origin {
+  const renewer = isRenewalDue(memory, memory.now) ? renewerIn(memory) : undefined;
+  if (renewer) return { requester: renewer, isTakenOver: true, isEditRenewal: true };
+  if (isTakenOver) return { requester: setup.requester ?? 'rita', isTakenOver };
+  return { requester, formerRequesters, isTakenOver: memory.renewal !== undefined };
 }
 
 /** What an action has made of one approval. */
@@ -579,6 +587,7 @@ function noteOutcome(setup: Setup, memory: Memory, { action, n, shown: { outcome
   const isByPeople = outcome === 'rejected' && hasRejection(approval);
   if (isByPeople) memory.rejections += 1;
   approval.outcome = outcome;
+  approval.isWithdrawn = outcome === 'cancelled' && action.do === 'edit';
   approval.rejection = isByPeople ? memory.rejections : undefined;
   approval.minutesValid = outcome === 'approved' && setup.validDays ? setup.validDays * DAY : undefined;
   if (!isDecision(action) || outcome === 'cancelled') approval.undo = undefined;

@@ -85,6 +85,9 @@ export type Setup = {
   readonly gifts?: readonly (readonly [by: Person, to: Person])[];
 };
 
+export const followsEditors = ({ isPage, versions, renewsAfterEdit }: Setup): boolean =>
+  isPage === true && (versions !== undefined || renewsAfterEdit === true);
+
 export const ben: StepSetup = { asks: ['ben'], quorum: 'all' };
 export const cleo: StepSetup = { asks: ['cleo'], quorum: 'all' };
 export const both: StepSetup = { asks: ['ben', 'cleo'], quorum: 'all' };

@@ -85,7 +85,12 @@ export type ShownVerdict = {
 };
 
 /** A person waits for Baton to ask the approvers, has to request approval, or has a part in an open request. */
-export type ShownTurn = { readonly n: number; readonly who: Editor; readonly to: 'wait' | 'request' | 'carry-on' };
+export type ShownTurn = {
+  readonly n: number;
+  readonly who: Editor;
+  readonly to: 'wait' | 'request' | 'carry-on';
+  readonly mayRestart: boolean;
+};
 
 export type ShownPage = {
   readonly turns: readonly ShownTurn[];
@@ -105,7 +110,7 @@ export type Shown = {
   readonly verdicts: readonly ShownVerdict[];
   /** Whether each surface that shows one state for the whole subject says "approved". */
   readonly states: Readonly<Record<string, boolean>>;
-  /** Only in a search with several editors. */
+  /** Only in a search that follows editors. */
   readonly page?: ShownPage;
   readonly hasLabel: boolean;
   /** Whether the label of a rejection is due, for a definition that has one. */

@@ -1,11 +1,20 @@
 /** Followed up: a page that was approved is still approved, is on its way back, or is with someone whose turn it is. */
 
 import type { Person } from './company';
-import { activeMembersAmong, contactOf, hasOpenRequest, isEditUndone, lastApprovedIn, renewerIn } from './edits';
+import {
+  activeMembersAmong,
+  contactOf,
+  costsChosenApprover,
+  hasOpenRequest,
+  isEditUndone,
+  lastApprovedIn,
+  renewerIn,
+} from './edits';
 import { at, type Memory } from './memory';
+import type { Setup } from './setups';
 import type { ShownPage } from './story';
 
-export function faultOfTurns(memory: Memory, page: ShownPage): string | undefined {
+export function faultOfTurns(setup: Setup, memory: Memory, page: ShownPage): string | undefined {
   const isWaiting = page.renewsAt !== undefined || page.turns.some(({ to }) => to !== 'carry-on');
   const isOpen = hasOpenRequest(memory);
   if (memory.editors === undefined)
@@ -13,7 +22,7 @@ export function faultOfTurns(memory: Memory, page: ShownPage): string | undefine
       ? 'Followed up: a turn outlasts its edit'
       : undefined;
   if (isOpen) return isWaiting ? 'Followed up: a turn asks for a request that is open' : faultWhileOpen(memory, page);
-  return memory.renewal ? faultBeforeRenewal(memory, page) : faultWithPeople(memory, page);
+  return memory.renewal ? faultBeforeRenewal(setup, memory, page) : faultWithPeople(setup, memory, page);
 }
 
 const hasTurn =
@@ -27,24 +36,26 @@ function faultWhileOpen(memory: Memory, { turns }: ShownPage): string | undefine
   return turns.length === 0 ? 'Followed up: an open request is no one’s turn' : undefined;
 }
 
-function faultBeforeRenewal(memory: Memory, page: ShownPage): string | undefined {
+function faultBeforeRenewal(setup: Setup, memory: Memory, page: ShownPage): string | undefined {
   // Baton may learn only when the renewal is due that no member has edited.
-  if (renewerIn(memory) === undefined) return page.renewsAt === undefined ? faultWithPeople(memory, page) : undefined;
+  if (renewerIn(memory) === undefined)
+    return page.renewsAt === undefined ? faultWithPeople(setup, memory, page) : undefined;
   if (page.renewsAt === undefined) return 'Followed up: an edit does not go back to the approvers';
   if (page.renewsAt !== memory.renewal?.dueAt) return 'Followed up: a renewal is due at the wrong time';
-  return knownEditors(memory).every(hasTurn(page, 'wait')) ? undefined : 'Followed up: an editor is not told';
+  return activeMembersAmong(memory, memory.newEditors).every(hasTurn(page, 'wait'))
+    ? undefined
+    : 'Followed up: an editor is not told';
 }
 
-function faultWithPeople(memory: Memory, page: ShownPage): string | undefined {
+function faultWithPeople(setup: Setup, memory: Memory, page: ShownPage): string | undefined {
   if (page.renewsAt !== undefined) return 'Entitled: a renewal is due without an edit that allows it';
   const turn = page.turns.find(({ to }) => to === 'request');
   if (turn === undefined) return 'Followed up: an edited page is no one’s turn';
-  const people = [...knownEditors(memory), contactOf(at(memory.approvals, turn.n))];
-  return people.every(hasTurn(page, 'request'))
+  if (page.turns.some(({ to, mayRestart }) => to === 'request' && !mayRestart))
+    return 'Honest: a person may not take their turn';
+  const approval = at(memory.approvals, turn.n);
+  const people = [...activeMembersAmong(memory, memory.newEditors ?? approval.editors), contactOf(approval)];
+  return people.filter((who) => !costsChosenApprover(setup, memory, who)).every(hasTurn(page, 'request'))
     ? undefined
     : 'Followed up: an editor or the contact person has no turn';
 }
-
-/** Baton learns who wrote a version that it skipped only when it starts the next request. */
-const knownEditors = (memory: Memory): Person[] =>
-  activeMembersAmong(memory, memory.editors).filter((who) => !memory.skipped?.includes(who));

@@ -52,6 +52,8 @@ expectTypeOf({
   remind: WORDS,
   'plan-prompts': WORDS,
   'give-up-renewal': 'wait',
+  'end-edit-renewal': 'wait',
+  'make-dormant': WORDS,
   'stop-loop': WORDS,
 } satisfies Played<ApprovalCommand['type'] | ApprovalPersonCommand['type']>);
 
@@ -91,6 +93,7 @@ expectTypeOf({
   tell: 'silence-tell',
   mark: 'silence-mark',
   'ask-again': 'either',
+  renew: 'edited-page',
   parts: 'all-watched',
   ignoreMinorEdits: 'ignored-minor-edits',
   ignoreWhitespace: 'little-watched',

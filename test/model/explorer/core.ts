@@ -5,6 +5,9 @@ import { triggerOf } from '../../../src/approvals/core/content/trigger';
 import { extendDeadlines } from '../../../src/approvals/core/deadlines/extend';
 import { doHousekeeping, processApproval } from '../../../src/approvals/core/process';
 import { carriedOver } from '../../../src/approvals/core/steps/chosen';
+import { restartedBy, withInheritedEditors } from '../../../src/approvals/core/turns/next-request';
+import { turnsOf } from '../../../src/approvals/core/turns/turns';
+import { undoneAmong } from '../../../src/approvals/core/verdict/after-edit';
 import { forScripts } from '../../../src/approvals/core/verdict/for-scripts';
 import { wantedState } from '../../../src/approvals/core/verdict/label-state';
 import { overruledAmong, verdictOf } from '../../../src/approvals/core/verdict/verdict';
@@ -22,6 +25,10 @@ export const CORE = {
   may,
   triggerOf,
   carriedOver,
+  restartedBy,
+  withInheritedEditors,
+  turnsOf,
+  undoneAmong,
   changedSinceAsked,
   verdictOf,
   overruledAmong,

@@ -5,7 +5,8 @@ import { SETUPS } from '../setups';
 import { EXAMPLES } from './examples';
 import { type Finding, SEARCHES, search, textOf } from './search';
 
-const GROUPS: Readonly<Record<string, object>> = { wide: SETUPS, narrow: NARROW, examples: EXAMPLES };
+const EDITED = Object.fromEntries(Object.entries(NARROW).filter(([name]) => name.startsWith('edited-')));
+const GROUPS: Readonly<Record<string, object>> = { wide: SETUPS, narrow: NARROW, edited: EDITED, examples: EXAMPLES };
 
 const text = { type: 'string' } as const;
 const { values } = parseArgs({ options: { depth: text, line: text, only: text, without: text } });

@@ -32,6 +32,9 @@ function showStep(core: Core, approval: Approval, step: Step, index: number): Sh
   };
 }
 
+/** "Approved, final at 11:10 AM" says that it doesn't hold yet. */
+const saysApproved = (words = ''): boolean => /^Approved(?!, (not )?final)/.test(words);
+
 type Subject = {
   readonly all: readonly Approval[];
   readonly at: number;
@@ -60,11 +63,11 @@ export function showSubject(
   }
 
   function showStates(): Shown['states'] {
-    const lozenge = { 'the lozenge': core.toLozenge(all, at, archived)?.label.startsWith('Approved') === true };
+    const lozenge = { 'the lozenge': saysApproved(core.toLozenge(all, at, archived)?.label) };
     if (sites.length === 1) return lozenge;
     return {
       ...lozenge,
-      'the byline': core.toByline(all, at, archived).title.startsWith('Approved'),
+      'the byline': saysApproved(core.toByline(all, at, archived).title),
       JQL: property?.state === 'approved',
       CQL: core.toSearchProperty(all, archived).state === 'approved',
     };

@@ -18,8 +18,10 @@ import {
   type Content,
   EDITS,
   type EditKind,
+  type Editor,
   INVOLVED,
   inField,
+  PAGE_OWNER,
   type Person,
   ROLE,
   type Space,
@@ -46,20 +48,22 @@ export type Facts = {
   readonly content: Content;
   /** Whether the last edit was a minor one. */
   readonly isMinor: boolean;
+  /** The author of each version of the page. Empty unless the search follows editors, because states multiply. */
+  readonly authors: readonly Editor[];
   readonly space: Space;
   readonly rules: readonly DelegationRule[];
   readonly isBenGone: boolean;
   readonly on: readonly Switch[];
 };
 
-type SubjectFacts = Pick<Facts, 'space' | 'content' | 'isMinor' | 'on'>;
+type SubjectFacts = Pick<Facts, 'space' | 'content' | 'isMinor' | 'authors' | 'on'>;
 
 const FILE = { id: 1, name: 'offer.pdf' };
 
-function contentOf({ isPage, edits }: Setup, content: Content): SubjectContent {
+function contentOf({ isPage, edits }: Setup, content: Content, version?: number): SubjectContent {
   const has = (kind: EditKind) => (content & EDITS[kind]) !== 0;
   const text = `Pay${has('spaces') ? '  ' : ' '}${has('minor') ? 'twice' : 'once'}.`;
-  if (isPage) return { parts: { title: sizeOf(content), body: text } };
+  if (isPage) return { version, parts: { title: sizeOf(content), body: text } };
   if (edits === undefined) return { parts: { summary: sizeOf(content) } };
   return {
     parts: { summary: sizeOf(content), description: text, [CUSTOM_FIELD]: has('field') ? 'Sales' : 'Support' },
@@ -67,8 +71,9 @@ function contentOf({ isPage, edits }: Setup, content: Content): SubjectContent {
   };
 }
 
-function stateOf(setup: Setup, { space, content, on }: SubjectFacts): SubjectState {
-  const { assignee, 'last-editor': editor } = INVOLVED;
+function stateOf(setup: Setup, { space, content, authors, on }: SubjectFacts): SubjectState {
+  const { assignee } = INVOLVED;
+  const editor = authors.at(-1) ?? INVOLVED['last-editor'];
   const reporter = reporterOf(setup, { on });
   return build.subjectState({
     subject: (setup.isPage ? build.page : build.workItem)({ container: space, containerId: SPACE_IDS[space] }),
@@ -79,7 +84,8 @@ function stateOf(setup: Setup, { space, content, on }: SubjectFacts): SubjectSta
     },
     isClosed: on.includes('close'),
     involved: { reporter: toAccountId(reporter), assignee: toAccountId(assignee), 'last-editor': toAccountId(editor) },
-    content: contentOf(setup, content),
+    owner: authors.length > 0 ? toAccountId(PAGE_OWNER) : undefined,
+    content: contentOf(setup, content, authors.length || undefined),
   });
 }
 
@@ -97,8 +103,8 @@ export function createSite(played: Played, isBeside?: true) {
   const readings = new Map<string, SubjectReading>();
 
   function read(facts: SubjectFacts): SubjectReading {
-    const { space, content, isMinor, on } = facts;
-    return remembered(readings, `${space}${content}${isMinor}${on}`, () => {
+    const { space, content, isMinor, authors, on } = facts;
+    return remembered(readings, `${space}${content}${isMinor}${authors.length}${authors.at(-1)}${on}`, () => {
       const state = stateOf(played, facts);
       return { state, content: fingerprintOf(state.content, definition.terms.changes), isMinor };
     });
@@ -143,6 +149,8 @@ export function createSite(played: Played, isBeside?: true) {
         exclude: step.exclude,
         requester: approval.requester,
         formerRequesters: approval.formerRequesters,
+        afterEdit: approval.afterEdit,
+        editors: approval.editors,
         involved: read(facts).state.involved,
         moderator: step.vote?.moderator,
         delegations: new Map([[build.BEN, facts.rules]]),

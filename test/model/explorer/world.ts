@@ -13,7 +13,7 @@ import { isExpired, isLookupDue } from '../../../src/approvals/core/deadlines/du
 import { expiryOf, keepsWaiting } from '../../../src/approvals/core/deadlines/overdue';
 import type { Readers } from '../../../src/approvals/core/deadlines/time-to-object';
 import type { FreshApprovalFacts } from '../../../src/approvals/core/fresh';
-import type { Approval, Approver, RenewalFault, Step } from '../../../src/approvals/core/model';
+import type { Approval, Approver, EditRenewalFault, RenewalFault, Step } from '../../../src/approvals/core/model';
 import {
   type ApprovalClick,
   type ApprovalPersonCommand,
@@ -25,7 +25,10 @@ import { inScope } from '../../../src/approvals/core/scope';
 import type { CarriedOver } from '../../../src/approvals/core/steps/chosen';
 import { isPortalRequest } from '../../../src/approvals/core/steps/stand-in';
 import { indexesOf, isDelegate, isUndecided } from '../../../src/approvals/core/steps/steps';
+import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf } from '../../../src/approvals/core/turns/edit-renewal';
+import { renewedByValidity, takenOverBy } from '../../../src/approvals/core/turns/next-request';
 import { needsRenewal, renewalOf, restartsOnce } from '../../../src/approvals/core/verdict/follow-up';
+import { placesInLine } from '../../../src/approvals/core/verdict/line';
 import { successorsOf } from '../../../src/approvals/core/verdict/verdict';
 import { isRenewing } from '../../../src/approvals/process/renewal';
 import type { StoredApproval } from '../../../src/approvals/store/store';
@@ -41,11 +44,13 @@ import { err, ok } from '../../../src/base/shared/result';
 import type { PastState } from '../../../src/site/subjects/core/model';
 import type { ActorRights, VerifiedActor } from '../../../src/site/subjects/core/rights';
 import { BEN, RITA } from '../../support/builders';
-import { EDITS, otherSpace, PEOPLE } from '../company';
+import { EDITS, INVOLVED, otherSpace, PAGE_OWNER, PEOPLE } from '../company';
 import { at } from '../memory';
+import { followsEditors } from '../setups';
 import { type Action, type Asked, flip, type Shown, type ShownApproval, wordsOf } from '../story';
 import { commandOf } from './commands';
 import type { Core } from './core';
+import { isActiveMember, nextRenewalAt, readPage, showTurns } from './page';
 import { showApproval, showSubject } from './show';
 import { createSite, type Facts, idOf, type Played, personOf, type Site } from './site';
 
@@ -82,7 +87,12 @@ export type World = Facts & {
 /** The world while an action is played. */
 type Play = { -readonly [Key in keyof World]: World[Key] } & { readonly asked: Asked[] };
 
-type Beginning = CarriedOver & { readonly requester: AccountId; readonly automatic?: true; readonly runBy?: AccountId };
+type Beginning = CarriedOver &
+  Pick<Approval, 'afterEdit'> & {
+    readonly requester: AccountId;
+    readonly automatic?: true;
+    readonly runBy?: AccountId;
+  };
 
 type Work = { readonly action?: Extract<Action, { n: number }>; readonly click?: ApprovalClick };
 
@@ -104,10 +114,12 @@ export function createWorld(played: Played, core: Core) {
   const first = createSite(played);
   const second = played.beside && createSite(played, true);
   const sites: readonly [Site, ...Site[]] = second ? [first, second] : [first];
+  const hasEditors = followsEditors(played);
   const beginning: World = {
     at: ORIGIN,
     content: 0,
     isMinor: false,
+    authors: hasEditors ? [PAGE_OWNER] : [],
     space: played.beginsIn ?? 'HOME',
     rules: [],
     isBenGone: false,
@@ -125,6 +137,7 @@ export function createWorld(played: Played, core: Core) {
 
   function readingFor(world: Facts, { site, state }: Stored): FreshApprovalFacts['reading'] {
     if (world.on.includes('hide')) return undefined;
+    if (hasEditors) return readPage(world, site, state);
     return lacksConditions(state) ? { ...site.read(world), definedSteps: site.definition.steps } : site.read(world);
   }
 
@@ -204,9 +217,9 @@ export function createWorld(played: Played, core: Core) {
   const results = new Map<string, Settled | false>();
 
   function once(facts: Facts, what: string, work: () => Settled | undefined): Settled | undefined {
-    const { at: now, content, isMinor, space, rules, isBenGone, on } = facts;
+    const { at: now, content, isMinor, authors, space, rules, isBenGone, on } = facts;
     const absences = rules.length === 0 ? '' : rules.map(({ from, until, to }) => `${from}-${until}${to}`);
-    const key = `${what} ${now - ORIGIN}${space[0]}${content}${isMinor ? 'm' : ''}${isBenGone ? 'g' : ''}${on}${absences}`;
+    const key = `${what} ${now - ORIGIN}${space[0]}${content}${isMinor ? 'm' : ''}${isBenGone ? 'g' : ''}${on}${absences}${authors}`;
     const known = results.get(key);
     if (known !== undefined) return known || undefined;
     if (results.size >= MAX_RESULTS) results.clear();
@@ -248,15 +261,68 @@ export function createWorld(played: Played, core: Core) {
     if (!needsRenewal(state, all, idAt(all.length)))
       return successorsOf(state, all).length > 0 ? 'succeeded' : undefined;
     const carried = renewalOf(state, site.definition, site.read(play).state, play.at);
-    const { requester, runBy } = state;
-    if (carried.ok) begin(play, site, { ...carried.value, requester, runBy, automatic: true });
+    const { runBy } = state;
+    if (carried.ok) begin(play, site, { ...carried.value, ...renewedByValidity(state), runBy, automatic: true });
     return carried.ok ? undefined : carried.error;
+  }
+
+  function renewAfterEdit(play: Play, n: number): void {
+    const stored = at(play.approvals, n);
+    const renewAt = editRenewalAt(stored.state);
+    if (renewAt === undefined || renewAt > play.at) return;
+    const because = awaitsEditRenewal(stored.state) ? startEditRenewal(play, stored) : undefined;
+    updateListings(play);
+    apply(play, n, { type: 'end-edit-renewal', renewAt, because });
+  }
+
+  /** Returns why the renewal doesn't start. */
+  function startEditRenewal(play: Play, { state, site }: Stored): EditRenewalFault | undefined {
+    const carried = renewalOf(state, site.definition, site.read(play).state, play.at);
+    if (!carried.ok) return carried.error;
+    const requester = renewalRequestersOf(state).find((id) => isActiveMember(play, personOf(id)));
+    if (requester === undefined) return 'no-member';
+    if (statesOf(play).some(isPending)) return 'request-open';
+    begin(play, site, { ...carried.value, ...takenOverBy(state, requester), afterEdit: 'renewal', automatic: true });
+    return undefined;
+  }
+
+  /** The turns of a closed approval depend on its place in the line. */
+  function updateListings(play: Play): void {
+    const placeOf = placesInLine(statesOf(play));
+    play.approvals = play.approvals.map((stored) => {
+      const { site, state, sequence, requests } = stored;
+      const listing = placeOf(state);
+      const isCurrent = JSON.stringify(listing) === JSON.stringify(state.listing);
+      return isCurrent ? stored : toStored(site, { ...state, listing }, sequence, requests);
+    });
+  }
+
+  function cancelAll(play: Play, approvals: readonly Approval[], reason: 'overruled' | 'edit-undone'): void {
+    for (const { id } of approvals) {
+      const n = play.approvals.findIndex(({ state }) => state.id === id);
+      apply(play, n, { type: 'cancel', by: { type: 'system' }, reason });
+    }
+  }
+
+  function followEdits(play: Play): void {
+    cancelAll(play, core.undoneAmong(statesOf(play)), 'edit-undone');
+    updateListings(play);
+    for (const n of play.approvals.keys()) renewAfterEdit(play, n);
+  }
+
+  function edit(
+    play: Play,
+    { kind = 'title', by = INVOLVED['last-editor'], skipped }: Extract<Action, { do: 'edit' }>,
+  ): true {
+    const authors = hasEditors ? play.authors.concat(skipped ?? [], by) : play.authors;
+    return change(play, { content: play.content ^ EDITS[kind], isMinor: kind === 'minor', authors });
   }
 
   function begin(play: Play, site: Site, how: Beginning): boolean {
     const n = play.approvals.length;
     const { definition, setup } = site;
-    const settled = once(play, `start ${n} ${definition.id} ${JSON.stringify(how)}`, () => {
+    const earlier = hasEditors ? play.approvals.map((each) => each.serial) : [];
+    const settled = once(play, `start ${n} ${definition.id} ${JSON.stringify(how)} ${earlier}`, () => {
       const { state, content: basis } = site.read(play);
       const { asks } = at(setup.steps, 0);
       const chosen =
@@ -264,10 +330,11 @@ export function createWorld(played: Played, core: Core) {
       const about = { ...state, chosen, automatic: false, ...how, id: idAt(n), basis };
       const started = inScope(definition.scope, state.subject) ? start(definition, about, play.at) : undefined;
       if (!started?.ok) return undefined;
-      const stored = toStored(site, started.value.next, 0, []);
-      return settle(play, stored, append(startRun(stored, play.at), started.value));
+      const next = core.withInheritedEditors(started.value.next, hasEditors ? statesOf(play) : []);
+      const stored = toStored(site, next, 0, []);
+      return settle(play, stored, append(startRun(stored, play.at), { ...started.value, next }));
     });
-    return store(play, n, settled);
+    return store(play, n, settled) && (!hasEditors || process(play, n));
   }
 
   function request(play: Play, { by, isBeside }: Extract<Action, { do: 'start' }>): boolean | undefined {
@@ -283,7 +350,10 @@ export function createWorld(played: Played, core: Core) {
     const isUsedUp = restartsOnce(state) && statesOf(play).some(({ follows }) => follows === state.id);
     if (!isThere || isUsedUp || !rightsIn(play).get(caller.id)?.ok || !core.may(state, caller, 'restart')) return false;
     if (state.status === 'pending' && !process(play, action.n, { action })) return false;
-    return begin(play, site, { ...core.carriedOver(state, site.definition, play.at), requester: state.requester });
+    return begin(play, site, {
+      ...core.carriedOver(state, site.definition, play.at),
+      ...core.restartedBy(state, caller.id),
+    });
   }
 
   /** A change is looked at once, and starts nothing if an approval has been open since. */
@@ -357,10 +427,7 @@ export function createWorld(played: Played, core: Core) {
       case 'restart':
         return restart(play, action);
       case 'edit':
-        return change(play, {
-          content: play.content ^ EDITS[action.kind ?? 'title'],
-          isMinor: action.kind === 'minor',
-        });
+        return edit(play, action);
       case 'move':
         return change(play, { space: otherSpace(play.space) });
       case 'secure':
@@ -407,15 +474,17 @@ export function createWorld(played: Played, core: Core) {
     const archived = second && play.on.includes('retire') ? [second.definition.id] : [];
     const shown = showSubject(core, sites, { all: statesOf(play), at: play.at, archived, hasLabel: play.hasLabel });
     play.hasLabel = shown.hasLabel;
-    return { minutes, asked: play.asked, approvals: play.approvals.map((each) => each.shown), ...shown };
+    const page = hasEditors ? showPage(core, statesOf(play)) : undefined;
+    return { minutes, page, asked: play.asked, approvals: play.approvals.map((each) => each.shown), ...shown };
   }
 
   function playAction(before: World, action: Action): { world: World; shown: Shown } | 'refused' | undefined {
-    const { content, isMinor, space, rules, isBenGone, on, hasLabel, approvals, past } = before;
+    const { content, isMinor, authors, space, rules, isBenGone, on, hasLabel, approvals, past } = before;
     const play: Play = {
       at: before.at + 1,
       content,
       isMinor,
+      authors,
       space,
       rules,
       isBenGone,
@@ -428,14 +497,17 @@ export function createWorld(played: Played, core: Core) {
     const isAccepted = act(play, action);
     if (!isAccepted) return isAccepted === false ? 'refused' : undefined;
     if (play.past.length > 0 && !play.on.includes('delay')) startIfDue(play);
-    for (const { id } of core.overruledAmong(statesOf(play))) {
-      const n = play.approvals.findIndex(({ state }) => state.id === id);
-      apply(play, n, { type: 'cancel', by: { type: 'system' }, reason: 'overruled' });
-    }
+    cancelAll(play, core.overruledAmong(statesOf(play)), 'overruled');
+    if (hasEditors) followEdits(play);
     return { world: play, shown: show(play, minuteOf(play.at) - minuteOf(before.at)) };
   }
 
   return { beginning, play: playAction };
+}
+
+function showPage(core: Core, all: readonly Approval[]): Shown['page'] {
+  const renewsAt = nextRenewalAt(all);
+  return { turns: showTurns(core, all), renewsAt: renewsAt && minuteOf(renewsAt) };
 }
 
 /** The requester is always there. */
@@ -471,7 +543,10 @@ const followsSubject = ({ status }: Approval): boolean => status === 'pending' |
 
 /** Daily lookups find nothing here, so they don't count as a clock. */
 const clockOf = (approval: Approval): number =>
-  nextTickAt({ ...approval, routineAfter: Number.POSITIVE_INFINITY }) ?? Number.POSITIVE_INFINITY;
+  Math.min(
+    nextTickAt({ ...approval, routineAfter: Number.POSITIVE_INFINITY }) ?? Number.POSITIVE_INFINITY,
+    editRenewalAt(approval) ?? Number.POSITIVE_INFINITY,
+  );
 
 const isDueIn = (world: World) => (approval: Approval) => clockOf(approval) <= world.at;
 

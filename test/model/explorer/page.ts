@@ -1,0 +1,51 @@
+/** What Baton reads about the editors of a page, and what it shows of their turns. */
+import { currentContent } from '../../../src/approvals/core/approval';
+import type { SubjectReading } from '../../../src/approvals/core/fresh';
+import type { Approval } from '../../../src/approvals/core/model';
+import { awaitsEditRenewal, editRenewalAt, renewsEdits } from '../../../src/approvals/core/turns/edit-renewal';
+import { authorsKnownTo } from '../../../src/approvals/core/turns/editors';
+import type { Task } from '../../../src/approvals/core/turns/turn';
+import { toAccountId } from '../../../src/base/shared/brand';
+import { type Editor, isMember } from '../company';
+import type { ShownTurn } from '../story';
+import type { Core } from './core';
+import { type Facts, personOf, type Site } from './site';
+
+export const isActiveMember = ({ isBenGone }: Facts, editor: Editor): boolean =>
+  isMember(editor) && !(editor === 'ben' && isBenGone);
+
+/** Baton reads the authors of new versions only where they can still matter. */
+export function readPage(facts: Facts, site: Site, approval: Approval): SubjectReading {
+  const reading = site.read(facts);
+  const isNewText = reading.content.digest !== currentContent(approval).digest;
+  const mayBeOpen = approval.status === 'pending' || !approval.settled;
+  const isEdited = approval.status === 'approved' && (isNewText || approval.edited !== undefined);
+  if (approval.listing?.isRetired || !(mayBeOpen || isEdited)) return reading;
+  const people = facts.authors
+    .slice(authorsKnownTo(approval))
+    .map((editor) => ({ id: toAccountId(editor), isMember: isActiveMember(facts, editor) || undefined }));
+  return {
+    ...reading,
+    authors: people.length === 0 ? undefined : { people, isComplete: true },
+    definition: renewsEdits(site.definition) ? 'renews' : 'active',
+  };
+}
+
+const ABOUT_EDITS: Partial<Record<Task, ShownTurn['to']>> = {
+  renew: 'wait',
+  revise: 'request',
+  'replace-outdated': 'request',
+};
+
+export const showTurns = (core: Core, all: readonly Approval[]): ShownTurn[] =>
+  all.flatMap((approval, n) =>
+    core.turnsOf(approval).map(({ who, task }) => ({
+      n,
+      who: personOf(who),
+      to: ABOUT_EDITS[task] ?? 'carry-on',
+      mayRestart: core.may(approval, { id: toAccountId(who) }, 'restart'),
+    })),
+  );
+
+export const nextRenewalAt = (all: readonly Approval[]): number | undefined =>
+  all.filter(awaitsEditRenewal).map(editRenewalAt)[0];
