@@ -38,16 +38,24 @@ export function noteVersions(setup: Setup, memory: Memory, authors: readonly Edi
   if (approved === undefined || !isWatched(setup)) return;
   const open = memory.approvals.filter(({ outcome }) => !outcome);
   for (const request of open) request.editors = joined(request.editors ?? [], authors);
+  const failed = memory.editors && failedRequestIn(memory);
   // Nothing is left of the earlier edits in a text that is restored.
   const isRestored = approved.content === memory.content;
   memory.editors = isRestored ? authors.slice(-1) : joined(memory.editors ?? [], authors);
   if (open.length > 0) return;
+  if (failed?.content === memory.content) returnToFailed(memory, failed);
+  else joinTurnOfEdit(setup, memory, { authors, isRestored });
+}
 
-  // Baton doesn't repeat a request that has failed.
-  if (!isRestored && failedRequestIn(memory)?.content === memory.content) {
-    endTurnOfEdit(memory);
-    return;
-  }
+/** Baton doesn't repeat a request that has failed. If that one wasn't about an edit, no edit is left to follow up. */
+function returnToFailed(memory: Memory, failed: Approval): void {
+  endTurnOfEdit(memory);
+  if (failed.editors === undefined) memory.editors = undefined;
+}
+
+type Edit = { readonly authors: readonly Editor[]; readonly isRestored: boolean };
+
+function joinTurnOfEdit(setup: Setup, memory: Memory, { authors, isRestored }: Edit): void {
   memory.newEditors = isRestored ? memory.editors : joined(memory.newEditors ?? [], authors);
   if (renewsAfterEdit(setup) && (isRestored || authors.some(isMember))) planRenewal(memory);
 }
@@ -65,7 +73,8 @@ function planRenewal(memory: Memory): void {
 /** A request ends the wait for a renewal, and a page that is approved as it stands has no edits left. */
 export function forgetSettledEdits(setup: Setup, memory: Memory): void {
   if (memory.editors === undefined) return;
-  const isApproved = !hasOpenRequest(memory) && holderOf(lineIn(setup, memory, {})) !== undefined;
+  const line = lineIn(setup, memory, {}).map((each) => ({ ...each, isFinal: true }));
+  const isApproved = !hasOpenRequest(memory) && holderOf(line) !== undefined;
   if (isApproved) memory.editors = undefined;
   if (isApproved || hasOpenRequest(memory)) endTurnOfEdit(memory);
 }

@@ -347,6 +347,6 @@ export function newBeginning(setup: Setup, memory: Memory): Action[] {
   if (!setup.steps.some((step) => isNeeded(step, memory))) back.push({ do: 'edit' });
   const newest = setup.isDirect ? approvals.at(-1) : undefined;
   if (newest?.shelved === 'delete') return [];
-  const by = setup.requester ?? 'rita';
+  const by = newest?.requester ?? setup.requester ?? 'rita';
   return [...back, newest ? { do: 'restart', n: approvals.length - 1, by } : { do: 'start', by }];
 }

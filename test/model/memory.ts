@@ -149,10 +149,10 @@ export function definedIn(setup: Setup, approval: Approval, index: number): Defi
     if (each === 'earlier-deciders') return [];
     if (each === 'reporter') return [reporter];
     if (each === 'assignee') return [INVOLVED.assignee];
-    const { lastEditor = INVOLVED['last-editor'], editors = [], isTakenOver } = approval;
+    const { lastEditor = INVOLVED['last-editor'], editors = [] } = approval;
     // A colleague's small correction doesn't let anyone approve their own edit.
     if (each === 'last-editor') return [lastEditor, ...editors].filter(isMember);
-    return [requester, ...formerRequesters, ...(isTakenOver ? editors.filter(isMember) : [])];
+    return requestersOf(setup, approval);
   });
   if (defined.from === 'manager' || (setupOf(setup, approval).isPortal && excludes.includes('requester')))
     excluded.push(requester, ...formerRequesters, reporter);
@@ -162,6 +162,14 @@ export function definedIn(setup: Setup, approval: Approval, index: number): Defi
       excluded.push(...at(steps, other).places.flatMap(({ answer }) => answer?.by ?? []));
   const manager = managerIn(setupOf(setup, approval), defined, reporter);
   return { ...defined, asks: chosen ?? (manager ? [manager] : defined.asks), excluded };
+}
+
+/** Once an edit has made someone the requester, all editors count as requesters, except a direct request's approvers. */
+export function requestersOf({ isDirect, steps }: Setup, approval: Approval): Person[] {
+  const { requester, formerRequesters = [], editors = [], isTakenOver } = approval;
+  if (!isTakenOver) return [requester, ...formerRequesters];
+  const isChosen = (who: Person) => isDirect && at(steps, 0).asks.includes(who);
+  return [...new Set([requester, ...formerRequesters, ...editors.filter(isMember).filter((who) => !isChosen(who))])];
 }
 
 /** A named person's place exists even if they have left. A role or a group has only its active members. */

@@ -275,7 +275,7 @@ export const NARROW = {
   'little-watched': edits('mark', { edits: ['spaces', 'field', 'file'], ignores: ['spaces', 'field', 'file'] }),
 
   'edited-page': editedPage({}),
-  'edited-by-approver': editedPage({ excludes: ['last-editor'] }),
+  'edited-by-approver': editedPage({ excludes: ['last-editor'] }, { plays: ['edit', 'wait', 'approve', 'restart', 'start'] }),
   'edited-by-requester': editedPage({}, { versions: [{ by: 'ben' }, { by: 'rita', kind: 'minor' }] }),
   'edited-by-others': editedPage(
     { excludes: ['last-editor'] },

@@ -31,6 +31,7 @@ import {
   managerIn,
   placeOf,
   reporterOf,
+  requestersOf,
   seatOf,
   setupOf,
 } from './memory';
@@ -403,16 +404,16 @@ function newApproval(
 type Origin = Pick<Approval, 'requester' | 'formerRequesters' | 'isTakenOver' | 'isEditRenewal'>;
 
 /** A restart keeps its requesters, unless an editor or the owner asks. Request now only brings the renewal forward. */
-function originOfRestart(setup: Setup, memory: Memory, action: Of<'restart'>): Origin {
-  const { requester, formerRequesters = [], editors = [], isTakenOver, outcome } = at(memory.approvals, action.n);
+function originOfRestart(setup: Setup, memory: Memory, action: Extract<Action, { n: number }>): Origin {
+  const former = at(memory.approvals, action.n);
+  const { requester, formerRequesters, isTakenOver, outcome } = former;
   const isEarly = memory.renewal !== undefined && memory.editors?.includes(action.by);
   const takesOver = (action.by !== requester || isEarly) && rolesIn(setup, memory, action).includes('editor');
   if (!takesOver && !isTakenOver) return { requester, formerRequesters };
   const isAboutNewEdits = outcome === 'approved' && memory.editors !== undefined;
-  const kept = [requester, ...formerRequesters, ...(isTakenOver ? editors.filter(isMember) : [])];
   return {
     requester: takesOver ? action.by : requester,
-    formerRequesters: isAboutNewEdits ? undefined : [...new Set(kept)],
+    formerRequesters: isAboutNewEdits ? undefined : requestersOf(setup, former),
     isTakenOver: true,
   };
 }

@@ -4,7 +4,7 @@ import type { SubjectReading } from '../../../src/approvals/core/fresh';
 import type { Approval } from '../../../src/approvals/core/model';
 import { awaitsEditRenewal, editRenewalAt, renewsEdits } from '../../../src/approvals/core/turns/edit-renewal';
 import { authorsKnownTo } from '../../../src/approvals/core/turns/editors';
-import type { Task } from '../../../src/approvals/core/turns/turn';
+import type { TurnTask } from '../../../src/approvals/core/turns/turn';
 import { toAccountId } from '../../../src/base/shared/brand';
 import { type Editor, isMember } from '../company';
 import type { ShownTurn } from '../story';
@@ -31,7 +31,7 @@ export function readPage(facts: Facts, site: Site, approval: Approval): SubjectR
   };
 }
 
-const ABOUT_EDITS: Partial<Record<Task, ShownTurn['to']>> = {
+const ABOUT_EDITS: Partial<Record<TurnTask, ShownTurn['to']>> = {
   renew: 'wait',
   revise: 'request',
   'replace-outdated': 'request',

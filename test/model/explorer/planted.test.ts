@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { JIRA_ADMIN } from '../../../src/approvals/core/authority';
 import { seenOf } from '../../../src/approvals/core/content/seen';
 import type { FreshApprovalFacts } from '../../../src/approvals/core/fresh';
-import type { Approval } from '../../../src/approvals/core/model';
+import type { Approval, PageEditor, Step } from '../../../src/approvals/core/model';
 import type { PendingCommands } from '../../../src/approvals/core/process';
 import { type ApprovalRun, append } from '../../../src/approvals/core/run';
 import { CORE, type Core } from './core';
@@ -21,6 +21,17 @@ const misled = (change: (input: Input) => Partial<Input>): Partial<Core> => ({
 const misread = (change: (approval: Approval) => Approval): Partial<Core> =>
   misled(({ run }) => ({ run: { ...run, approval: change(run.approval) } }));
 
+const withAuthors = (change: (people: readonly PageEditor[]) => readonly PageEditor[]): Partial<Core> =>
+  misled(({ fresh }) => {
+    const { reading } = fresh;
+    if (reading?.authors === undefined) return {};
+    const authors = { ...reading.authors, people: change(reading.authors.people) };
+    return { fresh: { ...fresh, reading: { ...reading, authors } } };
+  });
+
+const askingEveryone = (step: Step): Step =>
+  step.status === 'open' && step.nextRequest ? { ...step, nextRequest: { ...step.nextRequest, only: undefined } } : step;
+
 const verdictFrom = (change: (line: readonly Approval[]) => readonly Approval[]): Partial<Core> => ({
   verdictOf: (line, at) => CORE.verdictOf(change(line), at),
 });
@@ -38,6 +49,8 @@ const isArchived = (each: Approval) => each.status !== 'pending' && each.shelved
 const isLapsed = (each: Approval) => each.status === 'approved' && each.validity === 'lapsed';
 
 type Planted = { fault: string; name: SetupName; core: Partial<Core>; finding: string; story: string };
+
+const APPROVED = 'rita: start > ben: approve #1';
 
 const PLANTED: readonly Planted[] = [
   {
@@ -185,6 +198,62 @@ const PLANTED: readonly Planted[] = [
     core: { triggerOf: (definition, history) => CORE.triggerOf({ ...definition, steps: [] }, history) },
     finding: 'Started: a start that was due did not happen',
     story: 'label > edit',
+  },
+  {
+    fault: 'a request knows only the last of the editors',
+    name: 'edited-page',
+    core: { withInheritedEditors: (started) => started },
+    finding: 'Entitled: an excluded person is asked',
+    story: `${APPROVED} > ben: edit > tom: edit (minor) > wait`,
+  },
+  {
+    fault: 'the author of a skipped version is never read',
+    name: 'edited-unseen',
+    core: withAuthors((people) => people.slice(-1)),
+    finding: 'Followed up: an editor is not told',
+    story: `${APPROVED} > tom: edit (right after ben)`,
+  },
+  {
+    fault: 'an app counts as a member',
+    name: 'edited-by-others',
+    core: withAuthors((people) => people.map((each) => ({ ...each, isMember: true }))),
+    finding: 'Entitled: a renewal is due without an edit that allows it',
+    story: `${APPROVED} > app: edit (minor)`,
+  },
+  {
+    fault: 'an editor requests in the former requester’s name',
+    name: 'edited-without-renewal',
+    core: { restartedBy: ({ requester }) => ({ requester }) },
+    finding: 'Entitled: a request is in the wrong person’s name',
+    story: `${APPROVED} > ben: edit > ben: restart #1`,
+  },
+  {
+    fault: 'a rejected edit is forgotten',
+    name: 'edited-in-vain',
+    core: { turnsOf: (approval) => (approval.status === 'rejected' ? [] : CORE.turnsOf(approval)) },
+    finding: 'Followed up: an edited page is no one’s turn',
+    story: `${APPROVED} > tom: edit (minor) > wait > ben: reject #2`,
+  },
+  {
+    fault: 'a renewal goes on after its edit is undone',
+    name: 'edited-page',
+    core: { undoneAmong: () => [] },
+    finding: 'Honest: approvers are asked about an edit that was undone',
+    story: `${APPROVED} > ben: edit > wait > ben: edit`,
+  },
+  {
+    fault: 'an editor may not request approval again',
+    name: 'edited-page',
+    core: { may: (approval, by, power) => CORE.may({ ...approval, edited: undefined }, by, power) },
+    finding: 'Honest: restart was refused',
+    story: `${APPROVED} > ben: edit > ben: restart #1`,
+  },
+  {
+    fault: 'every edit sends everyone a new request',
+    name: 'either',
+    core: misread((approval) => ({ ...approval, steps: approval.steps.map(askingEveryone) })),
+    finding: 'Honest: an undecided approver is asked twice',
+    story: 'rita: start > edit > wait',
   },
 ];
 

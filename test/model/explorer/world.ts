@@ -321,8 +321,9 @@ export function createWorld(played: Played, core: Core) {
   function begin(play: Play, site: Site, how: Beginning): boolean {
     const n = play.approvals.length;
     const { definition, setup } = site;
-    const earlier = hasEditors ? play.approvals.map((each) => each.serial) : [];
-    const settled = once(play, `start ${n} ${definition.id} ${JSON.stringify(how)} ${earlier}`, () => {
+    const earlier = hasEditors ? play.approvals : [];
+    const what = `start ${n} ${definition.id} ${JSON.stringify(how)} ${earlier.map((each) => each.serial)}`;
+    const settled = once(play, what, () => {
       const { state, content: basis } = site.read(play);
       const { asks } = at(setup.steps, 0);
       const chosen =
@@ -330,7 +331,7 @@ export function createWorld(played: Played, core: Core) {
       const about = { ...state, chosen, automatic: false, ...how, id: idAt(n), basis };
       const started = inScope(definition.scope, state.subject) ? start(definition, about, play.at) : undefined;
       if (!started?.ok) return undefined;
-      const next = core.withInheritedEditors(started.value.next, hasEditors ? statesOf(play) : []);
+      const next = core.withInheritedEditors(started.value.next, earlier.map((each) => each.state));
       const stored = toStored(site, next, 0, []);
       return settle(play, stored, append(startRun(stored, play.at), { ...started.value, next }));
     });

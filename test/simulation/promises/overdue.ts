@@ -91,7 +91,8 @@ function periodPromises(
     each.rows.some(
       (row) =>
         row.topic === 'overdue' &&
-        row.round === sequence &&
+        row.step === index &&
+        row.createdAt >= (each.entries[sequence - 1]?.at ?? 0) &&
         requestersSince(each, sequence).includes(row.recipient ?? ''),
     );
   return brokenOf({
