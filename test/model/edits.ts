@@ -2,7 +2,7 @@
 
 import { type Editor, isMember, PAGE_OWNER, type Person } from './company';
 import { holderOf } from './line';
-import { type Approval, at, hasObjection, isGone, isWatched, lineIn, type Memory } from './memory';
+import { type Approval, at, hasObjection, isFinal, isGone, isWatched, lineIn, type Memory } from './memory';
 import type { Setup } from './setups';
 
 /** A renewal is due this long after a member's last edit, and at most this long after the first. */
@@ -36,16 +36,27 @@ const joined = (earlier: readonly Editor[], later: readonly Editor[]): Editor[] 
 export function noteVersions(setup: Setup, memory: Memory, authors: readonly Editor[]): void {
   const approved = lastApprovedIn(memory);
   if (approved === undefined || !isWatched(setup)) return;
-  const open = memory.approvals.filter(({ outcome }) => !outcome);
-  for (const request of open) request.editors = joined(request.editors ?? [], authors);
+  for (const request of memory.approvals.filter((each) => mayAskAboutEdit(memory, each))) {
+    request.editors = joined(request.editors ?? [], authors);
+    // It takes the place of the renewal that the edit would have started.
+    request.isTakenOver ||= request.isValidityRenewal && renewsAfterEdit(setup);
+  }
   const failed = memory.editors && failedRequestIn(memory);
   // Nothing is left of the earlier edits in a text that is restored.
   const isRestored = approved.content === memory.content;
   memory.editors = isRestored ? authors.slice(-1) : joined(memory.editors ?? [], authors);
-  if (open.length > 0) return;
-  if (failed?.content === memory.content) returnToFailed(memory, failed);
+  if (hasOpenRequest(memory)) return;
+  if (failed?.endedOn === memory.content) returnToFailed(memory, failed);
   else joinTurnOfEdit(setup, memory, { authors, isRestored });
 }
+
+/** Whether the request follows an approved one, and is open or can reopen. */
+const mayAskAboutEdit = ({ approvals }: Memory, request: Approval): boolean =>
+  !isFinal(request) && approvals.slice(0, approvals.indexOf(request)).some(({ outcome }) => outcome === 'approved');
+
+/** The editors of a request that starts now. Restored text is no one's edit. */
+export const editorsOfNextRequest = (memory: Memory): readonly Editor[] | undefined =>
+  memory.editors && lastApprovedIn(memory)?.content === memory.content ? [] : memory.editors;
 
 /** Baton doesn't repeat a request that has failed. If that one wasn't about an edit, no edit is left to follow up. */
 function returnToFailed(memory: Memory, failed: Approval): void {
@@ -60,7 +71,7 @@ function joinTurnOfEdit(setup: Setup, memory: Memory, { authors, isRestored }: E
   if (renewsAfterEdit(setup) && (isRestored || authors.some(isMember))) planRenewal(memory);
 }
 
-function endTurnOfEdit(memory: Memory): void {
+export function endTurnOfEdit(memory: Memory): void {
   memory.newEditors = undefined;
   memory.renewal = undefined;
 }

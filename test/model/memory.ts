@@ -30,6 +30,9 @@ export type Approval = {
   editors?: readonly Editor[];
   /** Whether an edit has made someone its requester, or the requester of an approval that it continues. */
   isTakenOver?: boolean;
+  isValidityRenewal?: boolean;
+  /** The page's content when it got its outcome. */
+  endedOn?: Content;
   /** Whether Baton started it after an edit. */
   isEditRenewal?: boolean;
   /** Whether Baton cancelled it, because that edit was undone. */

@@ -63,7 +63,7 @@ const APPROVED = [
 ] as const;
 /** Ben is an approver, and Tom corrects the text. */
 const BEN_AND_TOM = [{ by: 'ben' }, { by: 'tom', kind: 'minor' }] as const;
-const RENEWED = [...APPROVED, { do: 'edit', by: 'tom', kind: 'minor' }, { do: 'wait' }] as const;
+const SENT_BACK = [{ do: 'edit', by: 'tom', kind: 'minor' }, { do: 'wait' }] as const;
 /** Eight edits, each a minute before the renewal, of which none brings back the approved text. */
 const EDITED_FOR_HOURS = (['title', ...Array<'minor'>(7).fill('minor')] as const).flatMap(
   (kind) => [{ do: 'edit', by: 'tom', kind }, { do: 'wait-almost' }] as const,
@@ -295,12 +295,13 @@ export const NARROW = {
   ),
   'edited-in-vain': editedPage(
     { deadline: { after: 240, does: 'expire' } },
-    { opening: RENEWED, plays: ['edit', 'wait', 'approve', 'reject', 'request-changes', 'cancel', 'restart'] },
+    { opening: [...APPROVED, ...SENT_BACK], plays: ['edit', 'wait', 'approve', 'reject', 'request-changes', 'cancel', 'restart'] },
   ),
+  'edited-before-final': editedPage({}, { undo: 10, opening: [...APPROVED, { do: 'wait' }, ...SENT_BACK], plays: ['edit', 'wait', 'approve', 'reject', 'undo'] }),
   'edited-for-hours': editedPage({}, { opening: [...APPROVED, ...EDITED_FOR_HOURS], depth: 2 }),
   'edited-while-valid': editedPage(
     {},
-    { validDays: 2, renewDaysBefore: 1, plays: ['edit', 'wait', 'approve'], depth: 6 },
+    { validDays: 2, renewDaysBefore: 1, plays: ['edit', 'wait', 'approve'], depth: 5 },
   ),
   'edited-without-renewal': editedPage({}, { renewsAfterEdit: false, plays: ['edit', 'approve', 'reject', 'restart'] }),
   'edited-under-silence': editedPage({ ...silent, excludes: [] }, { depth: 3 }),

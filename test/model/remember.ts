@@ -14,7 +14,7 @@ import {
   type Space,
 } from './company';
 import { isPastDeadline } from './deadline';
-import { forgetSettledEdits, isRenewalDue, noteVersions, renewerIn } from './edits';
+import { editorsOfNextRequest, endTurnOfEdit, forgetSettledEdits, isRenewalDue, noteVersions, renewerIn } from './edits';
 import { applies, isHeldUp, minutesGivenBy, rolesIn } from './expect';
 import {
   type Approval,
@@ -24,6 +24,7 @@ import {
   definedPlaces,
   hasObjected,
   hasRejection,
+  isFinal,
   isGone,
   isObjection,
   isOpenToOutsiders,
@@ -190,7 +191,7 @@ function noteEditor(
   if (!setup.ignores?.includes(kind)) noteVersions(setup, memory, skipped ? [skipped, by] : [by]);
   if (by === former) return;
   memory.lastEditor = by;
-  for (const approval of memory.approvals.filter(({ outcome }) => !outcome)) {
+  for (const approval of memory.approvals.filter((each) => !isFinal(each))) {
     approval.lastEditor = by;
     if (!isMember(former)) continue;
     for (const [index, step] of approval.steps.entries())
@@ -389,7 +390,7 @@ function newApproval(
     ...(action.do === 'restart'
       ? originOfRestart(setup, memory, action)
       : former && originOfRenewal(setup, memory, former)),
-    editors: memory.editors,
+    editors: editorsOfNextRequest(memory),
     lastEditor: memory.lastEditor,
     reporter: reporterOf(setup, memory),
     isBeside,
@@ -401,7 +402,7 @@ function newApproval(
   };
 }
 
-type Origin = Pick<Approval, 'requester' | 'formerRequesters' | 'isTakenOver' | 'isEditRenewal'>;
+type Origin = Pick<Approval, 'requester' | 'formerRequesters' | 'isTakenOver' | 'isEditRenewal' | 'isValidityRenewal'>;
 
 /** A restart keeps its requesters, unless an editor or the owner asks. Request now only brings the renewal forward. */
 function originOfRestart(setup: Setup, memory: Memory, action: Extract<Action, { n: number }>): Origin {
@@ -423,7 +424,7 @@ function originOfRenewal(setup: Setup, memory: Memory, { requester, formerReques
   const renewer = isRenewalDue(memory, memory.now) ? renewerIn(memory) : undefined;
   if (renewer) return { requester: renewer, isTakenOver: true, isEditRenewal: true };
   if (isTakenOver) return { requester: setup.requester ?? 'rita', isTakenOver };
-  return { requester, formerRequesters, isTakenOver: memory.renewal !== undefined };
+  return { requester, formerRequesters, isTakenOver: memory.renewal !== undefined, isValidityRenewal: true };
 }
 
 /** What an action has made of one approval. */
@@ -588,8 +589,16 @@ function noteOutcome(setup: Setup, memory: Memory, { action, n, shown: { outcome
   const isByPeople = outcome === 'rejected' && hasRejection(approval);
   if (isByPeople) memory.rejections += 1;
   approval.outcome = outcome;
-  approval.isWithdrawn = outcome === 'cancelled' && action.do === 'edit';
+  if (followsEditors(setup)) noteOutcomeOfEdits(memory, approval, action);
   approval.rejection = isByPeople ? memory.rejections : undefined;
   approval.minutesValid = outcome === 'approved' && setup.validDays ? setup.validDays * DAY : undefined;
   if (!isDecision(action) || outcome === 'cancelled') approval.undo = undefined;
+}
+
+function noteOutcomeOfEdits(memory: Memory, approval: Approval, action: Action): void {
+  approval.endedOn = memory.content;
+  approval.isWithdrawn = approval.outcome === 'cancelled' && action.do === 'edit';
+  if (action.do !== 'undo') return;
+  memory.editors = approval.editors;
+  endTurnOfEdit(memory);
 }

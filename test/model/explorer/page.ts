@@ -16,7 +16,7 @@ export const isActiveMember = ({ isBenGone }: Facts, editor: Editor): boolean =>
 
 /** Baton reads the authors of new versions only where they can still matter. */
 export function readPage(facts: Facts, site: Site, approval: Approval): SubjectReading {
-  const reading = site.read(facts);
+  const reading = site.read({ ...facts, isMinor: facts.isMinor && approval.terms.changes.ignoreMinorEdits });
   const isNewText = reading.content.digest !== currentContent(approval).digest;
   const mayBeOpen = approval.status === 'pending' || !approval.settled;
   const isEdited = approval.status === 'approved' && (isNewText || approval.edited !== undefined);

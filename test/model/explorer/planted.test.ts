@@ -200,9 +200,9 @@ const PLANTED: readonly Planted[] = [
     story: 'label > edit',
   },
   {
-    fault: 'a request knows only the last of the editors',
+    fault: 'a request forgets the editors before it',
     name: 'edited-page',
-    core: { withInheritedEditors: (started) => started },
+    core: { withInheritedEditors: (...given) => ({ ...CORE.withInheritedEditors(...given), editors: undefined, formerRequesters: undefined }) },
     finding: 'Entitled: an excluded person is asked',
     story: `${APPROVED} > ben: edit > tom: edit (minor) > wait`,
   },

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { AMOUNT } from '../cast';
-import { mayLag } from '../invariants/facts';
-import { observedOn } from '../invariants/observed';
+import { isSameContent, mayLag } from '../invariants/facts';
+import { approvalsOf, type Observed, observedOn } from '../invariants/observed';
 import { type Edit, isOpenToApp, labelKey, lostEventsOf } from '../world-log';
 import { type Case, type Evidence, isGone, nameOf } from './evidence';
 import { FOUND_AFTER_MS, isAutomatic } from './starts';
@@ -37,12 +37,23 @@ function changePromise(each: Case, { day }: Evidence): string[] {
   const now = timeline?.at(Number.POSITIVE_INFINITY);
   const minds = status === 'pending' || (status === 'approved' && shelved?.as !== 'deleted');
   if (timeline === undefined || now === undefined || !minds || isGone(each)) return [];
-  if (observedOn(day).some((observed) => observed.id === kept.key && mayLag(observed))) return [];
+  if (observedOn(day).some((observed) => observed.id === kept.key && (mayLag(observed) || isLeftBehind(observed)))) return [];
   if (onChange === 'ignore' || (now.minor && ignoreMinorEdits) || wasReturned(each)) return [];
 
   const before = timeline.between(startedAt - READING_MS, startedAt);
   const seen = textsSeen(each, before);
   return seen.includes(now.text) ? [] : [`${nameOf(each)} does not know that its subject says "${now.text}"`];
+}
+
+/** Once a newer approval is approved, it is enough that an older one rightly says that its content has changed. */
+function isLeftBehind(observed: Observed): boolean {
+  const { day, plan, polls } = observed;
+  const [last, close, at] = [polls.at(-1), approvalsOf(observed).at(-1), day.stage.now()];
+  if (last?.state !== 'approved' || !last.changed || close === undefined) return false;
+  const isReplaced = observedOn(day, { plan, until: at })
+    .flatMap((each) => each.polls)
+    .some(({ startedAt, state, final }) => startedAt > last.startedAt && state === 'approved' && final);
+  return isReplaced && !isSameContent(observed, close, { readFrom: at, at });
 }
 
 const END = Number.POSITIVE_INFINITY;
