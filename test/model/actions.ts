@@ -59,6 +59,7 @@ function startsIn(setup: Setup, { approvals, on }: Memory): Action[] {
   return [
     ...onlyIf(!isDirect || approvals.length === 0, { do: 'start', by }),
     ...onlyIf(!isDirect && !setup.plays, { do: 'start', by: 'sam' }),
+    ...onlyIf(!isDirect && setup.versions !== undefined, { do: 'start', by: 'tom' }),
     ...onlyIf(beside && !isBesideUsedUp, { do: 'start', by, isBeside: true }),
   ];
 }

@@ -36,11 +36,8 @@ const joined = (earlier: readonly Editor[], later: readonly Editor[]): Editor[] 
 export function noteVersions(setup: Setup, memory: Memory, authors: readonly Editor[]): void {
   const approved = lastApprovedIn(memory);
   if (approved === undefined || !isWatched(setup)) return;
-  for (const request of memory.approvals.filter((each) => mayAskAboutEdit(memory, each))) {
-    request.editors = joined(request.editors ?? [], authors);
-    // It takes the place of the renewal that the edit would have started.
-    request.isTakenOver ||= request.isValidityRenewal && renewsAfterEdit(setup);
-  }
+  for (const request of memory.approvals)
+    if (mayAskAboutEdit(memory, request)) addEditors(setup, memory, request, authors);
   const failed = memory.editors && failedRequestIn(memory);
   // Nothing is left of the earlier edits in a text that is restored.
   const isRestored = approved.content === memory.content;
@@ -48,6 +45,25 @@ export function noteVersions(setup: Setup, memory: Memory, authors: readonly Edi
   if (hasOpenRequest(memory)) return;
   if (failed?.endedOn === memory.content) returnToFailed(memory, failed);
   else joinTurnOfEdit(setup, memory, { authors, isRestored });
+}
+
+function addEditors(setup: Setup, memory: Memory, request: Approval, authors: readonly Editor[]): void {
+  if (request.outcome === undefined) {
+    request.editors = joined(request.editors ?? [], authors);
+    // It takes the place of the renewal that the edit would have started.
+    request.isTakenOver ||= request.isValidityRenewal && renewsAfterEdit(setup);
+    return;
+  }
+  const isUndone = request.outcome === 'approved' && request.endedOn === memory.content;
+  request.lateEditors = isUndone ? undefined : joined(request.lateEditors ?? [], authors);
+}
+
+/** A request whose outcome is undone is also about the edits since that outcome. */
+export function noteReopening(memory: Memory, request: Approval): void {
+  if (request.lateEditors) request.editors = joined(request.editors ?? [], request.lateEditors);
+  request.lateEditors = undefined;
+  memory.editors = request.editors;
+  endTurnOfEdit(memory);
 }
 
 /** Whether the request follows an approved one, and is open or can reopen. */
@@ -68,10 +84,10 @@ type Edit = { readonly authors: readonly Editor[]; readonly isRestored: boolean 
 
 function joinTurnOfEdit(setup: Setup, memory: Memory, { authors, isRestored }: Edit): void {
   memory.newEditors = isRestored ? memory.editors : joined(memory.newEditors ?? [], authors);
-  if (renewsAfterEdit(setup) && (isRestored || authors.some(isMember))) planRenewal(memory);
+  if (renewsAfterEdit(setup) && authors.some(isMember)) planRenewal(memory);
 }
 
-export function endTurnOfEdit(memory: Memory): void {
+function endTurnOfEdit(memory: Memory): void {
   memory.newEditors = undefined;
   memory.renewal = undefined;
 }
@@ -114,3 +130,7 @@ export const contactOf = ({ isTakenOver, requester }: Approval): Person => (isTa
 /** Whether a direct request would lose one of its approvers if this person asked, because it excludes all editors. */
 export const costsChosenApprover = ({ isDirect, steps }: Setup, { editors = [] }: Memory, by: Person): boolean =>
   isDirect === true && [by, ...editors.filter(isMember)].some((who) => at(steps, 0).asks.includes(who));
+
+/** An editor who requests approval in another way takes over as with Request again. */
+export const asksForOwnEdit = (memory: Memory, requester: Person): boolean =>
+  editorsOfNextRequest(memory)?.includes(requester) === true && requester !== lastApprovedIn(memory)?.requester;

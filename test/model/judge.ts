@@ -281,7 +281,8 @@ function causesOf(action: Action, before: Memory, memory: Memory): Cause[] {
   if (action.do === 'hide') return ['readable-again'];
   if (action.do === 'edit' || action.do === 'move' || action.do === 'report') return [action.do];
   if (action.do === 'remove') return ['removal'];
-  if (action.do === 'cancel') return ['cancelled'];
+  const withdrawn = ({ approvals }: Memory) => approvals.filter(({ isWithdrawn }) => isWithdrawn).length;
+  if (action.do === 'cancel' || withdrawn(memory) > withdrawn(before)) return ['cancelled'];
   const rejections = ({ approvals }: Memory) => approvals.filter(({ outcome }) => outcome === 'rejected').length;
   return rejections(memory) < rejections(before) ? ['rejection-undone'] : [];
 }
@@ -313,11 +314,15 @@ function faultOfLabels(scenes: readonly Scene[], { hasLabel, hasRejectionLabel }
 function faultOfStates(scenes: readonly Scene[], { states }: Shown): Fault {
   const surfaces = Object.keys(states);
   if (surfaces.length === 0) return undefined;
-  const right = saysApproved(
-    scenes.map(({ setup: { isDirect }, which, memory, line }) => {
-      return { line, isDirect, isArchived: which.isBeside && memory.on.includes('retire') };
-    }),
-  );
+  // They say instead that Baton can't check the subject.
+  const isHidden = at(scenes, 0).memory.on.includes('hide');
+  const right =
+    !isHidden &&
+    saysApproved(
+      scenes.map(({ setup: { isDirect }, which, memory, line }) => {
+        return { line, isDirect, isArchived: which.isBeside && memory.on.includes('retire') };
+      }),
+    );
   const wrong = surfaces.find((name) => states[name] !== (right ?? states[at(surfaces, 0)]));
   return wrong && `One verdict: ${wrong} ${states[wrong] ? 'says' : 'does not say'} that the subject is approved`;
 }

@@ -28,6 +28,8 @@ export type Approval = {
   lastEditor?: Editor;
   /** The people whose edits of an approved page it is about. */
   editors?: readonly Editor[];
+  /** Those who have edited while its outcome could still be undone. */
+  lateEditors?: readonly Editor[];
   /** Whether an edit has made someone its requester, or the requester of an approval that it continues. */
   isTakenOver?: boolean;
   isValidityRenewal?: boolean;

@@ -274,8 +274,11 @@ export const NARROW = {
   'all-watched': { ...edits('ask-again', { edits: ['spaces', 'field', 'file'] }), depth: 5 },
   'little-watched': edits('mark', { edits: ['spaces', 'field', 'file'], ignores: ['spaces', 'field', 'file'] }),
 
-  'edited-page': editedPage({}),
-  'edited-by-approver': editedPage({ excludes: ['last-editor'] }, { plays: ['edit', 'wait', 'approve', 'restart', 'start'] }),
+  'edited-page': editedPage({}, { plays: ['edit', 'wait', 'approve', 'restart', 'start'] }),
+  'edited-by-approver': editedPage(
+    { excludes: ['last-editor'] },
+    { plays: ['edit', 'wait', 'approve', 'restart', 'start'] },
+  ),
   'edited-by-requester': editedPage({}, { versions: [{ by: 'ben' }, { by: 'rita', kind: 'minor' }] }),
   'edited-by-others': editedPage(
     { excludes: ['last-editor'] },
@@ -295,9 +298,19 @@ export const NARROW = {
   ),
   'edited-in-vain': editedPage(
     { deadline: { after: 240, does: 'expire' } },
-    { opening: [...APPROVED, ...SENT_BACK], plays: ['edit', 'wait', 'approve', 'reject', 'request-changes', 'cancel', 'restart'] },
+    {
+      opening: [...APPROVED, ...SENT_BACK],
+      plays: ['edit', 'wait', 'approve', 'reject', 'request-changes', 'cancel', 'restart'],
+    },
   ),
-  'edited-before-final': editedPage({}, { undo: 10, opening: [...APPROVED, { do: 'wait' }, ...SENT_BACK], plays: ['edit', 'wait', 'approve', 'reject', 'undo'] }),
+  'edited-before-final': editedPage(
+    {},
+    {
+      undo: 10,
+      opening: [...APPROVED, { do: 'wait' }, ...SENT_BACK],
+      plays: ['edit', 'wait', 'approve', 'reject', 'undo'],
+    },
+  ),
   'edited-for-hours': editedPage({}, { opening: [...APPROVED, ...EDITED_FOR_HOURS], depth: 2 }),
   'edited-while-valid': editedPage(
     {},

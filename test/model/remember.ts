@@ -14,7 +14,15 @@ import {
   type Space,
 } from './company';
 import { isPastDeadline } from './deadline';
-import { editorsOfNextRequest, endTurnOfEdit, forgetSettledEdits, isRenewalDue, noteVersions, renewerIn } from './edits';
+import {
+  asksForOwnEdit,
+  editorsOfNextRequest,
+  forgetSettledEdits,
+  isRenewalDue,
+  noteReopening,
+  noteVersions,
+  renewerIn,
+} from './edits';
 import { applies, isHeldUp, minutesGivenBy, rolesIn } from './expect';
 import {
   type Approval,
@@ -385,11 +393,12 @@ function newApproval(
   { requester, isBeside, follows }: ShownApproval,
 ): Approval {
   const former = follows === undefined ? undefined : at(memory.approvals, follows);
+  const origin =
+    action.do === 'restart' ? originOfRestart(setup, memory, action) : former && originOfRenewal(setup, memory, former);
   return {
     requester,
-    ...(action.do === 'restart'
-      ? originOfRestart(setup, memory, action)
-      : former && originOfRenewal(setup, memory, former)),
+    ...origin,
+    isTakenOver: origin?.isTakenOver || (!setup.isDirect && asksForOwnEdit(memory, requester)),
     editors: editorsOfNextRequest(memory),
     lastEditor: memory.lastEditor,
     reporter: reporterOf(setup, memory),
@@ -597,8 +606,6 @@ function noteOutcome(setup: Setup, memory: Memory, { action, n, shown: { outcome
 
 function noteOutcomeOfEdits(memory: Memory, approval: Approval, action: Action): void {
   approval.endedOn = memory.content;
-  approval.isWithdrawn = approval.outcome === 'cancelled' && action.do === 'edit';
-  if (action.do !== 'undo') return;
-  memory.editors = approval.editors;
-  endTurnOfEdit(memory);
+  approval.isWithdrawn = approval.outcome === 'cancelled' && (action.do === 'edit' || action.do === 'undo');
+  if (action.do === 'undo') noteReopening(memory, approval);
 }

@@ -30,7 +30,9 @@ const withAuthors = (change: (people: readonly PageEditor[]) => readonly PageEdi
   });
 
 const askingEveryone = (step: Step): Step =>
-  step.status === 'open' && step.nextRequest ? { ...step, nextRequest: { ...step.nextRequest, only: undefined } } : step;
+  step.status === 'open' && step.nextRequest
+    ? { ...step, nextRequest: { ...step.nextRequest, only: undefined } }
+    : step;
 
 const verdictFrom = (change: (line: readonly Approval[]) => readonly Approval[]): Partial<Core> => ({
   verdictOf: (line, at) => CORE.verdictOf(change(line), at),
@@ -202,7 +204,13 @@ const PLANTED: readonly Planted[] = [
   {
     fault: 'a request forgets the editors before it',
     name: 'edited-page',
-    core: { withInheritedEditors: (...given) => ({ ...CORE.withInheritedEditors(...given), editors: undefined, formerRequesters: undefined }) },
+    core: {
+      withInheritedEditors: (...given) => ({
+        ...CORE.withInheritedEditors(...given),
+        editors: undefined,
+        formerRequesters: undefined,
+      }),
+    },
     finding: 'Entitled: an excluded person is asked',
     story: `${APPROVED} > ben: edit > tom: edit (minor) > wait`,
   },

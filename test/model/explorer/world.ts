@@ -331,7 +331,10 @@ export function createWorld(played: Played, core: Core) {
       const about = { ...state, chosen, automatic: false, ...how, id: idAt(n), basis };
       const started = inScope(definition.scope, state.subject) ? start(definition, about, play.at) : undefined;
       if (!started?.ok) return undefined;
-      const next = core.withInheritedEditors(started.value.next, earlier.map((each) => each.state));
+      const next = core.withInheritedEditors(
+        started.value.next,
+        earlier.map((each) => each.state),
+      );
       const stored = toStored(site, next, 0, []);
       return settle(play, stored, append(startRun(stored, play.at), { ...started.value, next }));
     });

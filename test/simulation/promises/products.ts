@@ -37,7 +37,8 @@ function changePromise(each: Case, { day }: Evidence): string[] {
   const now = timeline?.at(Number.POSITIVE_INFINITY);
   const minds = status === 'pending' || (status === 'approved' && shelved?.as !== 'deleted');
   if (timeline === undefined || now === undefined || !minds || isGone(each)) return [];
-  if (observedOn(day).some((observed) => observed.id === kept.key && (mayLag(observed) || isLeftBehind(observed)))) return [];
+  if (observedOn(day).some((observed) => observed.id === kept.key && (mayLag(observed) || isLeftBehind(observed))))
+    return [];
   if (onChange === 'ignore' || (now.minor && ignoreMinorEdits) || wasReturned(each)) return [];
 
   const before = timeline.between(startedAt - READING_MS, startedAt);

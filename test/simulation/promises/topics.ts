@@ -79,13 +79,18 @@ function turnFaults(scene: Scene, restedAt: number): string[] {
     const sent = all.filter(({ status }) => status !== 'suppressed');
     const what = `of ${topic} (${entry.sequence}) to ${handleOf(recipient)}`;
     if (isOwed && !all.some(({ createdAt }) => createdAt >= since)) return [`no notice ${what}`];
-    return sent.length > beginnings.length + returnsOfTurn(scene, topic) ? [`${sent.length} notices ${what}`] : [];
+    return sent.length > beginnings.length + repeatsOf(each, topic) ? [`${sent.length} notices ${what}`] : [];
   });
 }
 
-/** The turn after a failed edit ends with the next edit, and returns if that one is undone. */
-const returnsOfTurn = ({ each }: Scene, topic: string): number =>
-  topic === 'not-approved' ? each.entries.filter(({ event }) => event.type === 'turns.changed').length : 0;
+/** A requester is reminded to make changes. The turn after a failed edit returns if the next edit is undone. */
+const REPEATED_BY: Readonly<Record<string, string>> = {
+  'changes-requested': 'requester.reminded',
+  'not-approved': 'turns.changed',
+};
+
+const repeatsOf = ({ entries }: Case, topic: string): number =>
+  entries.filter(({ event }) => event.type === REPEATED_BY[topic]).length;
 
 function turnOf(scene: Scene): Turn | undefined {
   const { each, entry, requester, owner } = scene;
