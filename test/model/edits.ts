@@ -41,7 +41,7 @@ export function noteVersions(setup: Setup, memory: Memory, authors: readonly Edi
   const failed = memory.editors && failedRequestIn(memory);
   // Nothing is left of the earlier edits in a text that is restored.
   const isRestored = approved.content === memory.content;
-  memory.editors = isRestored ? authors.slice(-1) : joined(memory.editors ?? [], authors);
+  memory.editors = isRestored ? [] : joined(memory.editors ?? [], authors);
   if (hasOpenRequest(memory)) return;
   if (failed?.endedOn === memory.content) returnToFailed(memory, failed);
   else joinTurnOfEdit(setup, memory, { authors, isRestored });
@@ -83,6 +83,7 @@ function returnToFailed(memory: Memory, failed: Approval): void {
 type Edit = { readonly authors: readonly Editor[]; readonly isRestored: boolean };
 
 function joinTurnOfEdit(setup: Setup, memory: Memory, { authors, isRestored }: Edit): void {
+  if (isRestored) memory.editors = authors.slice(-1);
   memory.newEditors = isRestored ? memory.editors : joined(memory.newEditors ?? [], authors);
   if (renewsAfterEdit(setup) && authors.some(isMember)) planRenewal(memory);
 }

@@ -292,7 +292,10 @@ function faultOfRequests(setup: Setup, before: Memory, action: Action, { asked }
   if (action.do !== 'edit' && action.do !== 'wait') return undefined;
   const isRepeated = ({ n, step, who }: Asked): boolean => {
     const approval = before.approvals[n];
-    if (approval === undefined || definedIn(setup, approval, step).deadline?.does === 'approve') return false;
+    if (approval === undefined) return false;
+    const { deadline, escalateAfter } = definedIn(setup, approval, step);
+    const mayBeEscalation = who === 'tom' && escalateAfter !== undefined;
+    if (deadline?.does === 'approve' || mayBeEscalation) return false;
     return placeOf(at(approval.steps, step), who)?.hasUnansweredRequest === true;
   };
   return asked.some(isRepeated) && 'Honest: an undecided approver is asked twice';
