@@ -1,4 +1,5 @@
 import type { Action } from './actions/action';
+import { rejectEdit, requestAgainInSlack, requestAgainOnPanel } from './actions/edits';
 import { approveAfterLeaving, closeOrReopen } from './actions/facts';
 import { readAfterEdits } from './actions/outsiders';
 import { start } from './actions/panel';
@@ -23,6 +24,8 @@ const RARE_ACTIONS: Readonly<Record<string, readonly Action[]>> = {
   'due date that an admin extended': [start, extendDueDate],
   'decision of a person who has left the group': [start, approveAfterLeaving],
   'work item that was closed': [closeOrReopen],
+  'Request again by an editor': [requestAgainOnPanel, requestAgainInSlack],
+  'rejected edit': [requestAgainInSlack, rejectEdit],
 };
 
 /** Returns the actions for the first of these lines that is missing. */
