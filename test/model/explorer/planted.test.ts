@@ -211,8 +211,8 @@ const PLANTED: readonly Planted[] = [
         formerRequesters: undefined,
       }),
     },
-    finding: 'Entitled: an excluded person is asked',
-    story: `${APPROVED} > ben: edit > tom: edit (minor) > wait`,
+    finding: 'Entitled: a person without a place is asked',
+    story: `${APPROVED} > ben: edit > sam: restart #1`,
   },
   {
     fault: 'the author of a skipped version is never read',
