@@ -69,7 +69,7 @@ it.each<[Topic, string, string, Approval, Shown?]>([
     { comment: 'Add a map.' },
   ],
   ['content-changed', 'Content changed', 'The summary changed. That didn’t reset', made(watching('tell'), NEW)],
-  ['content-changed', 'Content changed', 'Check the new version', made(watching('tell'), NEW), { recipient: BEN }],
+  ['content-changed', 'Content changed', 'after you were asked', made(watching('tell'), NEW), { recipient: BEN }],
   ['outdated', 'Approval outdated', 'put the approval on hold', made(watching('mark'), NEW)],
   [
     'outdated',
