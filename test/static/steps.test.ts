@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   approverBadge,
+  fitsOneRow,
   numbered,
   progressOf,
   splitAtRunningGroup,
@@ -59,4 +60,14 @@ it('shows progress as votes instead of approvals when the step is a vote', () =>
 it('does not show a removed approver as waiting', () => {
   expect(approverBadge({ id: 'ben', delegates: [] }, 'open').label).toBe('Waiting');
   expect(approverBadge({ id: 'ben', delegates: [], left: 'Reassigned' }, 'open').label).toBe('No decision');
+});
+
+it.each([
+  ['approved', true],
+  ['skipped', false],
+  ['rejected', false],
+] as const)('lets one approval of two stand for a step that is %s: %s', (state, fits) => {
+  const ben = { id: 'ben', delegates: [], decision: { kind: 'approve', at: 0, via: 'slack' } } as const;
+
+  expect(fitsOneRow(step('Finance', { state, approvers: [ben, { id: 'cleo', delegates: [] }] }))).toBe(fits);
 });

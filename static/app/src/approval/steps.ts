@@ -82,6 +82,13 @@ export function listedApprovers({ approvers, state }: StepView): readonly Approv
   });
 }
 
+/** Whether one person's row can stand for the step. Their "Approved" can't for a step that didn't pass. */
+export function fitsOneRow(step: StepView): boolean {
+  const [only, ...others] = listedApprovers(step);
+  if (only === undefined || others.length > 0 || step.vote !== undefined) return false;
+  return only.decision?.kind !== 'approve' || step.state === 'approved';
+}
+
 /** Steps have no ID and keep their order, so their number identifies them. */
 export type Numbered<T> = { number: number; item: T };
 export const numbered = <T>(items: readonly T[]): Numbered<T>[] =>

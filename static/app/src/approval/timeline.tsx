@@ -14,6 +14,7 @@ import { ExcludedPeople, FoldedList, StepGroups } from './step-lists';
 import {
   awayText,
   dueText,
+  fitsOneRow,
   isFinished,
   laterBadge,
   listedApprovers,
@@ -104,7 +105,7 @@ function Step({ step, isNext, approval, people, heading }: Props & { step: StepV
   const listed = listedApprovers(step);
   const former = formerApprovers(step);
   const isOnlyStep = approval.steps.length === 1;
-  const isOneRow = !isOnlyStep && listed.length === 1 && vote === undefined;
+  const isOneRow = !isOnlyStep && fitsOneRow(step);
   const hasTitle = !isOnlyStep && !isOneRow;
   const isQuoted = ({ id, decision }: ApproverView) =>
     heading?.objections?.some(({ by, at }) => by === (decision?.by ?? id) && at === decision?.at);
