@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { ApprovalView, ApproverView, DecisionView, StepView } from '../../src/app/contract';
-import { headingOf } from '../../static/app/src/approval/heading';
+import { headingOf, needsOwnDueDate } from '../../static/app/src/approval/heading';
 import { formatTime } from '../../static/app/src/ui/dates';
 import { approval, nothing, step } from './views';
 
@@ -77,4 +77,15 @@ it('names who approved an outdated version, and no definition for a direct reque
   const outdated = approval('a', { ...APPROVED, ...decided('approved', 'approve'), outdated: true, isDirect: true });
 
   expect(headingOf(outdated, READER).facts.filter(Boolean)).toEqual(['Ben approved it on Oct 1']);
+});
+
+it.each([
+  ['decide', false],
+  ['answer', true],
+  ['close-vote', true],
+] as const)('leaves the due date to the step when the turn is "%s": %s', (task, isLeft) => {
+  const review = step('Review', { dueAt: at(14) });
+  const open = approval('a', turn(task, ['Eva'], review));
+
+  expect(needsOwnDueDate(review, open, headingOf(open, READER))).toBe(isLeft);
 });

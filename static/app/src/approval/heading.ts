@@ -17,6 +17,7 @@ export type Heading = Badge & {
   objections?: readonly SignedDecision[];
   /** Set if it says that the content has changed, or may have. */
   isAboutChange?: boolean;
+  hasDueDate?: boolean;
 };
 
 export type Reader = { viewer: string; nameOf: (id: string) => string };
@@ -102,9 +103,14 @@ function withDueDate(heading: Heading, { dueAt, dueOn }: Partial<StepView> = {})
   if (dueAt === undefined) return heading;
   const moment = isToday(dueAt) ? texts.at(formatTime(dueAt)) : formatDate(dueAt);
   const when = dueOn === undefined ? moment : formatIsoDate(dueOn);
-  if (dueAt < Date.now()) return { ...heading, tone: 'warning', label: texts.wasDue(heading.label, when) };
-  return { ...heading, label: texts.due(heading.label, when) };
+  if (dueAt < Date.now())
+    return { ...heading, tone: 'warning', label: texts.wasDue(heading.label, when), hasDueDate: true };
+  return { ...heading, label: texts.due(heading.label, when), hasDueDate: true };
 }
+
+/** Whether a step has to say when it is due. A heading has room for one due date, and only if it says who decides. */
+export const needsOwnDueDate = ({ dueAt }: StepView, { steps }: ApprovalView, heading?: Heading): boolean =>
+  !heading?.hasDueDate || steps.some((other) => other.state === 'open' && other.dueAt !== dueAt);
 
 function returnedHeading(approval: ApprovalView, reader: Reader): Heading {
   const reported = objectionsOf(approval, 'returned', reader);

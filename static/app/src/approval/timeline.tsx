@@ -9,7 +9,7 @@ import { Message, Status } from '../ui/status';
 import { useRenderAt } from '../ui/time';
 import styles from './approval.module.css';
 import { ApproverRow, hasDetails } from './approver-row';
-import type { Heading } from './heading';
+import { type Heading, needsOwnDueDate } from './heading';
 import { ExcludedPeople, FoldedList, StepGroups } from './step-lists';
 import {
   awayText,
@@ -121,7 +121,7 @@ function Step({ step, isNext, approval, people, heading }: Props & { step: StepV
       isQuoted={isQuoted(approver)}
     />
   );
-  const facts = stepFacts(step, approval);
+  const facts = stepFacts(step, approval, heading);
   useRenderAt(dueAt);
   return (
     <div aria-current={state === 'open' ? 'step' : undefined}>
@@ -165,15 +165,13 @@ function Step({ step, isNext, approval, people, heading }: Props & { step: StepV
 const waitingFact = ({ openedAt }: StepView, { startedAt }: ApprovalView): Fact =>
   openedAt !== undefined && openedAt !== startedAt && approvalTexts.waitingSince(formatInstant(openedAt));
 
-function stepFacts(step: StepView, { steps }: ApprovalView): readonly Fact[] {
+function stepFacts(step: StepView, approval: ApprovalView, heading: Heading | undefined): readonly Fact[] {
   const { state, asks, quorum, needed, dueAt, dueOn, closedBy, planned } = step;
   const asked = listedApprovers(step).filter(({ left }) => left === undefined).length;
   // If everyone must approve, the rows already make the rule clear.
   const isRuleEvident = planned !== undefined || (asked > 0 && asked === needed);
-  // A heading has room for one due date.
-  const hasOwnDueDate = steps.some((other) => other.state === 'open' && other.dueAt !== dueAt);
   return [
-    dueAt !== undefined && hasOwnDueDate && dueText(dueAt, dueOn),
+    dueAt !== undefined && needsOwnDueDate(step, approval, heading) && dueText(dueAt, dueOn),
     !isFinished(state) && !isRuleEvident && texts.asks(asks, quorum),
     closedBy,
   ];
