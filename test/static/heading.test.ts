@@ -89,3 +89,7 @@ it.each([
 
   expect(needsOwnDueDate(review, open, headingOf(open, READER))).toBe(isLeft);
 });
+
+it.each(['cancelled', 'expired'] as const)('names the requester of an approval that is %s', (state) => {
+  expect(headingOf(approval('a', { state, isDirect: true }), READER).facts).toContain('Requested by ada');
+});

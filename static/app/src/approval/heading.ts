@@ -51,9 +51,9 @@ function currentHeading(approval: ApprovalView, reader: Reader): Heading {
     case 'rejected':
       return { tone: 'bad', ...objectionsOf(approval, 'rejected', reader), facts: [...facts, undoFact(approval)] };
     case 'expired':
-      return { tone: 'warning', label: texts.expired, facts };
+      return { tone: 'warning', label: texts.expired, facts: [...facts, requestFact(approval, reader)] };
     case 'cancelled':
-      return { tone: 'quiet', label: approvalTexts.states.cancelled, facts };
+      return { tone: 'quiet', label: approvalTexts.states.cancelled, facts: [...facts, requestFact(approval, reader)] };
   }
 }
 
