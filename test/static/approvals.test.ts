@@ -62,6 +62,13 @@ describe('the approvals panel', () => {
     expect(idsAfter('mine', 'old')).toEqual(['mine', 'new']);
   });
 
+  it('keeps the card of a replaced approval while the viewer can undo their decision', () => {
+    const decided = approval('old', { state: 'approved', may: { ...nothing, withdraw: { step: 0 } } });
+    const approvals = [approval('new'), decided];
+
+    expect(arrangeCards({ approvals, earlier: ['old'] }, ['new', 'old'])).toEqual(approvals);
+  });
+
   it('collects every person it shows, so that their names can be loaded', () => {
     const decision = { kind: 'approve', at: NOW, via: 'jira', by: 'other' } as const;
     const shown = approval('a', {

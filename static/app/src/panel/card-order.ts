@@ -9,12 +9,14 @@ export const isEarlier = ({ id, archived, state }: ApprovalView, { earlier = [] 
 
 /**
  * The approvals that have a card. Those on screen keep their places, and new ones follow. One that no longer counts
- * stays for as long as its leaving would move the viewer's buttons.
+ * stays for as long as its leaving would move the viewer's buttons, or take their Undo away.
  */
 export function arrangeCards(view: Approvals, shownIds: readonly string[]): readonly ApprovalView[] {
   const shown = shownIds.flatMap((id) => view.approvals.find((each) => each.id === id && !each.archived) ?? []);
   const lastWithButtons = shown.findLastIndex((each) => !isEarlier(each, view) && awaitsViewer(each));
-  const kept = shown.filter((each, index) => !isEarlier(each, view) || index < lastWithButtons);
+  const kept = shown.filter(
+    (each, index) => !isEarlier(each, view) || index < lastWithButtons || each.may.withdraw !== undefined,
+  );
   const added = view.approvals.filter((each) => !isEarlier(each, view) && !shown.includes(each));
   return [...kept, ...added.sort((one, other) => rankOf(one) - rankOf(other) || other.startedAt - one.startedAt)];
 }
