@@ -11,21 +11,16 @@ type Props = {
   startsOpen?: boolean;
   /** Opens the fold, so that an error inside can be seen. */
   hasError?: boolean;
-  onOpen?: () => void;
   children: ReactNode;
 };
 
-export function Fold({ title, note, isLazy, startsOpen = false, hasError, onOpen, children }: Props): ReactElement {
+export function Fold({ title, note, isLazy, startsOpen = false, hasError, children }: Props): ReactElement {
   const [isOpen, setOpen] = useState(startsOpen);
-  function toggle(opens: boolean): void {
-    setOpen(opens);
-    if (opens) onOpen?.();
-  }
   return (
     <details
       open={isOpen || hasError}
       className={styles.fold}
-      onToggle={({ currentTarget }) => toggle(currentTarget.open)}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
       <summary>
         <FoldTitle title={title} note={note} />
