@@ -5,7 +5,9 @@ import { pageForEach } from './page';
 const opened = pageForEach({ testControls: true, path: '/' });
 
 // The sandbox refuses a panel's requests if the panel is removed while it is loading.
-beforeEach(() => opened.page.frameLocator('iframe[title="Approvals"]').getByText('No approvals yet').waitFor());
+beforeEach(() =>
+  opened.page.frameLocator('iframe[title="Approvals"]').getByRole('button', { name: 'Request approval' }).waitFor(),
+);
 
 it('hides a restricted work item from other people until the restriction is removed', async () => {
   const { page, sandbox } = opened;
