@@ -19,7 +19,7 @@ import { isListedWrongly } from './core/verdict/line';
 import { withAddressNotices } from './notify/planning/address-notices';
 import { withDelegateNotices } from './notify/planning/delegate-notices';
 import { plan } from './notify/planning/plan';
-import { turnNoticesOf } from './notify/planning/turn-notices';
+import { concernsStoredNotices, turnNoticesOf } from './notify/planning/turn-notices';
 import { withUncheckedNotices } from './notify/planning/unchecked-notices';
 import { leftOutBy } from './notify/planning/unsent';
 import { notePagesInUse } from './notify/subject/page-properties';
@@ -97,7 +97,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   /** Most changes need no notice, and read none. */
   async function loadNotices(approval: Approval, owed: StoredApproval['owed']): Promise<readonly Notification[]> {
     const expected = turnNoticesOf(approval).map(({ notice }) => notice);
-    const isNeeded = expected.length > 0 || owed.some(({ event }) => event.type === 'person.replaced');
+    const isNeeded = expected.length > 0 || owed.some(({ event }) => concernsStoredNotices(approval, event));
     return isNeeded ? services.rows.noticesOf(approval.id, expected) : [];
   }
 

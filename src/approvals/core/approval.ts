@@ -96,8 +96,8 @@ export const isRenewal = ({ automatic, follows, afterEdit }: Approval): boolean 
   automatic === true && follows !== undefined && afterEdit !== 'renewal';
 
 /** Whether the requester hears nothing if it is approved. The admin of a run gets one message at its end instead. */
-export const isApprovedQuietly = ({ runBy, automatic, firstRequester }: Approval): boolean =>
-  runBy !== undefined || (automatic === true && firstRequester !== undefined);
+export const isApprovedQuietly = ({ runBy, afterEdit }: Approval): boolean =>
+  runBy !== undefined || afterEdit === 'renewal';
 
 /** Whether an edit after the outcome outdates the approval. */
 export const isOutdatedByEdits = ({ terms }: Approval): boolean =>

@@ -45,7 +45,9 @@ function newsFaults(scene: Scene): string[] {
   });
 }
 
-function newsOf({ each, entry: { event, actor }, requester }: Scene): Notice | undefined {
+function newsOf(scene: Scene): Notice | undefined {
+  const { each, requester } = scene;
+  const { event, actor } = scene.entry;
   if (event.type === 'approver.reassigned' || event.type === 'approver.removed') {
     const holder = String(event.from ?? event.who);
     return { topic: 'place-taken', to: holder === event.by || holder.includes('@') ? [] : [holder] };
@@ -53,7 +55,7 @@ function newsOf({ each, entry: { event, actor }, requester }: Scene): Notice | u
   if (event.type !== 'approval.closed' || actor === requester || isFailedEdit(each, event)) return undefined;
   const { afterEdit, cancelled } = each.kept.approval;
   const needsNoWord = afterEdit === 'renewal' && (event.outcome === 'approved' || cancelled === 'edit-undone');
-  return needsNoWord ? undefined : { topic: 'outcome', to: [requester] };
+  return needsNoWord ? undefined : { topic: 'outcome', to: [isRenewalByValidity(each) ? contactOf(scene) : requester] };
 }
 
 /** "Not approved" then takes the place of the outcome. */

@@ -151,8 +151,12 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'approval.reopened': {
     steps: allOpened,
     opensOrCloses: always,
-    notice: ({ by, wasUntold }, { requester, subjectDeleted }) =>
-      by === requester || subjectDeleted || wasUntold ? undefined : { topic: 'outcome', step: 0, to: [requester] },
+    notice({ by, wasUntold }, approval) {
+      const reader = outcomeReaderOf(approval);
+      return by === reader || approval.subjectDeleted || wasUntold
+        ? undefined
+        : { topic: 'outcome', step: 0, to: [reader] };
+    },
   },
   // Removes the buttons that withdraw a decision.
   'approval.settled': { steps: (_event, approval) => (approval.terms.undoMinutes === 0 ? [] : openedSteps(approval)) },
@@ -194,6 +198,10 @@ export const isOpened = (step: Step) => 'openedAt' in step && step.openedAt !== 
 const placeTaken = (step: number, holder: PersonId, by: PersonId): Notice | undefined =>
   holder === by || isExternal(holder) ? undefined : { topic: 'place-taken', step, to: [holder] };
 
+/** The owner stands in only where someone has to act. */
+const outcomeReaderOf = (approval: Approval): PersonId =>
+  approval.ownerStandsIn ? approval.requester : caretakerOf(approval);
+
 function toldOfOutcome(
   { by, outcome }: Extract<ApprovalEvent, { type: 'approval.closed' }>,
   approval: Approval,
@@ -204,7 +212,7 @@ function toldOfOutcome(
   if (cause === requester || (outcome === 'approved' && isApprovedQuietly(approval))) return [];
   // "Not approved" takes the place of the outcome.
   if (awaitsRevision(approval)) return [];
-  const reader = approval.ownerStandsIn ? requester : caretakerOf(approval);
+  const reader = outcomeReaderOf(approval);
   return outcome === 'expired' ? withOwner(approval, reader) : [reader];
 }
 

@@ -1,9 +1,10 @@
-import { type Notification, ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
+import { isShownInSlack, type Notification, ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { isReaderDropped } from '../../../messaging/core/settled';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { actingRequester } from '../../core/steps/stand-in';
+import { changeRequestIn } from '../../core/steps/steps';
 import { subjectTurnsOf } from '../../core/turns/closed-turns';
 import type { ApprovalTurn } from '../../core/turns/turn';
 import { turnsOf } from '../../core/turns/turns';
@@ -39,8 +40,23 @@ export function planTurns(
     } else if (isUnfinished(row, turn, events)) created.push(row);
     else if (isEdited && row.progress.status !== 'suppressed') updated.push(row);
   }
-  return { created: [...created, ...events.flatMap(({ event }) => passedOnFaults(approval, event, stored))], updated };
+  // Delivery knows nothing of a request for changes that an earlier version sent.
+  const answered = events.some(({ event }) => endsReturn(approval, event)) ? stored.filter(isOpenChangeRequest) : [];
+  return {
+    created: [...created, ...answered, ...events.flatMap(({ event }) => passedOnFaults(approval, event, stored))],
+    updated,
+  };
 }
+
+/** Whether `planTurns` needs the stored notices even if no turn is open. */
+export const concernsStoredNotices = (approval: Approval, event: ApprovalEvent): boolean =>
+  event.type === 'person.replaced' || endsReturn(approval, event);
+
+const endsReturn = ({ steps }: Approval, { type }: ApprovalEvent): boolean =>
+  type === 'step.resubmitted' || (type === 'approval.closed' && steps.some(changeRequestIn));
+
+const isOpenChangeRequest = (row: Notification): boolean =>
+  ownTopicOf(row) === 'changes-requested' && isShownInSlack(row) && !row.isResolved;
 
 /** A notice that was dropped as settled has told no one. Neither has one whose reader has left since. */
 function hasDoneItsJob(approval: Approval, row: Notification, { key, who }: ApprovalTurn): boolean {

@@ -120,13 +120,13 @@ function returnedHeading(approval: ApprovalView, reader: Reader): Heading {
 
 const OBJECTIONS = { rejected: 'reject', returned: 'request-changes' } as const;
 
-/** A vote or a deadline can reject without anyone's rejection. */
+/** A vote or a deadline can reject, with or without anyone's rejection. */
 function objectionsOf(
   { steps }: ApprovalView,
   state: keyof typeof OBJECTIONS,
   reader: Reader,
 ): Pick<Heading, 'label' | 'named' | 'objections'> {
-  const stopped = steps.filter((step) => step.state === state);
+  const stopped = steps.filter((step) => step.state === state && step.closedBy === undefined);
   const objections = decisionsIn(stopped, OBJECTIONS[state]);
   if (objections.length === 0) return { label: approvalTexts.states[state] };
   const named = objections.map(({ by }) => by);
@@ -139,7 +139,8 @@ function approvedHeading(approval: ApprovalView, reader: Reader): Heading {
   const request = requestFact(approval, reader);
   const until = validUntil === undefined ? undefined : formatDate(validUntil);
 
-  if (approval.lapsed) {
+  // Baton records a lapse a few minutes after it.
+  if (approval.lapsed || (validUntil !== undefined && validUntil <= Date.now())) {
     const facts = [versionFact(approval), until && approvalTexts.wasValidUntil(until)];
     return { tone: 'warning', label: texts.lapsed, facts };
   }

@@ -46,8 +46,9 @@ export function Reasons(props: Props & { heading: Heading; people: PeopleNames }
 
 /** Why the approval doesn't go on by itself, and what to do about it. */
 export function Obstacles({ approval }: Pick<Props, 'approval'>): ReactNode {
-  const { unreadable, notRenewed, paused } = approval;
-  return [unreadable, notRenewed, paused].map(
+  const { unreadable, notRenewed, paused, state, outdated, may } = approval;
+  const onHold = state === 'pending' && outdated && !may.restart && texts.onHold;
+  return [unreadable, notRenewed, paused, onHold].map(
     (text) =>
       text && (
         <p key={text} className={styles.note}>

@@ -26,6 +26,7 @@ export const approvalTexts = {
   final: (when: string) => `Can be undone until ${when}`,
   version: (version: number) => `Version ${version}`,
   readVersion: (version: number) => `Read version ${version}`,
+  onHold: 'No one can decide until the requester asks again, or the change is undone.',
   readLastApproved: (version: number) => `Read version ${version}, the last approved one`,
   compare: 'Compare in Confluence',
   approvedOn: (by: string, time: string) => `${by} on ${time}`,
