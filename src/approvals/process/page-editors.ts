@@ -6,6 +6,7 @@ import { inParallel } from '../../base/shared/parallel';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import { withoutErased } from '../../site/people/core/erasure';
 import { ERASED, erasedIn } from '../../site/people/erased';
+import { isFileReplaced } from '../../site/subjects/core/changes';
 import { currentContent, isOutdatedByEdits } from '../core/approval';
 import { isDirect } from '../core/direct';
 import type { SubjectReading } from '../core/fresh';
@@ -50,7 +51,8 @@ async function readEditFacts(
 ): Promise<Pick<SubjectReading, 'authors' | 'definition'>> {
   const { terms, edited, isDormant } = approval;
   if (terms.changes.onChange === 'ignore' && approval.afterEdit === undefined) return {};
-  const isNewText = reading.content.digest !== currentContent(approval).digest && !reading.isMinor;
+  const isIgnored = reading.isMinor && !isFileReplaced(approval.basis, reading.content);
+  const isNewText = reading.content.digest !== currentContent(approval).digest && !isIgnored;
   const mayBeOpen = approval.status === 'pending' || !approval.settled;
   const isEdited = approval.status === 'approved' && (isNewText || edited !== undefined);
   return {

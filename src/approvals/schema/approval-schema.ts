@@ -537,7 +537,8 @@ export const approval = z.discriminatedUnion('status', [
     validity: z.optional(z.enum(['valid', 'renewing', 'lapsed'])),
     /** Why the renewal could not be started. */
     notRenewed: z.optional(renewalFault),
-    shelved: z.optional(z.object({ as: z.enum(['archived', 'deleted']), at: instant })),
+    /** `endsTurns` is set if it was someone's turn at the time. Otherwise it still counts, and a later edit is news. */
+    shelved: z.optional(z.object({ as: z.enum(['archived', 'deleted']), at: instant, endsTurns: optionalTrue })),
   }),
 ]);
 

@@ -80,9 +80,10 @@ describe('a person who is away', () => {
 
     await days(10);
     expect((await story.approval()).steps[0]?.approvers[0]?.away).toBeUndefined();
-    expect([reminders('ben'), told('ada', 'stopped sending').length, told('ada', 'Not available').length]).toEqual([
+    expect([reminders('ben'), told('ada', 'stopped sending').length, told('ada', 'Resolved').length]).toEqual([
       5, 1, 1,
     ]);
+    expect(told('ada', 'Not available')).toEqual([]);
   });
 
   it('is shown as away in the panel if they moderate a vote', async () => {

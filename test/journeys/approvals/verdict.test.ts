@@ -209,7 +209,7 @@ it.each([true, false])(
 it('lets an approver undo even after the requester has restarted the approval', async () => {
   const { story, start, decide, act, undo, shown, finish } = await openLine(undefined, { undoMinutes: 10 });
   const first = await decide(await start(), 'ben');
-  expect(await shown()).toBe('Approval not final yet');
+  expect(await shown()).toBe('Approved, final at 8:10 AM UTC');
   await act(first, 'restart');
 
   await undo(first, 'ben');

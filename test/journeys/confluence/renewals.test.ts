@@ -224,7 +224,7 @@ describe('the list of renewals', () => {
     }
     await book.settle(1);
 
-    expect(news('ben')).toEqual(['1 approval needs your decision']);
+    expect(news('ben')).toEqual(['Content changed', 'Content changed', '1 approval needs your decision']);
     expect(lineAbout(book, 'ben', 'Policy 12').button?.action_id).toBe('read');
   });
 

@@ -54,14 +54,15 @@ async function order(terms: object, more: Readonly<Record<string, unknown>> = {}
 describe('a direct request whose page is edited', () => {
   const CHANGE = 'Refunds up to 50 → 50,000 euros need no manager.';
 
-  it('shows the change in the message, Home, the details, the new request and a reminder, and asks for confirmation on Approve', async () => {
+  it('shows the change in the message, Home, the details and a reminder, and asks for confirmation on Approve', async () => {
     const { story, version } = await directRequest('ben');
     expect(confirmIn(story.message('ben'))).toBeUndefined();
 
     await setLimit(story, '50,000');
 
     const link = `selectedPageVersions=${version}&selectedPageVersions=${version + 1}|Compare in Confluence>`;
-    const [, heading, compare, change, asks, note, facts] = wordsOf(story.message('ben')).split('\n');
+    const [, heading, editor, compare, change, asks, note, facts] = wordsOf(story.message('ben')).split('\n');
+    expect(editor).toMatch(/^Last edited by /);
     expect([heading, note]).toEqual([HEADING, `Note on version ${version}: The limit is 50 euros`]);
     expect([compare, change]).toEqual([expect.stringContaining(link), CHANGE]);
     expect(asks).toContain('needs your approval');
@@ -73,17 +74,17 @@ describe('a direct request whose page is edited', () => {
     expect(confirmIn(story.message('ben'))).toMatchObject(confirm);
 
     const home = await story.openHome('ben');
-    expect(wordsOf(home)).toContain(`${HEADING} (now version ${version + 1})\n${compare}\n${CHANGE}`);
+    expect(wordsOf(home)).toContain(`${HEADING} (now version ${version + 1})\n${editor}\n${compare}\n${CHANGE}`);
     expect(confirmIn(home)).toMatchObject(confirm);
 
     await story.press('ben', 'view');
     expect(wordsOf(story.modal('ben'))).toMatch(/Changed since you were asked.*50,000 euros.*Note on version/s);
 
     await story.settle(70);
-    expect(story.requests('ben')).toHaveLength(2);
-    expect(wordsOf(requestTo(story, 'ben'))).toContain(`${HEADING}\n${compare}\n${CHANGE}`);
+    expect(story.requests('ben')).toHaveLength(1);
+    expect(wordsOf(requestTo(story, 'ben'))).toContain(`${HEADING}\n${editor}\n${compare}\n${CHANGE}`);
     accepted(await story.act('ada', { type: 'remind', step: 0 }, page));
-    expect(wordsOf(story.message('ben'))).toContain(`${HEADING}\n${compare}\n${CHANGE}`);
+    expect(wordsOf(story.message('ben'))).toContain(`${HEADING}\n${editor}\n${compare}\n${CHANGE}`);
     expect(confirmIn(story.message('ben'))).toMatchObject(confirm);
     expect((await story.press('ben', 'approve')).told).toContain('You approved');
   });

@@ -49,7 +49,7 @@ describe('an approved page', () => {
 
     await upload(story, 'terms.pdf');
 
-    expect(wordsOf(story.message('ada'))).toContain('from “[File: terms.pdf]” to “[File: terms.pdf] (replaced)”');
+    expect(wordsOf(story.message('ada'))).toContain('[File: terms.pdf] (replaced)');
     expect(await isOutdated(story)).toBe(true);
     accepted(await story.act('ada', { type: 'restart' }, place));
     expect(accepted(await story.decide('ben', 'approve', { place }))).toMatchObject({
@@ -100,7 +100,7 @@ it('outdates an approved work item when a task in its description is checked off
 
   await setTask('DONE');
 
-  expect(wordsOf(story.message('ada'))).toContain('The description changed from “☐ Load test” to “☑ Load test”.');
+  expect(wordsOf(story.message('ada'))).toContain('Description\n☐ → ☑ Load test');
 });
 
 it.each(['tell', 'mark', 'ask-again'])(

@@ -73,7 +73,7 @@ describe('an earlier version of a page', () => {
     await ask();
     story().sandbox.faults.add([{ at: PAGE_READ, skip: 1, ...fault }]);
     await write(RAISED);
-    expect(request()).toContain(`Changed since you were asked\n${CANNOT_SHOW}`);
+    expect(request()).toContain(`Changed since you were asked\nLast edited by Ada Brook\n${CANNOT_SHOW}`);
 
     await story().press('cleo', 'read');
     expect(wordsOf(story().modal('cleo'))).toContain('150 → 450');

@@ -157,7 +157,7 @@ describe('a notice about a state', () => {
 
     await story.start('Go');
 
-    expect(labels()).toEqual(['Approved', 'Resolved']);
+    expect(labels()).toEqual(['Approved', 'Sent for approval']);
   });
 
   it('is resolved when the approver gets access', async () => {

@@ -108,6 +108,8 @@ it('quotes a colleague’s comment only in the next round', async () => {
   await story.decide('ben', 'approve', COMMENT);
   for (const text of await everywhere()) expect(text).not.toContain(COMMENT);
 
+  // Dev gets another email only if the edit clears his decision.
+  await story.decide('dev', 'approve');
   await story.editItem('SHOP-1', ada.accountId, { summary: 'Another laptop' });
   await story.settle(10);
 

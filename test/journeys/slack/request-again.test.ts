@@ -65,7 +65,9 @@ describe.each(Object.keys(ENDINGS))('the notice about an approval that %s', (end
 
       expect(offers()).toEqual([]);
       expect(wordsOf(story.messages('ada').find(({ ts }) => ts === notice?.ts))).toMatch(
-        /^Resolved: SHOP-1.*nothing more/s,
+        ending.endsWith('was approved')
+          ? /^Sent for approval: SHOP-1.*nothing more/s
+          : /^Resolved: SHOP-1.*nothing more/s,
       );
     },
   );

@@ -128,8 +128,10 @@ function isReadable({ observed }: Notice): boolean {
   return !mayLag(observed);
 }
 
-function isShelved({ observed, poll }: Notice): boolean {
-  return poll.isDeleted || commandsOn(observed).some(({ type, isConfirmed }) => type === 'archive' && isConfirmed);
+/** An archived approval still counts, so what happens to its subject afterward is someone's turn again. */
+function isShelved({ observed, poll, seen }: Notice): boolean {
+  const since = commandsOn(observed).filter(({ at }) => at > seen.postedAt);
+  return poll.isDeleted || since.some(({ type, isConfirmed }) => type === 'archive' && isConfirmed);
 }
 
 const latestOfPlan = ({ day, plan }: Observed): readonly Poll[] =>

@@ -55,7 +55,7 @@ function newsOf(scene: Scene): Notice | undefined {
   if (event.type !== 'approval.closed' || actor === requester || isFailedEdit(each, event)) return undefined;
   const { afterEdit, cancelled } = each.kept.approval;
   const needsNoWord = afterEdit === 'renewal' && (event.outcome === 'approved' || cancelled === 'edit-undone');
-  return needsNoWord ? undefined : { topic: 'outcome', to: [isRenewalByValidity(each) ? contactOf(scene) : requester] };
+  return needsNoWord ? undefined : { topic: 'outcome', to: [caretakerOf(scene)] };
 }
 
 /** "Not approved" then takes the place of the outcome. */
@@ -102,7 +102,7 @@ function turnOf(scene: Scene): Turn | undefined {
     each.entries.slice(entry.sequence).find(ends)?.at ?? NEVER;
   const stepLeaves = (status: string) =>
     firstLater((later) => stateAfter(later).steps[Number(step)]?.status !== status);
-  const caretaker = isRenewalByValidity(each) ? contactOf(scene) : requester;
+  const caretaker = caretakerOf(scene);
 
   if (type === 'step.returned')
     return { topic: 'changes-requested', to: isReturnedBy(scene) ? [] : [requester], endsAt: stepLeaves('returned') };
@@ -152,3 +152,5 @@ const isRenewalByValidity = ({ kept: { approval }, entries }: Case): boolean =>
 /** Once an edit has led to an approval, the page's owner looks after its validity. */
 const contactOf = ({ each, requester }: Scene): string =>
   each.kept.approval.firstRequester === undefined ? requester : accountOf(PAGE_OWNER);
+
+const caretakerOf = (scene: Scene): string => (isRenewalByValidity(scene.each) ? contactOf(scene) : scene.requester);

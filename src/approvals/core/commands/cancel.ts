@@ -4,7 +4,7 @@ import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval, ClosedApproval } from '../model';
 import { type ApprovalTransition, andThen, closeApproval, SYSTEM } from '../transition';
-import { turnEvents } from '../turns/closed-turns';
+import { subjectTurnsOf, turnEvents } from '../turns/closed-turns';
 
 export function cancel(
   approval: Approval,
@@ -60,9 +60,10 @@ export function shelve(
   const current = approval.shelved?.as ?? 'none';
   if (current === as || current === 'deleted') return err('unchanged');
 
+  const endsTurns = subjectTurnsOf(approval).length > 0 || undefined;
   const { shelved: _, ...rest } = approval;
   return ok({
-    next: as === 'none' ? rest : { ...rest, shelved: { as, at } },
+    next: as === 'none' ? rest : { ...rest, shelved: { as, at, endsTurns } },
     events: [{ type: 'approval.shelved', as, by: by.id }],
   });
 }

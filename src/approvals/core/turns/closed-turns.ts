@@ -5,7 +5,7 @@ import { withOwner } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval } from '../model';
 import { actingRequester } from '../steps/stand-in';
-import { awaitsRequest, awaitsRevision, contactOf, mayTakeOver } from './edit-state';
+import { awaitsRequest, awaitsRevision, contactOf, isPutAway, mayTakeOver } from './edit-state';
 import { requesterAndPortalOwner, turnsFor } from './requester-turns';
 import type { ApprovalTurn, TurnTask } from './turn';
 
@@ -15,7 +15,7 @@ export const closedTurnsOf = (approval: ClosedApproval): readonly ApprovalTurn[]
 
 /** The turns about an edit, or about a subject that Baton can't read. */
 export function subjectTurnsOf(approval: Approval): readonly ApprovalTurn[] {
-  if (approval.status === 'pending' || approval.shelved !== undefined || approval.isDormant) return [];
+  if (approval.status === 'pending' || isPutAway(approval)) return [];
   if (awaitsRevision(approval)) return firstPerPerson(revisionTurns(approval));
   if (!awaitsRequest(approval)) return accessTurns(approval);
   return approval.edited?.renewAt === undefined

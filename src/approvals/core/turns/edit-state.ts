@@ -1,6 +1,6 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { isOutdatedByEdits } from '../approval';
-import type { Approval, PageEditor } from '../model';
+import type { Approval, ClosedApproval, PageEditor } from '../model';
 import { latestOf } from '../steps/succession';
 
 /** Where a subject stands on its way back to approval after an edit, and who may take the next step. */
@@ -24,6 +24,10 @@ export function hasFailed(approval: Approval): boolean {
 /** Whether a request about an edit has failed, and nothing has happened to the page since. */
 export const awaitsRevision = (approval: Approval): boolean =>
   approval.afterEdit !== undefined && hasFailed(approval) && !approval.listing?.isFollowedUp;
+
+/** Whether the approval, its subject, or its definition was put away, so that edits are no one's turn. */
+export const isPutAway = ({ shelved, isDormant }: ClosedApproval): boolean =>
+  shelved?.as === 'deleted' || shelved?.endsTurns === true || isDormant === true;
 
 /** The people who edited the page since its approved content. The last editor comes last. */
 export const editorsOf = ({ status, edited, editors }: Approval): readonly PageEditor[] =>

@@ -19,8 +19,7 @@ export function planEditNews(approval: Approval, { sequence, event }: Edit): Not
   const topic = event.meaning === 'tell' ? 'content-changed' : 'asked-again';
   const readers = event.meaning === 'tell' ? toldOfChange(approval) : toldOfNewRound(approval);
   const rows = [...new Set(readers)].map((recipient) => noticeRow(topic, { step: 0, recipient, round }));
-  const isArchived = approval.status !== 'pending' && approval.shelved !== undefined;
-  const isNews = round === sequence && event.changes.length > 0 && !isArchived;
+  const isNews = round === sequence && event.changes.length > 0;
   return isNews ? { created: rows, updated: [] } : { created: [], updated: rows };
 }
 

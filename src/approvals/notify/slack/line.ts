@@ -5,7 +5,9 @@ import type { ListLine, RenderContext } from '../../../messaging/core/notifier';
 import { compose } from '../../../messaging/templates/content';
 import { partsOf } from '../../../messaging/templates/fill';
 import { joinPhrases } from '../../../messaging/templates/phrase';
+import { plainPassage } from '../../../site/subjects/core/comparison/changed-lines';
 import type { Subject } from '../../../site/subjects/core/model';
+import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import type { Approval } from '../../core/model';
 import { readersOf } from '../../core/steps/steps';
 import { pageFactsOf } from '../card';
@@ -31,11 +33,14 @@ export function closedLine(
   context: RenderContext,
   behavior: SlackBehavior,
 ): ListLine {
-  const { title, body, details, facts } = compose(message, context, 'slack');
+  const { title, body, changed, details, facts } = compose(message, context, 'slack');
   const version = pageFactsOf({ version: message.page?.version }).map((each) => [each]);
   // The first fact is the definition's name.
   const smallPrint = joinPhrases([...version, ...facts.slice(1)], ' · ');
-  const lines = [...body.map(partsOf), ...details, smallPrint].filter((each) => each.length > 0);
+  const changes = changed.sections.flatMap(({ sentences, passages }) => [...sentences, ...passages.map(plainPassage)]);
+  const lines = [...body.map(partsOf), ...changes.map(splitAtPeople), ...details, smallPrint].filter(
+    (each) => each.length > 0,
+  );
   return { subject, state: { title, lines }, button: buttonOf(subject, message, context.row.key, behavior) };
 }
 

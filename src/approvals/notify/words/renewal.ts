@@ -1,6 +1,6 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { currentContent } from '../../core/approval';
+import { currentContent, isRenewal } from '../../core/approval';
 import type { Approval, EditRenewalFault } from '../../core/model';
 import { sinceLastApproval } from './sections';
 
@@ -20,7 +20,8 @@ export const isRenewalOfChanged = (approval: Approval, reader: PersonId): boolea
 /** For a request, whose sections say what changed. */
 export function renewalSentence(approval: Approval, reader: PersonId): Phrase | undefined {
   const renewed = renewedBy(approval, reader);
-  if (renewed === undefined || (approval.afterEdit !== undefined && renewed.compared !== undefined)) return undefined;
+  const isAboutEdit = approval.afterEdit !== undefined && !isRenewal(approval);
+  if (renewed === undefined || (isAboutEdit && renewed.compared !== undefined)) return undefined;
   const end: Phrase = renewed.hasEnded
     ? ['The last approval is no longer valid.']
     : phrase`The current approval is valid until ${{ at: renewed.validUntil }}.`;
