@@ -243,6 +243,9 @@ const acceptance: GalleryEntry = {
   },
 };
 
+/** Without a deadline, an editor would never hear that an approver doesn't answer. */
+const POLICY_DEADLINE = workingDays(10);
+
 const policyPage: GalleryEntry = {
   key: 'policy-page',
   title: 'Policy page',
@@ -259,10 +262,10 @@ const policyPage: GalleryEntry = {
       step(
         'Space',
         { type: 'space-permission', permission: 'administer-space' },
-        { exclude: ['requester', 'last-editor'] },
+        { exclude: ['requester', 'last-editor'], deadline: POLICY_DEADLINE },
       ),
       // The first step already needs another person, so those who are responsible may edit their policies.
-      step('Responsible', PEOPLE, { quorum: { type: 'all' }, exclude: [] }),
+      step('Responsible', PEOPLE, { quorum: { type: 'all' }, exclude: [], deadline: POLICY_DEADLINE }),
     ],
     terms: terms('ask-again', {
       validity: { days: 365, renewDaysBefore: 30 },

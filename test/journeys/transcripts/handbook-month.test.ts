@@ -60,7 +60,7 @@ it('keeps what people read about three handbook pages in a month', async () => {
     ['Nov 3 09:00', press('ben', REMOTE, 'approve')],
   ];
 
-  await company.play(month, 'Nov 11 17:00', [9]);
+  await company.play(month, 'Nov 26 17:00', [9]);
 
   await expectTranscripts(company, 'handbook-month', ['ada', 'ben', 'cleo', 'dev', 'eva', 'lea']);
 });
