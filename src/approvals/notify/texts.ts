@@ -189,9 +189,7 @@ const nameKnownTo = (
   { requester, formerRequesters, requestedTitle }: Approval,
   { recipient, topic }: Notification,
 ): string | undefined =>
-  (topic === 'outcome' || topic === 'cannot-check') && recipient === requester && !formerRequesters?.length
-    ? requestedTitle
-    : undefined;
+  topic === 'outcome' && recipient === requester && !formerRequesters?.length ? requestedTitle : undefined;
 
 /**
  * Whether there are comments that the message may show. Comments on decisions appear once their step is closed, and with

@@ -175,7 +175,7 @@ const TURNS: Turn[] = [
     label: 'Approval outdated',
     options: { changes: { onChange: 'mark' } },
     begin: [edit],
-    endings: [...WHILE_OPEN, RESTORED, presses('rita'), replaced('rita')],
+    endings: [...WHILE_OPEN, RESTORED, REQUESTED, presses('rita'), replaced('rita')],
   },
   {
     task: 'replace-outdated',

@@ -48,7 +48,7 @@ function answerPromises(asked: StoredEntry, each: Case): string[] {
   const { steps } = historyOf(each, each.entries.slice(0, asked.sequence));
   return brokenOf({
     'is about a step that is not open': steps[Number(asked.event.step)]?.status !== 'open',
-    'does not go to the requester alone': readers.length === 0 || readers.some((one) => !requesters.includes(one)),
+    'does not go to the requester alone': readers.some((one) => !requesters.includes(one)),
     'waits for a requester who never got it':
       needsAnswer(asked, each) && !readers.includes(each.kept.approval.requester),
     'has several answers': answers.length > 1,

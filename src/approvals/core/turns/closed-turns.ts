@@ -6,7 +6,7 @@ import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval } from '../model';
 import { actingRequester } from '../steps/stand-in';
 import { awaitsRequest, awaitsRevision, contactOf, isPutAway, mayTakeOver } from './edit-state';
-import { requesterAndPortalOwner, turnsFor } from './requester-turns';
+import { requesterAndPortalOwner, requesterTurnsOf, turnsFor } from './requester-turns';
 import type { ApprovalTurn, TurnTask } from './turn';
 
 /** The part of `turnsOf` for an approval that has an outcome. */
@@ -29,15 +29,16 @@ export function turnEvents(before: Approval, after: Approval): readonly Approval
   return concernsFailed || turnsText(before) !== turnsText(after) ? [{ type: 'turns.changed' }] : [];
 }
 
-/** What a new listing does to a closed approval's turns. A change that the notices have yet to follow stays. */
+/** What a new listing does to an approval's turns. A change that the notices have yet to follow stays. */
 export function turnChangeBy(listing: Approval['listing'], before: Approval): 'ended' | 'back' | undefined {
   const after = { ...before, listing };
-  if (subjectTurnsOf(before).length === 0 && subjectTurnsOf(after).length > 0) return 'back';
+  const count = (each: Approval) => subjectTurnsOf(each).length + requesterTurnsOf(each).length;
+  if (count(after) > count(before)) return 'back';
   return before.listing?.turnChange ?? (turnsText(before) === turnsText(after) ? undefined : 'ended');
 }
 
 const turnsText = (approval: Approval): string =>
-  JSON.stringify(approval.status === 'pending' ? [] : closedTurnsOf(approval));
+  JSON.stringify(approval.status === 'pending' ? requesterTurnsOf(approval) : closedTurnsOf(approval));
 
 /** The requester of an approval that followed an edit was only its editor, and doesn't look after the page. */
 const validityContactOf = (approval: Approval): AccountId =>

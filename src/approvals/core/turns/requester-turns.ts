@@ -7,10 +7,10 @@ import type { ApprovalTurn } from './turn';
 
 /** The part of `turnsOf` without which an open approval can't go on: submitting again, and restarting. */
 export function requesterTurnsOf(approval: Approval): readonly ApprovalTurn[] {
-  const { status, outdatedAt, steps } = approval;
+  const { status, outdatedAt, steps, listing } = approval;
   if (status !== 'pending') return [];
   const resubmit = steps.flatMap((step, index) => resubmitTurns(approval, step, index));
-  if (outdatedAt === undefined) return resubmit;
+  if (outdatedAt === undefined || listing?.replacedBy !== undefined) return resubmit;
   const restart = { task: 'replace-outdated', step: 0, since: outdatedAt } as const;
   return [...turnsFor(approval, requesterAndPortalOwner(approval), restart), ...resubmit];
 }
