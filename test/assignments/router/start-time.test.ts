@@ -82,6 +82,18 @@ describe('the time to start', () => {
     expect(reminders(desk)).toEqual(['ana', 'lea']);
   });
 
+  it('lets the person on call hear of work that was given to a colleague who is off duty', async () => {
+    const onCall = { ...rule, strategy: 'on-call' };
+    const desk = await givenDesk({ rule: onCall, pool: { hours: OFFICE_HOURS }, startAt: berlin(14, '22:00') });
+    await desk.onCall(desk.poolId, 'ana');
+    const id = await desk.held();
+
+    await desk.story.assignItem(id, ANA, BERT);
+    await desk.story.settle(65);
+
+    expect(desk.told('ana').length).toBeGreaterThan(1);
+  });
+
   it('stops while a rule says "not yet", until that rule is removed', async () => {
     const desk = await givenDesk();
     const routine = { pool: desk.poolId, ...rule };

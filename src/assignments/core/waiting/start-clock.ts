@@ -14,7 +14,7 @@ type StartClock = NonNullable<Holder['startClock']>;
 
 type StartClockContext = Roster & { readonly item?: ItemFacts; readonly notYet?: NotYet };
 
-/** Runs while the holder or anyone in the pool is at work, or around the clock if the holder is on call. */
+/** Runs while the holder or anyone in the pool is at work, or around the clock for work that someone is on call for. */
 type Timer = {
   after(minutes: number): Instant;
   minutesUntil(at: Instant): number;
@@ -80,8 +80,8 @@ function minutesLeftOn(clock: StartClock | undefined, timer: Timer): number | un
 }
 
 function timerOf({ next, at }: AssignmentTransition, { id, why }: Holder, team: Team): Timer {
-  const hasShift = why === 'on-call' || team.members.some((each) => each.id === id && each.layer !== undefined);
-  if (next.routing?.isOnCall && hasShift) {
+  const isSomeoneOnCall = why === 'on-call' || team.members.some(({ layer }) => layer !== undefined);
+  if (next.routing?.isOnCall && isSomeoneOnCall) {
     return {
       whenLeadIsIn: (then) => then,
       after: (minutes) => at + minutes * MINUTE_MS,
