@@ -26,7 +26,7 @@ export async function countBulkRenewal(): Promise<readonly Section[]> {
   const newMessages = (who: 'ben' | 'cleo') => story.messages(who).filter(({ postedAt }) => postedAt >= from).length;
   const lines = [
     holds('renewals that started', countRenewals(), `${PAGES}`, countRenewals() === PAGES),
-    counted('hours until the last one', (sandbox.clock.now() - from) / HOUR_MS),
+    counted('hours until the last one', Math.ceil((sandbox.clock.now() - from) / HOUR_MS)),
     counted('REST points in the first hour, in which the approvals are outdated', first),
     atMost('REST points in the busiest later hour', Math.max(...later), SHARE + FIRST_FIFTY),
     atMost('messages to the editor', newMessages('cleo'), 20),
