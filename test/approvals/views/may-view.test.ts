@@ -125,6 +125,10 @@ function askerOf(command: ApprovalCommand): CommandCaller | undefined {
     case 'staff':
     case 'observe':
     case 'give-up-renewal':
+    case 'end-edit-renewal':
+    case 'make-dormant':
+    case 'end-edit-renewal':
+    case 'make-dormant':
     case 'stop-loop':
     case 'note-closed':
     case 'note-requester':
@@ -183,6 +187,10 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
     case 'staff':
     case 'observe':
     case 'give-up-renewal':
+    case 'end-edit-renewal':
+    case 'make-dormant':
+    case 'end-edit-renewal':
+    case 'make-dormant':
     case 'stop-loop':
     case 'note-closed':
     case 'note-requester':
