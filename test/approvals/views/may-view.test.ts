@@ -127,8 +127,6 @@ function askerOf(command: ApprovalCommand): CommandCaller | undefined {
     case 'give-up-renewal':
     case 'end-edit-renewal':
     case 'make-dormant':
-    case 'end-edit-renewal':
-    case 'make-dormant':
     case 'stop-loop':
     case 'note-closed':
     case 'note-requester':
@@ -187,8 +185,6 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
     case 'staff':
     case 'observe':
     case 'give-up-renewal':
-    case 'end-edit-renewal':
-    case 'make-dormant':
     case 'end-edit-renewal':
     case 'make-dormant':
     case 'stop-loop':

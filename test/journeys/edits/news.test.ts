@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { accountId } from '../../../sandbox/world/world';
+import { DAY_MS } from '../../../src/base/shared/durations';
 import { wordsOf } from '../../support/slack-reading';
 import { openStory, PEOPLE, step } from '../../support/story';
 import { asking, EVERYONE, openApproved, openPolicy, PAGE, type Policy } from './policy';
@@ -185,6 +186,29 @@ describe('the editor', () => {
       await policy.asAdmin('definitions/archive', { id: policy.definitionId, archived }).then(() => policy.wait(1));
 
     expect(policy.labels('dev')).toEqual(['Resolved', 'Approval outdated']);
+  });
+
+  it('gets emails if he has no Slack, and finds his turn in My work after any number of weeks', async () => {
+    const story = await openStory();
+    await story.define('Sign-off', [step(['ben'])], {
+      terms: { undoMinutes: 0, changes: { onChange: 'ask-again', renew: true } },
+    });
+    await story.start('Sign-off', { place: PAGE });
+    await story.decide('ben', 'approve', { place: PAGE });
+    await story.editPage(PAGE.id, PEOPLE.dev.accountId, { text: 'No returns.' });
+    await story.settle(37);
+    await story.decide('ben', 'reject', { place: PAGE });
+    story.sandbox.clock.advance(70 * DAY_MS);
+    await story.settle(5);
+
+    expect(story.mailsTo('dev').map(({ subject }) => subject)).toEqual([
+      'Your edit needs approval: Return policy',
+      'Not approved: Return policy',
+    ]);
+    expect(await story.inbox('dev')).toMatchObject([{ task: { type: 'follow-up' } }]);
+    await story.act('dev', { type: 'restart' }, PAGE);
+    expect(await story.inbox('dev')).toEqual([]);
+    await story.sandbox.close();
   });
 
   it('starts one approval with the contact person if both ask at once', async () => {

@@ -20,23 +20,23 @@ export type Heading = Badge & {
   hasDueDate?: boolean;
 };
 
-export type Reader = { viewer: string; nameOf: (id: string) => string };
+export type HeadingReader = { viewer: string; nameOf: (id: string) => string };
 
 /** An earlier approval no longer counts, so it never warns. */
-export function headingOf(approval: ApprovalView, reader: Reader, { isEarlier = false } = {}): Heading {
+export function headingOf(approval: ApprovalView, reader: HeadingReader, { isEarlier = false } = {}): Heading {
   const { isDirect, definitionName, archived } = approval;
   const heading = isEarlier ? earlierHeading(approval, reader) : currentHeading(approval, reader);
   return { ...heading, facts: [!isDirect && definitionName, ...heading.facts, archived && texts.archived] };
 }
 
-function earlierHeading(approval: ApprovalView, reader: Reader): Heading {
+function earlierHeading(approval: ApprovalView, reader: HeadingReader): Heading {
   if (approval.state !== 'approved' || approval.setAside === 'overruled')
     return { ...currentHeading(approval, reader), tone: 'quiet' };
   const label = texts.wasApproved(approval.approvedVersion?.version);
   return { tone: 'quiet', label, facts: [requestFact(approval, reader)] };
 }
 
-function currentHeading(approval: ApprovalView, reader: Reader): Heading {
+function currentHeading(approval: ApprovalView, reader: HeadingReader): Heading {
   const { state, setAside, closedAt, renewsAt } = approval;
   const facts = [versionFact(approval), closedAt !== undefined && capitalize(momentText(closedAt))];
   if (renewsAt !== undefined) return renewalHeading(approval, renewsAt, reader);
@@ -58,14 +58,14 @@ function currentHeading(approval: ApprovalView, reader: Reader): Heading {
 }
 
 /** A renewal is late while it waits for the site's share of the quota. */
-function renewalHeading(approval: ApprovalView, renewsAt: number, reader: Reader): Heading {
+function renewalHeading(approval: ApprovalView, renewsAt: number, reader: HeadingReader): Heading {
   const label = renewsAt < Date.now() ? texts.renewsSoon : texts.renews(atOrOn(renewsAt));
   const facts = [approversFact(approval, reader, approval.approvedVersion?.version)];
   return { tone: 'waiting', label, facts, isAboutChange: true };
 }
 
 /** What holds the approval up comes first, then the viewer's own turn, then other people's. */
-function openHeading(approval: ApprovalView, reader: Reader): Heading {
+function openHeading(approval: ApprovalView, reader: HeadingReader): Heading {
   const { steps, may, version } = approval;
   const facts = [versionFact(approval), requestFact(approval, reader)];
   const waiting = (label: string): Heading => ({ tone: 'waiting', label, facts });
@@ -112,7 +112,7 @@ function withDueDate(heading: Heading, { dueAt, dueOn }: Partial<StepView> = {})
 export const needsOwnDueDate = ({ dueAt }: StepView, { steps }: ApprovalView, heading?: Heading): boolean =>
   !heading?.hasDueDate || steps.some((other) => other.state === 'open' && other.dueAt !== dueAt);
 
-function returnedHeading(approval: ApprovalView, reader: Reader): Heading {
+function returnedHeading(approval: ApprovalView, reader: HeadingReader): Heading {
   const reported = objectionsOf(approval, 'returned', reader);
   const last = reported.objections?.at(-1);
   return { tone: 'warning', ...reported, facts: [versionFact(approval), last && capitalize(momentText(last.at))] };
@@ -124,7 +124,7 @@ const OBJECTIONS = { rejected: 'reject', returned: 'request-changes' } as const;
 function objectionsOf(
   { steps }: ApprovalView,
   state: keyof typeof OBJECTIONS,
-  reader: Reader,
+  reader: HeadingReader,
 ): Pick<Heading, 'label' | 'named' | 'objections'> {
   const stopped = steps.filter((step) => step.state === state && step.closedBy === undefined);
   const objections = decisionsIn(stopped, OBJECTIONS[state]);
@@ -133,7 +133,7 @@ function objectionsOf(
   return { label: texts[state](subjectOf(named, reader)), named, objections };
 }
 
-function approvedHeading(approval: ApprovalView, reader: Reader): Heading {
+function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading {
   const { final, validUntil } = approval;
   const version = approval.approvedVersion?.version;
   const request = requestFact(approval, reader);
@@ -169,14 +169,17 @@ function versionFact({ version, approvedVersion, may }: ApprovalView): Fact {
   return shown !== undefined && approvalTexts.version(shown);
 }
 
-function requestFact({ requester, automatic, startedAt, state }: ApprovalView, { viewer, nameOf }: Reader): Fact {
+function requestFact(
+  { requester, automatic, startedAt, state }: ApprovalView,
+  { viewer, nameOf }: HeadingReader,
+): Fact {
   const name = requester === viewer ? texts.you : nameOf(requester);
   if (automatic) return approvalTexts.startedFor(name);
   if (requester === viewer && state === 'pending') return texts.youAsked(momentText(startedAt));
   return approvalTexts.requestedBy(name);
 }
 
-function approversFact({ state, steps, closedAt }: ApprovalView, reader: Reader, version?: number): Fact {
+function approversFact({ state, steps, closedAt }: ApprovalView, reader: HeadingReader, version?: number): Fact {
   const people = decisionsIn(steps, 'approve').map(({ by }) => by);
   if (state !== 'approved' || closedAt === undefined || people.length === 0) return undefined;
   const when = isToday(closedAt) ? texts.today : texts.on(formatDate(closedAt));
@@ -187,13 +190,13 @@ const undoFact = ({ final, may }: ApprovalView): Fact =>
   final && (may.withdraw === undefined ? approvalTexts.final : approvalTexts.undoUntil)(formatTime(final.at));
 
 /** The viewer comes first, as "you". */
-function namesOf(people: readonly string[], { viewer, nameOf }: Reader, conjunction?: 'and' | 'or'): string {
+function namesOf(people: readonly string[], { viewer, nameOf }: HeadingReader, conjunction?: 'and' | 'or'): string {
   const others = [...new Set(people)].filter((id) => id !== viewer).map(nameOf);
   return texts.names(people.includes(viewer) ? [texts.you, ...others] : others, conjunction);
 }
 
 /** Names at the start of a sentence. An email address keeps its small letter. */
-const subjectOf = (people: readonly string[], reader: Reader): string =>
+const subjectOf = (people: readonly string[], reader: HeadingReader): string =>
   people.includes(reader.viewer) ? capitalize(namesOf(people, reader)) : namesOf(people, reader);
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
