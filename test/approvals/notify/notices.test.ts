@@ -138,5 +138,5 @@ it.each<[Topic, Approval]>([
   const first = (more?: Shown) => buttonsOf(inSlack(approval, noticeTo(topic, more)))[0]?.action_id;
 
   expect([first(), first({ recipient: BEN }), first({ hidden: true })]).toEqual(['request-again', 'open', 'open']);
-  expect((await inMail(approval, noticeTo(topic))).text).toContain('select Restart in the Approvals panel');
+  expect((await inMail(approval, noticeTo(topic))).text).toContain('select Request again in the Approvals panel');
 });

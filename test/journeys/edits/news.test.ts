@@ -201,7 +201,9 @@ describe('the editor', () => {
     story.sandbox.clock.advance(70 * DAY_MS);
     await story.settle(5);
 
-    expect(story.mailsTo('dev').map(({ subject }) => subject)).toEqual([
+    const mails = story.sandbox.mail.all();
+    expect(mails[0]?.text).toMatch(/select Request now.*because you edited the page/s);
+    expect(mails.map(({ subject }) => subject)).toEqual([
       'Your edit needs approval: Return policy',
       'Not approved: Return policy',
     ]);

@@ -100,7 +100,8 @@ export function renderColleagueMail(approval: Approval, message: ApprovalMessage
   const asks = message.offers?.decide !== undefined;
   const text = `${asks ? 'Decide' : 'Open'} in ${productOf(subject)}`;
   const where = subject.kind === 'page' ? 'under Approvals, below the title' : 'in the Approvals panel';
-  const restartHint = message.offers?.restart && phrase`To request approval again, select Restart ${where}.`;
+  const { restart } = message.offers ?? {};
+  const restartHint = restart && phrase`You can select ${restart.isEarly ? 'Request now' : 'Request again'} ${where}.`;
   const senderName = senderNameOf(approval, message, reading, 'via Baton');
   const replies = senderName ? aboutReplies(approval, `add a comment to the ${itemOf(subject)}`) : [];
   return renderMail(
@@ -140,9 +141,31 @@ function roleOf(approval: Approval, { row }: RenderContext): string {
   const isAsOwner =
     row.recipient === definition.owner &&
     (ownerStandsIn || isShownToCustomer(approval) || OWNER_TOPICS.includes(row.topic ?? ''));
-  return isAsOwner ? 'you own the definition of this approval' : 'you were asked to decide';
+  if (isAsOwner) return 'you own the definition of this approval';
+  return pageRoleOf(approval, row) ?? 'you were asked to decide';
 }
 
+function pageRoleOf(approval: Approval, { topic = '', recipient }: RenderContext['row']): string | undefined {
+  const isToApprover = topic === 'content-changed' && approval.status === 'pending';
+  if (isToApprover || approval.subject.kind !== 'page') return undefined;
+  if (recipient === approval.pageOwner?.id && OWNED_PAGE_TOPICS.includes(topic)) return 'you own the page';
+  return EDITOR_TOPICS.includes(topic) ? 'you edited the page' : undefined;
+}
+
+const EDITOR_TOPICS = ['edit-waiting', 'outdated', 'not-approved'];
+const OWNED_PAGE_TOPICS = [
+  'outdated',
+  'not-approved',
+  'content-changed',
+  'cannot-check',
+  'renewing',
+  'lapsed',
+  'outcome',
+  'deadlock',
+  'overdue',
+  'unavailable',
+  'no-access',
+];
 const OWNER_TOPICS = ['deadlock', 'no-access', 'loop-stopped', 'unchecked', 'customer-not-told', 'reply-not-added'];
 
 /** `until` is omitted if the link stays valid for as long as its step is waiting. */
