@@ -46,7 +46,7 @@ const isResolved = ({ slack }: StoredRow, { messages, work }: Evidence): boolean
     ({ channel, ts, versions }) =>
       channel === slack?.posted?.channel &&
       ts === slack.posted.ts &&
-      versions().some(({ text }) => text.includes('Resolved:')),
+      versions().some(({ text }) => /(Resolved|Sent for approval):/.test(text)),
   );
 
 /** The longest pause before a failed task runs again. */
