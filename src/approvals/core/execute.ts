@@ -4,6 +4,7 @@ import type { VerifiedActor } from '../../site/subjects/core/rights';
 import type { ApprovalCommand, ApprovalRefusal } from './command';
 import { giverRoleOf } from './commands/manage-approvers';
 import { areFilesIntact, contentIn, listedMark, watchFiles } from './content/attachments';
+import { withFilesOfDecision } from './content/late-files';
 import { hasSeen, seenFiles } from './content/seen';
 import { customerAsksOf } from './customer-asks';
 import { decide } from './decide';
@@ -40,7 +41,9 @@ export function execute(
     return err('content-changed');
   const { next } = decided.value;
   const isWatched = command.type === 'resubmit' || hasConsentAt(next, now.sequence);
-  return isWatched ? ok({ ...decided.value, next: watchFiles(next, files, fresh.reading) }) : decided;
+  if (!isWatched) return decided;
+  const noted = withFilesOfDecision(next, now.sequence, files);
+  return ok({ ...decided.value, next: watchFiles(noted, files, fresh.reading) });
 }
 
 /** A reply in the portal counts only from the current reporter, and only while what they read is still asked. */

@@ -8,6 +8,7 @@ import type { DeliveryContext, Surfaces } from '../../messaging/delivery/sending
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval } from '../core/model';
 import { undoneAmong } from '../core/verdict/after-edit';
+import { earlierApprovalsKey } from '../core/verdict/earlier-approvals';
 import { actionsOf, overruledAmong } from '../core/verdict/verdict';
 import { CUSTOMER_OUTCOME } from '../notify/customer-comments';
 import type { Approvals } from '../store/approvals';
@@ -58,7 +59,7 @@ export async function markLines(deps: MarkDeps, before: readonly Approval[], sta
   const changed = after.flatMap((each) => {
     const was = before.find(({ id }) => id === each.id && id !== starting) ?? each;
     if (endsOthers(was) !== endsOthers(each)) return [{ id: each.id }];
-    return `${was.listing?.voidBaselines}` === `${each.listing?.voidBaselines}`
+    return earlierApprovalsKey(was.listing) === earlierApprovalsKey(each.listing)
       ? []
       : [{ id: each.id, isBaseline: true }];
   });

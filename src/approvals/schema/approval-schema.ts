@@ -81,6 +81,8 @@ const decision = z.object({
   /** The digest of the content that was decided on, and the page version at that time. */
   basis: anyText,
   version: optionalNumber,
+  /** For consent to a work item: the ID of the newest file that was there to be seen, or 0 for none. */
+  lastFile: optionalNumber,
   /** Set if a pause has extended the undo window. `extendedFor` is the end of that pause. */
   undo: optionalLazy(() => z.object({ until: instant, extendedFor: instant })),
 });
@@ -107,8 +109,8 @@ const approver = z.object({
   askedAbout: optionalText,
   delegates: z.array(z.object({ id: person, until: instant, enteredBy: z.optional(account) })),
   decision: z.optional(decision),
-  /** The comment on the last decision that a new round replaced. `by` is set if a delegate wrote it. */
-  earlier: optionalLazy(() => z.object({ ...written, by: z.optional(person) })),
+  /** The last decision that a new round replaced, if it was a rejection or had a comment. `by` is the delegate. */
+  earlier: optionalLazy(() => z.object({ ...written, by: z.optional(person), kind: z.optional(decisionKind) })),
   /** Only in format 1 records. The front end still receives this field for those records. */
   wasCleared: optionalTrue,
   /** Set when the approver is no longer asked. Their messages still show the outcome. */
@@ -315,6 +317,15 @@ const listing = optionalLazy(() => {
     turnChange: z.optional(z.enum(['ended', 'back'])),
     /** The approvals among the baselines that no longer count. */
     voidBaselines: z.optional(z.array(approvalId)),
+    /** While this approval is open: the rejections in the latest request that has failed since the last approval. */
+    rejected: z.optional(
+      z.object({
+        id: approvalId,
+        decisions: z.array(z.object({ ...written, by: person, kind: decisionKind, version: optionalNumber })),
+        /** The number of rejections before those. */
+        others: anyNumber,
+      }),
+    ),
     /** Where the subject is now, if it has moved since the approval stopped following it. */
     movedTo: optionalText,
     movedToId: optionalText,

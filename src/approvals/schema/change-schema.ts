@@ -33,7 +33,8 @@ export const fieldValues = z.lazy(() =>
 export const baselines = optionalLazy(() => z.array(z.lazy(baseline)));
 
 function baseline() {
-  const people = z.array(z.pipe(anyText, z.transform(toPersonId)));
+  const person = z.pipe(anyText, z.transform(toPersonId));
+  const people = z.array(person);
   const piece = z.object({ text: anyText, mark: z.optional(z.enum(['removed', 'added'])) });
   const approved = z.object({
     id: z.pipe(anyText, z.transform(toApprovalId)),
@@ -47,6 +48,8 @@ function baseline() {
     /** The labels that Baton added for that approval. */
     labels: z.array(anyText),
     fields: fieldValues,
+    /** The files that came after one of its approvers had decided. */
+    lateFiles: z.optional(z.array(z.object({ after: person, id: anyNumber, name: anyText }))),
   });
   return z.object({
     content: fingerprint,

@@ -2,7 +2,7 @@ import { type AuditEntry, toEntry } from '../../base/ledger/audit';
 import type { OwedEvent } from '../../base/ledger/record';
 import { readOrThrow } from '../../base/shared/parse';
 import type { ApprovalEvent, HistoryEntry, HistoryPage } from '../core/event';
-import { remarksOfPastRounds } from '../core/steps/remarks';
+import { keyOfEarlierComment, remarksOfPastRounds } from '../core/steps/remarks';
 import { approvalEvent } from '../schema/record-schema';
 import { parseApprovedContent } from './approved';
 import type { StoredApproval } from './store';
@@ -61,10 +61,28 @@ function actorOf(event: ApprovalEvent): string {
  * Reads the comments on decisions, and the questions, answers and notes, keyed by sequence. A comment comes from the
  * record until its event is relayed, and from the audit log after that.
  */
-export async function readComments(
-  stored: StoredApproval,
-  readAudit: (record: string, sequences: readonly number[]) => Promise<ReadonlyMap<number, AuditEntry>>,
-): Promise<ReadonlyMap<number, string>> {
+export async function readComments(stored: StoredApproval, readAudit: ReadAudit): Promise<ReadonlyMap<number, string>> {
+  const [own, earlier] = await Promise.all([readOwnComments(stored, readAudit), readEarlierReasons(stored, readAudit)]);
+  return new Map([...own, ...earlier]);
+}
+
+/** Why the request before this one was rejected. The reasons stay in its audit entries, where erasure finds them. */
+async function readEarlierReasons(
+  { state }: StoredApproval,
+  readAudit: ReadAudit,
+): Promise<readonly [number, string][]> {
+  const rejected = state.status === 'pending' ? state.listing?.rejected : undefined;
+  if (!rejected?.decisions.length) return [];
+  const entries = await readAudit(
+    rejected.id,
+    rejected.decisions.map(({ sequence }) => sequence),
+  );
+  return [...entries].flatMap(([sequence, { event }]): [number, string][] =>
+    'comment' in event && typeof event.comment === 'string' ? [[keyOfEarlierComment(sequence), event.comment]] : [],
+  );
+}
+
+async function readOwnComments(stored: StoredApproval, readAudit: ReadAudit): Promise<ReadonlyMap<number, string>> {
   const decisions = stored.state.steps
     .flatMap(({ approvers }) => approvers)
     .flatMap(({ decision }) => (decision?.commented ? [decision.sequence] : []));

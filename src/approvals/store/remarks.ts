@@ -1,11 +1,12 @@
 import { createAudit } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
 import type { ApprovalId } from '../../base/shared/brand';
+import { toApprovalId } from '../../base/shared/brand';
 import { type PortalReply, portalReplyIn } from '../core/customer-asks';
 import type { Step } from '../core/model';
 import { changeRequestIn } from '../core/steps/steps';
 import type { Approvals } from './approvals';
-import { readComments, readEvent } from './entries';
+import { readComments, readEvent, toAuditEntry } from './entries';
 
 /** Comments that people wrote with their decisions. */
 export function createRemarks(ports: Pick<Ports, 'store'>, approvals: Pick<Approvals, 'load'>) {
@@ -14,7 +15,17 @@ export function createRemarks(ports: Pick<Ports, 'store'>, approvals: Pick<Appro
   /** The comments, keyed by the sequence of their decision. */
   async function commentsIn(id: ApprovalId): Promise<ReadonlyMap<number, string>> {
     const stored = await approvals.load(id);
-    return stored === undefined ? new Map() : readComments(stored, audit.read);
+    if (stored === undefined) return new Map();
+    return readComments(stored, (record, sequences) => (record === id ? audit.read : readEarlier)(record, sequences));
+  }
+
+  /** A new request can go out before the rejection that it follows has reached the audit log. */
+  async function readEarlier(record: string, sequences: readonly number[]): ReturnType<typeof audit.read> {
+    const entries = await audit.read(record, sequences);
+    const earlier = entries.size < sequences.length ? await approvals.load(toApprovalId(record)) : undefined;
+    if (earlier === undefined) return entries;
+    const owed = earlier.owed.filter(({ sequence }) => sequences.includes(sequence));
+    return new Map([...entries, ...owed.map((each) => [each.sequence, toAuditEntry(earlier, each)] as const)]);
   }
 
   /** The comment from the approver who requested changes. */

@@ -59,7 +59,7 @@ export function baselinesAfterEdit(before: Approval, after: Approval): readonly 
 export const isComparisonBehind = ({ status, baselines = [] }: Approval, { digest }: Fingerprint): boolean =>
   status === 'pending' && baselines.some(({ approved, read }) => approved !== undefined && read !== digest);
 
-/** Even a minor edit must not leave "Unchanged", or an old number, in a request. */
+/** Even a minor edit must not leave "Same text", or an old number, in a request. */
 export function followIgnoredEdit(
   approval: Approval,
   { content, baselines }: { readonly content: Fingerprint; readonly baselines?: readonly Baseline[] },

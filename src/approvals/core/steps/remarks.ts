@@ -1,5 +1,6 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { Approval, DecisionKind } from '../model';
+import { standingDecisionsOf } from './decisions';
 
 /** A comment, whose text is in the audit entry with this `sequence`. */
 export type RemarkRef = {
@@ -7,41 +8,64 @@ export type RemarkRef = {
   readonly at: Instant;
   readonly sequence: number;
   readonly step: number;
-  /** The decision that still stands, a decision that a new round has replaced, or a note from "Submit again". */
-  readonly kind: DecisionKind | 'replaced' | 'reply';
+  /** A decision, or a note from "Submit again". Older records don't say what a replaced decision was. */
+  readonly kind?: DecisionKind | 'reply';
+  /** The page's version, for a decision that still stands. */
+  readonly version?: number;
+  /** Set unless this is a decision that still stands. */
+  readonly isOfPastRound?: true;
+};
+
+/** The rejections of all steps and rounds, with or without a comment, oldest first. Every approver reads them at once. */
+export const rejectionsIn = (approval: Approval): readonly RemarkRef[] => {
+  const standing = standingDecisionsOf(approval);
+  const hasDecidedAgain = ({ by, step }: RemarkRef) => standing.some((each) => each.by === by && each.step === step);
+  return [...standing, ...remarksOfPastRounds(approval).filter((each) => !hasDecidedAgain(each))]
+    .filter(({ kind }) => kind === 'reject')
+    .sort(oldestFirst);
 };
 
 /**
- * The comments from before an open step's round, oldest first. Later ones are left out, so that approvers decide
+ * The other comments from before an open step's round, oldest first. Later ones are left out, so that approvers decide
  * independently and the retry of an email has the same text.
  */
 export function remarksBefore(approval: Approval, index: number): readonly RemarkRef[] {
   const asking = approval.steps[index];
   if (asking?.status !== 'open') return [];
-  const standing = approval.steps.flatMap((each, step) =>
-    'closedAt' in each && each.closedAt <= asking.openedAt
-      ? each.approvers.flatMap(({ id, decision }) =>
-          decision?.commented ? { ...decision, by: decision.by ?? id, step } : [],
-        )
-      : [],
+  const ofClosedSteps = standingDecisionsOf(
+    approval,
+    (step, { commented }) => commented && 'closedAt' in step && step.closedAt <= asking.openedAt,
   );
-  return [...standing, ...remarksOfPastRounds(approval)]
-    .filter(({ at }) => at <= asking.openedAt)
-    .sort((one, other) => one.sequence - other.sequence);
+  return [...ofClosedSteps, ...remarksOfPastRounds(approval)]
+    .filter(({ kind, at }) => kind !== 'reject' && at <= asking.openedAt)
+    .sort(oldestFirst);
 }
+
+const oldestFirst = (one: RemarkRef, other: RemarkRef): number => one.sequence - other.sequence;
 
 export const remarksOfPastRounds = ({ steps, replies = [] }: Approval): readonly RemarkRef[] => [
   ...steps.flatMap(({ approvers }, step) =>
     approvers.flatMap(({ id, earlier }): RemarkRef[] =>
-      earlier ? [{ ...earlier, by: earlier.by ?? id, step, kind: 'replaced' }] : [],
+      earlier ? [{ ...earlier, by: earlier.by ?? id, step, isOfPastRound: true }] : [],
     ),
   ),
-  ...replies.map((each): RemarkRef => ({ ...each, kind: 'reply' })),
+  ...replies.map((each): RemarkRef => ({ ...each, kind: 'reply', isOfPastRound: true })),
 ];
 
+/** What the reader wrote when they were last asked in this step. People from outside may read their own words too. */
+export const ownEarlierRemark = (approval: Approval, index: number, reader: PersonId): RemarkRef | undefined =>
+  remarksOfPastRounds(approval).find(({ kind, by, step }) => kind !== 'reply' && by === reader && step === index);
+
+/** Comments are keyed by their sequence numbers. Those of an earlier approval are negated, so that they can't collide. */
+export const keyOfEarlierComment = (sequence: number): number => -sequence;
+
+export const hasRejections = (approval: Approval): boolean =>
+  approval.listing?.rejected !== undefined || rejectionsIn(approval).length > 0;
+
 /** The customer's note from "Submit again". Its form says that the approver reads it, so outside readers get it too. */
-export const portalNoteFor = ({ replies = [] }: Approval, index: number): Omit<RemarkRef, 'kind'> | undefined =>
+export const portalNoteFor = ({ replies = [] }: Approval, index: number): RemarkRef | undefined =>
   replies.find(({ step, inPortal }) => inPortal && step === index);
 
+/** Whether a request may quote comments, which have to be loaded first. */
 export const hasRemarks = (approval: Approval, index: number): boolean =>
-  approval.restart !== undefined || remarksBefore(approval, index).length > 0;
+  hasRejections(approval) || remarksBefore(approval, index).length > 0;

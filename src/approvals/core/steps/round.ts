@@ -24,8 +24,8 @@ function withoutRound(step: Step, at: Instant): StepTerms {
 
 function withoutDecision(step: Step, { decision, objectedIn: _, ...approver }: Approver): Approver {
   if (decision === undefined) return approver;
-  const { commented, at, sequence, by } = decision;
-  const earlier = commented ? { at, sequence, by } : undefined;
+  const { commented, at, sequence, by, kind } = decision;
+  const earlier = commented || kind === 'reject' ? { at, sequence, by, kind } : undefined;
   return { ...approver, earlier, hasObjected: isObjection(step, decision) || undefined };
 }
 

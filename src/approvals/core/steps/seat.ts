@@ -170,3 +170,10 @@ export const withDelegationsAt = (approval: Approval, at: Instant): Approval => 
     step.status === 'open' ? { ...step, staffedAt: Math.max(step.staffedAt, at) } : step,
   ),
 });
+
+/** The IDs of the fields that name only this person as an approver. Their values tell that person nothing. */
+export const fieldsNaming = ({ steps }: Approval, person: PersonId): readonly string[] =>
+  steps.flatMap(({ asks, approvers, excluded }) => {
+    const isOnlyOne = approvers.length === 1 && approvers[0]?.id === person && excluded.length === 0;
+    return asks.type === 'field' && isOnlyOne ? [asks.field.id] : [];
+  });

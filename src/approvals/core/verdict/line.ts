@@ -4,7 +4,7 @@ import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval } from '../model';
 import { failedRequestAfter, isFollowedUp, isRetired } from './after-edit';
-import { voidBaselinesOf } from './earlier-approvals';
+import { earlierApprovalsKey, earlierRejectionOf, voidBaselinesOf } from './earlier-approvals';
 import { newestFirst } from './order';
 import { AS_RECORDED, endedByRejecting, holdsIn, lineIn, overrulerOf, successorsOf, verdictOf } from './verdict';
 
@@ -32,6 +32,7 @@ export function placesInLine(
       setAside: setAsideReasonOf(approval, present),
       ends: rejectionImpactOf(approval, present),
       voidBaselines: voidBaselinesOf(approval, present),
+      rejected: earlierRejectionOf(approval, present),
       earlier: earlier?.status === 'approved' ? earlierNote(approval, earlier, present) : undefined,
       isRetired: isRetired(approval, present) || undefined,
       failed: failedRequestAfter(approval, present),
@@ -109,7 +110,7 @@ export function isListedWrongly(onSubject: readonly Approval[]): boolean {
 }
 
 function placeText(listing: Listing = {}): string {
-  const { replacedBy, earlier, isRenewed, setAside, ends, voidBaselines } = listing;
+  const { replacedBy, earlier, isRenewed, setAside, ends } = listing;
   const afterEdits = [listing.isRetired, listing.failed?.closedAt, listing.isFollowedUp];
   return [
     replacedBy,
@@ -119,7 +120,7 @@ function placeText(listing: Listing = {}): string {
     setAside,
     ends?.id,
     ends?.count,
-    voidBaselines,
+    earlierApprovalsKey(listing),
     afterEdits,
   ].join();
 }

@@ -19,7 +19,7 @@ export const watchesFiles = ({ files, parts }: ContentPolicy): boolean => files 
 export const markOf = (files: Files): string =>
   files.length === 0 ? '' : `${Math.max(...files.map(({ id }) => id))}-${checksum(files.map(({ id }) => String(id)))}`;
 
-const lastIdIn = (mark: string): number => Number.parseInt(mark, 10) || 0;
+export const lastIdIn = (mark: string): number => Number.parseInt(mark, 10) || 0;
 
 /** If a name is taken, Jira's pages add a UUID to it. */
 export const uploadedName = ({ name }: AttachedFile): string =>

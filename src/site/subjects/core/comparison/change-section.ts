@@ -5,7 +5,13 @@ import type { Passage } from '../document';
 export type ChangeSection = {
   readonly heading: string;
   /** For "Approved by Cleo Dale on Mar 3". `by` is empty if a deadline or a vote approved. */
-  readonly approved?: { readonly by: readonly PersonId[]; readonly others?: number; readonly at: Instant };
+  readonly approved?: {
+    readonly by: readonly PersonId[];
+    readonly others?: number;
+    readonly at: Instant;
+    /** Set if the reader approved too. They aren't in `by`. */
+    readonly isByReader?: boolean;
+  };
   /** The page's editors. The last one comes first. */
   readonly editedBy?: readonly PersonId[];
   /** Confluence's comparison of the two versions. */
