@@ -74,6 +74,7 @@ summary{color:LinkText;cursor:pointer;width:fit-content}
 [popover]{max-width:min(28rem,90vw);padding:1.25rem;border:1px solid GrayText;border-radius:.5rem}
 [popover]::backdrop{background:#0008}
 .hint{margin:.25rem 0;font-size:.9375rem;opacity:.8}
+footer.hint{margin-top:2rem}
 label,legend{font-weight:600}
 fieldset{border:1px solid GrayText;border-radius:.5rem;margin:0 0 1rem;padding:.5rem 1rem 1rem}
 .option{display:flex;gap:.6rem;padding:.4rem 0;font-weight:400}

@@ -13,13 +13,12 @@ import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
 import { stepOverdueSince } from '../core/deadlines/overdue';
 import type { Approval, DecisionKind, Step } from '../core/model';
 import { subjectFromOutside } from '../core/steps/outsiders';
-import { portalNoteFor } from '../core/steps/remarks';
+import { rejectionsIn } from '../core/steps/remarks';
 import { actingRequester } from '../core/steps/stand-in';
 import { canReject, deciderOf } from '../core/steps/steps';
 import { DECISION_LABEL } from '../core/verdict/labels';
 import { CHANGED_SINCE, decidedText } from '../core/words';
 import type { DecisionLink } from '../notify/link';
-import { decisionsIn } from '../notify/messages/message';
 import { endsText } from '../notify/slack/buttons';
 import { CONFIRM_TITLE, CONFIRM_VOTE_TITLE, confirmText } from '../notify/words/changed';
 import { deadlineZoneOf, dueDayOf } from '../notify/words/due';
@@ -30,6 +29,7 @@ import { faultAt, hidden, PUBLIC_MARK, type RejectedForm, renderTypedText } from
 import { type ExternalPageContext, letterhead, toNoticePage, toPage } from './layout';
 import type { LinkState } from './link-state';
 import type { ShownContent } from './shown';
+import { backgroundOf, decisionsOf, ownEarlierComment, portalNote } from './so-far';
 import { AFTER, commentHint, type ExternalNotice, NOTICE, OUTCOME } from './words';
 
 type OpenLinkState = Extract<LinkState, { type: 'open' }>;
@@ -52,22 +52,18 @@ function renderForm(
 ${fault?.at === 'form' ? html`<p class="fault" role="alert">${fault.text}</p>` : NOTHING}
 ${isAsked ? html`<p class="done" role="status">Your question is on its way to <bdi>${askedName(context)}</bdi>. You get the answer by email.</p>` : NOTHING}
 <p>${requester} from <bdi>${company.name}</bdi> needs your ${kind.toLowerCase()}${dueText(approval, open.step)}.${place}</p>
-${facts(context, open.step, content && versionText(content.version, content.digest))}
+${facts(context, open.step, content?.version)}
 ${content?.markup ?? html`<p class="fault">Baton can’t show the content right now, so you can’t decide yet. Try again later, or ask <bdi>${nameOf(actingRequester(approval))}</bdi>.</p>`}
+${ownEarlierComment(context, open)}
 ${portalNote(context, open.step)}
 ${ownQuestions(context, open.person)}
 ${questionForm(context, open.person, rejected)}
 ${fault === undefined || content === undefined ? renderTypedText(sent) : NOTHING}
 ${decisionsOf(context, open.person)}
-${content === undefined ? NOTHING : decisionForm(open, context, rejected)}`,
+${backgroundOf(context, open)}
+${content === undefined ? NOTHING : decisionForm(open, context, rejected)}
+${versionFooter(content)}`,
   );
-}
-
-function portalNote({ approval, nameOf, comments }: ExternalPageContext, step: Step): Html {
-  const note = portalNoteFor(approval, approval.steps.indexOf(step));
-  return note === undefined
-    ? NOTHING
-    : html`<h2>Note from <bdi>${nameOf(note.by)}</bdi></h2><div class="content"><p dir="auto">${comments.get(note.sequence) ?? ''}</p></div>`;
 }
 
 function decisionForm(open: OpenLinkState, context: ExternalPageContext, rejected: RejectedForm | undefined): Html {
@@ -117,29 +113,19 @@ function dueText(approval: Approval, step: OpenLinkState['step']): string {
 
 const subjectName = ({ key, title }: SubjectName): string => `${key} ${title}`.trim();
 
-const versionText = (version: number | undefined, digest: string): string =>
-  version === undefined ? `${shortDigest(digest, 8)} (this code changes with the content)` : String(version);
+/** A work item has no version number. */
+const versionFooter = (content: { readonly digest: string; readonly version?: number } | undefined): Html =>
+  content === undefined || content.version !== undefined
+    ? NOTHING
+    : html`<footer class="hint">Version ${shortDigest(content.digest, 8)} (this code changes with the content)</footer>`;
 
-function facts({ approval }: ExternalPageContext, step: Step, version: string | undefined): Html {
+function facts({ approval }: ExternalPageContext, step: Step, version: number | undefined): Html {
   const { definition, steps } = approval;
   const rows = [
     ['Approval', steps.length > 1 ? `${definition.name}, step ${stepLabel(step.name)}` : definition.name],
-    ...(version === undefined ? [] : [['Version', version] as const]),
+    ...(version === undefined ? [] : [['Version', String(version)] as const]),
   ] as const;
   return html`<dl class="facts">${rows.map(([label, value]) => html`<dt>${label}</dt><dd dir="auto">${value}</dd>`)}</dl>`;
-}
-
-/** The decisions of all steps, without their comments. */
-function decisionsOf({ approval, nameOf }: ExternalPageContext, reader: PersonId): Html {
-  const { steps } = approval;
-  // External approvers may be competitors, so they never see each other's addresses.
-  const shownAs = (id: PersonId) => (isExternal(id) && id !== reader ? 'Another external approver' : nameOf(id));
-  const lines = decisionsIn(steps).map(({ id, decider, decision, step }) => {
-    const stepName = steps.length > 1 ? html`<bdi>${step.name}</bdi>: ` : NOTHING;
-    const place = decider === id ? NOTHING : html` for <bdi>${shownAs(id)}</bdi>`;
-    return html`<li>${stepName}<bdi>${shownAs(decider)}</bdi> ${decidedText(step.vote, decision)}${place} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}</li>`;
-  });
-  return html`<h2>Decisions so far</h2>${lines.length === 0 ? html`<p>None yet.</p>` : html`<ul>${lines}</ul>`}`;
 }
 
 function optionsOf({ step, oneOption }: OpenLinkState, rejected: RejectedForm | undefined): Html {
@@ -190,7 +176,7 @@ function renderUsed(
   const { step, decision, mayWithdraw } = used;
   const { approval, nameOf } = context;
   // If the policy ignores changes, the record doesn't know which state of a work item was shown.
-  const isKnown = decision.version !== undefined || approval.terms.changes.onChange !== 'ignore';
+  const isKnown = approval.terms.changes.onChange !== 'ignore';
   const title = justNow ? 'Decision saved' : 'You’ve already decided';
   const place = used.inPlaceOf === undefined ? NOTHING : html` for <bdi>${nameOf(used.inPlaceOf)}</bdi>`;
   return toPage(
@@ -199,15 +185,21 @@ function renderUsed(
     html`${letterhead(context.company)}<h1>${title}</h1>
 <p dir="auto"><strong>${subjectName(subjectFromOutside(approval))}</strong></p>
 ${fault === undefined ? NOTHING : html`<p class="fault" role="alert">${fault.text}</p>`}
-<p dir="auto">You ${decidedText(step.vote, decision)}${place} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}. ${AFTER[approval.status]}</p>
+<p dir="auto">You ${decidedText(step.vote, decision)}${place} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}. ${whatFollows(approval, step)}</p>
 ${changedSince(approval)}
-${facts(context, step, isKnown ? versionText(decision.version, decision.basis) : undefined)}
+${facts(context, step, decision.version)}
 ${renderTypedText(sent)}
 ${ownQuestions(context, used.person)}
 ${decisionsOf(context, used.person)}
-${mayWithdraw ? withdrawForm(context) : html`<p>You can close this page.</p>`}`,
+${mayWithdraw ? withdrawForm(context) : html`<p>You can close this page.</p>`}
+${isKnown ? versionFooter({ digest: decision.basis, version: decision.version }) : NOTHING}`,
   );
 }
+
+const whatFollows = (approval: Approval, step: Step): string =>
+  approval.status === 'approved' && !approval.settled
+    ? `Approved, final at ${mailTime(approval.finalAt, deadlineZoneOf(approval, step))}.`
+    : AFTER[approval.status];
 
 const changedSince = (approval: Approval): Html =>
   hasChangedSinceDecision(approval) ? html`<p><strong>${CHANGED_SINCE}</strong></p>` : NOTHING;
@@ -322,6 +314,7 @@ function accountsIn(approval: Approval): readonly AccountId[] {
   return [
     ...new Set([requester, customerOf(approval) ?? requester, actingRequester(approval), ...answerers]),
     ...people,
+    ...[...rejectionsIn(approval), ...(approval.listing?.rejected?.decisions ?? [])].map(({ by }) => by),
   ].flatMap((id) => (isExternal(id) ? [] : [id]));
 }
 

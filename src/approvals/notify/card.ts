@@ -6,8 +6,8 @@ import type { Review } from '../../messaging/templates/review';
 import { type ChangeSection, listsChanges } from '../../site/subjects/core/comparison/change-section';
 import { closingContent } from '../core/content/page-versions';
 import type { Approval, Step } from '../core/model';
-import { isOwnRequest, type Seat } from '../core/steps/seat';
-import { type Remark, remarksOf } from './remarks';
+import { fieldsNaming, isOwnRequest, type Seat } from '../core/steps/seat';
+import { type Remark, type RemarkReader, remarksOf } from './remarks';
 import type { OfferedActions } from './slack/buttons';
 import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
 import { fieldEntries } from './words/conditions';
@@ -15,15 +15,10 @@ import { shownFiles } from './words/files';
 import { renewalSentence } from './words/renewal';
 import { sectionsFor } from './words/sections';
 
-type CardReader = {
-  /** Undefined for a channel. */
-  readonly id?: PersonId;
+type CardReader = RemarkReader & {
   readonly outside?: true;
   /** The place in which the reader can decide now. */
   readonly seat?: Seat;
-  /** Comment texts, keyed by sequence number. Without them, the card has no remarks. */
-  readonly comments?: ReadonlyMap<number, string>;
-  readonly maxComments?: number;
 };
 
 /** One reader's facts and actions for an approval. A surface may shorten it, but keeps the version and the change. */
@@ -38,6 +33,8 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
   /** When the approval that this one renews ends. */
   readonly renewal?: Phrase;
   readonly fields: ReturnType<typeof fieldEntries>;
+  /** The IDs of the fields that only name the reader, and are left out. */
+  readonly ownFields?: readonly string[];
   readonly attachments?: ShownFiles;
   /** The approver for whom the reader decides as a delegate. */
   readonly principal?: PersonId;
@@ -47,10 +44,11 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
   readonly offers: OfferedActions;
 };
 
-export type CardChanges = Partial<Pick<ApprovalCard, 'change' | 'sections'>>;
+export type CardChanges = Partial<Pick<ApprovalCard, 'change' | 'sections' | 'ownFields'>>;
 
 /** `approval` is the reader's view of it. */
-export function cardOf(approval: Approval, { id, outside, seat, comments, maxComments }: CardReader): ApprovalCard {
+export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
+  const { id, outside, seat } = reader;
   const { subject, note, listing } = approval;
   const isOutside = readsFromOutside({ recipient: id, outside });
   const showsSpace = subject.kind === 'page' && !isOutside;
@@ -68,7 +66,7 @@ export function cardOf(approval: Approval, { id, outside, seat, comments, maxCom
 
   const { step, approver } = seat;
   const change = changeFor(approval, seat, id, isOutside);
-  const remarks = isOutside ? [] : remarksOf(approval, seat, { id, comments, maxComments });
+  const remarks = isOutside ? [] : remarksOf(approval, seat, reader);
   const sections = sectionsFor(approval, change, { id, isOutside });
   const formerHolder = formerHolderOf(step, id);
   return {
@@ -82,6 +80,7 @@ export function cardOf(approval: Approval, { id, outside, seat, comments, maxCom
     noteLabel: noteLabel(approval, change),
     remarks,
     fields: fieldEntries(approval, earlierFields(approval, approver, change)),
+    ownFields: fieldsNaming(approval, id),
     principal: approver.id === id ? undefined : approver.id,
     formerHolder: approver.id === id && formerHolder !== id ? formerHolder : undefined,
     isOwnRequest: isOwnRequest(approval, seat, id),

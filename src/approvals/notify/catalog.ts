@@ -254,7 +254,7 @@ const ENTRIES = {
     reader: 'Channel',
     variables: [...COMMON, 'decisions', 'progress', 'approvals', 'needed'],
     label: '',
-    body: '{{decisions}}{{^decisions}}A decision no longer counts.{{/decisions}} {{progress}}.',
+    body: '{{decisions}}{{^decisions}}A decision no longer counts.{{/decisions}}{{#progress}} {{progress}}.{{/progress}}',
     only: 'reply',
   },
   'channel-outcome': {

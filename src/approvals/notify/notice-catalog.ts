@@ -12,6 +12,14 @@ export const NOTICE_ENTRIES = {
     body: '{{person}}{{#comment}}: “{{comment}}”{{/comment}}{{^comment}} requested changes.{{/comment}}\nEdit the {{item}}, then select Submit again under Approvals.',
     example: OPEN,
   },
+  'one-rejection': {
+    name: 'Rejected by one of several approvers',
+    reader: 'Requester',
+    variables: [...COMMON, 'person', 'comment'],
+    label: 'One approver said no',
+    body: '{{person}} rejected{{#comment}}: “{{comment}}”{{/comment}}{{^comment}}.{{/comment}}\nThat didn’t end the approval.',
+    example: { ...OPEN, values: { comment: 'The rollback plan is missing.' } },
+  },
   'vote-ready': {
     name: 'Vote ready to close',
     reader: 'Moderator',

@@ -29,9 +29,11 @@ import {
   delegateNamed,
   lapsed,
   noAccess,
+  oneRejection,
   outcome,
   overdue,
   question,
+  rejectionReportedBy,
   renewing,
   resolved,
   unavailable,
@@ -114,6 +116,15 @@ const NOTICES = {
     ...forTurn('resubmit'),
     quotes: 'decisions',
     content: withStepName(changesRequested),
+  },
+  'one-rejection': {
+    label: 'a rejection that didn’t end the approval',
+    isKept: false,
+    // The outcome lists every rejection.
+    isSettled: (approval, notice) => isClosed(approval, notice) || rejectionReportedBy(approval, notice) === undefined,
+    end: (approval) => (notice) => rejectionReportedBy(approval, notice) === undefined,
+    quotes: 'decisions',
+    content: withStepName(oneRejection),
   },
   'vote-turn': {
     label: 'a vote that waits for its moderator',

@@ -1,54 +1,164 @@
-import type { PersonId } from '../../base/shared/brand';
+import type { Instant, PersonId } from '../../base/shared/brand';
+import { plural } from '../../base/shared/format';
 import { stepLabel } from '../../base/shared/steps/step-names';
+import { NEVER } from '../../base/time/instant';
 import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
+import { approvedBaselineFor } from '../core/content/baselines';
+import {
+  type LateFile,
+  lastToApproveWithoutNewestFile,
+  lateFilesOf,
+  mayStillBeAttached,
+} from '../core/content/late-files';
 import type { Approval } from '../core/model';
-import { type RemarkRef, remarksBefore } from '../core/steps/remarks';
+import { standingDecisionsOf } from '../core/steps/decisions';
+import { keyOfEarlierComment, type RemarkRef, rejectionsIn, remarksBefore } from '../core/steps/remarks';
 import type { Seat } from '../core/steps/seat';
+import { isConsent } from '../core/steps/steps';
 import { DECIDED } from '../core/words';
+import { shortFileName } from './words/files';
 
 export type Remark = Review['remarks'][number] & {
   /** Undefined for the reader's own remark. */
   readonly by?: PersonId;
   /** Whether it is the last round's comment in the reader's place, or the requester's reply in that step. */
   readonly isOwnExchange?: boolean;
+  /** The label without its date, for pages, which format dates themselves. */
+  readonly undated?: { readonly label: Phrase; readonly at: Instant };
 };
 
-type Reader = {
-  readonly id: PersonId;
+export type RemarkReader = {
+  /** Undefined for a channel. */
+  readonly id?: PersonId;
+  /** Comment texts, keyed by sequence number. Without them, nothing is quoted. */
   readonly comments?: Pick<ReadonlyMap<number, string>, 'get'>;
   readonly maxComments?: number;
+  /** Later rejections are left out, so that the retry of an email has the same text. */
+  readonly asOf?: Instant;
+  /** Whether the surface lists this step's decisions itself, so that its rejections need no remark. */
+  readonly listsStep?: (index: number) => boolean;
 };
 
 /** This many fit into a Slack message beside the longest note and reason. */
 const MAX_COMMENTS = 5;
+/** The reader's own comment, and the reply to it. */
+const OWN_EXCHANGE = 2;
+const MIN_REASONS = 2;
+/** A name without a reason takes little room. */
+const NAMES_PER_COMMENT = 2;
 
-/** Why the approval was restarted, and the comments of earlier steps and rounds: the reader's own, and the latest. */
-export function remarksOf(
+/** What a colleague should know before deciding: rejections, a restart, earlier comments, and files that came late. */
+export function remarksOf(approval: Approval, seat: Seat, reader: RemarkReader): readonly Remark[] {
+  const rejections = rejectionRemarks(approval, seat.index, reader);
+  const room = (reader.maxComments ?? MAX_COMMENTS) - rejections.filter(({ value }) => value !== undefined).length;
+  return [
+    ...rejections,
+    ...restartRemarks(approval, reader.id),
+    ...commentRemarks(approval, seat, { ...reader, maxComments: room }),
+    ...lateFileRemarks(approval, reader.id),
+  ];
+}
+
+/** Who rejected this approval or the request before it, oldest first. The latest few have their reasons. */
+export function rejectionRemarks(approval: Approval, index: number, reader: RemarkReader): readonly Remark[] {
+  const { id, comments, maxComments = MAX_COMMENTS, asOf = NEVER, listsStep } = reader;
+  const inThisApproval = rejectionsIn(approval)
+    .filter(({ at, step, isOfPastRound }) => at <= asOf && (isOfPastRound || !listsStep?.(step)))
+    .map((each) => ({
+      ...signed(each.by, id, occasionOf(approval, index, each)),
+      value: comments?.get(each.sequence),
+    }));
+  const all = [...earlierRejectionRemarks(approval, reader), ...inThisApproval];
+  const named = all.slice(-maxComments * NAMES_PER_COMMENT);
+  const maxReasons = Math.max(MIN_REASONS, maxComments - OWN_EXCHANGE);
+  const quoted = named.filter(({ value }) => value !== undefined).slice(-maxReasons);
+  const omitted = all.length - named.length + (approval.listing?.rejected?.others ?? 0);
+  const count = plural(omitted, '# earlier rejection isn’t', '# earlier rejections aren’t');
+  return [
+    ...(omitted === 0 ? [] : [{ label: [`${count} shown here.`] }]),
+    ...named.map((each) => (quoted.includes(each) ? each : withoutReason(each))),
+  ];
+}
+
+const withoutReason = ({ label, value, ...remark }: Remark): Remark => ({
+  ...remark,
+  label: phrase`${label}.${value === undefined ? '' : ' The reason is in the history.'}`,
+});
+
+/** For a surface that lists the standing decisions itself, and may show no reasons. */
+export const pastRejectionNotes = (approval: Approval, index: number, reader?: PersonId): readonly Phrase[] =>
+  rejectionRemarks(approval, index, { id: reader, listsStep: () => true }).map(({ label }) => label);
+
+/** "Ben Castle rejected version 3 on Mar 5" */
+function earlierRejectionRemarks({ listing }: Approval, { id, comments }: RemarkReader): readonly Remark[] {
+  return (listing?.rejected?.decisions ?? []).map(({ by, kind, at, sequence, version }) => {
+    const what = version === undefined ? 'an earlier request' : `version ${version}`;
+    const remark = signed(by, id, [` ${kind === 'vote' ? 'voted against' : 'rejected'} ${what}`]);
+    return {
+      ...remark,
+      label: phrase`${remark.label} on ${{ at, slackFormat: '{date_short}' }}`,
+      undated: { label: remark.label, at },
+      value: comments?.get(keyOfEarlierComment(sequence)),
+    };
+  });
+}
+
+/** The comments of earlier steps and rounds: the reader's own, and the latest. */
+function commentRemarks(
   approval: Approval,
   { index, approver }: Seat,
-  { id, comments, maxComments = MAX_COMMENTS }: Reader,
+  { id, comments, maxComments = MAX_COMMENTS }: RemarkReader,
 ): readonly Remark[] {
-  if (comments === undefined) return [];
   const all = remarksBefore(approval, index).flatMap((each) => {
-    const value = comments.get(each.sequence);
+    const value = comments?.get(each.sequence);
     const isOwnExchange = each.kind === 'reply' ? each.step === index : each.sequence === approver.earlier?.sequence;
-    return value === undefined ? [] : { ...signed(each.by, id, occasionOf(approval, each)), value, isOwnExchange };
+    return value === undefined
+      ? []
+      : { ...signed(each.by, id, occasionOf(approval, index, each)), value, isOwnExchange };
   });
   const omitted = all.filter(({ isOwnExchange }) => !isOwnExchange).slice(0, Math.max(0, all.length - maxComments));
   const count = omitted.length === 1 ? '1 earlier comment is' : `${omitted.length} earlier comments are`;
   return [
-    ...restartRemarks(approval, id),
     ...(omitted.length === 0 ? [] : [{ label: [`${count} in the approval’s history.`] }]),
     ...all.filter((each) => !omitted.includes(each)),
   ];
 }
 
-function occasionOf({ steps }: Approval, { kind, at, step }: RemarkRef): Phrase {
+/** What follows the author's name, for a reader in the step with this index. */
+function occasionOf({ steps }: Approval, index: number, { kind, at, step, isOfPastRound }: RemarkRef): Phrase {
   if (kind === 'reply') return [];
-  return kind === 'replaced'
-    ? phrase`, ${{ at }}`
-    : [` ${DECIDED[kind]} in step ${stepLabel(steps[step]?.name ?? '')}`];
+  if (kind === 'reject' && isOfPastRound) return [' rejected before everyone was asked again'];
+  if (kind === undefined || isOfPastRound) return phrase`, ${{ at }}`;
+  return step === index ? [` ${DECIDED[kind]}`] : [` ${DECIDED[kind]} in step ${stepLabel(steps[step]?.name ?? '')}`];
+}
+
+/** "Added after Ben Castle’s approval: quote-final.pdf", in this approval or in the one that it is compared with. */
+function lateFileRemarks(approval: Approval, reader: PersonId | undefined): readonly Remark[] {
+  const files = lateFilesFor(approval, reader);
+  return [...new Set(files.map(({ after }) => after))].map((person) => {
+    const names = new Set(files.filter(({ after }) => after === person).map(({ name }) => shortFileName(name)));
+    const whose = person === reader ? 'your' : phrase`${{ person }}’s`;
+    const by = person === reader ? undefined : person;
+    return { by, label: phrase`Added after ${whose} approval`, value: [...names].join(', '), isWhole: true };
+  });
+}
+
+function lateFilesFor(approval: Approval, reader: PersonId | undefined): readonly LateFile[] {
+  const ofEarlierApproval = (reader && approvedBaselineFor(approval, reader)?.approved?.lateFiles) || [];
+  const consents = standingDecisionsOf(approval, isConsent);
+  const isApprovedSince = ({ after, id }: LateFile) =>
+    consents.some(({ by, lastFile = 0 }) => by === after && lastFile >= id);
+  return [
+    ...ofEarlierApproval.filter((each) => mayStillBeAttached(approval, each) && !isApprovedSince(each)),
+    ...lateFilesOf(approval),
+  ];
+}
+
+/** For channels and outside readers, who get no file names. */
+export function lateFileNotes(approval: Approval): readonly Phrase[] {
+  const person = lastToApproveWithoutNewestFile(approval);
+  return person === undefined ? [] : [phrase`A file was added after ${{ person }}’s approval.`];
 }
 
 const signed = (person: PersonId, reader: PersonId | undefined, words: Phrase): Remark =>

@@ -9,13 +9,15 @@ import { principalsOf } from '../core/steps/seat';
 import { readersOf, roundOf } from '../core/steps/steps';
 import { approvalView, hasUnshownContent } from './hidden';
 import { mayGainRemarks } from './messages/review';
+import { isClosingReply } from './messages/thread';
 import { noticeTypeOf } from './notices';
 import { accessNoticeFor } from './planning/access-notices';
 import { isOverFor } from './planning/closing';
 import { failureNoticesFor } from './planning/failure-notices';
 import { withStandIn } from './planning/forwarding';
 import { listEntryIn } from './planning/list-entry';
-import { outcomeReplies } from './planning/plan';
+import { outcomeReplies } from './planning/replies';
+
 import { isAwaited, settledReason } from './planning/settled';
 import { isStale } from './planning/unsent';
 import { hasComments, messageOf } from './texts';
@@ -51,6 +53,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
       : principalsOf(approval, step, recipient),
   accessNoticeFor: (request) => accessNoticeFor(approval, request),
   outcomeReplies: () => outcomeReplies(approval),
+  isClosingReply: (reply) => isClosingReply(approval, reply),
   isOverFor: (person) => isOverFor(approval, person),
   failureNoticesFor: (failed, mark) => withStandIn(approval, failureNoticesFor(approval, failed, mark)),
   listEntryOf: (planned) => listEntryIn(approval, planned),

@@ -160,7 +160,8 @@ export const createTexts =
         const message = messageOf({ approval: shownTo(context.row), row: context.row, isEmail: true });
         const call = message.offers?.decide === undefined ? '' : ' Decide under Approvals, below the title.';
         const name = isDirect(approval.definition) ? '' : `${approval.definition.name}: `;
-        return `${name}${renderMention(message, context)}${call}`;
+        // A mention lists no decisions, so it needs the whole sentence.
+        return `${name}${renderMention({ ...message, briefValues: undefined }, context)}${call}`;
       },
       comment: (context) => renderComment(outcomeComment({ approval, row: context.row }), context),
       async publicComment(context) {

@@ -8,7 +8,8 @@ import type { View } from '../../site/subjects/core/view';
 import type { Viewer } from '../../site/subjects/viewer';
 import { seenOf } from '../core/content/seen';
 import { isDirect } from '../core/direct';
-import { remarksBefore } from '../core/steps/remarks';
+import { rejectionsIn, remarksBefore } from '../core/steps/remarks';
+import { earlierApprovalsKey } from '../core/verdict/earlier-approvals';
 import type { ApprovalCard } from '../notify/card';
 import {
   type ApprovalInbox,
@@ -71,7 +72,8 @@ const textOf = ({ approval, index }: WaitingApproval): string | undefined =>
     approval.attachments?.mark,
     approval.note?.comment,
     approval.restart?.reason,
-    ...remarksBefore(approval, index).map(({ sequence }) => sequence),
+    approval.listing?.rejected && earlierApprovalsKey(approval.listing),
+    ...[...rejectionsIn(approval), ...remarksBefore(approval, index)].map(({ sequence }) => sequence),
   ]
     .filter(Boolean)
     .join(' ') || undefined;

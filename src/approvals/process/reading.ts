@@ -19,6 +19,7 @@ import { toSingleLine } from '../core/content/field-text';
 import { editsIn } from '../core/content/own-writes';
 import type { Approval } from '../core/model';
 import type { Seat } from '../core/steps/seat';
+import { fieldsNaming } from '../core/steps/seat';
 import { changeFor, type ShownChange, SINCE_ASKED } from '../notify/words/changed';
 import { type ChangesSince, isShownOutside, sinceApproved, sinceAsked, wholeSections } from '../notify/words/sections';
 import type { Baselines, ReadContent } from './baselines';
@@ -76,7 +77,12 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourc
     const source = approvedBaselineFor(approval, id);
     if (source === undefined || (outside && !(await outside.wasShown(source.content.digest)))) return undefined;
     const compared = await compare(approval, source, read, reader);
-    return sinceApproved(approval, { ...compared, version: read.content.version, isOutside: Boolean(outside) });
+    return sinceApproved(approval, {
+      ...compared,
+      reader: id,
+      version: read.content.version,
+      isOutside: Boolean(outside),
+    });
   }
 
   async function compare(approval: Approval, source: BaselineSource, read: ReadContent, { outside }: Reader) {
@@ -127,10 +133,11 @@ async function firstShown(
   return earlier[shown.indexOf(true)];
 }
 
-function textOf(approval: Approval, content: SubjectContent, { outside }: Reader): Document {
+function textOf(approval: Approval, content: SubjectContent, { id, outside }: Reader): Document {
   const parts = [...new Set(watchedParts(approval.terms.changes.parts))]
     .filter((part) => part !== 'title' && part !== 'summary' && Object.hasOwn(content.parts, part))
-    .filter((part) => !outside || isShownOutside(approval, part));
+    .filter((part) => !outside || isShownOutside(approval, part))
+    .filter((part) => !fieldsNaming(approval, id).includes(part));
   const nameOf = (part: string) => content.names?.[part] ?? partName({ part });
   const short = parts.filter((part) => !isRichText(content, part) && content.parts[part] !== '');
   const long = parts.filter((part) => isRichText(content, part));

@@ -97,14 +97,15 @@ const restartView = (approval: Approval): Pick<ApprovalView, 'awaitsRestart' | '
   keepsEarlier: keepsEarlier(approval) || undefined,
 });
 
-const remarksFor = (
+function remarksFor(
   approval: Approval,
   seat: ReturnType<typeof seatOf> | undefined,
   { viewer, commentOf }: ApprovalContext,
-): readonly Remark[] =>
-  viewer && seat?.ok
-    ? remarksOf(approval, seat.value, { id: viewer, comments: { get: commentOf } })
-    : reasonsOf(approval, viewer);
+): readonly Remark[] {
+  if (!viewer || !seat?.ok) return reasonsOf(approval, viewer);
+  const listsStep = (index: number) => approval.steps[index]?.status === 'open';
+  return remarksOf(approval, seat.value, { id: viewer, comments: { get: commentOf }, listsStep });
+}
 
 function linksView(approval: Approval): Pick<ApprovalView, 'approvedVersion' | 'changesUrl'> {
   const { subject, basis, changed, askedAgain } = approval;

@@ -28,9 +28,12 @@ export const toCardView = (
 export const toRemarkViews = (remarks: readonly Remark[]): ApprovalView['remarks'] =>
   remarks.length === 0
     ? undefined
-    : remarks.map(({ by, label, value = '' }) => ({
+    : remarks.map(({ by, label, undated, value = '' }) => ({
         by,
-        label: label.map((part) => (typeof part === 'string' || 'person' in part ? part : 'earlier')),
+        at: undated?.at,
+        label: (undated?.label ?? label).map((part) =>
+          typeof part === 'string' || 'person' in part ? part : 'earlier',
+        ),
         text: value,
       }));
 

@@ -224,9 +224,9 @@ export type ApprovalView = {
   askedAgain?: { at: number; changes: readonly ChangeView[] };
   /**
    * Why the approval was restarted or cancelled and, for a viewer who is asked, the comments of earlier steps and rounds.
-   * `by` is omitted for the viewer's own. If `text` is empty, `label` is a sentence.
+   * `by` is omitted for the viewer's own. If `text` is empty, `label` is a sentence. `at` follows the label.
    */
-  remarks?: readonly { by?: string; label: HistoryText; text: string }[];
+  remarks?: readonly { by?: string; label: HistoryText; at?: number; text: string }[];
   /** The notes entered with "Submit again", for the open steps. */
   replies?: readonly { step: number; by: string; text: string }[];
   /** The version of the page that is up for approval. */

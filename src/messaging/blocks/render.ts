@@ -1,6 +1,6 @@
 import type { KnownBlock, RichTextBlock } from '@slack/types';
 import type { Message, OneOffMessage } from '../../clients/slack/client';
-import { header, mrkdwn } from './elements';
+import { context, header, mrkdwn, plain } from './elements';
 import { clip, escapeMrkdwn, LIMITS } from './limits';
 
 /** The only source of the messages that the Slack client accepts. It applies Slack's limits and writes `text`. */
@@ -35,7 +35,7 @@ export function renderOneOff({ title = '', body = [], blocks = [], spoken }: Mes
   ];
   const hint = blocks.some(hasActionButton) ? BUTTON_HINT : '';
   const text = `${spokenText(spoken, LIMITS.textBytes - hint.length)}${hint}`;
-  return { text, blocks: fitTexts(fitCount(all)) } as unknown as OneOffMessage;
+  return { text, blocks: fitTexts(fitCount(withCutNote(all))) } as unknown as OneOffMessage;
 }
 
 /** Renders a fixed message in plain text. */
@@ -118,14 +118,31 @@ const mapTexts = (blocks: readonly KnownBlock[], change: (node: TextNode) => str
     JSON.stringify(blocks, (_, node) => (typeof node?.text === 'string' ? { ...node, text: change(node) } : node)),
   );
 
-/** Shortens the longest texts until both the individual and total limits are met. */
-function fitTexts(blocks: readonly KnownBlock[]): readonly KnownBlock[] {
+function sizesOfTexts(blocks: readonly KnownBlock[]): {
+  readonly sizes: readonly number[];
+  readonly copy: KnownBlock[];
+} {
   const sizes: number[] = [];
-  const measured = mapTexts(blocks, ({ text }) => {
+  const copy = mapTexts(blocks, ({ text }) => {
     sizes.push(text.length);
     return text;
   });
+  return { sizes, copy };
+}
+
+const CUT_NOTE = 'Too long for Slack, so the texts that end in “…” are cut.';
+
+/** The note stands above the buttons, if the message ends with them. */
+function withCutNote(blocks: readonly KnownBlock[]): readonly KnownBlock[] {
+  if (sizesOfTexts(blocks).sizes.reduce((sum, size) => sum + size, 0) <= LIMITS.messageText) return blocks;
+  const position = blocks.findLastIndex(({ type }) => type !== 'actions') + 1;
+  return blocks.toSpliced(position, 0, ...context([plain(CUT_NOTE, LIMITS.sectionText)]));
+}
+
+/** Shortens the longest texts until both the individual and total limits are met. */
+function fitTexts(blocks: readonly KnownBlock[]): readonly KnownBlock[] {
+  const { sizes, copy } = sizesOfTexts(blocks);
   const share = Math.min(shareOf(sizes, LIMITS.messageText), LIMITS.sectionText);
-  if (sizes.every((size) => size <= share)) return measured;
+  if (sizes.every((size) => size <= share)) return copy;
   return mapTexts(blocks, ({ type, text }) => (type === 'mrkdwn' ? clipMrkdwn : clip)(text, share));
 }

@@ -94,14 +94,30 @@ export const threadRequestOf = (reply: PlannedNotification, existing: FindRow): 
 export const parentRequestsOf = (all: readonly PlannedNotification[]): readonly PlannedNotification[] =>
   all.filter(({ kind }) => kind === 'channel-outcome').flatMap(possibleParentsOf);
 
-/**
- * The channel replies that exist or have to be created. If several steps asked in one channel, the outcome is posted
- * under the last request. Progress is posted once, under the last request of its own step.
- */
+/** The channel replies that exist or have to be created. Each channel hears the outcome once. */
 export function openChannelOutcomes(
   all: readonly PlannedNotification[],
   existing: FindRow,
+  isClosingReply: Snapshot['isClosingReply'] = () => false,
 ): readonly PlannedNotification[] {
+  const replies = placedReplies(all, existing);
+  const closing = replies.find((each) => isClosingReply(each) && existing(each)?.progress.status !== 'suppressed');
+  if (closing === undefined) return replies;
+  const requestOf = (each: PlannedNotification) => existing(parentRequestOf(each));
+  const channel = postedChannelOf(requestOf(closing));
+  const outcome = replies.find((each) => each.topic === undefined && postedChannelOf(requestOf(each)) === channel);
+  if (outcome === undefined) return replies;
+  // Unlike the closing reply, the outcome can fall back on an earlier thread if the last request never arrives.
+  const isClosingEnough = existing(outcome) === undefined && requestOf(closing)?.slack?.posted !== undefined;
+  const needless = isClosingEnough ? outcome : closing;
+  return replies.filter((each) => each !== needless || existing(each) !== undefined);
+}
+
+/**
+ * Chooses the thread of each reply. If several steps asked in one channel, the outcome is posted
+ * under the last request. Progress is posted once, under the last request of its own step.
+ */
+function placedReplies(all: readonly PlannedNotification[], existing: FindRow): readonly PlannedNotification[] {
   const outcomes = all.filter(({ kind }) => kind === 'channel-outcome');
   const requestOf = (each: PlannedNotification) => existing(parentRequestOf(each));
   const channelOf = (each: PlannedNotification) => postedChannelOf(requestOf(each));

@@ -76,6 +76,8 @@ export type Snapshot = {
   accessNoticeFor?(request: PlannedNotification): PlannedNotification | undefined;
   /** The replies that announce a final outcome in channels. Empty while there is none to announce. */
   outcomeReplies?(): readonly PlannedNotification[];
+  /** Whether this reply to a decision also gives the outcome, so that its channel needs no other. */
+  isClosingReply?(reply: PlannedNotification): boolean;
   /** Whether this person no longer needs to act. If so, and the request went by email, they get a closing email. */
   isOverFor?(person: PersonId, request: PlannedNotification): boolean;
   /** The closing email for a notice whose request has ended. Sent only if the notice went by email. */

@@ -22,14 +22,15 @@ type Approved = NonNullable<ChangeSection['approved']>;
 type NamingText = readonly (string | { readonly person: string })[];
 
 /** " by Ben, Cleo and 2 others" */
-function byPeople(people: Approved['by'], others: number): NamingText {
+function byPeople(people: Approved['by'], others: number, hasReader = false): NamingText {
   const rest = others === 0 ? [] : [others === 1 ? '1 other' : `${others} others`];
-  const names = [...people.map((person) => ({ person })), ...rest];
+  const names = [...(hasReader ? ['you'] : []), ...people.map((person) => ({ person })), ...rest];
   const before = (index: number) => (index === names.length - 1 ? ' and ' : ', ');
   return names.flatMap((name, index) => [index === 0 ? ' by ' : before(index), name]);
 }
 
-export const approvedBy = ({ by, others = 0 }: Approved): NamingText => ['Approved', ...byPeople(by, others)];
+export const approvedBy = ({ by, others = 0, isByReader }: Approved): NamingText =>
+  isByReader && by.length + others === 0 ? ['You approved it'] : ['Approved', ...byPeople(by, others, isByReader)];
 
 const MAX_EARLIER_EDITORS = 4;
 
@@ -40,14 +41,23 @@ export function editedByPhrase([last, ...earlier]: Approved['by']): NamingText {
   return ['Last edited by ', { person: last }, ...(rest.length === 0 ? [] : [', and earlier', ...rest])];
 }
 
-export const approvedPhrase = (approved: Approved): Phrase =>
-  phrase`${approvedBy(approved)} on ${{ at: approved.at, slackFormat: '{date_short}' }}`;
+/** The heading, and who approved. The date of the approval is said once. */
+export function openingOf({
+  heading,
+  approved,
+  isUnchanged,
+}: Pick<ChangeSection, 'heading' | 'approved' | 'isUnchanged'>): readonly [Phrase, ...Phrase[]] {
+  if (approved === undefined) return [[heading]];
+  const date = phrase` on ${{ at: approved.at, slackFormat: '{date_short}' }}`;
+  if (!isUnchanged) return [[heading], phrase`${approvedBy(approved)}${date}`];
+  const isByPeople = approved.isByReader || approved.by.length > 0;
+  return [phrase`${heading}${date}`, ...(isByPeople ? [approvedBy(approved)] : [])];
+}
 
 /** For places without styles or links. */
 export const changePhrases = (sections: readonly ChangeSection[]): readonly Phrase[] =>
-  sections.flatMap(({ heading, approved, editedBy, sentences, passages, notes }) => [
-    [heading],
-    ...(approved ? [approvedPhrase(approved)] : []),
+  sections.flatMap(({ editedBy, sentences, passages, notes, ...section }) => [
+    ...openingOf(section),
     ...(editedBy ? [editedByPhrase(editedBy)] : []),
     ...[...sentences, ...passages.map(plainPassage), ...notes].map(splitAtPeople),
   ]);
@@ -72,10 +82,9 @@ export function changeLines(sections: readonly ChangeSection[], people: People, 
     ];
   }
 
-  return sections.flatMap(({ heading, approved, editedBy, url, sentences, passages, notes }, index) => [
+  return sections.flatMap(({ editedBy, url, sentences, passages, notes, ...section }, index) => [
     ...(index === 0 ? [] : [[]]),
-    toLine(heading, { styles: ['bold'] }),
-    ...(approved ? [toLine(approvedPhrase(approved))] : []),
+    ...openingOf(section).map((each, line) => toLine(each, line === 0 ? { styles: ['bold'] } : {})),
     ...(editedBy ? [toLine(editedByPhrase(editedBy))] : []),
     ...(url ? [toLine(COMPARE_LABEL, { url })] : []),
     ...sentences.map((each) => splitAtPeople(each).map((part) => ({ part }))),

@@ -18,7 +18,13 @@ import { type FieldValues, fieldEntries, SUBJECT_VARIABLES } from './subject-var
 import { fullNameOf, shortComment, type VariableValue } from './variables';
 
 /** A fact without a value is left out. `comment` is quoted, but only to readers who may see comments. */
-export type LabeledFact = { readonly label: Phrase; readonly value: Phrase; readonly comment?: string };
+export type LabeledFact = {
+  readonly label: Phrase;
+  readonly value: Phrase;
+  readonly comment?: string;
+  /** Set if the default text has this fact, so that only a site's own text needs it. */
+  readonly isInDefaultText?: boolean;
+};
 
 /** The content of a message, before it is rendered for Slack, email or a comment. All strings are plain text. */
 export type MessageContent = Statement & {
@@ -34,8 +40,10 @@ export type MessageContent = Statement & {
   readonly labeled?: readonly LabeledFact[];
   /** Sites can't customize it. */
   readonly changed?: SubjectChangeNote;
-  /** Set if the default text would only repeat the details. A site's own text is still shown. */
-  readonly omitsDefaultBody?: boolean;
+  /** Shorter values for the default text, where it would repeat the details. A site's own text gets the full ones. */
+  readonly briefValues?: Statement['values'];
+  /** A second text after the body, which has a template of its own. */
+  readonly followedBy?: MessageContent;
   /** Fixed lines after the body, which sites can't customize. */
   readonly notes?: readonly Phrase[];
   /** Further lines that quote the subject. Channels, comments and people without an account never get them. */
@@ -117,23 +125,27 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
     typeof content.about === 'object' && !visibility.content
       ? hiddenSubject(content.about, accessIn(row))
       : content.about;
-  const plainValues = valuesOf({ ...content, about }, visibility, language, row.recipient);
-  const values = inLanguage(plainValues, reading, language, surface === 'slack');
   const { label, body } = (surface === 'email' ? custom?.email : undefined) ?? custom ?? template;
-  const lines = bodyOf(content, body, values);
-  // Fall back to the default if a reply or comment turns out empty, because products reject an empty body.
-  const bodyLines = lines.length > 0 || hasLabel(template) ? lines : fillBody(template.body, values);
-  const title = hasLabel(template) ? fillLabel(label, inLanguage(plainValues, reading, language, false)) : [];
+  const plainValues = (values: MessageContent['values']) =>
+    valuesOf({ ...content, about, values }, visibility, language, row.recipient);
+  const bodyLines = bodyOf(content, body, (values) =>
+    inLanguage(plainValues(values), reading, language, surface === 'slack'),
+  );
+  const labeled = (content.labeled ?? []).filter(({ isInDefaultText }) => !isInDefaultText || body !== template.body);
+  const title = hasLabel(template)
+    ? fillLabel(label, inLanguage(plainValues(content.values), reading, language, false))
+    : [];
   const name = nameOf({ ...content, about: isUnnamed(about, visibility, language) ? '' : about });
   const { review, fields } = reviewOf(content, visibility);
   return {
     headline: headlineOf(title, name),
     title,
     name,
-    labeled: visibleLabeledFacts([...fields, ...(content.labeled ?? [])], visibility),
+    labeled: visibleLabeledFacts([...fields, ...labeled], visibility),
     changed: visibleChanges(content, visibility),
     body: [
       ...bodyLines,
+      ...(content.followedBy ? compose(content.followedBy, reading, surface).body : []),
       ...notes.map((note) => shown(note).map((part) => ({ part }))),
       ...(visibility.quotes ? quotes : []).map((quote): Line => shown(quote).map((part) => ({ part, block: 'quote' }))),
     ],
@@ -149,8 +161,18 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
   };
 }
 
-const bodyOf = ({ omitsDefaultBody, template }: MessageContent, body: string, values: Values): readonly Line[] =>
-  omitsDefaultBody && body === template.body ? [] : fillBody(body, values);
+/** `body` is the site's text, or else the default. `forReader` hides and translates values. */
+function bodyOf(
+  { template, values, briefValues }: MessageContent,
+  body: string,
+  forReader: (values: MessageContent['values']) => Values,
+): readonly Line[] {
+  const fillDefault = () => fillBody(template.body, forReader({ ...values, ...briefValues }));
+  if (body === template.body) return fillDefault();
+  const lines = fillBody(body, forReader(values));
+  // Fall back to the default if a reply or comment turns out empty, because products reject an empty body.
+  return lines.length > 0 || hasLabel(template) ? lines : fillDefault();
+}
 
 function visibilityFor(row: ReaderContext['row'], surface: Surface, commentsInChannels = false): Visibility {
   const { recipient, hidden } = row;
@@ -253,6 +275,7 @@ export const partsIn = ({
   values,
   labeled = [],
   changed,
+  followedBy,
   notes = [],
   quotes = [],
   review,
@@ -262,6 +285,7 @@ export const partsIn = ({
 }: MessageContent): Phrase =>
   [
     ...Object.values(values),
+    followedBy && partsIn(followedBy),
     ...changePhrases(changed?.sections ?? []),
     ...notes,
     ...quotes,

@@ -32,6 +32,11 @@ const labeledLine = (label: Phrase, text: string): Line => [
   ...toLine([` ${text}`]),
 ];
 
+function shortened(comment: string): string {
+  const short = shortComment(comment);
+  return short.endsWith('…') && short !== oneLine(comment) ? `${short} (shortened)` : short;
+}
+
 /** Leaves out the fields, which each surface lays out in its own way. */
 export function reviewLines({ note = '', noteLabel = 'Note', remarks }: Review): readonly Line[] {
   const noted = note
@@ -39,7 +44,7 @@ export function reviewLines({ note = '', noteLabel = 'Note', remarks }: Review):
     .filter((line) => line.trim() !== '')
     .map((line, index) => (index === 0 ? labeledLine([noteLabel], line) : toLine([line])));
   const quoted = remarks.map(({ label, value, isWhole }) =>
-    value === undefined ? toLine(label) : labeledLine(label, isWhole ? oneLine(value) : shortComment(value)),
+    value === undefined ? toLine(label) : labeledLine(label, isWhole ? oneLine(value) : shortened(value)),
   );
   return [...noted, ...quoted];
 }

@@ -52,7 +52,7 @@ export function draftSlackMessage(
   // Rich text has no columns, so the fields split it in two.
   const isListApart = fields.length > 0 && list.length > 0;
   const [text, items] = [bodyElements(composed, reading), isListApart ? [] : list];
-  const isListFirst = content.omitsDefaultBody && composed.body.length === 0;
+  const isListFirst = content.briefValues !== undefined && composed.body.length === 0;
   const body = isListFirst ? [...items, ...text] : [...text, ...items];
   const below: KnownBlock[] = isListApart ? [{ type: 'rich_text', elements: list }] : [];
   const headline = oneLine(formatPhrase(composed.headline, plainFormat(people, formatUtc)));

@@ -38,8 +38,8 @@ const toRequester = staffing([BEN, CLEO], { clock: stepClock({ escalations: [{ a
 const commented = (kind: 'reject' | 'request-changes') => approvalOf({ decisions: [[BEN, kind, 'Add a map.']] });
 
 it.each<[Topic, string, string, Approval, Shown?]>([
-  ['outcome', 'Approved', 'Approved by Ben and Cleo.', made(pair, decision(BEN), decision(CLEO))],
-  ['outcome', 'Approved', 'Baton then adds a comment.', made(watching('tell'), decision(BEN), decision(CLEO))],
+  ['outcome', 'Approved', 'Approved by Ben.', made([userStep([BEN])], decision(BEN))],
+  ['outcome', 'Approved', 'Final at', made(watching('tell'), decision(BEN), decision(CLEO))],
   [
     'outcome',
     'Approved',

@@ -7,7 +7,7 @@ import { productEdits } from '../../support/product-edits';
 import { type Place, TEAM } from '../../support/story';
 import { expectTranscripts, openCompany } from './transcript';
 
-type Mode = 'direct' | 'channel' | 'email';
+type Mode = 'direct' | 'channel' | 'both' | 'email';
 type Subject = Place & { readonly title: string };
 
 const RELEASE: Subject = { kind: 'work-item', id: '10001', title: 'Release 4.2' };
@@ -23,6 +23,7 @@ const runbookWith = (minutes: number) => `Roll back if errors exceed 5 percent f
 it.each<[Mode, (Name | 'channel')[]]>([
   ['direct', ['rita', 'ben', 'dev', 'lea', 'eva']],
   ['channel', ['channel', 'rita', 'ben']],
+  ['both', ['ana', 'eva']],
   ['email', ['rita', 'ben', 'eva']],
 ])('keeps what a release team reads in a week, in the mode %s', async (mode, readers) => {
   const company = await openTeam(mode);
@@ -86,11 +87,11 @@ async function openTeam(mode: Mode): Promise<Company> {
     pages: [{ id: RUNBOOK.id, spaceId: ENGINEERING, title: RUNBOOK.title, author: RITA, text: runbookWith(30) }],
   });
   if (mode === 'email') await company.asAdmin('mechanism/save', { usual: 'email', allowed: ['email'] });
-  if (mode === 'channel') {
+  if (mode === 'channel' || mode === 'both') {
     await company.asAdmin('slack/set-channel', { teamId: TEAM, channel: CHANNEL });
     await company.asAdmin('slack/confirm-channel', { teamId: TEAM, channel: CHANNEL });
     const { settings } = await company.asAdmin<{ settings: object }>('slack/get');
-    await company.asAdmin('slack/save-settings', { ...settings, delivery: 'channel' });
+    await company.asAdmin('slack/save-settings', { ...settings, delivery: mode });
   }
   for (const who of ['dev', 'rita'] as const)
     await company.inMyWork(who, 'digest/save', { at: '09:00', days: [1, 2, 3, 4, 5], timeZone: 'UTC' });

@@ -59,3 +59,11 @@ it('stays within Slack’s limits for any paragraphs, without cutting markup in 
     { numRuns: 30 },
   );
 });
+
+it.each([
+  [3, false],
+  [4, true],
+])('says whether it has cut a message with %i long texts: %s', (count, isCut) => {
+  const blocks = Array.from({ length: count }, () => section('word '.repeat(590)));
+  expect(wordsOf(renderMessage({ title: 'Long', blocks, spoken: [] })).includes('Too long for Slack')).toBe(isCut);
+});

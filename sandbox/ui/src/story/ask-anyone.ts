@@ -1,7 +1,7 @@
 import { AUTHOR, REMOTE_WORK } from '../../../world/author';
 import { hrefOfPage, hrefOfWikiApp } from '../places';
 import { choosing, editingPage, inJira, tab } from './paths';
-import { approveStep, type Chapter, messagesTo, only, outcome, type SandboxView } from './progress';
+import { approveStep, type Chapter, DIRECT_REQUEST, messagesTo, only, outcome, type SandboxView } from './progress';
 
 const APPROVERS = ['Ben', 'Cleo'];
 const [VIEWER = ''] = AUTHOR.name.split(' ');
@@ -10,7 +10,7 @@ const [VIEWER = ''] = AUTHOR.name.split(' ');
 export function askAnyoneChapter(sandbox: SandboxView): Chapter | undefined {
   const page = sandbox.pages.find(({ id }) => id === REMOTE_WORK.id);
   if (page === undefined) return undefined;
-  const approval = { definition: 'Direct request', subject: page.title };
+  const approval = { definition: DIRECT_REQUEST, subject: page.title };
   const href = hrefOfPage(page.id);
   const spacePage = hrefOfWikiApp({ type: 'spacePage', spaceKey: 'POL' });
   const toSpace = [tab('Confluence'), { ...inJira('Approvals'), kind: `a[href="${spacePage}"]` }];

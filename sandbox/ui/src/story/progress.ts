@@ -76,6 +76,8 @@ export const approveStep = (sandbox: SandboxView, approval: ApprovalRef, who: st
   done: hasDecided(sandbox, who, approval),
 });
 
+export const DIRECT_REQUEST = 'Direct request';
+
 /** Identifies an approval by its definition's name and its subject's key or title. */
 export type ApprovalRef = { definition: string; subject: string };
 
@@ -121,5 +123,6 @@ function listIn({ items, pages }: SandboxView, { subject }: ApprovalRef, list: s
 
 function isAbout({ text, blocks }: ShownMessage, { definition, subject }: ApprovalRef): boolean {
   const words = `${text} ${JSON.stringify(blocks)}`;
-  return words.includes(definition) && new RegExp(`\\b${subject}\\b`).test(words);
+  // The messages of a direct request don't name it.
+  return (definition === DIRECT_REQUEST || words.includes(definition)) && new RegExp(`\\b${subject}\\b`).test(words);
 }

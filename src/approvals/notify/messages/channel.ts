@@ -1,16 +1,18 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import type { Audience } from '../../../messaging/core/model';
 import type { Phrase } from '../../../messaging/templates/phrase';
+import { joinPhrases, phrase } from '../../../messaging/templates/phrase';
 import { headingOnly, listsChanges } from '../../../site/subjects/core/comparison/change-section';
 import type { Step } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
 import { isUndecided, roundOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
-import { restartNotes } from '../remarks';
+import { lateFileNotes, pastRejectionNotes, restartNotes } from '../remarks';
 import { changeForAll } from '../words/changed';
 import { sectionsFor } from '../words/sections';
-import { type ApprovalMessage, listOf, type MessageSource, say, stepFacts } from './message';
-import { stepResult } from './outcome';
+import { decisionCounts, itemOf } from '../words/status';
+import { type ApprovalMessage, decisionsIn, listOf, type MessageSource, namesFor, say, stepFacts } from './message';
+import { briefStepResult, stepResult } from './outcome';
 import { closureNotes, decisionsSoFar, overdueNotes, sharedState } from './request';
 import { cardIn } from './review';
 
@@ -38,7 +40,11 @@ export function channelMessage(source: MessageSource, step: Step): ApprovalMessa
 
 function stepState(source: MessageSource, step: Step): ApprovalMessage {
   const { approval, row } = source;
-  if (step.status !== 'open') return say(source, 'channel-step-closed', { result: stepResult(step) });
+  if (step.status !== 'open') {
+    const listsDecisions = row.round >= roundOf(step) && !row.hidden;
+    const briefValues = listsDecisions ? { result: briefStepResult(step) } : undefined;
+    return { ...say(source, 'channel-step-closed', { result: stepResult(step) }), briefValues };
+  }
   if (row.round < roundOf(step)) return say(source, 'replaced');
   const undecided = step.approvers.filter(isUndecided);
   if (undecided.length === 0) {
@@ -61,9 +67,40 @@ function stepState(source: MessageSource, step: Step): ApprovalMessage {
   const decide = [...waiting, ...delegates].every(isExternal) ? undefined : step;
   return {
     ...message,
-    notes: [...overdueNotes(source), ...restartNotes(approval), ...closureNotes(approval)],
+    notes: [...overdueNotes(source), ...(row.hidden ? [] : backgroundNotes(source)), ...closureNotes(approval)],
     offers: { decide },
   };
+}
+
+/** The post may be all that an approver reads. It says what has happened so far, but quotes no one. */
+function backgroundNotes({ approval, row }: MessageSource): readonly Phrase[] {
+  const otherSteps = approval.steps.filter((_, index) => index !== row.step);
+  const note = `The request has a note, which you see when you read the ${itemOf(approval.subject)}.`;
+  return [
+    ...pastRejectionNotes(approval, row.step),
+    ...restartNotes(approval),
+    ...otherSteps.flatMap(summaryOf),
+    ...lateFileNotes(approval),
+    ...(approval.note === undefined ? [] : [[note]]),
+  ];
+}
+
+/** "Review: 2 approved, 1 rejected. Cleo Dale said no." Empty if there is nothing to say. */
+function summaryOf(step: Step): readonly Phrase[] {
+  const rejecters = decisionsIn([step]).flatMap(({ decider, decision }) =>
+    decision.kind === 'reject' ? [decider] : [],
+  );
+  const who = rejecters.length === 0 ? [] : phrase`${namesFor(undefined, rejecters, MAX_NAMED)} said no.`;
+  const sentences = [resultOf(step), who].filter((each) => each.length > 0);
+  return sentences.length === 0 ? [] : [phrase`${step.name}: ${joinPhrases(sentences, ' ')}`];
+}
+
+/** Empty for an open step, because its approvals don't update the posts of other steps. */
+function resultOf(step: Step): Phrase {
+  if (step.status !== 'approved') return [];
+  const counts = decisionCounts(step);
+  const isToldByCounts = step.vote === undefined && step.because !== 'expiry' && counts.length > 0;
+  return isToldByCounts ? [`${counts.join(', ')}.`] : stepResult(step);
 }
 
 /** Channel members are always listed by name, because the mention is how they are asked. */

@@ -54,14 +54,14 @@ function outdatedByEdit(source: MessageSource): ApprovalMessage {
 export function notApproved(source: MessageSource): ApprovalMessage {
   const { approval, row, comments } = source;
   if (approval.status === 'pending') return say(source, 'reopened');
-  const { notes, quotes, details, page } = outcomeMessage(source, approval);
+  const { notes, quotes, details, page, briefValues } = outcomeMessage(source, approval);
   const [decisive] = details?.length ? [] : decisiveIn(approval);
   const values = {
     result: approvalResult(approval, row.recipient),
     comment: decisive && comments?.get(decisive.decision.sequence),
     approvedVersion: lastApprovedVersionOf(approval),
   };
-  return { ...say(source, 'not-approved', values), notes, quotes, details, page };
+  return { ...say(source, 'not-approved', values), notes, quotes, details, page, briefValues };
 }
 
 export function cannotCheck(source: MessageSource): ApprovalMessage {

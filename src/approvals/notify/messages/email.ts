@@ -9,15 +9,23 @@ import { renderMail } from '../../../messaging/templates/mail';
 import { paragraph } from '../../../messaging/templates/mail-frame';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { isShownToCustomer } from '../../core/customer';
-import { isDirect } from '../../core/direct';
 import type { Approval, Step } from '../../core/model';
 import { isPortalRequest } from '../../core/steps/stand-in';
 import { decidedText } from '../../core/words';
-import { cardOf } from '../card';
+import { cardOf, formerHolderOf } from '../card';
 import { isForwarded } from '../notices';
 import { duePhrase } from '../words/due';
 import { itemOf } from '../words/status';
-import { type ApprovalMessage, decisionsIn, type MessageSource, nameFor, overdueIn, stepFacts } from './message';
+import {
+  type ApprovalMessage,
+  decisionsIn,
+  definitionFact,
+  inOrderOfSteps,
+  type MessageSource,
+  nameFor,
+  overdueIn,
+  stepFacts,
+} from './message';
 import { alsoAsked, isPersonalFor } from './request';
 import { toReview } from './review';
 
@@ -27,7 +35,7 @@ const MAX_DECISIONS = 10;
 export function withLabeledFacts(message: ApprovalMessage, source: MessageSource): ApprovalMessage {
   const { approval, row } = source;
   const { facts = [], details = [], offers } = message;
-  const names = [approval.definition.name, ...stepFacts(source)];
+  const names = [definitionFact(approval), ...stepFacts(source)];
   const name = facts.find((fact) => typeof fact === 'string' && names.includes(fact));
   const isOutsider = readsFromOutside(row);
   const isNamed = typeof message.about === 'object' && !row.hidden;
@@ -44,10 +52,10 @@ export function withLabeledFacts(message: ApprovalMessage, source: MessageSource
     details: decisions === undefined ? details : [],
     labeled: [
       ...pageFacts(message),
-      ...(name === undefined ? [] : nameFacts(source, name !== approval.definition.name)),
+      ...(name === undefined ? [] : nameFacts(source, name !== definitionFact(approval))),
       { label: ['Reference'], value: phrase`${isOutsider && isNamed ? approval.subject.key : ''}` },
       ...(message.labeled ?? []),
-      ...(offers?.decide === undefined ? [] : requestFacts(source, offers.decide)),
+      ...(offers?.decide === undefined ? [] : requestFacts(source, offers.decide, message)),
       ...(decisions ?? []),
     ],
   };
@@ -59,11 +67,11 @@ const pageFacts = ({ page }: ApprovalMessage): readonly LabeledFact[] => [
 ];
 
 const nameFacts = ({ approval, row }: MessageSource, withStep: boolean): readonly LabeledFact[] => [
-  { label: ['Approval'], value: isDirect(approval.definition) ? [] : [approval.definition.name] },
+  { label: ['Approval'], value: phrase`${definitionFact(approval)}` },
   { label: ['Step'], value: phrase`${stepLabel((withStep && approval.steps[row.step]?.name) || '')}` },
 ];
 
-function requestFacts(source: MessageSource, step: Step): readonly LabeledFact[] {
+function requestFacts(source: MessageSource, step: Step, { template }: ApprovalMessage): readonly LabeledFact[] {
   const { approval, row } = source;
   // Only steps that closed before the request, so that a retry has the same text.
   const earlier = approval.steps.flatMap((each) =>
@@ -74,22 +82,27 @@ function requestFacts(source: MessageSource, step: Step): readonly LabeledFact[]
   const dueAt = step.status === 'open' && overdueIn(source) === undefined ? step.clock?.dueAt : undefined;
   return [
     { label: ['So far'], value: joinPhrases(earlier, '; ') },
-    { label: ['Due'], value: duePhrase(approval, dueAt) ?? [] },
+    { label: ['Due'], value: duePhrase(approval, dueAt) ?? [], isInDefaultText: template.body.includes('{{due}}') },
     { label: ['Also asked'], value: alsoAsked(source, step) },
   ];
 }
 
 function decisionFacts({ approval, row, comments }: MessageSource): readonly LabeledFact[] {
   const all = decisionsIn(approval.steps);
-  const latest = all.slice(-MAX_DECISIONS).map(({ id, decider, decision, step }): LabeledFact => {
-    const made = decidedText(step.vote, decision).replace(/^./, (letter) => letter.toUpperCase());
-    const place: Phrase = decider === id ? [] : phrase` for ${nameFor(row.recipient, id)}`;
-    return {
-      label: nameFor(row.recipient, decider, 'You'),
-      value: phrase`${made}${place} on ${{ at: decision.at }}`,
-      comment: comments?.get(decision.sequence),
-    };
-  });
+  const latest = inOrderOfSteps(approval, all.slice(-MAX_DECISIONS)).map(
+    ({ id, decider, decision, step }): LabeledFact => {
+      const made = decidedText(step.vote, decision).replace(/^./, (letter) => letter.toUpperCase());
+      const former = formerHolderOf(step, id);
+      const inPlaceOf = former === undefined ? [] : phrase` in place of ${nameFor(row.recipient, former)}`;
+      const place = decider === id ? inPlaceOf : phrase` for ${nameFor(row.recipient, id)}`;
+      const inStep = approval.steps.length > 1 ? ` (${step.name})` : '';
+      return {
+        label: nameFor(row.recipient, decider, 'You'),
+        value: phrase`${made}${place} on ${{ at: decision.at }}${inStep}`,
+        comment: comments?.get(decision.sequence),
+      };
+    },
+  );
   const omitted = all.length - latest.length;
   return omitted === 0 ? latest : [{ label: ['Earlier'], value: [`${omitted} more`] }, ...latest];
 }
@@ -161,6 +174,7 @@ const OWNED_PAGE_TOPICS = [
   'renewing',
   'lapsed',
   'outcome',
+  'one-rejection',
   'deadlock',
   'overdue',
   'unavailable',

@@ -42,7 +42,7 @@ export function excerptOf(
   { basis, changed, terms, startedAt, fields: shown }: Approval,
   askedAt: Instant = startedAt,
   names: FieldNames = {},
-  { change, sections = [] }: CardChanges = {},
+  { change, sections = [], ownFields = [] }: CardChanges = {},
 ): string {
   if (terms.changes.onChange === 'ignore' && askedAt - startedAt > FRESH_MS) return '';
   const linesOf = (part: string): readonly string[] => {
@@ -59,7 +59,7 @@ export function excerptOf(
   );
   const fields = named.flatMap(([part, name]) => {
     const value = linesOf(part).join(', ');
-    return value === '' || peopleIn(value).length > 0 ? [] : [`${name}: ${value}`];
+    return value === '' || ownFields.includes(part) || peopleIn(value).length > 0 ? [] : [`${name}: ${value}`];
   });
   const texts = sections.some(({ passages }) => passages.length > 0) ? [] : TEXTS;
   return [...texts.flatMap(linesOf).map(withoutNames), ...fields.slice(0, MAX_FIELDS)].join('\n');

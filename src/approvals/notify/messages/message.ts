@@ -9,6 +9,7 @@ import { partName } from '../../../site/subjects/core/change-text';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import type { FieldNames } from '../../../site/subjects/reading/field-names';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
+import { isDirect } from '../../core/direct';
 import type { Approval, Step } from '../../core/model';
 import { tally } from '../../core/steps/quorum';
 import type { DecidedApprover } from '../../core/steps/steps';
@@ -18,7 +19,7 @@ import { approvalCatalog, type MessageType, type Values } from '../catalog';
 import type { OfferedActions } from '../slack/buttons';
 import { duePhrase } from '../words/due';
 import { latestChangesOf, latestSectionsOf } from '../words/sections';
-import { progressText, tallyText } from '../words/status';
+import { hasOnlyApprover, progressText, tallyText } from '../words/status';
 import { detailsFor } from './details';
 
 /**
@@ -88,17 +89,22 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
     ...approvalCatalog.say(type, { ...common, ...values }),
     about: subject,
     fieldValues,
-    facts: [definition.name],
+    facts: [definitionFact(approval)],
   };
 }
 
-export function stepFacts({ approval: { definition, steps }, row, isEmail }: MessageSource): readonly string[] {
-  const step = steps[row.step];
-  return [
-    step !== undefined && steps.length > 1 ? `${definition.name}, step ${stepLabel(step.name)}` : definition.name,
-    ...(step?.status === 'open' && !isEmail ? [progressText(step)] : []),
-    ...(step !== undefined && 'closedAt' in step && !isEmail ? tallyText(step) : []),
-  ];
+/** Empty for a direct request, whose name says nothing. */
+export const definitionFact = ({ definition }: Approval): string => (isDirect(definition) ? '' : definition.name);
+
+/** The name of the definition and step, followed by the count, which an only approver doesn't need. */
+export function stepFacts({ approval, row, isEmail }: MessageSource): readonly string[] {
+  const step = approval.steps[row.step];
+  if (step === undefined) return [definitionFact(approval)];
+  const name =
+    approval.steps.length > 1 ? `${approval.definition.name}, step ${stepLabel(step.name)}` : definitionFact(approval);
+  if (isEmail || hasOnlyApprover(step)) return [name];
+  if (step.status === 'open') return [name, progressText(step)];
+  return 'closedAt' in step ? [name, ...tallyText(step)] : [name];
 }
 
 const MAX_LISTED = 3;
@@ -153,23 +159,31 @@ export function decisionPhrase({ id, decider, decision, step }: StepDecision, re
   return phrase`${made} ${decision.options === undefined ? 'for' : 'as the delegate of'} ${nameFor(reader, id)}`;
 }
 
+export const inOrderOfSteps = ({ steps }: Approval, all: readonly StepDecision[]): readonly StepDecision[] =>
+  all.toSorted((one, other) => steps.indexOf(one.step) - steps.indexOf(other.step));
+
+/** "Review: ", if there are several steps. */
+export const stepPrefix = ({ steps }: Approval, { name }: Step): string => (steps.length > 1 ? `${name}: ` : '');
+
 const MAX_DECISIONS = 9;
 
 /**
- * One line per decision. If there are many, only the latest get a line, with priority for those with comments. The rest
- * are shown as a count while their step is open, and by name once it is closed.
+ * One line per decision. If there are many, only the latest get a line, with priority for rejections and comments.
+ * The rest are shown as a count while their step is open, and by name once it is closed.
  */
 export function decisionLines(
-  { row, comments }: MessageSource,
+  { approval, row, comments }: MessageSource,
   all: readonly StepDecision[],
+  { isByStep = false } = {},
 ): MessageContent['details'] {
   if (row.hidden) return [];
-  const hasComment = ({ decision }: StepDecision) => Number(comments?.has(decision.sequence) === true);
-  const ranked = [...all].sort((one, other) => hasComment(one) - hasComment(other));
+  const rankOf = ({ decision }: StepDecision) =>
+    decision.kind === 'reject' ? 2 : Number(comments?.has(decision.sequence) === true);
+  const ranked = [...all].sort((one, other) => rankOf(one) - rankOf(other));
   const rest = all.length > MAX_DECISIONS + 1 ? ranked.slice(0, -MAX_DECISIONS) : [];
   const shown = all.filter((each) => !rest.includes(each));
-  const lines = shown.map((each) => ({
-    text: phrase`${decisionPhrase(each, row.recipient)} (${{ at: each.decision.at }})`,
+  const lines = (isByStep ? inOrderOfSteps(approval, shown) : shown).map((each) => ({
+    text: phrase`${isByStep ? stepPrefix(approval, each.step) : ''}${decisionPhrase(each, row.recipient)} (${{ at: each.decision.at }})`,
     comment: comments?.get(each.decision.sequence),
   }));
   if (rest.some(({ step }) => step.status === 'open'))

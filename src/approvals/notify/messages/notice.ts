@@ -13,7 +13,9 @@ import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import { isDirect } from '../../core/direct';
 import type { Approval, ClosedApproval, DeadlockReason, ExcludedPerson, Step } from '../../core/model';
+import { standingDecisionsOf } from '../../core/steps/decisions';
 import { isNamingProblem } from '../../core/steps/naming-problems';
+import { type RemarkRef, remarksOfPastRounds } from '../../core/steps/remarks';
 import type { ApproverAbsence } from '../../core/steps/stand-in';
 import { changeRequestIn, exclusionReason } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
@@ -21,7 +23,7 @@ import { keepsEarlier, needsNewApproval } from '../../core/verdict/follow-up';
 import { CUSTOMERS, deadlockCauseText, emptyFieldText, REMEDY } from '../../core/words';
 import type { Values } from '../catalog';
 import { NOT_RENEWED } from '../words/renewal';
-import { type ApprovalMessage, listOf, type MessageSource, namesFor, say } from './message';
+import { type ApprovalMessage, definitionFact, listOf, type MessageSource, namesFor, say } from './message';
 import { outcomeMessage, quoted, stepResult, tiedOptionNames } from './outcome';
 
 /**
@@ -78,10 +80,11 @@ export function outcome(source: MessageSource): ApprovalMessage {
   const message = outcomeMessage(source, approval);
   if (approval.finalAt <= approval.closedAt) return message;
   const effects = expectedEffects(approval);
-  const then = listOf([...new Set([...effects.map(effectText), 'adds a comment'])].map((each) => [each]));
+  const then = listOf([...new Set(effects.map(effectText))].map((each) => [each]));
+  const final = phrase`Final at ${{ at: approval.finalAt }}`;
   return {
     ...message,
-    facts: [approval.definition.name, phrase`Final from ${{ at: approval.finalAt }}. Baton then ${then}.`],
+    facts: [definitionFact(approval), effects.length === 0 ? final : phrase`${final}, when Baton ${then}`],
   };
 }
 
@@ -105,6 +108,17 @@ export function changesRequested(source: MessageSource, step: Step): ApprovalMes
     comment: asked && source.comments?.get(asked.decision.sequence),
   });
   return { ...message, notes: customerNotes(source, asked?.decision.isPublic) };
+}
+
+/** The rejection that a notice reports, unless it was undone. The notice's round is the decision's sequence number. */
+export const rejectionReportedBy = (approval: Approval, { round }: MessageSource['row']): RemarkRef | undefined =>
+  [...standingDecisionsOf(approval), ...remarksOfPastRounds(approval)].find(({ sequence }) => sequence === round);
+
+export function oneRejection(source: MessageSource): ApprovalMessage {
+  const { approval, row, comments } = source;
+  const person = rejectionReportedBy(approval, row)?.by ?? ['An approver'];
+  // The notice only reports an event, so it has no Remind.
+  return { ...say(source, 'one-rejection', { person, comment: comments?.get(row.round) }), offers: {} };
 }
 
 /** Says whether the reader has to pass an approver's words on. */

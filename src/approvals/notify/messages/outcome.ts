@@ -10,7 +10,7 @@ import { countVotes, resultOf } from '../../core/steps/vote';
 import { CHANGED_SINCE, noConsentText } from '../../core/words';
 import { formerHolderOf } from '../card';
 import { missingNote } from '../words/conditions';
-import { itemOf } from '../words/status';
+import { closingReason, itemOf } from '../words/status';
 import {
   type ApprovalMessage,
   decisionLines,
@@ -21,6 +21,7 @@ import {
   namesFor,
   type StepDecision,
   say,
+  stepPrefix,
 } from './message';
 import { cardIn } from './review';
 
@@ -49,7 +50,7 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     page: cardIn(source),
     notes,
     quotes: approval.cancellation && [[`${label}: ${oneLine(approval.cancellation.reason)}`]],
-    details: only === undefined ? decisionLines(source, all) : [],
+    ...(only === undefined ? asList(source, approval) : { details: [] }),
   };
 }
 
@@ -64,13 +65,36 @@ export function outcomeNotes(approval: ClosedApproval, reader?: PersonId): reado
   ];
 }
 
-/** A request lists its decisions, so the sentence about the result is left out unless it says more than they do. */
+/** A request lists even a single decision, with its time. */
 export function outcomeInRequest(source: MessageSource, approval: ClosedApproval): ApprovalMessage {
   const message = outcomeMessage(source, approval);
-  const [step] = decisiveSteps(approval);
-  const isEvident = approval.steps.length === 1 && step?.because === 'quorum' && step.vote === undefined;
-  if (!isEvident || source.row.hidden || source.isEmail) return message;
-  return { ...message, omitsDefaultBody: true, details: decisionLines(source, decisionsIn(approval.steps)) };
+  return source.isEmail ? message : { ...message, ...asList(source, approval) };
+}
+
+/** One list of all decisions, by step. The sentence about the result keeps only what the list doesn't say. */
+function asList(source: MessageSource, approval: ClosedApproval): Pick<ApprovalMessage, 'details' | 'briefValues'> {
+  const details = decisionLines(source, decisionsIn(approval.steps), { isByStep: true });
+  if (!details?.length) return { details };
+  return {
+    details,
+    briefValues: { result: resultBeyondDecisions(approval, source.row.recipient), comment: undefined },
+  };
+}
+
+/** Such as a vote's winner, or a deadline. Empty if the decisions say it all. */
+export function resultBeyondDecisions(approval: ClosedApproval, reader?: PersonId): Phrase {
+  if (approval.status === 'cancelled') return cancellation(approval, reader);
+  const lines = decisiveSteps(approval)
+    .filter((step) => step.because !== 'quorum' || step.vote !== undefined)
+    .map((step) => phrase`${stepPrefix(approval, step)}${briefStepResult(step, reader)}`);
+  return joinPhrases(lines, '\n');
+}
+
+/** The step's result without the names that a list of its decisions has. */
+export function briefStepResult(step: Step, reader?: PersonId): Phrase {
+  const isByDecisions = 'closedAt' in step && (step.because === 'quorum' || step.because === 'escalation');
+  if (!isByDecisions || step.vote !== undefined) return stepResult(step, reader);
+  return [closingReason(step) ?? (step.status === 'approved' ? 'Approved.' : 'Rejected.')];
 }
 
 /**
@@ -97,9 +121,7 @@ export const overruledNotes = ({ status, listing, subject }: Approval): readonly
 
 export function approvalResult(approval: ClosedApproval, reader?: PersonId): Phrase {
   if (approval.status === 'cancelled') return cancellation(approval, reader);
-  const lines = decisiveSteps(approval).map((step) =>
-    approval.steps.length > 1 ? phrase`${step.name}: ${stepResult(step, reader)}` : stepResult(step, reader),
-  );
+  const lines = decisiveSteps(approval).map((step) => phrase`${stepPrefix(approval, step)}${stepResult(step, reader)}`);
   return joinPhrases(lines, '\n');
 }
 
@@ -137,13 +159,6 @@ function decisiveDecisions(step: ClosedStep): readonly StepDecision[] {
     .filter(({ decision }) => decision.kind === kind || decision.options?.some((each) => each === step.winner))
     .filter((each) => step.because !== 'escalation' || isEscalatedTo(step, each, each.decision.at));
 }
-
-/** Whether this decision immediately made the outcome final, and the outcome's text names the decider. */
-export const isReportedInOutcome = (approval: Approval, sequence: number): boolean =>
-  approval.status !== 'pending' &&
-  decisiveSteps(approval)
-    .flatMap(decisiveDecisions)
-    .some(({ decision, step }) => decision.sequence === sequence && decision.at >= approval.finalAt && !step.vote);
 
 /** Empty for a step without a result. */
 export function stepResult(step: Step, reader?: PersonId): Phrase {

@@ -1,19 +1,20 @@
-import { isExternal, type PersonId } from '../../../base/shared/brand';
+import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import { replacementOf, requestRoundOf } from '../../../messaging/core/replaced';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { shortComment } from '../../../messaging/templates/variables';
 import { undoableUntil } from '../../core/approval';
 import { withdraw } from '../../core/commands/withdraw';
 import { customerOf } from '../../core/customer';
 import type { Approval, Decision, Step } from '../../core/model';
-import { portalNoteFor } from '../../core/steps/remarks';
+import { ownEarlierRemark, portalNoteFor, type RemarkRef } from '../../core/steps/remarks';
 import { decisionOf, principalOf, readerSeat, type Seat } from '../../core/steps/seat';
 import { actingRequester } from '../../core/steps/stand-in';
 import { changeRequestIn, currentApprovers, isEscalatedTo, isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { DECIDED, SUBJECT_CLOSED } from '../../core/words';
 import { type ApprovalCard, cardOf } from '../card';
-import { restartNotes } from '../remarks';
+import { lateFileNotes, rejectionRemarks, restartNotes } from '../remarks';
 import { excerptOf } from './excerpt';
 import {
   type ApprovalMessage,
@@ -25,11 +26,12 @@ import {
   nameFor,
   namesFor,
   overdueIn,
+  type StepDecision,
   say,
   sayChanged,
   stepFacts,
 } from './message';
-import { changedSinceNotes, outcomeInRequest, stepResult } from './outcome';
+import { briefStepResult, changedSinceNotes, outcomeInRequest } from './outcome';
 import { toReview } from './review';
 
 /** A request or reminder to one person, showing the current state. It offers only actions that its reader may take. */
@@ -67,7 +69,7 @@ function closedRequest(source: MessageSource, step: Step, reader: PersonId): App
     review: isLatest ? { ...toReview(card), fields: [] } : undefined,
     page: card,
     facts: [
-      ...stepFacts(source).slice(0, isEvident && currentApprovers(step).length === 1 ? 1 : undefined),
+      ...stepFacts(source),
       ...(until === undefined ? [] : [phrase`You can undo your decision until ${{ at: until }}`]),
     ],
     offers: { undo: undoable !== undefined },
@@ -79,7 +81,7 @@ const isPassedBy = (step: Step, reader: PersonId): boolean =>
   step.status === 'approved' && step.because === 'quorum' && decisionOf(step, reader)?.kind === 'approve';
 
 function resultNotes(step: Step, reader: PersonId): readonly Phrase[] {
-  const result = stepResult(step, reader);
+  const result = briefStepResult(step, reader);
   return result.length === 0 ? [] : [phrase`${step.name}: ${result}`];
 }
 
@@ -115,7 +117,13 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
   const { step } = seat;
   const { requester } = approval;
   const isOutside = readsFromOutside(source.row);
-  const card = cardOf(approval, { id: reader, seat, outside: source.row.outside, comments: source.remarks });
+  const card = cardOf(approval, {
+    id: reader,
+    seat,
+    outside: source.row.outside,
+    comments: source.remarks,
+    asOf: frozenAt(source),
+  });
   const { change, formerHolder } = card;
   const message = question(source, seat, reader, card);
   const excerpt = excerptOf(approval, source.row.createdAt, source.fieldNames, card);
@@ -128,7 +136,7 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
       ...overdueNotes(source),
       ...(message.notes ?? []),
       ...(card.renewal ? [card.renewal] : []),
-      ...(isOutside ? [...restartNotes(approval), ...portalNotes(source)] : []),
+      ...(isOutside ? notesForOutside(source, reader) : []),
       ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
       ...(card.isOwnRequest ? [['This is your own request.']] : []),
       ...closureNotes(approval),
@@ -144,15 +152,32 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
       ...(others.length === 0 ? [] : [phrase`Also asked: ${byName(others)}`]),
       ...(isRequesterKnown ? [] : [phrase`Requested by ${{ person: requester }}`]),
     ],
-    details: decisionsSoFar(source, step),
+    details: source.isEmail ? [] : decisionLines(source, decisionsIn([step]).filter(isNoRejection)),
     offers: card.offers,
   };
 }
 
-function portalNotes({ approval, row, remarks }: MessageSource): readonly Phrase[] {
-  const note = portalNoteFor(approval, row.step);
-  const text = note && remarks?.get(note.sequence);
-  return note && text ? [phrase`${{ person: note.by }} wrote: “${text}”`] : [];
+/** Rejections stand higher up, among the remarks. */
+const isNoRejection = ({ decision }: StepDecision): boolean => decision.kind !== 'reject';
+
+const frozenAt = ({ isEmail, row }: MessageSource): Instant | undefined => (isEmail ? row.createdAt : undefined);
+
+/** A reader from outside learns who rejected, but reads only their own words and the customer's. */
+function notesForOutside(source: MessageSource, reader: PersonId): readonly Phrase[] {
+  const { approval, row, remarks } = source;
+  const quote = (remark: RemarkRef | undefined): readonly Phrase[] => {
+    const text = remark && remarks?.get(remark.sequence);
+    const verb = remark?.kind === 'request-changes' ? 'asked for changes' : 'wrote';
+    const words = remark?.by === reader ? shortComment(text ?? '') : text;
+    return remark && words ? [phrase`${nameFor(reader, remark.by, 'You')} ${verb}: “${words}”`] : [];
+  };
+  return [
+    ...rejectionRemarks(approval, row.step, { id: reader, asOf: frozenAt(source) }).map(({ label }) => label),
+    ...restartNotes(approval),
+    ...lateFileNotes(approval),
+    ...quote(ownEarlierRemark(approval, row.step, reader)),
+    ...quote(portalNoteFor(approval, row.step)),
+  ];
 }
 
 const managerFacts = ({ requester }: Approval, step: Step, reader: PersonId): readonly Phrase[] =>
@@ -160,13 +185,16 @@ const managerFacts = ({ requester }: Approval, step: Step, reader: PersonId): re
     ? [byName(phrase`You’re asked as ${{ person: step.named.requester ?? requester }}’s manager`)]
     : [];
 
-/** The step's other approvers. External approvers don't learn who they are. */
-export function alsoAsked({ approval, row: { recipient, outside, step: index } }: MessageSource, step: Step): Phrase {
+/** The step's other approvers, unless the message lists their decisions. External approvers don't learn who they are. */
+export function alsoAsked(
+  { approval, row: { recipient, outside, step: index }, isEmail }: MessageSource,
+  step: Step,
+): Phrase {
   if (recipient === undefined || readsFromOutside({ recipient, outside })) return [];
   const own = [recipient, principalOf(approval, index, recipient)];
   return namesFor(
     undefined,
-    currentApprovers(step).flatMap(({ id }) => (own.includes(id) ? [] : [id])),
+    currentApprovers(step).flatMap(({ id, decision }) => (own.includes(id) || (decision && !isEmail) ? [] : [id])),
   );
 }
 

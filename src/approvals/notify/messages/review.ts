@@ -3,27 +3,29 @@ import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Review } from '../../../messaging/templates/review';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import type { Approval } from '../../core/model';
-import { hasRemarks, portalNoteFor, remarksBefore } from '../../core/steps/remarks';
+import { hasRejections, hasRemarks, ownEarlierRemark, portalNoteFor, remarksBefore } from '../../core/steps/remarks';
+import { readerSeat } from '../../core/steps/seat';
 import { type ApprovalCard, cardOf } from '../card';
 import type { MessageSource } from './message';
 
 /** Whether this reader's request may quote an earlier comment or a note, which have to be loaded first. */
-export const showsRemarks = (approval: Approval, row: Pick<Notification, 'recipient' | 'outside' | 'step'>): boolean =>
-  approval.status === 'pending' &&
-  row.recipient !== undefined &&
-  (readsFromOutside(row) ? portalNoteFor(approval, row.step) !== undefined : hasRemarks(approval, row.step));
+export function showsRemarks(approval: Approval, row: Pick<Notification, 'recipient' | 'outside' | 'step'>): boolean {
+  const { recipient, step } = row;
+  if (approval.status !== 'pending' || recipient === undefined) return false;
+  if (!readsFromOutside(row)) return hasRemarks(approval, step);
+  return portalNoteFor(approval, step) !== undefined || ownEarlierRemark(approval, step, recipient) !== undefined;
+}
 
-/** Whether an update may add a remark. A request has had those of earlier steps since it was sent. */
-export const mayGainRemarks = (
+/** Whether an update may add a remark. A request has had the comments of earlier steps since it was sent. */
+export function mayGainRemarks(
   approval: Approval,
   { recipient, step, shown }: Pick<Notification, 'recipient' | 'step' | 'shown'>,
-): boolean =>
-  recipient !== undefined &&
-  !readsFromOutside({ recipient }) &&
-  (approval.cancellation !== undefined ||
-    remarksBefore(approval, step).some(
-      ({ kind, sequence }) => kind === 'replaced' || kind === 'reply' || sequence > shown,
-    ));
+): boolean {
+  if (recipient === undefined || readsFromOutside({ recipient })) return false;
+  if (approval.cancellation !== undefined) return true;
+  if (hasRejections(approval) && readerSeat(approval, recipient, step).ok) return true;
+  return remarksBefore(approval, step).some(({ isOfPastRound, sequence }) => isOfPastRound || sequence > shown);
+}
 
 export const toReview = ({ note, noteLabel, remarks, fields }: ApprovalCard): Review => ({
   note,

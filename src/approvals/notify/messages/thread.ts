@@ -1,8 +1,9 @@
 import type { Instant } from '../../../base/shared/brand';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Approval, ClosedApproval, Step } from '../../core/model';
+import { closingDecisionOf } from '../../core/steps/decisions';
 import { isEscalatedTo } from '../../core/steps/steps';
-import { countText } from '../words/status';
+import { countText, hasOnlyApprover, OUTCOME_LABEL } from '../words/status';
 import {
   type ApprovalMessage,
   asOf,
@@ -12,7 +13,7 @@ import {
   type StepDecision,
   say,
 } from './message';
-import { approvalResult, outcomeNotes } from './outcome';
+import { approvalResult, outcomeNotes, resultBeyondDecisions } from './outcome';
 
 const MAX_IN_REPLY = 5;
 /** Earlier versions of Baton wrote one reply for every five minutes, with the topic `progress-<number>`. */
@@ -21,11 +22,12 @@ const FORMER_WINDOW_MS = 300_000;
 /** Decisions that are recorded in one write have the same time, so they share a reply however often they are relayed. */
 export const decidedTopic = (at: Instant): string => `decided-${at}`;
 export const undoneTopic = (at: Instant): string => `undone-${at}`;
+export const reopenedTopic = (at: Instant): string => `reopened-${at}`;
 
 /** The period that a reply reports on. */
 function periodOf({ startedAt }: Approval, topic = ''): { from: Instant; to: Instant; isUndo: boolean } {
   const [type, number] = topic.split('-');
-  if (type !== 'progress') return { from: Number(number), to: Number(number), isUndo: type === 'undone' };
+  if (type !== 'progress') return { from: Number(number), to: Number(number), isUndo: type !== 'decided' };
   const from = startedAt + Number(number) * FORMER_WINDOW_MS;
   return { from, to: from + FORMER_WINDOW_MS - 1, isUndo: false };
 }
@@ -48,19 +50,52 @@ function endNotes({ status, outdatedAt, missingSteps, validity }: ClosedApproval
   return isOutdated ? [['The approval is outdated.']] : [];
 }
 
+/** Whether the approval was approved, but an edit, another approval's rejection, or its age keeps it from counting. */
+export const isPrevented = (approval: ClosedApproval): boolean =>
+  approval.status === 'approved' &&
+  (approval.outdatedAt !== undefined || approval.validity === 'lapsed' || approval.listing?.setAside === 'overruled');
+
+/** Whether this is the reply to the decision that ended the approval. Such a reply also gives the outcome. */
+export function isClosingReply(approval: Approval, { kind, step, topic }: MessageSource['row']): boolean {
+  const decision = kind === 'channel-outcome' ? closingDecisionOf(approval) : undefined;
+  return decision !== undefined && decision.step === step && topic === decidedTopic(decision.at);
+}
+
 /**
- * A reply in the channel's thread: the final outcome, or a decision with the count at that time. A reply never says
- * what the approval is waiting for, because it isn't updated when that changes.
+ * A reply in the channel's thread: an outcome, or a decision with the count at that time. A reply never says what the
+ * approval is waiting for, because it isn't updated when that changes.
  */
 export function threadReply(source: MessageSource, step: Step): ApprovalMessage {
   const { approval, row } = source;
-  if (row.topic === undefined && approval.status !== 'pending') {
-    return {
-      ...say(source, 'channel-outcome', { result: approvalResult(approval) }),
-      notes: [...outcomeNotes(approval), ...endNotes(approval)],
-      facts: [],
-    };
-  }
+  if (approval.status === 'pending') return decisionReply(source, step);
+  if (row.topic === undefined) return outcomeReply(source, approval);
+  const followedBy = isClosingReply(approval, row) ? outcomeAfterDecision(source, approval) : undefined;
+  return { ...decisionReply(source, step), followedBy };
+}
+
+const outcomeReply = (source: MessageSource, approval: ClosedApproval): ApprovalMessage => ({
+  ...say(source, 'channel-outcome', { result: approvalResult(approval) }),
+  briefValues: isPrevented(approval) ? { result: [] } : undefined,
+  notes: [...outcomeNotes(approval), ...endNotes(approval)],
+  facts: [],
+});
+
+/** "Approved, final at 10:11." The replies above it name those who decided. */
+function outcomeAfterDecision(source: MessageSource, approval: ClosedApproval): ApprovalMessage {
+  const reply = outcomeReply(source, approval);
+  if (isPrevented(approval)) return reply;
+  const { status, finalAt, closedAt } = approval;
+  const final = finalAt > closedAt ? phrase`final at ${{ at: finalAt }}` : 'and final';
+  const votes = approval.steps.filter(({ vote }) => vote !== undefined);
+  return {
+    ...reply,
+    briefValues: { result: resultBeyondDecisions({ ...approval, steps: votes }) },
+    notes: [phrase`${OUTCOME_LABEL[status]}, ${final}.`, ...(reply.notes ?? [])],
+  };
+}
+
+function decisionReply(source: MessageSource, step: Step): ApprovalMessage {
+  const { approval, row } = source;
   const made = reportedIn(approval, step, row.topic);
   const sentences =
     made.length > MAX_IN_REPLY
@@ -69,5 +104,10 @@ export function threadReply(source: MessageSource, step: Step): ApprovalMessage 
   // A person to whom the step was escalated decides alone, and isn't part of the count.
   const isEscalated = 'closedAt' in step && made.some((each) => isEscalatedTo(step, each, each.decision.at));
   const progress = isEscalated ? 'Decided after escalation' : countText(asOf(step, periodOf(approval, row.topic).to));
-  return { ...say(source, 'channel-progress', { decisions: joinPhrases(sentences, ' '), progress }), facts: [] };
+  return {
+    ...say(source, 'channel-progress', { decisions: joinPhrases(sentences, ' '), progress }),
+    briefValues: hasOnlyApprover(step) && !isEscalated ? { progress: undefined } : undefined,
+    notes: row.topic?.startsWith('reopened-') ? [['It was undone, which reopened the approval.']] : [],
+    facts: [],
+  };
 }

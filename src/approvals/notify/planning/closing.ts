@@ -1,6 +1,8 @@
 import type { PersonId } from '../../../base/shared/brand';
+import { isExternal } from '../../../base/shared/brand';
 import { awaitsRestore } from '../../core/approval';
 import type { Approval, Approver, Step } from '../../core/model';
+import { closingDecisionOf } from '../../core/steps/decisions';
 import { hasOutsidePlace } from '../../core/steps/outsiders';
 import { deciderOf } from '../../core/steps/steps';
 
@@ -17,7 +19,8 @@ export const placesOf = ({ approvers }: Step, person: PersonId): readonly Approv
 export function isOverFor(approval: Approval, person: PersonId): boolean {
   const isShutOut = approval.sharing?.isStopped || awaitsRestore(approval);
   if (isShutOut && hasOutsidePlace(approval, person)) return false;
-  if (approval.status !== 'pending' && approval.settled) return person !== approval.requester;
+  if (approval.status !== 'pending' && approval.settled)
+    return person !== approval.requester && !hasSeenTheEnd(approval, person);
   // An undo or a change of content reopens a step without a new request to those who hadn't decided.
   const { undoMinutes, changes } = approval.terms;
   const areDecisionsFinal = undoMinutes === 0 && changes.onChange !== 'ask-again';
@@ -30,3 +33,7 @@ export function isOverFor(approval: Approval, person: PersonId): boolean {
     (step) => step.status === 'left-out' || placesOf(step, person).every((place) => isReleased(step, place)),
   );
 }
+
+/** A colleague whose decision ended the approval saw the outcome then. People from outside keep their email as a receipt. */
+const hasSeenTheEnd = (approval: Approval, person: PersonId): boolean =>
+  closingDecisionOf(approval)?.by === person && !isExternal(person) && !hasOutsidePlace(approval, person);

@@ -34,6 +34,9 @@ type EventRule<E> = {
 
 type StepRef = { readonly step: number };
 const ownStep = ({ step }: StepRef) => [step];
+/** The requests of every open step name a rejection. */
+const withParallelSteps = ({ step }: StepRef, { steps }: Approval) =>
+  steps.flatMap(({ status }, index) => (index === step || status === 'open' ? [index] : []));
 const isOwnStep = (event: StepRef, step: number) => event.step === step;
 const allOpened = (_event: unknown, approval: Approval) => openedSteps(approval);
 const always = () => true;
@@ -45,9 +48,16 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'step.opened': { steps: ownStep },
   'step.staffed': { steps: ownStep },
   'step.deadlocked': { steps: ownStep },
-  'decision.made': { steps: ownStep },
+  'decision.made': {
+    steps: (event, approval) => (event.kind === 'reject' ? withParallelSteps(event, approval) : ownStep(event)),
+    notice({ kind, step, by }, approval) {
+      const reader = outcomeReaderOf(approval);
+      const goesOn = kind === 'reject' && approval.status === 'pending';
+      return goesOn && by !== reader ? { topic: 'one-rejection', step, to: [reader] } : undefined;
+    },
+  },
   'decision.withdrawn': {
-    steps: ownStep,
+    steps: withParallelSteps,
     // Later steps may have been reset.
     startsNewRound: (event, step) => event.step < step,
   },

@@ -9,19 +9,17 @@ import { isShownToCustomer } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { decisionOf, readerSeat } from '../../core/steps/seat';
-import { standInsFor } from '../../core/steps/stand-in';
 import { readersOf, roundOf } from '../../core/steps/steps';
 import { lastAnswerIn } from '../../core/steps/vote';
 import { LABELS, labelsOf } from '../../core/verdict/label-state';
 import { CUSTOMER_OUTCOME, customerCommentsFor, customerRow } from '../customer-comments';
-import { isReportedInOutcome } from '../messages/outcome';
-import { decidedTopic, undoneTopic } from '../messages/thread';
 import { noticeRow } from '../notices';
 import { planEditNews } from './edit-news';
-import { isOpened, noticeFor, openedSteps, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
+import { isOpened, noticeFor, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
 import { withStandIn } from './forwarding';
 import { questionUpdates } from './questions';
 import { moderatorReminderRound, olderReminders, recentReminders } from './reminder-rounds';
+import { planReplies, sentRounds } from './replies';
 import { planTurns } from './turn-notices';
 
 /** An event with its sequence number. */
@@ -60,8 +58,7 @@ export function plan(
   return {
     created: [
       ...(isLate ? [] : withOthers(approval, [...renewed, ...bulk], requests)),
-      ...events.flatMap((each) => progressReplies(approval, each)),
-      ...(isSettledBy(approval, events) ? channelOutcomes(approval) : []),
+      ...planReplies(approval, events),
       ...notices,
       ...withOthers(approval, events, turns.created),
       ...news.flatMap(({ created }) => created),
@@ -207,67 +204,18 @@ function countOlderRounds(events: readonly NumberedEvent[], step: number): numbe
   return needsAllRounds ? Number.POSITIVE_INFINITY : events.filter(({ event }) => startsNewRound(event, step)).length;
 }
 
-/** The latest round that was sent, and up to `olderRounds` rounds before it. */
-function sentRounds(step: Step, newest: number, olderRounds: number): readonly number[] {
-  const last = isOpened(step) ? newest : newest - 1;
-  return range(Math.max(0, Math.min(last, newest - olderRounds)), last);
-}
-
-/**
- * Plans the thread reply for a decision, in each round. Delivery posts it only under the last request, and only if no
- * round has it yet. A decision that ends the approval for good gets the outcome as its reply.
- */
-function progressReplies(approval: Approval, { sequence, at, event }: NumberedEvent): readonly PlannedNotification[] {
-  if (event.type !== 'decision.made' && event.type !== 'decision.withdrawn') return [];
-  const step = approval.steps[event.step];
-  if (at === undefined || step === undefined || !isOpened(step)) return [];
-  const made = step.approvers.find(({ decision }) => decision?.sequence === sequence)?.decision;
-  if (event.type === 'decision.made' && (made === undefined || isReportedInOutcome(approval, sequence))) return [];
-  const topic = made === undefined ? undoneTopic(at) : decidedTopic(made.at);
-  // The reply is kept, so that a second write in the same millisecond can still join it.
-  return sentRounds(step, roundOf(step), Number.POSITIVE_INFINITY).map((round) => ({
-    kind: 'channel-outcome',
-    topic,
-    isKept: true,
-    step: event.step,
-    round,
-  }));
-}
-
-/**
- * Plans an outcome reply for each round of each step. Delivery posts it only below the last request in each channel.
- */
-function channelOutcomes(approval: Approval): readonly PlannedNotification[] {
-  return openedSteps(approval).flatMap((index): readonly PlannedNotification[] => {
-    const step = approval.steps[index];
-    if (step === undefined || step.approvers.length === 0) return [];
-    return sentRounds(step, roundOf(step), Number.POSITIVE_INFINITY).map((round) => ({
-      kind: 'channel-outcome',
-      step: index,
-      round,
-    }));
-  });
-}
-
-/** The messages of an archived or deleted approval no longer say how it ended. */
-export const outcomeReplies = (approval: Approval): readonly PlannedNotification[] =>
-  approval.status !== 'pending' && approval.settled && approval.shelved === undefined ? channelOutcomes(approval) : [];
-
 const isSettledBy = ({ status }: Approval, events: readonly NumberedEvent[]): boolean =>
   status !== 'pending' && events.some(({ event }) => event.type === 'approval.settled');
 
 function remindersOf(approval: Approval, event: ApprovalEvent): readonly PlannedNotification[] {
   if (event.type !== 'step.reminded' || approval.outdatedAt !== undefined) return [];
   const step = approval.steps[event.step];
+  // A manual reminder is sent even if the person is away, because the sender has seen the absence.
+  const isManual = event.by.type === 'account';
   return [...(step === undefined ? [] : readersOf(step).keys())]
     .filter((recipient) => event.by.type !== 'account' || event.by.accountId !== recipient)
-    .filter((recipient) => {
-      const seat = readerSeat(approval, recipient, event.step);
-      // A manual reminder is sent even if the person is away, because the sender has seen the absence.
-      return (
-        seat.ok && (event.by.type === 'account' || standInsFor(approval, seat.value.approver.id, { step }).length > 0)
-      );
-    })
+    .filter((recipient) => readerSeat(approval, recipient, event.step).ok)
+    .filter((recipient) => isManual || !approval.away?.some(({ id }) => id === recipient))
     .map((recipient) => ({ kind: 'reminder', step: event.step, recipient, round: event.number }));
 }
 

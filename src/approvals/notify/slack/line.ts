@@ -33,10 +33,14 @@ export function closedLine(
   context: RenderContext,
   behavior: SlackBehavior,
 ): ListLine {
-  const { title, body, changed, details, facts } = compose(message, context, 'slack');
-  const version = pageFactsOf({ version: message.page?.version }).map((each) => [each]);
   // The first fact is the definition's name.
-  const smallPrint = joinPhrases([...version, ...facts.slice(1)], ' · ');
+  const { title, body, changed, details, facts } = compose(
+    { ...message, facts: message.facts?.slice(1) },
+    context,
+    'slack',
+  );
+  const version = pageFactsOf({ version: message.page?.version }).map((each) => [each]);
+  const smallPrint = joinPhrases([...version, ...facts], ' · ');
   const changes = changed.sections.flatMap(({ sentences, passages }) => [...sentences, ...passages.map(plainPassage)]);
   const lines = [...body.map(partsOf), ...changes.map(splitAtPeople), ...details, smallPrint].filter(
     (each) => each.length > 0,

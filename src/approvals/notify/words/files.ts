@@ -18,7 +18,7 @@ const MAX_NAME_CHARS = 80;
 const ENDING_CHARS = 20;
 
 /** Keeps the end, which has the file's type. */
-function shortName(name: string): string {
+export function shortFileName(name: string): string {
   const chars = [...name];
   if (chars.length <= MAX_NAME_CHARS) return name;
   return [...chars.slice(0, MAX_NAME_CHARS - ENDING_CHARS - 1), '…', ...chars.slice(-ENDING_CHARS)].join('');
@@ -27,6 +27,9 @@ function shortName(name: string): string {
 /** The address that Jira gives an app works only for the app. This one asks a person to log in. */
 const withLinks = (label: string, { named, count }: FileList, site: string): ShownFiles => ({
   label,
-  links: named.map(({ id, name }) => ({ name: shortName(name), url: new URL(`/secure/attachment/${id}/`, site).href })),
+  links: named.map(({ id, name }) => ({
+    name: shortFileName(name),
+    url: new URL(`/secure/attachment/${id}/`, site).href,
+  })),
   more: count - named.length,
 });

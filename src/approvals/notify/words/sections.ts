@@ -1,6 +1,6 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
-import { briefChangeText, partName } from '../../../site/subjects/core/change-text';
+import { briefChangeText } from '../../../site/subjects/core/change-text';
 import { type ChangeSection, headingOnly } from '../../../site/subjects/core/comparison/change-section';
 import { checksumOfLine, plainPassage, topLines } from '../../../site/subjects/core/comparison/changed-lines';
 import type { ChangedLine, Passage } from '../../../site/subjects/core/document';
@@ -14,6 +14,7 @@ import type { ChangesSinceRequest } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
 import { editorsOf } from '../../core/turns/edit-state';
 import { changeSentences, headingWithVersion, type ShownChange } from './changed';
+import { partsNotCoveredBy, sameAsApproved } from './compared';
 
 const GAPS = {
   unknown: 'Baton can’t show what changed. Read the whole text.',
@@ -112,7 +113,7 @@ function withTopLines(both: readonly ChangesSince[]): readonly ChangeSection[] {
 export function sinceLastApproval(approval: Approval, reader: PersonId): ChangesSince | undefined {
   const { digest, version } = currentContent(approval);
   const baseline = approvedBaselineFor(approval, reader);
-  return baseline?.to === digest ? sinceApproved(approval, { baseline, version }) : undefined;
+  return baseline?.to === digest ? sinceApproved(approval, { reader, baseline, version }) : undefined;
 }
 
 /** For places that have no small print for the version. */
@@ -162,7 +163,7 @@ export function sinceAsked(approval: Approval, change: ShownChange, compared: Co
 
 export function sinceApproved(
   approval: Approval,
-  compared: Compared & { baseline: Baseline },
+  compared: Compared & { baseline: Baseline; reader: PersonId },
 ): ChangesSince | undefined {
   const { baseline, isOutside } = compared;
   const { approved, content } = baseline;
@@ -170,32 +171,30 @@ export function sinceApproved(
   const shown = currentFields(approval).filter(({ part }) => approved.fields.some((each) => each.part === part));
   const fields = fieldChanges(approved.fields, shown);
   const { notes, ...rest } = listed(approval, compared, isOutside ? [] : fields);
-  const unwatched = [...unwatchedParts(approval, approved), ...unwatchedFiles(approval, approved)];
+  const unwatched = partsNotCoveredBy(approval, approved.policy);
   const isChanged = baseline.changes.length + fields.length > 0;
-  // An approval that ignores edits doesn't notice when "Unchanged" stops being true.
-  if (!isChanged && approval.terms.changes.onChange === 'ignore') return undefined;
   const since = `since ${content.version === undefined ? 'it' : `version ${content.version}`} was approved`;
-  const withoutChange = unwatched.length === 0 ? `Unchanged ${since}` : 'Approved in part before';
+  const heading = isChanged ? `Changed ${since}` : sameAsApproved(approval, approved.policy);
+  if (heading === undefined) return undefined;
   return {
     ...rest,
-    heading: isChanged ? `Changed ${since}` : withoutChange,
-    approved: isOutside ? undefined : { by: approved.by, others: approved.others, at: approved.at },
+    heading,
+    approved: isOutside ? undefined : approvedAsReadBy(approved, compared.reader),
     notes: unwatched.length === 0 ? notes : [...notes, `That approval didn’t cover the ${list(unwatched)}.`],
     editedBy: isChanged ? editedBy(approval, compared) : undefined,
     isUnchanged: !isChanged,
   };
 }
 
-/** The names of the parts that are watched now, and weren't then. */
-function unwatchedParts({ subject, basis, terms }: Approval, { policy }: NonNullable<Baseline['approved']>): string[] {
-  return watchedParts(terms.changes.parts)
-    .filter((part) => (part === 'title' || part === 'body') === (subject.kind === 'page'))
-    .filter((part) => part !== 'attachment' && !watchedParts(policy.parts).includes(part))
-    .map((part) => partName({ part, name: basis.parts[part]?.name }));
-}
-
-const unwatchedFiles = ({ attachments }: Approval, { policy }: NonNullable<Baseline['approved']>): string[] =>
-  attachments && !policy.files && !policy.parts.includes('attachment') ? ['attachments'] : [];
+const approvedAsReadBy = (
+  { by, others, at }: NonNullable<Baseline['approved']>,
+  reader: PersonId,
+): ChangeSection['approved'] => ({
+  by: by.filter((each) => each !== reader),
+  others,
+  at,
+  isByReader: by.includes(reader) || undefined,
+});
 
 /** `fields` are changes to the fields that requests show, which need not be watched. */
 function listed(

@@ -15,6 +15,9 @@ export const OUTCOME_LABEL: Record<ApprovalOutcome, string> = {
 
 export const itemOf = ({ kind }: Subject): string => (kind === 'page' ? 'page' : 'work item');
 
+/** Such a step needs no count. One that has lost its other approvers still does. */
+export const hasOnlyApprover = (step: Step): boolean => currentApprovers(step).length === 1 && tally(step).needed <= 1;
+
 export function progressText(step: Step): string {
   const { approved, needed } = tally(step);
   if (step.vote !== undefined || step.quorum.type === 'all-responded') return countText(step);
@@ -35,13 +38,17 @@ export function tallyText(step: Step): readonly string[] {
   const approvers = currentApprovers(step);
   const isUnanimous = approvers.length > 1 && approvers.every(({ decision }) => decision?.kind === 'approve');
   if (isUnanimous) return [`${approvers.length} of ${approvals(approvers.length)}`];
-  const counts = Object.entries(DECIDED).flatMap(([kind, decided]) => {
-    const count = approvers.filter(({ decision }) => decision?.kind === kind).length;
-    return count === 0 ? [] : [`${count} ${decided}`];
-  });
+  const counts = decisionCounts(step);
   const silent = approvers.filter(isUndecided).length;
   return counts.length === 0 ? [] : [[...counts, ...(silent === 0 ? [] : [`${silent} didn’t decide`])].join(', ')];
 }
+
+/** "2 approved" and "1 rejected". */
+export const decisionCounts = (step: Step): readonly string[] =>
+  Object.entries(DECIDED).flatMap(([kind, decided]) => {
+    const count = currentApprovers(step).filter(({ decision }) => decision?.kind === kind).length;
+    return count === 0 ? [] : [`${count} ${decided}`];
+  });
 
 const approvals = (count: number): string => plural(count, '# approval', '# approvals');
 

@@ -3,7 +3,7 @@ import { emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
 import { calendarDay, dayAndTime } from '../../../base/time/instant';
 import type { ModalParagraph } from '../../../messaging/blocks/parts';
 import { passageSpans, type Span } from '../../../messaging/blocks/passages';
-import { approvedBy, editedByPhrase } from '../../../messaging/templates/changes';
+import { editedByPhrase, openingOf } from '../../../messaging/templates/changes';
 import type { ComposedMessage } from '../../../messaging/templates/content';
 import { partsOf } from '../../../messaging/templates/fill';
 import { formatPhrase, joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
@@ -60,12 +60,11 @@ const filesParagraph = (files: ShownFiles): ModalParagraph =>
   );
 
 export function* sectionParagraphs(section: ChangeSection, timeZone: string | undefined): Generator<ModalParagraph> {
-  const { heading, approved, editedBy, sentences, passages, notes } = section;
-  const lines = [
-    ...(approved ? [`${textOf(approvedBy(approved), timeZone)} on ${calendarDay(approved.at, timeZone)}`] : []),
-    ...(editedBy ? [textOf(editedByPhrase(editedBy), timeZone)] : []),
-    ...sentences,
-  ];
+  const { editedBy, sentences, passages, notes } = section;
+  const [heading = '', ...approvers] = openingOf(section).map((each) =>
+    formatPhrase(each, { text: String, person, time: (at) => calendarDay(at, timeZone) }),
+  );
+  const lines = [...approvers, ...(editedBy ? [textOf(editedByPhrase(editedBy), timeZone)] : []), ...sentences];
   yield* inOneBlock([paragraph(bold(heading)), ...lines.map((text) => paragraph({ text }))]);
   for (const passage of passages) yield { type: 'quote', spans: passageSpans(passage) };
   yield* notes.map((text) => paragraph({ text }));

@@ -154,7 +154,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
         if (row !== undefined) delivered.set(key, row);
       });
       const existing = (each: PlannedNotification) => delivered.get(notificationKey(record, each)) ?? stored(each);
-      const outcomes = openChannelOutcomes(all, existing).filter(isDeliverable);
+      const outcomes = openChannelOutcomes(all, existing, snapshot.isClosingReply).filter(isDeliverable);
       const others = all.filter((each) => !isInChannel(each));
       const results = await inParallel(MAX_CONCURRENT, others, async (each) => {
         const row = await deliverOne(each, { ...batch, existing });

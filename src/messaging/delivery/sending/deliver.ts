@@ -82,7 +82,10 @@ export function createDelivery(deps: Deps) {
       await store.getMany(rows.refsTo(record, [...all, ...parentRequestsOf(all)])),
     );
     const requests = openChannelRequests(snapshot, all, { site, existing });
-    const others = [...openChannelOutcomes(all, existing), ...all.filter((each) => !isInChannel(each))];
+    const others = [
+      ...openChannelOutcomes(all, existing, snapshot.isClosingReply),
+      ...all.filter((each) => !isInChannel(each)),
+    ];
 
     for (const some of [requests, others]) {
       const missing = some.filter((each) => existing(each) === undefined);

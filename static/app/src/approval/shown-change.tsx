@@ -60,6 +60,7 @@ function Section({
   heading,
   approved,
   editedBy,
+  isUnchanged,
   hidesHeading,
   known,
   url,
@@ -71,12 +72,12 @@ function Section({
   const named = peopleIn({ text: [approved?.by ?? [], editedBy ?? [], ...sentences, ...quoted].flat() });
   const others = usePeople(named.filter((id) => known?.personOf(id) === undefined));
   const people = { nameOf: (id: string) => known?.personOf(id)?.name ?? others.nameOf(id) };
+  const dated = (words: string) => (approved ? texts.dated(words, formatInstant(approved.at)) : words);
+  const approvers = approved && textOf({ text: approved.by }, people);
   return (
     <div>
-      {!hidesHeading && <strong>{heading}</strong>}
-      {approved && (
-        <p className="subtle">{texts.approvedOn(textOf({ text: approved.by }, people), formatInstant(approved.at))}</p>
-      )}
+      {!hidesHeading && <strong>{isUnchanged ? dated(heading) : heading}</strong>}
+      {approvers && <p className="subtle">{isUnchanged ? approvers : dated(approvers)}</p>}
       {keyed(sentences).map(([key, text]) => (
         <p key={key}>{textOf({ text }, people)}</p>
       ))}

@@ -7,6 +7,7 @@ import type {
   StepView,
 } from '../../../../src/app/contract';
 import { approvalTexts as texts } from '../texts/approval';
+import { formatInstant } from '../ui/dates';
 import { textOf } from './history-text';
 
 export type ShownDecisionKind = DecisionView['kind'];
@@ -97,4 +98,8 @@ export const decisionBy = ({ steps }: ApprovalView, viewer: string | undefined):
 export const remarkTexts = (
   remarks: NonNullable<ApprovalView['remarks']>,
   nameOf: (id: string) => string,
-): readonly string[] => remarks.map(({ label, text }) => texts.remark(text, textOf({ text: label }, { nameOf })));
+): readonly string[] =>
+  remarks.map(({ label, at, text }) => {
+    const words = textOf({ text: label }, { nameOf });
+    return texts.remark(text, at === undefined ? words : texts.dated(words, formatInstant(at)));
+  });

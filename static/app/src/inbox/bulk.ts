@@ -74,7 +74,11 @@ export function useBulkApproval({ record, seen }: Tasks): BulkApproval {
       setFailure(task);
     },
     approve(tasks) {
-      const items = tasks.map(({ key, subject, facts }) => ({ key, title: titleOf(subject), facts }));
+      const items = tasks.map(({ key, subject, facts, remarks = [] }) => ({
+        key,
+        title: titleOf(subject),
+        facts: [...facts, ...remarks],
+      }));
       openDialog('bulk', { items }, (result) => {
         if (result === 'confirmed') void send(tasks);
       });

@@ -31,7 +31,7 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
     subject,
     facts: [
       version !== undefined && approvalTexts.version(version),
-      definitionName,
+      !entry.isDirect && definitionName,
       !entry.isOnlyStep && stepName,
       ...fieldsOf(entry, nameOf),
       isAsked && approvalTexts.requestedBy(nameOf(requester)),

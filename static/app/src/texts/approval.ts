@@ -29,7 +29,7 @@ export const approvalTexts = {
   onHold: 'No one can decide until the requester asks again, or the change is undone.',
   readLastApproved: (version: number) => `Read version ${version}, the last approved one`,
   compare: 'Compare in Confluence',
-  approvedOn: (by: string, time: string) => `${by} on ${time}`,
+  dated: (words: string, time: string) => `${words} on ${time}`,
   validUntil: (when: string) => `Valid until ${when}`,
   wasValidUntil: (when: string) => `Was valid until ${when}`,
 

@@ -62,7 +62,7 @@ describe('a direct request', () => {
   it('once no answer is needed, shows who was asked and when, but only to readers with access', () => {
     const approval = asDirect(approvalOf({ decisions: [[CLEO, 'reject']] }));
 
-    expect(wordsOf(inSlack(approval))).toMatch(/Direct request · .*Rita asked you and Cleo \(<!date/);
+    expect(wordsOf(inSlack(approval))).toMatch(/ · Rita asked you and Cleo \(<!date/);
     expect(wordsOf(inSlack(approval, { hidden: true }))).not.toContain('Cleo');
   });
 

@@ -19,7 +19,7 @@ it('names the requester, the subject and the deadline, and links to the subject'
     'lighthouse.example\nApproval requested\nOPS-1 Open the new bridge',
     'Rita needs your approval by Mon, Mar 2, 10:00 AM UTC.',
     '> On Monday.',
-    'Approval: Change approval\nDue: Mon, Mar 2, 10:00 AM UTC',
+    'Approval: Change approval',
     `Decide in Jira:\n${approval.subject.url}`,
     'You decide in the Approvals panel. Replies to this email don’t reach Rita. To ask a question, add a comment to the work item.',
     '--\nBaton sent this email because you’re asked to decide.',

@@ -33,6 +33,8 @@ const late = (clock: Parameters<typeof stepClock>[0], only = pair, ...commands: 
     later(HOUR_MS, { type: 'tick', reached: reachedInTime([ADA, BEN, CLEO]) }),
   ).next;
 const moderated = { tie: 'moderator', moderator: DEV } as const;
+const listed = (...lines: string[]) => ['Approval: Change approval', ...lines].join('\n');
+const AT = 'on Mon, Mar 2, 9:00 AM UTC';
 const DUE = 'Mon, Mar 2, 10:00 AM UTC';
 
 it.each<[string, string, Approval]>([
@@ -45,11 +47,19 @@ it.each<[string, string, Approval]>([
   ['Vote closed', 'Dev chose “Tuesday”. Votes: Monday 2, Tuesday 2.', voted(moderated, ...two, voteClosing(DEV, 1))],
   ['Rejected', '“Monday” and “Tuesday” were tied, which counts as a rejection.', voted({ tie: 'reject' }, ...two)],
   ['Rejected', '“Never” won, which counts as a rejection. Votes: Never 3, Monday 1.', voted({}, ...threeFor(2))],
-  ['Rejected', 'Rejected by Ben.', played([pair], decision(ADA), decision(BEN, 'reject')).next],
-  ['Approved', 'Approved by Ada.', played([pair], decision(ADA), decision(BEN, 'abstain')).next],
+  [
+    'Rejected',
+    listed(`Ada: Approved ${AT}`, `Ben: Rejected ${AT}`),
+    played([pair], decision(ADA), decision(BEN, 'reject')).next,
+  ],
   [
     'Approved',
-    'Approved by Dev after escalation.',
+    listed(`Ada: Approved ${AT}`, `Ben: Abstained ${AT}`),
+    played([pair], decision(ADA), decision(BEN, 'abstain')).next,
+  ],
+  [
+    'Approved',
+    'Approved after escalation.',
     played(
       [pair],
       staffing([ADA, BEN], { clock: stepClock({ escalations: [{ at: 0, to: DEV }] }) }),
@@ -60,7 +70,7 @@ it.each<[string, string, Approval]>([
   ],
   [
     'Approved',
-    'One: Approved by Ada.\nTwo: Approved by Ben.',
+    listed(`Ada: Approved ${AT} (One)`, `Ben: Approved ${AT} (Two)`),
     played([userStep([ADA], ALL, 'One'), userStep([BEN], ALL, 'Two')], decision(ADA), decision(BEN)).next,
   ],
   [

@@ -113,9 +113,9 @@ it('includes the requester, the subject and the deadline in the text for screen 
 });
 
 it.each([
-  [['Step 1'], 'Change approval. 1 approval needed'],
-  [['Step 1', 'Step 2'], 'Change approval, step 1. 1 approval needed'],
-  [['Step by step', 'Step 2'], 'Change approval, step Step by step. 1 approval needed'],
+  [['Step 1'], 'Change approval. Use the buttons'],
+  [['Step 1', 'Step 2'], 'Change approval, step 1. Use the buttons'],
+  [['Step by step', 'Step 2'], 'Change approval, step Step by step. Use the buttons'],
 ])('names the first of the steps %j only if there are several', (names, facts) => {
   expect(inSlack(made(names.map((name) => userStep([BEN], ANY, name)))).text).toContain(facts);
 });
@@ -127,7 +127,7 @@ describe('a closed step of a pending approval', () => {
   it('shows its result, decisions and tally to an approver who wasn’t needed', () => {
     const { text } = inSlack(closed, { comment: 'Fine.' });
 
-    expect(text).toContain('Managers: Approved by Cleo.');
+    expect(text).toContain('Managers: Approved.');
     expect(text).toContain('1 approved, 1 didn’t decide');
     expect(text).toMatch(/Cleo approved \(.*\): “Fine.”/);
   });
@@ -244,7 +244,7 @@ describe('a message', () => {
     ['Dev decided for you.', made(both, ...inPlace, decision(DEV))],
     ['Dev approved for Ben', made(both, ...inPlace, decision(DEV)), { recipient: CLEO }],
     [`Vote requested: ${TITLE}. “Yes” or “No”? Rita needs your vote.`, made(voting)],
-    ['1 of 3 voted. Also asked: Cleo and Ada. Cleo voted for “Yes” and “No”', made(voting, voteFor(CLEO, 0, 1))],
+    ['1 of 3 voted. Also asked: Ada. Cleo voted for “Yes” and “No”', made(voting, voteFor(CLEO, 0, 1))],
     ['Approval requested: Travel policy.', { ...made(both), subject: page() }],
   ])('says: %s', (words, approval, more) => {
     expect(inSlack(approval, more).text).toContain(words);

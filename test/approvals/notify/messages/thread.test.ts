@@ -26,9 +26,9 @@ it('drops an unsent reply to a decision that was undone', () => {
 
 it.each([
   [{}, 'Approved by Ben and Cleo.'],
-  [{ outdatedAt: START }, 'Approved by Ben and Cleo.\nThe approval is outdated.'],
+  [{ outdatedAt: START }, 'The approval is outdated.'],
   [{ outdatedAt: START, missingSteps: [0] }, expect.stringContaining('The approval is outdated: step')],
-  [{ validity: 'lapsed' as const }, 'Approved by Ben and Cleo.\nThe approval is no longer valid.'],
+  [{ validity: 'lapsed' as const }, 'The approval is no longer valid.'],
 ])('says in a late reply whether the approval still counts (%j)', (since, words) => {
   expect(wordsOf(inThread({ ...approved, ...since }))).toEqual(words);
 });

@@ -505,13 +505,14 @@ const newRequests = (before: Approval, after: Approval) =>
 
 describe('the plan for channels', () => {
   const [FIRST, SECOND] = ['channel-request 0', 'channel-request 1'];
+  const replyIn = (index: number) => `channel-outcome ${index} decided-${START}`;
 
   it.each<Row>([
     ['posts the first step when the approval starts', TWO_STEPS, [], [FIRST]],
     ['posts nothing while a step’s approvers are being looked up', [groupStep()], [], []],
     ['posts a step after its approver lookup', [groupStep()], [staffing([ADA])], [FIRST]],
-    ['updates the message after a decision', TWO_STEPS, [decision(ADA)], [FIRST]],
-    ['updates a closed step’s message, and posts the next step', TWO_STEPS, toBoth, [FIRST, SECOND]],
+    ['updates the message after a decision, and replies', TWO_STEPS, [decision(ADA)], [FIRST, replyIn(0)]],
+    ['updates a closed step’s message, and posts the next step', TWO_STEPS, toBoth, [FIRST, SECOND, replyIn(0)]],
     [
       'posts a resubmitted step again, and updates the old message',
       TWO_STEPS,
@@ -525,16 +526,26 @@ describe('the plan for channels', () => {
       'updates all messages of a closed approval, and posts the outcome',
       full(),
       approved,
-      [SECOND, FIRST, 'channel-outcome 0', 'channel-outcome 1'],
+      [SECOND, FIRST, replyIn(1), 'channel-outcome 0', 'channel-outcome 1'],
     ],
-    ['only updates messages while the outcome can be undone', full({ undoMinutes: 10 }), approved, [SECOND, FIRST]],
+    [
+      'replies only to the decision while it can be undone',
+      full({ undoMinutes: 10 }),
+      approved,
+      [SECOND, FIRST, replyIn(1)],
+    ],
     [
       'posts the outcome once it is final',
       full({ undoMinutes: 10 }),
       [...approved, later(600_000, TICK)],
-      [FIRST, SECOND, 'channel-outcome 0', 'channel-outcome 1'],
+      [FIRST, SECOND, replyIn(1), 'channel-outcome 0', 'channel-outcome 1'],
     ],
-    ['posts no outcome for a step that never opened', full(), [decision(ADA, 'reject')], [FIRST, 'channel-outcome 0']],
+    [
+      'posts no outcome for a step that never opened',
+      full(),
+      [decision(ADA, 'reject')],
+      [FIRST, replyIn(0), 'channel-outcome 0'],
+    ],
   ])('%s', (_name, what, commands, expected) => {
     expect(plannedInChannels(what, ...commands)).toEqual(expected);
   });

@@ -1,0 +1,58 @@
+import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
+import { type Html, html, NOTHING } from '../../base/shared/html';
+import { mailTime } from '../../messaging/templates/mail';
+import { formatPhrase } from '../../messaging/templates/phrase';
+import type { Step } from '../core/model';
+import { ownEarlierRemark, portalNoteFor } from '../core/steps/remarks';
+import { decidedText } from '../core/words';
+import { decisionsIn } from '../notify/messages/message';
+import { lateFileNotes, pastRejectionNotes } from '../notify/remarks';
+import { deadlineZoneOf } from '../notify/words/due';
+import type { ExternalPageContext } from './layout';
+import type { LinkState } from './link-state';
+
+/** What has happened so far, as the page behind a link shows it. It quotes only the reader and the customer. */
+
+type OpenLinkState = Extract<LinkState, { type: 'open' }>;
+
+/** External approvers may be competitors, so they never see each other's addresses. */
+const namesShownTo =
+  ({ nameOf }: ExternalPageContext, reader: PersonId) =>
+  (id: PersonId): string =>
+    isExternal(id) && id !== reader ? 'Another external approver' : nameOf(id);
+
+/** The decisions of all steps, without their comments. */
+export function decisionsOf(context: ExternalPageContext, reader: PersonId): Html {
+  const { approval } = context;
+  const { steps } = approval;
+  const shownAs = namesShownTo(context, reader);
+  const lines = decisionsIn(steps).map(({ id, decider, decision, step }) => {
+    const stepName = steps.length > 1 ? html`<bdi>${step.name}</bdi>: ` : NOTHING;
+    const place = decider === id ? NOTHING : html` for <bdi>${shownAs(id)}</bdi>`;
+    return html`<li>${stepName}<bdi>${shownAs(decider)}</bdi> ${decidedText(step.vote, decision)}${place} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}</li>`;
+  });
+  return html`<h2>Decisions so far</h2>${lines.length === 0 ? html`<p>None yet.</p>` : html`<ul>${lines}</ul>`}`;
+}
+
+/** Rejections in earlier rounds and requests, and files that came after someone's approval. */
+export function backgroundOf(context: ExternalPageContext, { step, person }: OpenLinkState): readonly Html[] {
+  const { approval } = context;
+  const time = (at: Instant) => mailTime(at, deadlineZoneOf(approval, step));
+  const format = { text: String, person: namesShownTo(context, person), time };
+  const notes = [...pastRejectionNotes(approval, approval.steps.indexOf(step), person), ...lateFileNotes(approval)];
+  return notes.map((note) => html`<p dir="auto">${formatPhrase(note, format)}</p>`);
+}
+
+export function ownEarlierComment({ approval, comments }: ExternalPageContext, { step, person }: OpenLinkState): Html {
+  const remark = ownEarlierRemark(approval, approval.steps.indexOf(step), person);
+  const text = remark && comments.get(remark.sequence);
+  const heading = remark?.kind === 'request-changes' ? 'You asked for changes' : 'Your earlier comment';
+  return text ? html`<h2>${heading}</h2><div class="content"><p dir="auto">${text}</p></div>` : NOTHING;
+}
+
+export function portalNote({ approval, nameOf, comments }: ExternalPageContext, step: Step): Html {
+  const note = portalNoteFor(approval, approval.steps.indexOf(step));
+  return note === undefined
+    ? NOTHING
+    : html`<h2>Note from <bdi>${nameOf(note.by)}</bdi></h2><div class="content"><p dir="auto">${comments.get(note.sequence) ?? ''}</p></div>`;
+}
