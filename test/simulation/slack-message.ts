@@ -3,6 +3,7 @@ import type { SlackMessage } from '../../sandbox/slack/slack';
 import { paragraphsOf } from '../support/slack-reading';
 import { CHANNELS, membersOf, slackOf, TEAM, TEAMS } from './cast';
 import type { Plan } from './plan';
+import { DIRECT } from './requests';
 
 type SeenButton = { readonly id: string; readonly value: string };
 
@@ -135,6 +136,9 @@ export const REQUEST_AGAIN = 'request-again';
 const KINDS = ['approve', 'reject', 'request-changes', 'abstain', 'vote'];
 export const kindOfChoice = (id: string) => id.replace(/-form$/, '');
 
+/** The small print of a direct request has no name. It is empty, or begins with one of these. */
+const NO_DEFINITION = /^$|^\d| asked|^(Final at|Requested by|You can undo|Saving|Undoing|Sending)/;
+
 function read(message: SlackMessage, handle: string): SeenMessage {
   const texts = message.blocks.flatMap(textsOf);
   const [title = ''] = texts;
@@ -143,8 +147,9 @@ function read(message: SlackMessage, handle: string): SeenMessage {
   const facts = smallPrint.split(' · ');
   // A page's space and version come first.
   const named = facts[facts.findIndex((fact) => /^Version \d+$/.test(fact)) + 1];
-  const [plan = '', step = ''] = named?.split(', step ') ?? [];
   const buttons = message.blocks.flatMap(buttonsOf);
+  const isDirect = NO_DEFINITION.test(named ?? '') && buttons.some(({ id }) => id === 'open' || id === 'newer');
+  const [plan = '', step = ''] = isDirect ? [DIRECT.name] : (named?.split(', step ') ?? []);
   const shown = message.blocks.flatMap(({ block_id }) => /^(?:actions|reminder)-(\d+)/.exec(block_id)?.[1] ?? [])[0];
   const choices = buttons.filter(({ id }) => KINDS.includes(kindOfChoice(id)) || id === 'withdraw');
   return {

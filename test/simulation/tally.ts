@@ -16,7 +16,7 @@ import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS, START_KINDS } from './own-site
 import type { Facts } from './plan';
 import type { Poll } from './polling';
 import { awaitsAbsentee, FORWARDED } from './promises/absent';
-import { PROGRESS } from './promises/channels';
+import { ANNOUNCED, PROGRESS } from './promises/channels';
 import { type Case, type Evidence, isGone, isMailed, isResentToSlack, type Kind, postsOf } from './promises/evidence';
 import { summariesIn } from './promises/failures';
 import { clicksOwedAnswer } from './promises/one-answer';
@@ -94,6 +94,8 @@ const APPROVAL_KINDS: readonly Kind[] = [
     40,
     ({ day }) => clicksInChannels(day).filter((sent) => !isDecidedOn(day)(sent)).length,
   ],
+  ['reply with the outcome', 4, ({ channels }) => channels.replies.filter(({ text }) => ANNOUNCED.test(text)).length],
+  ['notice of one rejection', 8, rows(({ topic }) => topic === 'one-rejection')],
   ['reply to a decision', 2, ({ channels }) => channels.replies.filter(({ text }) => PROGRESS.test(text)).length],
   ['outcome in a channel', 5, ({ channels }) => channels.replies.length],
   ['channel closed to the app', 3, ({ day }) => day.world.shut.length],

@@ -110,8 +110,14 @@ function countPromises({ rows, plan }: Case, { channels, cases, day }: Evidence)
   ];
 }
 
-/** Matches a reply that ends with a count. Any other claim, such as who is still needed, would not stay true. */
-export const PROGRESS = /\. (\d+ of \d+ \w+|\d+ approvals?|Decided after escalation)\.$/;
+/** Matches a reply that begins with a decision, or with its undoing. */
+export const PROGRESS =
+  /^(A decision no longer counts|\d+ people decided|[^.:“]+ (approved|rejected|abstained|asked for changes|voted for “))(?! automatically)/;
+/** The reply to the last decision gives the outcome too. */
+export const ANNOUNCED = /(Approved|Rejected), (final at|and final)/;
+const PREVENTED = /The approval is (outdated|no longer valid)|doesn’t count while/;
+/** A reply is never updated as the approval goes on, so it must not say who is still needed. */
+const WAITING = /waiting|needed\.$/i;
 
 /** Each reply about progress has a row, and decisions that were made or undone together have at most one. */
 function progressPromises({ rows, entries }: Case, { channels, day }: Evidence): string[] {
@@ -135,8 +141,7 @@ function progressPromises({ rows, entries }: Case, { channels, day }: Evidence):
 }
 
 /**
- * Each decision that still counts is reported in the thread of its step's last request. The decision that closed the
- * approval may be reported by the outcome instead.
+ * Each decision that still counts is reported in the thread of its step's last request.
  */
 function replyPromises({ rows, kept: { approval } }: Case, { channels, day }: Evidence): string[] {
   return approval.steps.flatMap(({ approvers }, step) => {
@@ -151,14 +156,18 @@ function replyPromises({ rows, kept: { approval } }: Case, { channels, day }: Ev
       threads.some((each) => each?.channel === channel && each.ts === threadTs),
     );
     return approvers.flatMap(({ id, decision }) => {
-      if (decision === undefined || decision.at < askedAt || decision.at === approval.closedAt) return [];
+      if (decision === undefined || decision.at < askedAt) return [];
       const handle = handleOf(decision.by ?? id);
       const names = new RegExp(
         `${OUTSIDERS.includes(handle) ? 'external approver' : handle}|a colleague|people decided`,
         'i',
       );
       const isTold = replies.some(
-        ({ postedAt, text }) => postedAt >= decision.at && PROGRESS.test(text) && names.test(text),
+        ({ postedAt, text }) =>
+          postedAt >= decision.at &&
+          PROGRESS.test(text) &&
+          names.test(text) &&
+          (PREVENTED.test(text) || !WAITING.test(text)),
       );
       const isLost = ofStep.some((row) => row.topic === `decided-${decision.at}` && isUnsure(row));
       return isTold || isLost ? [] : [`the decision of ${handle} in step ${step} has no reply`];
@@ -166,7 +175,10 @@ function replyPromises({ rows, kept: { approval } }: Case, { channels, day }: Ev
   });
 }
 
-/** Checks that a final outcome gets exactly one reply, in the thread of the channel's last request. */
+/**
+ * Checks that a final outcome is said once in each channel: with the decision that caused it, or in a reply of its own.
+ * A second reply may only say that the announced outcome was prevented.
+ */
 function endPromises({ rows, kept: { approval } }: Case, { channels, day }: Evidence): string[] {
   const places = new Map<string, StoredRow[]>();
   for (const row of rows) {
@@ -177,15 +189,20 @@ function endPromises({ rows, kept: { approval } }: Case, { channels, day }: Evid
   const isFinal = approval.settled;
   return [...places].flatMap(([channel, requests]) => {
     const threads = requests.map(({ slack }) => slack?.posted?.ts);
-    const said = channels.replies.filter(
-      (each) => each.channel === channel && threads.includes(each.threadTs) && !PROGRESS.test(each.text),
-    );
+    const replies = channels.replies.filter((each) => each.channel === channel && threads.includes(each.threadTs));
+    const own = replies.filter(({ text }) => !PROGRESS.test(text));
+    if (!isFinal) return own.length === 0 ? [] : [`its end is said in ${channel} before it is final`];
+    // An outcome that was undone may have been announced too, so only the last decision's reply counts.
+    const closing = rows.filter(({ topic }) => topic === `decided-${approval.closedAt}`);
+    const withDecision = replies
+      .filter(({ ts }) => closing.some(({ slack }) => slack?.posted?.ts === ts))
+      .filter(({ text }) => ANNOUNCED.test(text) || PREVENTED.test(text));
+    const said = own.some(({ text }) => PREVENTED.test(text)) ? own : [...withDecision, ...own];
     const [ends, strays] = [said.length, straysAmong(day.stage.sandbox, said)];
-    if (!isFinal) return ends === 0 ? [] : [`its end is said in ${channel} before it is final`];
     const outcomes = rows.filter(
       (row) => row.kind === 'channel-outcome' && row.topic === undefined && row.slack?.channel?.id === channel,
     );
-    const isLost = outcomes.some(isUnsure) || !requests.some(isPosted);
+    const isLost = [...outcomes, ...closing].some(isUnsure) || !requests.some(isPosted);
     const isShut = requests.some(({ createdAt: postedAt }) => isCutOff(day, { team: TEAM, channel, postedAt }));
     const hasMovedOn = requests.every((request) => rows.some((row) => leavesChannel(request, row, day)));
     const isMissing = ends === 0 && !isLost && !isShut && !hasMovedOn;

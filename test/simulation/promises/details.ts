@@ -26,13 +26,25 @@ export function detailPromises(evidence: Evidence): string[] {
     ),
     // The answer to their own question is typed like any remark, and is meant for them.
     ...emailsTo(OUTSIDERS, evidence).flatMap(({ reader, versions }) =>
-      versions.some(({ text }) => COMMENT.test(text) && !text.startsWith('Question answered'))
+      versions.some(
+        ({ text }) => COMMENT.test(withoutOwnWords(text, reader, evidence)) && !text.startsWith('Question answered'),
+      )
         ? [`${reader} gets a comment`]
         : [],
     ),
     ...toColleagues(evidence).flatMap((reading) => confidential.flatMap((each) => leakOf(each, reading, evidence))),
   ].map((text) => `details: ${text}`);
 }
+
+/** A person who is asked again reads what they wrote the last time. */
+const withoutOwnWords = (text: string, reader: string, { cases }: Evidence): string =>
+  cases
+    .flatMap(({ entries }) => entries)
+    .flatMap(({ event }) => (event.by === `mailto:${emailOf(reader)}` && event.comment ? [String(event.comment)] : []))
+    .reduce(
+      (rest, own) => rest.replaceAll(`You wrote: “${own}”`, '').replaceAll(`You asked for changes: “${own}”`, ''),
+      text,
+    );
 
 /** The reader could open the subject at some time after both the text and the message came to exist. */
 function leakOf({ text, place, at }: Confidential, reading: ColleagueReading, { day }: Evidence): string[] {

@@ -52,10 +52,21 @@ function newsOf(scene: Scene): Notice | undefined {
     const holder = String(event.from ?? event.who);
     return { topic: 'place-taken', to: holder === event.by || holder.includes('@') ? [] : [holder] };
   }
+  if (event.type === 'decision.made') return rejectionNewsOf(scene);
   if (event.type !== 'approval.closed' || actor === requester || isFailedEdit(each, event)) return undefined;
   const { afterEdit, cancelled } = each.kept.approval;
   const needsNoWord = afterEdit === 'renewal' && (event.outcome === 'approved' || cancelled === 'edit-undone');
   return needsNoWord ? undefined : { topic: 'outcome', to: [caretakerOf(scene)] };
+}
+
+/** If the approval has ended since, its outcome may have told of the rejection instead. */
+function rejectionNewsOf(scene: Scene): Notice | undefined {
+  const { each, entry } = scene;
+  if (entry.event.kind !== 'reject') return undefined;
+  const hasEnded = each.entries.slice(entry.sequence).some(({ event }) => event.type === 'approval.closed');
+  return hasEnded || entry.actor === caretakerOf(scene)
+    ? undefined
+    : { topic: 'one-rejection', to: [caretakerOf(scene)] };
 }
 
 /** "Not approved" then takes the place of the outcome. */
