@@ -17,7 +17,12 @@ export const withAttachments = (item: WorkItemRecord, attachment: readonly Attac
   custom: { ...item.custom, attachment },
 });
 
-export function newAttachment({ store, beans, clock }: JiraSite, filename: string, author: string): Attachment {
+export function newAttachment(
+  { store, beans, clock }: JiraSite,
+  filename: string,
+  author: string,
+  size = 48_213,
+): Attachment {
   const id = store.nextAttachmentId();
   return {
     self: `${beans.api}/attachment/${id}`,
@@ -25,7 +30,7 @@ export function newAttachment({ store, beans, clock }: JiraSite, filename: strin
     filename,
     author: beans.userById(author),
     created: jiraTime(clock.now()),
-    size: 48_213,
+    size,
     mimeType: getMimeType(filename) ?? 'application/octet-stream',
     content: `${beans.api}/attachment/content/${id}`,
   };

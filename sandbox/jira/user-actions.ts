@@ -15,7 +15,7 @@ export type JiraUserActions = {
   raise(project: string, fields: Readonly<Record<string, unknown>>, by: string): { id: string; key: string };
   delete(idOrKey: string, by: string): void;
   /** Uploads a file. Jira has no versions of files, so an earlier one with the same name stays. */
-  attach(idOrKey: string, name: string, by: string): void;
+  attach(idOrKey: string, name: string, by: string, bytes?: number): void;
   /** Deletes the oldest file with this name. */
   detach(idOrKey: string, name: string, by: string): void;
   /** Sets a security level with these members. Removes the level if no readers are given. */
@@ -80,9 +80,9 @@ export function createUserActions(site: JiraSite): JiraUserActions {
       const [item, actor] = [itemOf(idOrKey), actorOf(by)];
       deleteItem(site, actor, item);
     },
-    attach(idOrKey, name, by) {
+    attach(idOrKey, name, by, bytes) {
       const [item, actor] = [itemOf(idOrKey), actorOf(by)];
-      const file = newAttachment(site, name, by);
+      const file = newAttachment(site, name, by, bytes);
       commit(site, actor, item, withAttachments(item, [...attachmentsOf(item), file]));
       events.attachment('created', actor, item, file);
     },

@@ -1,5 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { defaultWorld } from '../../../sandbox/world/world';
+import { attachedFiles } from '../../../src/site/subjects/content/attached-files';
+import { isIntact, markOf } from '../../../src/site/subjects/core/attachments';
 import { askOutsider } from '../../support/outsiders';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type PersonName, RELEASES, SHOP_1, step, TEAM } from '../../support/story';
@@ -334,4 +336,52 @@ it('names a later file in the panel, and leaves the gate open', async () => {
     links: [{ name: 'invoice.pdf' }],
   });
   expect(await story.move('SHOP-1', ADA, FINISH)).toBe('Done');
+});
+
+describe('a picture that is attached again', () => {
+  const LOGO = 'image001.png';
+
+  it.each([LOGO, 'image001 (0b1c2d3e-1111-2222-3333-444455556666).png'])('is no change as %s', async (name) => {
+    const story = await ask([LOGO]);
+    const request = story.request();
+    await story.edit(`+${name}`);
+    expect(story.request()).toBe(request);
+
+    await story.approveAll();
+    await story.edit(`+${name}`);
+    expect([story.changes(), (await story.approval()).state]).toEqual([0, 'approved']);
+    expect(JSON.stringify(await story.approval())).not.toContain('Added after');
+
+    await story.edit('+invoice.pdf');
+    await story.start('Order');
+    expect(story.request()).not.toMatch(/replaced|Removed/);
+  });
+
+  it.each<[string, string, number | undefined, object]>([
+    ['has another size', LOGO, 9_000, {}],
+    ['isn’t compressed', 'plan.bmp', undefined, {}],
+    ['falls under a policy that counts every upload', LOGO, undefined, { parts: ['attachment'] }],
+  ])('is a change if it %s', async (_, name, bytes, policy) => {
+    const story = await ask([name], policy);
+    story.sandbox.jira.attach('SHOP-1', name, ADA, bytes);
+    await story.sandbox.drain();
+    expect(story.request()).toContain('(replaced)');
+  });
+
+  it('is a change once the original is removed', async () => {
+    const story = await ask([LOGO]);
+    await story.approveAll();
+    await story.edit(`+${LOGO}`, `-${LOGO}`);
+    expect(await story.move('SHOP-1', ADA, FINISH)).toContain('is outdated');
+  });
+
+  it('keeps the mark of an older record intact, which counted it', () => {
+    const mark = markOf([1, 2].map((id) => ({ id, name: LOGO })));
+    const logos = (...ids: number[]) => attachedFiles(ids.map((id) => ({ id, filename: LOGO, size: 500 })));
+    expect([logos(1, 2), logos(1, 2, 3), logos(2, 3)].map((files) => isIntact(mark, files))).toEqual([
+      true,
+      true,
+      false,
+    ]);
+  });
 });

@@ -1,4 +1,5 @@
 import { asRecord } from '../../../base/shared/parse';
+import { uploadedName } from '../core/attachments';
 import type { AttachedFile } from '../core/model';
 import { type Tree, walk } from './tree';
 
@@ -8,13 +9,31 @@ const entriesOf = (value: unknown): readonly Readonly<Record<string, unknown>>[]
 const asText = (name: string): string => name.replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' ').replaceAll('[~', '[ ~');
 
 /** The files in the field `attachment`, oldest first. One that a transition is about to add may have no ID yet. */
-export const attachedFiles = (value: unknown): readonly AttachedFile[] =>
-  entriesOf(value)
-    .map(({ id, filename }) => ({
+export function attachedFiles(value: unknown): readonly AttachedFile[] {
+  const uploads = entriesOf(value)
+    .map(({ id, filename, size }) => ({
+      size: Number(size),
       id: Number(id) > 0 ? Number(id) : Number.MAX_SAFE_INTEGER,
       name: asText(String(filename ?? id)),
     }))
     .sort((one, other) => one.id - other.id);
+  return foldRepeatedPictures(uploads);
+}
+
+/** Only compressed formats, because a BMP, TIFF, or SVG can easily keep its size through an edit. */
+const PICTURE = /\.(?:png|jpe?g|gif|webp)$/;
+
+/** Every emailed reply attaches the pictures in its signature again. */
+function foldRepeatedPictures(uploads: readonly (AttachedFile & { readonly size: number })[]): readonly AttachedFile[] {
+  const files = new Map<string | number, AttachedFile>();
+  for (const [index, { size, ...file }] of uploads.entries()) {
+    const name = uploadedName(file);
+    const key = PICTURE.test(name) && size > 0 ? `${size} ${name}` : index;
+    const original = files.get(key);
+    files.set(key, original ? { ...original, repeats: [...(original.repeats ?? []), file.id] } : file);
+  }
+  return [...files.values()];
+}
 
 /** A transition's screen can only add files, so one that its payload leaves out is still there. */
 export function withUploads(stored: unknown, edited: unknown): readonly unknown[] {

@@ -30,7 +30,16 @@ export const uploadedName = ({ name }: AttachedFile): string =>
 /** What is left of the mark's files, and later uploads under their names. */
 export function coveredBy(mark: string, files: Files): Files {
   const names = new Set(files.filter(({ id }) => id <= lastIdIn(mark)).map(uploadedName));
-  return files.filter((file) => names.has(uploadedName(file)));
+  const covered = files.filter((file) => names.has(uploadedName(file)));
+  // The mark of an older record includes the repeated pictures of its time.
+  const formerlyCovered = withRepeats(covered, lastIdIn(mark));
+  return markOf(formerlyCovered) === mark ? formerlyCovered : covered;
+}
+
+/** Lists each upload of a repeated picture as a file of its own. */
+export function withRepeats(files: Files, lastId = Number.POSITIVE_INFINITY): Files {
+  const repeated = files.flatMap(({ name, repeats = [] }) => repeats.map((id) => ({ id, name })));
+  return [...files, ...repeated.filter(({ id }) => id <= lastId)].sort((one, other) => one.id - other.id);
 }
 
 export const isIntact = (mark: string, files: Files): boolean => markOf(coveredBy(mark, files)) === mark;
@@ -78,8 +87,12 @@ export function alsoWatching(basis: Fingerprint, digest: string, mark: string, f
 }
 
 /** For comparisons, which also show the files that came too late to be a change. */
-export const withAllFiles = (fingerprint: Fingerprint, policy: ContentPolicy, files: Files | undefined): Fingerprint =>
-  files && watchesFiles(policy) ? withPart(fingerprint, markOf(files), files) : fingerprint;
+export function withAllFiles(fingerprint: Fingerprint, policy: ContentPolicy, files: Files | undefined): Fingerprint {
+  if (files === undefined || !watchesFiles(policy)) return fingerprint;
+  const mark = markIn(fingerprint);
+  const hasAllFiles = markOf(withRepeats(files, lastIdIn(mark))) === mark;
+  return withPart(fingerprint, hasAllFiles ? mark : markOf(files), files);
+}
 
 /** Brings changed content up to date with the files that someone has since approved along with it. */
 export function withApprovedFiles(content: Fingerprint, basis: Fingerprint, policy: ContentPolicy): Fingerprint {

@@ -78,7 +78,12 @@ export const MAX_PAGE_MB = 2;
 export const MAX_ATTACHMENTS = 4_999;
 export const OVER_PAGE_LIMITS = `over ${MAX_PAGE_MB} MB of text and formatting or over ${MAX_ATTACHMENTS} attachments`;
 
-export type AttachedFile = { readonly id: number; readonly name: string };
+export type AttachedFile = {
+  readonly id: number;
+  readonly name: string;
+  /** The IDs of later uploads of the same picture, which aren't listed as files of their own. */
+  readonly repeats?: readonly number[];
+};
 
 export type PageIdentity = { readonly id: string; readonly title: string; readonly spaceKey: string };
 

@@ -6,7 +6,7 @@ import { ERASED, erasedIn } from '../../people/erased';
 import { filesInTree } from '../content/attached-files';
 import { fingerprintWithSameScheme, shortHashOf } from '../content/fingerprint';
 import type { Tree } from '../content/tree';
-import { ATTACHMENT } from '../core/attachments';
+import { ATTACHMENT, watchesFiles, withRepeats } from '../core/attachments';
 import { changedFiles } from '../core/comparison/changed-files';
 import type { ChangedLine, Passage } from '../core/document';
 import type { ContentChange, ContentPolicy, Fingerprint, SubjectState } from '../core/model';
@@ -50,13 +50,17 @@ export async function compareWithEarlier(
     if (before === undefined)
       return [{ change: withoutPartialQuote(change, earlier.from, state), passages: [], lines: [], gap: 'unknown' }];
     if (part === ATTACHMENT) {
-      const files = changedFiles(filesInTree(before), content.attachments ?? []);
+      const files = changedFiles(filesInTree(before), comparedFiles(state, earlier.policy));
       return [{ ...files, passages: files.lines }];
     }
     return [changedText(change, before, shownTreeOf(content, part))];
   });
   return { texts: await masked(deps, texts), isVerified: subject.kind === 'page' && trees !== undefined };
 }
+
+/** A policy that lists the field counts every upload, even of a repeated picture. */
+const comparedFiles = ({ content: { attachments = [] } }: SubjectState, policy: ContentPolicy) =>
+  watchesFiles(policy) ? attachments : withRepeats(attachments);
 
 function changedText(change: ContentChange, before: Tree, after: Tree): ChangedText {
   const { part, name } = change;

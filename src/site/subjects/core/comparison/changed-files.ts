@@ -1,4 +1,4 @@
-import { ATTACHMENT, ATTACHMENTS, uploadedName } from '../attachments';
+import { ATTACHMENT, ATTACHMENTS, uploadedName, withRepeats } from '../attachments';
 import type { ChangedLine } from '../document';
 import type { AttachedFile, ContentChange } from '../model';
 import { RANKS } from './changed-lines';
@@ -15,7 +15,7 @@ export function changedFiles(before: Files, after: Files): { change: ContentChan
   const uploads = onlyIn(after, before);
   const [oldNames, newNames] = [new Set(before.map(uploadedName)), new Set(uploads.map(uploadedName))];
   const replaced = uploads.filter((file) => oldNames.has(uploadedName(file)));
-  const removed = onlyIn(before, after).filter((file) => !newNames.has(uploadedName(file)));
+  const removed = onlyIn(before, withRepeats(after)).filter((file) => !newNames.has(uploadedName(file)));
   const all = [
     ...replaced.map(({ name }) => ({ before: name, after: name })),
     ...removed.map(({ name }) => ({ before: name, after: '' })),
