@@ -4,7 +4,7 @@ import { retryAt } from '../../base/ledger/judge';
 import type { CommandId } from '../../base/ledger/record';
 import type { TaskQueue } from '../../base/ports';
 import type { AccountId, ApprovalId, Instant } from '../../base/shared/brand';
-import { DAY_MS } from '../../base/shared/durations';
+import { DAY_MS, MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { ConflictError, describeError, PausedError, PermanentError, TransientError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
@@ -18,6 +18,8 @@ import { trustsItsAccess } from '../core/commands/follow-subject';
 import { asksCustomerForChanges, unpromptedQuestions } from '../core/customer';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
 import { followsEdits, needsReadAtVisit } from '../core/deadlines/due';
+import { endUndoTime, undoEndsAt } from '../core/deadlines/undo-time';
+import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { isPortalRequest } from '../core/steps/stand-in';
@@ -62,6 +64,12 @@ const MAX_CONCURRENT = 4;
 const MAX_RUNS = 4;
 /** Kept short because a person is waiting for the answer. */
 const LONGEST_WAIT_MS = 60_000;
+const SETS_UNDO_TIME: readonly ApprovalEvent['type'][] = [
+  'step.closed',
+  'approval.closed',
+  'decision.withdrawn',
+  'undo.extended',
+];
 
 /** The entry points that process an approval: commands, the relay, deadlines, product events and panel visits. */
 export function createApprovalUpkeep(deps: Deps) {
@@ -88,12 +96,31 @@ export function createApprovalUpkeep(deps: Deps) {
     return outcome;
   }
 
-  /** Called by the sweep when something is due. */
+  /** Called by the sweep when something is due, or by a task that was queued for that time. */
   async function run(id: ApprovalId): Promise<void> {
     const stored = await approvals.load(id);
     if (stored === undefined || (await putOffRoutine(stored))) return;
-    const { owed } = await renewAfterEdit(deps, process, await advance(stored));
+    const { state, owed } = await followUndoTime(await renewAfterEdit(deps, process, await advance(stored)));
     if (owed.length > 0) await approvals.queueRelay(id);
+    await queueUndoEnd(state);
+  }
+
+  const followUndoTime = (stored: StoredApproval): Promise<StoredApproval> =>
+    approvals.records.untilSaved(stored, async (current) => {
+      const ended = endUndoTime(current.state, clock.now());
+      if (ended === undefined) return current;
+      return approvals.records.save(current, [{ ...ended, cause: { correlation: deps.correlation } }], clock.now());
+    });
+
+  /** An outcome is final at the time that Baton named. If a task can't wait that long, its run queues the next one. */
+  async function queueUndoEnd(approval: Approval): Promise<void> {
+    const at = undoEndsAt(approval);
+    if (at !== undefined && at > clock.now()) await queueRun(approval.id, at);
+  }
+
+  function queueRun(id: ApprovalId, at: Instant): Promise<void> {
+    const delaySeconds = Math.min(MAX_DELAY_SECONDS, Math.max(0, Math.ceil((at - clock.now()) / 1_000)));
+    return queue.push('commands', upkeepTask.of({ type: 'upkeep', upkeep: id }), delaySeconds);
   }
 
   /** While the quota is low, routine lookups wait for its reset. The time is stored, so that the sweep skips them. */
@@ -116,8 +143,11 @@ export function createApprovalUpkeep(deps: Deps) {
     const reads = followsEdits(stored.state) && stored.owed.some(({ event }) => event.type === 'approval.started');
     const advanced = await planQuestionPrompts(await planPrompts(await advance(stored, { reads })));
     // A request must show its due date. If this write fails, the events stay owed, and no request goes out.
-    const current = await approvals.records.untilSaved(advanced, (each) => startClocks(deps, each));
+    const current = await approvals.records.untilSaved(await followUndoTime(advanced), (each) =>
+      startClocks(deps, each),
+    );
     await queueNextRequest(current);
+    if (current.owed.some(({ event }) => SETS_UNDO_TIME.includes(event.type))) await queueUndoEnd(current.state);
     try {
       return isRenewing(current) ? await updateListing(deps, await renew(deps, current)) : current;
     } catch (error) {
@@ -131,8 +161,7 @@ export function createApprovalUpkeep(deps: Deps) {
   async function queueNextRequest({ state, owed }: StoredApproval): Promise<void> {
     const times = state.steps.flatMap((step) => (step.status === 'open' ? (step.nextRequest?.at ?? []) : []));
     if (times.length === 0 || !owed.some(({ event }) => event.type === 'content.changed')) return;
-    const delaySeconds = Math.max(0, Math.ceil((Math.min(...times) - clock.now()) / 1_000));
-    await queue.push('commands', upkeepTask.of({ type: 'upkeep', upkeep: state.id }), delaySeconds);
+    await queueRun(state.id, Math.min(...times));
   }
 
   /** If a product doesn't respond, clicks and deadlines wait, but owed events are still relayed. */

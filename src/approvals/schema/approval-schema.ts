@@ -522,6 +522,8 @@ const terms = {
   startedClosed: optionalTrue,
   /** When Baton saw that the subject was closed after the start. Kept up to date until the outcome is final. */
   subjectClosedAt: optionalInstant,
+  /** The last time limit for an undo that passed while the approval was open. Only messages depend on it. */
+  undoEndedAt: optionalInstant,
   /** Routine lookups and reads aren't due before this time, because Atlassian's quota was nearly used up. */
   routineAfter: optionalInstant,
   /** Questions that external approvers have asked the requester. */

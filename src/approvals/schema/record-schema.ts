@@ -193,6 +193,7 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('step.extended'), ...onStep, dueAt: instant }),
     /** A pause extended the undo window for the decision that closed the step. */
     z.object({ type: z.literal('undo.extended'), ...onStep, until: instant }),
+    z.object({ type: z.literal('step.undo-ended'), ...onStep }),
     z.object({ type: z.literal('subject.closed') }),
     z.object({ type: z.literal('subject.reopened') }),
     /** A security level or a move has shut the outsiders out, or no longer does. */

@@ -166,6 +166,8 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
       return [`${step} got more time, because Atlassian’s hourly API limit had paused Baton`];
     case 'undo.extended':
       return ['The time to undo was extended, because Atlassian’s hourly API limit had paused Baton'];
+    case 'step.undo-ended':
+      return [`The time to undo the decision in ${step} ended`];
     case 'step.asked-again':
       return [`${step} asked its approvers again after the change`];
     case 'steps.moved':

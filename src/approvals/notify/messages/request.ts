@@ -308,11 +308,10 @@ function nextActionText(source: MessageSource, step: Step): Phrase {
     : phrase`Waiting for ${namesFor(row.recipient, waiting)}.`;
 }
 
-/**
- * Ignores the undo time limit, because messages aren't updated as time passes. The message states the limit instead.
- */
+/** A message has no clock, so the record says whether the time to undo has ended. */
 function undoableDecision({ approval, row }: MessageSource, step: Step, reader: PersonId): Decision | undefined {
   const decision = decisionOf(step, reader);
-  const undone = decision && withdraw(approval, { type: 'withdraw', by: reader, step: row.step }, decision);
+  const at = Math.max(decision?.at ?? 0, approval.undoEndedAt ?? 0);
+  const undone = decision && withdraw(approval, { type: 'withdraw', by: reader, step: row.step }, { ...decision, at });
   return undone?.ok ? decision : undefined;
 }

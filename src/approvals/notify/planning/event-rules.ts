@@ -124,6 +124,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'step.reminders-ended': {},
   'step.extended': { steps: ownStep },
   'undo.extended': { steps: ownStep },
+  'step.undo-ended': { steps: ownStep },
   'step.asked-again': { steps: ownStep, startsNewRound: isOwnStep },
   'content.changed': {
     steps: allOpened,

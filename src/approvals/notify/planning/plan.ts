@@ -247,10 +247,13 @@ function subjectUpdates(approval: Approval, events: readonly NumberedEvent[]): r
   ];
 }
 
+const ONLY_FOR_MESSAGES: readonly ApprovalEvent['type'][] = ['turns.changed', 'step.undo-ended'];
+
 /** Such events change no verdict, and Baton can't write to a subject that it can't read. */
 const areOnlyAboutTurns = ({ status }: Approval, events: readonly NumberedEvent[]): boolean =>
   events.every(
-    ({ event: { type } }) => type === 'turns.changed' || (type === 'subject.unreadable' && status !== 'pending'),
+    ({ event: { type } }) =>
+      ONLY_FOR_MESSAGES.includes(type) || (type === 'subject.unreadable' && status !== 'pending'),
   );
 
 /** The labels are first added by effects. After that, every event that changes the state updates them. */
