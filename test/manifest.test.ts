@@ -145,6 +145,7 @@ const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({
   pageAsApp: () => confluence.pageAsApp('50001'),
   shownPage: () => confluence.shownPage('viewer', '50001', {}),
   pageAttachments: () => confluence.pageAttachments('viewer', '50001'),
+  pageVersionTime: () => confluence.pageVersionTime('50001', 1),
   pageVersions: () => confluence.pageVersions('50001'),
   addPageLabel: () => confluence.addPageLabel('50001', 'x'),
   removePageLabel: () => confluence.removePageLabel('50001', 'x'),

@@ -83,7 +83,8 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     // Delivery resolves notices along with other rows, and this event may have planned none.
     if (owed.some(({ event }) => event.type === 'turns.changed'))
       await services.queue.push('delivery', { record: stored.id, rows: [] });
-    if (owed.some(({ event }) => event.type === 'approval.shelved')) await redrawAll(services, present);
+    if (owed.some(({ event }) => event.type === 'approval.shelved' || event.type === 'quotes.removed'))
+      await redrawAll(services, present);
     await noteLeftOut(services, present, leftOutBy(stored.state, owed));
     const onSubject = lastRead ?? (await read());
     await publish(approvalPublication(stored, owed, forScripts(stored.state, statesOf(onSubject), clock.now())));
@@ -163,7 +164,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
 /**
  * These events never change whether an approval counts as approved. If they close it, a separate event reports that.
  */
-const WITHIN_STEPS = /^(step|decision|question|approver|requester|command|line|turns)\./;
+const WITHIN_STEPS = /^(step|decision|question|approver|requester|command|line|turns|quotes)\./;
 
 const mayChangeState = ({ event }: { readonly event: ApprovalEvent }): boolean => !WITHIN_STEPS.test(event.type);
 

@@ -7,6 +7,7 @@ import type { Pass } from './events/backfill/backfill';
 import type { WaitingStarts } from './events/waiting-starts';
 import type { DryRunner } from './process/dry-run';
 import type { Outsiders } from './process/outsiders';
+import type { VisitCheck } from './process/version-check';
 import { type Approvals, createApprovals } from './store/approvals';
 import { createApprovalQueries } from './store/store';
 
@@ -22,8 +23,16 @@ export function createApprovalServices(services: Services) {
   const storedOn = async (subject: SubjectKey) => queries.byIds((await subjectIndex.load(subject)).approvals);
 
   const baselines = onDemand(async () =>
-    (await import('./process/baselines')).createBaselines({ ...services, storedOn }),
+    (await import('./process/baselines')).createBaselines({ ...services, approvals, storedOn }),
   );
+  const checkVersions: VisitCheck = async (stored, read) =>
+    read.version === undefined || stored.length === 0
+      ? stored
+      : (await import('./process/version-check')).checkVersionsAtVisit(
+          { ...services, approvals, storedOn },
+          stored,
+          read,
+        );
   const reading = onDemand(async () => (await import('./process/reading')).createReading({ baselines }));
   const approvals: Approvals = createApprovals({ ...services, subjectIndex, confinement, baselines });
   const definitions = onDemand(async () =>
@@ -202,6 +211,7 @@ export function createApprovalServices(services: Services) {
     currentOn,
     refusedStarts,
     dryRun,
+    checkVersions,
     reading,
     remarks,
     inboxOf,

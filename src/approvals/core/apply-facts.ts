@@ -35,8 +35,11 @@ export function applyFacts(
   const listed = followFiles(shown, reading, after.now.sequence);
   const isNewRound = events.some((each) => each.type === 'content.changed' && each.meaning === 'ask-again');
   const next = isNewRound ? watchFiles(listed.next, listedMark(listed.next), reading) : listed.next;
-  return followTurns(run, append(after, { ...listed, next }), reading);
+  return followTurns(run, append(after, { ...listed, next: withQuoteSources(next, reading) }), reading);
 }
+
+const withQuoteSources = (approval: Approval, { checkedVersion }: SubjectReading): Approval =>
+  checkedVersion ? { ...approval, checkedVersion } : approval;
 
 /** Applies the facts that determine which steps are open, and therefore which need an approver lookup. */
 export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReading): ApprovalRun {

@@ -67,9 +67,13 @@ export const TRIAL = toDefinitionId('trial');
  */
 export const isTrial = ({ definition }: Approval): boolean => definition.id === TRIAL;
 
+/** The page version of the current content, in today's numbering. Use it to compare versions, and not to name one. */
+export const currentVersion = ({ basis, changed }: Approval): number =>
+  (changed ? changed.content : basis)?.renumbered ?? (changed ?? basis).version ?? 0;
+
 /** The latest page version that Baton has compared with the approval. */
 export const lastComparedVersion = (approval: Approval): number =>
-  Math.max(currentContent(approval).version ?? 0, approval.unchangedIn ?? 0);
+  Math.max(currentVersion(approval), approval.unchangedIn ?? 0);
 
 /** Whether a decision or silence that still counts applied to different content. False if the policy allows that. */
 export function hasConsentToOtherContent({ steps, terms, basis }: Approval, digest: string, except: number): boolean {

@@ -19,6 +19,8 @@ export type SubjectReading = {
   readonly content: Fingerprint;
   /** The comparisons with `content`, if it is about to become the approval's. */
   readonly baselines?: Approval['baselines'];
+  /** Set if the page has a version that is new to the approval, and deleted versions have been dealt with. */
+  readonly checkedVersion?: Approval['checkedVersion'];
   /** Whether every edit since the last read was minor. */
   readonly isMinor: boolean;
   /** The authors of the page versions that are new to the approval, oldest first. */

@@ -11,6 +11,7 @@ import type { SubjectState } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
 import { currentContent } from '../core/approval';
 import type { ApprovalRefusal } from '../core/command';
+import { needsVersionCheck } from '../core/content/deleted-versions';
 import { isPastMovableLimit } from '../core/deadlines/extend';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
@@ -199,6 +200,7 @@ const digestOf = ({ basis, terms }: Approval, { content }: SubjectState): string
 
 const isRecorded = (approval: Approval, state: SubjectState): boolean =>
   state.subject.container === approval.subject.container &&
+  !needsVersionCheck(approval, state.content) &&
   state.subject.title === approval.subject.title &&
   (approval.terms.changes.onChange === 'ignore' || digestOf(approval, state) === currentContent(approval).digest);
 

@@ -43,7 +43,7 @@ function describe(approval: Approval, entry: AuditEntry): Description | undefine
     kind: 'event',
     on: approval.subject,
     text: historyText(approval, event),
-    quote: quoteIn(event),
+    quote: quoteIn(approval, event, entry.sequence),
     remark: remarkIn(event),
     rule: { name, version },
     content: approved && { fingerprint: approved.fingerprint, version: approved.version },

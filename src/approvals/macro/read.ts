@@ -15,7 +15,7 @@ import { approvedAmong, currentAmong, type SignOffReader, toEarlierSignOffs, toS
 
 type SignOffDeps = Pick<
   ApprovalServices,
-  'clock' | 'log' | 'confluence' | 'subjects' | 'approvals' | 'upkeep' | 'storedOn'
+  'clock' | 'log' | 'confluence' | 'subjects' | 'approvals' | 'upkeep' | 'storedOn' | 'checkVersions'
 >;
 
 type SignOffRequest = {
@@ -103,17 +103,19 @@ export function createReadSignOffs(deps: SignOffDeps) {
 
   return async function readSignOffs(request: SignOffRequest): Promise<SignOffsResult | undefined> {
     // The records are loaded first, so that the page is never older than what they have seen.
-    const stored = await storedOn(request.page);
+    const loaded = await storedOn(request.page);
     const latest = await readPage({ ...request, version: undefined });
     if (latest === undefined) {
       // The page may be hidden from Baton rather than from the reader.
       await deps.approvals.queueRead(
-        statesOf(stored)
+        statesOf(loaded)
           .filter(trustsItsAccess)
           .map(({ id }) => id),
       );
       return undefined;
     }
+    const { number, createdAt } = latest.version;
+    const stored = await deps.checkVersions(loaded, { version: number, versionAt: Date.parse(createdAt) });
     const pageVersion = Math.min(request.version ?? latest.version.number, latest.version.number);
     const read = pageVersion < latest.version.number ? readEarlier : readCurrent;
     const compiled =

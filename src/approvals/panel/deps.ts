@@ -24,6 +24,7 @@ import type { DryRunner } from '../process/dry-run';
 import type { RequestDeps } from '../process/request';
 import type { Roles } from '../process/roles';
 import type { ApprovalUpkeep } from '../process/upkeep';
+import type { VisitCheck } from '../process/version-check';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import type { PreviewDelivery } from '../views/delivery-preview';
@@ -47,6 +48,7 @@ export type PanelDeps = RequestDeps & {
   people: { resolvePerson: ResolvePerson };
   delegations: Pick<Delegations, 'rulesOf' | 'save' | 'remove'>;
   delegationsChanged: DelegationChange;
+  checkVersions: VisitCheck;
   upkeep: Pick<ApprovalUpkeep, 'handle' | 'visit'>;
   rows: Pick<NotificationStore, 'requestsOf' | 'loadAll'>;
   retryAction: (approval: Approval, retry: { by: AccountId; index: number }) => Promise<RetryOutcome>;

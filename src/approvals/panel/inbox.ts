@@ -70,6 +70,7 @@ const textOf = ({ approval, index }: WaitingApproval): string | undefined =>
     approval.edits && seenOf(approval),
     approval.baselines?.[0]?.read,
     approval.attachments?.mark,
+    approval.quotesFrom,
     approval.note?.comment,
     approval.restart?.reason,
     approval.listing?.rejected && earlierApprovalsKey(approval.listing),

@@ -33,10 +33,12 @@ export function createSubjectCalls(deps: PanelContext) {
   const { access, definitions } = deps;
 
   const approvalsOn = async (
-    { subject, version }: ShownSubject,
+    { subject, version, versionAt }: ShownSubject,
     { accountId }: Viewer,
   ): Promise<readonly StoredApproval[]> =>
-    inParallel(1, await deps.storedOn(subject), (each) => deps.upkeep.visit(each, accountId, version));
+    inParallel(1, await deps.checkVersions(await deps.storedOn(subject), { version, versionAt }), (each) =>
+      deps.upkeep.visit(each, accountId, version),
+    );
 
   async function readSubject(viewer: Viewer): Promise<Result<SubjectState, RefusedAnswer>> {
     const { place, siteUrl, space } = viewer;

@@ -6,6 +6,7 @@ import type { Access } from '../../site/subjects/core/access';
 import { type ShownSubject, type Subject, subjectRef } from '../../site/subjects/core/model';
 import type { Viewer } from '../../site/subjects/viewer';
 import { isDeleted } from '../core/approval';
+import { hasUncheckedVersion } from '../core/content/deleted-versions';
 import type { Approval } from '../core/model';
 import { actingRequester } from '../core/steps/stand-in';
 import { deciderOf, isDelegate } from '../core/steps/steps';
@@ -51,7 +52,9 @@ export function createViewerAccess({
   clock,
   subjects,
   approvals,
-}: Pick<PanelDeps, 'clock' | 'subjects' | 'approvals'>) {
+  storedOn,
+  checkVersions,
+}: Pick<PanelDeps, 'storedOn' | 'checkVersions' | 'clock' | 'subjects' | 'approvals'>) {
   async function subject(viewer: Viewer): Promise<Result<ShownSubject, RefusedAnswer>> {
     const { place, siteUrl } = viewer;
     const state = 'id' in place ? await subjects.load(place, siteUrl) : undefined;
@@ -67,7 +70,7 @@ export function createViewerAccess({
     const [state, stored] = await Promise.all([subject(viewer), find(id)]);
     if (!state.ok) return state;
     if (stored === undefined || !isSameSubject(stored.state.subject, state.value.subject)) return err(notFound(viewer));
-    return ok({ stored, state: state.value });
+    return ok(await toVisible(stored, state.value));
   }
 
   async function ownApproval(viewer: Viewer, id: ApprovalId): Promise<Result<VisibleApproval, RefusedAnswer>> {
@@ -75,7 +78,13 @@ export function createViewerAccess({
     if (stored === undefined || !isParticipant(stored.state, viewer.accountId, clock.now()))
       return err(notFound(viewer));
     const state = await subjects.load(stored.state.subject, viewer.siteUrl);
-    return state === undefined ? err(notFound(viewer)) : ok({ stored, state });
+    return state === undefined ? err(notFound(viewer)) : ok(await toVisible(stored, state));
+  }
+
+  async function toVisible(stored: StoredApproval, state: ShownSubject): Promise<VisibleApproval> {
+    if (!hasUncheckedVersion(stored.state, state)) return { stored, state };
+    const checked = await checkVersions(await storedOn(state.subject), state);
+    return { stored: checked.find(({ id }) => id === stored.id) ?? stored, state };
   }
 
   async function find(id: ApprovalId): Promise<StoredApproval | undefined> {

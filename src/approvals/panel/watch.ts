@@ -23,7 +23,7 @@ import { expiryOf } from '../views/expiry';
 import type { PanelContext } from './present';
 import { noSubject } from './viewer';
 
-type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections'> & {
+type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections' | 'checkVersions'> & {
   store: Pick<Store, 'getMany'>;
   reads: Pick<Reads, 'endView'>;
   queries: Pick<ApprovalQueries, 'byIds'>;
@@ -58,7 +58,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRows' | 'op
     viewer: AccountId,
     subject: LocatedSubject,
     options: PanelOptions,
-    prepare = async (stored: StoredApproval): Promise<StoredApproval> => stored,
+    prepare = async (stored: readonly StoredApproval[]) => stored,
   ): Promise<PanelSnapshot> {
     const [rows, { ids: offered, allowsDirect }, connection] = await Promise.all([
       store.getMany([entryRef(subject), waitingRef(subject)]),
@@ -66,7 +66,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRows' | 'op
       connections.current(),
     ]);
     const entry = parseEntry(rows.get(entryRef(subject).key));
-    const stored = await inParallel(1, await queries.byIds(entry.approvals), prepare);
+    const stored = await prepare(await queries.byIds(entry.approvals));
     const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));
     const approvals = shown.length === 0 ? [] : (await deps.presentUnchecked(shown, viewer)).map(withoutRoutineNotices);
     const isStartWaiting = waitingToStart(subject, rows, stored).length > 0 || undefined;
@@ -97,9 +97,11 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRows' | 'op
 
     async openPanel(viewer, opened, { isBrief }) {
       if (opened === undefined) return { part: { approvals: noSubject(viewer) }, content: null };
-      const { subject, name, pageVersion, workItem } = opened;
-      const { stored, ...snapshot } = await read(viewer.accountId, subject, { isBrief }, async (each) =>
-        needsReadAtVisit(each.state, pageVersion) ? catchUp(each, pageVersion) : each,
+      const { subject, name, pageVersion, versionAt, workItem } = opened;
+      const { stored, ...snapshot } = await read(viewer.accountId, subject, { isBrief }, async (loaded) =>
+        inParallel(1, await deps.checkVersions(loaded, { version: pageVersion, versionAt }), async (each) =>
+          needsReadAtVisit(each.state, pageVersion) ? catchUp(each, pageVersion) : each,
+        ),
       );
       if (workItem !== undefined && stored.length > 0) {
         const { compareWithSubject, staleAmong } = await import('../process/compare-subject');

@@ -13,12 +13,12 @@ import { closingContent } from '../core/content/page-versions';
 import type { Approval } from '../core/model';
 import { withInheritedEditors } from '../core/turns/next-request';
 import { earlierApprovals } from '../core/verdict/earlier-approvals';
-import type { StoredApproval } from '../store/store';
+import { checkVersions, type VersionCheckDeps } from './version-check';
 
-type Deps = EarlierDeps & {
-  store: Pick<Store, 'setMany' | 'listPlain' | 'deletePlain'>;
-  storedOn(subject: SubjectKey): Promise<readonly StoredApproval[]>;
-};
+type Deps = EarlierDeps &
+  VersionCheckDeps & {
+    store: Pick<Store, 'setMany' | 'listPlain' | 'deletePlain'>;
+  };
 
 /** The subject as it was just read, and its fingerprint in the approval's scheme. */
 export type ReadContent = { readonly state: SubjectState; readonly content: Fingerprint };
@@ -34,12 +34,13 @@ export function createBaselines(deps: Deps) {
   async function atStart(approval: Approval, state: SubjectState): Promise<Approval> {
     const read = { state, content: approval.basis };
     const [onSubject] = await Promise.all([deps.storedOn(approval.subject), keepCopies(approval, read)]);
-    const others = onSubject.map((each) => each.state).filter(({ id }) => id !== approval.id);
+    const { onPage, checked } = await checkVersions(deps, onSubject, state.content);
+    const others = onPage.map((each) => each.state).filter(({ id }) => id !== approval.id);
     const found = await inParallel(1, earlierApprovals(approval, others), async ({ approval: earlier, approved }) => {
       const source = await sourceOf(earlier, closingContent(earlier).digest, state);
       return source ? [(await compare(approval, { ...source, approved }, read)).baseline] : [];
     });
-    return { ...withInheritedEditors(approval, others), baselines: fitted(found.flat()) };
+    return { ...withInheritedEditors(approval, others), checkedVersion: checked, baselines: fitted(found.flat()) };
   }
 
   /** `after` is the approval with the edit applied. One comparison at a time, because each takes much memory. */

@@ -4,6 +4,7 @@ import type { Fingerprint, SubjectState } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
 import { applyFacts } from '../core/apply-facts';
 import { currentContent, isDeleted, lastComparedVersion } from '../core/approval';
+import { needsVersionCheck } from '../core/content/deleted-versions';
 import type { Approval } from '../core/model';
 import { startRun } from '../core/run';
 import { followsSubject } from '../core/verdict/listing';
@@ -38,7 +39,9 @@ export async function compareWithSubject(
   const isMinor = await isMinorEdit(subjects, recorded, state, content);
   const { approval } = applyFacts(startRun(stored, at), { state, content, isMinor });
   const differs =
-    currentContent(approval).digest !== currentContent(recorded).digest || approval.outdatedAt !== recorded.outdatedAt;
+    currentContent(approval).digest !== currentContent(recorded).digest ||
+    approval.outdatedAt !== recorded.outdatedAt ||
+    needsVersionCheck(recorded, state.content);
   return { approval: recorded.status === 'pending' ? recorded : approval, differs };
 }
 

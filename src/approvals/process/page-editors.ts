@@ -77,7 +77,7 @@ async function readAuthors(
   { state, content }: SubjectReading,
 ): Promise<SubjectReading['authors']> {
   const [known, latest = 0] = [authorsKnownTo(approval), state.content.version];
-  // Deleting a version renumbers the later ones, so that Baton can't tell which are new.
+  // An older record can miss that a version was deleted, and then can't tell which versions are new.
   const isRenumbered = latest < known && content.digest !== currentContent(approval).digest;
   if (latest <= known && !isRenumbered) return undefined;
   const last = [state.involved['last-editor']].filter((id) => id !== undefined);
@@ -122,6 +122,6 @@ export const isMember = async (
   !(await approverLookup.isGone(id, maxAgeMs)) &&
   (await confluence.licenseOf(id).catch(ignoreRefusal)) === 'member';
 
-function ignoreRefusal(error: unknown): undefined {
+export function ignoreRefusal(error: unknown): undefined {
   if (!(error instanceof PermanentError)) throw error;
 }

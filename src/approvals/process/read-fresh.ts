@@ -19,6 +19,7 @@ import type { ApprovalRefusal } from '../core/command';
 import { lacksConditions } from '../core/commands/adopt-conditions';
 import { isListBehind } from '../core/content/attachments';
 import { isComparisonBehind } from '../core/content/baselines';
+import { needsVersionCheck } from '../core/content/deleted-versions';
 import { isExpired, isLookupDue, needsSubject } from '../core/deadlines/due';
 import type { FreshApprovalFacts, StaffCommand, SubjectReading } from '../core/fresh';
 import type { AdminRole, Approval, Step } from '../core/model';
@@ -44,20 +45,22 @@ import type { Outsiders } from './outsiders';
 import { type EditorDeps, withEditFacts } from './page-editors';
 import type { Origin, Roles } from './roles';
 import { addressKeysIn } from './typed-address';
+import { checkVersions, type VersionCheckDeps } from './version-check';
 
-export type FreshDeps = EditorDeps & {
-  subjects: Pick<Subjects, 'read' | 'areEditsMinor'>;
-  baselines: Pick<Baselines, 'afterEdit' | 'refresh'>;
-  markMissing: MarkMissing;
-  definitions: Pick<Definitions, 'load'>;
-  rights: Pick<RightsCheck, 'rightsOf'>;
-  roles: Pick<Roles, 'roleOf'>;
-  outsiders: Pick<Outsiders, 'rightsOf'>;
-  approverLookup: Pick<ApproverLookup, 'lookUp' | 'confirm'>;
-  rows: Pick<NotificationStore, 'loadAll'>;
-  delegations: Pick<Delegations, 'rulesOf'>;
-  accountOf: SlackIdentity['accountOf'];
-};
+export type FreshDeps = EditorDeps &
+  VersionCheckDeps & {
+    subjects: Pick<Subjects, 'read' | 'areEditsMinor'>;
+    baselines: Pick<Baselines, 'afterEdit' | 'refresh'>;
+    markMissing: MarkMissing;
+    definitions: Pick<Definitions, 'load'>;
+    rights: Pick<RightsCheck, 'rightsOf'>;
+    roles: Pick<Roles, 'roleOf'>;
+    outsiders: Pick<Outsiders, 'rightsOf'>;
+    approverLookup: Pick<ApproverLookup, 'lookUp' | 'confirm'>;
+    rows: Pick<NotificationStore, 'loadAll'>;
+    delegations: Pick<Delegations, 'rulesOf'>;
+    accountOf: SlackIdentity['accountOf'];
+  };
 
 export type CommandCall = Origin & { readonly command: ApprovalPersonCommand; readonly proof?: AccessProof };
 
@@ -162,10 +165,23 @@ export function createReadFresh(deps: FreshDeps) {
     const { changes } = approval.terms;
     const content = fingerprintWithSameScheme(approval.basis, state.content, changes);
     const isMinor = await isMinorEdit(subjects, approval, state, content);
-    const compared = { state, content, isMinor, addressKeys: approval.sharing && addressKeysIn(approval, state) };
+    const checkedVersion = await checkedVersionIn(approval, state);
+    const compared = {
+      state,
+      content,
+      isMinor,
+      checkedVersion,
+      addressKeys: approval.sharing && addressKeysIn(approval, state),
+    };
     const reading = await withEditFacts(deps, approval, compared);
     if (!lacksConditions(approval)) return reading;
     return { ...reading, definedSteps: (await definitions.load(approval.definition.id))?.steps ?? [] };
+  }
+
+  /** A deleted version changes the record, so that this run loses its write and starts over with the new numbers. */
+  async function checkedVersionIn(approval: Approval, { subject, content }: SubjectState) {
+    if (!needsVersionCheck(approval, content)) return undefined;
+    return (await checkVersions(deps, await deps.storedOn(subject), content)).checked;
   }
 
   /** Compares only an edit that the approval takes up. Submit again and an undo can take up one that was left alone. */

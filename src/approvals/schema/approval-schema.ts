@@ -16,6 +16,7 @@ import { baselines, change, fieldValues } from './change-schema';
 import { exclusion as definedExclusion, definedStep, definedTerms, onExpiry, owningSpace } from './definition-contract';
 import { fileList, fingerprint } from './fingerprint-schema';
 import { addressOwners, namedPerson, outsidePlace, sharing } from './outsider-schema';
+import { quoteSources } from './quote-schema';
 import { DECISION_KINDS } from './submission-schema';
 
 /** An approval as it is stored. Its events share many of these parts. */
@@ -470,6 +471,7 @@ const terms = {
     }),
   ),
   baselines,
+  ...quoteSources,
   /** The files at the last read while pending, and those that an approved approval doesn't cover. */
   attachments: fileList,
   addedFiles: fileList,

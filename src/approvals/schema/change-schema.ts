@@ -9,7 +9,7 @@ export const change = z.object({
   name: optionalText,
   before: anyText,
   after: anyText,
-  extent: z.optional(z.enum(['passage', 'passages', 'structure'])),
+  extent: z.optional(z.enum(['passage', 'passages', 'structure', 'unquoted'])),
 });
 
 export const fieldValues = z.lazy(() =>

@@ -1,10 +1,11 @@
 import * as z from 'zod/mini';
-import { optionalLazy } from '../../base/ledger/schema-parts';
+import { optionalLazy, optionalTrue } from '../../base/ledger/schema-parts';
 import { SCHEMES } from '../../site/subjects/core/model';
 
 export const fingerprint = z.object({
   digest: z.string(),
   version: z.optional(z.number()),
+  renumbered: z.optional(z.number()),
   parts: z.record(
     z.string(),
     z.object({
@@ -12,6 +13,7 @@ export const fingerprint = z.object({
       name: z.optional(z.string()),
       textHash: z.optional(z.string()),
       excerpt: z.string(),
+      isUnquoted: optionalTrue,
       passages: z.optional(z.array(z.string())),
     }),
   ),

@@ -199,6 +199,8 @@ export const approvalEvent = z.lazy(() =>
     /** A security level or a move has shut the outsiders out, or no longer does. */
     z.object({ type: z.literal('sharing.stopped') }),
     z.object({ type: z.literal('sharing.resumed') }),
+    /** A version of the page was deleted. */
+    z.object({ type: z.literal('quotes.removed') }),
     z.object({ type: z.literal('attachments.listed') }),
     /** Fields that requests show have changed since the previous read. */
     z.object({ type: z.literal('fields.changed'), changes: z.array(change) }),

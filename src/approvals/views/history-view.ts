@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import type { PersonId } from '../../base/shared/brand';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
+import { withoutQuotes } from '../core/content/deleted-versions';
 import { uncheckedText } from '../core/content/unchecked';
 import type { ApprovalEvent, HistoryPage } from '../core/event';
 import type { Approval } from '../core/model';
@@ -25,7 +26,7 @@ export const toHistoryView = (
   { admin, isVisible }: { admin: boolean; isVisible: boolean },
 ): HistoryView => ({
   entries: happenings.map(({ sequence, at, correlation, event, approved }) => {
-    const text = [...historyText(approval, event), ...(isVisible ? quoteIn(event) : [])];
+    const text = [...historyText(approval, event), ...(isVisible ? quoteIn(approval, event, sequence) : [])];
     return {
       sequence,
       at,
@@ -182,6 +183,8 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
       return ['Approvers who can’t open the work item can take part again'];
     case 'subject.reopened':
       return ['The work item or page was reopened'];
+    case 'quotes.removed':
+      return ['Baton stopped quoting earlier versions, because the page no longer has all of them'];
     case 'attachments.listed':
       return ['The request’s list of attachments was updated'];
     case 'fields.changed':
@@ -248,8 +251,11 @@ function conditionsText(approval: Approval, { type, steps }: ConditionEvent): st
 }
 
 /** Values quoted from the subject, to append to an event's text. Only for readers who can open the subject. */
-export function quoteIn(event: ApprovalEvent): HistoryText {
-  if (event.type === 'content.changed') return event.changes.flatMap((each) => splitAtPeople(` ${changeText(each)}`));
+export function quoteIn({ quotesFrom = 0 }: Approval, event: ApprovalEvent, sequence: number): HistoryText {
+  if (event.type === 'content.changed') {
+    const changes = sequence < quotesFrom ? withoutQuotes(event.changes) : event.changes;
+    return changes.flatMap((each) => splitAtPeople(` ${changeText(each)}`));
+  }
   if (event.type === 'fields.changed') return splitAtPeople(`. ${event.changes.map(changeText).join(' ')}`);
   return 'fields' in event && event.fields.length > 0 ? splitAtPeople(`. ${valuesText(event.fields)}`) : [];
 }

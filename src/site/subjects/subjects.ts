@@ -72,6 +72,7 @@ export function createSubjects({ store, jira, confluence }: Deps) {
         subject: shown.subject,
         text: withoutNames(openingOf(trees[part] ?? [parts[part] ?? ''])),
         version: shown.content.version,
+        versionAt: shown.content.versionAt,
       }
     );
   }

@@ -125,12 +125,14 @@ function mergeByPart(changes: readonly ContentChange[]): readonly ContentChange[
   for (const each of changes) {
     const first = byPart.get(each.part) ?? each;
     const isWhole = first.extent === undefined && each.extent === undefined;
-    if (isWhole || first === each) byPart.set(each.part, { ...each, before: first.before });
+    if (each.extent === 'unquoted') byPart.set(each.part, each);
+    else if (isWhole || first === each) byPart.set(each.part, { ...each, before: first.before });
     else if (each.extent !== 'structure') byPart.set(each.part, { ...each, extent: 'passages' });
   }
   // Identical quotes mean that the part was restored, unless the change isn't visible in a quote.
   const visible = [...byPart.values()].filter(
-    ({ before, after, extent }) => before !== after || extent === 'structure' || after.endsWith('…'),
+    ({ before, after, extent }) =>
+      before !== after || extent === 'structure' || extent === 'unquoted' || after.endsWith('…'),
   );
   return visible.length > 0 ? visible : [...byPart.values()];
 }

@@ -1,4 +1,4 @@
-import { currentContent, isDeleted, isSameContent } from '../approval';
+import { currentContent, currentVersion, isDeleted, isSameContent } from '../approval';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
@@ -56,7 +56,7 @@ export function isFollowedUp(request: Approval, onSubject: readonly Approval[]):
   const approved = lastApprovedBefore(request, onSubject);
   if (approved === undefined) return false;
   if (approved.isDormant || approved.edited?.after === request.closedAt) return true;
-  const hasSeenEdit = (approved.authorsKnownTo ?? 0) >= (currentContent(request).version ?? 0);
+  const hasSeenEdit = (approved.authorsKnownTo ?? 0) >= currentVersion(request);
   return hasSeenEdit && approved.changed === undefined && successorsOf(approved, onSubject).length === 0;
 }
 
@@ -67,7 +67,7 @@ export const undoneAmong = (onSubject: readonly Approval[]): readonly Approval[]
     const approved = onSubject.filter(isApproved).find(({ id }) => id === renewal.follows);
     if (approved === undefined || approved.validity === 'renewing' || objectorsOf(renewal).length > 0) return false;
     // The renewal may have seen an edit that has yet to reach the approval.
-    const isAhead = (currentContent(renewal).version ?? 0) > (approved.authorsKnownTo ?? 0);
+    const isAhead = currentVersion(renewal) > (approved.authorsKnownTo ?? 0);
     const { holds, by } = verdictOf(lineIn(onSubject, renewal), AS_RECORDED);
     return holds && by === approved.id && (!isAhead || isSameContent(currentContent(renewal), approved.basis));
   });

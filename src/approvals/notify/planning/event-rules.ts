@@ -137,6 +137,8 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'subject.reopened': { steps: allOpened },
   'attachments.listed': { steps: allOpened },
   'fields.changed': { steps: (_event, approval) => (approval.status === 'pending' ? openedSteps(approval) : []) },
+  // The relay redraws every message.
+  'quotes.removed': {},
   'steps.left-out': {},
   'steps.joined': {},
   // Several approvals share one notice: see unchecked-notices.ts.

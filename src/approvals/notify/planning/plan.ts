@@ -247,7 +247,7 @@ function subjectUpdates(approval: Approval, events: readonly NumberedEvent[]): r
   ];
 }
 
-const ONLY_FOR_MESSAGES: readonly ApprovalEvent['type'][] = ['turns.changed', 'step.undo-ended'];
+const ONLY_FOR_MESSAGES: readonly ApprovalEvent['type'][] = ['turns.changed', 'step.undo-ended', 'quotes.removed'];
 
 /** Such events change no verdict, and Baton can't write to a subject that it can't read. */
 const areOnlyAboutTurns = ({ status }: Approval, events: readonly NumberedEvent[]): boolean =>

@@ -199,7 +199,13 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
     async pageLocationAsUser(
       id: string,
       known?: KnownSpace,
-    ): Promise<(Pick<ConfluencePage, 'spaceKey' | 'spaceId' | 'title'> & { readonly version: number }) | undefined> {
+    ): Promise<
+      | (Pick<ConfluencePage, 'spaceKey' | 'spaceId' | 'title'> & {
+          readonly version: number;
+          readonly versionAt: Instant;
+        })
+      | undefined
+    > {
       const body = await calls.asUserIfVisible(getConfluence(['pages', id], { status: EXISTING_STATUSES }));
       if (body === undefined) return undefined;
       const found = readOrThrow(
@@ -211,7 +217,13 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
       const spaceKey = (await spaceOf(calls.asUserIfVisible, found.spaceId, known))?.key;
       return spaceKey === undefined
         ? undefined
-        : { spaceKey, spaceId: found.spaceId, title: found.title, version: found.version.number };
+        : {
+            spaceKey,
+            spaceId: found.spaceId,
+            title: found.title,
+            version: found.version.number,
+            versionAt: Date.parse(found.version.createdAt),
+          };
     },
 
     /** The current version, or the given one. Undefined if the page is missing or in the trash. */
@@ -236,6 +248,12 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
       const query = { sort: '-modified-date', limit: Math.min(count, PAGE_SIZE) };
       const body = await calls.asAppIfFound(getConfluence(['pages', id, 'versions'], query));
       return body === undefined ? [] : readOrThrow(versions, body, 'confluence versions').results;
+    },
+
+    /** When the version that now has this number was created. Undefined if there is none, or Baton can't see it. */
+    async pageVersionTime(id: string, number: number): Promise<Instant | undefined> {
+      const body = await calls.asAppIfFound(getConfluence(['pages', id, 'versions', String(number)]));
+      return body === undefined ? undefined : Date.parse(readOrThrow(version, body, 'confluence version').createdAt);
     },
 
     /** Does nothing if the label exists. Uses version 1 of the API, because version 2 cannot write labels. */

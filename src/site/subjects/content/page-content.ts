@@ -21,6 +21,7 @@ export function pageContent(page: ConfluencePage, findFile?: FindFile): SubjectC
   const { tree, files } = withCurrentFiles(page, findFile);
   return {
     version: version.number,
+    versionAt: Date.parse(version.createdAt),
     minor: version.minor,
     parts: { title, body: plainTextOf(tree) },
     trees: { body: tree },
@@ -34,7 +35,13 @@ export function pageContent(page: ConfluencePage, findFile?: FindFile): SubjectC
 function oversizedContent({ title, body, version, attachments }: ConfluencePage, limit: string): SubjectContent {
   const checksum = createHash('sha256').update(body).update(JSON.stringify(attachments)).digest('hex').slice(0, 32);
   const parts = { title, body: `[over ${limit}, too large to compare: ${checksum}]` };
-  return { version: version.number, minor: version.minor, parts, isTooLarge: true };
+  return {
+    version: version.number,
+    versionAt: Date.parse(version.createdAt),
+    minor: version.minor,
+    parts,
+    isTooLarge: true,
+  };
 }
 
 const EXTENSION = /<ac:adf-extension\b[^>]*>(?:(?!<\/?ac:adf-extension\b).)*<\/ac:adf-extension>/gs;

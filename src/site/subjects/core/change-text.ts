@@ -22,7 +22,10 @@ export const partName = ({ part, name }: Pick<ContentChange, 'part' | 'name'>): 
  * Describes a change, such as "Amount changed from 500 to 50,000." Show it only to readers who can open the subject.
  * People appear as tokens.
  */
-export function changeText(change: ContentChange): string {
+export const changeText = (change: ContentChange): string =>
+  change.extent === 'unquoted' ? `${shortened(openingOf(change))}.` : quotingText(change);
+
+function quotingText(change: ContentChange): string {
   const { part, extent } = change;
   // The watched files don't include a replacement that was uploaded after a removal.
   if (part === ATTACHMENT && change.name === ATTACHMENTS && extent === undefined) return FILE_CHANGED;
@@ -40,8 +43,9 @@ export function changeText(change: ContentChange): string {
 }
 
 /** A shorter text for requests, where the title already names the page. */
-export const briefChangeText = (change: ContentChange): string =>
-  changeText(change).replace(/^The text of the page/, 'The text');
+export const briefChangeText = (change: ContentChange): string => shortened(changeText(change));
+
+const shortened = (text: string): string => text.replace(/^The text of the page/, 'The text');
 
 /** Describes a change for places that don't look up names. Values that mention people are left out. */
 export function plainChangeText(change: ContentChange): string {

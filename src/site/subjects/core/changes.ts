@@ -22,7 +22,10 @@ export const isFileReplaced = ({ files = {} }: Fingerprint, seen: Fingerprint): 
 
 type Difference = Omit<ContentChange, 'part' | 'name'>;
 
+export const UNQUOTED: Difference = { before: '', after: '', extent: 'unquoted' };
+
 function difference(part: string, before: PartFingerprint | undefined, after: PartFingerprint | undefined): Difference {
+  if (before?.isUnquoted) return UNQUOTED;
   const whole = { before: before?.excerpt ?? '', after: after?.excerpt ?? '' };
   if (before?.textHash !== undefined && before.textHash === after?.textHash) return { ...whole, extent: 'structure' };
   const [old, now] = [entriesOf(before), entriesOf(after)];

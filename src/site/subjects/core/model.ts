@@ -92,6 +92,8 @@ export type PageIdentity = { readonly id: string; readonly title: string; readon
  */
 export type SubjectContent = {
   readonly version?: number;
+  /** When that version was created. Unlike its number, this survives the deletion of an earlier version. */
+  readonly versionAt?: Instant;
   /** The editor chose not to notify watchers. */
   readonly minor?: boolean;
   /** The readable text of each part, with one line per list entry. People appear as `personToken`s. */
@@ -123,7 +125,12 @@ export type SubjectContent = {
  * The result of reading a subject as a person. It proves that they have access and includes text to show them, but has
  * no facts for conditions.
  */
-export type ShownSubject = { readonly subject: Subject; readonly text: string; readonly version?: number };
+export type ShownSubject = {
+  readonly subject: Subject;
+  readonly text: string;
+  readonly version?: number;
+  readonly versionAt?: Instant;
+};
 
 export type SubjectWithHistory = {
   readonly state: SubjectState;
@@ -141,6 +148,8 @@ export type PartFingerprint = {
   /** Used to tell whether a change affects the visible text. */
   readonly textHash?: string;
   readonly excerpt: string;
+  /** Set if the excerpt was removed, because its page version may have been deleted. */
+  readonly isUnquoted?: true;
   /** Only for labels: each is a four-character hash, followed by as much of the label as fits. */
   readonly passages?: readonly string[];
 };
@@ -156,6 +165,8 @@ export const isTreeScheme = (scheme: Scheme | undefined): boolean => scheme === 
 export type Fingerprint = {
   readonly digest: string;
   readonly version?: number;
+  /** The highest version number that is certainly no later than this content, once versions have been deleted. */
+  readonly renumbered?: number;
   readonly parts: Readonly<Record<string, PartFingerprint>>;
   /** Short hashes of `Content.files`. */
   readonly files?: Readonly<Record<string, string>>;
@@ -180,9 +191,10 @@ export type ContentChange = {
   readonly after: string;
   /**
    * How much `before` and `after` quote. Undefined: the whole part. `passage`: the only changed passage. `passages`:
-   * the most important of several. `structure`: the change is not visible in the text.
+   * the most important of several. `structure`: the change is not visible in the text. `unquoted`: nothing, because
+   * the page version may have been deleted.
    */
-  readonly extent?: 'passage' | 'passages' | 'structure';
+  readonly extent?: 'passage' | 'passages' | 'structure' | 'unquoted';
 };
 
 /** Defines which parts count when content is compared. */

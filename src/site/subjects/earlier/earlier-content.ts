@@ -109,6 +109,7 @@ async function unlessFailed<T>({ log }: EarlierDeps, read: () => Promise<T>): Pr
 
 /** Without a comparison, only the excerpts can be quoted. Those that come with passages were taken in another way. */
 function withoutPartialQuote(change: ContentChange, from: Fingerprint, { content }: SubjectState): ContentChange {
+  if (change.extent === 'unquoted') return change;
   const { part, before, after } = change;
   const { textHash, passages } = from.parts[part] ?? {};
   const wasWhole = textHash === undefined ? !before.endsWith('…') : textHash === shortHashOf(before);

@@ -1,3 +1,4 @@
+import type { Instant } from '../../../base/shared/brand';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
@@ -14,6 +15,7 @@ export type OpenedSubject = {
   readonly name: SubjectName;
   readonly workItem?: WorkItem;
   readonly pageVersion?: number;
+  readonly versionAt?: Instant;
 };
 
 type Deps = { jira: Pick<Jira, 'workItemAsUser'>; confluence: Pick<Confluence, 'pageLocationAsUser'> };
@@ -30,6 +32,7 @@ export async function openSubject({ jira, confluence }: Deps, viewer: Viewer): P
       subject: { ...place, container: page.spaceKey, containerId: page.spaceId },
       name,
       pageVersion: page.version,
+      versionAt: page.versionAt,
     };
   }
   const workItem = await jira.workItemAsUser(place.id);

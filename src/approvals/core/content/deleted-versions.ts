@@ -1,0 +1,116 @@
+import { UNQUOTED } from '../../../site/subjects/core/changes';
+import type { ContentChange, Fingerprint, SubjectContent } from '../../../site/subjects/core/model';
+import { currentVersion } from '../approval';
+import type { Approval } from '../model';
+import type { ApprovalTransition } from '../transition';
+import { authorsKnownTo } from '../turns/editors';
+import type { Baseline } from './baselines';
+
+/**
+ * Confluence doesn't report that a version was deleted, and renumbers the later ones. So an approval remembers a
+ * version's number and time. If that number is gone, or belongs to a later version, one up to it was deleted.
+ */
+
+export type VersionStamp = NonNullable<Approval['checkedVersion']>;
+
+/** The latest version, as any read of a page gives it. A work item has none. */
+export type ReadVersion = Pick<SubjectContent, 'version' | 'versionAt'>;
+
+/** `count` of the versions up to `known` are gone. */
+export type VersionDeletion = { readonly known: VersionStamp; readonly latest: VersionStamp; readonly count: number };
+
+export const toStamp = ({ version, versionAt }: ReadVersion): VersionStamp | undefined =>
+  version === undefined || versionAt === undefined ? undefined : { number: version, at: versionAt };
+
+/** An older record knows only a time by which its version existed. */
+export function checkedVersionOf(approval: Approval): VersionStamp {
+  const { checkedVersion, startedAt, changed, askedAgain, steps } = approval;
+  if (checkedVersion !== undefined) return checkedVersion;
+  const rounds = steps.map((step) => ('openedAt' in step ? (step.openedAt ?? 0) : 0));
+  return {
+    number: currentVersion(approval),
+    at: Math.max(startedAt, changed?.at ?? 0, askedAgain?.at ?? 0, ...rounds),
+  };
+}
+
+export const isStillLatest = (known: VersionStamp, latest: VersionStamp): boolean =>
+  latest.number === known.number && latest.at <= known.at;
+
+export function hasUncheckedVersion(approval: Approval, read: ReadVersion): boolean {
+  const latest = toStamp(read);
+  return latest !== undefined && !isStillLatest(checkedVersionOf(approval), latest);
+}
+
+/** A retired approval leaves the check to the newer one, so that an edit's cost doesn't grow with a page's age. */
+export const needsVersionCheck = (approval: Approval, read: ReadVersion): boolean =>
+  !approval.listing?.isRetired && hasUncheckedVersion(approval, read);
+
+/** Baton can't tell which version was deleted, so only the excerpt of the latest one stays. */
+export function followDeletion(approval: Approval, deletion: VersionDeletion, sequence: number): ApprovalTransition {
+  // An older record may have started after a deletion that no one noticed at the time.
+  const isInOldNumbering = checkedVersionOf(approval).at <= deletion.known.at || approval.checkedVersion !== undefined;
+  const current = isInOldNumbering ? renumber(approval, deletion.count) : approval;
+  const { basis, changed, askedAgain, edits, baselines } = current;
+  const isLatest = isStillLatest({ ...checkedVersionOf(current), number: currentVersion(current) }, deletion.latest);
+  const unlessLatest = (content: Fingerprint) => (isLatest ? content : withoutExcerpts(content));
+  const next = {
+    ...current,
+    quotesFrom: sequence,
+    basis: changed ? withoutExcerpts(basis) : unlessLatest(basis),
+    changed: changed && { ...unquote(changed), content: changed.content && unlessLatest(changed.content) },
+    askedAgain: askedAgain && unquote(askedAgain),
+    edits: edits?.map(unquote),
+    baselines: baselines?.map(unquoteBaseline),
+  };
+  return { next, events: [{ type: 'quotes.removed' }] };
+}
+
+/** Lowers the numbers after which a version counts as new. One that ends up too low only has a version read twice. */
+function renumber(approval: Approval, count: number): Approval {
+  const { basis, changed, unchangedIn, listing } = approval;
+  const lower = (number: number) => Math.max(0, number - count);
+  const lowered = (content: Fingerprint) => ({
+    ...content,
+    renumbered: lower(content.renumbered ?? content.version ?? 0),
+  });
+  const { number, at } = checkedVersionOf(approval);
+  return {
+    ...approval,
+    checkedVersion: { number: lower(number), at },
+    authorsKnownTo: lower(authorsKnownTo(approval)),
+    unchangedIn: unchangedIn && lower(unchangedIn),
+    basis: lowered(basis),
+    changed: changed && { ...changed, content: changed.content && lowered(changed.content) },
+    listing: listing && { ...listing, comparedVersion: undefined, sameTextIn: undefined },
+  };
+}
+
+/** A page's labels and space belong to no version. */
+const VERSIONED_PARTS = ['title', 'body'];
+
+export const withoutQuotes = (changes: readonly ContentChange[]): readonly ContentChange[] =>
+  changes.map((each) => (VERSIONED_PARTS.includes(each.part) ? { ...each, ...UNQUOTED } : each));
+
+const unquote = <T extends Pick<Baseline, 'changes'>>(edit: T): T => ({
+  ...edit,
+  changes: withoutQuotes(edit.changes),
+});
+
+const unquoteBaseline = (baseline: Baseline): Baseline => ({
+  ...unquote(baseline),
+  content: withoutExcerpts(baseline.content),
+  texts: [],
+  lines: [],
+  next: [],
+  count: 0,
+  gap: baseline.texts.length > 0 ? 'unknown' : baseline.gap,
+  isVerified: false,
+});
+
+function withoutExcerpts(content: Fingerprint): Fingerprint {
+  const parts = Object.entries(content.parts).map(([part, { hash, name, textHash }]) => [
+    part,
+    { hash, name, textHash, excerpt: '', isUnquoted: true },
+  ]);
+  return { ...content, parts: Object.fromEntries(parts) };
+}

@@ -1,0 +1,10 @@
+import * as z from 'zod/mini';
+import { anyNumber, optionalLazy, optionalNumber } from '../../base/ledger/schema-parts';
+
+/** What an approval keeps so that it can give up words that were removed on purpose. */
+export const quoteSources = {
+  /** The page's latest version at the last check for deleted versions, and when it was created. */
+  checkedVersion: optionalLazy(() => z.object({ number: anyNumber, at: anyNumber })),
+  /** The first sequence whose events may still quote the page. Omitted if no version was deleted. */
+  quotesFrom: optionalNumber,
+};

@@ -1,0 +1,126 @@
+import { describe, expect, it } from 'vitest';
+import { accountId } from '../../../sandbox/world/world';
+import { asking, EVERYONE, openApproved, openPolicy, PAGE, type Policy, RENEWING } from './policy';
+
+const SECRET = 'Kingfisher';
+
+/** Version 2 has the password, and is waiting for Ben. */
+async function askWithPassword(onChange = 'ask-again'): Promise<Policy> {
+  const policy = await openPolicy({ changes: { onChange } });
+  await policy.edit('cleo', 0, { text: `The password is ${SECRET}.` });
+  await policy.start();
+  return policy;
+}
+
+const deleteVersion = ({ sandbox }: Policy, number: number) => sandbox.confluence.deleteVersion(PAGE.id, number);
+
+/** Reads no page, so that it can't be what finds the deletion. */
+async function recordsAndMessages({ sandbox, messages }: Policy): Promise<string> {
+  await sandbox.drain();
+  return JSON.stringify([
+    sandbox.kvs.dumpEntity(sandbox.world.site.installationId, 'approval'),
+    EVERYONE.map(messages),
+  ]);
+}
+
+async function everything(policy: Policy): Promise<string> {
+  const approvals = await policy.approvals();
+  const histories = await Promise.all(
+    approvals.map(({ id }) => policy.call('ada', 'approvals/history', { approvalId: id })),
+  );
+  return JSON.stringify([approvals, histories]) + (await recordsAndMessages(policy));
+}
+
+describe('the quotes of a deleted version', () => {
+  it.each(['ask-again', 'mark', 'tell'])('leave an open approval under %s', async (onChange) => {
+    const policy = await askWithPassword(onChange);
+    await policy.edit('cleo', 200);
+    expect(await everything(policy)).toContain(SECRET);
+
+    deleteVersion(policy, 2);
+    expect(await everything(policy)).not.toContain(SECRET);
+    expect(JSON.stringify(await policy.newest())).toContain('The text changed.');
+
+    await policy.edit('cleo', 300);
+    expect(await everything(policy)).not.toMatch(/Kingfisher|was added/);
+  });
+
+  it('leave archived, replaced, and rejected approvals, without a new message', async () => {
+    const policy = await askWithPassword();
+    await policy.decide('ben');
+    await policy.act('ada', 'archive');
+    await policy.edit('cleo', 200);
+    for (const decision of ['reject', 'approve']) {
+      await policy.start();
+      await policy.decide('ben', decision);
+    }
+    await policy.wait(10);
+    const before = [await policy.states(), EVERYONE.map(policy.labels)];
+
+    deleteVersion(policy, 2);
+    expect(await everything(policy)).not.toContain(SECRET);
+    expect([await policy.states(), EVERYONE.map(policy.labels)]).toEqual(before);
+  });
+
+  it('leave the notices about an approved page', async () => {
+    const policy = await askWithPassword();
+    await policy.decide('ben');
+    await policy.edit('cleo', 200);
+    expect(policy.last('rita')?.words).toContain(SECRET);
+    deleteVersion(policy, 2);
+    expect(await everything(policy)).not.toContain(SECRET);
+    expect(policy.last('rita')?.words).toContain('The text changed.');
+  });
+
+  it.each([0, 1, 2])('leave a rejected approval after %i further edits that it doesn’t follow', async (edits) => {
+    const policy = await askWithPassword();
+    await policy.decide('ben', 'reject');
+    await policy.edit('cleo', 200);
+    deleteVersion(policy, 2);
+    for (let n = 0; n < edits; n += 1) await policy.edit('cleo', 300 + n);
+    expect(await everything(policy)).not.toContain(SECRET);
+  });
+
+  it.each<[string, (policy: Policy, approvalId: string) => Promise<unknown>]>([
+    ['the panel', (policy) => policy.inPanel(PAGE, 'eva', 'panel/watch')],
+    ['the history', (policy, approvalId) => policy.inPanel(PAGE, 'eva', 'approvals/history', { approvalId })],
+    ['the dialog', (policy) => policy.press('ben', 'read')],
+    ['an edit', (policy) => policy.edit('cleo', 300)],
+    ['a new request', (policy) => policy.start()],
+  ])('go after a read for %s', async (_, read) => {
+    const policy = await askWithPassword();
+    await policy.edit('cleo', 200);
+    const { id } = await policy.newest();
+    deleteVersion(policy, 2);
+    expect(JSON.stringify([await read(policy, id)])).not.toContain(SECRET);
+    expect(await recordsAndMessages(policy)).not.toContain(SECRET);
+  });
+
+  it('don’t take the current version’s excerpt along', async () => {
+    const policy = await askWithPassword();
+    deleteVersion(policy, 1);
+    await everything(policy);
+    expect(policy.last('ben')?.words).toContain(SECRET);
+  });
+});
+
+describe('an edit that reuses a version’s number', () => {
+  it.each([
+    ['is reported', false, false],
+    ['follows a visit', true, false],
+    ['isn’t reported', false, true],
+  ])('keeps its author from approving it if it %s', async (_, isVisited, isLost) => {
+    const policy = await openApproved({ ...RENEWING, step: { asks: asking('ben', 'lea'), exclude: ['requester'] } });
+    await policy.edit('cleo', 200);
+    deleteVersion(policy, 1);
+    if (isVisited) await policy.approvals();
+    if (isLost) policy.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 1 }]);
+    await policy.edit('ben', 900);
+    await policy.edit('eva', 901);
+    await policy.renew();
+
+    const { state, steps } = await policy.newest();
+    expect([state, JSON.stringify(steps)]).toEqual(['pending', expect.stringContaining(accountId('lea'))]);
+    await expect(policy.decide('ben')).rejects.toThrow();
+  });
+});
