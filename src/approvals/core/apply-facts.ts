@@ -3,6 +3,7 @@ import { contentIn, followFiles, listedMark, watchFiles } from './content/attach
 import { followIgnoredEdit } from './content/baselines';
 import { withDisplay } from './content/display';
 import { writtenFields } from './content/own-writes';
+import { withQuotedPeople } from './content/quoted-people';
 import { withEdit } from './content/seen';
 import type { StaffCommand, SubjectReading } from './fresh';
 import type { Approval } from './model';
@@ -38,8 +39,8 @@ export function applyFacts(
   return followTurns(run, append(after, { ...listed, next: withQuoteSources(next, reading) }), reading);
 }
 
-const withQuoteSources = (approval: Approval, { checkedVersion }: SubjectReading): Approval =>
-  checkedVersion ? { ...approval, checkedVersion } : approval;
+const withQuoteSources = (approval: Approval, { checkedVersion, state }: SubjectReading): Approval =>
+  withQuotedPeople(checkedVersion ? { ...approval, checkedVersion } : approval, state.content);
 
 /** Applies the facts that determine which steps are open, and therefore which need an approver lookup. */
 export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReading): ApprovalRun {

@@ -10,6 +10,7 @@ import { currentContent } from '../core/approval';
 import { type Baseline, type BaselineSource, baselinesAfterEdit, knownContents } from '../core/content/baselines';
 import { editsIn } from '../core/content/own-writes';
 import { closingContent } from '../core/content/page-versions';
+import { withQuotedPeople } from '../core/content/quoted-people';
 import type { Approval } from '../core/model';
 import { withInheritedEditors } from '../core/turns/next-request';
 import { earlierApprovals } from '../core/verdict/earlier-approvals';
@@ -40,7 +41,14 @@ export function createBaselines(deps: Deps) {
       const source = await sourceOf(earlier, closingContent(earlier).digest, state);
       return source ? [(await compare(approval, { ...source, approved }, read)).baseline] : [];
     });
-    return { ...withInheritedEditors(approval, others), checkedVersion: checked, baselines: fitted(found.flat()) };
+    const started = {
+      ...withInheritedEditors(approval, others),
+      checkedVersion: checked,
+      baselines: fitted(found.flat()),
+    };
+    // A baseline can quote someone whom the work item no longer mentions.
+    const mentions = [state.content, ...others].flatMap((each) => each.mentions ?? []);
+    return withQuotedPeople(started, { ...state.content, mentions });
   }
 
   /** `after` is the approval with the edit applied. One comparison at a time, because each takes much memory. */

@@ -5,6 +5,7 @@ import type { Subjects } from '../../site/subjects/subjects';
 import { applyFacts } from '../core/apply-facts';
 import { currentContent, isDeleted, lastComparedVersion } from '../core/approval';
 import { needsVersionCheck } from '../core/content/deleted-versions';
+import { withQuotedPeople } from '../core/content/quoted-people';
 import type { Approval } from '../core/model';
 import { startRun } from '../core/run';
 import { followsSubject } from '../core/verdict/listing';
@@ -34,11 +35,13 @@ export async function compareWithSubject(
   at: Instant,
 ): Promise<Comparison> {
   const { state: recorded } = stored;
-  if (!followsSubject(recorded) || isDeleted(recorded)) return { approval: recorded, differs: false };
+  const lacksMentions = withQuotedPeople(recorded, state.content) !== recorded;
+  if (!followsSubject(recorded) || isDeleted(recorded)) return { approval: recorded, differs: lacksMentions };
   const content = fingerprintWithSameScheme(recorded.basis, state.content, recorded.terms.changes);
   const isMinor = await isMinorEdit(subjects, recorded, state, content);
   const { approval } = applyFacts(startRun(stored, at), { state, content, isMinor });
   const differs =
+    lacksMentions ||
     currentContent(approval).digest !== currentContent(recorded).digest ||
     approval.outdatedAt !== recorded.outdatedAt ||
     needsVersionCheck(recorded, state.content);

@@ -3,6 +3,7 @@ import { PermanentError, TransientError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { alongside, inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
+import type { ErasingStore } from '../../features/privacy/erase';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import type { Delegations } from '../../site/people/delegations';
 import type { SlackIdentity } from '../../site/people/trust';
@@ -20,6 +21,7 @@ import { lacksConditions } from '../core/commands/adopt-conditions';
 import { isListBehind } from '../core/content/attachments';
 import { isComparisonBehind } from '../core/content/baselines';
 import { needsVersionCheck } from '../core/content/deleted-versions';
+import { missedByErasure } from '../core/content/quoted-people';
 import { isExpired, isLookupDue, needsSubject } from '../core/deadlines/due';
 import type { FreshApprovalFacts, StaffCommand, SubjectReading } from '../core/fresh';
 import type { AdminRole, Approval, Step } from '../core/model';
@@ -49,6 +51,7 @@ import { checkVersions, type VersionCheckDeps } from './version-check';
 
 export type FreshDeps = EditorDeps &
   VersionCheckDeps & {
+    store: ErasingStore;
     subjects: Pick<Subjects, 'read' | 'areEditsMinor'>;
     baselines: Pick<Baselines, 'afterEdit' | 'refresh'>;
     markMissing: MarkMissing;
@@ -165,6 +168,7 @@ export function createReadFresh(deps: FreshDeps) {
     const { changes } = approval.terms;
     const content = fingerprintWithSameScheme(approval.basis, state.content, changes);
     const isMinor = await isMinorEdit(subjects, approval, state, content);
+    await catchUpOnErasure(approval, state);
     const checkedVersion = await checkedVersionIn(approval, state);
     const compared = {
       state,
@@ -176,6 +180,13 @@ export function createReadFresh(deps: FreshDeps) {
     const reading = await withEditFacts(deps, approval, compared);
     if (!lacksConditions(approval)) return reading;
     return { ...reading, definedSteps: (await definitions.load(approval.definition.id))?.steps ?? [] };
+  }
+
+  /** The record itself loses the names when this reading is applied. */
+  async function catchUpOnErasure(approval: Approval, { content }: SubjectState): Promise<void> {
+    const names = missedByErasure(approval, content);
+    if (names.length > 0)
+      await (await import('../../features/privacy/erase')).eraseMentions(deps.store, approval.id, names);
   }
 
   /** A deleted version changes the record, so that this run loses its write and starts over with the new numbers. */

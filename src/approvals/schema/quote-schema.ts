@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { anyNumber, optionalLazy, optionalNumber } from '../../base/ledger/schema-parts';
+import { anyNumber, anyText, optionalLazy, optionalNumber, optionalText } from '../../base/ledger/schema-parts';
 
 /** What an approval keeps so that it can give up words that were removed on purpose. */
 export const quoteSources = {
@@ -7,4 +7,6 @@ export const quoteSources = {
   checkedVersion: optionalLazy(() => z.object({ number: anyNumber, at: anyNumber })),
   /** The first sequence whose events may still quote the page. Omitted if no version was deleted. */
   quotesFrom: optionalNumber,
+  /** The people whose names the record or its events have quoted. Erasure removes the name. */
+  mentions: optionalLazy(() => z.array(z.object({ account: anyText, displayName: optionalText }))),
 };

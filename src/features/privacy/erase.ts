@@ -7,6 +7,7 @@ import { parseJson } from '../../base/shared/http-answer';
 import { readOrThrow } from '../../base/shared/parse';
 import { toEvidenceWrite } from '../../messaging/delivery/history/evidence';
 import { createNotificationStore } from '../../messaging/delivery/store';
+import { namesOf, withoutMentioned } from '../../site/people/core/mentions';
 import { deleteCopies } from '../../site/subjects/earlier/copies';
 import type { Secret } from '../module';
 import { type Codes, mentionsClosedAccount, textsByClosedAccounts, withCodes } from './core/accounts';
@@ -31,7 +32,14 @@ export async function eraseRow(store: Store, entity: EntityName, key: string, co
     // Erase the copies first, because only this entry says who wrote the text.
     for (const text of textsByClosedAccounts(Object(row.data).event, codes))
       await eraseCopies(store, String(row.record), key, text);
-    const write = { entity, key: withCodes(key, codes), value: erasedRow(entity, row, codes), ifVersion: row.version };
+    const names = namesOf(Object(row.data).approval?.mentions, Object.keys(codes));
+    await eraseMentions(store, key, names);
+    const write = {
+      entity,
+      key: withCodes(key, codes),
+      value: erasedRow(entity, withoutMentioned(row, names), codes),
+      ifVersion: row.version,
+    };
     if ((await store.commit([write])) === 'conflict') return undefined;
     if (write.key !== key) await store.deleteEntity(entity, key);
     return true;
@@ -76,25 +84,42 @@ function evidenceOf(store: Store, key: string, value: unknown): EntityWrite | un
  * state.
  */
 async function eraseCopies(store: Store, record: string, origin: string, text: string): Promise<void> {
-  const hasCopy = (value: unknown): boolean => JSON.stringify(withoutCopies(value, text)) !== JSON.stringify(value);
+  const erase: Eraser = (row) => withoutCopies(row, text);
+  await eraseIn(store, 'assignment', record, erase);
+  await eraseInAll(store, { entity: 'audit', prefix: `${record}#`, after: origin }, erase);
+  await eraseInAll(store, { entity: 'notification', prefix: `${record}:` }, erase);
+}
 
-  const eraseIn = (entity: EntityName, key: string) =>
-    retryOnConflict(`${entity} to erase`, async () => {
-      const row = anyRow.safeParse(await store.getEntity(entity, key)).data;
-      if (row === undefined || !hasCopy(row)) return true;
-      const write = { entity, key, value: withoutCopies(row, text), ifVersion: row.version };
-      return (await store.commit([write])) === 'committed' || undefined;
-    });
+/** Erases the names of mentioned people from a record's audit entries and messages. */
+export async function eraseMentions(store: ErasingStore, record: string, names: readonly string[]): Promise<void> {
+  if (names.length === 0) return;
+  const erase: Eraser = (row) => withoutMentioned(row, names);
+  await eraseInAll(store, { entity: 'audit', prefix: `${record}#` }, erase);
+  await eraseInAll(store, { entity: 'notification', prefix: `${record}:` }, erase);
+}
 
-  async function eraseInAll(entity: EntityName, prefix: string, after = ''): Promise<void> {
-    for await (const rows of pagesOf(store, { entity, index: 'by-key', prefix })) {
-      for (const { key, value } of rows) if (key > after && hasCopy(value)) await eraseIn(entity, key);
-    }
+export type ErasingStore = Pick<Store, 'query' | 'getEntity' | 'commit'>;
+type Eraser = <T>(row: T) => T;
+
+const isChangedBy = (erase: Eraser, row: unknown): boolean => JSON.stringify(erase(row)) !== JSON.stringify(row);
+
+const eraseIn = (store: ErasingStore, entity: EntityName, key: string, erase: Eraser) =>
+  retryOnConflict(`${entity} to erase`, async () => {
+    const row = anyRow.safeParse(await store.getEntity(entity, key)).data;
+    if (row === undefined || !isChangedBy(erase, row)) return true;
+    const write = { entity, key, value: erase(row), ifVersion: row.version };
+    return (await store.commit([write])) === 'committed' || undefined;
+  });
+
+async function eraseInAll(
+  store: ErasingStore,
+  { entity, prefix, after = '' }: { entity: EntityName; prefix: string; after?: string },
+  erase: Eraser,
+): Promise<void> {
+  for await (const rows of pagesOf(store, { entity, index: 'by-key', prefix })) {
+    for (const { key, value } of rows)
+      if (key > after && isChangedBy(erase, value)) await eraseIn(store, entity, key, erase);
   }
-
-  await eraseIn('assignment', record);
-  await eraseInAll('audit', `${record}#`, origin);
-  await eraseInAll('notification', `${record}:`);
 }
 
 /** Returns the account whose erasure deletes this row. Audit entries have no owner, because they are always kept. */

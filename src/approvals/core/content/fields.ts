@@ -2,6 +2,7 @@ import { fieldTypeOf } from '../../../base/shared/fields';
 import { isSameName } from '../../../base/shared/names';
 import { withoutAddresses } from '../../../site/people/core/erased-addresses';
 import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
+import { FORMER_USER, namesOf, withoutMentioned } from '../../../site/people/core/mentions';
 import { checksum } from '../../../site/subjects/core/checksum';
 import { factsOf } from '../../../site/subjects/core/condition';
 import { fieldOf, unknownFact } from '../../../site/subjects/core/fact-fields';
@@ -17,8 +18,9 @@ import { withoutCutToken, withoutTokenGuards } from '../../../site/subjects/core
 import type { Terms } from '../definition';
 import type { Approval, FieldValue } from '../model';
 import { isFactOf } from '../scope';
-import { isSameInEitherSpelling } from './former-text';
+import { isSameInEitherSpelling, isStartOf } from './former-text';
 import { writtenFields } from './own-writes';
+import { unstableNames } from './quoted-people';
 
 /** The parts of an approval needed to find the fields that its requests show. */
 type ApprovalParts = Pick<Approval, 'steps' | 'subject' | 'terms'>;
@@ -74,20 +76,23 @@ const onePerField = (facts: readonly string[]): readonly string[] => [
 ];
 
 export function fieldValues(
-  approval: ApprovalParts & Pick<Approval, 'fields'>,
+  approval: ApprovalParts & Pick<Approval, 'fields' | 'mentions'>,
   source: FieldSource,
 ): readonly FieldValue[] {
   const tested = onePerField(factsReadBy(approval)).slice(0, MAX_CONDITION_FIELDS);
   const before = currentFields(approval);
   // An erasure that is still under way may not have reached the record yet.
-  const erased = withoutErased(before, source.content.erased);
+  const names = unstableNames(approval, source.content);
+  const erased = withoutMentioned(withoutErased(before, source.content.erased), names);
   return readValues(onePerField([...detailFacts(approval), ...tested]), source).map((value) => {
     const undecoded = before.find(({ part, text }) => part === value.part && text === encodedText(part, source));
     if (undecoded !== undefined) return undecoded;
     const old = before.find(
-      (each, index) => each.part === value.part && (each.erased || each.text !== erased[index]?.text),
+      (each, index) =>
+        each.part === value.part &&
+        (each.erased || each.text.includes(FORMER_USER) || each.text !== erased[index]?.text),
     );
-    return old !== undefined && fieldChanges(erased, [value]).length === 0 ? old : value;
+    return old !== undefined && fieldChanges(erased, [withoutMentioned(value, names)]).length === 0 ? old : value;
   });
 }
 
@@ -100,7 +105,7 @@ function encodedText(part: string, { facts, content }: FieldSource): string | un
 const isDuration = (part: string): boolean => fieldTypeOf(part)?.format === 'seconds';
 
 export function readValues(wanted: readonly string[], { facts, content }: FieldSource): readonly FieldValue[] {
-  return wanted.map((fact) => {
+  const read = wanted.map((fact) => {
     const part = partOf(fact);
     // Take labels from the facts: they need no formatting, and the content would include the labels that Baton added.
     const formatted = part === 'labels' ? undefined : content.parts[part];
@@ -114,6 +119,7 @@ export function readValues(wanted: readonly string[], { facts, content }: FieldS
       isRichText: isDocument(content.sources?.[part]) || undefined,
     };
   });
+  return withoutMentioned(read, namesOf(content.mentions, content.erased));
 }
 
 /** The current values that the conditions of these steps read. */
@@ -144,6 +150,11 @@ function isSameValue(old: FieldValue, now: FieldValue): boolean {
     .map(({ text }) => (erased ? withoutAddresses(text, (each) => erased.includes(checksum([each]))) : text))
     .map((text) => withoutTokenGuards(withoutCodes(text)));
   const isRespelled = old.isRichText !== now.isRichText && before !== '' && after !== '';
+  // Names differ in length, so a long text with an erased mention can be cut at different words.
+  const isCutElsewhere =
+    [before, after].every((text) => text.includes(FORMER_USER)) &&
+    (isStartOf(before, after) || isStartOf(after, before));
+  if (isCutElsewhere) return true;
   return isRespelled ? isSameInEitherSpelling(before, after) : before === after;
 }
 
@@ -208,6 +219,7 @@ export function withoutOutcomeChanges(approval: Approval, { facts, content }: Fi
     content: {
       names: content.names,
       erased: content.erased,
+      mentions: content.mentions,
       encoded: content.encoded,
       sources: content.sources,
       parts: { ...content.parts, ...Object.fromEntries(texts) },

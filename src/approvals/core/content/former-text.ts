@@ -13,7 +13,7 @@ const respelled = (text: string): string =>
   SPELLINGS.reduce((result, [pattern, spelling]) => result.replace(pattern, spelling), text);
 
 /** The two spellings differ in length, so a long text is cut at different words. */
-const isStartOf = (cut: string, text: string): boolean => cut.endsWith('…') && text.startsWith(cut.slice(0, -1));
+export const isStartOf = (cut: string, text: string): boolean => cut.endsWith('…') && text.startsWith(cut.slice(0, -1));
 
 export function isSameInEitherSpelling(before: string, after: string): boolean {
   const [old, now] = [respelled(before), respelled(after)];

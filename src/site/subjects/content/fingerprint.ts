@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { normalizeUnicode } from '../../../base/shared/names';
 import type { Attachment } from '../../../clients/atlassian/confluence/pages';
 import { withoutErased } from '../../people/core/erasure';
+import { namesOf, withoutMentioned } from '../../people/core/mentions';
 import { watchesFiles, withFiles } from '../core/attachments';
 import {
   type ContentPolicy,
@@ -71,7 +72,10 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
     scheme,
     digest,
     formerDigest: formerDigest === digest ? undefined : formerDigest,
-    parts: withoutErased(Object.fromEntries(parts), content.erased),
+    parts: withoutMentioned(
+      withoutErased(Object.fromEntries(parts), content.erased),
+      namesOf(content.mentions, content.erased),
+    ),
     version: content.version,
     bodyHash: scheme === 'tree-2' && body ? bodyHashOf(body, content, policy) : undefined,
     files: isTreeScheme(scheme) && watched.includes('body') ? filesOf(content) : undefined,

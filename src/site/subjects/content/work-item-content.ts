@@ -1,11 +1,12 @@
 import { isContentField } from '../../../base/shared/fields';
 import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
+import type { NamedMention } from '../../people/core/mentions';
 import { formatValue } from '../core/format-value';
 import type { SubjectContent } from '../core/model';
 import { plainTextOf } from '../document/plain-text';
 import { attachedFiles } from './attached-files';
 import { fieldTree } from './field-tree';
-import type { Tree } from './tree';
+import { type Tree, walk } from './tree';
 
 /** `decoded` has the readable text of the values that Jira encodes. */
 export function workItemContent(
@@ -22,6 +23,7 @@ export function workItemContent(
     encoded: Object.fromEntries(texts.filter(([field]) => decoded.has(field))),
     trees: Object.fromEntries(trees),
     names,
+    mentions: mentionsIn(trees.flatMap(([, tree]) => tree)),
     attachments: attachedFiles(fields.attachment),
     sources: Object.fromEntries(values),
   };
@@ -30,4 +32,18 @@ export function workItemContent(
 function textOf(field: string, value: unknown, tree: Tree): string {
   if (typeof value === 'number' || typeof value === 'boolean') return formatValue(value);
   return typeof value === 'string' && field !== 'summary' ? formatValue(plainTextOf(tree)) : plainTextOf(tree);
+}
+
+/** Longer than any account's name. */
+const MAX_NAME_CHARS = 256;
+
+function mentionsIn(tree: Tree): readonly NamedMention[] | undefined {
+  const found = new Map<string, NamedMention>();
+  for (const visit of walk(tree)) {
+    if (typeof visit === 'string' || visit.element.name !== 'mention') continue;
+    const account = visit.element.attributes.id;
+    const displayName = visit.element.label?.trim().slice(0, MAX_NAME_CHARS);
+    if (account && displayName) found.set(`${account} ${displayName}`, { account, displayName });
+  }
+  return found.size === 0 ? undefined : [...found.values()];
 }

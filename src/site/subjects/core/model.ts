@@ -1,4 +1,5 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
+import type { NamedMention } from '../../people/core/mentions';
 import type { Tree } from '../content/tree';
 
 export const SUBJECT_KINDS = ['work-item', 'page'] as const;
@@ -119,6 +120,8 @@ export type SubjectContent = {
    * text taken from it goes through `withoutErased`.
    */
   readonly erased?: readonly AccountId[];
+  /** The people whom a work item's texts mention by name. A page's mentions have no names. */
+  readonly mentions?: readonly NamedMention[];
 };
 
 /**

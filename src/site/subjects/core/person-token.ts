@@ -1,4 +1,5 @@
-import { type AccountId, toAccountId } from '../../../base/shared/brand';
+import { type AccountId, isFormer, toAccountId } from '../../../base/shared/brand';
+import { FORMER_USER } from '../../people/core/mentions';
 
 /**
  * A placeholder for a person in content text, in Jira's notation. Names aren't stored, because they would remain after
@@ -28,4 +29,5 @@ export const withNames = (text: string, nameOf: (id: AccountId) => string): stri
     .join('');
 
 /** Replaces each person with a placeholder, for places that don't look up names. */
-export const withoutNames = (text: string): string => withNames(text, () => '@someone');
+export const withoutNames = (text: string): string =>
+  withNames(text, (id) => (isFormer(id) ? FORMER_USER : '@someone'));
