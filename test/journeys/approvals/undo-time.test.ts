@@ -14,7 +14,7 @@ async function approve(undoMinutes: number, steps = [step(['ben'])]) {
   await story.start('Order');
   await story.settle(2);
   accepted(await story.decide('ben', 'approve'));
-  return { ...story, isRefused: async () => Boolean(await story.move('SHOP-1', PEOPLE.ada.accountId, FINISH)) };
+  return { ...story, isRefused: async () => /Order/.test(await story.move('SHOP-1', PEOPLE.ada.accountId, FINISH)) };
 }
 
 it.each([1, 5, 60])('opens the gate as soon as %i minutes to undo have passed', async (minutes) => {

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { accountId } from '../../../sandbox/world/world';
+import { forgetMember } from '../../support/fill-store';
+import { openMacro } from '../../support/sign-offs';
+import { storyOf } from '../../support/story';
 import { asking, EVERYONE, openApproved, openPolicy, PAGE, type Policy, RENEWING } from './policy';
 
 const SECRET = 'Kingfisher';
@@ -84,6 +87,7 @@ describe('the quotes of a deleted version', () => {
   it.each<[string, (policy: Policy, approvalId: string) => Promise<unknown>]>([
     ['the panel', (policy) => policy.inPanel(PAGE, 'eva', 'panel/watch')],
     ['the history', (policy, approvalId) => policy.inPanel(PAGE, 'eva', 'approvals/history', { approvalId })],
+    ['the macro', ({ sandbox }) => openMacro(storyOf(sandbox), 'eva')],
     ['the dialog', (policy) => policy.press('ben', 'read')],
     ['an edit', (policy) => policy.edit('cleo', 300)],
     ['a new request', (policy) => policy.start()],
@@ -94,6 +98,23 @@ describe('the quotes of a deleted version', () => {
     deleteVersion(policy, 2);
     expect(JSON.stringify([await read(policy, id)])).not.toContain(SECRET);
     expect(await recordsAndMessages(policy)).not.toContain(SECRET);
+  });
+
+  it('leave an older record, which has no time for its version', async () => {
+    const policy = await askWithPassword();
+    await policy.decide('ben', 'reject');
+    await forgetMember(storyOf(policy.sandbox), 'approval', 'checkedVersion');
+    await policy.edit('cleo', 200);
+    deleteVersion(policy, 2);
+    expect(await everything(policy)).not.toContain(SECRET);
+  });
+
+  it('go even if the page is hidden from Baton', async () => {
+    const policy = await askWithPassword();
+    await policy.edit('cleo', 200);
+    await policy.restrictTo(...EVERYONE);
+    deleteVersion(policy, 2);
+    expect(await everything(policy)).not.toContain(SECRET);
   });
 
   it('don’t take the current version’s excerpt along', async () => {

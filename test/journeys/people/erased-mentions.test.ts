@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { DAY_MS } from '../../../src/base/shared/durations';
+import { forgetMember } from '../../support/fill-store';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, step } from '../../support/story';
 
@@ -70,4 +71,16 @@ it.each(['@Priya Nair', '@Unknown'])('reports no edit of a detail whose mention 
   await story.erase();
   accepted(await story.decide('ben', 'approve'));
   expect(story.kept()).not.toMatch(/Priya|fields.changed|content.changed/);
+});
+
+it.each(['before', 'after'])('erases the name from an older record whose panel opens %s the erasure', async (when) => {
+  const story = await ask();
+  accepted(await story.decide('ben', 'approve'));
+  await story.define('Other', [step(['dev'])]);
+  await forgetMember(story, 'approval', 'mentions');
+  if (when === 'after') await story.erase();
+  accepted(await story.onItem('panel/watch', 'ada'));
+  await story.sandbox.drain();
+  if (when === 'before') await story.erase();
+  expect(story.kept()).not.toMatch(new RegExp(`Priya|${PRIYA}`));
 });

@@ -57,6 +57,7 @@ describe.each([
     expect(await subjects.load(subject, SITE)).toEqual({
       subject,
       text: expect.stringMatching(/\w/),
+      versionAt: loaded?.content.versionAt,
       version: subject.kind === 'page' ? 1 : undefined,
     });
     expect(loaded?.subject).toEqual(subject);

@@ -70,6 +70,12 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
     (confluence) => confluence.pageLocationAsUser('50001'),
   ],
   [
+    'pageVersionTime',
+    'app',
+    ['GET /pages/{page-id}/versions/{version-number}'],
+    (confluence) => confluence.pageVersionTime('50001', 1),
+  ],
+  [
     'shownPage',
     'person',
     ['GET /pages/{id}'],
