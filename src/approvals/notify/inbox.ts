@@ -200,7 +200,7 @@ export function changesAskedBy({ step }: ResubmitTask): PersonId | undefined {
   return asked?.decision.by ?? asked?.id;
 }
 
-/** Describes an action other than a decision, with its reason. */
+/** Describes an action other than a decision, and then gives its reason. */
 export function turnLines(waiting: WaitingApproval): readonly Sentence[] {
   switch (waiting.type) {
     case 'decide':

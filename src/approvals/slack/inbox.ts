@@ -19,7 +19,8 @@ import type { Approval, OpenStep, ReturnedStep } from '../core/model';
 import { hasLostPlace, hasOutsidePlace } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { isPortalRequest } from '../core/steps/stand-in';
-import { isUndecided } from '../core/steps/steps';
+import { currentApprovers, isUndecided } from '../core/steps/steps';
+import { turnsOf } from '../core/turns/turns';
 import { SUBJECT_CLOSED } from '../core/words';
 import { type ApprovalCard, fieldTexts, pageFactsOf } from '../notify/card';
 import { approvalView } from '../notify/hidden';
@@ -34,6 +35,7 @@ import {
   waitingView,
 } from '../notify/inbox';
 import { excerptOf } from '../notify/messages/excerpt';
+import { namesFor } from '../notify/messages/message';
 import { WHERE_OUTSIDERS_DECIDE } from '../notify/slack/answers';
 import { messageButtons, openButton, readButtons, remindButton } from '../notify/slack/buttons';
 import { blockIdOf } from '../notify/slack/seen';
@@ -80,6 +82,7 @@ export function inboxItems(
 const toOutsiderTask = (waiting: WaitingApproval, account: AccountId): OpenTask => ({
   ...toTask(waitingView(waiting, 'no'), account),
   subject: waiting.approval.subject,
+  instruction: () => WHERE_OUTSIDERS_DECIDE,
   lines: [() => WHERE_OUTSIDERS_DECIDE],
   buttons: () => [],
 });
@@ -105,7 +108,9 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     title: titleOf(approval, card),
     requester,
     progress:
-      waiting.type === 'follow-up' ? '' : [...pageFactsOf(card ?? {}), progressOf(approval, waiting.step)].join(' · '),
+      waiting.type === 'follow-up'
+        ? ''
+        : [...pageFactsOf(card ?? {}), ...progressFacts(approval, waiting.step)].join(' · '),
     since: waitingSince(waiting),
     dueAt: dueOf(waiting),
     dueDay: dueDayOf(approval, dueOf(waiting)),
@@ -113,6 +118,7 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     inPlaceOf: inPlaceOf(waiting, account),
     holdsUp: waiting.type !== 'decide',
     isPaused,
+    instruction: turn[0],
     lines: [
       ...changePhrases(sections).map((each) => toSentence(each, slackDate)),
       ...lines,
@@ -157,12 +163,13 @@ export function toRequest(approval: View<Approval>): OwnRequest {
   const index = steps.findIndex((step) => step.status === 'open' && step.approvers.some(isUndecided));
   const step = steps[index];
   const isOpen = step?.status === 'open';
-  const overdue = overdueSince(approval) === undefined ? '' : ', overdue';
+  const overdue = overdueSince(approval) === undefined ? [] : ['Overdue'];
   return {
     noun,
     subject,
     title: titleOf(approval, { note: approval.note?.comment }),
-    progress: isOpen ? `${progressOf(approval, step)}${overdue}` : undefined,
+    progress: isOpen ? [...progressFacts(approval, step), ...overdue].join(' · ') : undefined,
+    waitingFor: waitingForSentence(approval),
     isPaused: approval.subjectClosedAt !== undefined,
     waitsForOthers: waitsForOthers(approval),
     buttons: (behavior) => [
@@ -174,6 +181,13 @@ export function toRequest(approval: View<Approval>): OwnRequest {
   };
 }
 
+/** A reader without access doesn't learn who is asked. */
+function waitingForSentence(approval: View<Approval>): Sentence | undefined {
+  const awaited = turnsOf(approval).flatMap(({ who, task }) => (task === 'decide' || task === 'close-vote' ? who : []));
+  if (approval.access !== 'yes' || awaited.length === 0) return undefined;
+  return toSentence(phrase`Waiting for ${namesFor(approval.requester, awaited)}`, slackDate);
+}
+
 const NOTE_CHARS = 70;
 const REMARK_CHARS = 200;
 
@@ -183,13 +197,16 @@ type CardNote = Pick<ApprovalCard, 'note' | 'noteLabel'>;
 const isNoteTitle = ({ definition }: Approval, { noteLabel }: CardNote): boolean =>
   isDirect(definition) && noteLabel === undefined;
 
-const titleOf = (approval: Approval, card: CardNote | undefined): string =>
-  card?.note !== undefined && isNoteTitle(approval, card)
-    ? `“${clip(oneLine(card.note), NOTE_CHARS)}”`
-    : approval.definition.name;
+function titleOf(approval: Approval, card: CardNote | undefined): string {
+  if (!isDirect(approval.definition)) return approval.definition.name;
+  return card?.note !== undefined && isNoteTitle(approval, card) ? `“${clip(oneLine(card.note), NOTE_CHARS)}”` : '';
+}
 
-const progressOf = ({ steps }: Approval, step: OpenStep | ReturnedStep): string =>
-  steps.length === 1 ? progressText(step) : `${stepFact(step.name)} · ${progressText(step)}`;
+/** An only step needs no name, and an only approver no count. */
+const progressFacts = ({ steps }: Approval, step: OpenStep | ReturnedStep): readonly string[] => [
+  ...(steps.length === 1 ? [] : [stepFact(step.name)]),
+  ...(currentApprovers(step).length === 1 ? [] : [progressText(step)]),
+];
 
 const waitsForOthers = ({ status, steps, requester }: Approval): boolean =>
   status === 'pending' &&

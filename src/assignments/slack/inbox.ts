@@ -101,6 +101,7 @@ function toTask(assignment: View<Assignment>, ask: Ask): OpenTask {
       : undefined,
     since: sinceOf(assignment),
     dueAt: offerOf(assignment)?.round === ask.round ? offerOf(assignment)?.until : undefined,
+    instruction: assignment.access === 'yes' ? undefined : linesOf(assignment, ask)[0],
     lines: linesOf(assignment, ask),
     buttons: (behavior) => buttonsOf(ASSIGNMENT_BUTTONS, content, { token, behavior }),
   };

@@ -84,7 +84,7 @@ export function createBridge(deps: BridgeDeps) {
     (await import('./task-runner')).createTaskRunner({
       ...deps,
       senders,
-      knownIn,
+      foundIn,
       progress,
       answers,
       forms,
@@ -97,6 +97,7 @@ export function createBridge(deps: BridgeDeps) {
   const tell = createAnswerSender({ log, reply, enqueue, followUp });
   const knownIn = async (team: SlackOrigin['team'], ids: readonly PersonId[]) =>
     peopleInWorkspace(team, await known(ids));
+  const foundIn: typeof knownIn = async (team, ids) => peopleInWorkspace(team, await deps.lookUp(ids));
   const progress = onDemand(async () => (await import('./clicks/progress')).createClickProgress(deps));
   const actionRunner = createActionRunner({
     ...deps,
@@ -107,7 +108,6 @@ export function createBridge(deps: BridgeDeps) {
   });
   const answers = onDemand(async () => {
     const { createLateAnswers } = await import('./clicks/late-answers');
-    const foundIn: typeof knownIn = async (team, ids) => peopleInWorkspace(team, await deps.lookUp(ids));
     const inWords: typeof actionRunner.inWords = (sentence, to) => actionRunner.inWords(sentence, to, foundIn);
     return createLateAnswers({ ...deps, inWords, tell, post, followUp, progress, dialogs });
   });
@@ -125,7 +125,7 @@ export function createBridge(deps: BridgeDeps) {
   );
   const home = onDemand(async () => {
     const { createHome } = await import('./home/home');
-    return createHome({ ...deps, senders, actionRunner, knownIn, followUp, forms, ownForms, away });
+    return createHome({ ...deps, senders, actionRunner, knownIn, foundIn, followUp, forms, ownForms, away });
   });
   const commands = lazily(async () => {
     const { createCommands } = await import('./commands');

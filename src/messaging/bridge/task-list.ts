@@ -15,7 +15,7 @@ import { refusedText } from './words';
 type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   senders: Pick<Senders, 'linkOf'>;
   inboxOf: InboxLoader;
-  knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
+  foundIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   reply: SlackReply;
   pause: Pick<PauseTexts, 'hiddenItems'>;
 };
@@ -41,13 +41,13 @@ export async function sendTaskList(deps: Deps, task: ListTask): Promise<void> {
 
 type List = { readonly paragraphs: readonly [string, ...string[]]; readonly spoken?: readonly string[] };
 
-async function listFor({ senders, inboxOf, knownIn, pause }: Deps, { team, user }: ListTask): Promise<List> {
+async function listFor({ senders, inboxOf, foundIn, pause }: Deps, { team, user }: ListTask): Promise<List> {
   const linked = await senders.linkOf(team, user);
   if (linked === undefined) return { paragraphs: [refusedText('not-linked')] };
   const { tasks } = await inboxOf(linked.account, { tasks: MAX_SHOWN_TASKS, requests: 0 });
   if (tasks.length === 0) return { paragraphs: [EMPTY_INBOX_TEXT] };
   const shown = tasks.slice(0, MAX_SHOWN_TASKS);
-  const people = await knownIn(team, peopleIn(shown));
+  const people = await foundIn(team, peopleIn(shown));
   const title = `Waiting for you: ${countText(tasks)}`;
   const paused = [(await pause.hiddenItems()) ?? []].flat();
   const more = tasks.length > shown.length ? [`… and ${tasks.length - shown.length} more`] : [];
@@ -60,6 +60,6 @@ async function listFor({ senders, inboxOf, knownIn, pause }: Deps, { team, user 
 function lineOf(task: OpenTask, people: People): string {
   const { title, dueAt, lines } = task;
   const due = dueAt === undefined ? '' : `, ${dueWords(task)} ${task.dueDay ?? slackDate(dueAt)}`;
-  const about = `• ${linkToSubject(task)}: ${escapeMrkdwn(title, 80)}${due}`;
+  const about = `• ${linkToSubject(task)}${title && `: ${escapeMrkdwn(title, 80)}`}${due}`;
   return [about, ...lines.map((line) => sentenceIn(people, line))].join('\n');
 }

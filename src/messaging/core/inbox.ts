@@ -19,7 +19,7 @@ export type Noun = { readonly one: string; readonly many: string };
 export type OpenItem = {
   readonly noun: Noun;
   readonly subject: Subject;
-  /** Describes the item without naming its subject, for example with the name of an approval definition. */
+  /** Describes the item without naming its subject, for example with the name of its definition. Can be empty. */
   readonly title: string;
   /** Its progress, in plain text. */
   readonly progress?: string;
@@ -49,7 +49,9 @@ export type OpenTask = OpenItem & {
   readonly click?: WaitingClick;
   /** Small print in App Home, as mrkdwn. */
   readonly facts?: Sentence;
-  /** Explains what to do, where the buttons don't make that clear. */
+  /** What to do, unless that is an ordinary decision. It quotes nothing, and is all that a digest shows of `lines`. */
+  readonly instruction?: Sentence;
+  /** The changes, the instruction, and what people wrote. */
   readonly lines: readonly Sentence[];
   /** The changes and the excerpt, for a surface that has styles. Its `lines` are those without the changes. */
   readonly styled?: {
@@ -61,7 +63,11 @@ export type OpenTask = OpenItem & {
 };
 
 /** An item that the person requested. */
-export type OwnRequest = OpenItem & { readonly waitsForOthers: boolean };
+export type OwnRequest = OpenItem & {
+  readonly waitsForOthers: boolean;
+  /** Names the people who have yet to decide. */
+  readonly waitingFor?: Sentence;
+};
 
 /** An informational section of App Home. */
 export type Overview = { readonly title: string; readonly lines: readonly Sentence[] };

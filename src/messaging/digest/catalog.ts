@@ -157,7 +157,7 @@ export const renderOpening = <T>(
 ): T =>
   draw(
     digestCatalog.say('daily', {
-      count: countText(tasks) || 'nothing',
+      count: countText(tasks),
       started: countText(requests),
       total: tasks.length,
       startedTotal: requests.length || undefined,

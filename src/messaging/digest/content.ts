@@ -28,10 +28,13 @@ const ORDER: readonly DueCategory[] = ['overdue', 'today', 'later', 'whenever'];
 
 export function groupedByDue(tasks: readonly OpenTask[], dayEnds: Instant): Pick<DigestContent, 'tasks' | 'groups'> {
   const ordered = [...tasks].sort(mostUrgentFirst);
-  const shown = ordered.slice(0, SHOWN_IN_DIGEST);
+  const shown = ordered.slice(0, SHOWN_IN_DIGEST).map(withoutDetails);
   const groups = ORDER.map((due) => ({ due, tasks: shown.filter((task) => groupOf(task, dayEnds) === due) }));
   return { tasks: ordered, groups: groups.filter((group) => group.tasks.length > 0) };
 }
+
+/** A digest is never updated, so changes and comments stay behind its links. */
+const withoutDetails = (task: OpenTask): OpenTask => ({ ...task, lines: task.instruction ? [task.instruction] : [] });
 
 function groupOf({ dueAt, isOverdue }: OpenTask, dayEnds: Instant): DueCategory {
   if (isOverdue) return 'overdue';
@@ -39,4 +42,5 @@ function groupOf({ dueAt, isOverdue }: OpenTask, dayEnds: Instant): DueCategory 
   return dueAt < dayEnds ? 'today' : 'later';
 }
 
-export const isEmpty = ({ tasks, requests }: DigestContent): boolean => tasks.length === 0 && requests.length === 0;
+/** The reader's own requests need nothing from them, so they are no reason for a digest. */
+export const isEmpty = ({ tasks }: DigestContent): boolean => tasks.length === 0;

@@ -1,14 +1,14 @@
-import { emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import { dayAndTime } from '../../base/time/instant';
 import type { Mail } from '../../clients/mail/mail-api';
 import { oneLine } from '../../clients/mail/text';
-import { dueWords, type OpenTask } from '../core/inbox';
+import type { OpenTask } from '../core/inbox';
 import type { EmailSender } from '../delivery/sending/senders';
 import { renderMail } from '../templates/mail';
 import { linkList, paragraph } from '../templates/mail-frame';
+import { plainFormat } from '../templates/phrase';
 import { renderOpening } from './catalog';
 import type { DigestContent } from './content';
-import { DUE_HEADING, moreText } from './words';
+import { DUE_HEADING, moreText, taskText } from './words';
 
 /**
  * Sends the digest by email. Without an email service, Jira sends it as a notification about one of the listed work
@@ -25,8 +25,13 @@ export const createDigestMail =
   };
 
 export function renderDigestMail(content: DigestContent): Mail {
-  const { groups, pageUrl, timeZone } = content;
-  const itemOf = (task: OpenTask) => ({ text: nameOf(task), url: task.subject.url, note: factsOf(task, content) });
+  const { account, groups, people, pageUrl, timeZone } = content;
+  const format = plainFormat(people, (at) => dayAndTime(at, timeZone), oneLine);
+  const itemOf = (task: OpenTask) => ({
+    text: nameOf(task),
+    url: task.subject.url,
+    note: taskText(task, account, format),
+  });
   const parts = [
     ...groups.map(({ tasks, due }) => linkList(tasks.map(itemOf), DUE_HEADING[due])),
     ...moreText(content).map(paragraph),
@@ -42,23 +47,3 @@ export function renderDigestMail(content: DigestContent): Mail {
 }
 
 const nameOf = ({ subject: { key, title } }: OpenTask): string => oneLine(key === '' ? title : `${key} ${title}`);
-
-function factsOf(task: OpenTask, { account, people, timeZone }: DigestContent): string {
-  const { title, requester, since, dueAt, inPlaceOf, lines } = task;
-  const person = (id: PersonId, unknown = 'a colleague') =>
-    isExternal(id) ? emailOf(id) : (people.get(id)?.name ?? unknown);
-  const facts = [
-    title,
-    ...(requester === undefined ? [] : [`requested by ${requester === account ? 'you' : person(requester)}`]),
-    `waiting since ${dayAndTime(since, timeZone)}`,
-    ...(dueAt === undefined ? [] : [`${dueWords(task)} ${task.dueDay ?? dayAndTime(dueAt, timeZone)}`]),
-    ...(inPlaceOf === undefined ? [] : [`for ${person(inPlaceOf)}`]),
-  ];
-  const more = lines.map((line) =>
-    line(
-      (id) => person(id, 'A colleague'),
-      (text) => text,
-    ),
-  );
-  return oneLine([`${facts.join(', ')}.`, ...more].join(' '));
-}

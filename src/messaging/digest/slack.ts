@@ -1,6 +1,5 @@
 import type { KnownBlock } from '@slack/types';
 import { APP_NAME } from '../../base/app-names';
-import type { PersonId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import type { OneOffMessage } from '../../clients/slack/client';
 import type { Person, SlackPair } from '../../site/people/core/model';
@@ -13,18 +12,17 @@ import {
   peopleInWorkspace,
   personIn,
   plain,
-  sentenceIn,
   slackDate,
 } from '../blocks/elements';
 import { escapeMrkdwn } from '../blocks/limits';
 import { renderOneOff } from '../blocks/render';
 import { spokenTask } from '../blocks/spoken-task';
-import { dueWords, type OpenTask } from '../core/inbox';
+import type { OpenTask } from '../core/inbox';
 import type { SlackSender } from '../delivery/sending/senders';
 import { draftSlackMessage } from '../templates/slack';
 import { renderOpening } from './catalog';
 import type { DigestContent, DigestGroup } from './content';
-import { DUE_HEADING, moreText } from './words';
+import { DUE_HEADING, moreText, taskText } from './words';
 
 const HOW_TO_CHANGE = `Change this digest in ${APP_NAME}’s Home tab.`;
 
@@ -48,22 +46,13 @@ const groupBlocks = ({ due, tasks }: DigestGroup, content: DigestContent): Known
     text: mrkdwn(text),
   }));
 
-/** Slack refuses messages of more than about 12,000 characters, so all tasks share this allowance for quoted text. */
-const QUOTED_CHARS = 1_500;
-
-function lineOf(task: OpenTask, { account, people, groups }: DigestContent): string {
-  const shown = groups.flatMap(({ tasks }) => tasks).length;
-  const { title, requester, since, dueAt, inPlaceOf, lines } = task;
-  const nameOf = (id: PersonId): string => (id === account ? 'you' : personIn(people, id));
-  const asked = requester === undefined ? 'Waiting' : `Requested by ${nameOf(requester)}, waiting`;
-  const facts = [
-    `${asked} since ${slackDate(since)}`,
-    ...(dueAt === undefined ? [] : [`${dueWords(task)} ${task.dueDay ?? slackDate(dueAt)}`]),
-    ...(inPlaceOf === undefined ? [] : [`for ${personIn(people, inPlaceOf)}`]),
-  ];
-  const about = `• ${linkToSubject(task)}: ${escapeMrkdwn(title, 80)}`;
-  const quoteChars = Math.min(500, Math.floor(QUOTED_CHARS / shown));
-  return [about, ...lines.map((line) => sentenceIn(people, line, quoteChars)), facts.join(', ')].join('\n');
+function lineOf(task: OpenTask, { account, people }: DigestContent): string {
+  const rest = taskText(task, account, {
+    text: (text) => escapeMrkdwn(text, 80),
+    person: (id) => personIn(people, id),
+    time: slackDate,
+  });
+  return `• ${linkToSubject(task)}${rest && `: ${rest}`}`;
 }
 
 /** Sends the digest as a direct message. Throws if the person cannot be reached. */

@@ -1,8 +1,11 @@
 import { APP_COMMAND } from '../../base/app-names';
+import type { AccountId } from '../../base/shared/brand';
 import type { DigestOutcome, DigestPlan } from '../core/digest/digest';
 import { quietEndFor } from '../core/digest/plan';
+import { dueWords, type OpenTask } from '../core/inbox';
 import type { Reason } from '../core/model';
 import type { Preferences } from '../core/quiet';
+import type { Format } from '../templates/phrase';
 import { type DigestContent, type DueCategory, SHOWN_IN_DIGEST } from './content';
 
 export const DAY_NAMES = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'] as const;
@@ -13,6 +16,18 @@ export const DUE_HEADING: Record<DueCategory, string> = {
   later: 'Due later',
   whenever: 'No deadline',
 };
+
+/** The rest of a task's line, after its link. Empty if there is nothing to add. */
+export function taskText(task: OpenTask, reader: AccountId, { text, person, time }: Format): string {
+  const { title, requester, dueAt, dueDay, inPlaceOf, instruction } = task;
+  const facts = [
+    text(title),
+    requester !== undefined && requester !== reader && `requested by ${person(requester)}`,
+    dueAt !== undefined && `${dueWords(task)} ${dueDay ?? time(dueAt)}`,
+    inPlaceOf !== undefined && `for ${person(inPlaceOf)}`,
+  ];
+  return [facts.filter(Boolean).join(', '), instruction?.(person, text)].filter(Boolean).join('. ');
+}
 
 export function planText({ at, days }: DigestPlan): string {
   return `${daysText(days)} at ${at}`;

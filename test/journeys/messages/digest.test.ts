@@ -89,3 +89,10 @@ it('uses the site’s template in Slack and email', async () => {
     /Good morning\n\nYou have 1 approval.*SHOP-1/s,
   );
 });
+
+it('sends no digest to a person who only waits for others', async () => {
+  accepted(await story.own('digest/save', 'ada', { at: '08:03', days: [1], timeZone: 'UTC' }));
+  await story.settle(21);
+
+  expect((await digestsOf('ada')).rows).toMatchObject([{ status: 'suppressed' }]);
+});

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import { HOUR_MS } from '../../../src/base/shared/durations';
 import { buttonsOf, choicesOf, wordsOf } from '../../support/slack-reading';
 import { openStory, PEOPLE, RETURN_POLICY, SHOP_2, step } from '../../support/story';
 
-const { ben, cleo } = PEOPLE;
+const { ada, ben, cleo } = PEOPLE;
 
 it('shows each person their pending approvals from Jira and Confluence, and accepts their decisions', async () => {
   const story = await openStory();
@@ -21,6 +22,47 @@ it('shows each person their pending approvals from Jira and Confluence, and acce
   expect(choicesOf(story.home('ben')).filter((each) => each === 'approve')).toHaveLength(1);
   expect(wordsOf(await story.openHome('cleo'))).not.toContain('SHOP-1');
 });
+
+it('names the requester and the approvers a day after the request', async () => {
+  const story = await openStory();
+  await story.define('Two', [step(['ben', 'cleo'])]);
+  await story.start('Two');
+  story.sandbox.clock.advance(25 * HOUR_MS);
+
+  expect(wordsOf(await story.openHome('ben'))).toContain(`Requested by <@${ada.slack}>`);
+  expect(wordsOf(await story.openHome('ada'))).toContain(`Waiting for <@${ben.slack}> and <@${cleo.slack}>`);
+  await story.pressAtHome('ben', 'approve');
+  expect(wordsOf(await story.openHome('ada'))).toContain(`Waiting for <@${cleo.slack}>`);
+});
+
+it('names an only approver instead of counting', async () => {
+  const story = await openStory();
+  await story.define('Ben alone', [step(['ben'])]);
+  await story.start('Ben alone');
+
+  const words = wordsOf(await story.openHome('ada'));
+
+  expect(words).toContain(`Waiting for <@${ben.slack}>`);
+  expect(words).not.toContain('1 approval needed');
+});
+
+it.each([{ kind: 'server-error' }, { kind: 'rate-limited', retryAfterSeconds: 60 }] as const)(
+  'shows requests while looking up names fails with $kind',
+  async (fault) => {
+    const story = await openStory();
+    await story.define('Ben alone', [step(['ben'])]);
+    await story.start('Ben alone');
+    await story.openHome('ben');
+    await story.start('Ben alone', { place: SHOP_2 });
+    story.sandbox.faults.add([{ at: 'slack:users.lookupByEmail', times: 999, ...fault }]);
+    story.sandbox.clock.advance(25 * HOUR_MS);
+
+    const home = await story.openHome('ben');
+
+    expect(choicesOf(home).filter((each) => each === 'approve')).toHaveLength(2);
+    expect(wordsOf(home)).not.toContain(`<@${ada.slack}>`);
+  },
+);
 
 it('lets the requester remind the remaining approvers', async () => {
   const story = await openStory();

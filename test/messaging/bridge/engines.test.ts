@@ -137,7 +137,7 @@ describe('the tasks of all engines', () => {
     const mail = renderDigestMail(content);
 
     expect(text).toBe(
-      'Waiting for you: 1 approval and 1 errand. Waiting for others: 1 errand that you started. OPS-1 Open the new bridge: Release. Travel policy: Water the plants. rita counts on you.',
+      'Waiting for you: 1 approval and 1 errand. Waiting for others: 1 errand that you started. OPS-1 Open the new bridge: Release. Travel policy: Water the plants.',
     );
     expect(textsOf(blocks)).toContain('Waiting for you: 1 approval and 1 errand');
     expect(mail.subject).toBe('Waiting for you: 1 approval and 1 errand');

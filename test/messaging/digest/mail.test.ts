@@ -26,13 +26,15 @@ const content = (approvals: readonly Approval[], more: Partial<DigestContent> = 
 });
 
 describe('the text of a digest email', () => {
-  it('lists each task with its link, requester and age in the reader’s time zone', () => {
-    const { text, html, subject } = renderDigestMail(content([approvalOf()]));
+  it('lists each task with its link, requester and deadline in the reader’s time zone', () => {
+    const { text, html, subject } = renderDigestMail(
+      content([], groupedByDue([{ ...toTask(awaitedOf(approvalOf()), BEN), dueAt: NOW }], NOW)),
+    );
 
     expect(subject).toBe('Waiting for you: 1 approval');
-    expect(text).toContain('No deadline\n- OPS-1 Open the new bridge\n');
-    expect(text).toContain('requested by Rita, waiting since');
-    expect(text).toContain('2:30 PM GMT+5:30');
+    expect(text).toContain('Due later\n- OPS-1 Open the new bridge\n');
+    expect(text).toContain('requested by Rita, due');
+    expect(text).toContain('1:30 PM GMT+5:30');
     expect(text).toContain('Waiting for others: 2 approvals that you started.');
     expect(html).toContain(
       '<a href="https://lighthouse.example/browse/OPS-1" style="color:#1868db">OPS-1 Open the new bridge</a>',
@@ -48,8 +50,13 @@ describe('the text of a digest email', () => {
     expect(text).toContain('<b>x</b> - y\n');
   });
 
-  it('says that nothing is waiting if there are no tasks', () => {
-    expect(renderDigestMail(content([])).subject).toBe('Waiting for you: nothing');
+  it('leaves out changes and comments, with their Slack markup', () => {
+    const lines = [() => 'Edited <!date^1799240405^{time}|today>', () => '[removed: 30] → [added: 10]'];
+    const task = { ...toTask(awaitedOf(approvalOf()), BEN), lines };
+
+    const { text, html } = renderDigestMail(content([], groupedByDue([task], NOW)));
+
+    expect(text + html).not.toMatch(/!date|removed/);
   });
 });
 

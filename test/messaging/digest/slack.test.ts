@@ -43,11 +43,11 @@ const LONG = 'All of this has to change. '.repeat(40);
 const called = (title: string) => approvalOf({ subject: { title } });
 
 describe('the Slack message of a digest', () => {
-  it('lists each task with its link, requester and age', () => {
-    const text = wordsOf([item()]);
+  it('lists each task in one line, with its link, requester and deadline', () => {
+    const text = wordsOf([item(approvalOf(), NOW)]);
 
     expect(text).toContain('<https://lighthouse.example/browse/OPS-1|OPS-1 · Open the new bridge>');
-    expect(text).toMatch(/Requested by <@U-rita>, waiting since <!date\^\d+\^/);
+    expect(text).toMatch(/bridge>.*requested by <@U-rita>, due <!date\^\d+\^/);
   });
 
   it('groups tasks by deadline: today, later, none', () => {
@@ -76,16 +76,15 @@ describe('the Slack message of a digest', () => {
     );
   });
 
-  it('shows the requester the comment from a request for changes', () => {
+  it('tells the requester to submit again, without the approver’s comment', () => {
     const [returned] = turnTasks(approvalOf({ decisions: [[BEN, 'request-changes']] }), RITA, 'resubmit');
     const items =
       returned === undefined
         ? []
         : [toTask(waitingView({ ...returned, remark: 'Name the owner_of_v2.' }, 'yes'), RITA)];
 
-    expect(wordsOf(items, { account: RITA })).toContain(
-      'Your turn: change it and submit again.\n<@U-ben> wrote: “Name the owner_of_v2.”\nRequested by you, waiting since <!date',
-    );
+    expect(wordsOf(items, { account: RITA })).toMatch(/bridge>.* Your turn: change it and submit again\.$/m);
+    expect(JSON.stringify(renderDigest(content(items)))).not.toContain('Name the owner');
   });
 
   it('stays short enough for Slack with twenty long comments', () => {
@@ -139,11 +138,10 @@ describe('the Slack message of a digest', () => {
     [3, '3 approvals that you started'],
   ])('shows how many open approvals the reader started (%i)', (count, expected) => {
     const { text } = renderDigest(
-      content([], { requests: Array.from({ length: count }, () => toRequest(inFull(approvalOf()))) }),
+      content([item()], { requests: Array.from({ length: count }, () => toRequest(inFull(approvalOf()))) }),
     );
 
     expect(text).toContain(expected);
-    expect(text).toContain('Waiting for you: nothing.');
   });
 
   it('has one button, which opens My work', () => {
@@ -240,7 +238,7 @@ describe('a digest sent to Slack', () => {
 
     await sent;
 
-    expect(texts.join()).toContain('Requested by Rita Stone');
+    expect(texts.join()).toContain('requested by Rita Stone');
   });
 
   it.each([

@@ -6,7 +6,7 @@ import type { SlackClient } from '../../../clients/slack/client';
 import type { DelegationRule } from '../../../site/people/core/delegation';
 import { BACK, DIGEST, DIGEST_FORM, END_DELEGATION, REFRESH, SETTINGS, SETTINGS_FORM } from '../../blocks/actions';
 import type { SlackBehavior } from '../../core/delivery';
-import { type Inbox, type InboxLoader, peopleIn } from '../../core/inbox';
+import { type Inbox, type InboxLoader, namedIn, peopleIn } from '../../core/inbox';
 import { createOutages } from '../../delivery/failures/outages';
 import type { Connections } from '../../workspaces/connections';
 import type { Connection } from '../../workspaces/model';
@@ -26,6 +26,8 @@ type Client = Pick<SlackClient, 'publishHome'>;
 /** The outcome of the last action, and the token that it was about. */
 type Reply = { readonly said?: string; readonly token?: string };
 
+type PeopleLoader = HomeFormDeps['knownIn'];
+
 const CORRECTIONS = 3;
 
 export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'preferences' | 'knownIn' | 'rulesOf'> & {
@@ -35,6 +37,8 @@ export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'preferences' | 'kn
   senders: Pick<Senders, 'linkOf'>;
   behavior: () => Promise<SlackBehavior>;
   inboxOf: InboxLoader;
+  /** Also asks Jira and Slack, and leaves out the people about whom they don't answer. */
+  foundIn: PeopleLoader;
   away: Pick<AwayCommands, 'back'>;
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Client;
@@ -55,7 +59,9 @@ export function createHome(deps: AppHomeDeps) {
     if (connection === undefined) return;
     try {
       await createOutages(deps, 'slack').watchRefusals({ team, surface: 'home' }, () =>
-        show(clientOf(connection), user, async () => renderHome(await contentFor({ team, user }, reply))),
+        show(clientOf(connection), user, async (loadPeople) =>
+          renderHome(await contentFor({ team, user }, loadPeople, reply)),
+        ),
       );
     } catch (error) {
       // Don't retry: after a conflict, the other writer corrects the page, and other permanent errors would recur.
@@ -66,16 +72,23 @@ export function createHome(deps: AppHomeDeps) {
 
   /** Does nothing once the click has ended, so that a late task doesn't remove the answer. */
   async function showDelay(team: SlackTeamId, user: SlackUserId): Promise<void> {
-    const content = await contentFor({ team, user });
+    const content = await contentFor({ team, user }, knownIn);
     if (content.linked && hasDelayedClick(content.inbox)) await publish(team, user);
   }
 
-  /** Another invocation may publish while this view is being rendered, so the last writer reloads the data. */
-  async function show(client: Client, user: SlackUserId, render: () => Promise<HomeView>): Promise<void> {
-    let shown = await render();
+  /**
+   * Another invocation may publish while this view is being rendered, so the last writer reloads the data. Only that
+   * reload looks up names, so that a slow or failing lookup can't hold back the page.
+   */
+  async function show(
+    client: Client,
+    user: SlackUserId,
+    render: (loadPeople: PeopleLoader) => Promise<HomeView>,
+  ): Promise<void> {
+    let shown = await render(knownIn);
     let { hash } = await client.publishHome(user, shown);
     for (let round = 1; round <= CORRECTIONS; round += 1) {
-      const present = await render();
+      const present = await render(deps.foundIn);
       if (JSON.stringify(present) === JSON.stringify(shown)) return;
       shown = present;
       ({ hash } = await client.publishHome(user, shown, hash));
@@ -84,6 +97,7 @@ export function createHome(deps: AppHomeDeps) {
 
   async function contentFor(
     { team, user }: Pick<SlackOrigin, 'team' | 'user'>,
+    loadPeople: PeopleLoader,
     { said, token }: Reply = {},
   ): Promise<HomeContent> {
     const linked = await senders.linkOf(team, user);
@@ -108,7 +122,7 @@ export function createHome(deps: AppHomeDeps) {
       overviews: await Promise.all((inbox.overviews ?? []).map((load) => load())),
       delegations: delegating,
       preferences: settings,
-      people: await knownIn(team, [account, ...namesIn(inbox, delegating)]),
+      people: await loadPeople(team, [account, ...namesIn(inbox, delegating)]),
       behavior: how,
       paused: await pause.hiddenItems(),
       pausedUntil: hasDelayedClick(inbox) ? await pause.until() : undefined,
@@ -153,6 +167,13 @@ export type AppHome = ReturnType<typeof createHome>;
 
 const hasDelayedClick = ({ tasks }: Inbox): boolean => tasks.some(({ click }) => click?.isDelayed);
 
-const namesIn = ({ tasks }: Inbox, delegations: readonly DelegationRule[]): readonly (PersonId | AccountId)[] => [
-  ...new Set([...peopleIn(tasks.slice(0, SHOWN_TASKS)), ...delegations.flatMap(({ to }) => to)]),
+const namesIn = (
+  { tasks, requests }: Inbox,
+  delegations: readonly DelegationRule[],
+): readonly (PersonId | AccountId)[] => [
+  ...new Set([
+    ...peopleIn(tasks.slice(0, SHOWN_TASKS)),
+    ...namedIn(requests.slice(0, SHOWN_REQUESTS).flatMap(({ waitingFor }) => waitingFor ?? [])),
+    ...delegations.flatMap(({ to }) => to),
+  ]),
 ];

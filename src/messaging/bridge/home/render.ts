@@ -141,6 +141,8 @@ const overflowBlocks = (shown: number, all: readonly unknown[]): KnownBlock[] =>
 
 const nameOf = ({ subject, title }: OpenItem): string => nameOfSubject(subject) || title;
 
+const plainFact = (fact: string | undefined, maxChars: number) => (fact ? [plain(fact, maxChars)] : []);
+
 const dueFacts = ({ dueAt, dueDay, isOverdue }: OpenTask): ReturnType<typeof mrkdwn>[] =>
   dueAt === undefined ? [] : [mrkdwn(`${isOverdue ? '*Overdue* since' : 'Due'} ${dueDay ?? slackDate(dueAt)}`)];
 
@@ -151,11 +153,11 @@ function taskBlocks(task: OpenTask, content: LinkedContent): KnownBlock[] {
   return [
     ...openingBlocks(task, people),
     ...context([
-      plain(title, 150),
+      ...plainFact(title, 150),
       ...(requester === undefined
         ? []
         : [mrkdwn(`Requested by ${requester === account ? 'you' : personIn(people, requester)}`)]),
-      ...(progress === undefined ? [] : [plain(progress, 300)]),
+      ...plainFact(progress, 300),
       ...(inPlaceOf === undefined ? [] : [mrkdwn(`*Delegated to you* by ${personIn(people, inPlaceOf)}`)]),
       ...(task.facts === undefined ? [] : [mrkdwn(sentenceIn(people, task.facts))]),
       ...dueFacts(task),
@@ -172,7 +174,7 @@ const overviewBlocks = ({ overviews = [], people }: LinkedContent): KnownBlock[]
     text(lines.map((line) => sentenceIn(people, line)).join('\n')),
   ]);
 
-function requestBlocks({ inbox: { requests }, behavior }: LinkedContent): KnownBlock[] {
+function requestBlocks({ inbox: { requests }, behavior, people }: LinkedContent): KnownBlock[] {
   if (requests.length === 0) return [];
   return [
     header('Requested by you'),
@@ -182,8 +184,9 @@ function requestBlocks({ inbox: { requests }, behavior }: LinkedContent): KnownB
         .map((request) => [
           titleBlock(request),
           ...context([
-            plain(request.title, 150),
-            ...(request.progress === undefined ? [] : [plain(request.progress, 300)]),
+            ...plainFact(request.title, 150),
+            ...plainFact(request.progress, 300),
+            ...(request.waitingFor === undefined ? [] : [mrkdwn(sentenceIn(people, request.waitingFor))]),
           ]),
           actions(request.buttons(behavior)),
         ]),
