@@ -152,3 +152,15 @@ it('installs the app on the consent page and uninstalls it from a workspace', as
   await page.getByText('Baton is not installed in Lighthouse:', { exact: false }).waitFor();
   expect(sandbox.slack.workspaces()[0]?.installed).toBe(false);
 });
+
+it('shows a reply below its post, before newer posts', async () => {
+  const { channel, ts } = await callSlack('chat.postMessage', { channel: BEN, text: 'Says the first post' });
+  await callSlack('chat.postMessage', { channel, text: 'Says the second post' });
+  await callSlack('chat.postMessage', { channel, text: 'Says the reply', thread_ts: ts });
+
+  await opened.page.goto(opened.sandbox.url ?? '');
+
+  await expect
+    .poll(() => slackOf('Ben Castle').getByText(/^Says/).allInnerTexts())
+    .toEqual(['Says the first post', 'Says the reply', 'Says the second post']);
+});

@@ -34,7 +34,10 @@ it('plays “A customer asks” by following the ring', async () => {
   await followRing(page);
 
   await page.frameLocator('.portal iframe').getByText('Approved').waitFor();
-  expect(sandbox.jira.workItem('HELP-2')?.assignee).toBe(accountId('omar'));
+  expect(sandbox.jira.workItem('HELP-2')).toMatchObject({
+    assignee: accountId('omar'),
+    description: 'why she needs it',
+  });
 });
 
 it('plays “Approve, then assign”, in which the rejected request is offered to no one', async () => {

@@ -28,7 +28,7 @@ const table = (...rows: string[][]): AdfNode =>
 const PHOTO = { type: 'file', id: '7c1d52e8-30b6-4f19-a6c2-5e84d0b9f317', collection: '', alt: 'IMG_4821.jpg' };
 
 /** By key. SHOP-1 is on the sandbox's first page, so it must stay short. */
-export const DESCRIPTIONS: Readonly<Record<string, Pick<WorkItem, 'description' | 'attachments'>>> = {
+export const DESCRIPTIONS: Readonly<Record<string, Partial<WorkItem>>> = {
   'SHOP-1': {
     attachments: ['rollback-plan.pdf'],
     description: doc(
@@ -37,6 +37,7 @@ export const DESCRIPTIONS: Readonly<Record<string, Pick<WorkItem, 'description' 
     ),
   },
   'SHOP-2': {
+    summary: 'Buy a second label printer for the warehouse',
     attachments: ['quote.pdf', PHOTO.alt],
     description: doc(
       p(
@@ -49,7 +50,7 @@ export const DESCRIPTIONS: Readonly<Record<string, Pick<WorkItem, 'description' 
       table(
         ['Model', 'Euros', 'Delivery'],
         ['Stampa 420', '389', '3 days'],
-        ['Stampa 620 (with cutter)', '640', '2 weeks?'],
+        ['Stampa 620 (with cutter)', '640', '2 weeks'],
       ),
       p('I’d take the ', marked('strike', '620'), ' 420, because it fits our rolls.'),
     ),

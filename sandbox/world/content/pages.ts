@@ -1,4 +1,4 @@
-/** The company's pages. Their typos, empty paragraphs, and leftovers are on purpose: real pages have them too. */
+/** The company's pages. They have tables, macros, files, and empty paragraphs, as real pages do. */
 
 import type { Body } from '../../confluence/body';
 import { MACRO_STORAGE } from '../../confluence/macro';
@@ -73,11 +73,11 @@ export const PAGE_BODIES: Readonly<Record<string, Body>> = {
     '<h1>3. Incidents</h1>',
     panel('info', 'Report a lost device or a suspicious email within the hour. Nobody is blamed for reporting.'),
     `Write to <a href="mailto:security@lighthouse.example">security@lighthouse.example</a>, or call ${at('cleo')}.`,
-    expand('For the auditors', `The controls are mapped in ${file('controls FINAL (2).xlsx')}.`),
+    expand('For the auditors', `The controls are mapped in ${file('security-controls.xlsx')}.`),
   ),
   'Travel and expenses': body(
     TOC,
-    'This policy says what employes may spend on business trips, and how they get it back.',
+    'This policy says what employees may spend on business trips, and how they get it back.',
     '<h2>Hotels</h2>',
     'When you stay overnight, the company pays for a room of up to <strong>150&nbsp;euros</strong> a night.',
     panel('info', `During trade fairs, rooms cost more. Ask ${at('dev')} <em>before</em> you book.`),
@@ -93,7 +93,7 @@ export const PAGE_BODIES: Readonly<Record<string, Body>> = {
       ['Germany', '28', '30'],
       ['France', '53', '35'],
       ['Japan', '66', '45'],
-      ['United States', '59', 'tbd'],
+      ['United States', '59', '50'],
     ),
     '',
     '<h2>Claims</h2>',
@@ -122,7 +122,7 @@ export const PAGE_BODIES: Readonly<Record<string, Body>> = {
     tasks({
       'Wednesday’s staging run is green': 'complete',
       [`${at('nora')} briefs the support team`]: 'incomplete',
-      'Ask the payment provider about their maintenance window??': 'incomplete',
+      'Ask the payment provider about their maintenance window': 'incomplete',
     }),
     '<h2>Rollout</h2>',
     table(
@@ -156,7 +156,6 @@ export const PAGE_BODIES: Readonly<Record<string, Body>> = {
     p(macro('drawio', { diagramName: 'order-events', revision: '4', width: '760' })),
     p('<strong>Consequences</strong>'),
     'Events can arrive twice, so every reader keeps the number of the last order it has seen.',
-    p('<ac:placeholder>Add action items to close the loop on open questions.</ac:placeholder>'),
   ),
   'On-call handbook': body(
     TOC,

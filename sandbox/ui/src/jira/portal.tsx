@@ -1,4 +1,5 @@
 import { type FormEvent, type ReactElement, useRef } from 'react';
+import { textToAdf } from '../../../atlassian/adf-text';
 import { REQUEST_TYPE, REQUEST_TYPES } from '../../../jira/service-desk/catalog';
 import { MANAGER_EMAIL, SERVICE_SPACE } from '../../../world/service-desk';
 import { raiseRequest, type ShownWorkItem, type ShownWorld, useAction } from '../api';
@@ -75,7 +76,8 @@ function RequestForm({ viewerId }: Pick<Props, 'viewerId'>): ReactElement {
   function submit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
     const fields = Object.fromEntries([...new FormData(event.currentTarget)].filter(([, value]) => value !== ''));
-    raise.mutate(fields, { onSuccess: ({ key }) => location.assign(hrefOfPortal(key)) });
+    const description = fields.description && textToAdf(String(fields.description));
+    raise.mutate({ ...fields, description }, { onSuccess: ({ key }) => location.assign(hrefOfPortal(key)) });
   }
 
   return (
@@ -83,6 +85,10 @@ function RequestForm({ viewerId }: Pick<Props, 'viewerId'>): ReactElement {
       <label>
         Summary
         <input name="summary" required maxLength={255} />
+      </label>
+      <label>
+        Description
+        <input name="description" />
       </label>
       <label>
         {MANAGER_EMAIL.name}

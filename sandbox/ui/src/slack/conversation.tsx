@@ -23,7 +23,7 @@ export function Messages({
     ) : (
       <div className="newest-in-view">
         <ol className="messages">
-          {messages.map((message) => (
+          {inThreads(messages).map((message) => (
             <MessageView key={message.ts} message={message} {...shared} />
           ))}
         </ol>
@@ -32,17 +32,25 @@ export function Messages({
   return kind === 'dm' ? <RealApp>{content}</RealApp> : content;
 }
 
+const isReply = ({ ts, threadTs = ts }: ShownMessage): boolean => threadTs !== ts;
+
+/** Puts each reply below its post. The sort is stable, so a thread keeps its order. */
+function inThreads(messages: readonly ShownMessage[]): readonly ShownMessage[] {
+  const threadOf = ({ ts, threadTs = ts }: ShownMessage) => Number(threadTs);
+  return messages.toSorted((one, other) => threadOf(one) - threadOf(other));
+}
+
 function MessageView({ message, member: { user }, directory, nameOf }: Props) {
   const click = useAction(clickMessage);
-  const { team, channel, ts, threadTs, blocks, botId, edited, ephemeralTo } = message;
+  const { team, channel, ts, blocks, botId, edited, ephemeralTo } = message;
   const isApp = botId !== undefined;
   const isEarlier = message.postedAt < (useWorld().data?.past?.until ?? 0);
   return (
-    <li className={ephemeralTo === undefined ? 'message' : 'message ephemeral'}>
+    <li className={ephemeralTo === undefined ? 'message' : 'message ephemeral'} data-reply={isReply(message)}>
       <Portrait name={nameOf(message.user)} isApp={isApp} />
       <div className="message-body">
         {ephemeralTo === undefined ? null : <p className="quiet">Only visible to you</p>}
-        {threadTs === undefined || threadTs === ts ? null : <p className="quiet">Replied in a thread</p>}
+        {isReply(message) ? <p className="quiet">Replied in a thread</p> : null}
         <p className="message-head">
           <strong>{isApp ? 'Baton' : nameOf(message.user)}</strong>
           {isApp ? <span className="app-tag">APP</span> : null}

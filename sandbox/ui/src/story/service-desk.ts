@@ -89,6 +89,7 @@ function portalChapter(sandbox: SandboxView): Chapter | undefined {
           tab('Portal'),
           inJira(SERVICE_SPACE.name),
           typing(inJira('Summary'), 'Type what Uma needs'),
+          typing(inJira('Description'), 'Type why she needs it'),
           typing(inJira(MANAGER_EMAIL.name), `Type ${MANAGER.email}`, isManager),
           choosing(inJira(/^Request type/), REQUEST_TYPES.software.name),
           inJira('Send'),
