@@ -104,7 +104,7 @@ const NOTICES = {
     content: (source) => (source.approval.status === 'expired' ? withRestart(outcome) : outcome)(source),
   },
   [CLOSING_EMAIL]: {
-    label: 'the end of a request that was sent by email',
+    label: 'request closed',
     isKept: false,
     isSettled: (approval, { recipient }) => recipient === undefined || !isOverFor(approval, recipient),
     isOutOfReach: isSubjectDeleted,

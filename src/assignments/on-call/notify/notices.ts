@@ -128,7 +128,7 @@ const NOTICES: Record<Topic, NoticeType> = {
     content: swapContent(swapOutcomeContent),
   },
   [CLOSING_EMAIL]: {
-    label: 'End of a request that was sent by email',
+    label: 'Request closed',
     isKept: false,
     isSettled: isOver,
     content: swapContent(swapRequestContent),

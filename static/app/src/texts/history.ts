@@ -72,7 +72,6 @@ export const historyTexts = {
 
   row: {
     noSubject: 'No longer stored',
-    onSubject: 'The work item or page',
     noChannel: 'No channel',
     instead: { direct: 'Sent directly instead', email: 'Emailed instead', mention: 'Mentioned instead' },
     mention: 'Mention in a comment',

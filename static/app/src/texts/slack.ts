@@ -124,7 +124,7 @@ export const slackTexts = {
     modes: {
       direct: { label: 'Direct message', about: 'Each person gets their own message.' },
       channel: { label: 'Channel', about: 'One message for all. People outside the channel get their own.' },
-      both: { label: 'Both', about: 'Each person gets their own message, and the channel follows along.' },
+      both: { label: 'Both', about: 'Notifies each approver twice.' },
     },
     unsaved: 'Not saved yet. Existing messages update the next time they change.',
     saved: 'Message settings saved',

@@ -24,7 +24,7 @@ export function recipientLabel(
 ): string {
   if (recipient !== undefined) return nameOf(recipient);
   if (webhook !== undefined) return webhook;
-  if (surface !== 'slack-channel') return texts.onSubject;
+  if (surface !== 'slack-channel') return texts.surfaces[surface];
   return channel === undefined ? texts.noChannel : `#${channel}`;
 }
 

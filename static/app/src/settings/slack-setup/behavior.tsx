@@ -28,6 +28,7 @@ export function Behavior({ slack }: { slack: SlackView }) {
   const save = useSlackChange('slack/save-settings', texts.saved);
   const isUnsaved = (Object.keys(settings) as Key[]).some((key) => draft[key] !== settings[key]);
   useUnsaved(isUnsaved);
+  const explainsMode = draft.delivery === 'both' || draft.delivery !== settings.delivery;
 
   return (
     <>
@@ -43,7 +44,7 @@ export function Behavior({ slack }: { slack: SlackView }) {
               value={draft.delivery}
               onChange={(delivery) => setDraft({ ...draft, delivery })}
             />
-            {draft.delivery !== settings.delivery && <p className="subtle">{texts.modes[draft.delivery].about}</p>}
+            {explainsMode && <p className="subtle">{texts.modes[draft.delivery].about}</p>}
           </div>
           {connections.map((each) => (
             <DefaultChannel key={each.teamId} connection={each} isOnly={connections.length === 1} />
