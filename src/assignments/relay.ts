@@ -50,8 +50,8 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
 
   async function notifyAbout(stored: StoredAssignment, events: Events): Promise<void> {
     const snapshot = withCause(stored.owed, await snapshotOf(stored));
-    const { created, updated } = plan(stored.state, events);
-    await notify(snapshot, { created: [...created, ...(await forbiddenNotices(deps, stored, events))], updated });
+    const { created, ...rest } = plan(stored.state, events);
+    await notify(snapshot, { ...rest, created: [...created, ...(await forbiddenNotices(deps, stored, events))] });
     if (events.some(({ event }) => 'refusal' in event && event.refusal !== undefined))
       await saveRefusedWrite(deps, { record: stored.id, subjectKey: stored.state.item.key });
     if (changesProperty(stored.state, events)) await updateProperty(snapshot);

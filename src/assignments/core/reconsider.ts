@@ -9,10 +9,10 @@ import { rematch } from './choose/rematch';
 import { dropName, isPassedOn, type Resolution, resolve, wasNamedPersonAsked } from './choose/resolve';
 import { passOnAfterShift } from './choose/shift';
 import type { Workers } from './choose/team';
-import { markMatched } from './jira/change';
+import { changeOf, markMatched } from './jira/change';
 import { followRules, followSwitch, type Roster, review } from './review';
 import { poolPosition } from './switches';
-import { type AssignmentTransition, emit, restoreRule, set, setSearch, withdraw } from './transition';
+import { type AssignmentTransition, emit, recheckHolder, restoreRule, set, setSearch, withdraw } from './transition';
 import { watchAbsentHolder } from './waiting/absent-holder';
 import { attend, endRelief, followUrgency } from './waiting/attend';
 import { followDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
@@ -80,7 +80,8 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
 
   const match = matchOf(switched.next, facts);
   const today = { ...facts, ...roster, rules, match, notYet: notYetIn(facts) };
-  const transition = STEPS.reduce((t, step) => step(t, today), switched);
+  const stepped = STEPS.reduce((t, step) => step(t, today), switched);
+  const transition = updateEscalation(stepped, switched, today);
   if (wasNamedPersonAsked(transition.next)) return reconsider(dropName(transition), facts, roster);
   // Without a match, the search stays due, so that the router's next pass reads the work item.
   if (match === undefined || !needsPerson(transition.next))
@@ -177,6 +178,24 @@ function followFacts(t: AssignmentTransition, today: RoutingContext): Assignment
     today.teams.get(pool)?.members.find(({ id }) => id === person)?.skills;
   return rematch(t, { ...today, skillsOf });
 }
+
+/** An open question to the lead shows the work item's facts, and only an event updates its message. */
+function updateEscalation(
+  t: AssignmentTransition,
+  before: AssignmentTransition,
+  today: RoutingContext,
+): AssignmentTransition {
+  if (t.next.escalation === undefined) return t;
+  // Until now, Baton had no reason to follow the facts of held work.
+  const isUnread = today.item === undefined && t.next.search === undefined;
+  if (isUnread && before.next.escalation === undefined) return recheckHolder(t);
+  if (t.events.length > 0) return t;
+  const change = shownFactsOf(before.next) === shownFactsOf(t.next) ? undefined : changeOf(before, today);
+  return change === undefined ? t : emit(t, { type: 'assignment.rechecked', change });
+}
+
+const shownFactsOf = ({ attention }: Assignment): string =>
+  JSON.stringify([attention?.priority, attention?.type, attention?.reporter?.account, attention?.sla?.dueAt]);
 
 /** Drops the search's fallback pool if that pool is no longer switched on. */
 function leaveSwitchedPool(t: AssignmentTransition, { rules, match }: RoutingContext): AssignmentTransition {

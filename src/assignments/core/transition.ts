@@ -67,6 +67,11 @@ export function markAnswered(t: AssignmentTransition, before: Assignment, person
   return set(t, { asks: t.next.asks.map((each) => (hasEnded(each) ? { ...each, isAnswered: true } : each)) });
 }
 
+function markAccepted(t: AssignmentTransition, round: number | undefined): AssignmentTransition {
+  const isAccepted = (each: Ask): boolean => each.kind === 'offer' && each.round === round;
+  return set(t, { asks: t.next.asks.map((each) => (isAccepted(each) ? { ...each, isAccepted: true } : each)) });
+}
+
 export const markRepeated = (t: AssignmentTransition, round: number): AssignmentTransition =>
   set(t, { asks: t.next.asks.map((each) => (each.round === round ? { ...each, isRepeated: true } : each)) });
 
@@ -184,7 +189,7 @@ export function assignHolder(
   const former = t.next.holder;
   const isUnasked = t.next.asks.some(({ kind, round }) => kind === 'assigned' && round === holder.round);
   const brief = isUnasked ? (t.next.search?.demand?.brief ?? former?.brief) : undefined;
-  const ended = markAnswered(endSearch(t), t.next, holder.id);
+  const ended = markAnswered(markAccepted(endSearch(t), holder.round), t.next, holder.id);
   const given = writeHolder(ended, { ...holder, since: t.at, brief });
   const { id: to, how, by } = holder;
   const from = former?.id === to ? undefined : former?.id;

@@ -78,7 +78,8 @@ export function createIntake(deps: Deps): Intake {
   /** Whether the edit may change the rule, the choice or the offer. Most edits are ruled out by the space's row alone. */
   async function needsMatch(edit: Edit, state: Assignment, space: RoutedSpace): Promise<boolean> {
     const isUnplaced = state.search !== undefined;
-    if (isUnplaced && mayChange(edit, SHOWN_FIELDS)) return true;
+    const showsFacts = isUnplaced || state.escalation !== undefined;
+    if (showsFacts && mayChange(edit, SHOWN_FIELDS)) return true;
     if (space.testedFields !== undefined && !mayChange(edit, space.testedFields)) return false;
     const { rules } = (await deps.tables.version(space.id, space.tableVersion)).table;
     if (!mayChange(edit, fieldsTestedBy(rules))) return false;

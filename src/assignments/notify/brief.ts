@@ -2,8 +2,9 @@ import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Person } from '../../site/people/core/model';
 import type { Assignment, Demand } from '../schema/assignment-schema';
 
-/** The priority, type, reporter and SLA, as stored during the search or with a holder who got no offer. */
-export const briefOf = ({ search, holder }: Assignment): Demand['brief'] => search?.demand?.brief ?? holder?.brief;
+/** The priority, type, reporter and SLA, during a search or a question to the lead, or for a holder who got no offer. */
+export const briefOf = ({ search, escalation, attention, holder }: Assignment): Demand['brief'] =>
+  search?.demand?.brief ?? (escalation && attention) ?? holder?.brief;
 
 /** The fact lines, if any, and the person named in them. */
 export function briefFacts({ priority, type, reporter, sla }: Demand['brief'] = {}): {

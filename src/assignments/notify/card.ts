@@ -5,7 +5,7 @@ import { offerOf } from '../core/assignment';
 import type { Assignment } from '../schema/assignment-schema';
 import { briefFacts, briefOf } from './brief';
 import { changeText } from './change-words';
-import { quoted } from './words';
+import { quoted, REOPENED } from './words';
 
 /** One reader's facts about an assignment. Messages, App Home, the panel and My work each show what they have room for. */
 type AssignmentCard = {
@@ -32,7 +32,9 @@ export function assignmentCardOf(assignment: Assignment, reader: AccountId | und
     named,
     handOver: handOverText(assignment, reader),
     change: joinPhrases(
-      [changed, unattendedText(assignment, reader)].filter((each) => each.length > 0),
+      [search?.cause === 'reopened' ? [REOPENED] : [], changed, unattendedText(assignment, reader)].filter(
+        (each) => each.length > 0,
+      ),
       ' ',
     ),
     meanwhile: search && holder ? meanwhileText(holder.id, reader) : [],

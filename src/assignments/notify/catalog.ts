@@ -31,7 +31,7 @@ const VARIABLES = {
   toRoute: variable.english('From creation to the first offer or assignee', '9 in 10 within 1 minute'),
   toAccept: variable.english('From creation to acceptance', 'half within 6 minutes, 9 in 10 within 28 minutes'),
   toStart: variable.english('From creation to the start of work', 'half within 70 minutes, 9 in 10 within 5 hours'),
-  exceptions: variable.english('Missed offers, overrides, and repairs, if any', '3 missed offers, 1 repair'),
+  exceptions: variable.english('Overrides and repairs, if any', '3 assignees changed in Jira, 1 repair'),
   approvals: variable.english('The approvals that the work item waits for', 'the approval “Purchase”'),
   change: variable.english('What changed, as the start of a sentence', 'The priority changed to Highest'),
   takenBack: variable.flag('The rule replaced a choice made in Jira'),

@@ -106,12 +106,14 @@ const NOTICES = {
     label: 'Not assigned',
     isKept: false,
     isSettled: isClosed,
+    ends: true,
     content: refused,
   },
   'not-released': {
     label: 'Assignee not removed',
     isKept: false,
     isSettled: isClosed,
+    ends: true,
     content: notReleased,
   },
   'unstarted-approval': {
@@ -141,7 +143,7 @@ const NOTICES = {
     isSettled: isClosed,
   },
   [CLOSING_EMAIL]: {
-    label: 'End of a request that was sent by email',
+    label: 'Request closed',
     isKept: false,
     isSettled: (assignment, { recipient }) => lapsedAsksOf(assignment, recipient).length === 0,
   },

@@ -26,7 +26,7 @@ import type { StoredAssignment } from '../store/store';
 import { workCatalog } from './catalog';
 import { accessSeenAt, askContent, assignedEmail, isHeld, isUrgent } from './messages/asks';
 import { hiddenWorkContent, type WorkContent, withWorkItem } from './messages/content';
-import { closingEmail, notReached } from './messages/notice';
+import { closingEmail, notReached, withFacts } from './messages/notice';
 import { noticeTypeOf } from './notices';
 import { lapsedAsksOf } from './planning/closing';
 import { failureNoticesFor } from './planning/failure-notices';
@@ -72,7 +72,7 @@ export function createSnapshots({
   ): Promise<WorkContent> {
     const view = assignmentView(stored.state, accessIn(row));
     if (row.isResolved) return visibleContent(row, view, workCatalog.say('resolved'));
-    if (row.failure !== undefined) return visibleContent(row, view, notReached(row));
+    if (row.failure !== undefined) return visibleContent(row, view, withFacts(stored.state, notReached(row)));
     const reader = readerOf(row);
     if (row.topic === CLOSING_EMAIL && reader !== undefined) {
       return visibleContent(row, view, closingEmail(stored.state, reader));

@@ -81,6 +81,8 @@ export function departureText(departure: Departure, assignment: Assignment): str
 export const missingPermissionText = ({ item }: Assignment): string =>
   `Baton can’t change assignees in ${spaceKeyOf(item)}. Give Baton the “Assign issues” permission.`;
 
+export const REOPENED = 'This work item was reopened.';
+
 export const DEACTIVATED = 'Your Atlassian account is deactivated, so your decision doesn’t count.';
 
 /** Explains why the reader's command was refused. */

@@ -250,6 +250,8 @@ const holder = z.object({
   round: z.optional(z.number()),
   /** Only for a holder who got no offer, because their message has to show these facts instead. */
   brief: z.optional(brief),
+  /** Baton gave the holder the work item without an offer, because it was reopened. */
+  isReopened: flag,
   startClock: z.optional(startClock),
   /** A person passed the work on to the holder or their pool, so it wasn't Baton's own choice. */
   isPassedOn: flag,
@@ -293,6 +295,8 @@ const ask = z.object({
   isBackup: flag,
   /** The recipient answered or got the work item, so they know that the ask is over. */
   isAnswered: flag,
+  /** The recipient accepted this offer. Older records don't have it. */
+  isAccepted: flag,
   declinedAt: z.optional(instant),
   /** The offer moved on because the recipient's shift had ended. */
   isShiftOver: flag,
@@ -336,13 +340,12 @@ export const withdrawal = z.enum([
   'not-yet',
 ]);
 
-/** How urgent the work item was at the last read, and what Baton has done about that. */
+/** The work item's facts at the last read, and what Baton has done about its urgency. */
 const attention = z.object({
-  priority: maybeText,
+  ...brief.shape,
   reprioritizedAt: z.optional(instant),
   /** When the work last stopped waiting or being blocked. */
   resumedAt: z.optional(instant),
-  sla: z.optional(sla),
   /** The person who was warned about this SLA. */
   warned: maybeAccount,
   /** The keys of the due times for which Baton has looked for someone else. */

@@ -183,6 +183,8 @@ export type NotificationPlan = {
   readonly created: readonly PlannedNotification[];
   /** Rows to update if they exist. */
   readonly updated: readonly PlannedNotification[];
+  /** Checks the record's notices about a state even if there is nothing else to deliver. */
+  readonly mayEndNotices?: boolean;
 };
 
 /** Resolves once every row of the plan is either up to date, or stored with a task queued to deliver it. */

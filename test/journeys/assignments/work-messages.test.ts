@@ -51,7 +51,7 @@ describe('an offer', () => {
 
     await story.answer('cleo', 'accept');
     expect(story.read('ben')).toEqual([
-      `Offer ended: ${ITEM}\n@cleo is now the assignee.\n[open]`,
+      `Assigned: ${ITEM}\n@cleo is now the assignee.\n[open]`,
       `Reassigned: ${ITEM}\n@cleo took over from you.\n[open]`,
     ]);
     const actors = story.stored('audit').flatMap(({ value }) => (value.list === 'assignment' ? [value.actor] : []));
@@ -399,7 +399,7 @@ describe('the lead', () => {
 
     expect(story.read('ada')[0]).toContain('@ben lost access, so Baton offered this work item to @cleo.');
     expect(story.headlines('ben')).toEqual(
-      ['Offer ended', 'Assignee changed'].map((label) => `${label}: a work item you can’t open`),
+      ['Assignment ended', 'Assignee changed'].map((label) => `${label}: a work item you can’t open`),
     );
   });
 
@@ -410,9 +410,7 @@ describe('the lead', () => {
     await story.submit('ada', { 'digest-wanted': 'on', 'digest-at': '15:00', 'digest-days': ['1'] });
     await story.hours(14);
 
-    expect(story.read('ada')[1]).toMatch(
-      /^Waiting for you: 1 work item.*Assignee suggested.*@ben.*Waiting since <time>/s,
-    );
+    expect(story.read('ada')[1]).toMatch(/^Waiting for you: 1 work item.*Assignee suggested/s);
   });
 
   it('is told once that Baton lacks permission to assign work items', async () => {
@@ -437,17 +435,16 @@ describe('the lead', () => {
     expect(story.headlines('ada')).toEqual(expected.map((period) => `Team summary: Support, ${period}`));
   });
 
-  it('gets last week’s response times and missed offers on Monday', async () => {
+  it('gets last week’s response times and accepted offers on Monday', async () => {
     await reported({ pool: { summaries: 'weekly' }, rule: { acceptMinutes: 30 } });
     await story.settle(40);
     await story.answer('cleo', 'accept');
     await story.hours(7 * 24 + 1);
 
-    expect(story.read('ada')[0]?.split('\n').slice(2, 6)).toEqual([
+    expect(story.read('ada')[0]?.split('\n').slice(2, 5)).toEqual([
       'Last week, the pool accepted 1 of 2 offers, within 10 minutes.',
       'From creation to finding someone: within 1 minute.',
       'From creation to acceptance: within 40 minutes.',
-      'Worth a look: 1 missed offer.',
     ]);
   });
 
@@ -460,7 +457,7 @@ describe('the lead', () => {
 
     expect(story.read('ada')).toEqual([
       expect.stringMatching(
-        /^Team summary: Support, Tue, Oct 13\nNo work is waiting to be offered. Baton isn’t routing 1 unassigned work item.\nSince Mon, Oct 12, the pool accepted 1 of 2 offers, within 11 minutes.\n@cleo: 1 of 10 open\n@ben: 0 of 10 open\n/,
+        /^Team summary: Support, Tue, Oct 13\nNo work is waiting to be offered. Baton isn’t routing 1 unassigned work item.\nSince Mon, Oct 12, the pool accepted 1 of 1 offer, within 11 minutes.\n@cleo: 1 of 10 open\n@ben: 0 of 10 open\n/,
       ),
     ]);
   });

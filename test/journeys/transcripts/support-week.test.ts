@@ -1,14 +1,18 @@
 import { it } from 'vitest';
 import { accountId, slackUserId } from '../../../sandbox/world/world';
 import { CHANNEL, type Company, CUSTOMER, type Name, type Scene } from '../../support/company';
+import { wordsOf } from '../../support/slack-reading';
 import { TEAM } from '../../support/story';
 import { expectTranscripts, openCompany } from './transcript';
 
 const POOL = ['ana', 'ben', 'cleo'] as const;
 
 /** Lea leads the pool, which works from 9 to 5. Cleo is sick on Wednesday, and says so at 10:30. */
-it('keeps what a support pool reads in a week', async () => {
-  const company = await openDesk();
+it.each([
+  ['direct messages', undefined, [...POOL, 'lea']],
+  ['a channel', { id: CHANNEL, name: 'team', workspace: TEAM }, ['channel']],
+] as const)('keeps what a support pool reads in a week, with offers in %s', async (_where, channel, readers) => {
+  const company = await openDesk(channel);
   const life = (summary: string, steps: Readonly<Record<string, Step>>) => scenesOf(company, summary, steps);
   const week: Scene[] = [
     ...life('VPN drops', { '12 08:10': 'raise', '12 09:06': 'accept', '12 09:15': 'start', '12 10:00': 'close' }),
@@ -51,14 +55,15 @@ it('keeps what a support pool reads in a week', async () => {
 
   await company.play(week, 'Oct 19 09:30');
 
-  await expectTranscripts(company, 'support-week', [...POOL, 'lea']);
+  await expectTranscripts(company, 'support-week', readers);
 });
 
-async function openDesk(): Promise<Company> {
+async function openDesk(channel?: object): Promise<Company> {
   const company = await openCompany({ projects: [{ id: '10000', key: 'SUP', name: 'Support', type: 'service_desk' }] });
   const hours = { timeZone: 'UTC', hours: [1, 2, 3, 4, 5].map((day) => ({ day, from: '09:00', to: '17:00' })) };
   const pool = { name: 'Support', lead: accountId('lea'), people: POOL.map((who) => ({ id: accountId(who) })), hours };
-  const { id } = await company.asAdmin<{ id: string }>('pools/save', { pool });
+  if (channel) await company.asAdmin('pools/confirm-channel', { teamId: TEAM, channel: CHANNEL });
+  const { id } = await company.asAdmin<{ id: string }>('pools/save', { pool: { ...pool, channel } });
   const table = {
     statusMap: { 10011: 'waiting' },
     rules: [{ name: 'Everything', pool: id, strategy: 'least-loaded' }],
@@ -90,7 +95,11 @@ function stepsOf({ sandbox: { jira }, note, press, findButton }: Company, summar
     if (found === undefined) throw new Error(`No member has ${key} ${summary}`);
     return found;
   }
-  const asked = () => member((who) => findButton(who, `${key} `, 'accept'));
+  function isAsked(who: Name): boolean {
+    const offer = findButton(who, `${key} `, 'accept');
+    return offer !== undefined && (offer.channel !== CHANNEL || wordsOf(offer).includes(`<@${slackUserId(who)}>`));
+  }
+  const asked = () => member(isAsked);
   const assignee = () => member((who) => jira.workItem(key)?.assignee === accountId(who));
   function by(who: Name, verb: string): string {
     note(who, `You ${verb} ${key}`);

@@ -238,7 +238,8 @@ function assign(
 ): AssignmentTransition {
   const how = t.next.search?.cause === 'take-back' ? 'taken-back' : 'automatic';
   const told = explain(ask(t, 'assigned', id), attempt, choice, { outcome: 'assigned', gone: attempt.search.gone });
-  return assignHolder(told, { id, how, why, pool: attempt.team.id, round: t.sequence });
+  const isReopened = attempt.search.cause === 'reopened' || undefined;
+  return assignHolder(told, { id, how, why, pool: attempt.team.id, round: t.sequence, isReopened });
 }
 
 function wait(t: AssignmentTransition, attempt: Attempt, choice: RoutingChoice): Resolution {

@@ -64,10 +64,12 @@ export const hasArrived = ({ closed, item: known }: Assignment, { space, progres
 
 export function close(t: AssignmentTransition, how: { by?: AccountId; isDeleted?: true }): AssignmentTransition {
   const restored = restoreRule(endSearch(t));
-  const { closed, holder } = restored.next;
+  const { closed, holder, attention } = restored.next;
   // Reopened work gets a new start deadline.
   const ended = set(restored, {
     holder: holder && { ...holder, startClock: undefined },
+    // No one is asked about closed work, so the reporter's name isn't kept.
+    attention: attention && { ...attention, reporter: undefined },
     write: undefined,
     unread: undefined,
     postponed: undefined,

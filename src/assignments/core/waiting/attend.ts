@@ -33,12 +33,13 @@ type WatchedWork = Readonly<{
   warning?: DueTime;
 }>;
 
-/** Copies the SLA and the priority from a fresh read. Earlier answers were given for the former priority. */
+/** Copies the work item's facts from a fresh read. Earlier answers were given for the former priority. */
 export function followUrgency(t: AssignmentTransition, { item }: AttentionContext): AssignmentTransition {
   const known = t.next.attention;
   if (item === undefined) return t;
-  const { priority, sla } = item.brief ?? {};
-  const read = setAttention(t, { priority, sla, warned: sla?.dueAt === known?.sla?.dueAt ? known?.warned : undefined });
+  const { priority, type, reporter, sla } = item.brief ?? {};
+  const warned = sla?.dueAt === known?.sla?.dueAt ? known?.warned : undefined;
+  const read = setAttention(t, { priority, type, reporter, sla, warned });
   if (known === undefined) return skipOverdue(read);
   const isReprioritized = (known.priority ?? priority) !== priority;
   return isReprioritized ? setAttention(read, { handled: undefined, reprioritizedAt: t.at }) : read;
@@ -83,14 +84,28 @@ export function attend(before: AssignmentTransition, today: AttentionContext): A
   if (held.dues.length === 0) return lookAgainAt(setAttention(before, { handled: undefined }), undefined);
 
   const t = reviewHandled(before, held);
-  const [reliefAt, warnAt] = [reliefTime(t, held, today), held.warning?.at ?? NEVER];
+  const [reliefAt, warnAt] = [reliefTime(t, held, today), warningTime(t, held)];
   // The event for the start of the work may have been lost, and Jira sends none for SLAs, so a read comes first.
   if (Math.min(reliefAt, warnAt) <= t.at && today.item === undefined) return lookAgainAt(t, t.at);
   if (reliefAt <= t.at) return lookAgainAt(seekRelief(t, held), backAt());
 
   const isAnswered = held.dues.some((due) => due.at > t.at && isHandled(t.next, due));
   const times = [reliefAt, warnAt, isAnswered ? backAt() : NEVER].filter((at) => at > t.at);
-  return lookAgainAt(warnAt <= t.at ? warn(t, held) : t, Math.min(...times));
+  return lookAgainAt(warnAt <= t.at ? warn(t, held) : deferWarning(t, held), Math.min(...times));
+}
+
+/** A warning that is due waits for the holder's next shift, if that begins before the breach. */
+function warningTime({ next, at }: AssignmentTransition, { warning, duty }: WatchedWork): Instant {
+  if (warning === undefined) return NEVER;
+  if (warning.at > at) return warning.at;
+  const backAt = afterDuty(duty, at, 0);
+  return backAt < (next.attention?.sla?.dueAt ?? NEVER) ? backAt : at;
+}
+
+/** Once a warning waits for the holder, it is no reason to ask a colleague whose shift begins earlier. */
+function deferWarning(t: AssignmentTransition, { warning }: WatchedWork): AssignmentTransition {
+  if (warning === undefined || warning.at > t.at || isHandled(t.next, warning)) return t;
+  return setAttention(t, { handled: [...(t.next.attention?.handled ?? []), warning.key] });
 }
 
 function watchedWork({ next, at }: AssignmentTransition, roster: Roster): WatchedWork | undefined {

@@ -15,6 +15,7 @@ import {
   newRoundText,
   obstacleText,
   poolNameOf,
+  REOPENED,
   releaseText,
 } from '../words';
 import type { WorkContent } from './content';
@@ -64,17 +65,22 @@ export function askContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'roun
   if (!isAwaited(assignment, ask)) return endedContent(assignment, ask, reader);
   const offer = pagesIn(assignment).find(({ round }) => round === ask.round) ?? offerOf(assignment);
   if (offer?.round === ask.round) return offerMessage(assignment, offer, reader);
+  return questionToLead(assignment, ask.kind, reader);
+}
 
+function questionToLead(assignment: Assignment, kind: Ask['kind'], reader: Reader): WorkContent {
+  const { brief, named, change } = assignmentCardOf(assignment, reader);
+  const notes = [change, ...standInNotes(assignment), newRoundText(assignment)].filter((each) => each.length > 0);
   const pool = poolNameOf(assignment);
   const phase = assignment.search?.phase;
-  if (ask.kind === 'suggestion' && phase?.type === 'suggested') {
+  if (kind === 'suggestion' && phase?.type === 'suggested') {
     const statement = say('suggestion', {
       pool,
       to: phase.to,
       why: choiceReasonTextsInRound(assignment, phase.why, phase.round).they,
       due: phase.until,
     });
-    return { ...statement, facts: [pool], notes: standInNotes(assignment), buttons: ['confirm', 'choose-other'] };
+    return { ...statement, facts: [...brief, pool], named, notes, buttons: ['confirm', 'choose-other'] };
   }
   const statement = say('escalation', {
     pool,
@@ -83,10 +89,12 @@ export function askContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'roun
     allBusy: assignment.escalation?.because === 'unavailable',
     noneAccepted: assignment.escalation?.because === 'not-accepted',
   });
-  const cause = assignment.search?.cause === 'unattended' ? assignmentCardOf(assignment, reader).change : [];
-  const notes = [cause, ...standInNotes(assignment), newRoundText(assignment)].filter((each) => each.length > 0);
-  return { ...statement, facts: [pool], notes, buttons: ['assign', 'take-over'] };
+  const facts = problemNamesPool(assignment) ? brief : [...brief, pool];
+  return { ...statement, facts, named, notes, buttons: ['assign', 'take-over'] };
 }
+
+const problemNamesPool = ({ escalation }: Assignment): boolean =>
+  escalation?.because === 'holder-gone' ? escalation.departure === 'left-pool' : escalation?.because !== 'holder-away';
 
 function endedContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'round'>, reader: Reader): WorkContent {
   if (ask.kind === 'relieved') return say('relieved');
@@ -171,7 +179,8 @@ export function assignedEmail(assignment: Assignment, round: number, reader: Rea
   const { holder, write } = assignment;
   if (holder === undefined || !isHeld(assignment, round)) return undefined;
   const refusal = write?.status === 'forbidden' ? ', but Jira didn’t let Baton change the assignee' : '';
-  return heldContent(assignment, holder, 'assigned', reader, [`This work item went to you${refusal}.`]);
+  const event = holder.isReopened ? 'was reopened' : 'went to you';
+  return heldContent(assignment, holder, 'assigned', reader, [`This work item ${event}${refusal}.`]);
 }
 
 function heldContent(
@@ -183,7 +192,9 @@ function heldContent(
 ): WorkContent {
   const accepted = reader === undefined ? 'channel-accepted' : 'accepted';
   const rule = assignment.routing?.ruleName;
-  const { brief, named } = assignmentCardOf({ ...assignment, search: undefined }, reader);
+  // A person whose own work was reopened needs no other reason.
+  const why = holder.isReopened && holder.why === 'before' ? undefined : holder.why;
+  const { brief, named } = assignmentCardOf({ ...assignment, search: undefined, escalation: undefined }, reader);
   return {
     ...say(kind === 'offer' ? accepted : 'assigned', {
       pool: poolNameOf(assignment),
@@ -193,7 +204,7 @@ function heldContent(
       person: holder.how === 'chosen' ? holder.by : undefined,
       takenBack: holder.how === 'taken-back' && rule !== undefined,
     }),
-    facts: [...brief, ...factsOf(assignment, reader && holder.why, holder.round)],
+    facts: [...brief, ...factsOf(assignment, reader && why, holder.round)],
     named,
     buttons: isTurnedOff(assignment) ? [] : ['reassign'],
   };
@@ -205,8 +216,9 @@ function heldText(assignment: Assignment, holder: Holder, reader: Reader): Phras
   return phrase`${change}${change.length === 0 ? '' : ' '}${statusText(assignment, reader)} ${meanwhile}`;
 }
 
-function holderText(assignment: Assignment, { id }: Holder, reader: Reader): Phrase {
+function holderText(assignment: Assignment, { id, isReopened }: Holder, reader: Reader): Phrase {
   const status = assignment.write?.status ?? 'done';
+  if (isReopened && id === reader && status !== 'forbidden') return [REOPENED];
   if (status === 'done') return phrase`${id === reader ? 'You’re' : phrase`${{ person: id }} is`} now the assignee.`;
   const delay =
     status === 'owed' ? 'Updating Jira…' : `Jira doesn’t show this yet. ${missingPermissionText(assignment)}`;
@@ -214,12 +226,15 @@ function holderText(assignment: Assignment, { id }: Holder, reader: Reader): Phr
 }
 
 function endedType(
-  { closed, holder, search }: Assignment,
+  { closed, holder, search, asks }: Assignment,
   { kind, round }: Pick<Ask, 'kind' | 'round'>,
 ): 'closed' | 'settled' | EndedTemplate {
-  if (closed !== undefined && (kind !== 'offer' || holder?.round === round)) return 'closed';
-  const isSettled = holder !== undefined && search === undefined;
-  return isSettled && kind !== 'offer' ? 'settled' : endedTemplateOf(kind);
+  // An offer that was accepted ends as an assignment does.
+  const wasAccepted = holder?.round === round || asks.some((ask) => ask.round === round && ask.isAccepted);
+  if (kind === 'offer' && !wasAccepted) return 'offer-ended';
+  if (closed !== undefined) return 'closed';
+  if (holder !== undefined && search === undefined) return 'settled';
+  return endedTemplateOf(kind === 'offer' ? 'assigned' : kind);
 }
 
 /** Channels get no field values. If a shift was the cause, only the affected person is told that. */

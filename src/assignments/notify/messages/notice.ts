@@ -18,6 +18,12 @@ import type { WorkContent } from './content';
 
 const { say } = workCatalog;
 
+/** A notice that asks its reader to step in has the facts of an offer, so that they can tell how urgent it is. */
+export const withFacts = ({ attention }: Assignment, statement: WorkContent): WorkContent => ({
+  ...statement,
+  ...briefFacts(attention),
+});
+
 /** Describes the work item's latest event in wording that won't go out of date. */
 function latestText(assignment: Assignment, reader: AccountId): Phrase {
   const { closed, search, holder, released } = assignment;
@@ -51,14 +57,14 @@ export function holderGone(assignment: Assignment, event: AssignmentEvent, reade
 export function notStarted(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
   if (event.type !== 'assignment.reminded') return currentStateMessage(assignment, reader);
   const values = { pool: poolNameOf(assignment), rule: assignment.routing?.ruleName, to: event.who };
-  return say(reader === event.who ? 'start-reminder' : 'not-started', values);
+  return withFacts(assignment, say(reader === event.who ? 'start-reminder' : 'not-started', values));
 }
 
 export function warned(assignment: Assignment, event: AssignmentEvent): WorkContent {
   const rule = event.type === 'assignment.warned' ? event.ruleName : undefined;
   const statement =
     rule === undefined ? say('sla-warning', { pool: poolNameOf(assignment) }) : say('still-waiting', { rule });
-  return { ...statement, facts: briefFacts(assignment.attention).facts };
+  return withFacts(assignment, statement);
 }
 
 export function reassigned(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
@@ -137,7 +143,7 @@ function quotesOf(refusal: WriteRefusal): readonly Phrase[] {
 
 export const unstartedApproval = (assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent =>
   event.type === 'assignment.unstarted-approval'
-    ? say('unstarted-approval', { approvals: theApprovals(event.approvals) })
+    ? withFacts(assignment, say('unstarted-approval', { approvals: theApprovals(event.approvals) }))
     : currentStateMessage(assignment, reader);
 
 export const notReached = ({ failure }: PlannedNotification): WorkContent<never> => ({

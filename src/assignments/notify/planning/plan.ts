@@ -23,6 +23,8 @@ export function plan(assignment: Assignment, events: Events): NotificationPlan {
       ...commentsOf(assignment, events),
     ],
     updated: own.filter((ask) => !isNew(ask)).flatMap(rowsOf),
+    // A new assignment has no notices yet, and a write to Jira ends none.
+    mayEndNotices: events[0]?.sequence !== 1 && events.some(({ event }) => event.type !== 'assignment.written'),
   };
 }
 

@@ -40,6 +40,8 @@ const bundle = z.object({
   respondBy: z.optional(z.number()),
   /** Whether any member's ask ended without the reader's answer. */
   hasLapsed: z.optional(z.boolean()),
+  /** Whether the reader accepted any of its offers. */
+  isAccepted: z.optional(z.boolean()),
   /** Whether a newer message asks about any member again. */
   isRepeated: z.optional(z.boolean()),
   /** What changed, if a change ended a member's ask. */
@@ -266,6 +268,7 @@ function advanceMembers(id: string, state: Bundle, assignments: readonly StoredA
       state.hasLapsed || own.some((each) => each.asks.some((ask) => ask.bundle === id && hasLapsed(each, ask))),
     endedBy:
       state.endedBy ?? own.flatMap(({ asks }) => asks).find((ask) => ask.bundle === id && ask.endedBy)?.endedBy?.what,
+    isAccepted: state.isAccepted || own.some(({ asks }) => asks.some((ask) => ask.bundle === id && ask.isAccepted)),
     isRepeated: state.isRepeated || own.some(({ asks }) => asks.some((ask) => ask.bundle === id && ask.isRepeated)),
     respondBy: state.respondBy ?? (ends.length === 0 ? undefined : Math.min(...ends)),
   };

@@ -21,7 +21,7 @@ export function bundleContent(bundle: Bundle, views: readonly View<Assignment>[]
   const count = currentMembers(bundle).length;
   if (count === 0) return endedListContent(bundle);
   const isOpen = membersAt(bundle, 'open').length > 0;
-  const notes = listed.map((each) => (isOpen ? noteOn(each, bundle) : poolNoteOn(each, bundle)));
+  const notes = listed.map((each) => (isOpen ? noteOn(each, bundle) : heldNoteOn(each, bundle)));
   const isSameNote = isOpen && listed.length === count && new Set(notes.map((note) => JSON.stringify(note))).size === 1;
   const statement = isOpen
     ? requestListContent(bundle, listed, isSameNote ? notes[0] : undefined)
@@ -36,7 +36,7 @@ export function bundleContent(bundle: Bundle, views: readonly View<Assignment>[]
     const hidden = link === undefined ? say('list-hidden', { title }) : say('unconfirmed', { title, canCheck: isOpen });
     return { ...hidden, about, link, buttons: ['check-access'] };
   }
-  const briefs = isForLead(bundle) ? [] : listed.map((each) => assignmentCardOf(each, bundle.to));
+  const briefs = listed.map((each) => assignmentCardOf(each, bundle.to));
   const noteAt = (index: number): Phrase => {
     const parts = [...(briefs[index]?.brief ?? []), isSameNote ? [] : (notes[index] ?? [])];
     return joinPhrases(
@@ -84,7 +84,7 @@ function requestListContent(bundle: Bundle, listed: readonly Assignment[], note:
 }
 
 function endedListContent(bundle: Bundle): BundleContent {
-  const title = say(endedTemplateOf(bundle.kind)).template.label;
+  const title = say(endedTemplateOf(bundle.isAccepted ? 'assigned' : bundle.kind)).template.label;
   return {
     ...(bundle.isRepeated ? say('asked-again') : say('list-ended', { title })),
     about: workItems(membersAt(bundle, 'ended').length),
@@ -105,8 +105,10 @@ const changeFacts = ({ endedBy: what }: Bundle): readonly string[] =>
 const noteOn = (assignment: Assignment, bundle: Bundle): Phrase =>
   isForLead(bundle) ? briefEscalationText(assignment) : assignmentCardOf(assignment, bundle.to).handOver;
 
-const poolNoteOn = ({ holder }: Assignment, { kind }: Bundle): Phrase =>
-  kind === 'misplaced' && holder?.belongsTo ? [`Belongs to ${holder.belongsTo.poolName}`] : [];
+function heldNoteOn({ holder }: Assignment, { kind }: Bundle): Phrase {
+  if (kind === 'assigned' && holder?.isReopened) return ['Reopened'];
+  return kind === 'misplaced' && holder?.belongsTo ? [`Belongs to ${holder.belongsTo.poolName}`] : [];
+}
 
 function factsOf(bundle: Bundle, more: number, isOpen: boolean): readonly string[] {
   const held = isOpen ? membersAt(bundle, 'held').length : 0;

@@ -1,5 +1,6 @@
 import type { Ports } from '../../../base/ports';
 import type { AccountId, Instant } from '../../../base/shared/brand';
+import { countedOffers } from '../../../base/shared/counted-offers';
 import { DAY_MS } from '../../../base/shared/durations';
 import { PermanentError } from '../../../base/shared/errors';
 import { formatDuration, plural } from '../../../base/shared/format';
@@ -106,6 +107,7 @@ export function createSummaries(deps: Deps): Summaries {
       accepted: acceptedText(figures),
       load: await loadText(store, pool),
     };
+    const hasTimes = isWeek || figures.toAnswer !== undefined;
     const statement = isWeek
       ? workCatalog.say('weekly-summary', {
           ...both,
@@ -120,7 +122,7 @@ export function createSummaries(deps: Deps): Summaries {
       about: `${pool.name}, ${isWeek ? `week of ${dayText(first)}` : dayText(last)}`,
       notes: period.standIns && [phrase`You get this summary for ${{ person: pool.lead }}, who isn’t available.`],
       facts: [
-        ...(pool.hours ? [['Times are in working hours']] : []),
+        ...(pool.hours && hasTimes ? [['Times are in working hours']] : []),
         ...(countedUntil === undefined ? [] : [phrase`Counted until ${{ at: countedUntil }}`]),
       ],
       link: { url: `${await pageUrl()}/load/${pool.id}`, name: pool.name, label: 'Open Team load' },
@@ -210,6 +212,7 @@ async function loadText(store: Deps['store'], pool: Pool): Promise<Phrase> {
     }))
     .sort((a, b) => b.open * a.capacity - a.open * b.capacity);
   if (loads.length === 0) return ['The pool has no members.'];
+  if (loads.every(({ open }) => open === 0)) return ['Nobody has open work.'];
   const lines = loads
     .slice(0, NAMED)
     .map(({ person, open, capacity }) => [{ person }, `: ${open} of ${capacity} open`]);
@@ -240,7 +243,9 @@ async function countUnrouted(deps: UnroutedDeps, pool: string): Promise<Unrouted
 const withinText = (seconds: number): string =>
   `within ${formatDuration(Math.max(1, seconds) * 1_000, { units: ['hour', 'minute'] })}`;
 
-function acceptedText({ offers, accepted, toAnswer }: RoutingFigures): string | undefined {
+function acceptedText(figures: RoutingFigures): string | undefined {
+  const { accepted, toAnswer } = figures;
+  const offers = countedOffers(figures);
   if (offers === 0) return undefined;
   const counts = `${accepted} of ${plural(offers, '# offer', '# offers')}`;
   return toAnswer ? `${counts}, ${accepted > 1 ? 'half of them ' : ''}${withinText(toAnswer.medianSeconds)}` : counts;
@@ -253,9 +258,8 @@ function timingText(timing: Timing | undefined): string | undefined {
   return median === p90 ? `9 in 10 ${p90}` : `half ${median}, 9 in 10 ${p90}`;
 }
 
-function exceptionsText({ missed, overrides, repairs }: RoutingFigures): string | undefined {
+function exceptionsText({ overrides, repairs }: RoutingFigures): string | undefined {
   const parts = [
-    missed > 0 && plural(missed, '# missed offer', '# missed offers'),
     overrides > 0 && `${plural(overrides, '# assignee', '# assignees')} changed in Jira`,
     repairs > 0 && plural(repairs, '# repair', '# repairs'),
   ];

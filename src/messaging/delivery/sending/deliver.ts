@@ -24,6 +24,7 @@ import { notificationKey } from '../store';
 import { deliveryTask } from '../tasks';
 import { type BatchDeliveryDeps, createBatchDelivery } from './deliver-batch';
 import { createDirectFallback } from './direct-fallback';
+import { stateNoticeRefs } from './state-notices';
 
 type Deps = Omit<BatchDeliveryDeps, 'sendDirectly' | 'askUnmentioned' | 'bursts'> & {
   store: DocumentStore;
@@ -38,13 +39,13 @@ export function createDelivery(deps: Deps) {
   const { clock, log, store, queue, rows, loadSnapshot } = deps;
   const deliverBatch = createBatchDelivery({ ...deps, ...createDirectFallback(deps), bursts: createBursts(deps) });
 
-  async function notify(snapshot: Snapshot, { created, updated }: NotificationPlan): Promise<void> {
+  async function notify(snapshot: Snapshot, { created, updated, mayEndNotices }: NotificationPlan): Promise<void> {
     const { record } = snapshot;
     // Erased people get no row, so there is nothing to drop later.
     const erased = created.filter(({ recipient }) => isFormer(recipient));
     const forwarded = await inParallel(1, erased, async (each) => (await snapshot.forwardedFor?.(each)) ?? []);
     const all = distinctPlanned([...created, ...forwarded.flat(), ...(await rowsToUpdate(record, updated))]);
-    if (all.length === 0) return;
+    if (all.length === 0 && !(mayEndNotices && (await hasStateNotices(snapshot)))) return;
     const site = await deps.site();
     const usual = all.filter((each) => !isInChannel(each) || destinationOf(snapshot, each, site).mode !== 'direct');
     if (usual.length <= MAX_INLINE_ROWS) return deliverBatch(snapshot, all, { mayCreate: true });
@@ -56,6 +57,9 @@ export function createDelivery(deps: Deps) {
       tasks.map((task) => ({ task })),
     );
   }
+
+  const hasStateNotices = async (snapshot: Snapshot): Promise<boolean> =>
+    (await store.getMany(stateNoticeRefs(snapshot))).size > 0;
 
   async function rowsToUpdate(
     record: string,

@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import type { PeriodFigures, RoutingFigures } from '../../../../src/assignments/team-load/contract';
+import { countedOffers } from '../../../../src/base/shared/counted-offers';
 import { teamLoadTexts } from '../texts/team-load';
 import { ColumnChart, Legend, type Series } from '../ui/column-chart';
 import { formatInstant } from '../ui/dates';
@@ -12,12 +13,12 @@ const SERIES: readonly Series<RoutingFigures>[] = [
   { title: counts.missed, color: 'var(--ds-chart-danger)', value: ({ missed }) => missed },
 ];
 
-function answerOf({ offers, accepted, missed }: RoutingFigures): string {
-  if (accepted + missed > 0) return texts.answer(accepted, accepted + missed);
-  return offers === 0 ? texts.noOffers : texts.undecided;
+function answerOf(figures: RoutingFigures): string {
+  if (countedOffers(figures) > 0) return texts.answer(figures.accepted, countedOffers(figures));
+  return figures.offers === 0 ? texts.noOffers : texts.undecided;
 }
 
-/** Whether the team accepts its offers in time. An offer that was declined or moved counts neither way. */
+/** Whether the team accepts its offers in time. */
 export const Speed = ({ total, days, countedUntil }: PeriodFigures): ReactElement => (
   <section className={`card ${styles.card} ${styles.speed}`} aria-label={texts.title}>
     <header>
@@ -25,7 +26,7 @@ export const Speed = ({ total, days, countedUntil }: PeriodFigures): ReactElemen
       {total.toAccept && <p className="secondary">{texts.half(formatSeconds(total.toAccept.medianSeconds, 'long'))}</p>}
       {countedUntil === undefined ? null : <p className="subtle">{period.countedUntil(formatInstant(countedUntil))}</p>}
     </header>
-    {total.accepted + total.missed === 0 ? null : (
+    {countedOffers(total) === 0 ? null : (
       <>
         <ColumnChart<PeriodFigures['days'][number]>
           label={texts.chart}
