@@ -122,6 +122,7 @@ async function timeApprovals(office: Office, name: string): Promise<readonly Lin
   const history = await time(() => story.admin('notifications/view', { withoutTitles: true }).then(accepted));
   const [first, last] = [await decide('ben', order), await decide('cleo', order)];
   const decidedOnPage = await decide('ben', policy);
+  const inDialog = await timeDialog(office, 'cleo', policy);
   return [
     atMost('store reads to open a panel', Math.max(empty.reads, panel.reads), 7),
     atMost('store reads to open My work', myWork.reads, 11),
@@ -135,7 +136,24 @@ async function timeApprovals(office: Office, name: string): Promise<readonly Lin
     atMost('seconds from an event to the automatic request', automatic, 2.6),
     atMost('seconds from a click to the final message: work item', Math.max(first.result, last.result), 2.2),
     atMost('seconds from a click to the final message: page', decidedOnPage.result, 2.2),
+    atMost('seconds from a decision in the dialog to its answer', inDialog, 2.2),
   ];
+}
+
+async function timeDialog(
+  { story, sandbox, click, rest, time }: Office,
+  by: PersonName,
+  title: string,
+): Promise<number> {
+  const user = PEOPLE[by].slack;
+  await click(user, title, 'read');
+  await rest();
+  const dialog = () => story.modal(by);
+  const { result } = await time(
+    () => sandbox.slack.click({ viewId: dialog().id, user, actionId: 'approve' }),
+    () => wordsOf(dialog()).includes('You approved'),
+  );
+  return result;
 }
 
 /** The start follows a minute in which `others` labels that start nothing arrive evenly. */

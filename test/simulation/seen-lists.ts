@@ -92,7 +92,8 @@ function readList(
 }
 
 /** The state that follows the link, in bold. An open line has none. */
-const headlineOf = ({ text }: LineBlock): string => /^<[^>]*> · \*(.+)\*/.exec(text.text)?.[1] ?? '';
+/** "Changed" is the only bold word of an open line. */
+const headlineOf = ({ text }: LineBlock): string => /^<[^>]*> · \*(?!Changed\*)(.+)\*/.exec(text.text)?.[1] ?? '';
 
 const asMessage = (block: LineBlock): string =>
   `${headlineOf(block) || 'Open'}: ${/\|([^>]*)>/.exec(block.text.text)?.[1]} ${JSON.stringify(block)}`;

@@ -36,7 +36,7 @@ export type SignOff = {
   /** `decide` opens the byline's dialog. */
   action?: 'decide' | 'resubmit' | 'request';
   /** The step that `resubmit` submits again. */
-  returned?: { approvalId: string; definitionName: string; step: number };
+  returned?: { approvalId: string; definitionName: string; subjectTitle?: string; step: number };
   /** Whether a person or Baton is expected to change it soon. */
   isAwaiting: boolean;
 };

@@ -70,6 +70,7 @@ function pendingVerdict(compared: PageComparison<PendingApproval>, context: Sign
   const returned = resubmit && {
     approvalId: approval.id,
     definitionName: approval.definition.name,
+    subjectTitle: approval.subject.title,
     step: resubmit.step,
   };
   const common = { ...sinceRequest(compared, context), layout: 'list', action, returned } as const;

@@ -4,10 +4,11 @@ import { entryOf, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { CommandSource, RefusedClick, UserAction } from '../../messaging/bridge/engine';
 import { refusedBy } from '../../messaging/bridge/words';
+import type { Notification } from '../../messaging/core/model';
 import { requestRoundOf } from '../../messaging/core/replaced';
 import { seenOf } from '../core/content/seen';
 import type { DecisionAttempt } from '../core/deadlines/silence';
-import type { Approval, DecisionKind } from '../core/model';
+import type { Approval, Decision, DecisionKind } from '../core/model';
 import { readersOf, roundOf } from '../core/steps/steps';
 import type { BUTTONS, FORMS } from '../notify/slack/actions';
 import { COMMENT, OPTIONS, PERSON, REASON, refused, SECOND_STEP } from '../notify/slack/answers';
@@ -73,8 +74,23 @@ function decisionHandler(kind: DecisionKind): Handler {
   };
 }
 
-function withdrawal({ by, message, step }: UserAction): Result<SlackCommand, RefusedClick> {
-  return message?.kind === 'request' || message?.kind === 'reminder' ? ok({ type: 'withdraw', by, step }) : unknown;
+export const asksForDecision = ({ kind }: Notification): boolean =>
+  kind === 'request' || kind === 'reminder' || kind === 'channel-request';
+
+const UNDO_BLOCK = 'undo:';
+
+/** An ephemeral answer can't be updated, so its Undo names its decision, and never undoes a later one. */
+export const undoBlockId = ({ sequence }: Decision): string => `${UNDO_BLOCK}${sequence}`;
+
+function withdrawal({ by, message, step, block }: UserAction, approval: Approval): Result<SlackCommand, RefusedClick> {
+  if (message === undefined || !asksForDecision(message)) return unknown;
+  const decisions = approval.steps[step]?.approvers.flatMap(({ decision }) => decision ?? []) ?? [];
+  const isDecisionGone = block?.startsWith(UNDO_BLOCK) && !decisions.map(undoBlockId).includes(block);
+  if (!isDecisionGone) return ok({ type: 'withdraw', by, step });
+  return err({
+    ...refused('nothing-to-withdraw'),
+    text: () => 'That decision no longer counts, so there’s nothing to undo.',
+  });
 }
 
 /** A reminder can be sent from a request, from a notice, or from App Home, where there is no message. */

@@ -2,7 +2,7 @@ import { type Instant, toAccountId, toApprovalId, toSlackTeamId } from '../../ba
 import type { SlackExample } from '../../features/module';
 import { renderHome } from '../../messaging/bridge/home/render';
 import { renderList } from '../../messaging/digest/list-blocks';
-import { listOpening, noteOf } from '../../messaging/digest/list-message';
+import { listOpening } from '../../messaging/digest/list-message';
 import { renderDigest } from '../../messaging/digest/slack';
 import { DEFAULT_SETTINGS } from '../../messaging/workspaces/settings';
 import type { People } from '../../site/people/core/model';
@@ -137,7 +137,7 @@ function lists(approval: Approval, step: OpenStep, at: Instant): readonly SlackE
     {
       key: approval.id,
       opening: listOpening({ kind: 'request' }, { entries, left: 1, isAboutPages: false }),
-      lines: [{ subject, note: noteOf(entries[0], at), button: reviewButton(subject, approval.id, DEFAULT_SETTINGS) }],
+      lines: [{ subject, note: ['Due ', { at }], button: reviewButton(subject, approval.id, DEFAULT_SETTINGS) }],
       more: 1,
       home: { team: toSlackTeamId('T0EXAMPLE'), appId: 'A0EXAMPLE' },
     },

@@ -54,6 +54,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     id: approval.id,
     definitionId: approval.definition.id,
     definitionName: approval.definition.name,
+    subjectTitle: approval.subject.title,
     isDirect: isDirect(approval.definition) || undefined,
     ...toCardView(approval, card),
     dueOn: approval.due && dateFormatterFor(approval.due.timeZone)(approval.due.at),

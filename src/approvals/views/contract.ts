@@ -186,6 +186,7 @@ export type ApprovalView = {
   id: string;
   definitionId: string;
   definitionName: string;
+  subjectTitle?: string;
   isDirect?: true;
   /** The requester's note. */
   note?: string;

@@ -14,8 +14,12 @@ export const answerTo = z.object({
   responseUrl: z.optional(z.string()),
   /** Set for an action in App Home. Baton then republishes App Home to show the reply. */
   atHome: z.optional(z.boolean()),
-  /** The token of an action in App Home, for the Undo beside its reply. */
+  /** The token of an action in App Home or a channel, for the Undo beside its reply. */
   token: z.optional(z.string()),
+  /** The organization of `team`, which is needed to identify the person again in a channel. */
+  enterprise: z.optional(z.string()),
+  /** Set if the button was in an ephemeral answer. The reply takes its place, which removes the button. */
+  replacesAnswer: z.optional(z.boolean()),
   /** For a form, which has no response URL: the conversation in which it was opened. */
   channel: z.optional(z.string()),
   /** The key of the clicked message's notification, if that message can show the click's progress. */

@@ -8,7 +8,7 @@ import { type NameOf, type Span, spanElements } from './passages';
 /** Splits a long text into parts that each fit into a modal. */
 
 export type ModalParagraph = {
-  readonly type: 'header' | 'section' | 'quote' | 'preformatted';
+  readonly type: 'header' | 'section' | 'quote' | 'preformatted' | 'divider';
   readonly spans: readonly Span[];
   /** Set for a line that continues the block before it. */
   readonly isTight?: boolean;
@@ -23,7 +23,7 @@ const NAME_CHARS = 80;
 const ONE_LINE_ROW_CHARS = 60;
 const MAX_INDENT = 6;
 const UNSPLIT = { chars: 1_000, spans: 40 };
-/** The room that a heading needs, so that it never ends a part. */
+/** The room that a heading or a divider needs, so that it never ends a part. */
 const AFTER_HEADING = { blocks: 2, chars: UNSPLIT.chars + LIMITS.headerText, spans: 2 * UNSPLIT.spans };
 const LINE_BREAK: Span = { text: '\n' };
 /** Ends at a space if there is one. */
@@ -106,7 +106,12 @@ function* sliced(paragraphs: Iterable<ModalParagraph>): Generator<Slice> {
       chars: Math.max(sizeOf([first]), Math.min(sizeOf(spans) + 1, UNSPLIT.chars)),
       spans: Math.min(rest.length + 1, UNSPLIT.spans),
     };
-    yield { type, span: first, opensBlock: !isTight, needs: type === 'header' ? AFTER_HEADING : whole };
+    yield {
+      type,
+      span: first,
+      opensBlock: !isTight,
+      needs: type === 'header' || type === 'divider' ? AFTER_HEADING : whole,
+    };
     for (const span of rest)
       yield { type, span, opensBlock: false, needs: { blocks: 0, chars: sizeOf([span]), spans: 1 } };
   }
@@ -143,6 +148,7 @@ export function partAt(all: Iterable<ModalParagraph>, wanted: number): Part {
 
 export const paragraphBlocks = (paragraphs: readonly ModalParagraph[], nameOf: NameOf): KnownBlock[] =>
   paragraphs.flatMap(({ type, spans }): KnownBlock[] => {
+    if (type === 'divider') return [{ type }];
     const elements = spanElements(spans, (id) => clip(nameOf(id), NAME_CHARS));
     const text = elements.map((each) => each.text).join('');
     if (text.trim() === '') return [];

@@ -1,4 +1,4 @@
-import type { KnownBlock, RichTextBlock } from '@slack/types';
+import type { KnownBlock, RichTextBlock, SectionBlock } from '@slack/types';
 import type { Message, OneOffMessage } from '../../clients/slack/client';
 import { context, header, mrkdwn, plain } from './elements';
 import { clip, escapeMrkdwn, LIMITS } from './limits';
@@ -48,8 +48,18 @@ export const renderNote = (text: string, { title, blocks }: Pick<MessageDraft, '
   });
 
 /** Renders paragraphs of mrkdwn as blocks, because Slack's automatic links can be turned off only in blocks. */
-export const renderAnswer = (paragraphs: readonly string[], spoken = paragraphs): OneOffMessage =>
-  renderOneOff({ blocks: paragraphs.map((each) => ({ type: 'section', text: mrkdwn(each) })), spoken });
+export const renderAnswer = (
+  paragraphs: readonly string[],
+  spoken = paragraphs,
+  button?: AnswerButton,
+): OneOffMessage =>
+  renderOneOff({
+    blocks: paragraphs.map((each, index) => ({ type: 'section', text: mrkdwn(each), ...(index === 0 && button) })),
+    spoken,
+  });
+
+/** Stands beside an answer's first paragraph. */
+export type AnswerButton = Pick<SectionBlock, 'accessory' | 'block_id'>;
 
 /** Gives a rendered message other blocks, and makes screen readers read `status` in place of the hint at buttons. */
 export const withStatus = (text: string, blocks: readonly KnownBlock[], status: string): Message =>

@@ -109,7 +109,7 @@ export function createBridge(deps: BridgeDeps) {
   const answers = onDemand(async () => {
     const { createLateAnswers } = await import('./clicks/late-answers');
     const inWords: typeof actionRunner.inWords = (sentence, to) => actionRunner.inWords(sentence, to, foundIn);
-    return createLateAnswers({ ...deps, inWords, tell, post, followUp, progress, dialogs });
+    return createLateAnswers({ ...deps, actionRunner, inWords, tell, post, followUp, progress, dialogs });
   });
   const ownForms = onDemand(async () => {
     const { createOwnForms } = await import('./home/forms');

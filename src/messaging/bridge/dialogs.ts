@@ -19,17 +19,20 @@ type Deps = {
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'updateView'>;
   actionRunner: Pick<ActionRunner, 'act'>;
-  forms: Pick<Forms, 'fillLater' | 'titleOf'>;
+  forms: Pick<Forms, 'fill' | 'fillLater' | 'titleOf'>;
   followUp: FollowUp;
 };
 
 type DialogRequest = Omit<ModalRequest, 'click'> & { readonly click: DialogClick };
 
+/** `isUrgent` means that Slack is waiting. Its reply to a form would overwrite an answer that is shown now. */
+type AnswerOptions = Pick<LoadingForm, 'isFinal'> & { readonly isUrgent?: boolean };
+
 /** A dialog is a modal with buttons. A click takes them away, and a queued task shows what follows. */
 export type Dialogs = {
   clicked(action: Action, request: DialogRequest): Promise<void>;
   /** Shows the answer to a command or, without one, the dialog's current content. Never throws. */
-  answer(to: ReplyTarget, said: string | undefined, how?: Pick<LoadingForm, 'isFinal'>): Promise<void>;
+  answer(to: ReplyTarget, said: string | undefined, how?: AnswerOptions): Promise<void>;
 };
 
 export function createDialogs({ logOf, connections, clientOf, actionRunner, forms, followUp }: Deps): Dialogs {
@@ -70,15 +73,27 @@ export function createDialogs({ logOf, connections, clientOf, actionRunner, form
     }
   }
 
+  async function fillNowOrLater(form: LoadingForm, connection: Connection): Promise<void> {
+    try {
+      await forms.fill(form, connection);
+    } catch (error) {
+      const log = await logOf(form.token);
+      log.warn('modal-not-filled', describeError(error));
+      await forms.fillLater(form, connection);
+    }
+  }
+
   return {
     clicked: (action, request) => (action.type === 'form' ? showForm(action.form, request) : runCommand(request)),
-    async answer({ team, user, userTeam, dialog }, said, how) {
+    async answer({ team, user, userTeam, dialog }, said, { isFinal, isUrgent } = {}) {
       if (dialog === undefined) return;
       const { enterprise, ...form } = dialog;
       try {
         const connection = await connections.byTeam(team);
+        // Loading the content processes the record, which the current task may still be doing.
+        const fill = isUrgent || said === undefined ? forms.fillLater : fillNowOrLater;
         if (connection)
-          await forms.fillLater({ ...form, ...how, sender: { team, user, userTeam, enterprise }, said }, connection);
+          await fill({ ...form, isFinal, sender: { team, user, userTeam, enterprise }, said }, connection);
       } catch (error) {
         const log = await logOf(form.token);
         log.warn('modal-not-filled', describeError(error));

@@ -8,6 +8,7 @@ import type { OpenedView } from '../../clients/slack/client';
 import type { People } from '../../site/people/core/model';
 import type { Reference } from '../../site/subjects/core/reference';
 import type { Sentence } from '../core/inbox';
+import type { RestOfList } from '../core/list';
 import type { Notification } from '../core/model';
 import type { WaitingClick } from '../core/notifier';
 import type { FormEntry, FormSubmission, SlackOrigin } from './requests/parse';
@@ -112,8 +113,8 @@ export type UserAction = {
   readonly seen?: string;
   /** The id of the block with the button that was clicked. */
   readonly block?: string;
-  /** In a dialog, the token of the list's next open line. */
-  readonly next?: string;
+  /** Set in the dialog of a list. */
+  readonly rest?: RestOfList;
   /** The workspace of the users who were chosen in the form. */
   readonly team?: SlackTeamId;
 };
@@ -133,11 +134,18 @@ export type SlackRecord = {
     action: UserAction,
     known: (ids: readonly PersonId[]) => Promise<People>,
   ): Promise<Result<ModalView, RefusedClick>>;
-  onwardButtons?(action: Pick<UserAction, 'by' | 'message' | 'step' | 'next'>): Promise<OnwardButtons>;
+  onwardButtons?(action: Pick<UserAction, 'by' | 'message' | 'step' | 'rest'>): Promise<OnwardButtons>;
 };
 
 /** What a person can do after reading a result or a refusal. */
-export type OnwardButtons = { readonly next?: Button; readonly undo?: Button; readonly again?: Button };
+export type OnwardButtons = {
+  readonly next?: Button;
+  readonly undo?: Button;
+  /** A block ID that ties `undo` to the present decision, for an answer that can't be updated. */
+  readonly undoBlock?: string;
+  readonly again?: Button;
+  readonly isListDone?: boolean;
+};
 
 export type ButtonCommand = {
   /** Queued as JSON and later passed to `run`. */

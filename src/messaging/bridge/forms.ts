@@ -15,7 +15,7 @@ import type { FormSubmission, HomeClick, MessageClick, SlackOrigin } from './req
 import { addressOf } from './requests/reply';
 import { answer, jsonAnswer, type SlackAnswer } from './requests/requests';
 import { formWithError, isGone, loadingView, textView, withOnwardButtons } from './views';
-import { CLICK_AGAIN, NO_FORM, SAVING } from './words';
+import { CANNOT_SHOW, CANNOT_SHOW_SETTINGS, CLICK_AGAIN, NO_FORM, SAVING } from './words';
 
 /** A click that opens a modal. */
 export type ModalRequest = {
@@ -133,21 +133,39 @@ export function createForms(deps: Deps) {
   const fill = async (form: LoadingForm, connection: Connection): Promise<void> =>
     show(form, await contentOf(form, false), connection);
 
-  async function show(
+  async function show(form: LoadingForm, content: ModalView | undefined, connection: Connection): Promise<void> {
+    if (content === undefined) return;
+    const outcome = await update(form, content, connection);
+    if (outcome === 'refused') await update(form, await fallbackView(form), connection);
+  }
+
+  async function update(
     { view, token }: LoadingForm,
-    content: ModalView | undefined,
+    content: ModalView,
     connection: Connection,
-  ): Promise<void> {
+  ): Promise<'shown' | 'gone' | 'refused'> {
     try {
-      if (content !== undefined) await clientOf(connection).updateView(view, content);
+      await clientOf(connection).updateView(view, content);
+      return 'shown';
     } catch (error) {
+      if (!(error instanceof PermanentError)) throw error;
       const log = await logOf(token);
       // Another delivery of the same click may have filled it too.
-      if (isGone(error)) return log.info('modal-gone', describeError(error));
-      // Don't retry: the person would have closed the modal before another attempt could succeed.
-      if (error instanceof PermanentError) return log.error('modal-not-filled', describeError(error));
-      throw error;
+      if (isGone(error)) {
+        log.info('modal-gone', describeError(error));
+        return 'gone';
+      }
+      log.error('modal-not-filled', describeError(error));
+      return 'refused';
     }
+  }
+
+  /** Takes the place of a view that Slack has refused, and would refuse again. */
+  async function fallbackView({ sender, form, token, said }: LoadingForm): Promise<ModalView> {
+    const view = textView(titleOf(form, token), said ?? (isOwnForm(form) ? CANNOT_SHOW_SETTINGS : CANNOT_SHOW));
+    if (!engineForm(form, token)?.isDialog) return view;
+    const { next } = await actionRunner.onwardButtons(sender, token);
+    return { ...withOnwardButtons(view, { next }), callback_id: form };
   }
 
   async function contentOf(

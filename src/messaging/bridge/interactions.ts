@@ -133,10 +133,19 @@ export function createInteractions({
   async function perform(action: Action, opening: ModalRequest, to: ReplyTarget): Promise<string | undefined> {
     const { click, deadline } = opening;
     if (action.type === 'form') return forms.openForm(opening, action.form);
+    if (click.kind === 'button' && click.isEphemeral) return performInAnswer(click, deadline);
     const { token, block, clickId: commandId } = click;
     const message = click.kind === 'button' ? click.message : undefined;
     const request = { sender: click, token, block, action: click.action, commandId, deadline, message, to };
     return (await actionRunner.act({ ...request, button: opening })).text;
+  }
+
+  /** A result or a refusal replaces the clicked answer. After a fault, its button stays for another try. */
+  async function performInAnswer(click: MessageClick, deadline: Instant): Promise<undefined> {
+    const { token, block, action, responseUrl, clickId: commandId } = click;
+    const to = { ...addressOf(click), responseUrl, replacesAnswer: true };
+    const { text, refused } = await actionRunner.act({ sender: click, token, block, action, commandId, deadline, to });
+    if (text !== undefined) await tell({ ...to, replacesAnswer: refused !== undefined && !refused.isTemporary }, text);
   }
 
   async function submitted(submission: FormSubmission, context: RequestContext): Promise<SlackAnswer> {

@@ -30,9 +30,12 @@ export const textView = (name: string, text: string, kept?: string): ModalView =
 });
 
 /** None of these buttons decides, so a double tap can't decide the next request. */
-export function withOnwardButtons(view: ModalView, { next, undo, again }: OnwardButtons): ModalView {
+export function withOnwardButtons(view: ModalView, { next, undo, again, isListDone }: OnwardButtons): ModalView {
   const buttons = [again, next, undo].filter((each) => each !== undefined);
-  return buttons.length === 0 ? view : { ...view, blocks: [...view.blocks, actions(buttons)] };
+  const blocks = [...view.blocks];
+  if (isListDone) blocks.push({ type: 'section', text: mrkdwn('*Nothing is left to decide in this list.*') });
+  if (buttons.length > 0) blocks.push(actions(buttons));
+  return { ...view, blocks };
 }
 
 /**

@@ -44,6 +44,9 @@ export const CLICK_AGAIN = 'Slack did not open the form in time, so nothing was 
 export const SAVING = 'Saving your decision… You can close this. The request will show the result.';
 export const SAVING_LATER =
   'Baton can’t check your decision yet, and keeps trying. You can close this. The request will show the result.';
+export const CANNOT_SHOW =
+  'Baton can’t show this in Slack. Open the work item or page to read it in Jira or Confluence.';
+export const CANNOT_SHOW_SETTINGS = 'Baton can’t show this in Slack. Change your settings in Jira or Confluence.';
 export const NO_FORM = 'Couldn’t load the form. Close it and try again.';
 
 export const refusedText = (refusal: SlackRefusal): string => REFUSED[refusal];

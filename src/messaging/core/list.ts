@@ -30,11 +30,19 @@ export function shownLines(lines: Members): Members {
   return lines.filter((each) => shown.has(each));
 }
 
-/** The key of the open line after this row's, starting over at the top. */
-export function nextOpenLine({ lines }: Notification, key: string): string | undefined {
+/** The open lines of a list, apart from one row's. */
+export type RestOfList = {
+  /** The key of the open line after that row's, starting over at the top. */
+  readonly next?: string;
+  readonly records: readonly string[];
+};
+
+export function restOfList({ lines }: Notification, key: string): RestOfList {
   const members = lines?.members ?? [];
   const index = members.findIndex(([each]) => each === key);
-  return [...members.slice(index + 1), ...members.slice(0, Math.max(index, 0))].find(([, isOpen]) => isOpen)?.[0];
+  const others = [...members.slice(index + 1), ...members.slice(0, Math.max(index, 0))];
+  const open = others.filter(([, isOpen]) => isOpen).map(([each]) => each);
+  return { next: open[0], records: open.map(recordOf) };
 }
 
 /** Notes that a line has changed. Returns the same row if an update that will show it hasn't begun yet. */

@@ -100,20 +100,27 @@ export type Snapshot = {
   readonly texts: Texts;
 };
 
-/** One line of a list. The last three members are shown only if all lines agree. */
+/** One line of a list. The last four members are shown only if all lines agree. */
 export type ListEntry = ListRef & {
   readonly subject: Subject;
   readonly dueAt?: Instant;
   /** Shown instead of `dueAt` for a due date without a time. */
   readonly dueDay?: string;
   /** What else the reader needs to choose among the lines. */
-  readonly note?: Phrase;
+  readonly facts?: readonly ListFact[];
+  /** The parts that were compared with the last approval, such as "text". Set only if none of them has changed. */
+  readonly sameParts?: string;
   /** Set if the subject has changed since it was approved. Such lines come first, so that a long list names them. */
   readonly isChanged?: boolean;
+  /** The name of the definition. */
+  readonly purpose?: string;
   readonly sender?: PersonId;
   readonly reason?: string;
   readonly inPlaceOf?: PersonId;
 };
+
+/** If all lines have the same `text`, it stands above them instead, in the words of `forAll` if that is set. */
+export type ListFact = { readonly text: Phrase; readonly forAll?: Phrase };
 
 /** `state` is what the row's own message would say. It is left out while the line is open. */
 export type ListLine = {

@@ -21,10 +21,11 @@ import type { ListLine } from '../core/notifier';
 import type { MessageContent, ReaderContext } from '../templates/content';
 import { formatPhrase, type Phrase, plainFormat } from '../templates/phrase';
 import { draftSlackMessage, MARKUP } from '../templates/slack';
+import { CHANGED } from './list-facts';
 import { restOf } from './list-message';
 
 /** `note` follows the link of an open line. */
-export type DrawnLine = ListLine & { readonly note?: Phrase };
+export type DrawnLine = ListLine & { readonly note?: Phrase; readonly isChanged?: boolean };
 
 type ListDrawing = {
   /** The key of the list's row. */
@@ -87,14 +88,14 @@ function shortened(lines: readonly DrawnLine[], people: People, room: number): r
 const withCodeClosed = (text: string): string =>
   text.replace(/<.*?>/g, '').split('`').length % 2 === 1 ? text : `${text}\``;
 
-function textOf({ subject, state, note = [] }: DrawnLine, people: People, titleChars?: number): string {
+function textOf({ subject, state, note = [], isChanged }: DrawnLine, people: People, titleChars?: number): string {
   const write = (parts: Phrase): string =>
     formatPhrase(parts, { text: asText, person: (id) => personIn(people, id), time: slackDate });
   const name = escapeMrkdwn(oneLine(nameOfSubject(subject)) || 'Untitled', titleChars).replaceAll('|', '¦');
   // A page's address ends with its title, which Confluence doesn't need.
   const url = titleChars === undefined ? subject.url : subject.url.replace(/(\/pages\/\d+)\/.*$/, '$1');
   const status = state?.title.length ? `*${write(state.title)}*` : write(note);
-  const first = [`<${escapeUrl(url)}|${name}>`, status].filter(Boolean).join(' · ');
+  const first = [`<${escapeUrl(url)}|${name}>`, isChanged && `*${CHANGED}*`, status].filter(Boolean).join(' · ');
   return [first, ...(state?.lines ?? []).map(write)].filter(Boolean).join('\n');
 }
 
@@ -104,9 +105,11 @@ const asText = (text: string): string =>
     ? `\`${escapeMrkdwn(oneLine(text)).replaceAll('`', 'ˋ')}\``
     : escapeMrkdwn(text);
 
-function spokenOf({ subject, state, note = [] }: DrawnLine, people: People): string {
+function spokenOf({ subject, state, note = [], isChanged }: DrawnLine, people: People): string {
   const status = formatPhrase(state?.title ?? note, plainFormat(people, slackDate, escapeMrkdwn));
-  return [escapeMrkdwn(oneLine(`${subject.key} ${subject.title}`), 100), status].filter(Boolean).join(': ');
+  return [escapeMrkdwn(oneLine(`${subject.key} ${subject.title}`), 100), isChanged && CHANGED, status]
+    .filter(Boolean)
+    .join(': ');
 }
 
 /** https://docs.slack.dev/interactivity/deep-linking */

@@ -20,7 +20,8 @@ import type { NotificationStore } from '../delivery/store';
 import { partsIn } from '../templates/content';
 import { accountsNamed } from '../templates/phrase';
 import { type DrawnLine, renderList } from './list-blocks';
-import { listOpening, noteOf } from './list-message';
+import { sortFacts } from './list-facts';
+import { listOpening } from './list-message';
 
 export type ListDrawingDeps = {
   clock: Clock;
@@ -81,14 +82,16 @@ export async function drawList(
     lines.filter(({ row, snapshot }) => isOpenLine(row, snapshot)).length +
     unshown.filter(([, isOpen]) => isOpen).length;
   const isAboutPages = lines.every(({ snapshot }) => snapshot.subject?.kind === 'page');
-  const opening = listOpening(stored, { entries: entriesOf(lines), left, isAboutPages });
+  const entries = entriesOf(lines);
+  const { shared, noteOf, isMarked } = sortFacts(entries, { at: clock.now(), timeZone: context.timeZone });
+  const opening = listOpening(stored, { entries, left, isAboutPages, shared });
   const drawn = await inParallel(ROWS_AT_ONCE, lines, async (line): Promise<readonly DrawnLine[]> => {
     const { row, snapshot } = line;
     const given = await snapshot.texts.line?.({ ...context, row }, behavior);
     const [[entry], [click]] = [entriesOf([line]), clicksOn(snapshot, row)];
     if (given === undefined) return [];
     if (click !== undefined) return [{ subject: given.subject, note: [activityOf(click)] }];
-    return [{ ...given, note: entry && noteOf(entry, clock.now()) }];
+    return [{ ...given, note: entry && noteOf(entry), isChanged: entry && isMarked(entry) }];
   });
   const parts = drawn
     .flat()

@@ -43,15 +43,16 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
 
   async function compose(members: readonly ListMember[]): Promise<[MessageContent, ReaderContext]> {
     const entries = new Map(members.map(({ row, entry }) => [row.record, entry]));
-    const content = listContent(list, [...entries.values()], clock.now());
     const deadlineZone = members.map(({ row, snapshot }) => snapshot.timeZoneOf?.(row)).find(Boolean);
+    const timeZone = own?.timeZone ?? person?.timeZone ?? deadlineZone;
+    const content = listContent(list, [...entries.values()], { at: clock.now(), timeZone });
     return [
       content,
       {
         row: { recipient: reader, createdAt: clock.now() },
         people: await directory.find(accountsNamed(partsIn(content))),
         wording: wordingIn(values, log),
-        timeZone: own?.timeZone ?? person?.timeZone ?? deadlineZone,
+        timeZone,
       },
     ];
   }

@@ -25,6 +25,16 @@ async function raise(options?: Parameters<typeof raiseInPortal>[0]) {
 }
 
 describe('the outcome', () => {
+  it.each(['olga', 'pat'] as const)('has the reason that the outsider %s chose to give in Slack', async (name) => {
+    const { sandbox, id, click, screen, submit } = await askOutsider(name, { terms: { portal: true } });
+
+    await click('reject-with-comment');
+    expect(JSON.stringify(screen().views)).toContain(WARNING);
+    await submit(name, { comment: 'No budget' });
+
+    expect(publicComments(sandbox, id)).toEqual([expect.stringMatching(/rejected.*No budget/s)]);
+  });
+
   it('is emailed with the reason from Slack’s form, as it was typed', async () => {
     const { story, sandbox, heard } = await raise({ steps: [step(['ben'], { comment: 'on-reject' })] });
 

@@ -41,7 +41,14 @@ describe.each(['olga', 'uma', 'pat'] as const)('the outsider %s', (name) => {
   it('decides below a quote of the watched content, which goes when the step closes', async () => {
     const asked = await askOutsider(name, { terms: { undoMinutes: 10 } });
     expect(wordsOf(asked.message())).toContain(`${CONTENT}\nManager email: ${email}`);
-    expect(actionsOf(asked.message())).toEqual(['open', 'approve', 'reject', 'approve-with-comment']);
+    expect(actionsOf(asked.message())).toEqual([
+      'open',
+      'approve',
+      'reject',
+      'approve-with-comment',
+      'reject-with-comment',
+    ]);
+    expect(wordsOf(asked.message())).toContain('To ask a question, select *Read work item*.');
     expect(buttonsOf(asked.message())[0]).toMatchObject({ text: { text: 'Read work item' }, url: asked.link() });
     expect(asked.mails()).toHaveLength(1);
     expect(JSON.stringify(asked.mails())).not.toContain(CONTENT);

@@ -166,7 +166,7 @@ it('ends at the first rejection when everyone must approve', async () => {
 
   const { told } = await story.press('ben', 'reject');
 
-  expect(told).toBe('You rejected SHOP-1. The approval is rejected.');
+  expect(told).toBe('You rejected SHOP-1.');
   expect(choicesOf(story.message('cleo'))).toEqual([]);
   expect(wordsOf(story.message('cleo'))).toContain(`• <@${ben.slack}> rejected`);
   expect(JSON.stringify(story.comments())).toContain(': rejected');

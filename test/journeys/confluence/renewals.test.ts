@@ -14,8 +14,7 @@ const LAPSE_AT = APPROVED_AT + 7 * DAY_MS;
 const page = (index: number): Place => ({ kind: 'page', id: pageIdAt(index) });
 const listOf = (count: number) => `${count} approvals need your decision`;
 const PER_DAY = 50;
-const UNCHANGED = /^Unchanged · Valid until .*(10-|Oct )27/;
-const CHANGED = /Changed since it was approved/;
+const CHANGED = /\*Changed\*/;
 
 let book: Handbook;
 let earlier: Map<PersonName, number>;
@@ -207,7 +206,12 @@ describe('the list of renewals', () => {
 
     expect(changedLines()).toEqual([0, 1]);
     expect(lineAbout(book, 'ben', `Policy ${count}`).text).toMatch(CHANGED);
-    expect(notes('ben').filter((each) => UNCHANGED.test(each))).toHaveLength(Math.min(count, 40) - 2);
+    const same = Math.min(count, 40) - 2;
+    expect(notes('ben').filter((each) => each === '')).toHaveLength(same);
+    const words = wordsOf(listTo(book, 'ben'));
+    expect(words).toMatch(/Handbook\. The current approvals are valid until .*\{date_short}.*10-27/);
+    expect(words).toContain(`2 changed, and ${same} have the same text as approved.`);
+    expect(words.includes('About the 40 named below')).toBe(count > 40);
   });
 
   it('lets its reader decide all twelve in one dialog, and undo the last', async () => {
@@ -226,6 +230,8 @@ describe('the list of renewals', () => {
 
     expect(news('ben')).toEqual(['Content changed', 'Content changed', '1 approval needs your decision']);
     expect(lineAbout(book, 'ben', 'Policy 12').button?.action_id).toBe('read');
+    expect(lineAbout(book, 'ben', 'Policy 12').text).toContain(' · Same text · Valid until ');
+    expect(wordsOf(listTo(book, 'ben'))).not.toContain('2 changed');
   });
 
   it.each(['tell', 'ask-again'])('follows a later edit if the definition says "%s"', async (onChange) => {
@@ -237,16 +243,16 @@ describe('the list of renewals', () => {
     await book.settle(20);
 
     expect(lineAbout(book, 'ben', 'Policy 3').text).toMatch(CHANGED);
-    expect(lineAbout(book, 'ben', 'Policy 3').text).not.toContain('Unchanged');
+    expect(wordsOf(listTo(book, 'ben'))).toContain('1 changed, and 3 have the same text');
   });
 
-  it('never says "Unchanged" if the definition ignores edits', async () => {
+  it('never says "Same text" if the definition ignores edits', async () => {
     await approved(4, { changes: { onChange: 'ignore' } });
     await edit(1);
 
     await pass(RENEWAL_DAY);
 
-    expect([changedLines(), notes('ben').join().includes('Unchanged')]).toEqual([[0], false]);
+    expect([changedLines(), /same text/i.test(wordsOf(listTo(book, 'ben')))]).toEqual([[0], false]);
   });
 
   it('says when an approval has lapsed since', async () => {
@@ -287,8 +293,9 @@ describe('the list of renewals', () => {
     await pass(RENEWAL_DAY);
 
     const [mail, ...others] = book.sandbox.mail.all().slice(before);
-    expect([mail?.text?.match(/Unchanged · Valid until [^\n]*Oct 27/g)?.length, others]).toEqual([3, []]);
-    expect(mail?.text).toMatch(/Policy 2\s+Changed since it was approved/);
+    expect([mail?.text?.match(/Oct 27/g)?.length, others]).toEqual([1, []]);
+    expect(mail?.text).toContain('valid until Oct 27, 2026. 1 changed, and 3 have the same text as approved.');
+    expect(mail?.text).toMatch(/Policy 2\s+Changed/);
   });
 });
 
@@ -445,9 +452,7 @@ describe('the request of a renewal', () => {
     await book.press('ben', 'read');
 
     for (const each of [book.message('ben'), book.modal('ben')])
-      expect(wordsOf(each)).toMatch(
-        /(?=.*The current approval is valid until [^\n]*(10-|Oct )27)(?=.*Unchanged since)/s,
-      );
+      expect(wordsOf(each)).toMatch(/(?=.*[Vv]alid until [^\n]*(10-|Oct )27)(?=.*Unchanged since)/s);
   });
 
   it('says that an edit has already ended the approval', async () => {

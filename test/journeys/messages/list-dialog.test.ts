@@ -50,9 +50,58 @@ describe('the dialog of a list', () => {
     expect(listTo(story, 'ben').title).toBe('Nothing left to decide');
   });
 
+  it('counts what is left, also after an undo, and says when nothing is', async () => {
+    await review();
+    const view = () => JSON.stringify(story.modal('ben').blocks);
+    for (const left of [4, 3, 2]) {
+      expect(shown()).toContain(`\n${left} left · `);
+      expect(await press('approve')).not.toContain('Nothing is left');
+      expect(view()).toContain(`Next request (${left - 1} left)`);
+      await press('next-request');
+    }
+    expect(await press('approve')).toContain('Nothing is left to decide in this list.');
+    expect(await press('withdraw')).not.toContain('Nothing is left');
+  });
+
+  it('keeps its own facts in small print, apart from the text', async () => {
+    await review();
+    const types = story.modal('ben').blocks.map(({ type }) => type);
+    expect(types).toEqual(['header', 'context', 'divider', 'rich_text', 'divider', 'actions']);
+  });
+
+  it('sends one short line for each decision, also after a form', async () => {
+    await review();
+    expect(await press('approve')).toMatch(/”\. It’s final at <!date\^\d+\^\{time}\|.*>\.$/);
+    await press('next-request');
+    await press('reject-form');
+    await story.submit('ben', { comment: 'Too old' });
+
+    expect(story.whispers('ben')).toEqual([`You approved “${titleAt(0)}”.`, `You rejected “${titleAt(1)}”.`]);
+  });
+
+  it('shows the answer later if Slack fails at first', async () => {
+    await review();
+    await click('approve');
+    story.sandbox.faults.add([{ at: 'slack:views.update', kind: 'server-error' }]);
+    await story.settle(1);
+
+    expect([shown(), story.whispers('ben').length]).toEqual([expect.stringMatching(/^You approved/), 1]);
+  });
+
+  it.each(['view_too_large', 'invalid_arguments'])('says where to read, and goes on, after %s', async (error) => {
+    await review();
+    await press('approve');
+    await click('next-request');
+    story.sandbox.faults.add([{ at: 'slack:views.update', kind: 'slack-error', error }]);
+    await story.sandbox.drain();
+
+    expect(shown()).toMatch(/^Baton can’t show this in Slack\. Open the work item or page/);
+    expect(await press('next-request')).toMatch(titleAt(2));
+  });
+
   it('says all that a single request would, in the site’s own words', async () => {
     await review({ deadline: { dueInMinutes: 2_880, onExpiry: 'reject' } });
-    expect(shown()).toMatch(/Your approval is needed by Oct 14.*\nHandbook · 1 approval needed/);
+    expect(shown()).toMatch(/\n4 left · Handbook · .*Due Oct 14/);
     expect(offered()).toEqual(['approve', 'reject-form', 'approve-with-comment', 'reassign-approval', 'view']);
 
     const text = { label: 'Check', body: 'Mind the dates.' };
@@ -181,7 +230,7 @@ describe('App Home', () => {
     await story.openHome('ben');
     await story.pressAtHome('ben', 'approve');
     const [answer] = story.home('ben').blocks;
-    const title = /You approved “(Policy \d)”\..*You can undo/.exec(wordsOf({ blocks: [answer] }))?.[1] ?? '';
+    const title = /You approved “(Policy \d)”\. It’s final at/.exec(wordsOf({ blocks: [answer] }))?.[1] ?? '';
     expect(actionsOf({ blocks: [answer] })).toEqual(['withdraw']);
 
     await story.pressAtHome('ben', 'withdraw');

@@ -65,7 +65,7 @@ describe('reading', () => {
   it('leads through the parts of a page, and approves it', async () => {
     await reading();
     expect([readLabel(story.message('ben')), story.modal('ben').title?.text]).toEqual(['Read page', 'Read and decide']);
-    expect(shown()).toMatch(/Version \d · Part 1 of 3 · <.*Open in Confluence>\nHotels\nWe pay/);
+    expect(shown()).toMatch(/Part 1 of 3 ·\n<.*\|Version \d>\nHotels\nWe pay/);
     expect(actionsOf(story.modal('ben'))).toEqual(['read-next', 'approve', 'reject-form', 'approve-with-comment']);
 
     const parts = [shown(), await press('read-next'), await press('read-next')];

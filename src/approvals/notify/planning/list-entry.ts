@@ -1,8 +1,13 @@
 import { type AccountId, isExternal } from '../../../base/shared/brand';
+import { list } from '../../../base/shared/format';
 import { ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
-import type { ListEntry } from '../../../messaging/core/notifier';
+import type { ListEntry, ListFact } from '../../../messaging/core/notifier';
 import { editedByPhrase } from '../../../messaging/templates/changes';
-import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { partName } from '../../../site/subjects/core/change-text';
+import { watchedParts } from '../../../site/subjects/core/watched';
+import { approvedBaselineFor } from '../../core/content/baselines';
+import { isDirect } from '../../core/direct';
 import type { Approver, ClosedApproval, OpenStep, Step } from '../../core/model';
 import { hasOutsidePlace } from '../../core/steps/outsiders';
 import { readerSeat } from '../../core/steps/seat';
@@ -14,7 +19,7 @@ import { isPersonalFor } from '../messages/request';
 import { isForwarded, meantFor } from '../notices';
 import { changeFor, SINCE_ASKED } from '../words/changed';
 import { dueDayOf } from '../words/due';
-import { isRenewalOfChanged, NOT_RENEWED, notRenewedText, renewalFacts } from '../words/renewal';
+import { NOT_RENEWED, notRenewedText, renewedBy } from '../words/renewal';
 import { namedEditorsOf } from '../words/sections';
 
 /** How a request, a reminder or a notice appears in a list. Undefined if it has to go alone, or its line has closed. */
@@ -28,22 +33,46 @@ export function listEntryIn(approval: Approval, planned: PlannedNotification): L
   // Silence is consent only from a person who has had the whole request.
   const mayJoin = kind === 'reminder' || (kind === 'request' && step?.deadline?.onExpiry !== 'approve');
   if (step?.status !== 'open' || !mayJoin || !seat.ok || approval.outdatedAt !== undefined) return undefined;
-  const sinceAsked = changeFor(approval, seat.value, reader)?.isSinceAsked ? [[SINCE_ASKED]] : [];
+  const sinceAsked = changeFor(approval, seat.value, reader)?.isSinceAsked ? [CHANGED_SINCE_ASKED] : [];
+  const renewed = renewedBy(approval, reader);
+  // A note says that the comparison has a gap.
+  const isSame = renewed?.compared?.isUnchanged && renewed.compared.notes.length === 0;
   return {
     reader,
     kind,
     subject: approval.subject,
-    note: noteOf([...sinceAsked, ...renewalFacts(approval, reader)]),
-    isChanged: isRenewalOfChanged(approval, reader),
+    purpose: isDirect(approval.definition) ? undefined : approval.definition.name,
+    facts: [...sinceAsked, ...(renewed ? [validityFact(renewed)] : [])],
+    isChanged: renewed?.isChanged,
+    sameParts: isSame ? comparedParts(approval, reader) : undefined,
     ...dueIn(approval, step),
     ...originOf(approval, seat.value.approver, planned),
   };
 }
 
-const noteOf = (facts: readonly Phrase[]): Phrase | undefined =>
-  facts.length > 0 ? joinPhrases(facts, ' · ') : undefined;
+const CHANGED_SINCE_ASKED: ListFact = { text: [SINCE_ASKED], forAll: ['They all changed since you were asked'] };
 
-type NoticeLine = Pick<ListEntry, 'topic' | 'note' | 'dueAt' | 'dueDay'>;
+const validityFact = ({ validUntil: at, hasEnded }: NonNullable<ReturnType<typeof renewedBy>>): ListFact =>
+  hasEnded
+    ? { text: ['No longer valid'], forAll: ['The last approvals are no longer valid'] }
+    : { text: phrase`Valid until ${{ at }}`, forAll: phrase`The current approvals are valid until ${{ at }}` };
+
+/** Names the parts that both this approval and the last one watch. */
+function comparedParts(approval: Approval, reader: AccountId): string | undefined {
+  const { subject, basis, terms } = approval;
+  const earlier = approvedBaselineFor(approval, reader)?.approved?.policy;
+  const parts = watchedParts(terms.changes.parts).filter(
+    (part) => earlier && watchedParts(earlier.parts).includes(part),
+  );
+  if (subject.kind === 'page') return parts.includes('body') ? 'text' : undefined;
+  const fields = parts.filter((part) => part !== 'title' && part !== 'body');
+  return list(fields.map((part) => partName({ part, name: basis.parts[part]?.name }))) || undefined;
+}
+
+const toFacts = (...texts: readonly Phrase[]): readonly ListFact[] =>
+  texts.filter((text) => text.length > 0).map((text) => ({ text }));
+
+type NoticeLine = Pick<ListEntry, 'topic' | 'facts' | 'dueAt' | 'dueDay'>;
 
 function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader: AccountId): ListEntry | undefined {
   // A list would still reach a requester who has lost their access.
@@ -55,15 +84,15 @@ function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader:
       : (validityLine(approval, topic) ?? editLine(approval, topic));
   if (line === undefined) return undefined;
   const forwarded = isForwarded(planned) ? [phrase`Meant for ${{ person: meantFor(approval, planned) }}`] : [];
-  const note = noteOf([...(line.note ? [line.note] : []), ...forwarded]);
-  return { ...line, note, reader, kind: 'notice', subject: approval.subject };
+  const facts = [...(line.facts ?? []), ...toFacts(...forwarded)];
+  return { ...line, facts, reader, kind: 'notice', subject: approval.subject };
 }
 
 function stepLine(approval: Approval, step: Step | undefined, topic: string | undefined): NoticeLine | undefined {
   if (step?.status !== 'open') return undefined;
   if (topic === 'overdue') return dueIn(approval, step);
   if (topic !== 'deadlock' || step.deadlock === undefined) return undefined;
-  return { topic, note: [stuckStepText(approval, step, step.deadlock.reason)] };
+  return { topic, facts: toFacts([stuckStepText(approval, step, step.deadlock.reason)]) };
 }
 
 function validityLine(
@@ -71,18 +100,22 @@ function validityLine(
   topic: string | undefined,
 ): NoticeLine | undefined {
   if (at === undefined || shelved !== undefined) return undefined;
-  if (topic === 'lapsed') return { topic, note: phrase`Was valid until ${{ at }}` };
+  if (topic === 'lapsed')
+    return {
+      topic,
+      facts: [{ text: phrase`Was valid until ${{ at }}`, forAll: phrase`They were valid until ${{ at }}` }],
+    };
   if (topic !== 'renewing' || notRenewed === undefined) return undefined;
-  return { topic, note: phrase`Valid until ${{ at }}. Not renewed because ${NOT_RENEWED[notRenewed]}` };
+  return { topic, facts: toFacts(phrase`Valid until ${{ at }}`, [`Not renewed because ${NOT_RENEWED[notRenewed]}`]) };
 }
 
 function editLine(approval: ClosedApproval, topic: string | undefined): NoticeLine | undefined {
   if (approval.shelved !== undefined) return undefined;
   if (topic === 'edit-waiting' || topic === 'cannot-check') return { topic };
-  if (topic === 'not-approved') return { topic, note: approvalResult(approval) };
+  if (topic === 'not-approved') return { topic, facts: toFacts(approvalResult(approval)) };
   if (approval.status !== 'approved' || (topic !== 'outdated' && topic !== 'content-changed')) return undefined;
   const facts = [editedByPhrase(namedEditorsOf(approval)), [notRenewedText(approval) ?? []].flat()];
-  return { topic, note: noteOf(facts.filter((each) => each.length > 0)) };
+  return { topic, facts: toFacts(...facts) };
 }
 
 const dueIn = (approval: Approval, { clock }: OpenStep): Pick<ListEntry, 'dueAt' | 'dueDay'> => ({

@@ -49,6 +49,7 @@ export const BUTTONS = {
   'abstain-form': { label: `${DECISION_LABEL.abstain}…`, action: opensForm('decide-abstain') },
   'vote-form': { label: `${DECISION_LABEL.vote}…`, style: 'primary', action: opensForm('decide-vote') },
   'approve-with-comment': { label: 'Approve with a comment…', action: opensForm('decide-approve') },
+  'reject-with-comment': { label: 'Reject with a comment…', action: opensForm('decide-reject') },
   view: { label: 'View details', action: opensForm('details') },
   'reassign-approval': { label: 'Reassign…', action: opensForm('reassign-approval') },
   'answer-question': { label: 'Answer…', style: 'primary', action: opensForm('answer-question') },

@@ -89,9 +89,9 @@ export function messageButtons(
       timeZone,
     });
   const undoButtons = undo ? [undoButton(subject, token)] : [];
-  if (outside)
-    return [...offered.map(toButton), ...undoButtons, ...commentButtons(step, token).map((each) => menuOf([each]))];
-  const rest = [...commentButtons(step, token), ...(reassign ? [button('reassign-approval', token)] : [])];
+  const withComment = commentButtons(step, token);
+  if (outside) return [...offered.map(toButton), ...undoButtons, ...menuIfAny(withComment)];
+  const rest = [...withComment, ...(reassign ? [button('reassign-approval', token)] : [])];
   return [
     ...offered.map(toButton),
     ...(answer ? [button('answer-question', token)] : []),
@@ -103,6 +103,9 @@ export function messageButtons(
     rest.length === 0 ? details : menuOf([...rest, details]),
   ];
 }
+
+const menuIfAny = (buttons: readonly Button[]): ActionsBlock['elements'] =>
+  buttons.length === 0 ? [] : [menuOf(buttons)];
 
 /** Only the ways to decide, which is all that an outsider's request has. */
 export const decisionButtons = (subject: Subject, token: string, offers: OfferedActions): ActionsBlock['elements'] =>
@@ -120,9 +123,11 @@ export function readButtons(
   return [{ ...button('read', token, `${text}: ${shortNameOf(subject)}`), text: label(text) }];
 }
 
-/** If a comment is required, Approve itself opens the form. */
+/** If a comment is required, the decision's own button opens the form. */
 const commentButtons = (step: Step | undefined, token: string): readonly Button[] =>
-  step && isOffered(step, 'approve') && !needsForm(step, 'approve') ? [button('approve-with-comment', token)] : [];
+  (['approve', 'reject'] as const)
+    .filter((kind) => step && isOffered(step, kind) && !needsForm(step, kind))
+    .map((kind) => button(`${kind}-with-comment`, token));
 
 /** Renders a button handled by the approval engine. Screen readers announce `description`. */
 export function button(id: ButtonId, token: string, description?: string): Button {

@@ -9,7 +9,7 @@ import type { Approval } from '../../core/model';
 import { type ApprovalClick, textIn } from '../../core/person-command';
 import { decisionOf } from '../../core/steps/seat';
 import { refused } from './answers';
-import { doneText } from './confirmations';
+import { decidedText, doneText } from './confirmations';
 
 const MAX_CONCURRENT = 4;
 /** An answer quotes today's changes, but access was checked with the refusal. So one that was held up quotes none. */
@@ -27,10 +27,10 @@ export function createClickAnswers(slack: LateAnswers, clock: Clock) {
         command.kind !== 'request-changes' &&
         step !== undefined &&
         decisionOf(step, by) === undefined;
-      return slack.confirm(
-        click,
-        doneText(isUndone ? { type: 'withdraw' } : command, { approval, step: command.step, by }),
-      );
+      const done = isUndone ? ({ type: 'withdraw' } as const) : command;
+      const hasUndo = click.answerTo?.token !== undefined;
+      const brief = done.type === 'decide' ? decidedText(done.kind, approval) : undefined;
+      return slack.confirm(click, doneText(done, { approval, step: command.step, by, hasUndo }), { brief });
     },
 
     delayed: (click: ApprovalClick): Promise<void> => slack.delayed(click),

@@ -1,8 +1,12 @@
+import { HOUR_MS } from '../../../base/shared/durations';
 import { shortNameOf, slackDate } from '../../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
 import type { Sentence } from '../../../messaging/core/inbox';
+import { undoableUntil } from '../../core/approval';
 import { asksCustomerForChanges } from '../../core/customer';
 import type { Approval, ClosedApproval, DecisionKind, Step } from '../../core/model';
+import { decisionOf } from '../../core/steps/seat';
+import { DECIDED } from '../../core/words';
 import { type ClickContext, waitingFor } from './answers';
 
 type CompletedAction =
@@ -20,8 +24,14 @@ const DECISION_TEXTS: Record<DecisionKind, string> = {
   vote: 'You voted on',
 };
 
-export function doneText(done: CompletedAction, { approval, step, by }: ClickContext): Sentence {
-  const name = escapeMrkdwn(shortNameOf(approval.subject), 100);
+/** `hasUndo` is set if the answer itself has that button, and so has to say how long it works. */
+type AnswerContext = ClickContext & { readonly hasUndo?: boolean };
+
+const subjectName = ({ subject }: Approval): string => escapeMrkdwn(shortNameOf(subject), 100);
+
+export function doneText(done: CompletedAction, context: AnswerContext): Sentence {
+  const { approval, step, by } = context;
+  const name = subjectName(approval);
   switch (done.type) {
     case 'remind':
       return (nameOf) =>
@@ -34,18 +44,35 @@ export function doneText(done: CompletedAction, { approval, step, by }: ClickCon
       return () =>
         `Your decision on ${name} is undone. ${approval.status === 'pending' ? 'You can decide again.' : OUTCOME_TEXTS[approval.status]}`;
     case 'decide':
-      return () => `${DECISION_TEXTS[done.kind]} ${name}. ${nextText(approval, step)}`.trimEnd();
+      return () => [decidedText(done.kind, approval), ...consequencesOf(done.kind, context)].join(' ');
   }
 }
 
+export const decidedText = (kind: DecisionKind, approval: Approval): string =>
+  `${DECISION_TEXTS[kind]} ${subjectName(approval)}.`;
+
 /** An answer is never updated, so it doesn't say who has yet to decide. The request above it does. */
-function nextText(approval: Approval, index: number): string {
-  if (approval.status !== 'pending') return outcomeText(approval);
-  const step = approval.steps[index];
-  if (step?.status === 'returned') return `You’ll be asked again when ${submitterOf(approval, step)} submits them.`;
+function consequencesOf(kind: DecisionKind, context: AnswerContext): readonly string[] {
+  const { approval, hasUndo } = context;
+  if (approval.status !== 'pending') return outcomeSentences(kind, approval);
+  const step = approval.steps[context.step];
+  if (step?.status === 'returned') return [`You’ll be asked again when ${submitterOf(approval, step)} submits them.`];
 
   const reached = approval.steps.find(({ status }) => status === 'resolving');
-  return reached === undefined ? '' : `Next step: ${escapeMrkdwn(reached.name, 80)}.`;
+  return [
+    ...(kind === 'reject' ? ['The approval goes on, because others can still approve.'] : []),
+    ...(reached ? [`Next step: ${escapeMrkdwn(reached.name, 80)}.`] : []),
+    ...(hasUndo ? undoLimit(context) : []),
+  ];
+}
+
+/** Only a decision that has closed its step has a time limit. */
+function undoLimit({ approval, step: index, by }: ClickContext): readonly string[] {
+  const step = approval.steps[index];
+  const decision = step && 'closedAt' in step ? decisionOf(step, by) : undefined;
+  if (decision === undefined) return [];
+  const until = undoableUntil(approval, decision);
+  return until > decision.at ? [`You can undo your decision until ${slackDate(until)}.`] : [];
 }
 
 function submitterOf({ ownerStandsIn }: Approval, step: Step): string {
@@ -60,9 +87,13 @@ const OUTCOME_TEXTS: Record<Exclude<Approval['status'], 'pending'>, string> = {
   cancelled: 'The approval was cancelled.',
 };
 
-function outcomeText({ status, settled, finalAt, closedAt }: ClosedApproval): string {
-  if (settled || finalAt <= closedAt) return OUTCOME_TEXTS[status];
-  return status === 'approved'
-    ? `It’s approved. You can undo your decision until ${slackDate(finalAt)}, when it becomes final.`
-    : `${OUTCOME_TEXTS[status]} You can undo your decision until ${slackDate(finalAt)}.`;
+function outcomeSentences(
+  kind: DecisionKind,
+  { status, settled, finalAt, closedAt }: ClosedApproval,
+): readonly string[] {
+  const isSameAsDecision = DECIDED[kind] === status;
+  const isFinal = settled || finalAt <= closedAt;
+  if (isFinal) return isSameAsDecision && kind === 'reject' ? [] : [OUTCOME_TEXTS[status]];
+  const when = finalAt - closedAt <= HOUR_MS ? `at ${slackDate(finalAt, '{time}')}` : slackDate(finalAt);
+  return [isSameAsDecision ? `It’s final ${when}.` : `It’s ${status}, and final ${when}.`];
 }

@@ -52,7 +52,8 @@ function readControls(row: Notification, offers: OfferedActions, options: Messag
   if (read === undefined) return [];
   if (!readsFromOutside(row)) return [actions([read])];
   if (page === undefined || !isFromQuote(seen)) return [];
-  return [actions([{ ...approvalPageButton(page), text: read.text }]), ...forwardingWarning('decide')];
+  const questions = context([mrkdwn(`To ask a question, select *${read.text.text}*.`)]);
+  return [actions([{ ...approvalPageButton(page), text: read.text }]), ...questions, ...forwardingWarning('decide')];
 }
 
 /**

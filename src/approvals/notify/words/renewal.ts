@@ -5,7 +5,7 @@ import type { Approval, EditRenewalFault } from '../../core/model';
 import { sinceLastApproval } from './sections';
 
 /** The approval that an open one renews, if it was approved for a limited time. */
-function renewedBy(approval: Approval, reader: PersonId) {
+export function renewedBy(approval: Approval, reader: PersonId) {
   const { validUntil, hasEnded, version = Number.POSITIVE_INFINITY } = approval.listing?.earlier ?? {};
   if (approval.follows === undefined || validUntil === undefined) return undefined;
   const compared = sinceLastApproval(approval, reader);
@@ -13,9 +13,6 @@ function renewedBy(approval: Approval, reader: PersonId) {
   const isEdited = compared === undefined && (currentContent(approval).version ?? 0) > version;
   return { validUntil, hasEnded, compared, isEdited, isChanged: isEdited || compared?.isUnchanged === false };
 }
-
-export const isRenewalOfChanged = (approval: Approval, reader: PersonId): boolean =>
-  renewedBy(approval, reader)?.isChanged === true;
 
 /** For a request, whose sections say what changed. */
 export function renewalSentence(approval: Approval, reader: PersonId): Phrase | undefined {
@@ -26,17 +23,6 @@ export function renewalSentence(approval: Approval, reader: PersonId): Phrase | 
     ? ['The last approval is no longer valid.']
     : phrase`The current approval is valid until ${{ at: renewed.validUntil }}.`;
   return renewed.isEdited ? phrase`${end} The page has been edited since the last review.` : end;
-}
-
-/** For a line of a list. A change comes first, so that it stands out among the lines that have none. */
-export function renewalFacts(approval: Approval, reader: PersonId): readonly Phrase[] {
-  const renewed = renewedBy(approval, reader);
-  if (renewed === undefined) return [];
-  const { validUntil, hasEnded, compared, isChanged } = renewed;
-  const end: Phrase = hasEnded ? ['No longer valid'] : phrase`Valid until ${{ at: validUntil }}`;
-  if (isChanged) return [['Changed since it was approved'], end];
-  // A note says that the comparison has a gap.
-  return compared?.isUnchanged && compared.notes.length === 0 ? [['Unchanged'], end] : [end];
 }
 
 /** These texts follow the word “because”. */

@@ -9,7 +9,7 @@ import { productOf } from '../../../messaging/blocks/elements';
 import { partToken, type RefusedClick, type UserAction } from '../../../messaging/bridge/engine';
 import { withOnwardButtons } from '../../../messaging/bridge/views';
 import type { Notification } from '../../../messaging/core/model';
-import { type ComposedMessage, compose } from '../../../messaging/templates/content';
+import { type ComposedMessage, compose, customTextFor } from '../../../messaging/templates/content';
 import { createTemplateStore } from '../../../messaging/templates/store';
 import type { People } from '../../../site/people/core/model';
 import { fingerprintWithSameScheme } from '../../../site/subjects/content/fingerprint';
@@ -28,7 +28,8 @@ import type { ApprovalServices } from '../../services';
 import type { StoredApproval } from '../../store/store';
 import { attemptIn } from '../commands';
 import { detailsView, type FormContext, formFor } from '../forms';
-import { onwardButtons } from './onward';
+import { withQuestionAsFacts, withSmallPrint } from './facts';
+import { countLeft, onwardButtons } from './onward';
 import { type DialogContent, type DialogPosition, dialogPart, namedInDialog, renderDialog } from './render';
 
 export type DialogServices = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
@@ -96,7 +97,7 @@ async function contentOf(
   deps: Deps,
   approval: Approval,
   state: SubjectState,
-  { by, step, message }: UserAction,
+  { by, step, message, rest }: UserAction,
 ): Promise<DialogContent> {
   const found = seatOf(approval, by, { at: deps.at, only: step });
   const seat = found.ok ? found.value : undefined;
@@ -107,7 +108,9 @@ async function contentOf(
     showsRemarks(approval, { recipient: by, step }) ? deps.commentsOf(approval.id) : undefined,
     lookUp(deps, [by]).then((people) => people.values()),
   ]);
-  return {
+  const timeZone = firstKnownZone(reader?.timeZone);
+  const left = rest && countLeft(rest, approval, refusal === undefined);
+  const content = {
     subject: state.subject,
     version: state.content.version,
     isTooLarge: state.content.isTooLarge,
@@ -116,9 +119,10 @@ async function contentOf(
     request: seat && message?.listedIn !== undefined ? await requestIn(deps, approval, seat, message) : undefined,
     token: message?.key ?? partToken(approval.id, step),
     seen: seenInRequest(approval),
-    timeZone: firstKnownZone(reader?.timeZone),
+    timeZone,
     refusal: refusal && refused(refusal, { approval, step, by }).text,
   };
+  return { ...content, ...withSmallPrint(approval, content, { id: by, timeZone, left }) };
 }
 
 /** What the request would say if it had gone out alone. The reader's access has just been confirmed. */
@@ -131,7 +135,8 @@ async function requestIn(
   const row = { ...asLatestRequest(approval, listed), hidden: undefined };
   if (row.recipient === undefined) return undefined;
   const { wording } = await createTemplateStore(deps).load();
-  return compose(requestMessage({ approval, row }, step, row.recipient), { row, wording }, 'slack');
+  const message = requestMessage({ approval, row }, step, row.recipient);
+  return compose(customTextFor(message, wording) ? message : withQuestionAsFacts(message), { row, wording }, 'slack');
 }
 
 const MOVES: Readonly<Record<string, (from: Bookmark) => DialogPosition>> = {

@@ -1,23 +1,34 @@
 import type { Instant } from '../../../base/shared/brand';
 import { label } from '../../../messaging/blocks/elements';
 import type { OnwardButtons, UserAction } from '../../../messaging/bridge/engine';
+import type { RestOfList } from '../../../messaging/core/list';
 import { checkWithdrawal } from '../../core/commands/checks';
 import type { Approval } from '../../core/model';
 import { seatOf } from '../../core/steps/seat';
+import { BUTTONS } from '../../notify/slack/actions';
 import { button } from '../../notify/slack/buttons';
+import { asksForDecision, undoBlockId } from '../commands';
 
 /** Names no subject, because the reader may just have been refused for lack of access. */
 export function onwardButtons(
   approval: Approval,
-  { by, message, step, next }: Pick<UserAction, 'by' | 'message' | 'step' | 'next'>,
+  { by, message, step, rest }: Pick<UserAction, 'by' | 'message' | 'step' | 'rest'>,
   at: Instant,
 ): OnwardButtons {
-  if (message?.kind !== 'request' && message?.kind !== 'reminder') return {};
-  const mayUndo = checkWithdrawal(approval, { type: 'withdraw', by, step }, at).ok;
+  if (message === undefined || !asksForDecision(message)) return {};
+  const undoable = checkWithdrawal(approval, { type: 'withdraw', by, step }, at);
   const mayDecide = approval.outdatedAt === undefined && seatOf(approval, by, { at, only: step }).ok;
+  const left = rest && countLeft(rest, approval, mayDecide);
+  const nextLabel = label(`${BUTTONS['next-request'].label} (${left} left)`);
   return {
-    next: next === undefined ? undefined : button('next-request', next),
-    undo: mayUndo ? button('withdraw', message.key, 'Undo your decision') : undefined,
+    next: rest?.next === undefined ? undefined : { ...button('next-request', rest.next), text: nextLabel },
+    undo: undoable.ok ? button('withdraw', message.key, 'Undo your decision') : undefined,
+    undoBlock: undoable.ok ? undoBlockId(undoable.value.decision) : undefined,
     again: mayDecide ? { ...button('read', message.key), text: label('Review again') } : undefined,
+    isListDone: left === 0,
   };
 }
+
+/** Counts approvals, as the list's title does. The list may not have heard of the latest decision on this one yet. */
+export const countLeft = ({ records }: RestOfList, { id }: Approval, mayDecide: boolean): number =>
+  new Set(mayDecide ? [...records, id] : records).size;

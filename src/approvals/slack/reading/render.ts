@@ -1,12 +1,16 @@
 import type { ActionsBlock, KnownBlock, ModalView } from '@slack/types';
 import type { PersonId } from '../../../base/shared/brand';
+import { dayAndTime } from '../../../base/time/instant';
 import {
   actions,
+  context,
+  escapeUrl,
   header,
   label,
   mrkdwn,
   nameOfSubject,
   peopleInWorkspace,
+  plain,
   productOf,
   sentenceIn,
 } from '../../../messaging/blocks/elements';
@@ -20,7 +24,14 @@ import {
 import { title } from '../../../messaging/bridge/views';
 import { namedIn, type Sentence } from '../../../messaging/core/inbox';
 import type { ComposedMessage } from '../../../messaging/templates/content';
-import { nameIn } from '../../../messaging/templates/phrase';
+import {
+  accountsNamed,
+  formatPhrase,
+  joinPhrases,
+  nameIn,
+  type Phrase,
+  plainFormat,
+} from '../../../messaging/templates/phrase';
 import type { People } from '../../../site/people/core/model';
 import { listsChanges } from '../../../site/subjects/core/comparison/change-section';
 import type { Subject } from '../../../site/subjects/core/model';
@@ -42,6 +53,8 @@ export type DialogContent = {
   readonly card: ApprovalCard;
   /** Set if the request is only a line of a list, so that the dialog has to say all that it would. */
   readonly request?: ComposedMessage;
+  /** The small print below the title. */
+  readonly facts?: readonly Phrase[];
   readonly token: string;
   readonly seen: string;
   readonly timeZone?: string;
@@ -56,6 +69,10 @@ export type DialogPosition = Pick<Bookmark, 'side' | 'part'> & {
 
 type DialogPart = Part & Omit<DialogPosition, 'part'>;
 
+/** Separates Baton's words from the subject's. */
+const DIVIDER: ModalParagraph = { type: 'divider', spans: [] };
+const SMALL_PRINT_CHARS = 2_000;
+
 /** Falls back to the start of the text if there are no changes. */
 export function dialogPart(content: DialogContent, { part, ...wanted }: DialogPosition): DialogPart {
   const side = listsChanges(content.reading.sections) ? wanted.side : 'text';
@@ -68,17 +85,23 @@ function* paragraphsOf(
   side: Bookmark['side'],
 ): Generator<ModalParagraph> {
   yield* cardParagraphs(card, request, timeZone);
+  if (side === 'changes') yield DIVIDER;
   if (side === 'changes' || !listsChanges(reading.sections))
     for (const section of reading.sections) yield* sectionParagraphs(section, timeZone);
   if (side === 'changes') return;
+  yield DIVIDER;
   if (isTooLarge) yield paragraph({ text: 'This page is too large to show here. Read it in Confluence.' });
   else if (reading.text.length === 0)
     yield paragraph({ text: `This ${itemOf(subject)} has no text to approve.`, mark: 'caption' });
   else yield* documentParagraphs(reading.text);
 }
 
-export const namedInDialog = ({ refusal }: DialogContent, { paragraphs }: DialogPart): readonly PersonId[] => [
+export const namedInDialog = (
+  { refusal, facts = [] }: DialogContent,
+  { paragraphs }: DialogPart,
+): readonly PersonId[] => [
   ...namedIn(refusal ? [refusal] : []),
+  ...accountsNamed(facts.flat()),
   ...paragraphs.flatMap(({ spans }) => spans.flatMap(({ text }) => peopleIn(text))),
 ];
 
@@ -97,9 +120,13 @@ export function renderDialog(content: DialogContent, part: DialogPart, people: P
     close: label('Close'),
     blocks: [
       header(nameOfSubject(subject) || 'Untitled'),
-      ...draw([factsOf(content, part)]),
+      ...smallPrint(content, part, people),
       ...row('sides', sideButtons(content, side)),
-      ...draw([noticeOf(subject, part), ...part.paragraphs]),
+      ...draw([
+        noticeOf(subject, part),
+        ...(index > 0 && part.paragraphs[0]?.type !== 'divider' ? [DIVIDER] : []),
+        ...part.paragraphs,
+      ]),
       ...row('parts', [
         ...(index > 0 ? [button('read-previous', token)] : []),
         ...(index + 1 < count ? [button('read-next', token)] : []),
@@ -115,12 +142,18 @@ export function renderDialog(content: DialogContent, part: DialogPart, people: P
 /** The link to the subject stands at the top already. */
 const listedButtons: typeof decisionButtons = (...about) => messageButtons(...about).filter((each) => !('url' in each));
 
-function factsOf({ subject, version }: DialogContent, { index, count }: Part): ModalParagraph {
-  const facts = [...pageFactsOf({ version }), ...(count > 1 ? [`Part ${index + 1} of ${count}`] : [])];
-  return paragraph(...facts.map((fact) => ({ text: `${fact} · ` })), {
-    text: `Open in ${productOf(subject)}`,
-    href: subject.url,
-  });
+/** The facts are plain text, because they have names that people chose. */
+function smallPrint(
+  { subject, version, facts = [], timeZone }: DialogContent,
+  { index, count }: Part,
+  people: People,
+): KnownBlock[] {
+  const all = count > 1 ? [...facts, [`Part ${index + 1} of ${count}`]] : facts;
+  const format = plainFormat(people, (at) => dayAndTime(at, timeZone));
+  const text = formatPhrase(joinPhrases(all, ' · '), format);
+  const [linkText = `Open in ${productOf(subject)}`] = pageFactsOf({ version });
+  const link = mrkdwn(`<${escapeUrl(subject.url)}|${linkText}>`);
+  return context(text === '' ? [link] : [plain(`${text} ·`, SMALL_PRINT_CHARS), link]);
 }
 
 function sideButtons({ reading, token }: DialogContent, side: Bookmark['side']): ActionsBlock['elements'] {

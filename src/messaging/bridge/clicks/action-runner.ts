@@ -36,10 +36,10 @@ export type ActionRequest = {
   /** Stays the same if Slack delivers the request again. */
   readonly commandId: string;
   readonly deadline: Instant;
-  /** The message that was clicked; undefined for a form or App Home. */
+  /** The message that was clicked; undefined for a form, App Home, or an ephemeral answer. */
   readonly message?: SlackMessageRef;
   readonly to: ReplyTarget;
-  /** Undefined for a form or dialog. */
+  /** Undefined for a form, a dialog, or an ephemeral answer. */
   readonly button?: ClickedButton;
   /** The modal of a submitted form. It stays open for the answer if the request is a line of a list. */
   readonly modal?: ReplyTarget['dialog'];
@@ -149,7 +149,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
   async function perform(found: ClickTarget, command: ButtonCommand, request: ReceivedRequest): Promise<ClickAnswer> {
     const { record, message, row } = found;
     const { button, commandId } = request;
-    const channel = button === undefined ? channelOf(message) : undefined;
+    const channel = button === undefined && !request.to.replacesAnswer ? channelOf(message) : undefined;
     const to = { ...request.to, channel };
     const isShared = message?.kind === 'channel-request';
     const outcome = await runOrQueue(record.id, command, {
@@ -219,8 +219,8 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     const { by } = actor;
     const barred = await checkFor(request)(identifiedAs(sender, actor), by);
     const isAtHome = request.message === undefined;
-    const next = isUrgent ? undefined : await found.nextLine();
-    const attempt = { action, by, message, step, block, isUrgent, isAtHome, next };
+    const rest = isUrgent ? undefined : await found.loadRest();
+    const attempt = { action, by, message, step, block, isUrgent, isAtHome, rest };
     const view =
       barred === undefined ? await record.formFor(attempt, (ids) => knownIn(sender.team, ids)) : err(refusedBy(barred));
     if (view.ok) return view.value;
@@ -238,7 +238,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
       if (!found || !actor?.ok) return {};
       const { by } = actor.value;
       if ((await refusalToDecide(identifiedAs(sender, actor.value), by)) !== undefined) return {};
-      return (await found.record.onwardButtons?.({ ...found, by, next: await found.nextLine() })) ?? {};
+      return (await found.record.onwardButtons?.({ ...found, by, rest: await found.loadRest() })) ?? {};
     } catch (error) {
       log.warn('modal-not-filled', describeError(error));
       return {};
@@ -324,14 +324,20 @@ function refusedIn({ message }: ClickTarget, code: SlackRefusal): RefusedClick {
 }
 
 /** One refused request mustn't end the way through a list. */
-const refusalView = async (title: string, text: string, record: SlackRecord, attempt: UserAction): Promise<ModalView> =>
-  withOnwardButtons(textView(title, text), { next: (await record.onwardButtons?.(attempt))?.next });
+async function refusalView(title: string, text: string, record: SlackRecord, attempt: UserAction): Promise<ModalView> {
+  const { next, isListDone } = (await record.onwardButtons?.(attempt)) ?? {};
+  return withOnwardButtons(textView(title, text), { next, isListDone });
+}
 
-const replyTargetOf = ({ to, modal, token }: ActionRequest, { message }: ClickTarget): ReplyTarget => ({
-  ...to,
-  dialog: to.dialog ?? (message?.listedIn === undefined ? undefined : modal),
-  token: to.atHome ? token : undefined,
-});
+function replyTargetOf({ to, modal, token, sender }: ActionRequest, { message }: ClickTarget): ReplyTarget {
+  const isInChannel = message?.kind === 'channel-request';
+  return {
+    ...to,
+    dialog: to.dialog ?? (message?.listedIn === undefined ? undefined : modal),
+    token: to.atHome || isInChannel ? token : undefined,
+    enterprise: isInChannel ? sender.enterprise : undefined,
+  };
+}
 
 const channelOf = (message: ClickTarget['message']): string | undefined =>
   (message?.slack?.posted ?? message?.list?.posted)?.channel;

@@ -6,7 +6,7 @@ import { clickedIn, rowOf } from '../../../base/ledger/submission';
 import type { Clock, Log, Store } from '../../../base/ports';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
-import { renderAnswer } from '../../blocks/render';
+import { type AnswerButton, renderAnswer } from '../../blocks/render';
 import type { Sentence } from '../../core/inbox';
 import { createOutages } from '../../delivery/failures/outages';
 import { isSharedRefusal } from '../../delivery/failures/slack-refusals';
@@ -27,6 +27,7 @@ type Deps = {
   store: Store;
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'postEphemeral'>;
+  actionRunner: Pick<ActionRunner, 'onwardButtons'>;
   inWords: ActionRunner['inWords'];
   reply: SlackReply;
   tell: SendAnswer;
@@ -40,6 +41,13 @@ type Deps = {
 
 type StoredClick = Pick<Submission<unknown>, 'id' | 'answerTo'>;
 type RefusalTask = Extract<SlackTask, { type: 'refusal' }>;
+
+type ConfirmOptions = {
+  /** Set while Slack is waiting, which leaves time only for the answer itself. */
+  readonly isUrgent?: boolean;
+  /** The ephemeral answer in mrkdwn, if a dialog shows the whole one. */
+  readonly brief?: string;
+};
 
 const CLAIM_SECONDS = 30;
 
@@ -61,13 +69,34 @@ export function createLateAnswers(deps: Deps) {
     else if (!expected.has(rowOf(clicked))) await progress.redraw(clicked);
   }
 
-  /** Never throws. `isUrgent` means that Slack is waiting, so there is no time to end a refusal in Health. */
-  async function confirm({ answerTo: to }: StoredClick, sentence: Sentence, { isUrgent = false } = {}): Promise<void> {
+  /** Never throws. */
+  async function confirm(
+    { answerTo: to }: StoredClick,
+    sentence: Sentence,
+    { isUrgent, brief }: ConfirmOptions = {},
+  ): Promise<void> {
     if (to === undefined) return;
     await redraw(to);
     const text = await inWords(sentence, to);
-    if (to.dialog) await deps.dialogs.answer(to, text, { isFinal: true });
-    if (!(await showInPlace(to, text, { isUrgent }))) await tell(addressOf(to), text);
+    if (to.dialog === undefined) return sendConfirmation(to, text, isUrgent);
+    await Promise.all([
+      deps.dialogs.answer(to, text, { isFinal: true, isUrgent }),
+      sendConfirmation(to, to.atHome ? text : (brief ?? text), isUrgent),
+    ]);
+  }
+
+  async function sendConfirmation(to: ReplyTarget, text: string, isUrgent = false): Promise<void> {
+    const button = isUrgent ? undefined : await undoInChannel(to);
+    if (!(await showInPlace(to, text, { isUrgent, button }))) await tell(addressOf(to), text);
+  }
+
+  /** Everyone sees the same post in a channel, so a person's Undo stands in their answer. */
+  async function undoInChannel(to: ReplyTarget): Promise<AnswerButton | undefined> {
+    const { team, user, userTeam, enterprise, token, atHome } = to;
+    if (token === undefined || atHome) return undefined;
+    const sender = { team, user, userTeam, enterprise };
+    const { undo, undoBlock } = await deps.actionRunner.onwardButtons(sender, token);
+    return undo && { accessory: undo, block_id: undoBlock };
   }
 
   /** Shows the delay where the person clicked, and sends nothing. */
@@ -128,7 +157,7 @@ export function createLateAnswers(deps: Deps) {
   async function showInPlace(
     to: ReplyTarget,
     text: string,
-    { mustArrive = false, isUrgent = false },
+    { mustArrive, isUrgent, button }: Pick<ReplyOptions, 'mustArrive' | 'button'> & Pick<ConfirmOptions, 'isUrgent'>,
   ): Promise<boolean> {
     const { team, user, responseUrl, atHome, channel, token } = to;
     if (atHome === true) {
@@ -137,19 +166,27 @@ export function createLateAnswers(deps: Deps) {
     }
     const surface = channel === undefined ? 'reply' : 'ephemeral';
     const onAccepted = isUrgent ? undefined : () => createOutages(deps, 'slack').noteAccepted({ team, surface });
-    const options = { mustArrive, onAccepted, onRefused: reportRefusal(followUp, team, surface) };
+    // The answer to a double tap could otherwise overwrite the result of the first tap.
+    const replacesAnswer = to.replacesAnswer && !isUrgent;
+    const options = {
+      mustArrive,
+      button,
+      replacesAnswer,
+      onAccepted,
+      onRefused: reportRefusal(followUp, team, surface),
+    };
     return channel === undefined ? reply(responseUrl, text, options) : postEphemeral({ ...to, channel }, text, options);
   }
 
   async function postEphemeral(
     { team, user, channel }: ReplyTarget & { channel: string },
     text: string,
-    { mustArrive, onAccepted, onRefused }: ReplyOptions,
+    { mustArrive, button, onAccepted, onRefused }: ReplyOptions,
   ): Promise<boolean> {
     try {
       const connection = await connections.byTeam(team);
       if (connection === undefined) throw new PermanentError('not-connected');
-      await clientOf(connection).postEphemeral(channel, user, renderAnswer([text]));
+      await clientOf(connection).postEphemeral(channel, user, renderAnswer([text], [text], button));
       await onAccepted?.();
       return true;
     } catch (error) {

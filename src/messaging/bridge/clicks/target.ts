@@ -1,6 +1,6 @@
 import type { Log, LogFields, Store } from '../../../base/ports';
 import { markOutOfDate, withClickedMessage } from '../../core/clicked';
-import { listOfBlock, nextOpenLine } from '../../core/list';
+import { listOfBlock, type RestOfList, restOfList } from '../../core/list';
 import { isShownInSlack, type Notification, type SlackMessage } from '../../core/model';
 import { canBeRedrawn } from '../../core/next-action';
 import { recordOfToken } from '../../delivery/due';
@@ -26,8 +26,8 @@ export type ClickTarget = {
   readonly row?: string;
   /** The part of the record that the button is about. */
   readonly step: number;
-  /** The token of the next open line, if the message is in a list. */
-  nextLine(): Promise<string | undefined>;
+  /** The other open lines, if the message is in a list. */
+  loadRest(): Promise<RestOfList | undefined>;
   /** Stores the message's location if Slack's response to the post was lost. */
   heal(message: SlackMessage): Promise<void>;
   /** Updates the message if it still offers the action that was refused. */
@@ -76,11 +76,11 @@ export function createTargets({ log, store, engines, rows, refreshRow }: TargetD
 
   function inMessage(record: SlackRecord, message: Notification, list?: Notification): ClickTarget | undefined {
     const { key, step, listedIn } = message;
-    async function nextLine(): Promise<string | undefined> {
+    async function loadRest(): Promise<RestOfList | undefined> {
       const found = list ?? (listedIn === undefined ? undefined : await rows.load(listedIn));
-      return found && nextOpenLine(found, key);
+      return found && restOfList(found, key);
     }
-    const target = { record, message, row: canBeRedrawn(message) ? key : undefined, step, nextLine };
+    const target = { record, message, row: canBeRedrawn(message) ? key : undefined, step, loadRest };
     if (list === undefined) return { ...target, ...repairs(message) };
     return list.lines?.members.some(([each]) => each === key)
       ? { ...target, list, ...lineRepairs(message, list) }
@@ -118,10 +118,10 @@ export function createTargets({ log, store, engines, rows, refreshRow }: TargetD
 const recordOf = (token: string): string => readPartToken(token)?.record ?? recordOfToken(token) ?? '';
 
 const noop = async (): Promise<undefined> => undefined;
-const WITHOUT_MESSAGE: Pick<ClickTarget, 'heal' | 'refresh' | 'nextLine'> = {
+const WITHOUT_MESSAGE: Pick<ClickTarget, 'heal' | 'refresh' | 'loadRest'> = {
   heal: noop,
   refresh: noop,
-  nextLine: noop,
+  loadRest: noop,
 };
 
 export type Targets = ReturnType<typeof createTargets>;

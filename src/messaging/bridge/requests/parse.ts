@@ -33,6 +33,8 @@ export type MessageClick = ButtonClick & {
   readonly message: { readonly channel: string; readonly ts: string };
   /** Whether the message is in a thread, where an ephemeral reply is easily missed. */
   readonly inThread: boolean;
+  /** Set if the message is an answer that only this person sees, rather than the one that the token stands for. */
+  readonly isEphemeral?: true;
   readonly responseUrl: string | undefined;
   /** The message as it was at the click. */
   readonly shown?: { readonly text: string; readonly blocks: readonly KnownBlock[] };
@@ -126,6 +128,7 @@ const blockActions = z.object({
     message_ts: anyText,
     channel_id: anyText,
     thread_ts: z.nullish(anyText),
+    is_ephemeral: z.nullish(z.boolean()),
   }),
   trigger_id: optionalText,
   response_url: optionalText,
@@ -220,6 +223,7 @@ function toClick(payload: unknown): MessageClick | undefined {
     ...buttonClick(data, sender, `${message.channel}:${message.ts}`),
     message,
     inThread: container.thread_ts != null && container.thread_ts !== message.ts,
+    isEphemeral: container.is_ephemeral || undefined,
     responseUrl,
     shown: shownMessage.safeParse(payload).data?.message,
   };

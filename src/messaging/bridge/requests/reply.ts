@@ -3,7 +3,7 @@ import type { HttpFetch, Log } from '../../../base/ports';
 import { describeError, PermanentError } from '../../../base/shared/errors';
 import { neverSent } from '../../../base/shared/http-answer';
 import type { Message } from '../../../clients/slack/client';
-import { renderAnswer } from '../../blocks/render';
+import { type AnswerButton, renderAnswer } from '../../blocks/render';
 import type { Enqueue, FollowUp } from './enqueue';
 import type { AnswerSurface } from './tasks';
 
@@ -20,7 +20,13 @@ export const reportRefusal =
     followUp({ type: 'answer-refused', team, surface, code, explanation });
 
 /** `more` holds further paragraphs. `spoken` replaces all paragraphs for screen readers. */
-export type ReplyOptions = AnswerWatch & { more?: readonly string[]; spoken?: readonly string[]; mustArrive?: boolean };
+export type ReplyOptions = AnswerWatch & {
+  more?: readonly string[];
+  spoken?: readonly string[];
+  mustArrive?: boolean;
+  button?: AnswerButton;
+  replacesAnswer?: boolean;
+};
 
 type ResponseDeps = { http: HttpFetch; log: Log; origins: readonly string[] };
 
@@ -78,9 +84,13 @@ export function createReply(deps: ResponseDeps) {
   return async function reply(
     responseUrl: string | undefined,
     text: string,
-    { more = [], spoken, mustArrive = false, ...watch }: ReplyOptions = {},
+    { more = [], spoken, mustArrive = false, button, replacesAnswer = false, ...watch }: ReplyOptions = {},
   ): Promise<boolean> {
-    const body = { response_type: 'ephemeral', replace_original: false, ...renderAnswer([text, ...more], spoken) };
+    const body = {
+      response_type: 'ephemeral',
+      replace_original: replacesAnswer,
+      ...renderAnswer([text, ...more], spoken, button),
+    };
     const outcome = await respond(deps, responseUrl, body, watch);
     return outcome === 'sent' || (outcome === 'unknown' && !mustArrive);
   };
@@ -116,9 +126,9 @@ type AnswerSenderDeps = { log: Log; reply: SlackReply; enqueue: Enqueue; followU
 
 /** Answers in App Home or next to the message. If neither works, queues a direct message. */
 export function createAnswerSender({ log, reply, enqueue, followUp }: AnswerSenderDeps): SendAnswer {
-  return async function tell({ team, user, userTeam, responseUrl, atHome }, text) {
+  return async function tell({ team, user, userTeam, responseUrl, atHome, replacesAnswer }, text) {
     if (atHome === true) return followUp({ type: 'home', team, user, said: text });
-    if (await reply(responseUrl, text, { onRefused: reportRefusal(followUp, team, 'reply') })) return;
+    if (await reply(responseUrl, text, { replacesAnswer, onRefused: reportRefusal(followUp, team, 'reply') })) return;
     try {
       await enqueue({ type: 'answer', team, user, userTeam, text });
     } catch (error) {

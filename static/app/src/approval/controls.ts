@@ -65,8 +65,8 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
     ];
   }
 
-  const resubmit = ({ approvalId, definitionName, step }: DialogInput<'resubmit'>): Control =>
-    control('resubmit', () => openDialog('resubmit', { approvalId, definitionName, step }, finish));
+  const resubmit = ({ approvalId, subjectTitle, step }: DialogInput<'resubmit'>): Control =>
+    control('resubmit', () => openDialog('resubmit', { approvalId, subjectTitle, step }, finish));
 
   function forTurn(turn: ApproverTurn, seen: SeenContent): readonly Control[] {
     const { task } = turn;
@@ -74,7 +74,7 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
       case 'decide':
         return forDecision(turn, task, seen);
       case 'resubmit':
-        return [resubmit(turn)];
+        return [resubmit({ ...turn, subjectTitle: turn.subject?.title ?? turn.subjectTitle })];
       case 'follow-up':
         return [];
       case 'close-vote':
@@ -113,7 +113,7 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
     }
     const awaited = findTurn(approval)?.task.type;
     return [
-      may.resubmit && resubmit({ approvalId, definitionName, step: may.resubmit.step }),
+      may.resubmit && resubmit({ approvalId, subjectTitle: approval.subjectTitle, step: may.resubmit.step }),
       closeVote &&
         control('close-vote', () =>
           openDialog('close-vote', { ...closeVote, approvalId, stepName: nameOf(closeVote.step), isOnlyStep }, finish),

@@ -14,7 +14,8 @@ export type ShownDecisionKind = DecisionView['kind'];
 
 /** The action that an approval needs from the viewer, as the page displayed it. The panel omits `subject`. */
 export type ApproverTurn = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'step' | 'stepName' | 'task'> &
-  Partial<Pick<InboxEntry, 'subject' | 'fields' | 'isOnlyStep'>>;
+  Partial<Pick<InboxEntry, 'subject' | 'fields' | 'isOnlyStep'>> &
+  Pick<ApprovalView, 'subjectTitle'>;
 
 export const titleOf = ({ kind, key, title }: InboxEntry['subject']): string =>
   kind === 'work-item' ? `${key} ${title}`.trim() : title;
@@ -26,6 +27,7 @@ export function findTurn(approval: ApprovalView): ApproverTurn | undefined {
   const at = (step: number, task: InboxTask): ApproverTurn => ({
     approvalId,
     definitionName,
+    subjectTitle: approval.subjectTitle,
     isOnlyStep: steps.length === 1 || undefined,
     step,
     stepName: steps[step]?.name ?? '',

@@ -43,7 +43,7 @@ type Dialogs = {
       content?: string;
     },
   ) => AppliedChange;
-  resubmit: (input: ApprovalRef & { step: number }) => AppliedChange;
+  resubmit: (input: Pick<ApproverTurn, 'approvalId' | 'subjectTitle' | 'step'>) => AppliedChange;
   /** With `isRequestAgain`, a restart reads Request again, because the approval has ended or can't go on. */
   confirm: (
     input: ApprovalRef & { action: ConfirmableAction; keepsEarlier?: boolean; isRequestAgain?: boolean },

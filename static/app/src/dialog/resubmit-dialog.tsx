@@ -11,14 +11,14 @@ const texts = dialogTexts.resubmit;
 const MAX_NOTE_CHARS = 2_000;
 
 /** Asks the approvers of a returned step again, with an optional reply to their comments. */
-export function ResubmitDialog({ approvalId, definitionName, step, close }: DialogProps<'resubmit'>): ReactElement {
+export function ResubmitDialog({ approvalId, subjectTitle, step, close }: DialogProps<'resubmit'>): ReactElement {
   const [comment, setComment] = useState('');
   const mutation = useApprovalMutation(close);
   const send = (): void =>
     mutation.mutate({ call: 'approvals/act', approvalId, action: { type: 'resubmit', step, comment } });
   return (
     <DialogForm
-      title={texts.title(definitionName)}
+      title={texts.title(subjectTitle)}
       confirm={approvalTexts.buttons.resubmit}
       isSending={mutation.isPending}
       send={send}

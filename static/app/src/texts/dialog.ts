@@ -40,7 +40,7 @@ export const dialogTexts = {
   },
 
   resubmit: {
-    title: (name: string) => `Submit “${name}” again?`,
+    title: (subject?: string) => (subject ? `Submit “${subject}” again?` : 'Submit again?'),
     note: 'Note (optional)',
     noteHint: 'Tell the approvers what you changed. Channels and external approvers don’t see the note.',
   },

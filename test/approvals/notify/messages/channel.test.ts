@@ -43,6 +43,7 @@ describe('a request in a channel', () => {
       'abstain',
       'open',
       'approve-with-comment',
+      'reject-with-comment',
       'view',
     ]);
   });

@@ -79,7 +79,7 @@ describe('the answer to a decision', () => {
       via: 'slack',
     });
 
-    expect(doneIn(ended)).toContain(`You can undo your decision until <!date^${(START + 600_000) / 1_000}^`);
+    expect(doneIn(ended)).toContain(`It’s final at <!date^${(START + 600_000) / 1_000}^`);
   });
 
   it('names the next step while its approvers are looked up', () => {

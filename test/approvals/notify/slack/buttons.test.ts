@@ -33,7 +33,7 @@ describe('the row of buttons', () => {
       'approve',
       'reject',
       'open',
-      ['approve-with-comment t', 'reassign-approval t', 'view t'],
+      ['approve-with-comment t', 'reject-with-comment t', 'reassign-approval t', 'view t'],
     ]);
     expect(shownOf({})).toEqual([
       'approve',
@@ -41,7 +41,7 @@ describe('the row of buttons', () => {
       'reject',
       'abstain',
       'open',
-      ['approve-with-comment t', 'reassign-approval t', 'view t'],
+      ['approve-with-comment t', 'reject-with-comment t', 'reassign-approval t', 'view t'],
     ]);
   });
 
@@ -71,7 +71,12 @@ describe('the buttons of a step', () => {
     [
       'Approve and Reject for a simple step',
       { allow: NEITHER },
-      ['approve: Approve', 'reject: Reject', 'approve-with-comment: Approve with a comment…'],
+      [
+        'approve: Approve',
+        'reject: Reject',
+        'approve-with-comment: Approve with a comment…',
+        'reject-with-comment: Reject with a comment…',
+      ],
     ],
     [
       'all four decisions if the step allows them',
@@ -82,6 +87,7 @@ describe('the buttons of a step', () => {
         'reject: Reject',
         'abstain: Abstain',
         'approve-with-comment: Approve with a comment…',
+        'reject-with-comment: Reject with a comment…',
       ],
     ],
     ['only the voting form for a simple vote', { vote: vote(), allow: NEITHER }, ['vote-form: Vote…']],

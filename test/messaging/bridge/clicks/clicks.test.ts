@@ -37,7 +37,7 @@ describe('a click by the person who was asked', () => {
       { steps: [userStep([BEN]), userStep([CLEO, RITA])] },
       'You approved OPS-1.',
     ],
-    ['rejects', 'reject', {}, 'You rejected OPS-1. The approval is rejected.'],
+    ['rejects', 'reject', {}, 'You rejected OPS-1.'],
     ['abstains', 'abstain', {}, 'You abstained on OPS-1.'],
     [
       'requests changes',
@@ -438,7 +438,7 @@ describe('withdrawing a decision', () => {
   });
 
   it('is offered along with the undo deadline', () => {
-    const text = `You can undo your decision until <!date^${(START + 600_000) / 1_000}^`;
+    const text = `It’s final at <!date^${(START + 600_000) / 1_000}^`;
 
     expect(wordsOf(inSlack(approvalAfter(closing, approve)))).toContain(text);
     expect(wordsOf(inSlack(approvalOf({ decisions: [[BEN, 'approve']] })))).not.toContain('undo');

@@ -1,0 +1,94 @@
+import type { Instant } from '../../base/shared/brand';
+import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
+import { plural } from '../../base/shared/format';
+import { calendarDay } from '../../base/time/instant';
+import type { ListEntry, ListFact } from '../core/notifier';
+import { formatPhrase, joinPhrases, type Phrase, type PhrasePart, phrase } from '../templates/phrase';
+
+/** When and where a list is read. */
+export type ListSetting = { readonly at: Instant; readonly timeZone?: string; readonly isEmail?: boolean };
+
+export const CHANGED = 'Changed';
+
+/** A date that is further away has no time. */
+const NEAR_MS = 2 * DAY_MS;
+
+type SortedFacts = {
+  /** The sentences that are true of all entries. */
+  readonly shared: Phrase;
+  /** What is left to say on an entry's line, apart from the mark `CHANGED`. */
+  noteOf(entry: ListEntry): Phrase;
+  isMarked(entry: ListEntry): boolean;
+};
+
+/** Sorts the facts of a list's open lines into those that are said once above them, and those that stay on a line. */
+export function sortFacts(entries: readonly ListEntry[], setting: ListSetting): SortedFacts {
+  const keyOf = ({ text }: ListFact): string => asRead(text, setting);
+  const [first = [], ...others] = entries.map((each) => factsOf(each, setting.at));
+  const otherKeys = others.map((facts) => facts.map(keyOf));
+  const common =
+    others.length === 0 ? [] : first.filter((fact) => otherKeys.every((keys) => keys.includes(keyOf(fact))));
+  const commonKeys = common.map(keyOf);
+  const comparison = comparisonSentence(entries);
+  const purpose = sharedValue(entries, 'purpose');
+  const sentences = [
+    ...(purpose ? [[purpose]] : []),
+    ...common.map(({ text, forAll = text }) => forAll),
+    ...(comparison ? [[comparison]] : []),
+  ];
+  const haveAllChanged = comparison !== undefined && entries.every(({ isChanged }) => isChanged);
+  return {
+    shared: withShortDates(joinPhrases(sentences.map(withPeriod), ' '), setting),
+    noteOf(entry) {
+      const same = entry.sameParts && comparison === undefined ? [[`Same ${entry.sameParts}`]] : [];
+      const own = factsOf(entry, setting.at).filter((fact) => !commonKeys.includes(keyOf(fact)));
+      return withShortDates(joinPhrases([...same, ...own.map(({ text }) => text)], ' · '), setting);
+    },
+    isMarked: ({ isChanged = false }) => isChanged && !haveAllChanged,
+  };
+}
+
+export const sharedValue = <Name extends keyof ListEntry>(
+  entries: readonly ListEntry[],
+  name: Name,
+): ListEntry[Name] | undefined =>
+  entries.every((each) => each[name] === entries[0]?.[name]) ? entries[0]?.[name] : undefined;
+
+function factsOf({ dueAt, dueDay, facts = [] }: ListEntry, now: Instant): readonly ListFact[] {
+  if (dueAt === undefined) return facts;
+  const due = { at: dueAt, day: dueDay };
+  if (dueAt < now) return [...facts, { text: phrase`Was due ${due}`, forAll: phrase`They were due ${due}` }];
+  return [...facts, { text: phrase`Due ${due}`, forAll: phrase`They’re due ${due}` }];
+}
+
+/** Undefined unless it covers every line, because a line without a mark then reads as one that hasn't changed. */
+function comparisonSentence(entries: readonly ListEntry[]): string | undefined {
+  if (entries.length < 2) return undefined;
+  const same = entries.filter(({ isChanged }) => !isChanged);
+  if (same.length === 0) return 'They all changed since they were approved';
+  const parts = sharedValue(same, 'sameParts');
+  if (parts === undefined) return undefined;
+  const changed = entries.length - same.length;
+  if (changed === 0) return `They all have the same ${parts} as approved`;
+  return `${changed} changed, and ${same.length} ${plural(same.length, 'has', 'have')} the same ${parts} as approved`;
+}
+
+const withPeriod = (parts: Phrase): Phrase => (/[.!?]$/.test(String(parts.at(-1))) ? parts : [...parts, '.']);
+
+const isNear = (date: Instant, { at }: ListSetting): boolean => Math.abs(date - at) <= NEAR_MS;
+
+/** Two facts are the same if they read the same, even if their times are some minutes apart. */
+const asRead = (parts: Phrase, setting: ListSetting): string =>
+  formatPhrase(parts, {
+    text: String,
+    person: String,
+    time: (at) => (isNear(at, setting) ? String(Math.floor(at / MINUTE_MS)) : calendarDay(at, setting.timeZone)),
+  });
+
+const withShortDates = (parts: Phrase, setting: ListSetting): Phrase =>
+  parts.map((part): PhrasePart => {
+    if (typeof part === 'string' || 'person' in part || part.day || isNear(part.at, setting)) return part;
+    return setting.isEmail
+      ? { ...part, day: calendarDay(part.at, setting.timeZone) }
+      : { ...part, slackFormat: '{date_short}' };
+  });
