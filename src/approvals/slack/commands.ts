@@ -84,8 +84,11 @@ export const undoBlockId = ({ sequence }: Decision): string => `${UNDO_BLOCK}${s
 
 function withdrawal({ by, message, step, block }: UserAction, approval: Approval): Result<SlackCommand, RefusedClick> {
   if (message === undefined || !asksForDecision(message)) return unknown;
+  const namesDecision = block?.startsWith(UNDO_BLOCK) === true;
+  // The post in a channel has no Undo of its own.
+  if (message.kind === 'channel-request' && !namesDecision) return unknown;
   const decisions = approval.steps[step]?.approvers.flatMap(({ decision }) => decision ?? []) ?? [];
-  const isDecisionGone = block?.startsWith(UNDO_BLOCK) && !decisions.map(undoBlockId).includes(block);
+  const isDecisionGone = namesDecision && !decisions.some((each) => undoBlockId(each) === block);
   if (!isDecisionGone) return ok({ type: 'withdraw', by, step });
   return err({
     ...refused('nothing-to-withdraw'),

@@ -21,6 +21,8 @@ import { approvalOf } from '../../support/running-approvals';
 import { wordsOf } from '../../support/slack-reading';
 
 const approval = approvalOf();
+/** Small print can link only in mrkdwn. */
+const OWN_LINK = `"type":"mrkdwn","text":"<${approval.subject.url}|Open in Jira>"`;
 const page = (storage: string): Document => documentOf(storageTree(storage));
 const times = (count: number, each: (n: number) => string): string =>
   Array.from({ length: count }, (_, n) => each(n)).join('');
@@ -45,7 +47,7 @@ function expectCompleteAndValid(text: Document, before?: Document): void {
     expect([checkModal(view, fakeIds().next), findOversize(view)]).toMatchObject([{ ok: true }, undefined]);
     expect(visibleLength(view)).toBeLessThan(8_500);
     expect(Buffer.byteLength(json)).toBeLessThan(100_000);
-    expect(json).not.toMatch(/"type":"(mrkdwn|user|broadcast)"|~accountid/);
+    expect(json.replace(OWN_LINK, '')).not.toMatch(/"type":"(mrkdwn|user|broadcast)"|~accountid/);
   }
   const shown = parts.map(wordsOf).join();
   const all = text.flatMap(({ cells }) => cells.map(({ runs }) => withNames(textOfRuns(runs), () => ' '))).join();
@@ -84,7 +86,7 @@ it('names each cell’s column, and keeps a list in one block', () => {
   const table = '<table><tr><th>Country</th><th>Meals</th></tr><tr><td>Japan</td><td>80</td></tr></table>';
   const [view] = viewsOf(contentOf(page(`${table}<ul><li>One</li><li>Two</li></ul>`)), 'text');
 
-  expect(view?.blocks.slice(3, -2).map((block) => wordsOf({ blocks: [block] }))).toEqual([
+  expect(view?.blocks.slice(4, -2).map((block) => wordsOf({ blocks: [block] }))).toEqual([
     'Country: Japan · Meals: 80',
     '• One\n• Two',
   ]);

@@ -169,7 +169,8 @@ describe('the renewals of one day', () => {
 
     await pass(RENEWAL_DAY);
 
-    expect([news('ada'), notes('ada')]).toEqual([[listOf(5)], Array(5).fill(expect.stringMatching(UNCHANGED))]);
+    expect([news('ada'), notes('ada')]).toEqual([[listOf(5)], Array(5).fill('')]);
+    expect(wordsOf(listTo(book, 'ada'))).toMatch(/valid until .*10-27.* They all have the same text as approved/);
   });
 
   it('are one list of stuck approvals if their owner has left', async () => {
@@ -390,7 +391,7 @@ describe('the lapses of one day', () => {
 
     await book.settle(60);
 
-    expect([news('ada'), notes('ada')]).toEqual([[lapsedList(5)], Array(5).fill(expect.stringContaining('Meant for'))]);
+    expect([news('ada'), wordsOf(listTo(book, 'ada')).match(/Meant for/g)]).toEqual([[lapsedList(5)], ['Meant for']]);
   });
 });
 

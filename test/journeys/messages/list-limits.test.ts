@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
+import { DAY_MS } from '../../../src/base/shared/durations';
 import { listTo } from '../../support/lists';
 import { type ManyRequests, openManyRequests, titlesOf } from '../../support/many-requests';
 import { wordsOf } from '../../support/slack-reading';
@@ -55,8 +56,9 @@ it.each([
   await site.askInList(() => 'Long');
   const firstLines = () => list().lines.map(({ text }) => text.split('\n')[0]);
   expect(firstLines()).toEqual(
-    Array(40).fill(expect.stringMatching(/^<https:\S+\|[^<>]*Order \d+[^<>]+> · Due <!date/)),
+    Array(40).fill(expect.stringMatching(/^<https:\S+\|[^<>]*Order \d+[^<>]+>$/)),
   );
+  expect(wordsOf(list())).toContain('Long. They’re due <!date');
   expect(wordsOf(list())).toContain(SHORTENED);
 
   for (const title of titles) {
@@ -69,4 +71,18 @@ it.each([
   expect(wordsOf(list())).toContain(SHORTENED);
   expect(site.messages('ben')).toHaveLength(1);
   expect(list().lines.filter(({ text }) => text.replace(/<.*?>/g, '').split('`').length % 2 === 0)).toEqual([]);
+});
+
+it('claims only the compared parts in a list of renewed work items', async () => {
+  const titles = titlesOf(4);
+  site = await openManyRequests(titles);
+  const terms = { validity: { days: 3, renewDaysBefore: 2 }, changes: { onChange: 'tell', parts: ['summary'] } };
+  await site.define('Renewed', [step(['ben'])], { terms });
+  await site.askInList(() => 'Renewed');
+  for (const title of titles) await site.approve(title);
+
+  site.sandbox.clock.advance(DAY_MS);
+  await site.settle(20);
+
+  expect(wordsOf(list())).toContain('They all have the same summary as approved.');
 });

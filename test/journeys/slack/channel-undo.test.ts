@@ -70,6 +70,18 @@ it.each<[string, () => Promise<unknown>]>([
   expect([await state(), answers().map(actionsOf)]).toEqual(['approved', [[]]]);
 });
 
+it('undoes a decision in the dialog that the post has opened', async () => {
+  await ask();
+  await press('read');
+  for (const actionId of ['approve', 'withdraw']) {
+    story.sandbox.clock.advance(1_000);
+    await story.sandbox.slack.click({ viewId: story.modal('ben').id, user, actionId });
+    await story.sandbox.drain();
+  }
+
+  expect([await state(), wordsOf(story.modal('ben'))]).toEqual(['pending', expect.stringContaining('is undone')]);
+});
+
 it.each(SWITCHES)('offers no Undo if %s is off by then', async (name) => {
   await ask();
   await click('approve');

@@ -438,7 +438,7 @@ describe('withdrawing a decision', () => {
   });
 
   it('is offered along with the undo deadline', () => {
-    const text = `It’s final at <!date^${(START + 600_000) / 1_000}^`;
+    const text = `You can undo your decision until <!date^${(START + 600_000) / 1_000}^`;
 
     expect(wordsOf(inSlack(approvalAfter(closing, approve)))).toContain(text);
     expect(wordsOf(inSlack(approvalOf({ decisions: [[BEN, 'approve']] })))).not.toContain('undo');
