@@ -30,7 +30,10 @@ export const textView = (name: string, text: string, kept?: string): ModalView =
 });
 
 /** None of these buttons decides, so a double tap can't decide the next request. */
-export function withOnwardButtons(view: ModalView, { next, undo, undoBlock, again, isListDone }: OnwardButtons): ModalView {
+export function withOnwardButtons(
+  view: ModalView,
+  { next, undo, undoBlock, again, isListDone }: OnwardButtons,
+): ModalView {
   const buttons = [again, next, undo].filter((each) => each !== undefined);
   const blocks = [...view.blocks];
   if (isListDone) blocks.push({ type: 'section', text: mrkdwn('*Nothing is left to decide in this list.*') });

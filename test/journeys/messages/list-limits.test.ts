@@ -55,9 +55,7 @@ it.each([
   await site.define('Long', [step(['ben', 'cleo'], { deadline: { dueInMinutes: 6_000, onExpiry: 'wait' } })]);
   await site.askInList(() => 'Long');
   const firstLines = () => list().lines.map(({ text }) => text.split('\n')[0]);
-  expect(firstLines()).toEqual(
-    Array(40).fill(expect.stringMatching(/^<https:\S+\|[^<>]*Order \d+[^<>]+>$/)),
-  );
+  expect(firstLines()).toEqual(Array(40).fill(expect.stringMatching(/^<https:\S+\|[^<>]*Order \d+[^<>]+>$/)));
   expect(wordsOf(list())).toContain('Long. They’re due <!date');
   expect(wordsOf(list())).toContain(SHORTENED);
 
