@@ -19,7 +19,7 @@ import type { Approval, OpenStep, ReturnedStep } from '../core/model';
 import { hasLostPlace, hasOutsidePlace } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { isPortalRequest } from '../core/steps/stand-in';
-import { currentApprovers, isUndecided } from '../core/steps/steps';
+import { isUndecided } from '../core/steps/steps';
 import { turnsOf } from '../core/turns/turns';
 import { SUBJECT_CLOSED } from '../core/words';
 import { type ApprovalCard, fieldTexts, pageFactsOf } from '../notify/card';
@@ -41,7 +41,7 @@ import { messageButtons, openButton, readButtons, remindButton } from '../notify
 import { blockIdOf } from '../notify/slack/seen';
 import { dueDayOf } from '../notify/words/due';
 import { withVersion } from '../notify/words/sections';
-import { progressText } from '../notify/words/status';
+import { hasOnlyApprover, progressText } from '../notify/words/status';
 import type { Outsiders } from '../process/outsiders';
 
 const noun = { one: 'approval', many: 'approvals' };
@@ -205,7 +205,7 @@ function titleOf(approval: Approval, card: CardNote | undefined): string {
 /** An only step needs no name, and an only approver no count. */
 const progressFacts = ({ steps }: Approval, step: OpenStep | ReturnedStep): readonly string[] => [
   ...(steps.length === 1 ? [] : [stepFact(step.name)]),
-  ...(currentApprovers(step).length === 1 ? [] : [progressText(step)]),
+  ...(hasOnlyApprover(step) ? [] : [progressText(step)]),
 ];
 
 const waitsForOthers = ({ status, steps, requester }: Approval): boolean =>

@@ -1,11 +1,8 @@
 import { type AccountId, isExternal } from '../../../base/shared/brand';
-import { list } from '../../../base/shared/format';
 import { ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
 import type { ListEntry, ListFact } from '../../../messaging/core/notifier';
 import { editedByPhrase } from '../../../messaging/templates/changes';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { partName } from '../../../site/subjects/core/change-text';
-import { watchedParts } from '../../../site/subjects/core/watched';
 import { approvedBaselineFor } from '../../core/content/baselines';
 import { isDirect } from '../../core/direct';
 import type { Approver, ClosedApproval, OpenStep, Step } from '../../core/model';
@@ -18,6 +15,7 @@ import { approvalResult } from '../messages/outcome';
 import { isPersonalFor } from '../messages/request';
 import { isForwarded, meantFor } from '../notices';
 import { changeFor, SINCE_ASKED } from '../words/changed';
+import { comparedParts } from '../words/compared';
 import { dueDayOf } from '../words/due';
 import { NOT_RENEWED, notRenewedText, renewedBy } from '../words/renewal';
 import { namedEditorsOf } from '../words/sections';
@@ -44,7 +42,7 @@ export function listEntryIn(approval: Approval, planned: PlannedNotification): L
     purpose: isDirect(approval.definition) ? undefined : approval.definition.name,
     facts: [...sinceAsked, ...(renewed ? [validityFact(renewed)] : [])],
     isChanged: renewed?.isChanged,
-    sameParts: isSame ? comparedParts(approval, reader) : undefined,
+    sameParts: isSame ? samePartsFor(approval, reader) : undefined,
     ...dueIn(approval, step),
     ...originOf(approval, seat.value.approver, planned),
   };
@@ -57,16 +55,9 @@ const validityFact = ({ validUntil: at, hasEnded }: NonNullable<ReturnType<typeo
     ? { text: ['No longer valid'], forAll: ['The last approvals are no longer valid'] }
     : { text: phrase`Valid until ${{ at }}`, forAll: phrase`The current approvals are valid until ${{ at }}` };
 
-/** Names the parts that both this approval and the last one watch. */
-function comparedParts(approval: Approval, reader: AccountId): string | undefined {
-  const { subject, basis, terms } = approval;
+function samePartsFor(approval: Approval, reader: AccountId): string | undefined {
   const earlier = approvedBaselineFor(approval, reader)?.approved?.policy;
-  const parts = watchedParts(terms.changes.parts).filter(
-    (part) => earlier && watchedParts(earlier.parts).includes(part),
-  );
-  if (subject.kind === 'page') return parts.includes('body') ? 'text' : undefined;
-  const fields = parts.filter((part) => part !== 'title' && part !== 'body');
-  return list(fields.map((part) => partName({ part, name: basis.parts[part]?.name }))) || undefined;
+  return earlier && comparedParts(approval, earlier);
 }
 
 const toFacts = (...texts: readonly Phrase[]): readonly ListFact[] =>

@@ -11,17 +11,17 @@ type Policy = Approval['terms']['changes'];
 const MAX_NAMED = 6;
 
 /**
- * "Same summary and description as approved", for content in which no change was found. It names only the parts that
- * both approvals watch. Undefined if there are none, or if this approval wouldn't notice when that stops being true.
+ * Names what both approvals watch, such as "summary and description". Undefined if there is nothing, or if this
+ * approval ignores edits, and so wouldn't notice when these parts stop being the same.
  */
-export function sameAsApproved(approval: Approval, earlier: Policy): string | undefined {
+export function comparedParts(approval: Approval, earlier: Policy): string | undefined {
   const watchedThen = partsWatchedBy(approval, earlier);
   const compared = partsWatchedBy(approval, approval.terms.changes).filter((part) => watchedThen.includes(part));
   if (compared.length === 0 || approval.terms.changes.onChange === 'ignore') return undefined;
-  if (compared.includes('body')) return 'Same text as approved';
+  if (compared.includes('body')) return 'text';
   const names = compared.map((part) => nameOf(approval, part));
   const others = names.length - MAX_NAMED;
-  return `Same ${list(others > 1 ? [...names.slice(0, MAX_NAMED), `${others} other fields`] : names)} as approved`;
+  return list(others > 1 ? [...names.slice(0, MAX_NAMED), `${others} other fields`] : names);
 }
 
 /** The names of the parts that this approval watches or lists, and that the earlier one didn't watch. */

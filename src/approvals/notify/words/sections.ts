@@ -14,7 +14,7 @@ import type { ChangesSinceRequest } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
 import { editorsOf } from '../../core/turns/edit-state';
 import { changeSentences, headingWithVersion, type ShownChange } from './changed';
-import { partsNotCoveredBy, sameAsApproved } from './compared';
+import { comparedParts, partsNotCoveredBy } from './compared';
 
 const GAPS = {
   unknown: 'Baton can’t show what changed. Read the whole text.',
@@ -174,11 +174,11 @@ export function sinceApproved(
   const unwatched = partsNotCoveredBy(approval, approved.policy);
   const isChanged = baseline.changes.length + fields.length > 0;
   const since = `since ${content.version === undefined ? 'it' : `version ${content.version}`} was approved`;
-  const heading = isChanged ? `Changed ${since}` : sameAsApproved(approval, approved.policy);
-  if (heading === undefined) return undefined;
+  const parts = comparedParts(approval, approved.policy);
+  if (!isChanged && parts === undefined) return undefined;
   return {
     ...rest,
-    heading,
+    heading: isChanged ? `Changed ${since}` : `Same ${parts} as approved`,
     approved: isOutside ? undefined : approvedAsReadBy(approved, compared.reader),
     notes: unwatched.length === 0 ? notes : [...notes, `That approval didn’t cover the ${list(unwatched)}.`],
     editedBy: isChanged ? editedBy(approval, compared) : undefined,

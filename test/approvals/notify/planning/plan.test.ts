@@ -46,6 +46,7 @@ import {
   TICK,
   withdrawal,
 } from '../../../support/commands';
+import { START } from '../../../support/fake-ports';
 import { type Dated, later, replayed, startedApproval } from '../../../support/running-approvals';
 import { someDefinition, someHistory } from '../../core/arbitraries';
 import { walk } from '../../core/walk';
