@@ -74,6 +74,9 @@ export async function serve({ port, sandbox, host, deps: { manifest }, changes, 
     if (file === undefined) return c.text('This attachment was deleted, or never existed.', 404);
     return c.text(`${file.name}\n\nOn a real site, the file opens here. The sandbox keeps only its name.`);
   });
+  app.get('/wiki/download/attachments/:page/:name', (c) =>
+    c.text(`${c.req.param('name')}\n\nOn a real site, the file opens here. The sandbox keeps only its name.`),
+  );
   app.get('/wiki/pages/:action{(?:viewpage|diffpagesbyversion)\\.action}', (c) =>
     c.redirect(`/#${placeOfPageUrl(c.req.url)}`),
   );

@@ -55,8 +55,8 @@ it('plays “Ask anyone”: an author without Jira gets a page approved, and the
     const slack = page.getByRole('region', { name: `Slack of ${name}` });
     await slack.getByRole('button', { name: 'Approve', exact: true }).click();
   }
-  await macro.getByText('Version 1 is approved').waitFor();
-  // Until the time to undo is over, the row reads “Not final yet”.
+  await macro.getByText('Approved, final at').waitFor();
+  // Until the time to undo is over, the row says so too.
   await sandbox.travel(10 * 60_000);
   await followRing(page, stepOn(page, 'The list links to'));
   await row.getByText('Approved', { exact: true }).waitFor();

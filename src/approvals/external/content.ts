@@ -23,7 +23,7 @@ const MAX_BYTES = { text: 3_500_000, changes: 800_000 };
 
 export function renderContent(
   { subject, content }: SubjectState,
-  { digest, text, sections }: Reading,
+  { digest, text, sections, included }: Reading,
   { nameOf, contact }: { nameOf: (id: PersonId) => string; contact: PersonId },
 ): ExternalContent {
   const writer = createHtmlWriter(nameOf, MAX_BYTES.text);
@@ -36,7 +36,7 @@ export function renderContent(
   const files = content.attachments?.length ?? 0;
   const hasPlaceholders = files > 0 || text.some(({ cells }) => cells.some(({ runs }) => runs.some(isPlaceholder)));
   const markup = html`${renderChanges(sections, nameOf)}
-${cut}
+${included ? html`<p>${included}</p>` : NOTHING}${cut}
 ${body.markup === '' ? NOTHING : html`<h2>Content</h2><section class="content" aria-label="Content">${body}</section>${cut}`}
 ${files > 0 ? html`<p>${ATTACHMENTS}: ${files}</p>` : NOTHING}
 ${hasPlaceholders ? html`<p class="hint">Pictures, files, and embedded items can’t be shown here. ${ask} if you need them.</p>` : NOTHING}`;

@@ -31,7 +31,7 @@ export function createOutsideSignOffs(services: ApprovalServices) {
 
   async function signOffsAt(
     { place, space, version }: MacroPlace,
-    how: { readonly hidesPeople: boolean; readonly isVersionKnown: boolean },
+    how: { readonly hidesPeople: boolean; readonly isVersionKnown: boolean; readonly exporter?: AccountId },
   ): Promise<readonly SignOff[]> {
     if (place.kind !== 'page') return [outsidePages(place)];
     const all = statesOf(await storedOn(place));
@@ -52,11 +52,12 @@ export function createOutsideSignOffs(services: ApprovalServices) {
   async function exportOf(request: ExportRequest): Promise<ExportedMacro> {
     const hidesPeople = !(await isMember(request.accountId));
     const isVersionKnown = request.isCurrent || request.version !== undefined;
-    const signOffs = await signOffsAt(request, { hidesPeople, isVersionKnown });
+    const exporter = hidesPeople ? undefined : request.accountId;
+    const timeZone = await readerZoneOf(services, exporter, 'find');
+    const signOffs = await signOffsAt(request, { hidesPeople, isVersionKnown, exporter });
     const accounts = peopleIn(signOffs).filter((id) => !isExternal(toPersonId(id)) && !id.startsWith('former:'));
     const found = await profiles.load(accounts.map(toAccountId));
     const names = new Map([...found].map(([id, { name }]) => [id, name]));
-    const timeZone = hidesPeople ? undefined : await readerZoneOf(services, request.accountId, 'find');
     return toAdf(signOffs, { names, timeZone }, clock.now());
   }
 

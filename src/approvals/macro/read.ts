@@ -2,6 +2,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { ConfluencePage, PageReader } from '../../clients/atlassian/confluence/pages';
+import { type ReaderZoneDeps, readerZoneOf } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { shownStateOf } from '../../site/subjects/reading/confluence-page';
 import type { Viewer } from '../../site/subjects/viewer';
@@ -11,12 +12,17 @@ import type { Approval } from '../core/model';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
 import type { SignOffsView } from './contract';
-import { approvedAmong, currentAmong, type SignOffReader, toEarlierSignOffs, toSignOffs } from './view';
+import {
+  approvedAmong,
+  currentAmong,
+  type SignOffReader,
+  toEarlierSignOffs,
+  toSignOffs,
+  withIncludedNote,
+} from './view';
 
-type SignOffDeps = Pick<
-  ApprovalServices,
-  'clock' | 'log' | 'confluence' | 'subjects' | 'approvals' | 'upkeep' | 'storedOn' | 'checkVersions'
->;
+type SignOffDeps = ReaderZoneDeps &
+  Pick<ApprovalServices, 'clock' | 'log' | 'confluence' | 'subjects' | 'approvals' | 'upkeep' | 'storedOn' | 'checkVersions'>;
 
 type SignOffRequest = {
   readonly page: SubjectKey;
@@ -25,6 +31,8 @@ type SignOffRequest = {
   /** The version on the reader's screen. Defaults to the current version. */
   readonly version?: number;
   readonly viewer?: AccountId;
+  /** The person who exports the page. They get their own time zone, but no buttons. */
+  readonly exporter?: AccountId;
   readonly hidesPeople?: boolean;
 };
 
@@ -77,7 +85,10 @@ export function createReadSignOffs(deps: SignOffDeps) {
         latest.version.number,
       ),
     );
-    return { stored, signOffs: toSignOffs(current, statesOf(stored), readerOf(request)) };
+    const needsZone = current.some(({ approval }) => approval.status === 'approved' && !approval.settled);
+    const timeZone = needsZone ? await readerZoneOf(deps, request.viewer ?? request.exporter, 'cached') : undefined;
+    const signOffs = toSignOffs(current, statesOf(stored), { ...readerOf(request), timeZone });
+    return { stored, signOffs: withIncludedNote(signOffs, state.content.included, request) };
   }
 
   async function readEarlier(
@@ -92,7 +103,8 @@ export function createReadSignOffs(deps: SignOffDeps) {
     const { compare } = await import('./compare');
     const approved = approvedAmong(statesOf(stored)).map((each) => compare(each, state, version));
     const page = { id: latest.id, url: latest.url, version, latest: latest.version.number };
-    return { stored, signOffs: toEarlierSignOffs(approved, page, readerOf(request)) };
+    const signOffs = toEarlierSignOffs(approved, page, readerOf(request));
+    return { stored, signOffs: withIncludedNote(signOffs, state.content.included, request) };
   }
 
   const readerOf = ({ viewer, hidesPeople }: SignOffRequest): SignOffReader => ({

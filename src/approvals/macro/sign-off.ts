@@ -1,5 +1,6 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { listParts } from '../../base/shared/format';
+import { clockTime } from '../../base/time/instant';
 import { decidersOf, hasEarlierDecisions, isClosingText } from '../core/content/approved-text';
 import { changesUrl, closingContent, versionUrl } from '../core/content/page-versions';
 import type { Approval, ClosedApproval, PendingApproval } from '../core/model';
@@ -25,6 +26,8 @@ export type SignOffContext = {
   readonly viewer?: AccountId;
   /** Set for a guest or an anonymous reader, who can't see the byline either. */
   readonly hidesPeople?: boolean;
+  /** The reader's zone. It is looked up only while an approval isn't final. */
+  readonly timeZone?: string;
   /** The most recently approved page version, across all approvals. */
   readonly lastApproved?: number;
   /** Set if the page has other approvals, which may well cover the text that this one doesn't. */
@@ -172,11 +175,12 @@ function approvedVerdict({ approval, version }: PageComparison<ClosedApproval>, 
   const approved = closingContent(approval).version;
   const notes = version === approved ? [] : [[`You’re reading version ${version}, which has the same text.`]];
   if (settled) return { tone: 'good', headline: `Version ${approved} is approved`, validUntil, notes };
-  const undo = context.at < finalAt ? [['The last decision can be undone until ', { time: finalAt }, '.']] : [];
+  // The sweep takes a few minutes to make it final.
+  if (context.at >= finalAt) return { tone: 'waiting', headline: 'Approved, not final yet', notes };
   return {
     tone: 'waiting',
-    headline: `Version ${approved} is approved, but not final yet`,
-    notes: [...notes, ...undo],
+    headline: `Approved, final at ${clockTime(finalAt, context.timeZone)}`,
+    notes: [[`Until then, the last decision on version ${approved} can be undone.`], ...notes],
   };
 }
 

@@ -1,3 +1,4 @@
+import type { IncludedPages } from '../../site/subjects/core/model';
 import { isDeleted } from '../core/approval';
 import { hasEarlierDecisions } from '../core/content/approved-text';
 import { changesUrl, closingContent } from '../core/content/page-versions';
@@ -14,10 +15,11 @@ import {
   lineOf,
   linesIn,
 } from '../core/verdict/verdict';
+import { includedSentence } from '../notify/words/included';
 import type { SignOff } from './contract';
 import { approvedBy, isSameText, type PageComparison, recordOf, type SignOffContext, toSignOff } from './sign-off';
 
-export type SignOffReader = Pick<SignOffContext, 'at' | 'viewer' | 'hidesPeople'>;
+export type SignOffReader = Pick<SignOffContext, 'at' | 'viewer' | 'hidesPeople' | 'timeZone'>;
 
 /** An entry that is about the page rather than one approval. */
 export const statement = (headline: string, note?: string): SignOff => ({
@@ -138,7 +140,19 @@ export function toUncheckedSignOffs(all: readonly Approval[], reader: SignOffRea
     const headline = `Sign-offs of version ${version}`;
     return { ...recordOf(approval, digest), tone: 'quiet', headline, notes: [approvedBy(approval, reader)] };
   });
-  return forReader([unknown, ...records], reader);
+  const included = latest.map(({ basis }) => basis.parts.body?.included).find(Boolean);
+  return forReader([unknown, ...withIncludedNote(records, included, reader)], reader);
+}
+
+/** Says once which pages aren't checked, beside the good news if there is any. */
+export function withIncludedNote(
+  signOffs: readonly SignOff[],
+  included: IncludedPages | undefined,
+  { hidesPeople }: Pick<SignOffReader, 'hidesPeople'>,
+): readonly SignOff[] {
+  const note = includedSentence(included, { hidesTitles: hidesPeople });
+  const noted = signOffs.find(({ tone }) => tone === 'good') ?? signOffs[0];
+  return signOffs.map((each) => (note && each === noted ? { ...each, notes: [...each.notes, [note]] } : each));
 }
 
 /** Only viewers get buttons, and the button to request an approval appears only once. */

@@ -12,6 +12,7 @@ import type { OfferedActions } from './slack/buttons';
 import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
 import { fieldEntries } from './words/conditions';
 import { shownFiles } from './words/files';
+import { includedNotes } from './words/included';
 import { renewalSentence } from './words/renewal';
 import { sectionsFor } from './words/sections';
 
@@ -32,6 +33,8 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
   readonly sections: readonly ChangeSection[];
   /** When the approval that this one renews ends. */
   readonly renewal?: Phrase;
+  /** Says which included pages Baton doesn't check. */
+  readonly included?: readonly Phrase[];
   readonly fields: ReturnType<typeof fieldEntries>;
   /** The IDs of the fields that only name the reader, and are left out. */
   readonly ownFields?: readonly string[];
@@ -72,6 +75,7 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
   return {
     ...card,
     change,
+    included: includedNotes(approval, { hidesTitles: isOutside }),
     attachments: shownFiles(approval, isOutside),
     sections,
     renewal: isOutside ? undefined : renewalSentence(approval, id),

@@ -5,6 +5,7 @@ import { defineView, hiddenSubject, type View } from '../../site/subjects/core/v
 import type { Approval } from '../core/model';
 import { hasLostPlace, hasOutsidePlace, subjectFromOutside } from '../core/steps/outsiders';
 import { readerSeat } from '../core/steps/seat';
+import { basisForOutside } from './words/included';
 
 export const approvalView = defineView<Approval>((approval, access) => ({
   ...approval,
@@ -29,14 +30,19 @@ export const approvalView = defineView<Approval>((approval, access) => ({
 }));
 
 /**
- * All that a message or form may know if its reader is outside: the subject's name, and the number of its files.
- * Their quote and their page read the subject itself, so only `reading.read` can show them old text.
+ * All that a message or form may know if its reader is outside: the subject's name, and the number of its files and
+ * included pages. Their quote and their page read the subject itself, so only `reading.read` can show them old text.
  */
 export function forReaderOf(approval: Approval, row: Pick<Notification, 'recipient' | 'outside'>): Approval {
   if (!readsFromOutside(row)) return approval;
   const { attachments } = approval;
   const subject = subjectFromOutside(approval);
-  return { ...approvalView(approval, 'unknown'), subject, attachments: attachments && { ...attachments, named: [] } };
+  return {
+    ...approvalView(approval, 'unknown'),
+    subject,
+    basis: basisForOutside(approval),
+    attachments: attachments && { ...attachments, named: [] },
+  };
 }
 
 /** The notices that people get as approvers. In any other role, such as moderator, an outsider needs access. */

@@ -2,7 +2,9 @@ import type { Store } from '../../base/ports';
 import { inParallel } from '../../base/shared/parallel';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import { withAllFiles, withApprovedFiles } from '../../site/subjects/core/attachments';
-import { checksumOfLine, shortLine, topLines } from '../../site/subjects/core/comparison/changed-lines';
+import { checksumOfLine } from '../../site/subjects/core/comparison/changed-lines';
+import { linesToStore } from '../../site/subjects/core/comparison/short-lines';
+import { topLines } from '../../site/subjects/core/comparison/top-lines';
 import type { Fingerprint, SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { deleteCopies, storeCopies } from '../../site/subjects/earlier/copies';
 import type { ChangedText, EarlierDeps } from '../../site/subjects/earlier/earlier-content';
@@ -130,8 +132,8 @@ export function createBaselines(deps: Deps) {
       read: content.digest,
       changes: changes.map((each) => texts.find(({ change }) => change.part === each.part)?.change ?? each),
       texts: texts.map(({ change }) => change.part),
-      lines: top.map(shortLine),
-      next: next.map(shortLine).map(checksumOfLine),
+      lines: linesToStore(top),
+      next: next.map(checksumOfLine),
       count: lines.length,
       gap: texts.find(({ gap }) => gap)?.gap,
       isVerified,

@@ -6,6 +6,7 @@ import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerpri
 import { ATTACHMENT } from '../../site/subjects/core/attachments';
 import { partName } from '../../site/subjects/core/change-text';
 import type { ChangeSection } from '../../site/subjects/core/comparison/change-section';
+import { linkedDocument, linkedPassages } from '../../site/subjects/core/comparison/links';
 import type { Block, Document } from '../../site/subjects/core/document';
 import type { SubjectContent, SubjectState } from '../../site/subjects/core/model';
 import { personToken, splitAtPeople } from '../../site/subjects/core/person-token';
@@ -21,6 +22,7 @@ import type { Approval } from '../core/model';
 import type { Seat } from '../core/steps/seat';
 import { fieldsNaming } from '../core/steps/seat';
 import { changeFor, type ShownChange, SINCE_ASKED } from '../notify/words/changed';
+import { includedSentence } from '../notify/words/included';
 import { type ChangesSince, isShownOutside, sinceApproved, sinceAsked, wholeSections } from '../notify/words/sections';
 import type { Baselines, ReadContent } from './baselines';
 
@@ -38,6 +40,8 @@ export type Reading = {
   /** The watched parts, without the title. */
   readonly text: Document;
   readonly sections: readonly ChangeSection[];
+  /** Says which included pages Baton doesn't check. */
+  readonly included?: string;
   /** The number of changes. */
   readonly count: number;
 };
@@ -48,7 +52,13 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourc
     const content = fingerprintWithSameScheme(approval.basis, state.content, approval.terms.changes);
     const asked = await compareAsked(approval, { state, content }, reader);
     const approved = await compareApproved(approval, { state, content }, reader);
-    return { digest: content.digest, text: textOf(approval, state.content, reader), ...wholeSections(asked, approved) };
+    const reading = {
+      digest: content.digest,
+      text: textOf(approval, state.content, reader),
+      included: includedSentence(content.parts.body?.included),
+      ...wholeSections(asked, approved),
+    };
+    return reader.outside ? reading : withLinks(reading, state);
   }
 
   async function compareAsked(
@@ -97,6 +107,12 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourc
 
   return { read };
 }
+
+const withLinks = (reading: Reading, { subject }: SubjectState): Reading => ({
+  ...reading,
+  text: linkedDocument(reading.text, subject),
+  sections: reading.sections.map((each) => ({ ...each, passages: linkedPassages(each.passages, subject) })),
+});
 
 /** Of changed files, an outside reader learns only the number. */
 function forOutside(approval: Approval, text: ChangedText): readonly ChangedText[] {

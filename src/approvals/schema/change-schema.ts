@@ -35,7 +35,24 @@ export const baselines = optionalLazy(() => z.array(z.lazy(baseline)));
 function baseline() {
   const person = z.pipe(anyText, z.transform(toPersonId));
   const people = z.array(person);
-  const piece = z.object({ text: anyText, mark: z.optional(z.enum(['removed', 'added'])) });
+  const target = z.object({
+    file: optionalText,
+    title: optionalText,
+    space: optionalText,
+    id: optionalText,
+    day: optionalText,
+    anchor: optionalText,
+  });
+  const piece = z.object({ target: z.optional(target), text: anyText, mark: z.optional(z.enum(['removed', 'added'])) });
+  const line = z.object({
+    where: anyText,
+    label: optionalText,
+    pieces: z.array(piece),
+    rank: anyNumber,
+    sum: optionalText,
+    isCut: z.optional(z.boolean()),
+    isReplacement: z.optional(z.boolean()),
+  });
   const approved = z.object({
     id: z.pipe(anyText, z.transform(toApprovalId)),
     at: anyNumber,
@@ -61,7 +78,7 @@ function baseline() {
     changes: z.array(change),
     /** The changed parts that are long texts. `lines` has the five most important of their `count` changes. */
     texts: z.array(anyText),
-    lines: z.array(z.object({ where: anyText, label: optionalText, pieces: z.array(piece), rank: anyNumber })),
+    lines: z.array(line),
     count: anyNumber,
     /** Checksums of the next few lines, so that a change since two baselines is counted once. */
     next: z.array(anyText),

@@ -14,6 +14,7 @@ export const fingerprint = z.object({
       textHash: z.optional(z.string()),
       excerpt: z.string(),
       isUnquoted: optionalTrue,
+      included: optionalLazy(() => z.object({ titles: z.array(z.string()), count: z.number() })),
       passages: z.optional(z.array(z.string())),
     }),
   ),

@@ -142,6 +142,7 @@ function cardLines(approval: Approval, card: ApprovalCard): readonly Sentence[] 
   const { formerHolder, note, noteLabel = 'Note', remarks } = card;
   const notes = note === undefined || isNoteTitle(approval, card) ? [] : [{ label: [noteLabel], value: note }];
   const phrases = [
+    ...(card.included ?? []),
     ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
     ...[...notes, ...remarks].map(({ label, value }) =>
       value === undefined ? label : phrase`${label}: ${clip(oneLine(value), REMARK_CHARS)}`,

@@ -4,7 +4,7 @@ import { toPersonId } from '../../base/shared/brand';
 import type { People } from '../../site/people/core/model';
 import type { ChangeSection } from '../../site/subjects/core/comparison/change-section';
 import { plainPassage } from '../../site/subjects/core/comparison/changed-lines';
-import { captionOf, type Passage } from '../../site/subjects/core/document';
+import { captionOf, isWebLink, type Passage } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { fileLines } from './attachments';
 import type { Line, TextSpan } from './fill';
@@ -75,8 +75,8 @@ export function changeLines(sections: readonly ChangeSection[], people: People, 
     const caption = captionOf(passage);
     return [
       ...(caption === '' ? [] : [toLine(caption, { block: 'quote', styles: ['italic'] })]),
-      passage.pieces.flatMap(({ text, mark }) =>
-        toLine(text, { block: 'quote', mark, styles: mark && [STYLES[mark]] }),
+      passage.pieces.flatMap(({ text, mark, href = '' }) =>
+        toLine(text, { block: 'quote', mark, styles: mark && [STYLES[mark]], url: isWebLink(href) ? href : undefined }),
       ),
       [],
     ];

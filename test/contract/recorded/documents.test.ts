@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fingerprintOf } from '../../../src/site/subjects/content/fingerprint';
 import { walk } from '../../../src/site/subjects/content/tree';
-import { shortLine, topLines } from '../../../src/site/subjects/core/comparison/changed-lines';
+import { linesToStore } from '../../../src/site/subjects/core/comparison/short-lines';
+import { topLines } from '../../../src/site/subjects/core/comparison/top-lines';
 import { textOfBlock } from '../../../src/site/subjects/core/document';
 import { documentOf } from '../../../src/site/subjects/document/document';
 import { shownTreeOf } from '../../../src/site/subjects/earlier/copies';
@@ -60,6 +61,6 @@ describe.skipIf(lacksRecordings)('recorded content', () => {
     const comparison = compared(withTypos(before), after);
 
     expect(messageOf(comparison)).toContain(shown);
-    expect(Buffer.byteLength(JSON.stringify(topLines(comparison.lines).map(shortLine)))).toBeLessThan(2_048);
+    expect(Buffer.byteLength(JSON.stringify(linesToStore(topLines(comparison.lines))))).toBeLessThan(2_048);
   });
 });

@@ -58,7 +58,9 @@ describe('the macro', () => {
 
     await story.decide('cleo', 'approve', { place });
     expect(await linesFor(story)).toEqual([
-      'Version 1 is approved, but not final yet | The last decision can be undone until TIME.',
+      expect.stringMatching(
+        /^Approved, final at \d+:\d\d [AP]M .+ \| Until then, the last decision on version 1 can be undone\.$/,
+      ),
     ]);
     await story.settle(10);
     expect((await openMacro(story, 'dev')).signOffs).toMatchObject([

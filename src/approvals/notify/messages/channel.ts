@@ -9,6 +9,7 @@ import { isUndecided, roundOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
 import { lateFileNotes, pastRejectionNotes, restartNotes } from '../remarks';
 import { changeForAll } from '../words/changed';
+import { includedNotes } from '../words/included';
 import { sectionsFor } from '../words/sections';
 import { decisionCounts, itemOf } from '../words/status';
 import { type ApprovalMessage, decisionsIn, listOf, type MessageSource, namesFor, say, stepFacts } from './message';
@@ -81,6 +82,7 @@ function backgroundNotes({ approval, row }: MessageSource): readonly Phrase[] {
     ...restartNotes(approval),
     ...otherSteps.flatMap(summaryOf),
     ...lateFileNotes(approval),
+    ...includedNotes(approval, { hidesTitles: true }),
     ...(approval.note === undefined ? [] : [[note]]),
   ];
 }

@@ -140,6 +140,7 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
       ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
       ...(card.isOwnRequest ? [['This is your own request.']] : []),
       ...closureNotes(approval),
+      ...(card.included ?? []),
     ],
     review: toReview(card),
     attachments: card.attachments,

@@ -2,7 +2,10 @@ import type { PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
 import { briefChangeText } from '../../../site/subjects/core/change-text';
 import { type ChangeSection, headingOnly } from '../../../site/subjects/core/comparison/change-section';
-import { checksumOfLine, plainPassage, topLines } from '../../../site/subjects/core/comparison/changed-lines';
+import { checksumOfLine, plainPassage } from '../../../site/subjects/core/comparison/changed-lines';
+import { linkedPassages } from '../../../site/subjects/core/comparison/links';
+import { linesToShow } from '../../../site/subjects/core/comparison/short-lines';
+import { topLines } from '../../../site/subjects/core/comparison/top-lines';
 import type { ChangedLine, Passage } from '../../../site/subjects/core/document';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { watchedParts } from '../../../site/subjects/core/watched';
@@ -58,7 +61,7 @@ export function sectionsFor(
     change && sinceAsked(approval, change, { baseline: baselineBetween(approval, change.from), version }),
     sinceLastApproval(approval, id),
   );
-  return withTopLines(both);
+  return withTopLines(approval, both);
 }
 
 /** The changes since the content that was approved or decided on, for a reader who has nothing to decide. */
@@ -79,7 +82,7 @@ export function latestSectionsOf(approval: Approval): readonly ChangeSection[] {
   const baseline = baselineBetween(approval, from);
   const url = changesUrl(approval.subject, fromVersion, version);
   const change = { heading: 'What changed', changes, url, isSinceAsked: false };
-  return withTopLines([sinceAsked(approval, change, { baseline, version })]);
+  return withTopLines(approval, [sinceAsked(approval, change, { baseline, version })]);
 }
 
 /** The last editor comes first. */
@@ -94,10 +97,11 @@ function editedBy(approval: Approval, { isOutside }: Compared): ChangeSection['e
 }
 
 /** The sections share the room for the most important lines. */
-function withTopLines(both: readonly ChangesSince[]): readonly ChangeSection[] {
-  const shown = topLines(both.flatMap(({ lines }) => lines));
+function withTopLines({ subject }: Approval, both: readonly ChangesSince[]): readonly ChangeSection[] {
+  const top = topLines(both.flatMap(({ lines }) => lines));
+  const shown = linkedPassages(linesToShow(top), subject);
   return both.map(({ changes, lines, unlisted, next: _, notes, ...section }) => {
-    const passages = shown.filter((each) => lines.includes(each));
+    const passages = shown.filter((_, index) => lines.some((line) => line === top[index]));
     const more = unlisted + lines.length - passages.length;
     const rest = `${passages.length > 0 ? 'and ' : ''}${more} more ${more === 1 ? 'change' : 'changes'}`;
     return {

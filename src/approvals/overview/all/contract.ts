@@ -52,6 +52,8 @@ export type ApprovalRow = {
   change?: string;
   /** `by` are the people whose decisions led to the outcome. */
   closed?: { outcome: ApprovalOutcome; at: number; by: readonly string[]; validUntil?: number; isArchived: boolean };
+  /** When a `provisional` approval becomes final. */
+  finalAt?: number;
   /** Omitted if there is no one to remind. */
   remind?: RowAction;
   /** The places that can be given to someone else, including those that deactivated people have left. */

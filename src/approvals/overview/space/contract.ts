@@ -29,6 +29,8 @@ export type SpaceRow = {
   approved?: { version: number; url: string; changesUrl?: string; by: readonly string[]; at: number };
   /** Set only if an approval is valid or has lapsed. */
   validUntil?: number | 'never';
+  /** When a `provisional` approval becomes final. */
+  finalAt?: number;
 };
 
 /** Who a definition asks first. `people` are the accounts that it names. */

@@ -32,6 +32,7 @@ export function toSpaceRow(approval: Approval, facts: Facts): SpaceRow | undefin
     ...(status === 'pending' && { open: openProgressOf(approval), stuck: stuckReasonOf(approval) }),
     ended: endOf(approval),
     approved: approvedSummaryOf(status === 'approved' ? approval : earlier, page),
+    finalAt: approval.status === 'approved' && !approval.settled ? approval.finalAt : undefined,
     validUntil: validUntilOf(approval, state, facts),
   };
 }

@@ -31,11 +31,12 @@ const sentencesOf = ({ renewal, principal, formerHolder, isOwnRequest }: Approva
   ...(isOwnRequest ? [['This is your own request.']] : []),
 ];
 
-/** The body of a request has the card's sentences. */
+/** The body of a request has the card's sentences. `included` is about the page as it was just read. */
 export function cardParagraphs(
   card: ApprovalCard,
   request: ComposedMessage | undefined,
   timeZone: string | undefined,
+  included: string | undefined,
 ): readonly ModalParagraph[] {
   const { note, noteLabel = 'Note', remarks, fields, attachments } = card;
   const labeled = (name: string, text: string | undefined): ModalParagraph =>
@@ -43,8 +44,10 @@ export function cardParagraphs(
   const sentences = request
     ? [...request.body.map(partsOf), joinPhrases(request.facts, ' · '), ...request.details]
     : sentencesOf(card);
+  const texts = sentences.map((each) => textOf(each, timeZone));
+  if (included && !texts.includes(included)) texts.push(included);
   return inOneBlock([
-    ...sentences.map((each) => paragraph({ text: textOf(each, timeZone) })),
+    ...texts.map((text) => paragraph({ text })),
     ...fields.map(({ name, text }) => labeled(name, text)),
     ...(attachments ? [filesParagraph(attachments)] : []),
     ...(note ? [labeled(noteLabel, note)] : []),

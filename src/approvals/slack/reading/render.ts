@@ -84,7 +84,7 @@ function* paragraphsOf(
   { subject, card, request, reading, timeZone, isTooLarge }: DialogContent,
   side: Bookmark['side'],
 ): Generator<ModalParagraph> {
-  yield* cardParagraphs(card, request, timeZone);
+  yield* cardParagraphs(card, request, timeZone, reading.included);
   if (side === 'changes') yield DIVIDER;
   if (side === 'changes' || !listsChanges(reading.sections))
     for (const section of reading.sections) yield* sectionParagraphs(section, timeZone);

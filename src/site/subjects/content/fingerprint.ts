@@ -64,6 +64,7 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
       excerpt:
         excerptOfRichText(partOf(content, part).tree) ??
         excerptOf(part === 'title' ? text.replaceAll('[~', '[ ~') : text),
+      included: part === 'body' ? content.included : undefined,
       passages: part === 'labels' ? passagesOf(text) : undefined,
     },
   ]);

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { normalizeUnicode } from '../../../base/shared/names';
 import type { Attachment, ConfluencePage } from '../../../clients/atlassian/confluence/pages';
 import { MAX_ATTACHMENTS, MAX_PAGE_MB, type SubjectContent } from '../core/model';
+import { includedPagesIn } from '../document/included-pages';
 import { plainTextOf } from '../document/plain-text';
 import { fileVersionOf } from './fingerprint';
 import { isOwnFile } from './ignored-2';
@@ -26,6 +27,7 @@ export function pageContent(page: ConfluencePage, findFile?: FindFile): SubjectC
     parts: { title, body: plainTextOf(tree) },
     trees: { body: tree },
     page: { id: page.id, title, spaceKey: page.spaceKey },
+    included: includedPagesIn(tree, page),
     files,
     sources: { title, body: withoutOwnMacro(body) },
   };

@@ -1,5 +1,8 @@
 /** Content as a person reads it, and its changes. A fingerprint decides whether content changed; these only show it. */
 
+/** A file, page, or space in Confluence. What is missing is the page's own. Only a blog post has a `day`. */
+export type LinkTarget = Partial<Readonly<Record<'file' | 'title' | 'space' | 'id' | 'day' | 'anchor', string>>>;
+
 export type Run = {
   /** A person is a `personToken`. */
   readonly text: string;
@@ -7,6 +10,8 @@ export type Run = {
   readonly is?: 'person' | 'date' | 'status' | 'file' | 'macro' | 'strike';
   /** As the author wrote it, so it may not be a web address. */
   readonly href?: string;
+  /** Never compared. It becomes an address only for a reader with an account. */
+  readonly target?: LinkTarget;
   /** Stands for what a placeholder doesn't show, such as a file's version or a macro's settings. */
   readonly ref?: string;
 };
@@ -34,6 +39,8 @@ export type Block = {
   readonly under?: string;
   /** The text that has each kind of formatting that isn't drawn, such as underlining or a column of the layout. */
   readonly formats?: Readonly<Record<string, string>>;
+  /** Set if a comparison has cut it from a longer paragraph. */
+  readonly isPart?: boolean;
 };
 
 export type Document = readonly Block[];
@@ -47,10 +54,24 @@ export type Passage = {
   /** Such as "Removed" or "Moved here". */
   readonly label?: string;
   readonly pieces: readonly Piece[];
+  /** Set if some of the changed words are left out. */
+  readonly isCut?: boolean;
 };
 
-/** One change, shortened for a message. A lower rank comes first. */
-export type ChangedLine = Passage & { readonly rank: number };
+/** One change with a few words around it, for a message. */
+export type ChangedLine = Passage & {
+  /** The kind of change, as one of `RANKS`. */
+  readonly rank: number;
+  /** The checksum that a stored line had when it was whole. Not set in older records. */
+  readonly sum?: string;
+  /** Set if it was added in place of the line before it. */
+  readonly isReplacement?: boolean;
+};
+
+const UNSPACED = '[\\p{sc=Han}\\p{sc=Hiragana}\\p{sc=Katakana}\\p{sc=Thai}]';
+
+/** Finds words roughly but quickly. In a script without spaces, each character counts as one. */
+export const WORD = new RegExp(`${UNSPACED}|(?:(?!${UNSPACED})[\\p{L}\\p{M}\\p{N}]|(?<=\\d)[.,](?=\\d)){1,100}`, 'gu');
 
 export const textOfRuns = (runs: readonly Run[]): string => runs.map(({ text }) => text).join('');
 
@@ -58,7 +79,8 @@ export const CELL_GAP = ' · ';
 
 export const textOfBlock = ({ cells }: Block): string => cells.map(({ runs }) => textOfRuns(runs)).join(CELL_GAP);
 
-export const captionOf = ({ where, label }: Passage): string => [where, label].filter(Boolean).join(' · ');
+export const captionOf = ({ where, label, isCut }: Passage): string =>
+  [where, label, isCut && 'Shown in part'].filter(Boolean).join(' · ');
 
 /** Slack refuses a longer address. */
 const MAX_LINK_CHARS = 3_000;

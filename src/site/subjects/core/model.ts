@@ -86,6 +86,9 @@ export type AttachedFile = {
   readonly repeats?: readonly number[];
 };
 
+/** The other pages whose text a page shows. Only the first few are named. */
+export type IncludedPages = { readonly titles: readonly string[]; readonly count: number };
+
 export type PageIdentity = { readonly id: string; readonly title: string; readonly spaceKey: string };
 
 /**
@@ -105,6 +108,7 @@ export type SubjectContent = {
   readonly trees?: Readonly<Record<string, Tree>>;
   /** Used to recognize a page's references to itself. */
   readonly page?: PageIdentity;
+  readonly included?: IncludedPages;
   /** The page is over `MAX_PAGE_MB` or `MAX_ATTACHMENTS`, so its body is only a checksum. */
   readonly isTooLarge?: boolean;
   /** The names of a work item's fields, by ID. */
@@ -153,6 +157,8 @@ export type PartFingerprint = {
   readonly excerpt: string;
   /** Set if the excerpt was removed, because its page version may have been deleted. */
   readonly isUnquoted?: true;
+  /** Only for a page's body. Like the excerpt, it is shown but not hashed. */
+  readonly included?: IncludedPages;
   /** Only for labels: each is a four-character hash, followed by as much of the label as fits. */
   readonly passages?: readonly string[];
 };

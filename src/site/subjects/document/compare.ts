@@ -14,6 +14,7 @@ import {
 } from '../core/document';
 import { editsIn, linesOf } from './lines';
 import { type BlockMatch, blockKey, cellKey, MAX_MATCHING_WORK, matchBlocks, type Pair } from './match';
+import { numberedIn, numberLengthOf } from './numbering';
 import { type ChangeQuote, quoteOf } from './quote';
 import { compareWords, MAX_WORK, marked, type Work } from './words';
 
@@ -28,16 +29,23 @@ export type TextComparison = {
 };
 
 /** A passage whose pieces aren't joined yet. */
-type Draft = Passage & { readonly row?: Pair; readonly isReplacement?: boolean };
+type Draft = Passage & {
+  readonly row?: Pair;
+  readonly isReplacement?: boolean;
+  /** Set if the passage starts where its edited block does. */
+  readonly startOf?: Pair;
+};
 
 /** Call this only if the hashes differ, because it always reports a change. `field` starts every `where`. */
 export function compare(before: Document, after: Document, field?: string): TextComparison {
   const work: Work = { done: 0 };
-  const matches = matchBlocks(before.filter(hasText), after.filter(hasText), work);
+  const [wasNumbered, isNumbered] = [numberedIn(before), numberedIn(after)];
+  const matches = matchBlocks(before.filter(hasText), after.filter(hasText), [wasNumbered, isNumbered], work);
+  const numberLength = ({ old, now }: Pair) => (wasNumbered.has(old) && isNumbered.has(now) ? numberLengthOf(now) : 0);
   const changes = withFormattingNote(draftsOf(matches, work), matches).map((draft) => ({
     ...draft,
     where: [placeOf(field), draft.where].filter(Boolean).join(PLACE_GAP),
-    edits: editsIn(draft),
+    edits: editsIn(draft, draft.startOf && numberLength(draft.startOf)),
   }));
   const removed = matches.flatMap(({ old, now }) => (now ? [] : [old]));
   const added = matches.flatMap(({ old, now }) => (old ? [] : [now]));
@@ -70,6 +78,8 @@ function runsOf(block: Block): readonly Run[] {
 const shapeOf = ({ kind, level, box, marker }: Block): string =>
   [kind, kind !== 'row' && level, box, marker === '•'].join();
 
+const hasNewBorders = ({ old, now }: Pair): boolean => Boolean(old.isPart || now.isPart);
+
 type WholeChange = { readonly block: Block; readonly label: string; readonly mark?: Piece['mark'] };
 
 /** What happened to a block in which no word was edited. */
@@ -77,7 +87,8 @@ function wholeChangeOf(match: BlockMatch): WholeChange | undefined {
   if (match.now === undefined) return { block: match.old, label: 'Removed', mark: 'removed' };
   if (match.old === undefined) return { block: match.now, label: 'Added', mark: 'added' };
   if (match.isMoved) return { block: match.now, label: 'Moved here' };
-  const isSame = shapeOf(match.old) === shapeOf(match.now) && blockKey(match.old) === blockKey(match.now);
+  const isSame =
+    (hasNewBorders(match) || shapeOf(match.old) === shapeOf(match.now)) && blockKey(match.old) === blockKey(match.now);
   return isSame ? undefined : { block: match.now, label: 'Formatting changed' };
 }
 
@@ -122,9 +133,13 @@ function editsOf(pair: Pair, work: Work): readonly Draft[] {
   const cells = matched?.flatMap(([was, is], index): readonly Draft[] => {
     if (cellKey(was) === cellKey(is)) return [];
     const pieces = compareWords(was?.runs ?? [], is?.runs ?? [], work);
-    return [{ where: placeOfCell(now, is ?? was, index), label, pieces, row: pair }];
+    return [
+      { where: placeOfCell(now, is ?? was, index), label, pieces, row: pair, startOf: index === 0 ? pair : undefined },
+    ];
   });
-  const drafts = cells ?? [{ where: placeOf(now.under), label, pieces: compareWords(runsOf(old), runsOf(now), work) }];
+  const drafts = cells ?? [
+    { where: placeOf(now.under), label, pieces: compareWords(runsOf(old), runsOf(now), work), startOf: pair },
+  ];
   return drafts.filter(({ pieces }) => pieces.some(({ mark }) => mark));
 }
 
@@ -154,7 +169,8 @@ function withFormattingNote(drafts: readonly Draft[], matches: readonly BlockMat
 
 /** Whether a block's formatting changed in a way that its passage, if it has one, doesn't show. */
 function isReformatted({ old, now }: Pair): boolean {
-  if (blockKey(old) === blockKey(now)) return JSON.stringify(old.formats) !== JSON.stringify(now.formats);
+  if (blockKey(old) === blockKey(now) && !hasNewBorders({ old, now }))
+    return JSON.stringify(old.formats) !== JSON.stringify(now.formats);
   // Formatting that came or went together with its words is part of that edit.
   const hasMore = (one: Block, other: Block) =>
     Object.entries(one.formats ?? {}).some(

@@ -23,7 +23,7 @@ export function* blocksOf(tree: Tree, childrenOf = shownIn): Generator<Block> {
 }
 
 /** What the open elements say about the text inside them. */
-type Scope = Pick<ShownElement, 'href' | 'box' | 'format' | 'isStruck'> & {
+type Scope = Pick<ShownElement, 'href' | 'target' | 'box' | 'format' | 'isStruck'> & {
   readonly heading?: number;
   readonly isCode?: boolean;
   /** Only a numbered list has `next`. */
@@ -38,8 +38,8 @@ const MAX_LEVELS = 8;
 const isCell = ({ name }: Element): boolean => name === 'td' || name === 'th';
 
 function scopeIn(element: ShownElement, outer: Scope): Scope {
-  const { name, href, box, format, isStruck } = element;
-  if (href) return { ...outer, href };
+  const { name, href, target, box, format, isStruck } = element;
+  if (href) return { ...outer, href, target };
   if (box) return { ...outer, box };
   if (format) return { ...outer, format };
   if (isStruck) return { ...outer, isStruck };
@@ -68,13 +68,13 @@ function createCollector(keepsSpaces: boolean) {
   let formats: Block['formats'];
 
   function add(run: Run): void {
-    const { href, format, cell, isStruck = false } = scope;
+    const { href, target, format, cell, isStruck = false } = scope;
     if (cell && item) {
       runs.add({ text: '\u2003'.repeat(item.level - 1) + item.marker, is: 'status' }, isStruck);
       runs.separate(' ');
       item = undefined;
     }
-    runs.add(href ? { ...run, href } : run, isStruck);
+    runs.add(href ? { ...run, href, target: target ?? run.target } : run, isStruck);
     if (format) formats = { ...formats, [format]: (formats?.[format] ?? '') + run.text };
   }
 

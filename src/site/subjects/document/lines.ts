@@ -1,6 +1,6 @@
-import { diffArrays } from 'diff';
-import { joinPieces, RANKS } from '../core/comparison/changed-lines';
+import { joinPieces, MAX_EDITS_PER_LINE, RANKS } from '../core/comparison/changed-lines';
 import { type ChangedLine, type Passage, type Piece, textOfRuns } from '../core/document';
+import { rankOf } from './rank';
 import { STRIKE_END } from './runs';
 import { isWord } from './words';
 
@@ -9,22 +9,38 @@ export type PieceRange = { readonly start: number; readonly end: number; readonl
 
 /** Words and the spaces between them. */
 const CONTEXT_PIECES = 10;
-const MAX_EDITS_PER_LINE = 3;
+/** Enough for the rest of a date. */
+const SURROUNDING_CHARS = 24;
 
-/** Each stretch of marked pieces. A passage without any is one edit. */
-export function editsIn({ pieces, label }: Passage): readonly PieceRange[] {
+/** Each stretch of marked pieces. A passage without any is one edit. `numberLength` is set for a numbered block. */
+export function editsIn({ pieces, label }: Passage, numberLength = 0): readonly PieceRange[] {
   const edits = pieces.flatMap(({ mark }, start) => {
     if (!mark || pieces[start - 1]?.mark) return [];
     let end = start;
     while (pieces[end]?.mark) end += 1;
-    return [{ start, end, rank: rankOf(pieces.slice(start, end)) }];
+    if (isRenumbering(pieces, end, numberLength)) return [{ start, end, rank: RANKS.move }];
+    const before = newTextOf(pieces.slice(Math.max(0, start - CONTEXT_PIECES), start)).slice(-SURROUNDING_CHARS);
+    const after = newTextOf(pieces.slice(end, end + CONTEXT_PIECES)).slice(0, SURROUNDING_CHARS);
+    return [{ start, end, rank: rankOf(pieces.slice(start, end), { before, after }) }];
   });
   const rank = label === 'Moved here' ? RANKS.move : RANKS.formatting;
   return edits.length > 0 ? edits : [{ start: 0, end: pieces.length, rank }];
 }
 
+const newTextOf = (pieces: readonly Piece[]): string => textOfRuns(pieces.filter(({ mark }) => mark !== 'removed'));
+
+/** Whether the edit that ends here changes only the number at the block's start. */
+function isRenumbering(pieces: readonly Piece[], end: number, numberLength: number): boolean {
+  if (numberLength === 0 || end > CONTEXT_PIECES) return false;
+  const start = pieces.slice(0, end);
+  return newTextOf(start).length <= numberLength && start.every(({ text, mark }) => !mark || /^[\d.]+$/.test(text));
+}
+
 /** Edits that are close share a line, which takes the best of their ranks. */
-export function linesOf({ where, label, pieces }: Passage, edits: readonly PieceRange[]): readonly ChangedLine[] {
+export function linesOf(
+  { where, label, pieces, isReplacement }: Omit<ChangedLine, 'rank'>,
+  edits: readonly PieceRange[],
+): readonly ChangedLine[] {
   const groups: (PieceRange & { readonly count: number })[] = [];
   for (const { start, end, rank } of edits) {
     const last = groups.at(-1);
@@ -47,7 +63,7 @@ export function linesOf({ where, label, pieces }: Passage, edits: readonly Piece
       ...words,
       ...dots(to < pieces.length && last === undefined),
     ];
-    return { where, label, rank, pieces: joinPieces(shown) };
+    return { where, label, rank, pieces: joinPieces(shown), isReplacement };
   });
 }
 
@@ -63,41 +79,4 @@ function ownSentence(
     );
   const before = gapsIn(from, start - 1).at(-1);
   return [before && before + 1, gapsIn(end + 1, to)[0]];
-}
-
-/** An edit that shortens the text by more than this ranks as a removal. */
-const REMOVAL_CHARS = 20;
-const MAX_SPELLING_CHARS = 400;
-
-const numbersIn = (pieces: readonly Piece[]): string =>
-  pieces
-    .flatMap(({ text, is }) => (is === 'date' ? text : (!is && text.match(/[\p{N}\p{Sc}%](?:[.,]?\p{N})*/gu)) || []))
-    .join();
-
-const lettersIn = (pieces: readonly Piece[]): string =>
-  textOfRuns(pieces)
-    .toLowerCase()
-    .replace(/[\s␣.,;:!?'"‘’“”]+/g, '');
-
-function rankOf(edit: readonly Piece[]): number {
-  const [old, now] = [edit.filter(({ mark }) => mark === 'removed'), edit.filter(({ mark }) => mark === 'added')];
-  const [was, is] = [lettersIn(old), lettersIn(now)];
-  const isReplacedOrBare = (was !== '' && is !== '') || !/\p{L}/u.test(was + is);
-  if (isReplacedOrBare && numbersIn(old) !== numbersIn(now)) return RANKS.number;
-  const isShortened = was.length - is.length > (is === '' ? 0 : REMOVAL_CHARS);
-  if (isShortened || edit.some((piece) => piece.is === 'strike')) return RANKS.removal;
-  if (edit.some((piece) => piece.is)) return RANKS.words;
-  return was === is || isRespelled(textOfRuns(old), textOfRuns(now)) ? RANKS.spelling : RANKS.words;
-}
-
-function isRespelled(before: string, after: string): boolean {
-  if (before.length + after.length > MAX_SPELLING_CHARS) return false;
-  const [old, now] = [before.split(/\s+/), after.split(/\s+/)];
-  return old.length === now.length && old.every((word, index) => isNear(word, now[index] ?? ''));
-}
-
-/** Short English words that differ at all, such as "not" and "now", are different words. */
-function isNear(one: string, other: string): boolean {
-  const maxEditLength = one.length > 3 ? 2 : Number(/[^ -~]/.test(one));
-  return one[0] === other[0] && diffArrays([...one], [...other], { maxEditLength }) !== undefined;
 }

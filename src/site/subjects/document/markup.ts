@@ -5,14 +5,17 @@ import { parseJson } from '../../../base/shared/http-answer';
 import { withFormatting } from '../../../clients/atlassian/formatting';
 import { fieldTree } from '../content/field-tree';
 import { type Element, elementsIn, isInline, ownText, serialize, type Tree, walk } from '../content/tree';
-import type { Run } from '../core/document';
+import type { LinkTarget, Run } from '../core/document';
 import { formatValue } from '../core/format-value';
 import { peopleIn, personToken } from '../core/person-token';
+import { pageIncludedBy } from './included-pages';
+import { linkTargetIn } from './link-target';
 
 /** What the rules add is kept out of the attributes, so that no page can imitate it. */
 export type ShownElement = Element & {
   readonly run?: Run;
   readonly href?: string;
+  readonly target?: LinkTarget;
   readonly box?: string;
   readonly format?: string;
   readonly isStruck?: boolean;
@@ -40,7 +43,8 @@ const node = (name: string, children: Tree, more?: Partial<ShownElement>): Shown
   ...more,
 });
 
-const run = (text: string, is: Run['is'], ref?: string): Element => node('span', [], { run: { text, is, ref } });
+const run = (text: string, is: Run['is'], ref?: string, target?: LinkTarget): Element =>
+  node('span', [], { run: { text, is, ref, target } });
 
 const named = (kind: string, name?: string): string => (name ? `[${kind}: ${name}]` : `[${kind}]`);
 
@@ -109,7 +113,26 @@ function macro(element: Element, name = ''): Tree {
   const kind = MACROS.get(name);
   const target = targetOf(settings) ?? parameter(element, 'key') ?? parameter(element, 'diagramName');
   const text = kind === undefined ? named('Embedded', name) : named(kind, target);
-  return [run(text, kind === 'File' ? 'file' : 'macro', hashOf([{ ...element, children: settings }])), ...body];
+  return [
+    run(
+      text,
+      kind === 'File' ? 'file' : 'macro',
+      hashOf([{ ...element, children: settings }]),
+      sourceOf(element, kind),
+    ),
+    ...body,
+  ];
+}
+
+/** The file or page that a macro shows. */
+function sourceOf(element: Element, kind: string | undefined): LinkTarget | undefined {
+  if (kind !== 'File') {
+    const page = pageIncludedBy(element);
+    return page?.title || page?.id ? page : undefined;
+  }
+  // A file of another page has that page in a second setting.
+  const [first, second] = elementsIn(element).flatMap((setting) => linkTargetIn([setting]) ?? []);
+  return first && { ...first, ...second };
 }
 
 function extension(element: Element): Tree {
@@ -146,14 +169,20 @@ function link({ children, attributes }: Element): Tree {
   const { 'ri:space-key': space, 'ri:content-id': id, 'ri:value': url } = target?.attributes ?? {};
   const name = url ?? (target && targetOf([target]));
   const href = [space, name ?? id, attributes['ac:anchor']].filter(Boolean).join(' › ');
-  return [node('span', body.length > 0 ? body : [name || href || '[This page]'], { href })];
+  const place = target ? linkTargetIn([target]) : {};
+  return [
+    node('span', body.length > 0 ? body : [name || href || '[This page]'], {
+      href,
+      target: place && { ...place, anchor: attributes['ac:anchor'] },
+    }),
+  ];
 }
 
 function file(element: Element, kind: string): Tree {
   const source = [{ ...element, children: element.children.filter(isResource) }];
   const name = element.attributes['ac:alt'] || element.attributes.alt || targetOf(source);
   const caption = contentOf(element).filter((each) => !isResource(each));
-  return [run(named(kind, name), 'file', hashOf(source)), ...caption];
+  return [run(named(kind, name), 'file', hashOf(source), linkTargetIn(source)), ...caption];
 }
 
 /** A stored copy has a checksum in place of the ID. */

@@ -1,5 +1,7 @@
 import { diffArrays } from 'diff';
 import { type Block, type Cell, type Document, textOfBlock } from '../core/document';
+import { partsAtBorders } from './borders';
+import { numberLengthOf } from './numbering';
 import { affordsSplitting, isWord, MAX_WORK, splitWords, type Work } from './words';
 
 /** A block that was removed, added, or is in both versions. */
@@ -14,6 +16,11 @@ type Blocks = { readonly removed: Document; readonly added: Document };
 
 /** The blocks that differ before the next one that stayed. */
 type Gap = Blocks & { readonly kept?: Pair };
+
+/** The blocks of each version that start with a running number. */
+type Numbered = readonly [before: ReadonlySet<Block>, after: ReadonlySet<Block>];
+
+type KeyOf = (block: Block) => string;
 
 const MAX_BLOCK_EDITS = 1_000;
 const MAX_CANDIDATES = 50;
@@ -34,9 +41,9 @@ export const blockKey = ({ cells }: Block): string => cells.map(cellKey).join('\
 const isListedFile = ({ kind, cells }: Block): boolean =>
   kind === 'item' && cells.every(({ runs }) => runs.length === 1 && runs[0]?.is === 'file');
 
-/** Lists every block of both versions once, in the order of the page. */
-export function matchBlocks(before: Document, after: Document, work: Work): readonly BlockMatch[] {
-  const gaps = gapsBetween(before, after, work);
+/** Lists every block of both versions once, whole or in parts, in the order of the page. */
+export function matchBlocks(before: Document, after: Document, numbered: Numbered, work: Work): readonly BlockMatch[] {
+  const gaps = gapsWithSameBorders(before, after, keyWithoutNumber(numbered), work);
   const all: Blocks = { removed: gaps.flatMap(({ removed }) => removed), added: gaps.flatMap(({ added }) => added) };
   /** Has both blocks of each pair as keys. */
   const pairs = new Map<Block, Pair>();
@@ -81,8 +88,35 @@ function inOrder({ removed, added }: Blocks, pairs: ReadonlyMap<Block, Pair>): r
   return [first, ...groups.values()].flat();
 }
 
-function gapsBetween(before: Document, after: Document, work: Work): readonly Gap[] {
-  const [oldPlaces, newPlaces] = keptPlaces(before.map(blockKey), after.map(blockKey), work);
+/** Gives a renumbered block the key that it had before, so that a new first row doesn't read as an edit of every row. */
+function keyWithoutNumber([before, after]: Numbered): KeyOf {
+  const [was, is] = [keysByWords(before), keysByWords(after)];
+  const earlier = new Map([...is].map(([words, key]) => [key, was.get(words)]));
+  return (block) => {
+    const key = blockKey(block);
+    return earlier.get(key) ?? key;
+  };
+}
+
+/** Leaves out the blocks that only their number tells apart, and those whose number leads to an amount. */
+function keysByWords(numbered: ReadonlySet<Block>): ReadonlyMap<string, string | undefined> {
+  const keys = new Map<string, string | undefined>();
+  for (const block of numbered) {
+    const words = textOfBlock(block).slice(numberLengthOf(block));
+    if (/^[^\p{L}\p{N}]*\p{L}/u.test(words)) keys.set(words, keys.has(words) ? undefined : blockKey(block));
+  }
+  return keys;
+}
+
+function gapsWithSameBorders(before: Document, after: Document, keyOf: KeyOf, work: Work): readonly Gap[] {
+  const gaps = gapsBetween(before, after, keyOf, work);
+  const parts = partsAtBorders(gaps);
+  const inParts = (blocks: Document) => blocks.flatMap((block) => parts.get(block) ?? block);
+  return parts.size === 0 ? gaps : gapsBetween(inParts(before), inParts(after), keyOf, work);
+}
+
+function gapsBetween(before: Document, after: Document, keyOf: KeyOf, work: Work): readonly Gap[] {
+  const [oldPlaces, newPlaces] = keptPlaces(before.map(keyOf), after.map(keyOf), work);
   return [...oldPlaces, before.length].map((oldEnd, index) => {
     const newEnd = newPlaces[index] ?? after.length;
     const [old, now] = [before[oldEnd], after[newEnd]];
@@ -126,7 +160,7 @@ function onlyPair({ removed, added }: Blocks): readonly Pair[] {
   return isOnly && old && now && old.kind === now.kind && now.kind !== 'row' ? [{ old, now }] : [];
 }
 
-function equalPairs({ removed, added }: Blocks, keyOf: (block: Block) => string): readonly Pair[] {
+function equalPairs({ removed, added }: Blocks, keyOf: KeyOf): readonly Pair[] {
   const waiting = new Map<string, Block[]>(added.map((now) => [keyOf(now), []]));
   for (const old of removed.toReversed()) waiting.get(keyOf(old))?.push(old);
   return added.flatMap((now) => {

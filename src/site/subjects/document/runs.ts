@@ -26,6 +26,7 @@ export function createRuns() {
   const spaceBetween = (one: Run, other: Run): Run => ({
     text: space || (one.is && other.is ? ' ' : ''),
     href: one.href === other.href ? one.href : undefined,
+    target: one.target === other.target ? one.target : undefined,
   });
 
   function add(run: Run, isStruck: boolean): void {

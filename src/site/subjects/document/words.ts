@@ -39,10 +39,12 @@ function* segmentsOf(text: string): Generator<string> {
 export const isWord = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
 
 export const marked = (runs: readonly Run[], mark: Piece['mark']): readonly Piece[] =>
-  runs.map(({ text, is, href }) => ({ text, is, href, mark }));
+  runs.map(({ text, is, href, target }) => ({ text, is, href, target, mark }));
 
 const tokensOf = (runs: readonly Run[]): Run[] =>
-  runs.flatMap((run) => (run.is ? run : splitWords(run.text).map((text): Run => ({ text, href: run.href }))));
+  runs.flatMap((run) =>
+    run.is ? run : splitWords(run.text).map((text): Run => ({ text, href: run.href, target: run.target })),
+  );
 
 const isSpace = ({ text }: Run): boolean => text.trim() === '';
 

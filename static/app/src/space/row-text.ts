@@ -1,4 +1,5 @@
 import type { SpaceRow } from '../../../../src/app/contract';
+import { finalAtLabel } from '../lists/final-at';
 import { joined, namesOf } from '../lists/names';
 import type { PeopleNames } from '../people/people';
 import { spaceTexts as texts } from '../texts/space';
@@ -27,9 +28,10 @@ export const peopleIn = ({ edit, open, stuck, ended, approved }: SpaceRow): read
   ...[open?.waitingFor, stuck?.deactivated, ended?.by, approved?.by].flatMap((each) => each ?? []),
 ];
 
-export function badgeOf({ state, open }: SpaceRow, people: Names): Badge {
+export function badgeOf({ state, open, finalAt }: SpaceRow, people: Names): Badge {
   const names = state === 'waiting' ? namesOf(open?.waitingFor ?? [], people) : '';
-  return { tone: TONES[state], label: names === '' ? texts.states[state] : texts.waitingFor(names) };
+  const label = finalAtLabel({ state, finalAt }) ?? texts.states[state];
+  return { tone: TONES[state], label: names === '' ? label : texts.waitingFor(names) };
 }
 
 /** The line below the state, which names its cause. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { shortLine, topLines } from '../../../../src/site/subjects/core/comparison/changed-lines';
+import { linesToStore } from '../../../../src/site/subjects/core/comparison/short-lines';
 import { withoutNames } from '../../../../src/site/subjects/core/person-token';
 import { compared, macro, mention, messageOf, p, table } from './given-document';
 
@@ -50,7 +50,7 @@ describe('a message', () => {
     const after = [file(2, 'plan.png'), file(4, 'offer b.pdf'), file(5, 'quote.pdf')];
 
     expect(messageOf(compared(before, after, 'Files'))).toBe(
-      'Files · Removed: offer a.pdf\nFiles · Added: offer b.pdf\nFiles: quote.pdf [added: (replaced)]',
+      'Files: quote.pdf [added: (replaced)]\nFiles · Removed: offer a.pdf\nFiles · Added: offer b.pdf',
     );
   });
 
@@ -72,19 +72,15 @@ describe('a message', () => {
     );
   });
 
-  it('keeps a line for a removal among many numbers', () => {
-    const lines = [4, 1, 0, 0, 0, 0, 0].map((rank) => ({ rank, where: '', pieces: [] }));
-
-    expect(topLines(lines).map((line) => lines.indexOf(line))).toEqual([2, 3, 4, 5, 1]);
-  });
-
   it.each(['word ', 'x', '😀', mention('a'.repeat(60))])('cuts %j, but not the change', (filler) => {
     const long = filler.repeat(150);
-    const comparison = edited(`<h1>${long}</h1><p>${long} <a href="${'a/'.repeat(300)}#">desk</a> ${long}</p>`);
+    const comparison = edited(
+      `<h1>${long}</h1><p>${long} <a href="${'a/'.repeat(300)}#">desk</a> ${long}</p>`.repeat(5),
+    );
 
     expect(messageOf(comparison)).toMatch(/150\] → .*450\]/);
     expect(withoutNames(messageOf(comparison))).not.toMatch(/~|a\]|\p{Surrogate}/u);
-    expect(JSON.stringify(comparison.lines.map(shortLine)).length).toBeLessThan(500);
+    expect(Buffer.byteLength(JSON.stringify(linesToStore(comparison.lines)))).toBeLessThan(2_048);
   });
 });
 

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { paragraphBlocks, partAt } from '../../../../src/messaging/blocks/parts';
 import { passageSpans } from '../../../../src/messaging/blocks/passages';
-import { shortLine, topLines } from '../../../../src/site/subjects/core/comparison/changed-lines';
+import { linesToStore } from '../../../../src/site/subjects/core/comparison/short-lines';
+import { topLines } from '../../../../src/site/subjects/core/comparison/top-lines';
 import type { Passage } from '../../../../src/site/subjects/core/document';
 import { doc, node, text } from '../content/given-content';
 import { compared, messageOf, p, tags } from './given-document';
@@ -90,7 +91,7 @@ describe.each(['storage', 'adf'] as const)('an edited document in the format %s'
       const comparison = compared(version('150', 'e'), version('450', ''));
 
       expect(messageOf(comparison)).toMatch(/\[removed: [^\]]*150.*\[added: [^\]]*450/s);
-      expect(JSON.stringify(topLines(comparison.lines).map(shortLine)).length).toBeLessThan(2_048);
+      expect(JSON.stringify(linesToStore(topLines(comparison.lines))).length).toBeLessThan(2_048);
     });
     fc.assert(property, RUNS);
   });

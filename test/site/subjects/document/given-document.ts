@@ -1,4 +1,6 @@
-import { plainPassage, shortLine, topLines } from '../../../../src/site/subjects/core/comparison/changed-lines';
+import { plainPassage } from '../../../../src/site/subjects/core/comparison/changed-lines';
+import { linesToStore } from '../../../../src/site/subjects/core/comparison/short-lines';
+import { topLines } from '../../../../src/site/subjects/core/comparison/top-lines';
 import type { Document } from '../../../../src/site/subjects/core/document';
 import { compare, type TextComparison } from '../../../../src/site/subjects/document/compare';
 import { documentOf } from '../../../../src/site/subjects/document/document';
@@ -13,7 +15,7 @@ export const compared = (before: unknown, after: unknown, field?: string): TextC
   compare(read(before), read(after), field);
 
 export const messageOf = ({ lines }: TextComparison): string =>
-  topLines(lines).map(shortLine).map(plainPassage).join('\n');
+  linesToStore(topLines(lines)).map(plainPassage).join('\n');
 
 export const tags = (name: string, ...contents: readonly string[]): string =>
   contents.map((each) => `<${name}>${each}</${name}>`).join('');
@@ -28,3 +30,9 @@ export const macro = (name: string, setting = '', body = ''): string =>
   `<ac:structured-macro ac:name="${name}"><ac:parameter ac:name="x">${setting}</ac:parameter>${body}</ac:structured-macro>`;
 
 export const mention = (id: string): string => `<ac:link><ri:user ri:account-id="${id}" /></ac:link>`;
+
+export const items = (...texts: readonly string[]): string => tags('ul', tags('li', ...texts));
+
+export const pageLink = (title: string): string => `<ac:link><ri:page ri:content-title="${title}" /></ac:link>`;
+
+export const picture = (name: string): string => `<ac:image><ri:attachment ri:filename="${name}" /></ac:image>`;

@@ -1,4 +1,5 @@
 import type { ApprovalRow, OpenProgress } from '../../../../../src/app/contract';
+import { finalAtLabel } from '../../lists/final-at';
 import { joined, namesOf } from '../../lists/names';
 import type { PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
@@ -42,10 +43,10 @@ function dayOf(at: number, now: number, date?: string): string {
 }
 
 /** Shows a warning instead of plain "approved" if the approval still counts but no one approved the current content. */
-export const stateOf = ({ state, change }: ApprovalRow): Badge =>
+export const stateOf = ({ state, change, finalAt }: ApprovalRow): Badge =>
   state === 'approved' && change !== undefined
     ? { tone: 'warning', label: texts.edited }
-    : { tone: TONES[state], label: texts.states[state] };
+    : { tone: TONES[state], label: finalAtLabel({ state, finalAt }) ?? texts.states[state] };
 
 /** Shows the state, or the due date if that is more informative. */
 export function badgeOf(row: ApprovalRow, now: number): Badge {

@@ -1,0 +1,175 @@
+/** Cuts a paragraph where the other version has a border, so that splitting or merging paragraphs marks no word. */
+
+import { diffArrays } from 'diff';
+import { type Block, type Document, type Run, textOfBlock, WORD } from '../core/document';
+import type { Work } from './words';
+
+/** Has its own budget, so that a large edit still has all the work that matching needs. */
+const MAX_BORDER_WORK = 1_000_000;
+const WORK_PER_CHAR = 4;
+const MAX_WORD_EDITS = 600;
+const MAX_TWIN_BLOCKS = 30;
+/** So many words in a row are no coincidence. */
+const SURE_WORDS = 8;
+
+type Paragraph = { readonly block: Block; readonly text: string; readonly words: Word[] };
+
+/** `index` counts the paragraph's words, and `start` and `end` its characters. */
+type Word = { readonly text: string; readonly paragraph: Paragraph } & Readonly<
+  Record<'index' | 'start' | 'end', number>
+>;
+
+type Side = 'old' | 'now';
+type KeptWord = Readonly<Record<Side, Word>>;
+
+/** The words that one old and one new paragraph share. */
+type Overlap = { readonly first: KeptWord; last: KeptWord; count: number; inARow: number; isSure: boolean };
+
+/** Blocks that differ, and the unchanged one after them. */
+type Stretch = { readonly removed: Document; readonly added: Document; readonly kept?: Readonly<Record<Side, Block>> };
+
+/** The parts of each block that has to be cut. */
+export function partsAtBorders(gaps: readonly Stretch[]): ReadonlyMap<Block, Document> {
+  const work: Work = { done: 0 };
+  return new Map(
+    withoutFalseEnds(gaps).flatMap(({ removed, added }) => {
+      const [old, now] = [removed.filter(isProse), added.filter(isProse)];
+      if (old.length * now.length < 2 || !affords(work, [...old, ...now])) return [];
+      const overlaps = overlapsIn(keptWords(old.flatMap(wordsOf), now.flatMap(wordsOf), work)).filter(isSameText);
+      return [...cutsOf(overlaps, 'old'), ...cutsOf(overlaps, 'now')].map(
+        ([paragraph, cuts]) => [paragraph.block, partsOf(paragraph, cuts)] as const,
+      );
+    }),
+  );
+}
+
+/** A sentence that occurs twice may only seem unchanged, because a split has made a paragraph of its twin. */
+function withoutFalseEnds(gaps: readonly Stretch[]): readonly Stretch[] {
+  const stretches: Stretch[] = [];
+  let [removed, added]: [Document, Document] = [[], []];
+  for (const { kept, ...gap } of gaps) {
+    [removed, added] = [removed.concat(gap.removed), added.concat(gap.added)];
+    if (removed.length + added.length === 0) continue;
+    if (kept && hasTwin(kept.now, [...removed, ...added])) {
+      [removed, added] = [removed.concat(kept.old), added.concat(kept.now)];
+    } else {
+      stretches.push({ removed, added });
+      [removed, added] = [[], []];
+    }
+  }
+  return stretches;
+}
+
+const hasTwin = (block: Block, others: Document): boolean =>
+  isProse(block) && others.length <= MAX_TWIN_BLOCKS && others.map(textOfBlock).join(' ').includes(textOfBlock(block));
+
+const isProse = ({ kind }: Block): boolean => kind === 'text' || kind === 'item';
+
+function affords(work: Work, blocks: Document): boolean {
+  const total = blocks.reduce((sum, block) => sum + textOfBlock(block).length * WORK_PER_CHAR, work.done);
+  if (total > MAX_BORDER_WORK) return false;
+  work.done = total;
+  return true;
+}
+
+function wordsOf(block: Block): readonly Word[] {
+  const paragraph: Paragraph = { block, text: textOfBlock(block), words: [] };
+  const { words } = paragraph;
+  let offset = 0;
+  for (const run of block.cells[0]?.runs ?? []) {
+    for (const { 0: text, index } of run.text.matchAll(run.is ? /.+/gs : WORD)) {
+      const start = offset + index;
+      words.push({ text: text.toLowerCase(), paragraph, index: words.length, start, end: start + text.length });
+    }
+    offset += run.text.length;
+  }
+  return words;
+}
+
+/** Compares the words as if there were no borders. Words that only one side has use up no edits. */
+function keptWords(before: readonly Word[], after: readonly Word[], work: Work): readonly KeptWord[] {
+  const [left, right] = [alsoIn(before, after), alsoIn(after, before)];
+  const comparator = (one: Word, other: Word) => ++work.done < MAX_BORDER_WORK && one.text === other.text;
+  const parts = diffArrays(left, right, { comparator, maxEditLength: MAX_WORD_EDITS });
+  if (parts === undefined) return [];
+  const edited = new Set(parts.flatMap(({ added, removed, value }) => (added || removed ? value : [])));
+  const kept = right.filter((word) => !edited.has(word));
+  return left
+    .filter((word) => !edited.has(word))
+    .flatMap((old, index) => (kept[index] ? { old, now: kept[index] } : []));
+}
+
+function alsoIn(words: readonly Word[], others: readonly Word[]): Word[] {
+  const known = new Set(others.map(({ text }) => text));
+  return words.filter(({ text }) => known.has(text));
+}
+
+function overlapsIn(kept: readonly KeptWord[]): readonly Overlap[] {
+  const overlaps: Overlap[] = [];
+  for (const word of kept) {
+    const { old, now } = word;
+    const open = overlaps.at(-1);
+    if (open?.last.old.paragraph !== old.paragraph || open.last.now.paragraph !== now.paragraph) {
+      overlaps.push({ first: word, last: word, count: 1, inARow: 1, isSure: false });
+      continue;
+    }
+    const isNext = old.index === open.last.old.index + 1 && now.index === open.last.now.index + 1;
+    open.inARow = isNext ? open.inARow + 1 : 1;
+    open.isSure ||= open.inARow >= SURE_WORDS;
+    open.count += 1;
+    open.last = word;
+  }
+  return overlaps;
+}
+
+/** Whether at least half of the words are the same where the two paragraphs lie side by side. */
+function isSameText({ first, last, count, isSure }: Overlap): boolean {
+  const wordsAfter = ({ paragraph, index }: Word) => paragraph.words.length - index - 1;
+  const before = Math.min(first.old.index, first.now.index);
+  const within = Math.max(last.old.index - first.old.index, last.now.index - first.now.index) + 1;
+  const after = Math.min(wordsAfter(last.old), wordsAfter(last.now));
+  return isSure || 2 * count >= before + within + after;
+}
+
+/** A paragraph that overlaps several others is cut between each two of them. */
+function cutsOf(overlaps: readonly Overlap[], side: Side): ReadonlyMap<Paragraph, readonly number[]> {
+  const cuts = new Map<Paragraph, number[]>();
+  for (const [index, { first }] of overlaps.entries()) {
+    const [from, to] = [overlaps[index - 1]?.last[side], first[side]];
+    if (from?.paragraph !== to.paragraph) continue;
+    const own = cuts.get(to.paragraph) ?? [];
+    own.push(cutBetween(from, to, to.index - first[side === 'old' ? 'now' : 'old'].index));
+    cuts.set(to.paragraph, own);
+  }
+  return cuts;
+}
+
+/** Prefers the start of a sentence, and then the word that is nearest to where the other paragraph starts. */
+function cutBetween(from: Word, to: Word, likeliest: number): number {
+  const { text, words } = to.paragraph;
+  const places = words.slice(from.index + 1, to.index + 1).map(({ index, start }) => {
+    const between = text.slice(words[index - 1]?.end, start);
+    // A quotation mark or a currency sign stays with the word after it.
+    const opening = /(?:(?<=\s)\S*|[\p{Ps}\p{Pi}]*)$/u.exec(between.slice(-10))?.[0] ?? '';
+    const startsSentence = /[.!?:;]\S?\s|[。！？]/.test(between);
+    return { at: start - opening.length, distance: Math.abs(index - likeliest) + (startsSentence ? 0 : words.length) };
+  });
+  return places.reduce((best, each) => (each.distance < best.distance ? each : best)).at;
+}
+
+const partsOf = ({ block, text }: Paragraph, cuts: readonly number[]): Document =>
+  [0, ...cuts].map((start, index) => {
+    const end = start + text.slice(start, cuts[index]).trimEnd().length;
+    return { ...block, isPart: true, cells: [{ runs: runsBetween(block, start, end) }] };
+  });
+
+function runsBetween({ cells }: Block, start: number, end: number): readonly Run[] {
+  const runs: Run[] = [];
+  let offset = 0;
+  for (const run of cells[0]?.runs ?? []) {
+    const text = run.text.slice(Math.max(0, start - offset), Math.max(0, end - offset));
+    if (text !== '') runs.push({ ...run, text });
+    offset += run.text.length;
+  }
+  return runs;
+}

@@ -1,0 +1,32 @@
+import { type Block, type Document, textOfRuns } from '../core/document';
+
+/** "3", "(3)", or "2.3". In a heading, also "Section 3" or "第3条". The groups are the last number and all before it. */
+const NUMBER = /^([(§#]? ?(?:\d+\.)*)(\d{1,3})(?![.,]?\d)/;
+const HEADING_NUMBER = /^(\D{0,12}(?:\d+\.)*)(\d{1,3})(?![.,]?\d)/;
+
+const numberOf = ({ kind, cells }: Block) =>
+  (kind === 'heading' ? HEADING_NUMBER : NUMBER).exec(textOfRuns(cells[0]?.runs.slice(0, 2) ?? []));
+
+/** How many characters the number at a block's start takes. */
+export const numberLengthOf = (block: Block): number => numberOf(block)?.[0].length ?? 0;
+
+/** The headings, paragraphs, and rows whose typed numbers count up. That tells them from amounts in any language. */
+export function numberedIn(document: Document): ReadonlySet<Block> {
+  const numbered = new Set<Block>();
+  const latest = new Map<string, { readonly block: Block; readonly number: number }>();
+  for (const block of document) {
+    const [, prefix, digits] = numberOf(block) ?? [];
+    if (prefix === undefined) continue;
+    const [series, number, isHeading] = [
+      [block.kind, block.level, prefix].join(),
+      Number(digits),
+      block.kind === 'heading',
+    ];
+    const before = latest.get(series);
+    if (before?.number === number - 1) numbered.add(before.block).add(block);
+    // A section may have only one subsection.
+    if (isHeading && number === 1 && /^[\d.]+$/.test(prefix)) numbered.add(block);
+    if (isHeading || number === 1 || numbered.has(block)) latest.set(series, { block, number });
+  }
+  return numbered;
+}
