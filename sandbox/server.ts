@@ -77,9 +77,11 @@ export async function serve({ port, sandbox, host, deps: { manifest }, changes, 
   app.get('/wiki/download/attachments/:page/:name', (c) =>
     c.text(`${c.req.param('name')}\n\nOn a real site, the file opens here. The sandbox keeps only its name.`),
   );
-  app.get('/wiki/pages/:action{(?:viewpage|diffpagesbyversion)\\.action}', (c) =>
-    c.redirect(`/#${placeOfPageUrl(c.req.url)}`),
-  );
+  app.get('/wiki/pages/:action{(?:viewpage|diffpagesbyversion)\\.action}', (c) => {
+    const named = sandbox.confluence.pages().find(({ title }) => title === c.req.query('title'));
+    const place = named ? `page-${named.id}` : placeOfPageUrl(c.req.url);
+    return place ? c.redirect(`/#${place}`) : c.text('This page was deleted, or never existed.', 404);
+  });
   app.all('/wiki/*', async (c) => {
     const request = forward(c, '', sandbox.world.site.url);
     return withoutPoints(await sandbox.confluence.fetch(request, callerOf(c)));

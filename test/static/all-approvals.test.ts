@@ -4,6 +4,7 @@ import { toDefinitionId } from '../../src/base/shared/brand';
 import { describeResults } from '../../static/app/src/all-approvals/bulk/result-text';
 import { runInChunks } from '../../static/app/src/all-approvals/bulk/run';
 import { formatAge, formatWait } from '../../static/app/src/all-approvals/duration';
+import { stateOf } from '../../static/app/src/all-approvals/list/row-text';
 import { headlineOf, rowsOf } from '../../static/app/src/all-approvals/times/rows';
 import { saveCsv } from '../../static/app/src/lists/export';
 import { bulkTexts } from '../../static/app/src/texts/all-approvals';
@@ -23,6 +24,12 @@ const row = (n: number): ApprovalRow => ({
   reassign: [],
 });
 const rows = (count: number) => Array.from({ length: count }, (_, n) => row(n));
+
+it('says when a row’s approval is final', () => {
+  const { label } = stateOf({ ...row(1), state: 'provisional', finalAt: Date.now() + MINUTE_MS });
+
+  expect(label).toMatch(/^Approved, final .*\d:\d\d/);
+});
 
 describe('the result of a bulk action', () => {
   const done = { outcome: 'done' } as const;

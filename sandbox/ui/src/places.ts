@@ -93,6 +93,8 @@ export function toLocal(url: string): string {
   if (key !== undefined) return hrefOf(key);
   const file = /\/secure\/attachment\/\d+\//.exec(url)?.[0];
   if (file !== undefined) return `${location.origin}${file}`;
+  const named = /\/wiki\/(?:download\/attachments\/|pages\/viewpage\.action\?spaceKey=).+/.exec(url)?.[0];
+  if (named !== undefined) return `${location.origin}${named}`;
   const page = placeOfPageUrl(url);
   return page === undefined ? url : hrefOf(page);
 }

@@ -17,7 +17,11 @@ it('shows a change once if its two baselines have cut it to different lengths', 
   await ask();
   await write(withRules('taxis', 'visas', 'gifts', 'tolls'));
 
-  expect(request().match(/(?<=Shown in part\nAbout )\w+/g)?.sort()).toEqual(['gifts', 'taxis', 'tolls', 'visas']);
+  expect(
+    request()
+      .match(/(?<=Shown in part\nAbout )\w+/g)
+      ?.sort(),
+  ).toEqual(['gifts', 'taxis', 'tolls', 'visas']);
   expect(request()).not.toContain('more change');
   expect(request().length).toBeLessThan(3_000);
 });

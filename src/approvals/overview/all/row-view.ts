@@ -44,7 +44,7 @@ export function toApprovalRow(approval: Approval, { subject, viewer, at }: Facts
     state,
     ...(approval.status === 'pending'
       ? { open: openProgressOf(approval), stuck: stuckReasonOf(approval) }
-      : { closed: closedSummaryOf(approval) }),
+      : { closed: closedSummaryOf(approval), finalAt: state === 'provisional' ? approval.finalAt : undefined }),
     change: changeOf(approval, subject.version),
     ...offersOf(approval, viewer, at),
   };

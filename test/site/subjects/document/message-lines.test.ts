@@ -1,5 +1,5 @@
-import { checksum } from '../../../../src/site/subjects/core/checksum';
 import { describe, expect, it } from 'vitest';
+import { checksum } from '../../../../src/site/subjects/core/checksum';
 import { checksumOfLine, plainPassage } from '../../../../src/site/subjects/core/comparison/changed-lines';
 import { linesToShow, linesToStore } from '../../../../src/site/subjects/core/comparison/short-lines';
 import { topLines } from '../../../../src/site/subjects/core/comparison/top-lines';
@@ -31,6 +31,7 @@ describe('the choice of five changes', () => {
     ['Japanese headings', (topic, n, shift) => tags('h2', `第${n + 1 + shift}条 ${topic}`)],
     ['clauses', (topic, n, shift) => p(`${2 + shift}.${n + 1} We pay for ${topic}.`)],
     ['references', (topic, n, shift) => p(`For ${topic}, see section ${n + shift}.`)],
+    ['relative links', (topic, _, shift) => p(`<a href="/${`${topic}${shift}-`.repeat(9)}">${topic}</a>`)],
     ['links', (topic, _, shift) => p(`<a href="https://a.example/${shift}/all/about/${topic}">${topic}</a>`)],
   ])('puts a new rule before edits of %s', (_, write) => {
     expect(among(write, '', p(RULE))[0]).toContain(RULE);

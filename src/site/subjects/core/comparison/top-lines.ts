@@ -54,14 +54,14 @@ function editOf({ where, rank, pieces }: ChangedLine): { readonly key: string; r
 
 const WEIGHED_WORD = new RegExp(`${PERSON_TOKEN.source}|\\[\\w+: [^\\]]{1,80}\\]|${WORD.source}`, 'gu');
 
-/** A person or a picture counts as one word, and a web address as none. */
+/** A person or a picture counts as one word, and an address as none. */
 const wordsIn = (pieces: readonly Piece[]): readonly string[] =>
   pieces
     .map(({ text }) => text)
     .join(' ')
     .slice(0, MAX_WEIGHED_CHARS)
     .toLowerCase()
-    .replace(/https?:\S+|['’]/g, '')
+    .replace(/(?:https?:|mailto:|(?<!\S)[/#])\S+|['’]/g, '')
     .match(WEIGHED_WORD) ?? [];
 
 function onlyIn(words: readonly string[], others: readonly string[]): readonly string[] {
