@@ -22,7 +22,10 @@ import {
 } from './view';
 
 type SignOffDeps = ReaderZoneDeps &
-  Pick<ApprovalServices, 'clock' | 'log' | 'confluence' | 'subjects' | 'approvals' | 'upkeep' | 'storedOn' | 'checkVersions'>;
+  Pick<
+    ApprovalServices,
+    'clock' | 'log' | 'confluence' | 'subjects' | 'approvals' | 'upkeep' | 'storedOn' | 'checkVersions'
+  >;
 
 type SignOffRequest = {
   readonly page: SubjectKey;

@@ -37,7 +37,7 @@ export function withQuestionAsFacts(message: MessageContent): MessageContent {
   const { requester = [], due = [] } = values;
   const asker = template.body.includes('{{requester}}') ? [phrase`Requested by ${requester}`] : [];
   const deadline = due.length > 0 ? [phrase`Due ${due}`] : [];
-  return { ...message, omitsDefaultBody: true, facts: [...facts, ...asker, ...deadline] };
+  return { ...message, template: { ...template, body: '' }, facts: [...facts, ...asker, ...deadline] };
 }
 
 /** Undefined if the card's sentence about the renewal says more than the date. */
