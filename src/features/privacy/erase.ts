@@ -7,7 +7,7 @@ import { parseJson } from '../../base/shared/http-answer';
 import { readOrThrow } from '../../base/shared/parse';
 import { toEvidenceWrite } from '../../messaging/delivery/history/evidence';
 import { createNotificationStore } from '../../messaging/delivery/store';
-import { namesOf, withoutMentioned } from '../../site/people/core/mentions';
+import { type NameToErase, namesOf, withoutMentioned } from '../../site/people/core/mentions';
 import { deleteCopies } from '../../site/subjects/earlier/copies';
 import type { Secret } from '../module';
 import { type Codes, mentionsClosedAccount, textsByClosedAccounts, withCodes } from './core/accounts';
@@ -91,7 +91,7 @@ async function eraseCopies(store: Store, record: string, origin: string, text: s
 }
 
 /** Erases the names of mentioned people from a record's audit entries and messages. */
-export async function eraseMentions(store: ErasingStore, record: string, names: readonly string[]): Promise<void> {
+export async function eraseMentions(store: ErasingStore, record: string, names: readonly NameToErase[]): Promise<void> {
   if (names.length === 0) return;
   const erase: Eraser = (row) => withoutMentioned(row, names);
   await eraseInAll(store, { entity: 'audit', prefix: `${record}#` }, erase);

@@ -6,13 +6,14 @@ import { accepted, openStory, PEOPLE, step } from '../../support/story';
 
 const PRIYA = PEOPLE.dev.accountId;
 
-type Words = { before?: string; name?: string; after?: string };
+type Words = { before?: string; name?: string; after?: string; colleague?: string };
 
-function documentOf({ before = 'Please ask ', name = '@Priya Nair', after = ' first.' }: Words) {
+function documentOf({ before = 'Please ask ', name = '@Priya Nair', after = ' first.', colleague }: Words) {
   const content = [
     { type: 'text', text: before },
     { type: 'mention', attrs: { id: PRIYA, text: name } },
     { type: 'text', text: after },
+    ...(colleague ? [{ type: 'mention', attrs: { id: PEOPLE.cleo.accountId, text: colleague } }] : []),
   ];
   return { type: 'doc', version: 1, content: [{ type: 'paragraph', content }] };
 }
@@ -40,6 +41,7 @@ async function ask(words: Words = {}, details?: readonly string[]) {
 it.each<[string, Words]>([
   ['a name', {}],
   ['a name with punctuation', { name: '@Priya (Ops) N.' }],
+  ['a name with quotation marks', { name: '@Priya "Pri" Nair' }],
   ['a name that an excerpt cuts', { before: 'Word '.repeat(38), after: ' first, and then the others.' }],
 ])('erases %s from an approved description, which stays approved', async (_, words) => {
   const story = await ask(words);
@@ -83,4 +85,11 @@ it.each(['before', 'after'])('erases the name from an older record whose panel o
   await story.sandbox.drain();
   if (when === 'before') await story.erase();
   expect(story.kept()).not.toMatch(new RegExp(`Priya|${PRIYA}`));
+});
+
+it('keeps the names of other people that start with the erased one', async () => {
+  const story = await ask({ name: '@Jos', after: ' and @José, or ', colleague: '@Jos Lee' });
+  accepted(await story.decide('ben', 'approve'));
+  await story.erase();
+  expect(JSON.stringify(story.audited())).toContain('Former user and @José, or @Jos Lee');
 });

@@ -1,4 +1,11 @@
-import { hasMentioned, type NamedMention, namesOf, withoutMentioned } from '../../../site/people/core/mentions';
+import {
+  hasName,
+  type NamedMention,
+  type NameToErase,
+  namesOf,
+  quotedTextOf,
+  withoutMentioned,
+} from '../../../site/people/core/mentions';
 import type { SubjectContent } from '../../../site/subjects/core/model';
 import type { Approval } from '../model';
 
@@ -9,27 +16,26 @@ export function withQuotedPeople(stored: Approval, content: Mentioned): Approval
   const { mentions = [], erased = [] } = content;
   if (mentions.length === 0) return stored;
   const approval = withoutMentioned(stored, missedByErasure(stored, content));
-  const json = JSON.stringify(approval);
+  const quoted = quotedTextOf(approval);
   const noted: NamedMention[] = [...(approval.mentions ?? [])];
   for (const { account, displayName } of mentions) {
     const isNoted = noted.some((each) => each.account === account && each.displayName === displayName);
     if (isNoted || erased.some((each) => each === account)) continue;
-    if (displayName && hasMentioned(json, displayName)) noted.push({ account, displayName });
+    const name = namesOf(mentions, [account]).find((each) => each.name === displayName);
+    if (name && hasName(quoted, name)) noted.push({ account, displayName });
   }
   return noted.length > (approval.mentions?.length ?? 0) ? { ...approval, mentions: noted } : approval;
 }
 
 /** An older record quotes names without their accounts, so only a read of the work item shows who was erased. */
-export const missedByErasure = (approval: Approval, { mentions, erased }: Mentioned): readonly string[] =>
-  namesOf(mentions, erased).filter(
-    (name) => JSON.stringify(withoutMentioned(approval, [name])) !== JSON.stringify(approval),
-  );
+export const missedByErasure = (approval: Approval, { mentions = [], erased }: Mentioned): readonly NameToErase[] =>
+  namesOf([...mentions, ...(approval.mentions ?? [])], erased).filter((name) => hasName(quotedTextOf(approval), name));
 
 /** The old and new names of people who were erased or renamed, which is not an edit. */
 export function unstableNames(
   { mentions: noted = [] }: Pick<Approval, 'mentions'>,
   { mentions = [], erased = [] }: Mentioned,
-): readonly string[] {
+): readonly NameToErase[] {
   const renamed = noted.filter((old) =>
     mentions.some((now) => now.account === old.account && now.displayName !== old.displayName),
   );
