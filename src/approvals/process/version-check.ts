@@ -41,11 +41,12 @@ export async function checkVersions(
   if (latest === undefined || furthest === undefined) return { onPage, checked: latest };
 
   const known = checkedVersionOf(furthest);
-  const count = await countDeleted(deps, furthest.subject.id, { known, latest }).catch(ignoreRefusal);
-  if (count === undefined) return { onPage };
-  if (count === 0) return { onPage, checked: latest };
+  const isDeleted = await isAnyDeleted(deps, furthest.subject.id, { known, latest }).catch(ignoreRefusal);
+  if (isDeleted === undefined) return { onPage };
+  if (!isDeleted) return { onPage, checked: latest };
+  const deletion = await readDeletion(deps, furthest.subject.id, { known, latest });
   // The furthest approval comes last, so that the next read finishes a run that was interrupted.
-  await inParallel(1, ordered, (stored) => recordDeletion(deps, stored, { known, latest, count }));
+  await inParallel(1, ordered, (stored) => recordDeletion(deps, stored, deletion));
   return { onPage: await deps.storedOn(furthest.subject), checked: latest };
 }
 
@@ -74,22 +75,28 @@ const byCheckedVersion = (onPage: OnPage): OnPage =>
   });
 
 /** Undefined if Baton can't tell, because the page is hidden from it. */
-async function countDeleted(
+async function isAnyDeleted(
   { confluence }: VersionCheckDeps,
   pageId: string,
-  { known, latest }: Omit<VersionDeletion, 'count'>,
-): Promise<number | undefined> {
-  if (known.number === 0 || isStillLatest(known, latest)) return 0;
+  { known, latest }: Pick<VersionDeletion, 'known' | 'latest'>,
+): Promise<boolean | undefined> {
+  if (known.number === 0 || isStillLatest(known, latest)) return false;
   // Ask even if the number has dropped, because the read may be older than the record.
   const createdAt = await confluence.pageVersionTime(pageId, known.number);
-  if (createdAt !== undefined && createdAt <= known.at) return 0;
-  if (createdAt === undefined && latest.number > known.number) return undefined;
+  if (createdAt !== undefined) return createdAt > known.at;
+  return latest.number > known.number ? undefined : true;
+}
 
-  const listed = latest.at <= known.at ? [] : await confluence.pageVersions(pageId, MAX_EDITORS);
-  const versions = [latest, ...listed.map((each) => ({ number: each.number, at: Date.parse(each.createdAt) }))];
+async function readDeletion(
+  { confluence }: VersionCheckDeps,
+  pageId: string,
+  { known, latest }: Pick<VersionDeletion, 'known' | 'latest'>,
+): Promise<VersionDeletion> {
+  const listed = (await confluence.pageVersions(pageId, MAX_EDITORS).catch(ignoreRefusal)) ?? [];
+  const remaining = [latest, ...listed.map((each) => ({ number: each.number, at: Date.parse(each.createdAt) }))];
   const lastKept =
-    versions.find(({ at }) => at <= known.at)?.number ?? Math.min(...versions.map(({ number }) => number)) - 1;
-  return Math.max(1, known.number - lastKept);
+    remaining.find(({ at }) => at <= known.at)?.number ?? Math.min(...remaining.map(({ number }) => number)) - 1;
+  return { known, latest, remaining, count: Math.max(1, known.number - lastKept) };
 }
 
 /** The command's ID keeps two reads from lowering the numbers twice for one deletion. */

@@ -145,3 +145,15 @@ describe('an edit that reuses a version’s number', () => {
     await expect(policy.decide('ben')).rejects.toThrow();
   });
 });
+
+it.each([1, 2])('goes on ignoring minor edits, and only those, after version %i is deleted', async (number) => {
+  const policy = await openApproved({ changes: { ignoreMinorEdits: true } });
+  await policy.edit('cleo', 200, { minor: true });
+  await policy.edit('cleo', 201, { minor: true });
+  deleteVersion(policy, number);
+  expect((await policy.newest()).outdated).toBe(false);
+  await policy.edit('cleo', 202, { minor: true });
+  expect((await policy.newest()).outdated).toBe(false);
+  await policy.edit('cleo', 900);
+  expect((await policy.newest()).outdated).toBe(true);
+});

@@ -1,3 +1,4 @@
+import type { Instant } from '../../../base/shared/brand';
 import { UNQUOTED } from '../../../site/subjects/core/changes';
 import type { ContentChange, Fingerprint, SubjectContent } from '../../../site/subjects/core/model';
 import { currentVersion } from '../approval';
@@ -16,8 +17,13 @@ export type VersionStamp = NonNullable<Approval['checkedVersion']>;
 /** The latest version, as any read of a page gives it. A work item has none. */
 export type ReadVersion = Pick<SubjectContent, 'version' | 'versionAt'>;
 
-/** `count` of the versions up to `known` are gone. */
-export type VersionDeletion = { readonly known: VersionStamp; readonly latest: VersionStamp; readonly count: number };
+/** `count` of the versions up to `known` are gone. `remaining` has the last few that are left, newest first. */
+export type VersionDeletion = {
+  readonly known: VersionStamp;
+  readonly latest: VersionStamp;
+  readonly count: number;
+  readonly remaining: readonly VersionStamp[];
+};
 
 export const toStamp = ({ version, versionAt }: ReadVersion): VersionStamp | undefined =>
   version === undefined || versionAt === undefined ? undefined : { number: version, at: versionAt };
@@ -49,9 +55,10 @@ export const needsVersionCheck = (approval: Approval, read: ReadVersion): boolea
 export function followDeletion(approval: Approval, deletion: VersionDeletion, sequence: number): ApprovalTransition {
   // An older record may have started after a deletion that no one noticed at the time.
   const isInOldNumbering = checkedVersionOf(approval).at <= deletion.known.at || approval.checkedVersion !== undefined;
-  const current = isInOldNumbering ? renumber(approval, deletion.count) : approval;
+  const current = isInOldNumbering ? renumber(approval, deletion) : approval;
   const { basis, changed, askedAgain, edits, baselines } = current;
-  const isLatest = isStillLatest({ ...checkedVersionOf(current), number: currentVersion(current) }, deletion.latest);
+  const lowestNumber = currentVersion(approval) - (isInOldNumbering ? deletion.count : 0);
+  const isLatest = isStillLatest({ ...checkedVersionOf(current), number: lowestNumber }, deletion.latest);
   const unlessLatest = (content: Fingerprint) => (isLatest ? content : withoutExcerpts(content));
   const next = {
     ...current,
@@ -65,22 +72,24 @@ export function followDeletion(approval: Approval, deletion: VersionDeletion, se
   return { next, events: [{ type: 'quotes.removed' }] };
 }
 
-/** Lowers the numbers after which a version counts as new. One that ends up too low only has a version read twice. */
-function renumber(approval: Approval, count: number): Approval {
-  const { basis, changed, unchangedIn, listing } = approval;
+/** Lowers the numbers after which a version counts as new. In doubt, a version counts as new again. */
+function renumber(approval: Approval, { count, remaining }: VersionDeletion): Approval {
+  const { basis, changed, unchangedIn, listing, askedAgain, startedAt } = approval;
   const lower = (number: number) => Math.max(0, number - count);
-  const lowered = (content: Fingerprint) => ({
-    ...content,
-    renumbered: lower(content.renumbered ?? content.version ?? 0),
-  });
+  const lowered = (content: Fingerprint, readAt: Instant) => {
+    const former = content.renumbered ?? content.version ?? 0;
+    // Content keeps its number if only later versions were deleted. Otherwise, it would count as a major edit of itself.
+    const found = remaining.find((each) => each.number <= former && each.at <= readAt);
+    return { ...content, renumbered: Math.max(lower(former), found?.number ?? 0) };
+  };
   const { number, at } = checkedVersionOf(approval);
   return {
     ...approval,
     checkedVersion: { number: lower(number), at },
     authorsKnownTo: lower(authorsKnownTo(approval)),
     unchangedIn: unchangedIn && lower(unchangedIn),
-    basis: lowered(basis),
-    changed: changed && { ...changed, content: changed.content && lowered(changed.content) },
+    basis: lowered(basis, askedAgain?.at ?? startedAt),
+    changed: changed && { ...changed, content: changed.content && lowered(changed.content, changed.at) },
     listing: listing && { ...listing, comparedVersion: undefined, sameTextIn: undefined },
   };
 }
