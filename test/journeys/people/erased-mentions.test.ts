@@ -50,7 +50,7 @@ it.each<[string, Words]>([
   await story.erase();
   expect(story.kept()).not.toContain('Priya');
   expect(JSON.stringify(story.audited())).toContain('Former user');
-  expect((await story.approval()).state).toBe('approved');
+  expect(await story.approval()).toMatchObject({ state: 'approved', outdated: false });
 
   await story.start('Order');
   expect(story.kept()).not.toMatch(new RegExp(`Priya|${PRIYA}|content.changed`));

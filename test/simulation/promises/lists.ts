@@ -122,7 +122,7 @@ function statePromises(line: SeenLine, facts: Facts): string[] {
   return isTrue ? [] : [`says "${line.headline}" and is ${state}`];
 }
 
-/** Once a step has closed, Undo states its time limit, because no message is updated as time passes. */
+/** Once a step has closed, Undo states its time limit. */
 function undoPromises(line: SeenLine, { poll, steps }: Facts): string[] {
   const hasUndo = line.buttons.includes('withdraw');
   const decided = steps.filter((step) => decisionsBy(line.handle, [step]).length > 0);
