@@ -31,7 +31,7 @@ import type { AssignmentQueries } from '../store/store';
 import { BUNDLE_PREFIX, createBundles, membersAt } from './bundles/bundles';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
-  queries: Pick<AssignmentQueries, 'byIds' | 'waitingIn'>;
+  queries: Pick<AssignmentQueries, 'byIds' | 'waitingIn' | 'offeredIn'>;
   rows: Pick<NotificationStore, 'inboxOf'>;
   pools: Pick<Pools, 'all'>;
 };

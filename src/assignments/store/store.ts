@@ -158,6 +158,11 @@ export function createAssignmentQueries(store: Store) {
     pageOf,
     due,
     waitingIn: (pool: string, most?: number): Promise<readonly StoredAssignment[]> => allIn('waiting', { pool }, most),
+    /** The index may still list work as waiting that was offered a moment ago. */
+    async offeredIn(pool: string, most: number): Promise<readonly StoredAssignment[]> {
+      const ids = await Promise.all([idsIn('offered', { pool }, most), idsIn('waiting', { pool }, most)]);
+      return (await byIds([...new Set(ids.flat())])).filter(({ state }) => listOf(state) === 'offered');
+    },
     /** Counts the work that waits under "not yet" for this pool. Undefined if there is none. */
     async notYetIn(pool: string): Promise<{ count: number; oldestSince: Instant; isCut: boolean } | undefined> {
       const found = await allIn('open', { pool: deferredKey(pool) }, MAX_COUNTED);

@@ -139,6 +139,24 @@ it('counts offers in the summary as Team load does', async () => {
   expect(desk.messages('lea').at(-1)?.text).toContain('the pool accepted 1 of 1 offer');
 });
 
+it.each([
+  ['an offer', { acceptMinutes: 240 }],
+  ['a suggestion', { mode: 'suggest' }],
+])('doesn’t say in the summary that nothing is waiting while %s is open', async (_what, rule) => {
+  const desk = await givenDesk({ startAt: berlin(15, '16:30'), pool: { hours: OFFICE_HOURS } });
+  await desk.story.editItem('SHOP-2', EVA, { assignee: { accountId: EVA } });
+  await desk.held();
+  await desk.rules([{ pool: desk.poolId, ...rule }]);
+  await desk.until(berlin(16, '08:55'));
+  await desk.report();
+
+  await desk.until(berlin(16, '10:30'));
+
+  expect(desk.messages('lea').map(({ text }) => text)).toContainEqual(
+    expect.stringMatching(/^Team summary.*1 work item waiting for an answer\./s),
+  );
+});
+
 describe('the warning about an SLA that ends on Monday at 15:00', () => {
   it.each([
     ['the whole pool begins at 9:00', '09:00', '09:00'],

@@ -11,13 +11,14 @@ export type UnroutedTally = { readonly count: number; readonly isCut: boolean };
 
 /** Tells a lead how much work is waiting in a pool. Says "nothing" only if `unrouted` rules out other work too. */
 export async function waitingText(
-  queries: Pick<AssignmentQueries, 'waitingIn'>,
+  queries: Pick<AssignmentQueries, 'waitingIn' | 'offeredIn'>,
   pool: string,
   { count, isCut }: UnroutedTally = { count: 0, isCut: true },
   leftOver: Phrase = [],
 ): Promise<Phrase> {
   const waiting = await queries.waitingIn(pool, MAX_COUNTED);
-  if (waiting.length === 0 && count === 0 && !isCut && leftOver.length === 0) return ['Nothing is waiting.'];
+  if (waiting.length === 0 && count === 0 && !isCut && leftOver.length === 0)
+    return offeredText(await queries.offeredIn(pool, MAX_COUNTED));
   const amount = `${isCut ? 'at least ' : ''}${plural(count, '# unassigned work item', '# unassigned work items')}`;
   return [...routedText(waiting), ...leftOver, ...(count === 0 ? [] : [` Baton isn’t routing ${amount}.`])];
 }
@@ -36,6 +37,11 @@ export async function leftOverText(
       : []),
     ...(overdue.count > 0 ? [` ${amount(overdue)} assigned and overdue.`] : []),
   ];
+}
+
+function offeredText(offered: readonly StoredAssignment[]): Phrase {
+  if (offered.length === 0) return ['Nothing is waiting.'];
+  return [`${offered.length >= MAX_COUNTED ? 'At least ' : ''}${workItems(offered.length)} waiting for an answer.`];
 }
 
 function routedText(waiting: readonly StoredAssignment[]): Phrase {

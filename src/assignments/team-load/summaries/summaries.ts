@@ -35,7 +35,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> &
     notify: Notify;
     directory: Pick<Directory, 'find'>;
     pools: Pick<Pools, 'all' | 'load'>;
-    queries: Pick<AssignmentQueries, 'waitingIn' | 'notYetIn' | 'overdueIn'>;
+    queries: Pick<AssignmentQueries, 'waitingIn' | 'offeredIn' | 'notYetIn' | 'overdueIn'>;
     metrics: Pick<Metrics, 'figures' | 'timeZoneOf'>;
     pageUrl: () => Promise<string>;
   };
