@@ -9,6 +9,9 @@ import {
 } from '../../static/app/src/approval/approvals';
 import { decisionBy, findTurn } from '../../static/app/src/approval/turns';
 import { arrangeCards } from '../../static/app/src/panel/card-order';
+import { approvalTexts } from '../../static/app/src/texts/approval';
+import { nameInDecision } from '../../static/app/src/texts/approval-names';
+import { dialogTexts } from '../../static/app/src/texts/dialog';
 import { approval, NOW, nothing, step } from './views';
 
 const ben = { id: 'ben', delegates: [], decision: { kind: 'vote', at: NOW, via: 'slack' } } as const;
@@ -127,4 +130,19 @@ describe('a vote with a moderator', () => {
     expect(findTurn(voteOf(ben, cleo))).toBeUndefined();
     expect(findTurn({ ...voteOf(ben), may: nothing })).toBeUndefined();
   });
+});
+
+it.each([
+  ['Direct request', true, ['Travel', 'You rejected “Travel”', 'Delete the request for “Travel”?']],
+  ['Review', undefined, ['Review', 'You rejected “Review”', 'Delete “Review”?']],
+] as const)('names a %s in dialogs and announcements', (definitionName, isDirect, expected) => {
+  const may = { ...nothing, resubmit: { step: 0 } };
+  const view = approval('a', { definitionName, isDirect, subjectTitle: 'Travel', may });
+  const turn = findTurn(view);
+
+  expect([
+    turn && nameInDecision(turn),
+    approvalTexts.done.reject(view),
+    dialogTexts.confirm.delete.title(view),
+  ]).toEqual(expected);
 });

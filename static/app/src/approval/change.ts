@@ -72,7 +72,7 @@ export function showChange(change: AppliedChange | undefined): void {
   void outdate(APPROVAL_QUERIES.filter((call) => change === undefined || call !== 'panel/watch'));
   if (change === undefined) return;
   const { type, approval } = change;
-  announce(approvalTexts.done[type](approval.definitionName, approval.isDirect));
+  announce(approvalTexts.done[type](approval));
   void reloadWatched('panel/watch', (view) => ({
     ...view,
     approvals:

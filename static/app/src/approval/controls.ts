@@ -87,13 +87,14 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
   }
 
   function forApproval(approval: ApprovalView, may = approval.may): readonly Control[] {
-    const { id: approvalId, definitionName, steps, keepsEarlier } = approval;
+    const { id: approvalId, definitionName, subjectTitle, isDirect, steps, keepsEarlier } = approval;
+    const names = { definitionName, subjectTitle, isDirect };
     const { closeVote } = may;
     const isOnlyStep = steps.length === 1 || undefined;
     const nameOf = (step: number): string => steps[step]?.name ?? '';
     const confirmed = (action: ConfirmableAction, isRequestAgain?: boolean): Control =>
       control(action.type, () =>
-        openDialog('confirm', { approvalId, definitionName, action, keepsEarlier, isRequestAgain }, finish),
+        openDialog('confirm', { approvalId, names, action, keepsEarlier, isRequestAgain }, finish),
       );
     const direct = (type: 'archive' | 'unarchive' | 'restart'): Control =>
       control(type, () => mutation.mutate({ call: 'approvals/act', approvalId, action: { type } }));
@@ -113,7 +114,7 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
     }
     const awaited = findTurn(approval)?.task.type;
     return [
-      may.resubmit && resubmit({ approvalId, subjectTitle: approval.subjectTitle, step: may.resubmit.step }),
+      may.resubmit && resubmit({ approvalId, subjectTitle, step: may.resubmit.step }),
       closeVote &&
         control('close-vote', () =>
           openDialog('close-vote', { ...closeVote, approvalId, stepName: nameOf(closeVote.step), isOnlyStep }, finish),
@@ -126,7 +127,7 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
         ...withApproval('move-due-date'),
         ...(!approval.isDirect && { label: texts.extendDueDate }),
       },
-      control('history', () => openDialog('history', { approvalId, definitionName })),
+      control('history', () => openDialog('history', { approvalId, names })),
       ...(['archive', 'unarchive'] as const).filter((type) => may[type]).map(direct),
       may.restart && restart(),
       ...(['cancel', 'delete'] as const).filter((type) => may[type]).map((type) => confirmed({ type })),

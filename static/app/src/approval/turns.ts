@@ -15,7 +15,7 @@ export type ShownDecisionKind = DecisionView['kind'];
 /** The action that an approval needs from the viewer, as the page displayed it. The panel omits `subject`. */
 export type ApproverTurn = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'step' | 'stepName' | 'task'> &
   Partial<Pick<InboxEntry, 'subject' | 'fields' | 'isOnlyStep'>> &
-  Pick<ApprovalView, 'subjectTitle'>;
+  Pick<ApprovalView, 'subjectTitle' | 'isDirect'>;
 
 export const titleOf = ({ kind, key, title }: InboxEntry['subject']): string =>
   kind === 'work-item' ? `${key} ${title}`.trim() : title;
@@ -28,6 +28,7 @@ export function findTurn(approval: ApprovalView): ApproverTurn | undefined {
     approvalId,
     definitionName,
     subjectTitle: approval.subjectTitle,
+    isDirect: approval.isDirect,
     isOnlyStep: steps.length === 1 || undefined,
     step,
     stepName: steps[step]?.name ?? '',

@@ -26,7 +26,7 @@ const toAction = ({ step, from }: ApproverSlot, who: string, reason: string, ask
 
 /** Adds or replaces an approver. */
 export function ApproverDialog({ type, approval, close }: DialogProps<'approver'>): ReactElement {
-  const { id: approvalId, definitionName, steps, may } = approval;
+  const { id: approvalId, steps, may } = approval;
   const seats: readonly ApproverSlot[] = type === 'reassign' ? may.reassign : may.addTo.map((step) => ({ step }));
   const { nameOf } = usePeople(seats.map(({ from }) => from));
   const [index, setIndex] = useState(seats.length === 1 ? 0 : -1);
@@ -56,7 +56,7 @@ export function ApproverDialog({ type, approval, close }: DialogProps<'approver'
 
   return (
     <DialogForm
-      title={texts.approver.titles[type](definitionName)}
+      title={texts.approver.titles[type](approval)}
       confirm={isConfirming ? texts.secondStep.confirm : approvalTexts.buttons[type]}
       isSending={mutation.isPending}
       send={send}

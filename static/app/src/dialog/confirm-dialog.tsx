@@ -12,7 +12,7 @@ const MAX_REASON_CHARS = 500;
 
 export function ConfirmDialog({
   approvalId,
-  definitionName,
+  names,
   action,
   keepsEarlier,
   isRequestAgain,
@@ -26,7 +26,7 @@ export function ConfirmDialog({
     mutation.mutate({ call: 'approvals/act', approvalId, action: takesReason ? { ...action, reason } : action });
   return (
     <DialogForm
-      title={title(definitionName)}
+      title={title(names)}
       confirm={isRequestAgain ? approvalTexts.requestAgain : approvalTexts.buttons[action.type]}
       cancel={action.type === 'cancel' ? texts.keep : undefined}
       appearance={APPEARANCES[action.type]}

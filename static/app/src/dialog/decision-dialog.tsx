@@ -6,6 +6,7 @@ import { ShownChange } from '../approval/shown-change';
 import { type ApproverTurn, type ShownDecisionKind, titleOf } from '../approval/turns';
 import { usePeople } from '../people/people';
 import { approvalTexts } from '../texts/approval';
+import { nameInDecision } from '../texts/approval-names';
 import { dialogTexts } from '../texts/dialog';
 import { formatInstant } from '../ui/dates';
 import { type Fact, Facts } from '../ui/facts';
@@ -54,7 +55,7 @@ function Audience({ isPublic, customer }: { isPublic?: boolean; customer?: strin
 }
 
 export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: DialogProps<'decide'>): ReactElement {
-  const { approvalId, definitionName, step, subject, seen } = turn;
+  const { approvalId, step, subject, seen } = turn;
   const [comment, setComment] = useState(draft);
   const [options, setOptions] = useState<readonly number[]>([]);
   const [wasSubmitted, setSubmitted] = useState(false);
@@ -88,7 +89,7 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
   }
 
   const { change } = task;
-  const { effect, ...heading } = wordsOf(kind, change, subject === undefined ? definitionName : titleOf(subject));
+  const { effect, ...heading } = wordsOf(kind, change, subject === undefined ? nameInDecision(turn) : titleOf(subject));
   const appearance = kind === 'reject' ? 'danger' : 'primary';
   const button = isStale
     ? { confirm: texts.backToRead, send: leave }

@@ -9,11 +9,12 @@ import type {
 import type { AppliedChange } from '../approval/change';
 import type { ApproverTurn, ShownDecisionKind } from '../approval/turns';
 import type { ActionForm } from '../assignment/view';
+import type { ApprovalNames } from '../texts/approval-names';
 import type { Fact } from '../ui/facts';
 
 export type ConfirmableAction = Extract<ApprovalAction, { type: 'remind' | 'restart' | 'cancel' | 'delete' }>;
 
-type ApprovalRef = Pick<ApproverTurn, 'approvalId' | 'definitionName'>;
+type ApprovalRef = { approvalId: string; names: ApprovalNames };
 
 /**
  * The input and result of each dialog. Both must be serializable as JSON. A dialog acts on the data that the viewer saw

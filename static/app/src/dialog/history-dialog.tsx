@@ -4,8 +4,8 @@ import { dialogTexts as texts } from '../texts/dialog';
 import { DialogForm } from './dialog-form';
 import type { DialogProps } from './dialogs';
 
-export const HistoryDialog = ({ approvalId, definitionName, close }: DialogProps<'history'>): ReactElement => (
-  <DialogForm title={texts.history(definitionName)} cancel={texts.close} close={close}>
+export const HistoryDialog = ({ approvalId, names, close }: DialogProps<'history'>): ReactElement => (
+  <DialogForm title={texts.history(names)} cancel={texts.close} close={close}>
     <History approvalId={approvalId} />
   </DialogForm>
 );

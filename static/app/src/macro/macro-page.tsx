@@ -62,7 +62,7 @@ function Published({ content }: { content: Content }): ReactElement {
 const reload = (): void => void reloadWatched(CALL);
 
 function finish(change: AppliedChange | undefined): void {
-  if (change) announce(approvalTexts.done[change.type](change.approval.definitionName, change.approval.isDirect));
+  if (change) announce(approvalTexts.done[change.type](change.approval));
   reload();
 }
 

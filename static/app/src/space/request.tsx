@@ -14,7 +14,7 @@ export function requestApproval({ page, definitionId, onRequested }: Props): voi
     // The viewer chose to see a running approval instead.
     if (result.change === undefined) return void openTab(page.url);
     const { definitionName, isDirect } = result.change.approval;
-    announce(approvalTexts.done.start(definitionName, isDirect));
+    announce(approvalTexts.done.start({ definitionName, isDirect }));
     onRequested();
   });
 }

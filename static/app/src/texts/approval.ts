@@ -1,3 +1,4 @@
+import { type ApprovalNames, nameInDecision, theApproval } from './approval-names';
 import { headingTexts } from './heading';
 import { plural } from './plural';
 
@@ -100,27 +101,28 @@ export const approvalTexts = {
     send: 'Send answer',
   },
   done: {
-    answer: (name: string) => `You answered a question about “${name}”`,
-    approve: (name: string) => `You approved “${name}”`,
-    reject: (name: string) => `You rejected “${name}”`,
-    'request-changes': (name: string) => `You requested changes to “${name}”`,
-    abstain: (name: string) => `You abstained from “${name}”`,
-    vote: (name: string) => `You voted on “${name}”`,
-    undo: (name: string) => `Your decision on “${name}” is undone`,
-    start: (name: string, isDirect?: boolean) => (isDirect ? 'You requested approval' : `“${name}” has started`),
-    cancel: (name: string) => `You cancelled “${name}”`,
+    answer: (names: ApprovalNames) => `You answered a question about “${nameInDecision(names)}”`,
+    approve: (names: ApprovalNames) => `You approved “${nameInDecision(names)}”`,
+    reject: (names: ApprovalNames) => `You rejected “${nameInDecision(names)}”`,
+    'request-changes': (names: ApprovalNames) => `You requested changes to “${nameInDecision(names)}”`,
+    abstain: (names: ApprovalNames) => `You abstained from “${nameInDecision(names)}”`,
+    vote: (names: ApprovalNames) => `You voted on “${nameInDecision(names)}”`,
+    undo: (names: ApprovalNames) => `Your decision on “${nameInDecision(names)}” is undone`,
+    start: ({ definitionName, isDirect }: ApprovalNames) =>
+      isDirect ? 'You requested approval' : `“${definitionName}” has started`,
+    cancel: (names: ApprovalNames) => `You cancelled ${theApproval(names)}`,
     restart: () => 'You requested approval again',
     retry: () => 'Baton is trying again, and will tell you if it fails',
     resubmit: () => 'You submitted it again',
-    reassign: (name: string) => `You reassigned “${name}”`,
-    'add-approver': (name: string) => `You added an approver to “${name}”`,
-    'remove-approver': (name: string) => `You removed an approver from “${name}”`,
-    'move-due-date': (name: string) => `You changed the due date of “${name}”`,
-    remind: (name: string) => `You sent a reminder of “${name}”`,
-    'close-vote': (name: string) => `You closed the vote on “${name}”`,
-    archive: (name: string) => `You archived “${name}”`,
-    unarchive: (name: string) => `You restored “${name}”`,
-    delete: (name: string) => `You deleted “${name}”`,
+    reassign: (names: ApprovalNames) => `You reassigned ${theApproval(names)}`,
+    'add-approver': (names: ApprovalNames) => `You added an approver to ${theApproval(names)}`,
+    'remove-approver': (names: ApprovalNames) => `You removed an approver from ${theApproval(names)}`,
+    'move-due-date': (names: ApprovalNames) => `You changed the due date of ${theApproval(names)}`,
+    remind: (names: ApprovalNames) => `You sent a reminder of ${theApproval(names)}`,
+    'close-vote': (names: ApprovalNames) => `You closed the vote on “${nameInDecision(names)}”`,
+    archive: (names: ApprovalNames) => `You archived ${theApproval(names)}`,
+    unarchive: (names: ApprovalNames) => `You restored ${theApproval(names)}`,
+    delete: (names: ApprovalNames) => `You deleted ${theApproval(names)}`,
   },
 };
 

@@ -1,10 +1,11 @@
 import { stepFact } from '../../../../src/base/shared/steps/step-names';
+import { type ApprovalNames, theApproval } from './approval-names';
 import { plural } from './plural';
 
 export const dialogTexts = {
   cancel: 'Cancel',
   close: 'Close',
-  history: (name: string) => `History of “${name}”`,
+  history: (names: ApprovalNames) => `History of ${theApproval(names)}`,
 
   decide: {
     ends: (date: string, count: number) =>
@@ -53,20 +54,20 @@ export const dialogTexts = {
 
   confirm: {
     remind: {
-      title: (name: string) => `Send a reminder of “${name}”?`,
+      title: (names: ApprovalNames) => `Send a reminder of ${theApproval(names)}?`,
       effect: 'Reminds everyone who hasn’t decided.',
     },
     restart: {
-      title: (name: string) => `Restart “${name}”?`,
+      title: (names: ApprovalNames) => `Restart ${theApproval(names)}?`,
       effect:
         'A new approval asks everyone about the content as it is now. If this one is still open, it’s cancelled. An admin’s removals and extensions don’t carry over.',
     },
     cancel: {
-      title: (name: string) => `Cancel “${name}”?`,
+      title: (names: ApprovalNames) => `Cancel ${theApproval(names)}?`,
       effect: 'The approvers can no longer decide. You can request approval again later.',
     },
     delete: {
-      title: (name: string) => `Delete “${name}”?`,
+      title: (names: ApprovalNames) => `Delete ${theApproval(names)}?`,
       effect: 'This can’t be undone. Admins can still see its history.',
     },
   },
@@ -80,8 +81,8 @@ export const dialogTexts = {
 
   approver: {
     titles: {
-      reassign: (name: string) => `Reassign “${name}”`,
-      'add-approver': (name: string) => `Add an approver to “${name}”`,
+      reassign: (names: ApprovalNames) => `Reassign ${theApproval(names)}`,
+      'add-approver': (names: ApprovalNames) => `Add an approver to ${theApproval(names)}`,
     },
     place: { reassign: 'Instead of', 'add-approver': 'Step' },
     inStep: (name: string, step: string) => `${name} in “${step}”`,
