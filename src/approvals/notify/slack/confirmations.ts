@@ -60,11 +60,17 @@ function consequencesOf(kind: DecisionKind, context: AnswerContext): readonly st
 
   const reached = approval.steps.find(({ status }) => status === 'resolving');
   return [
-    ...(kind === 'reject' ? ['The approval goes on, because others can still approve.'] : []),
+    ...(kind === 'reject' ? [goesOnText(step)] : []),
     ...(reached ? [`Next step: ${escapeMrkdwn(reached.name, 80)}.`] : []),
     ...(hasUndo ? undoLimit(context) : []),
   ];
 }
+
+/** A rejection can also leave its step stuck, or be the last answer that the step needed to pass. */
+const goesOnText = (step: Step | undefined): string =>
+  step?.status === 'open' && step.deadlock === undefined
+    ? 'The approval goes on, because others can still approve.'
+    : 'Your rejection doesn’t end the approval.';
 
 /** Only a decision that has closed its step has a time limit. */
 function undoLimit({ approval, step: index, by }: ClickContext): readonly string[] {

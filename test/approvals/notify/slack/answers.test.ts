@@ -82,6 +82,21 @@ describe('the answer to a decision', () => {
     expect(doneIn(ended)).toContain(`It’s final at <!date^${(START + 600_000) / 1_000}^`);
   });
 
+  it.each([
+    ['has passed', { type: 'all-responded' }],
+    ['is stuck', { type: 'number', pass: 2, fail: 2 }],
+  ] as const)('promises no other approvals after a rejection in a step that %s', (_state, quorum) => {
+    const approval = approvalAfter(
+      [userStep([BEN, CLEO], { quorum }), userStep([CLEO])],
+      { type: 'decide', by: CLEO, kind: 'approve', via: 'slack' },
+      { type: 'decide', by: BEN, kind: 'reject', via: 'slack' },
+    );
+
+    expect(words(doneText({ type: 'decide', kind: 'reject' }, { approval, step: 0, by: BEN }))).toMatch(
+      /^You rejected OPS-1\. Your rejection doesn’t end the approval\./,
+    );
+  });
+
   it('names the next step while its approvers are looked up', () => {
     const next = approvalAfter(
       [userStep([BEN]), step({ name: 'The <board>', asks: { type: 'group', groups: [{ id: 'g', name: 'board' }] } })],
