@@ -91,8 +91,7 @@ function readList(
   return { ...seen, title: message.text.split('\n')[0] ?? '', row, lines };
 }
 
-/** The state that follows the link, in bold. An open line has none. */
-/** "Changed" is the only bold word of an open line. */
+/** The state that follows the link, in bold. An open line has none, but may have the mark "Changed". */
 const headlineOf = ({ text }: LineBlock): string => /^<[^>]*> · \*(?!Changed\*)(.+)\*/.exec(text.text)?.[1] ?? '';
 
 const asMessage = (block: LineBlock): string =>

@@ -68,6 +68,7 @@ it.each<[string, () => Promise<unknown>]>([
   await press('withdraw', answer());
 
   expect([await state(), answers().map(actionsOf)]).toEqual(['approved', [[]]]);
+  expect(wordsOf(answer())).not.toMatch(/^You approved|is undone/);
 });
 
 it('undoes a decision in the dialog that the post has opened', async () => {
