@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { berlin, OFFICE_HOURS } from '../../support/help-desk';
 import { ofType } from '../../support/service-desk';
 import { wordsOf } from '../../support/slack-reading';
-import { ACCEPT, ANA, BERT, DECLINE, EVA, givenDesk, LEA } from './given-desk';
+import { ACCEPT, ANA, BERT, CHLOE, DECLINE, EVA, givenDesk, LEA } from './given-desk';
 import { FRIDAY, givenShifts, MONDAY, shift } from './given-shifts';
 
 type Desk = Awaited<ReturnType<typeof givenShifts>>;
@@ -177,5 +177,28 @@ describe('the warning about an SLA that ends on Monday at 15:00', () => {
 
     expect(readBy(desk, 'ana')).toMatch(/^SLA at risk/);
     expect(desk.count('ana', 'bert', 'lea')).toEqual([2, 0, 0]);
+  });
+
+  const peopleWith = (anaBegins: string) => [
+    { id: ANA, hours: shift(anaBegins, '17:00') },
+    { id: BERT, hours: shift('06:00', '17:00') },
+    { id: CHLOE, hours: shift('14:30', '17:00') },
+  ];
+
+  it.each<[string, (desk: Desk, id: string) => Promise<unknown>]>([
+    ['her shift is moved', (desk) => desk.pool({ people: peopleWith('14:30'), hours: OFFICE_HOURS }, desk.support)],
+    ['the work goes to the late shift', (desk, id) => desk.after(desk.sandbox.jira.assign(id, CHLOE, LEA))],
+  ])('stops waiting for her, and a colleague at work is asked, if %s', async (_what, change) => {
+    const pool = { people: peopleWith('09:00'), hours: OFFICE_HOURS };
+    const desk = await givenShifts({ at: berlin(FRIDAY, '15:00'), pool });
+    const id = await desk.held(ofType('hardware'));
+    desk.sandbox.clock.advance(berlin(MONDAY - 1, '20:55') - desk.sandbox.clock.now());
+    await desk.until(berlin(MONDAY, '08:50'));
+    expect(desk.count('ana', 'bert')).toEqual([1, 0]);
+
+    await change(desk, id);
+    await desk.until(berlin(MONDAY, '09:05'));
+
+    expect(desk.asked(id)).toBe('bert');
   });
 });

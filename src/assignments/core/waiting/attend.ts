@@ -103,9 +103,16 @@ function warningTime({ next, at }: AssignmentTransition, { warning, duty }: Watc
 }
 
 /** Once a warning waits for the holder, it is no reason to ask a colleague whose shift begins earlier. */
-function deferWarning(t: AssignmentTransition, { warning }: WatchedWork): AssignmentTransition {
-  if (warning === undefined || warning.at > t.at || isHandled(t.next, warning)) return t;
-  return setAttention(t, { handled: [...(t.next.attention?.handled ?? []), warning.key] });
+function deferWarning(t: AssignmentTransition, held: WatchedWork): AssignmentTransition {
+  const missed = missedWarning(t, held);
+  return missed === undefined ? t : setAttention(t, { handled: [...(t.next.attention?.handled ?? []), missed.key] });
+}
+
+/** An unhandled warning that finds the holder off duty. Its key has their return, so it counts anew if that moves. */
+function missedWarning({ next, at }: AssignmentTransition, { warning, duty }: WatchedWork): DueTime | undefined {
+  if (warning === undefined || warning.at > at || isHandled(next, warning) || duty(at).isOn) return undefined;
+  const missed = { ...warning, key: `${warning.key} until ${afterDuty(duty, at, 0)}` };
+  return isHandled(next, missed) ? undefined : missed;
 }
 
 function watchedWork({ next, at }: AssignmentTransition, roster: Roster): WatchedWork | undefined {
@@ -164,14 +171,13 @@ function reviewHandled(t: AssignmentTransition, held: WatchedWork): AssignmentTr
 
 /** When to look for someone to take over. */
 function reliefTime(t: AssignmentTransition, held: WatchedWork, today: AttentionContext): Instant {
-  const { duty, dues, warning } = held;
+  const { duty, dues } = held;
   // The lead is already choosing who continues.
   if (t.next.escalation?.because === 'holder-gone') return NEVER;
   const dueAt = Math.min(NEVER, ...dues.filter((due) => !isHandled(t.next, due)).map(({ at }) => at));
   if (dueAt > t.at && isVolunteering(t, held)) return dueAt;
-  const missesWarning = warning && warning.at <= t.at && !isHandled(t.next, warning) && !duty(t.at).isOn;
   const unattendedAt = dueAt === NEVER ? NEVER : leavesForGoodAt(duty, t.at, dueAt);
-  if (unattendedAt > t.at && !missesWarning) return unattendedAt;
+  if (unattendedAt > t.at && missedWarning(t, held) === undefined) return unattendedAt;
   const { item, match } = today;
   if (item === undefined) return t.at;
   return match === undefined || match.rule.mode === 'shadow' ? NEVER : helpTime(t, match, today);
