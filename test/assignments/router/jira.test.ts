@@ -93,6 +93,9 @@ describe('writing the assignee', () => {
       expect.stringMatching(new RegExp(`couldn’t be assigned in SHOP.*${next}.*“Assignable user”.*${said}`, 's')),
     ]);
     expect(JSON.stringify(desk.audit(id))).not.toContain('Ana');
+
+    await desk.after(desk.jira.close(id, EVA));
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Resolved/)]);
   });
 
   it('tells the person who released a work item that Jira kept the assignee', async () => {
@@ -106,6 +109,9 @@ describe('writing the assignee', () => {
     expect(desk.story.messages('ada').map(({ text }) => text)).toEqual([
       expect.stringMatching(/^Assignee not removed.*stayed with Ana.*Choose another/s),
     ]);
+
+    await desk.after(desk.jira.close(id, ANA));
+    expect(desk.story.messages('ada').map(({ text }) => text)).toEqual([expect.stringMatching(/^Resolved/)]);
   });
 
   it('tells the lead about a refusal with an unexpected status', async () => {

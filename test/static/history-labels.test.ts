@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import type { NotificationView } from '../../src/app/contract';
+import { noticeTypeOf as approvalNotice } from '../../src/approvals/notify/notices';
+import { noticeTypeOf as workNotice } from '../../src/assignments/notify/notices';
+import { noticeTypeOf as onCallNotice } from '../../src/assignments/on-call/notify/notices';
+import { CLOSING_EMAIL } from '../../src/messaging/core/model';
+import { recipientLabel, shortTypeOf } from '../../static/app/src/settings/history/labels';
+
+const ROW: NotificationView = {
+  key: 'row-1',
+  createdAt: 0,
+  kind: 'notice',
+  surface: 'email',
+  status: 'sent',
+  attempts: 1,
+  subject: 'SHOP-1',
+  approvalId: 'approval-1',
+};
+
+it.each<[string, Partial<NotificationView>]>([
+  ['Comment', { surface: 'comment' }],
+  ['Property', { surface: 'property' }],
+  ['Change', { surface: 'change' }],
+  ['#team', { surface: 'slack-channel', channel: 'team' }],
+  ['Ben Castle', { recipient: 'ben' }],
+])('names the destination "%s"', (label, row) => {
+  expect(recipientLabel({ ...ROW, ...row }, () => 'Ben Castle')).toBe(label);
+});
+
+it.each<[string, Partial<NotificationView>]>([
+  ['an approval', { topic: approvalNotice({ topic: CLOSING_EMAIL })?.label }],
+  ['an offer', { label: workNotice({ topic: CLOSING_EMAIL })?.label }],
+  ['a swap', { label: onCallNotice({ topic: CLOSING_EMAIL })?.label }],
+])('calls the closing email of %s "Request closed"', (_what, row) => {
+  expect(shortTypeOf({ ...ROW, ...row })).toBe('Request closed');
+});
