@@ -9,6 +9,8 @@ const MAX_BORDER_WORK = 1_000_000;
 const WORK_PER_CHAR = 4;
 const MAX_WORD_EDITS = 600;
 const MAX_TWIN_BLOCKS = 30;
+/** Each part takes a pass over its whole paragraph. */
+const MAX_CUTS_PER_PARAGRAPH = 100;
 /** So many words in a row are no coincidence. */
 const SURE_WORDS = 8;
 
@@ -36,9 +38,9 @@ export function partsAtBorders(gaps: readonly Stretch[]): ReadonlyMap<Block, Doc
       const [old, now] = [removed.filter(isProse), added.filter(isProse)];
       if (old.length * now.length < 2 || !affords(work, [...old, ...now])) return [];
       const overlaps = overlapsIn(keptWords(old.flatMap(wordsOf), now.flatMap(wordsOf), work)).filter(isSameText);
-      return [...cutsOf(overlaps, 'old'), ...cutsOf(overlaps, 'now')].map(
-        ([paragraph, cuts]) => [paragraph.block, partsOf(paragraph, cuts)] as const,
-      );
+      return [...cutsOf(overlaps, 'old'), ...cutsOf(overlaps, 'now')]
+        .filter(mayCut)
+        .map(([paragraph, cuts]) => [paragraph.block, partsOf(paragraph, cuts)] as const);
     }),
   );
 }
@@ -64,6 +66,13 @@ const hasTwin = (block: Block, others: Document): boolean =>
   isProse(block) && others.length <= MAX_TWIN_BLOCKS && others.map(textOfBlock).join(' ').includes(textOfBlock(block));
 
 const isProse = ({ kind }: Block): boolean => kind === 'text' || kind === 'item';
+
+/** A part from the middle of struck text wouldn't show that it is struck. */
+const mayCut = ([{ block }, cuts]: readonly [Paragraph, readonly number[]]): boolean =>
+  cuts.length <= MAX_CUTS_PER_PARAGRAPH && !cuts.some((cut) => isStruckAt(block, cut));
+
+const isStruckAt = (block: Block, offset: number): boolean =>
+  runsBetween(block, 0, offset).filter(({ is }) => is === 'strike').length % 2 === 1;
 
 function affords(work: Work, blocks: Document): boolean {
   const total = blocks.reduce((sum, block) => sum + textOfBlock(block).length * WORK_PER_CHAR, work.done);

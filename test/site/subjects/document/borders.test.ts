@@ -32,6 +32,14 @@ it('marks what was put between the halves of a paragraph', () => {
   expect(marksOf(p(`${BOOK} ${ROOM}`), after)).toEqual(['Rooms\nShare one.', '150', '450']);
 });
 
+it('marks a sentence that is split from a struck paragraph, and applies again', () => {
+  const struck = (text: string) => tags('s', text);
+  const [one, other] = [p(struck(`${BOOK} ${KEEP} Share a room.`)), p(struck(BOOK), KEEP, struck('Share a room.'))];
+
+  expect(marksOf(one, other).join()).toContain('receipts');
+  expect(marksOf(other, one).join()).toContain('receipts');
+});
+
 it('marks amounts that two similar paragraphs swap', () => {
   const page = (one: number, other: number) =>
     p(`Paris is dear. The limit is ${one}.`, `Rome is not. The limit is ${other}.`);
