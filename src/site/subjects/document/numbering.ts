@@ -4,8 +4,14 @@ import { type Block, type Document, textOfRuns } from '../core/document';
 const NUMBER = /^([(§#]? ?(?:\d+\.)*)(\d{1,3})(?![.,]?\d)/;
 const HEADING_NUMBER = /^(\D{0,12}(?:\d+\.)*)(\d{1,3})(?![.,]?\d)/;
 
-const numberOf = ({ kind, cells }: Block) =>
-  (kind === 'heading' ? HEADING_NUMBER : NUMBER).exec(textOfRuns(cells[0]?.runs.slice(0, 2) ?? []));
+/** "2 days" or "2%", which may count up by chance. */
+const AMOUNT_WITH_UNIT = /^\d+\s?[\p{L}\p{Sc}%]/u;
+
+function numberOf({ kind, cells }: Block): RegExpExecArray | null {
+  const start = textOfRuns(cells[0]?.runs.slice(0, 2) ?? []);
+  if (kind === 'heading') return HEADING_NUMBER.exec(start);
+  return AMOUNT_WITH_UNIT.test(start) ? null : NUMBER.exec(start);
+}
 
 /** How many characters the number at a block's start takes. */
 export const numberLengthOf = (block: Block): number => numberOf(block)?.[0].length ?? 0;

@@ -58,6 +58,8 @@ const AMOUNT = anyOf(
   /(?:(?<!\S)[-−])?\p{N}(?:[.,]?\p{N})*|[\p{Sc}%]/u,
   wholeWords('two three four five six seven eight nine ten twelve fourteen fifteen twenty thirty sixty ninety'),
   wholeWords('hundred thousand million billion'),
+  wholeWords('zwei drei vier fünf sechs sieben acht neun zehn zwölf vierzehn zwanzig dreißig hundert tausend'),
+  /(?<=\d )(?:minute|hour|day|week|month|year|stunde|tag|woche|monat|jahr)/,
 );
 
 /** Words that turn a rule around. In a language that isn't listed, they weigh as much as any other word. */
@@ -65,7 +67,7 @@ const REVERSAL = anyOf(
   wholeWords(
     'no not never cannot without except unless only must shall should may',
     'optional required mandatory allowed permitted prohibited forbidden',
-    'nicht nie niemals kein keine keinen keinem keiner ohne nur muss müssen darf dürfen soll sollte',
+    'nicht nie niemals kein keine keinen keinem keiner ohne nur muss müssen darf dürfen soll sollte erlaubt verboten',
     'pas jamais aucun aucune sans sauf seulement doit doivent peut peuvent',
     'nunca sin solo debe deben puede pueden não sem apenas deve devem pode podem non senza devono può possono',
     'niet nooit geen zonder alleen moet moeten mag mogen inte ikke aldrig bez tylko musi może',

@@ -75,6 +75,10 @@ describe('the choice of five changes', () => {
   it.each([
     [p('We pay for wine.'), p('We never pay for wine.')],
     [p('Wein wird erstattet.'), p('Wein wird nicht erstattet.')],
+    [p('Wein ist erlaubt.'), p('Wein ist verboten.')],
+    [p('Die Frist beträgt zwei Wochen.'), p('Die Frist beträgt drei Wochen.')],
+    [p('Pay within 30 days.'), p('Pay within 30 weeks.')],
+    [p('Zahle in 3 Tagen.'), p('Zahle in 3 Monaten.')],
     [p('Le client peut payer.'), p('Le client doit payer.')],
     [p('酒水可以报销。'), p('酒水不可以报销。')],
     [p('Pay 2000 euros.'), p('Pay 2500 euros.')],
@@ -83,6 +87,13 @@ describe('the choice of five changes', () => {
     [table('Units,Item', '1,Printers', '2,Desks'), table('Units,Item', '3,Printers', '2,Desks')],
   ])('puts the edit from %s to %s before new sentences', (before, after) => {
     expect(among(extended, before, after)[0]).toBe(messageOf(compared(before, after)));
+  });
+
+  it('doesn’t take amounts that count up for the numbers of clauses', () => {
+    const before = p('1 day for moving', '2 days for a wedding');
+    const after = p('1 day for moving', '2 days to care for sick children', '3 days for a wedding');
+
+    expect(among(extended, before, after)[0]).toBe('[removed: 2] → [added: 3] days for a wedding');
   });
 
   it('shows a reversal after many prices', () => {
