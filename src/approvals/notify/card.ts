@@ -34,7 +34,7 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
   /** When the approval that this one renews ends. */
   readonly renewal?: Phrase;
   /** Says which included pages Baton doesn't check. */
-  readonly included?: readonly Phrase[];
+  readonly included?: ReturnType<typeof includedNotes>;
   readonly fields: ReturnType<typeof fieldEntries>;
   /** The IDs of the fields that only name the reader, and are left out. */
   readonly ownFields?: readonly string[];

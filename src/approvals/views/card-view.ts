@@ -17,10 +17,11 @@ const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-ch
 export const toCardView = (
   approval: Approval,
   card: ApprovalCard,
-): Pick<ApprovalView, 'note' | 'noteLabel' | 'fields' | 'attachments'> => ({
+): Pick<ApprovalView, 'note' | 'noteLabel' | 'fields' | 'attachments' | 'includedNote'> => ({
   note: card.note,
   noteLabel: card.noteLabel,
   attachments: card.attachments ?? addedFiles(approval),
+  includedNote: card.included?.[0]?.[0],
   fields: approval.fields && fieldTexts(card).map(splitAtPeople),
 });
 

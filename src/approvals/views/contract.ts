@@ -194,6 +194,8 @@ export type ApprovalView = {
   noteLabel?: string;
   /** The files for a viewer who has to decide, or those that an approved approval doesn't cover. */
   attachments?: ShownFiles;
+  /** Tells a viewer who has to decide which included pages Baton doesn't check. */
+  includedNote?: string;
   /** The due date that the requester chose, as `YYYY-MM-DD`. */
   dueOn?: string;
   state: 'pending' | ApprovalOutcome;
@@ -302,6 +304,7 @@ export type InboxEntry = {
   note?: string;
   noteLabel?: string;
   attachments?: ShownFiles;
+  includedNote?: string;
   /** The version of the page. */
   version?: number;
   remarks?: ApprovalView['remarks'];

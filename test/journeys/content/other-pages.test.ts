@@ -64,6 +64,13 @@ describe('an included page', () => {
     expect(all.map((text) => text?.match(/Baton doesn’t check[^.]*\./g))).toEqual(Array(4).fill([NAMED]));
   });
 
+  it('is named in the byline and in My work', async () => {
+    await ask(TEXT + INCLUDE);
+
+    expect((await story.look(place, 'cleo')).approvals).toMatchObject([{ includedNote: NAMED }]);
+    expect(accepted(await story.inConfluence('approvals/inbox', 'cleo'))).toMatchObject([{ includedNote: NAMED }]);
+  });
+
   it('comes and goes with edits', async () => {
     await ask(TEXT);
     await edit(TEXT + INCLUDE);

@@ -7,6 +7,7 @@ import styles from './approval.module.css';
 import { Conditions } from './conditions';
 import { Files } from './files';
 import type { Heading } from './heading';
+import { IncludedNote } from './included-note';
 import { Remarks } from './remarks';
 import { ChangeSections, ShownChange } from './shown-change';
 import { numbered } from './steps';
@@ -38,6 +39,7 @@ export function Reasons(props: Props & { heading: Heading; people: PeopleNames }
           <ChangeSections approval={approval} known={people} isAnnounced={isAboutChange} />
           <Conditions approval={approval} people={people} />
           <Files files={approval.attachments} />
+          <IncludedNote text={approval.includedNote} />
         </>
       )}
     </>

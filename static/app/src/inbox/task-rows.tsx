@@ -3,6 +3,7 @@ import { openTab, outdate } from '../api';
 import { failureOf } from '../approval/change';
 import { type Control, useControls } from '../approval/controls';
 import { Files } from '../approval/files';
+import { IncludedNote } from '../approval/included-note';
 import type { SeenContent } from '../approval/seen';
 import { ShownChange } from '../approval/shown-change';
 import { dueText } from '../approval/steps';
@@ -73,6 +74,7 @@ export function ApprovalRow(
       <>
         <ShownChange change={changeIn(entry.task)} />
         <Files files={entry.attachments} />
+        <IncludedNote text={entry.includedNote} />
       </>
     ),
     when: entry.dueAt === undefined ? texts.since(formatInstant(entry.since)) : dueText(entry.dueAt, entry.dueOn),
