@@ -111,6 +111,7 @@ export function given(scenario: Scenario = {}) {
     roles,
     rows: { requestsOf: async () => () => undefined },
     delegationsChanged: async (whose) => void lookedUpAgain.push(whose),
+    checkVersions: async (stored) => stored,
     upkeep: {
       visit: async (stored) => stored,
       async handle(stored, what, { id, correlation }) {

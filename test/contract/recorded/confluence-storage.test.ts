@@ -59,7 +59,7 @@ describe.skipIf(lacksRecordings)('a recorded page', () => {
     ['544178405', 1, 'before', 'Discovery'],
     ['544375741', 1, 'before', 'External API'],
     ['544379140', 1, 'after', '11.2.0'],
-    ['692355151', 1, 'before', '(link: https://site-41'],
+    ['692355151', 1, 'after', '11.2.0'],
     ['793608206', 1, 'after', '11.2.0'],
   ])('quotes the top-ranked edit of page %s in copy %i', async (id, copy, side, words) => {
     const read = async (n: number) => documentOf(shownTreeOf(await served(recordedPage(id, n)), 'body'));

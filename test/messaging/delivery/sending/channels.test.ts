@@ -21,6 +21,7 @@ import {
   userStep,
 } from '../../../support/builders';
 import { addition, asker, reminder, resubmission, withdrawal } from '../../../support/commands';
+import { START } from '../../../support/fake-ports';
 import { givenMessenger, MADE, refused, snapshotAfter, snapshotOf, timedOut, transient } from '../messenger';
 
 const channel = { id: 'C-releases', name: 'releases' };
@@ -39,6 +40,10 @@ function given({ snapshot = first, site = TOGETHER, ...more }: Setting = {}) {
     ...messenger,
     request: (index = 0, round = 0) => messenger.rows.load(key('channel-request', index, round)),
     outcome: (index = 0, round = 0) => messenger.rows.load(key('channel-outcome', index, round)),
+    lastReply: (step = 0) =>
+      messenger.rows.load(
+        notificationKey(snapshot.approval.id, { kind: 'channel-outcome', step, round: 0, topic: `decided-${START}` }),
+      ),
     wakeChannel: (round = 0) =>
       messenger.runTask({ approvalId: snapshot.approval.id, rows: [key('channel-request', 0, round)] }),
     async runQueue() {
@@ -113,7 +118,7 @@ describe('a request in a channel', () => {
     expect(calls.sort()).toEqual(['post ada 2', 'post ben 2', 'post channel-request 2']);
   });
 
-  it('is updated after a decision, without new messages', async () => {
+  it('is updated after a decision, which gets one reply', async () => {
     const { notify, calls, moveTo } = given();
     await notify(first, [MADE]);
     const later = snapshotOf([ADA, BEN], decision(BEN));
@@ -122,7 +127,7 @@ describe('a request in a channel', () => {
 
     await notify(later, [MADE]);
 
-    expect(calls).toEqual([`update channel-request ${later.sequence}`]);
+    expect(calls).toEqual([`update channel-request ${later.sequence}`, `post channel-outcome ${later.sequence}`]);
   });
 
   it('is posted again after a resubmission, and the old message is updated', async () => {
@@ -340,7 +345,7 @@ describe('a person outside the channel', () => {
 describe('switching the site’s delivery setting during an approval', () => {
   const later = snapshotOf([ADA, BEN], decision(BEN));
 
-  it('to direct messages still updates the channel message, and sends no new messages', async () => {
+  it('to direct messages still updates the channel message, and asks no one again', async () => {
     const { notify, calls, moveTo, setSite } = given();
     await notify(first, [MADE]);
     setSite(inMode('direct'));
@@ -348,7 +353,11 @@ describe('switching the site’s delivery setting during an approval', () => {
 
     await notify(later, [MADE]);
 
-    expect(calls).toEqual(['post channel-request 2', `update channel-request ${later.sequence}`]);
+    expect(calls).toEqual([
+      'post channel-request 2',
+      `update channel-request ${later.sequence}`,
+      `post channel-outcome ${later.sequence}`,
+    ]);
   });
 
   it('to a channel posts nothing there for people who were asked directly', async () => {
@@ -534,7 +543,7 @@ describe('the outcome in a channel', () => {
   const alone = snapshotOf([ADA]);
 
   it('is posted once, in the request’s thread', async () => {
-    const { notify, calls, moveTo, request, outcome } = given({ snapshot: alone });
+    const { notify, calls, moveTo, request, lastReply } = given({ snapshot: alone });
     await notify(alone, [MADE]);
     moveTo(closed);
 
@@ -547,7 +556,7 @@ describe('the outcome in a channel', () => {
       `post channel-outcome ${closed.sequence}`,
     ]);
     const thread = (await request())?.slack?.posted?.ts;
-    expect(await outcome()).toMatchObject({ progress: { status: 'sent' }, slack: { team: 'T1', channel, thread } });
+    expect(await lastReply()).toMatchObject({ progress: { status: 'sent' }, slack: { team: 'T1', channel, thread } });
   });
 
   it('is posted in the first request’s thread if none of the many later rounds reached the channel', async () => {
@@ -566,7 +575,7 @@ describe('the outcome in a channel', () => {
   it('is posted below the last request if several steps used the channel', async () => {
     const steps = [userStep([ADA]), userStep([BEN])];
     const both = snapshotAfter(steps, decision(ADA), decision(BEN));
-    const { notify, outcome, moveTo } = given({ snapshot: snapshotAfter(steps) });
+    const { notify, outcome, lastReply, moveTo } = given({ snapshot: snapshotAfter(steps) });
     await notify(snapshotAfter(steps), [MADE]);
     const second = snapshotAfter(steps, decision(ADA));
     moveTo(second);
@@ -575,7 +584,11 @@ describe('the outcome in a channel', () => {
 
     await notify(both, [OVER]);
 
-    expect([await outcome(0), (await outcome(1))?.progress.status]).toEqual([undefined, 'sent']);
+    expect([await outcome(0), await outcome(1), (await lastReply(1))?.progress.status]).toEqual([
+      undefined,
+      undefined,
+      'sent',
+    ]);
   });
 
   it('is not posted if the request never reached the channel', async () => {
@@ -591,7 +604,7 @@ describe('the outcome in a channel', () => {
   });
 
   it('is not posted again if Slack’s response was lost', async () => {
-    const { notify, calls, clock, moveTo, outcome } = given({
+    const { notify, calls, clock, moveTo, lastReply } = given({
       snapshot: alone,
       answers: { post: ({ row }) => (row.kind === 'channel-outcome' ? timedOut() : undefined) },
     });
@@ -603,7 +616,7 @@ describe('the outcome in a channel', () => {
     await notify(closed, [OVER]);
 
     expect(calls.filter((each) => each.startsWith('post channel-outcome'))).toHaveLength(1);
-    const row = await outcome();
+    const row = await lastReply();
     expect(row).toMatchObject({ progress: { status: 'dead', reason: 'answer-not-seen' } });
     expect(row && nextAction(row, clock.now())).toEqual({ type: 'nothing' });
   });
