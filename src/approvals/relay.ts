@@ -6,6 +6,7 @@ import { WEBHOOKS } from '../features/webhooks/store';
 import type { Notification } from '../messaging/core/model';
 import type { Notify, Snapshot } from '../messaging/core/notifier';
 import { withCause } from '../messaging/core/trace';
+import { forgetMessageTexts } from '../messaging/delivery/history/forget-texts';
 import { noteLeftOut } from '../messaging/delivery/history/left-out';
 import { redrawAll } from '../messaging/delivery/sending/redraw-all';
 import { outdates } from './core/content/outdated';
@@ -83,8 +84,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     // Delivery resolves notices along with other rows, and this event may have planned none.
     if (owed.some(({ event }) => event.type === 'turns.changed'))
       await services.queue.push('delivery', { record: stored.id, rows: [] });
-    if (owed.some(({ event }) => event.type === 'approval.shelved' || event.type === 'quotes.removed'))
-      await redrawAll(services, present);
+    await followRemoval(owed, present);
     await noteLeftOut(services, present, leftOutBy(stored.state, owed));
     const onSubject = lastRead ?? (await read());
     await publish(approvalPublication(stored, owed, forScripts(stored.state, statesOf(onSubject), clock.now())));
@@ -93,6 +93,13 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     await followVerdict(stored, owed, { onSubject, present });
     if (stored.state.automatic && owed.some(({ event }) => event.type === 'approval.started'))
       await countLargeStart(services, planned.created.length);
+  }
+
+  /** Archiving, deleting, and removing quotes change all messages, also those that no plan covers. */
+  async function followRemoval(owed: StoredApproval['owed'], present: Snapshot): Promise<void> {
+    const types = owed.map(({ event }) => event.type);
+    if (types.includes('quotes.removed')) await forgetMessageTexts(services, present.record);
+    if (types.includes('quotes.removed') || types.includes('approval.shelved')) await redrawAll(services, present);
   }
 
   /** Most changes need no notice, and read none. */

@@ -22,6 +22,7 @@ async function recordsAndMessages({ sandbox, messages }: Policy): Promise<string
   await sandbox.drain();
   return JSON.stringify([
     sandbox.kvs.dumpEntity(sandbox.world.site.installationId, 'approval'),
+    sandbox.kvs.dumpEntity(sandbox.world.site.installationId, 'notification'),
     EVERYONE.map(messages),
   ]);
 }

@@ -1,0 +1,29 @@
+import { pagesOf } from '../../../base/ledger/paging';
+import type { Store } from '../../../base/ports';
+import { ConflictError } from '../../../base/shared/errors';
+import { inParallel } from '../../../base/shared/parallel';
+import type { Transcript } from '../../core/model';
+import type { NotificationStore } from '../store';
+
+type Deps = { store: Store; rows: NotificationStore };
+
+const MAX_CONCURRENT = 4;
+
+/** Cuts History's copies of a record's messages after their headlines, because they may quote words that were deleted. */
+export async function forgetMessageTexts({ store, rows }: Deps, record: string): Promise<void> {
+  for await (const page of pagesOf(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
+    await inParallel(MAX_CONCURRENT, await rows.loadAll(page.map(({ key }) => key)), async (row) => {
+      // Channels and comments get no quotes.
+      const text = row.recipient && row.sent && firstLineOf(row.sent.text);
+      if (!row.sent || !text) return;
+      const stored = await rows.replace({ ...row, sent: { ...row.sent, text, isCut: true } });
+      if (stored === undefined) throw new ConflictError(`notification ${row.key} changed`);
+    });
+  }
+}
+
+/** Undefined if there is only one line. */
+function firstLineOf(text: Transcript['text']): Transcript['text'] | undefined {
+  const end = text.findIndex((part) => typeof part === 'string' && part.includes('\n'));
+  return end < 0 ? undefined : [...text.slice(0, end), String(text[end]).replace(/\n.*/s, '')];
+}
