@@ -148,7 +148,10 @@ function read(message: SlackMessage, handle: string): SeenMessage {
   // A page's space and version come first.
   const named = facts[facts.findIndex((fact) => /^Version \d+$/.test(fact)) + 1];
   const buttons = message.blocks.flatMap(buttonsOf);
-  const isDirect = NO_DEFINITION.test(named ?? '') && buttons.some(({ id }) => id === 'open' || id === 'newer');
+  const ids = buttons.map(({ id }) => id);
+  const isAboutOneApproval =
+    at >= 0 && (ids.includes('open') || ids.includes('newer')) && !ids.includes('check-access');
+  const isDirect = isAboutOneApproval && NO_DEFINITION.test(named ?? '');
   const [plan = '', step = ''] = isDirect ? [DIRECT.name] : (named?.split(', step ') ?? []);
   const shown = message.blocks.flatMap(({ block_id }) => /^(?:actions|reminder)-(\d+)/.exec(block_id)?.[1] ?? [])[0];
   const choices = buttons.filter(({ id }) => KINDS.includes(kindOfChoice(id)) || id === 'withdraw');
@@ -164,7 +167,7 @@ function read(message: SlackMessage, handle: string): SeenMessage {
     ts: message.ts,
     postedAt: message.postedAt,
     choices,
-    buttons: buttons.map(({ id }) => id),
+    buttons: ids,
     token: buttons.find(({ value }) => value !== '')?.value,
     versions: () => versionsOf(message),
   };

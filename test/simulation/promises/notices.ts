@@ -1,6 +1,7 @@
 import { accountOf, handleOf, OUTSIDERS } from '../cast';
 import { isDue, type StoredApprover, type StoredRow, type StoredStep } from '../records';
 import { isEmailAbout } from '../requests';
+import { LIST_TITLE } from '../seen-lists';
 import { straysAmong } from '../strays';
 import { closingPromises } from './closing';
 import { askingOf, askingsOf, type Case, type Evidence, isMailed, isResentToSlack, nameOf, postsOf } from './evidence';
@@ -125,7 +126,7 @@ function mayAnswer(
  * arrived.
  */
 function recipientPromises({ cases, records, messages, day }: Evidence): string[] {
-  const mails = day.stage.sandbox.mail.all();
+  const mails = day.stage.sandbox.mail.all().filter(({ subject }) => !LIST_TITLE.test(subject));
   const rows = cases.flatMap(({ kept, plan }) =>
     records.rows.filter(({ approvalId }) => approvalId === kept.key).map((row) => ({ ...row, plan: plan.name })),
   );
