@@ -79,6 +79,8 @@ function mayCreate(approval: Approval, turn: ApprovalTurn, events: readonly Time
   return events.some(({ at = 0, event }) => {
     if (event.type === 'approval.renewing' && turn.task === 'replace-ending') return true;
     if (event.type === 'approval.lapsed' && turn.task === 'replace-lapsed') return true;
+    // A deadline closes an approval as of the read, which can be a moment before its event is written.
+    if (event.type === 'approval.closed' && turn.task === 'revise') return true;
     return at <= turn.since || (isAboutSubject && bringsTurnsBack(event));
   });
 }

@@ -588,3 +588,12 @@ it.each([
 
   expect(updated.map(named)).toEqual(expect.arrayContaining(['channel-request 1', `request 1 ${BEN}`]));
 });
+
+it('tells the editor of a failed request, even if its event is written after the time of its outcome', () => {
+  const { next, events } = replayed(startedApproval([step()]), [decision(ADA, 'reject')]);
+  const written = events.map((event, index) => ({ event, sequence: index + 1, at: START + 2_000 }));
+
+  const { created } = planned({ ...next, afterEdit: 'request' }, written);
+
+  expect(created).toContainEqual(expect.objectContaining({ topic: 'not-approved', recipient: RITA }));
+});
