@@ -40,7 +40,7 @@ describe.each(['olga', 'uma', 'pat'] as const)('the outsider %s', (name) => {
 
   it('decides below a quote of the watched content, which goes when the step closes', async () => {
     const asked = await askOutsider(name, { terms: { undoMinutes: 10 } });
-    expect(wordsOf(asked.message())).toContain(`${CONTENT}\nManager email: ${email}`);
+    expect(wordsOf(asked.message())).toContain(`${CONTENT}\nTo ask a question`);
     expect(actionsOf(asked.message())).toEqual([
       'open',
       'approve',
@@ -374,7 +374,7 @@ it('offers an agent the work once a customer’s manager has approved in Slack',
     ),
   );
   expect(desk.messages('pat').map(wordsOf)).toEqual([
-    `Approval requested: HELP-1 A laptop\n<@${slackUser('uma')}> needs your approval.\n${CONTENT}\nDon’t forward this message: anyone with the link can decide as you.\nHardware order · 1 approval needed · You’re asked as Uma Vale’s manager`,
+    `Approval requested: HELP-1 A laptop\n<@${slackUser('uma')}> needs your approval.\n${CONTENT}\nTo ask a question, select *Read work item*.\nDon’t forward this message: anyone with the link can decide as you.\nHardware order · You’re asked as Uma Vale’s manager`,
   ]);
   expect(desk.asked(id)).toBeUndefined();
 

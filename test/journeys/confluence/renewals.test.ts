@@ -453,7 +453,7 @@ describe('the request of a renewal', () => {
     await book.press('ben', 'read');
 
     for (const each of [book.message('ben'), book.modal('ben')])
-      expect(wordsOf(each)).toMatch(/(?=.*[Vv]alid until [^\n]*(10-|Oct )27)(?=.*Unchanged since)/s);
+      expect(wordsOf(each)).toMatch(/(?=.*[Vv]alid until [^\n]*(10-|Oct )27)(?=.*Same text as approved)/s);
   });
 
   it('says that an edit has already ended the approval', async () => {
@@ -477,6 +477,8 @@ describe('the request of a renewal', () => {
     refuseSlack();
     await pass(RENEWAL_DAY);
 
-    expect(book.sandbox.mail.all().at(-1)?.text).toMatch(/(?=.*is valid until [^\n]*Oct 27)(?=.*Unchanged since)/s);
+    expect(book.sandbox.mail.all().at(-1)?.text).toMatch(
+      /(?=.*is valid until [^\n]*Oct 27)(?=.*Same text as approved)/s,
+    );
   });
 });

@@ -255,12 +255,12 @@ describe('a request', () => {
     },
   );
 
-  it('says "Unchanged" only while the earlier approval covered every file', async () => {
+  it('says "Same attachments" only while the earlier approval covered every file', async () => {
     const story = await ask([]);
     await story.edit('+quote.pdf');
     await story.approveAll();
     await story.start('Order');
-    expect(story.request()).toContain('Unchanged since it was approved');
+    expect(story.request()).toContain('Same summary, description, and attachments as approved');
     await story.edit('+invoice.pdf');
     expect(story.request()).toMatch(/Changed since it was approved.*Attachments · Added\W+invoice.pdf/s);
   });
@@ -270,7 +270,7 @@ describe('a request', () => {
     await story.approveAll();
     await story.start('Order');
     expect(story.request()).toContain('That approval didn’t cover the attachments.');
-    expect(story.request()).not.toContain('Unchanged');
+    expect(story.request()).toContain('Same summary and description as approved');
   });
 
   it('shows the swap after a restart', async () => {

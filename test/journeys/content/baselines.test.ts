@@ -7,9 +7,9 @@ import { ADA, POLICY, RAISED, withPolicy } from '../../support/travel-policy';
 const ANYONE = { quorum: { type: 'any' } };
 
 describe.each([
-  { place: RETURN_POLICY, since: 'since version 2 was approved' },
-  { place: SHOP_1, since: 'since it was approved' },
-])('a request about a $place.kind', ({ place, since }) => {
+  { place: RETURN_POLICY, since: 'since version 2 was approved', same: 'Same text' },
+  { place: SHOP_1, since: 'since it was approved', same: 'Same summary and description' },
+])('a request about a $place.kind', ({ place, since, same }) => {
   const { story, write, define, ask, askDirectly, decide, approveOnce, request } = withPolicy(place);
   const changes = (): readonly string[] => request().match(/\S+ → \S+/g) ?? [];
 
@@ -49,18 +49,18 @@ describe.each([
       expect(request().includes('Compare in Confluence')).toBe(place.kind === 'page');
     });
 
-    it('says Unchanged exactly while the text is the approved one', async () => {
+    it('says "Same" exactly while the text is the approved one', async () => {
       await approveOnce();
       await ask();
-      expect(request()).toMatch(new RegExp(`Unchanged ${since}.*This policy applies`, 's'));
+      expect(request()).toMatch(new RegExp(`${same} as approved.*This policy applies`, 's'));
       await write(RAISED);
-      expect(request()).not.toContain('Unchanged');
+      expect(request()).not.toContain(same);
       expect(changes()).toEqual(['150 → 450']);
       await write(POLICY);
-      expect(request()).toContain(`Unchanged ${since}`);
+      expect(request()).toContain(`${same} as approved`);
     });
 
-    it('doesn’t say Unchanged if only the title changed', async () => {
+    it('doesn’t say "Same" if only the title changed', async () => {
       await approveOnce();
       await (place.kind === 'page'
         ? story().editPage(place.id, ADA, { title: 'Trips' })
@@ -69,22 +69,22 @@ describe.each([
       expect(request()).toMatch(new RegExp(`Changed ${since}.*Trips`, 's'));
     });
 
-    it('doesn’t say Unchanged if that approval didn’t watch the text', async () => {
+    it('doesn’t say "Same" if that approval didn’t watch the text', async () => {
       await approveOnce({ parts: ['summary', 'title'] });
       await write(RAISED);
       await askDirectly('cleo');
-      expect(request()).not.toContain('Unchanged');
+      expect(request()).not.toContain(same);
     });
 
     it.each(['tell', 'ask-again', 'mark'])(
-      'stops saying Unchanged when edits are submitted again under %s',
+      'stops saying "Same" when edits are submitted again under %s',
       async (onChange) => {
         await approveOnce({ onChange }, [step(['cleo'], { allow: { requestChanges: true } })]);
         await ask();
         accepted(await story().decide('cleo', 'request-changes', { place, comment: 'Too low.' }));
         await write(RAISED);
         accepted(await story().act('ada', { type: 'resubmit', step: 0 }, place));
-        expect(request()).not.toContain('Unchanged');
+        expect(request()).not.toContain(same);
         expect(changes()).toEqual(['150 → 450']);
       },
     );
@@ -284,7 +284,7 @@ describe('a work item’s other fields', () => {
   it.each([
     ['after the approval', 500, /Changed since it was approved.*from 500 to 50,000/s],
     ['between its decisions', 50_000, /^(?!.*since it was approved)/s],
-  ])('rule out Unchanged if one that is only shown changed %s', async (_, second, expected) => {
+  ])('rule out "Same" if one that is only shown changed %s', async (_, second, expected) => {
     await setAmount(500);
     await story().define('Travel', [step(['ben', 'cleo'])], { terms: { details: ['customfield_10103'] } });
     await ask();
@@ -304,6 +304,6 @@ describe('a work item’s other fields', () => {
     await ask();
     await decide();
     await askDirectly('cleo');
-    expect(request()).toContain('Unchanged since it was approved');
+    expect(request()).toContain('Same summary and description as approved');
   });
 });

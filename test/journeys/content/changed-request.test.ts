@@ -66,7 +66,7 @@ describe('a direct request whose page is edited', () => {
     expect([heading, note]).toEqual([HEADING, `Note on version ${version}: The limit is 50 euros`]);
     expect([compare, change]).toEqual([expect.stringContaining(link), CHANGE]);
     expect(asks).toContain('needs your approval');
-    expect(facts).toContain(`Version ${version + 1} · Direct request`);
+    expect(facts).toBe(`Policies · Version ${version + 1}`);
     const confirm = {
       title: { text: 'Approve the changed version?' },
       text: { text: 'This page changed after you were asked.' },

@@ -49,7 +49,7 @@ describe('an approved page', () => {
 
     await upload(story, 'terms.pdf');
 
-    expect(wordsOf(story.message('ada'))).toContain('[File: terms.pdf] (replaced)');
+    expect(wordsOf(story.message('ada'))).toContain('/terms.pdf|[File: terms.pdf]> (replaced)');
     expect(await isOutdated(story)).toBe(true);
     accepted(await story.act('ada', { type: 'restart' }, place));
     expect(accepted(await story.decide('ben', 'approve', { place }))).toMatchObject({

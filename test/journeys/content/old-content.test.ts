@@ -32,7 +32,7 @@ describe('an earlier version of a page', () => {
     story().sandbox.confluence.deleteVersion(id, 2);
     await ask();
     expect(request()).toContain(CANNOT_SHOW);
-    expect(request()).not.toContain('Unchanged');
+    expect(request()).not.toContain('Same ');
   });
 
   it('isn’t taken for unchanged after a minor edit that the approval ignored', async () => {
@@ -47,7 +47,7 @@ describe('an earlier version of a page', () => {
     await ask();
     await story().editPage(id, ADA, { text: RAISED, minor: true });
     await story().settle(10);
-    expect(request()).not.toContain('Unchanged');
+    expect(request()).not.toContain('Same ');
 
     await story().editPage(id, ADA, { text: POLICY.replace('150', '900'), minor: true });
     expect(request()).toContain('150 → 900');
@@ -183,13 +183,13 @@ describe('an approval from before baselines were stored', () => {
     const site = await openSite();
     const place = site.placeOf('Approved page');
     await site.start('Sign-off', { place, id: 'after-upgrade' });
-    expect(requestTo(site, 'ben', 'Approved page')).toContain('Unchanged since version 2 was approved');
+    expect(requestTo(site, 'ben', 'Approved page')).toContain('Same text as approved');
 
     for (const title of ['Approved page', 'Open page'] as const) {
       await site.editPage(site.placeOf(title).id, ADA, { text: richBodyOf(title).replaceAll('Two', 'Five') });
       await site.settle(10);
       expect(requestTo(site, 'ben', title)).toMatch(/Two.*Five/s);
-      expect(requestTo(site, 'ben', title)).not.toMatch(/plan\.png|Unchanged/);
+      expect(requestTo(site, 'ben', title)).not.toMatch(/plan\.png|Same /);
     }
   });
 

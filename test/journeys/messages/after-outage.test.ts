@@ -80,8 +80,7 @@ it('drops a queued post if the request is decided before it is sent', async () =
   await story.decide('ben', 'approve');
   await story.settle(10);
 
-  // The request and its closing email.
-  expect(received()).toEqual({ posts: 0, emails: 2 });
+  expect(received()).toEqual({ posts: 0, emails: 1 });
 });
 
 it('sends no second email if Slack is still down, and keeps the request available for resending', async () => {

@@ -166,7 +166,7 @@ describe('the thread in a channel', () => {
     expect(repliesIn(story)).toEqual([
       'Ben Castle approved. Cleo Dale approved. 2 of 4 approvals.',
       'Dev Ellis approved. 3 of 4 approvals.',
-      'Rejected by Ada Brook.',
+      'Ada Brook rejected. 3 of 4 approvals.\nRejected, and final.',
     ]);
   });
 
@@ -181,14 +181,13 @@ describe('the thread in a channel', () => {
     await story.settle(15);
 
     expect(repliesIn(story)).toEqual([
-      'Ben Castle approved. 1 of 1 approval.',
-      'A decision no longer counts. 0 of 1 approval.',
-      'Ben Castle rejected. 0 of 1 approval.',
-      'Rejected by Ben Castle.',
+      expect.stringMatching(/^Ben Castle approved\.\nApproved, final at /),
+      'A decision no longer counts.\nIt was undone, which reopened the approval.',
+      expect.stringMatching(/^Ben Castle rejected\.\nRejected, final at /),
     ]);
   });
 
-  it('reports a closing abstention, which the outcome doesn’t mention', async () => {
+  it('reports a closing abstention along with the outcome', async () => {
     const story = await givenApprovers(['ben', 'cleo'], { delivery });
 
     await story.decide('ben', 'approve');
@@ -196,7 +195,7 @@ describe('the thread in a channel', () => {
     await story.decide('cleo', 'abstain');
     await story.settle(1);
 
-    expect(repliesIn(story).slice(1)).toEqual(['Cleo Dale abstained. 1 of 1 approval.', 'Approved by Ben Castle.']);
+    expect(repliesIn(story).slice(1)).toEqual(['Cleo Dale abstained. 1 of 1 approval.\nApproved, and final.']);
   });
 });
 

@@ -42,7 +42,7 @@ describe('a request about a page', () => {
     expect(linesTo('ben').slice(2)).toEqual([
       NOTE,
       TEXT,
-      'Policies · Version 2 · Direct request · 0 of 2 approvals · Also asked: Dev Ellis',
+      'Policies · Version 2 · 0 of 2 approvals · Also asked: Dev Ellis',
     ]);
     expect(story.sandbox.mail.all().at(-1)?.text).toMatch(/Note: I set.*Refunds up to.*Space: Policies\nVersion: 2/s);
     expect(wordsOf(await story.openHome('ben'))).toContain('Policies · Version 2');
@@ -61,7 +61,7 @@ describe('a request about a page', () => {
       '• You approved (today): “Fine by me.”',
       `• <@${cleo.slack}> approved (today)`,
       NOTE,
-      'Policies · Version 2 · Direct request · 2 of 2 approvals',
+      'Policies · Version 2 · 2 of 2 approvals',
     ]);
     await story.editPage(place.id, ada.accountId, { text: 'Anything goes.' });
     expect(linesTo('ben').at(-1)).toContain('Version 2');

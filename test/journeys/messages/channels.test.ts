@@ -55,7 +55,10 @@ it('posts the request in the channel, accepts decisions there, and announces the
 
   const [request, progress, reply, ...others] = postsIn(story, RELEASES);
   expect(choicesOf(requestIn(story, RELEASES))).toEqual([]);
-  expect(reply).toMatchObject({ threadTs: request?.ts, text: 'Approved by Ben Castle and Cleo Dale.' });
+  expect(reply).toMatchObject({
+    threadTs: request?.ts,
+    text: 'Cleo Dale approved. 2 of 2 approvals. Approved, and final.',
+  });
   expect(progress).toMatchObject({ threadTs: request?.ts, text: 'Ben Castle approved. 1 of 2 approvals.' });
   expect([...others, ...story.requests('ben').filter(({ channel }) => channel !== RELEASES)]).toEqual([]);
 });
@@ -80,7 +83,12 @@ describe('a post that Slack didn’t confirm, and that a click reveals after the
     await story.settle(10);
 
     const [request, ...replies] = postsIn(story, RELEASES);
-    expect(replies).toMatchObject([{ threadTs: request?.ts, text: 'Approved by Ben Castle and Cleo Dale.' }]);
+    expect(replies).toMatchObject([
+      {
+        threadTs: request?.ts,
+        text: 'Ben Castle approved. Cleo Dale approved. 2 of 2 approvals. Approved, and final.',
+      },
+    ]);
   });
 
   it('gets no reply if the approval is archived', async () => {

@@ -47,7 +47,7 @@ it('tells a supplier who approved that Legal rejected, without comments, other a
   const [, closing, ...more] = mailsTo(story, SUPPLIER);
   expect(more).toEqual([]);
   expect(closing?.subject).toMatch(/^Rejected: /);
-  expect(closing?.text).toContain('Legal: Rejected by Cleo Dale.');
+  expect(closing?.text).toMatch(/Cleo Dale: Rejected on .* \(Legal\)/);
   expect(JSON.stringify(closing)).not.toMatch(/too weak|rival@|https:/);
 });
 
@@ -55,8 +55,8 @@ it('waits until the outcome can no longer be undone, and writes only to people w
   const story = await started([step(['ben', 'dev'], ANY)], { undoMinutes: 5 });
   await story.decide('ben', 'approve');
   await story.withdraw('ben');
-  await story.decide('ben', 'reject', 'Too late in the year.');
   await story.decide('dev', 'reject', 'Agreed.');
+  await story.decide('ben', 'reject', 'Too late in the year.');
   expect(titlesTo(story, 'dev')).toEqual(['Approval requested']);
 
   await story.settle(20);
@@ -92,10 +92,9 @@ it.each([
 );
 
 it('sends one closing email to a person who was asked in two steps', async () => {
-  const story = await started([step(['dev'], { name: 'First' }), step(['dev'], { name: 'Second' })]);
+  const story = await started([step(['dev'], { name: 'First' }), step(['dev', 'ben'], { name: 'Second' })]);
 
-  await story.decide('dev', 'approve');
-  await story.decide('dev', 'approve');
+  for (const who of ['dev', 'dev', 'ben'] as const) await story.decide(who, 'approve');
   await story.settle();
 
   expect(titlesTo(story, 'dev')).toEqual(['Approval requested', 'Approval requested', 'Approved']);

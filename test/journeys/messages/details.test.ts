@@ -29,10 +29,11 @@ it('shows the details in the request and the panel, without the empty ones', asy
 it('shows the approved details in the closing email', async () => {
   const story = await openStory();
   await setAmount(story, 4_800);
-  await story.define('Order', [step(['dev'])], { terms: { details: DETAILS } });
+  await story.define('Order', [step(['dev', 'ben'])], { terms: { details: DETAILS } });
   await story.start('Order');
 
   await story.decide('dev', 'approve');
+  await story.decide('ben', 'approve');
   await story.settle();
 
   expect(story.mailsTo('dev').at(-1)?.text).toMatch(/^Approved$.*^Amount: 4,800$/ms);

@@ -34,7 +34,7 @@ it('emails an approver who has no Slack user, and accepts their decision in the 
   await story.decide('dev', 'approve');
   expect(wordsOf(story.message('ben'))).toContain('Dev Ellis approved');
   expect(story.comments()).toHaveLength(1);
-  expect(story.sandbox.mail.all().slice(1)).toMatchObject([{ subject: `Approved: ${SHOP_1_NAME}` }]);
+  expect(story.sandbox.mail.all()).toHaveLength(1);
 });
 
 it('emails every approver while no Slack workspace is connected', async () => {

@@ -57,7 +57,7 @@ describe.each([
       expect(await historyOf(story, 'ben')).toEqual(rows);
       expect(await story.inbox('ben')).toHaveLength(1);
 
-      for (const who of ['cleo', 'dev', 'ben'] as const) await story.decide(who, 'approve', { place });
+      for (const who of ['ben', 'dev', 'cleo'] as const) await story.decide(who, 'approve', { place });
       await story.settle(6);
 
       expect([receivedCounts(story, 'ben'), receivedCounts(story, 'ada'), receivedCounts(story, 'dev')]).toEqual([

@@ -27,9 +27,9 @@ it('uses the reader’s setting, then their Slack profile, then their Atlassian 
   await story.define('Go', [step(['ben', 'cleo', 'dev'], { deadline })]);
   await story.start('Go');
 
-  expect(story.mailsTo('cleo')[0]?.text).toContain('Due: Fri, Oct 16, 2:30 AM CEST');
-  expect(story.mailsTo('ben')[0]?.text).toContain('Due: Fri, Oct 16, 9:30 AM GMT+9');
-  expect(story.mailsTo('dev')[0]?.text).toContain('Due: Thu, Oct 15, 8:30 PM EDT');
+  expect(story.mailsTo('cleo')[0]?.text).toContain('by Fri, Oct 16, 2:30 AM CEST');
+  expect(story.mailsTo('ben')[0]?.text).toContain('by Fri, Oct 16, 9:30 AM GMT+9');
+  expect(story.mailsTo('dev')[0]?.text).toContain('by Thu, Oct 15, 8:30 PM EDT');
 });
 
 it('uses the deadline’s zone in an external approver’s email and page', async () => {
@@ -58,7 +58,7 @@ it('shows a due date without a time as the same day everywhere', async () => {
   );
   await story.sandbox.drain();
 
-  expect(story.mailsTo('ben')[0]?.text.match(/Dec \d+/g)).toEqual(['Dec 30', 'Dec 30']);
+  expect(story.mailsTo('ben')[0]?.text.match(/Dec \d+/g)).toEqual(['Dec 30']);
   expect(wordsOf(await story.openHome('ben'))).toContain('Due Wed, Dec 30');
   expect(await story.command('ben', 'list')).toContain('due Wed, Dec 30');
   expect([...(await story.inbox('ben')), ...(await story.approval()).steps]).toMatchObject([{ dueOn }, { dueOn }]);

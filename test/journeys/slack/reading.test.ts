@@ -85,7 +85,7 @@ describe('reading', () => {
     await story.press('ben', 'read');
 
     expect(readLabel(story.message('ben'))).toBe('Read changes');
-    expect(shown()).toMatch(/Changed since version \d was approved\nApproved by Ben Castle on Oct 12/);
+    expect(shown()).toMatch(/Changed since version \d was approved\nYou approved it on Oct 12/);
     expect(await press('read-text')).toContain('up to 450 euros');
     expect(buttonsOf(story.modal('ben'))[0]).toMatchObject({ text: { text: 'Changes (1)' } });
     expect(await press('read-changes')).toContain(`Hotels\nWe pay for a room of ${RAISED} a night.`);

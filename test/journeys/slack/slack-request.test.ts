@@ -88,7 +88,7 @@ describe('/baton request', () => {
       `Note: ${NOTE}`,
       'New payment page, tested on staging. Rollback plan is attached.',
       'Status: In review',
-      'Direct request · 0 of 2 approvals · Also asked: Cleo Dale',
+      '0 of 2 approvals · Also asked: Cleo Dale',
     ]);
   });
 
@@ -241,7 +241,7 @@ describe('a submission that Baton can’t check in time', () => {
     await story.submit('ada', { dueOn: '2026-10-20' });
 
     expect(wordsOf(story.message('cleo'))).toContain(`Note: ${NOTE}\n`);
-    expect(wordsOf(story.message('cleo'))).toContain('Direct request · 1 approval needed');
+    expect(wordsOf(story.message('cleo'))).toContain('1 approval needed');
   });
 
   it('returns the note in a message if the modal was closed', async () => {
