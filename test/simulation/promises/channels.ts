@@ -112,7 +112,7 @@ function countPromises({ rows, plan }: Case, { channels, cases, day }: Evidence)
 
 /** Matches a reply that begins with a decision, or with its undoing. */
 export const PROGRESS =
-  /^(A decision no longer counts|\d+ people decided|[^.:“]+ (approved|rejected|abstained|asked for changes|voted for “))(?! automatically)/;
+  /^(A decision no longer counts|\d+ people decided|[^.,:“]+ (approved|rejected|abstained|asked for changes|voted for “))(?! automatically)/;
 /** The reply to the last decision gives the outcome too. */
 export const ANNOUNCED = /(Approved|Rejected), (final at|and final)/;
 const PREVENTED = /The approval is (outdated|no longer valid)|doesn’t count while/;

@@ -1,4 +1,5 @@
 import { currentContent, currentVersion, isDeleted, isSameContent } from '../approval';
+import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
@@ -27,6 +28,8 @@ export function lastApprovedBefore(approval: Approval, onSubject: readonly Appro
 export const isRetired = (approval: Approval, onSubject: readonly Approval[]): boolean =>
   approval.status === 'approved' &&
   approval.changed !== undefined &&
+  // Under `tell`, the change can be older than the decisions, which were then about the present content.
+  approval.changed.digest !== closingContent(approval).digest &&
   relativesOf(approval, onSubject).newer.some((each) => isApproved(each) && each.settled);
 
 export function failedRequestAfter(
