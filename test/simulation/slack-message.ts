@@ -150,7 +150,9 @@ function read(message: SlackMessage, handle: string): SeenMessage {
   const buttons = message.blocks.flatMap(buttonsOf);
   const ids = buttons.map(({ id }) => id);
   const isAboutOneApproval =
-    at >= 0 && (ids.includes('open') || ids.includes('newer')) && !ids.includes('check-access');
+    /^(?!Team summary|Waiting for you).*: /.test(title) &&
+    (ids.includes('open') || ids.includes('newer')) &&
+    !ids.includes('check-access');
   const isDirect = isAboutOneApproval && NO_DEFINITION.test(named ?? '');
   const [plan = '', step = ''] = isDirect ? [DIRECT.name] : (named?.split(', step ') ?? []);
   const shown = message.blocks.flatMap(({ block_id }) => /^(?:actions|reminder)-(\d+)/.exec(block_id)?.[1] ?? [])[0];
