@@ -22,7 +22,11 @@ const inOneBlock = (lines: readonly ModalParagraph[]): readonly ModalParagraph[]
 const person = (id: PersonId): string => (isExternal(id) ? emailOf(id) : personToken(id));
 
 const textOf = (parts: Phrase, timeZone: string | undefined): string =>
-  formatPhrase(parts, { text: String, person, time: (at) => dayAndTime(at, timeZone) });
+  formatPhrase(parts, {
+    text: String,
+    person,
+    time: (at, format) => (format === '{date_short}' ? calendarDay : dayAndTime)(at, timeZone),
+  });
 
 const sentencesOf = ({ renewal, principal, formerHolder, isOwnRequest }: ApprovalCard): readonly Phrase[] => [
   ...(renewal ? [renewal] : []),
@@ -64,9 +68,7 @@ const filesParagraph = (files: ShownFiles): ModalParagraph =>
 
 export function* sectionParagraphs(section: ChangeSection, timeZone: string | undefined): Generator<ModalParagraph> {
   const { editedBy, sentences, passages, notes } = section;
-  const [heading = '', ...approvers] = openingOf(section).map((each) =>
-    formatPhrase(each, { text: String, person, time: (at) => calendarDay(at, timeZone) }),
-  );
+  const [heading = '', ...approvers] = openingOf(section).map((each) => textOf(each, timeZone));
   const lines = [...approvers, ...(editedBy ? [textOf(editedByPhrase(editedBy), timeZone)] : []), ...sentences];
   yield* inOneBlock([paragraph(bold(heading)), ...lines.map((text) => paragraph({ text }))]);
   for (const passage of passages) yield { type: 'quote', spans: passageSpans(passage) };
