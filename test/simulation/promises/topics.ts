@@ -142,10 +142,17 @@ function closedTurnOf(scene: Scene): Turn | undefined {
   if (/succeeded|page-archived/.test(notRenewed ?? '')) return undefined;
   // People hear of a renewal only if it couldn't start.
   const isAboutValidity = type === 'approval.lapsed' || (type === 'approval.renewing' && notRenewed !== undefined);
-  if (!isAboutValidity) return undefined;
+  if (!isAboutValidity || wasRenewed(scene)) return undefined;
   const endsAt = nextInLine(scene, /^approval\.(started|settled|shelved)$/);
   return { topic: type.replace('approval.', ''), to: [contactOf(scene)], endsAt };
 }
+
+/** An approval's end asks nothing of anyone if its renewal was approved and final before. */
+const wasRenewed = ({ each, cases, entry }: Scene): boolean =>
+  cases
+    .filter(({ kept }) => kept.approval.follows === each.kept.key)
+    .flatMap(({ entries }) => entries)
+    .some(({ at, event }) => at <= entry.at && event.type === 'approval.settled' && event.outcome === 'approved');
 
 function nextInLine({ each, cases, entry }: Scene, type: RegExp): number {
   const entries = cases.flatMap((other) => (other.plan === each.plan ? other.entries : []));

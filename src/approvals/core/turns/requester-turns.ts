@@ -10,7 +10,8 @@ export function requesterTurnsOf(approval: Approval): readonly ApprovalTurn[] {
   const { status, outdatedAt, steps, listing } = approval;
   if (status !== 'pending') return [];
   const resubmit = steps.flatMap((step, index) => resubmitTurns(approval, step, index));
-  if (outdatedAt === undefined || listing?.replacedBy !== undefined) return resubmit;
+  const isPageArchived = approval.subject.kind === 'page' && approval.subjectClosedAt !== undefined;
+  if (outdatedAt === undefined || listing?.replacedBy !== undefined || isPageArchived) return resubmit;
   const restart = { task: 'replace-outdated', step: 0, since: outdatedAt } as const;
   return [...turnsFor(approval, requesterAndPortalOwner(approval), restart), ...resubmit];
 }
