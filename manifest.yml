@@ -1,11 +1,9 @@
 app:
-  # Replaced by `forge register` with the id of your own app.
   id: ari:cloud:ecosystem::app/3b4c7c52-6f0e-4c39-9f0e-52a3d1c7e9aa
   runtime:
     name: nodejs24.x
     memoryMB: 256
     architecture: arm64
-  # Only for the Marketplace: Forge refuses to install or share a licensed app directly. See docs/guides/set-up.md.
   licensing:
     enabled: false
   compatibility:
@@ -13,225 +11,349 @@ app:
       required: true
     confluence:
       required: false
-  # An entity, an attribute and its type can never be removed or changed once deployed. Every attribute is always
-  # written: what has no value carries a stand-in (0 for nothing owed, the last instant of time for never due).
   storage:
     entities:
       - name: approval
         attributes:
-          version: { type: integer }
-          state: { type: string }
-          requester: { type: string }
-          startedAt: { type: float }
-          dueAt: { type: float }
-          owedSince: { type: float }
-          space: { type: string }
-          stage: { type: string }
-          position: { type: string }
-          rank: { type: string }
-          data: { type: any }
+          version:
+            type: integer
+          state:
+            type: string
+          requester:
+            type: string
+          startedAt:
+            type: float
+          dueAt:
+            type: float
+          owedSince:
+            type: float
+          space:
+            type: string
+          stage:
+            type: string
+          position:
+            type: string
+          rank:
+            type: string
+          data:
+            type: any
         indexes:
           - name: by-state
-            partition: [state]
-            range: [startedAt]
+            partition:
+              - state
+            range:
+              - startedAt
           - name: by-requester
-            partition: [requester, state]
-            range: [startedAt]
+            partition:
+              - requester
+              - state
+            range:
+              - startedAt
           - name: by-due
-            range: [dueAt]
+            range:
+              - dueAt
           - name: by-owed
-            range: [owedSince]
-          # These are the last of the seven indexes that Forge allows. docs/engineers/decisions.md explains them.
+            range:
+              - owedSince
           - name: by-stage
-            partition: [stage]
-            range: [position]
+            partition:
+              - stage
+            range:
+              - position
           - name: by-space
-            partition: [space, stage]
-            range: [position]
+            partition:
+              - space
+              - stage
+            range:
+              - position
           - name: by-rank
-            partition: [space]
-            range: [rank]
+            partition:
+              - space
+            range:
+              - rank
       - name: notification
         attributes:
-          version: { type: integer }
-          status: { type: string }
-          recipient: { type: string }
-          inbox: { type: string }
-          step: { type: string }
-          createdAt: { type: float }
-          dueAt: { type: float }
-          data: { type: any }
+          version:
+            type: integer
+          status:
+            type: string
+          recipient:
+            type: string
+          inbox:
+            type: string
+          step:
+            type: string
+          createdAt:
+            type: float
+          dueAt:
+            type: float
+          data:
+            type: any
         indexes:
           - name: by-inbox
-            partition: [recipient, inbox]
-            range: [createdAt]
+            partition:
+              - recipient
+              - inbox
+            range:
+              - createdAt
           - name: by-recipient
-            partition: [recipient]
-            range: [createdAt]
+            partition:
+              - recipient
+            range:
+              - createdAt
           - name: by-time
-            range: [createdAt]
+            range:
+              - createdAt
           - name: by-status
-            partition: [status]
-            range: [createdAt]
+            partition:
+              - status
+            range:
+              - createdAt
           - name: by-due
-            range: [dueAt]
+            range:
+              - dueAt
       - name: audit
         attributes:
-          record: { type: string }
-          sequence: { type: integer }
-          day: { type: string }
-          actor: { type: string }
-          list: { type: string }
-          correlation: { type: string }
-          person: { type: string }
-          at: { type: float }
-          data: { type: any }
+          record:
+            type: string
+          sequence:
+            type: integer
+          day:
+            type: string
+          actor:
+            type: string
+          list:
+            type: string
+          correlation:
+            type: string
+          person:
+            type: string
+          at:
+            type: float
+          data:
+            type: any
         indexes:
           - name: by-list
-            partition: [list]
-            range: [at]
+            partition:
+              - list
+            range:
+              - at
           - name: by-correlation
-            partition: [correlation]
-            range: [at]
+            partition:
+              - correlation
+            range:
+              - at
           - name: by-person
-            partition: [person]
-            range: [at]
+            partition:
+              - person
+            range:
+              - at
           - name: by-actor
-            partition: [actor]
-            range: [at]
+            partition:
+              - actor
+            range:
+              - at
           - name: by-time
-            range: [at]
+            range:
+              - at
       - name: definition
         attributes:
-          version: { type: integer }
-          state: { type: string }
-          trigger: { type: string }
-          name: { type: string }
-          data: { type: any }
+          version:
+            type: integer
+          state:
+            type: string
+          trigger:
+            type: string
+          name:
+            type: string
+          data:
+            type: any
         indexes:
           - name: by-state
-            partition: [state]
-            range: [name]
+            partition:
+              - state
+            range:
+              - name
           - name: by-trigger
-            partition: [trigger]
-            range: [name]
-      # Read by key, so that what was started a moment ago is never missed.
+            partition:
+              - trigger
+            range:
+              - name
       - name: subject
         attributes:
-          version: { type: integer }
-          turn: { type: string }
-          data: { type: any }
+          version:
+            type: integer
+          turn:
+            type: string
+          data:
+            type: any
         indexes:
           - name: by-turn
-            range: [turn]
+            range:
+              - turn
       - name: delegation
         attributes:
-          version: { type: integer }
-          data: { type: any }
-      # Who may write what cannot be written conditionally.
+          version:
+            type: integer
+          data:
+            type: any
       - name: preference
         attributes:
-          version: { type: integer }
-          digestAt: { type: float }
-          data: { type: any }
+          version:
+            type: integer
+          digestAt:
+            type: float
+          data:
+            type: any
         indexes:
           - name: by-digest
-            range: [digestAt]
+            range:
+              - digestAt
       - name: template
         attributes:
-          version: { type: integer }
-          data: { type: any }
+          version:
+            type: integer
+          data:
+            type: any
       - name: lease
         attributes:
-          version: { type: integer }
-          data: { type: any }
-      # An idempotency key of the web API, with its first answer.
+          version:
+            type: integer
+          data:
+            type: any
       - name: request
         attributes:
-          version: { type: integer }
-          data: { type: any }
-      # An account and a Slack user who are one person, written from both ends, so that each is read by key.
+          version:
+            type: integer
+          data:
+            type: any
       - name: link
         attributes:
-          version: { type: integer }
-          list: { type: string }
-          since: { type: float }
-          data: { type: any }
+          version:
+            type: integer
+          list:
+            type: string
+          since:
+            type: float
+          data:
+            type: any
         indexes:
           - name: by-list
-            partition: [list]
-            range: [since]
-      # One per work item, under its id, which survives a move. `state` is the list that it is in.
+            partition:
+              - list
+            range:
+              - since
       - name: assignment
         attributes:
-          version: { type: integer }
-          state: { type: string }
-          pool: { type: string }
-          person: { type: string }
-          space: { type: string }
-          since: { type: float }
-          dueAt: { type: float }
-          owedSince: { type: float }
-          data: { type: any }
+          version:
+            type: integer
+          state:
+            type: string
+          pool:
+            type: string
+          person:
+            type: string
+          space:
+            type: string
+          since:
+            type: float
+          dueAt:
+            type: float
+          owedSince:
+            type: float
+          data:
+            type: any
         indexes:
           - name: by-pool
-            partition: [pool, state]
-            range: [since]
+            partition:
+              - pool
+              - state
+            range:
+              - since
           - name: by-person
-            partition: [person, state]
-            range: [since]
+            partition:
+              - person
+              - state
+            range:
+              - since
           - name: by-space
-            partition: [space, state]
-            range: [since]
+            partition:
+              - space
+              - state
+            range:
+              - since
           - name: by-state
-            partition: [state]
-            range: [since]
+            partition:
+              - state
+            range:
+              - since
           - name: by-due
-            range: [dueAt]
+            range:
+              - dueAt
           - name: by-owed
-            range: [owedSince]
-      # A person's open work and last turns. Only the router writes it.
+            range:
+              - owedSince
       - name: worker
         attributes:
-          version: { type: integer }
-          data: { type: any }
+          version:
+            type: integer
+          data:
+            type: any
       - name: pool
         attributes:
-          version: { type: integer }
-          state: { type: string }
-          name: { type: string }
-          data: { type: any }
-      # Who is on call in a pool, with its overrides and swaps.
+          version:
+            type: integer
+          state:
+            type: string
+          name:
+            type: string
+          data:
+            type: any
       - name: schedule
         attributes:
-          version: { type: integer }
-          dueAt: { type: float }
-          owedSince: { type: float }
-          data: { type: any }
+          version:
+            type: integer
+          dueAt:
+            type: float
+          owedSince:
+            type: float
+          data:
+            type: any
         indexes:
           - name: by-due
-            range: [dueAt]
+            range:
+              - dueAt
           - name: by-owed
-            range: [owedSince]
-      # The figures of one pool on one day, computed from the audit log.
+            range:
+              - owedSince
       - name: metric
         attributes:
-          version: { type: integer }
-          list: { type: string }
-          at: { type: float }
-          data: { type: any }
+          version:
+            type: integer
+          list:
+            type: string
+          at:
+            type: float
+          data:
+            type: any
         indexes:
           - name: by-list
-            partition: [list]
-            range: [at]
-      # A small row for each routed space, and a row for each version of its rules.
+            partition:
+              - list
+            range:
+              - at
       - name: routing-table
         attributes:
-          version: { type: integer }
-          state: { type: string }
-          space: { type: string }
-          savedAt: { type: float }
-          data: { type: any }
+          version:
+            type: integer
+          state:
+            type: string
+          space:
+            type: string
+          savedAt:
+            type: float
+          data:
+            type: any
 
 modules:
   jira:issuePanel:
@@ -325,9 +447,15 @@ modules:
       resource: app
       resolver:
         function: portal-resolver
-      unlicensedAccess: [customer, unlicensed]
+      unlicensedAccess: [ customer, unlicensed ]
       displayConditions:
-        entityPropertyEqualTo: { entity: app, propertyKey: baton-portal, objectName: isShown, value: 'true' }
+        entityPropertyEqualTo:
+          {
+            entity: app,
+            propertyKey: baton-portal,
+            objectName: isShown,
+            value: 'true'
+          }
   confluence:contentBylineItem:
     - key: approval-byline
       title: Approvals
@@ -384,12 +512,13 @@ modules:
         function: user-resolver
       adfExport:
         function: export-macro
-      unlicensedAccess: [unlicensed, anonymous]
+      unlicensedAccess: [ unlicensed, anonymous ]
   # Lets a transition happen only while the chosen approval is approved.
   jira:workflowValidator:
     - key: approval-gate
       name: Approved in Baton
-      description: The work item’s newest approval by the chosen definition is approved, and not outdated.
+      description: The work item’s newest approval by the chosen definition is
+        approved, and not outdated.
       function: gate-check
       projectTypes:
         - company-managed
@@ -408,9 +537,11 @@ modules:
     # Jira shows an edited summary only to expressions, and a rule has either an expression or a function.
     - key: summary-unchanged
       name: Summary unchanged
-      description: Add this beside “Approved in Baton” if the transition’s screen has the Summary field.
+      description: Add this beside “Approved in Baton” if the transition’s screen has
+        the Summary field.
       expression: issue.summary == originalIssue.summary
-      errorMessage: The summary is part of the approval, so it can’t change in this transition. Undo your edit, then try again.
+      errorMessage: The summary is part of the approval, so it can’t change in this
+        transition. Undo your edit, then try again.
       projectTypes:
         - company-managed
         - team-managed
@@ -456,7 +587,8 @@ modules:
         state:
           type: string
           nullable: false
-          description: The state, which is pending, approved, rejected, expired or cancelled.
+          description: The state, which is pending, approved, rejected, expired or
+            cancelled.
         definition:
           type: string
           nullable: false
@@ -464,15 +596,18 @@ modules:
         holds:
           type: boolean
           nullable: false
-          description: Whether the approval is approved, final, valid, not outdated and not overruled.
+          description: Whether the approval is approved, final, valid, not outdated and
+            not overruled.
         verdict:
           type: string
           nullable: false
-          description: What all approvals of the subject by this definition mean together, such as approved or rejected.
+          description: What all approvals of the subject by this definition mean together,
+            such as approved or rejected.
         outdated:
           type: boolean
           nullable: false
-          description: Whether the approval is outdated by a change, no longer valid, or overruled.
+          description: Whether the approval is outdated by a change, no longer valid, or
+            overruled.
         changed:
           type: boolean
           nullable: false
@@ -502,7 +637,8 @@ modules:
           title: Requester
           type: string
           required: false
-          description: The account id of the person in whose name it is started; without it, the owner of the connection.
+          description: The account id of the person in whose name it is started; without
+            it, the owner of the connection.
         requestId:
           title: Request id
           type: string
@@ -529,7 +665,8 @@ modules:
         state:
           type: string
           nullable: false
-          description: The state, which is pending, approved, rejected, expired or cancelled.
+          description: The state, which is pending, approved, rejected, expired or
+            cancelled.
         definition:
           type: string
           nullable: false
@@ -537,15 +674,18 @@ modules:
         holds:
           type: boolean
           nullable: false
-          description: Whether the approval is approved, final, valid, not outdated and not overruled.
+          description: Whether the approval is approved, final, valid, not outdated and
+            not overruled.
         verdict:
           type: string
           nullable: false
-          description: What all approvals of the subject by this definition mean together, such as approved or rejected.
+          description: What all approvals of the subject by this definition mean together,
+            such as approved or rejected.
         outdated:
           type: boolean
           nullable: false
-          description: Whether the approval is outdated by a change, no longer valid, or overruled.
+          description: Whether the approval is outdated by a change, no longer valid, or
+            overruled.
         changed:
           type: boolean
           nullable: false
@@ -582,7 +722,8 @@ modules:
         state:
           type: string
           nullable: false
-          description: The state, which is pending, approved, rejected, expired or cancelled.
+          description: The state, which is pending, approved, rejected, expired or
+            cancelled.
         definition:
           type: string
           nullable: false
@@ -590,15 +731,18 @@ modules:
         holds:
           type: boolean
           nullable: false
-          description: Whether the approval is approved, final, valid, not outdated and not overruled.
+          description: Whether the approval is approved, final, valid, not outdated and
+            not overruled.
         verdict:
           type: string
           nullable: false
-          description: What all approvals of the subject by this definition mean together, such as approved or rejected.
+          description: What all approvals of the subject by this definition mean together,
+            such as approved or rejected.
         outdated:
           type: boolean
           nullable: false
-          description: Whether the approval is outdated by a change, no longer valid, or overruled.
+          description: Whether the approval is outdated by a change, no longer valid, or
+            overruled.
         changed:
           type: boolean
           nullable: false
@@ -607,7 +751,8 @@ modules:
         entityName: approval
         outputType: OBJECT
         outputDomain: baton
-      description: Reads the state of an approval, by its id or by the work item or page that it runs on.
+      description: Reads the state of an approval, by its id or by the work item or
+        page that it runs on.
       inputs:
         approvalId:
           title: Approval id
@@ -650,7 +795,8 @@ modules:
         entityName: assignment
         outputType: OBJECT
         outputDomain: baton
-      description: Finds an assignee with the routing rules of the work item's space, as Route again does.
+      description: Finds an assignee with the routing rules of the work item's space,
+        as Route again does.
       inputs:
         workItemKey:
           title: Work item key
@@ -699,7 +845,7 @@ modules:
       # Shows without a call to Jira that a work item carries the property of another one.
       payload:
         include:
-          propertyPaths: ["issue.properties['baton-approval'].approval"]
+          propertyPaths: [ "issue.properties['baton-approval'].approval" ]
     - key: work-item-file-events
       function: product-events
       events:
