@@ -69,16 +69,16 @@ const withDesk: World = {
   projects: [...routingWorld.projects, { ...SERVICE_SPACE, automations: [RAISE_OUTAGES] }],
   workItems: [
     ...routingWorld.workItems,
+    // The manual's example of the assignment API routes this request. It is older than the rules, so nothing else does.
     {
       id: '10003',
       key: `${SERVICE_SPACE.key}-1`,
       projectId: SERVICE_SPACE.id,
       type: 'Task',
-      status: SERVICE_STATUSES.resolved.name,
+      status: SERVICE_STATUSES.waitingForSupport.name,
       summary: 'Reset my password',
       description: 'I locked myself out after my vacation.',
       reporter: accountId('cleo'),
-      assignee: accountId('nora'),
       fields: { [REQUEST_TYPE]: REQUEST_TYPES.help.id },
     },
   ],

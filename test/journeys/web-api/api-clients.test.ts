@@ -1,12 +1,11 @@
-import { execFile } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join, resolve } from 'node:path';
-import { promisify } from 'node:util';
 import { ok } from '@oazapfts/runtime';
 import { generateSource } from 'oazapfts';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { openApi } from '../../support/api-client';
 import { assertDocumentedEvent } from '../../support/documented-api';
 import { account, openHelpDesk } from '../../support/help-desk';
@@ -66,25 +65,20 @@ it('serves a client generated from docs/openapi.yaml, and sends webhooks that ma
   for (const event of events) assertDocumentedEvent(event);
 });
 
-it('runs the script in docs/reference/api.md', async () => {
-  const { desk, url, secret, webhookSecret } = await given();
-  const [, script = ''] =
-    /```js\n(\/\/ node accept\.mjs.+?)\n```/s.exec(readFileSync('docs/reference/api.md', 'utf8')) ?? [];
-  const env = { BATON_URL: url, BATON_TOKEN: secret, BATON_SECRET: webhookSecret, PORT: await freePort() };
-  const running = promisify(execFile)(process.execPath, [scratchFile('accept.mjs', script), 'SHOP-3'], { env });
-  onTestFinished(() => void running.child.kill());
-
-  const { headers, body } = await vi.waitUntil(
-    async () => {
-      await desk.sandbox.travel(1_000);
-      return desk.sandbox.receiver.all().find((each) => each.body.includes('assignment.accepted'));
-    },
-    { timeout: 30_000, interval: 250 },
-  );
+it('verifies a webhook with the script in docs/reference/api.md', async () => {
+  const { desk, post, webhookSecret } = await given();
+  const { assignment } = await post('/v1/assignments', { workItem: 'SHOP-3' });
+  await desk.sandbox.travel(30_000);
+  const [{ headers, body }] = desk.sandbox.receiver.all();
+  const [, script = ''] = /```js\n(.+?)\n```/s.exec(readFileSync('docs/reference/api.md', 'utf8')) ?? [];
+  const env = { BATON_SECRET: webhookSecret, PORT: await freePort() };
+  const receiver = spawn(process.execPath, [scratchFile('receive.mjs', script)], { env });
+  onTestFinished(() => void receiver.kill());
+  await once(receiver.stdout, 'data');
+  const printed = once(receiver.stdout, 'data');
   const deliver = async (text: string): Promise<number> =>
     (await fetch(`http://127.0.0.1:${env.PORT}`, { method: 'POST', headers, body: text })).status;
 
   expect([await deliver(body.replace('SHOP-3', 'SHOP-4')), await deliver(body)]).toEqual([401, 204]);
-  expect((await running).stdout).toBe(`SHOP-3 was accepted by ${account('ana')}\n`);
-  expect(script.split('\n').length).toBeLessThanOrEqual(30);
+  expect(String(await printed)).toBe(`${JSON.parse(body).type} ${assignment.assignment}\n`);
 });

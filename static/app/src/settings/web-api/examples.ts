@@ -15,8 +15,8 @@ export const EXAMPLES: readonly Example[] = [
   },
   { name: 'list', path: '/v1/approvals?workItem=SHOP-1' },
   { name: 'overdue', path: '/v1/approvals?state=overdue&space=jira:SHOP' },
-  { name: 'request', path: '/v1/assignments', write: { key: 'alert-4711', body: { workItem: 'SHOP-1' } } },
-  { name: 'read', path: '/v1/assignments/SHOP-1' },
+  { name: 'request', path: '/v1/assignments', write: { key: 'alert-4711', body: { workItem: 'HELP-1' } } },
+  { name: 'read', path: '/v1/assignments/HELP-1' },
 ];
 
 /**
