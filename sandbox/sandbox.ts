@@ -92,10 +92,11 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     parts.kvs.clear();
     parts.host.deliveryStore.clear();
     seedParts(parts);
-    const { world, signingSecret } = parts;
+    const { world } = parts;
+    const credentials = parts.slack.app();
     const time = { now: clock.now(), today };
     const slackRefused = deps.env.SLACK_API_URL === undefined ? {} : { slackRefused: deps.log };
-    if (options.prepare !== false) await setUpApp(world, { invoke, time, signingSecret, ...slackRefused });
+    if (options.prepare !== false) await setUpApp(world, { invoke, time, credentials, ...slackRefused });
   }
 
   /** If the database has one of the smaller built-in worlds, a reset uses the world from the options. */

@@ -12,6 +12,7 @@ import { withoutPoints } from './forge/product-calls';
 import { createRealtimeStream } from './forge/realtime-stream';
 import type { Sandbox } from './model';
 import type { PartsDeps } from './parts';
+import { searchPage } from './search-page';
 import { ROOT, readStatic, toFileResponse } from './static-files';
 import { type Caller, NotEmulatedError } from './twin';
 
@@ -62,12 +63,13 @@ export async function serve({ port, sandbox, host, deps: { manifest }, changes, 
   app.on(WEB_TRIGGER_METHODS, ['/x1/*', '/public/*'], async (c) => host().webTriggers.call(await toCall(c)));
   app.all('/slack/api/*', (c) => sandbox.slack.fetch(forward(c, '/slack/api', 'https://slack.com/api')));
   app.all('/slack/response/*', (c) => sandbox.slack.fetch(forward(c, '/slack/response', 'https://hooks.slack.com')));
-  app.get('/slack/apps', (c) => sandbox.slack.fetch(forward(c, '/slack', 'https://api.slack.com')));
+  app.all('/slack/apps/*', (c) => sandbox.slack.fetch(forward(c, '/slack', 'https://api.slack.com')));
   app.all('/slack/*', (c) => sandbox.slack.fetch(forward(c, '/slack', 'https://slack.com')));
   app.all('/jira/*', async (c) => {
     const request = forward(c, '/jira', sandbox.world.site.url);
     return withoutPoints(await sandbox.jira.fetch(request, callerOf(c)));
   });
+  app.get('/issues/', (c) => searchPage(sandbox.jira, sandbox.world.site.url, c.req.query()));
   app.get('/secure/attachment/:id/*', (c) => {
     const files = sandbox.jira.workItems().flatMap(({ attachments }) => attachments);
     const file = files.find(({ id }) => id === c.req.param('id'));

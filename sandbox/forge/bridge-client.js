@@ -89,7 +89,7 @@
     const { hostname, pathname, search } = new URL(url);
     const isPlayed =
       (hostname === 'slack.com' && pathname === '/oauth/v2/authorize') ||
-      (hostname === 'api.slack.com' && pathname === '/apps');
+      (hostname === 'api.slack.com' && pathname.startsWith('/apps'));
     return isPlayed ? `${location.origin}/slack${pathname}${search}` : url;
   };
 
@@ -98,8 +98,9 @@
     [/^\/jira\/settings\/apps\/[^/]+\/[^/]+\/?(.*)$/, 'administration'],
     [/^\/wiki\/apps\/[^/]+\/[^/]+\/approvals\/?(.*)$/, 'wiki-approvals'],
   ];
-  /** The address at which one of the app's own pages shows on its own, to the same viewer. */
+  /** The address at which a search, or one of the app's own pages, shows on its own, to the same viewer. */
   const frameOf = (url = '') => {
+    if (url.startsWith('/issues/?')) return `${url}&${location.search.slice(1)}`;
     const [pattern, module] = APP_PAGES.find(([each]) => each.test(url)) ?? [];
     return pattern && `/apps/${module}/${location.search}#/${pattern.exec(url)[1]}`;
   };

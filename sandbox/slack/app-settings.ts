@@ -16,6 +16,8 @@ const DEFAULTS = {
   delayedEvents: false,
   rateShare: 1,
 };
+/** The app that the sandbox starts with is set up already. Slack creates a new one without distribution. */
+export const NEW_APP: Partial<AppSettings> = { distributed: false };
 /** The old client secret stays valid for a day: https://docs.slack.dev/authentication/installing-with-oauth */
 const OVERLAP_MS = 24 * 60 * 60_000;
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { parseJson } from '../json';
 import { NotEmulatedError } from '../twin';
-import type { App } from './app-settings';
+import { type App, NEW_APP } from './app-settings';
 import { type Arguments, textOf } from './arguments';
 import type { Events } from './events';
 import type { Json } from './model';
@@ -69,7 +69,7 @@ export function createManifests({ store, limit, app, events }: Deps) {
     await apply(manifest);
     if (isUpdate) return { app_id: appId, permissions_updated: false };
 
-    const { clientId, clientSecret, signingSecret } = app.now();
+    const { clientId, clientSecret, signingSecret } = app.configure(NEW_APP);
     const query = new URLSearchParams({ client_id: clientId, scope: manifest.oauth_config.scopes.bot.join() });
     return {
       app_id: appId,

@@ -83,7 +83,7 @@ const CONFIGURATION_TOKENS = `<h2>Your App Configuration Tokens</h2>
     <dl><dt>Access token</dt><dd><code>xoxe.xoxp-1-sandbox</code></dd></dl>`;
 
 /** Replaces https://api.slack.com/apps. The sandbox's one app already exists. */
-export function newAppPage(app: AppSettings, query: URLSearchParams): string {
+export function newAppPage(app: AppSettings, query: URLSearchParams, distributionPath: string): string {
   const given = query.get('manifest_json');
   const requested = given === null ? undefined : manifest.safeParse(parseJson(given)).data;
   const { clientId, clientSecret, signingSecret } = app;
@@ -101,8 +101,17 @@ export function newAppPage(app: AppSettings, query: URLSearchParams): string {
       .map(([term = '', value = '']) => `<dt>${term}</dt><dd><code>${escapeHtml(value)}</code></dd>`)
       .join('')}</dl>
     <p>Then connect a workspace there: “Lighthouse” on a fresh installation, otherwise “Lighthouse Retail”.</p>
+    <p>For more than one workspace, open <a href="${escapeHtml(distributionPath)}">Manage Distribution</a>.</p>
     ${given === null ? '' : describeManifest(requested)}`,
   );
+}
+
+export function distributionPage({ distributed }: AppSettings): string {
+  const content = distributed
+    ? '<p>Public distribution is active, so other workspaces can install this app. Go back to Baton, in the other tab.</p>'
+    : `<p>Only the workspace in which this app was created can install it.</p>
+      <form method="post"><footer><button value="allow">Activate Public Distribution</button></footer></form>`;
+  return layout('Manage Distribution', `<h1>Manage Distribution</h1>${content}`);
 }
 
 const describeManifest = (requested: z.infer<typeof manifest> | undefined): string =>

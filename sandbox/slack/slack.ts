@@ -4,7 +4,7 @@ import type { Documents } from '../documents';
 import type { Faults } from '../faults';
 import { NotEmulatedError } from '../twin';
 import type { Workspace } from '../world/world';
-import { type Credentials, createAppSettings } from './app-settings';
+import { type Credentials, createAppSettings, NEW_APP } from './app-settings';
 import { createClicks } from './clicks';
 import { createCommands } from './commands';
 import { createConsent } from './consent';
@@ -13,7 +13,7 @@ import { createForms } from './forms';
 import { createHome } from './home';
 import { createInstalls } from './installs';
 import type { Json, SignedRequest, SlackMessage } from './model';
-import { newAppPage, toPage } from './pages';
+import { distributionPage, newAppPage, toPage } from './pages';
 import { createPayloads } from './payloads';
 import { createLimit } from './rates';
 import type { SlackUrls } from './records';
@@ -67,13 +67,25 @@ export function createSlackTwin(deps: Deps): SlackTwin {
   const commands = createCommands({ store, clock, app, sender, payloads });
 
   async function route(request: Request): Promise<Response> {
-    const { hostname, pathname, searchParams } = new URL(request.url);
-    if (hostname === 'api.slack.com' && pathname === '/apps') return toPage(newAppPage(app.now(), searchParams));
+    const { hostname, pathname } = new URL(request.url);
+    if (hostname === 'api.slack.com' && pathname.startsWith('/apps')) return toPage(answerAppPage(request));
     if (/^\/(actions|commands|app)\//.test(pathname)) return await responseUrls(request);
     if (pathname === '/oauth/v2/authorize') return await consent.answer(request);
     const method = /^\/api\/([a-zA-Z][\w.]*)$/.exec(pathname)?.[1];
     if (method === undefined) throw new NotEmulatedError(`slack ${pathname}`);
     return await webApi(method, request);
+  }
+
+  function answerAppPage({ url, method }: Request): string {
+    const { pathname, searchParams } = new URL(url);
+    const distributionPath = `apps/${store.workspaces.all()[0]?.app.appId}/distribute`;
+    if (pathname === `/${distributionPath}`) {
+      if (method === 'POST') app.configure({ distributed: true });
+      return distributionPage(app.now());
+    }
+    if (pathname !== '/apps') throw new NotEmulatedError(`slack ${pathname}`);
+    if (searchParams.has('manifest_json')) app.configure(NEW_APP);
+    return newAppPage(app.now(), searchParams, distributionPath);
   }
 
   async function deliverEvents(): Promise<number> {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { SANDBOX_MAIL_KEY } from '../mail/api';
+import type { Credentials } from '../slack/app-settings';
 import { setUpRouting } from './checkout';
 import { DEFINITIONS } from './definitions';
 import type { SetupTime } from './rotation';
@@ -11,7 +12,7 @@ type Invoke = (call: { module: string; functionKey: string; accountId: string; p
 type Deps = {
   invoke: Invoke;
   time: SetupTime;
-  signingSecret: string;
+  credentials: Credentials;
   /** Called instead of failing when another Slack emulator rejects the sandbox's token. */
   slackRefused?: (reason: string) => void;
 };
@@ -29,7 +30,7 @@ export function valueOfAnswer(functionKey: string, given: unknown): unknown {
 }
 
 /** Sets up the app as an administrator would, through the same calls as the settings page. */
-export async function setUpApp(world: World, { invoke, time, signingSecret, slackRefused }: Deps): Promise<void> {
+export async function setUpApp(world: World, { invoke, time, credentials, slackRefused }: Deps): Promise<void> {
   const admin = world.people.find((person) => person.admin);
   if (admin === undefined) return;
   const { accountId } = admin;
@@ -37,6 +38,9 @@ export async function setUpApp(world: World, { invoke, time, signingSecret, slac
   const call = async (functionKey: string, payload: unknown): Promise<unknown> =>
     valueOfAnswer(functionKey, await invoke({ module: 'settings', functionKey, accountId, payload }));
 
+  const { clientId, clientSecret, signingSecret } = credentials;
+  // The whole company has been through Get started. The smaller worlds have only a pasted token.
+  if (world.serviceDesk) await call('slack/save-app', { clientId, clientSecret, signingSecret });
   const botToken = world.workspaces[0]?.app.token;
   const connect = () => call('slack/connect', { botToken, signingSecret });
   if (botToken !== undefined && slackRefused === undefined) await connect();
