@@ -149,6 +149,7 @@ async function overrideDelivery(): Promise<Page> {
 
 it('joins a definition’s channel when the definition is saved', async () => {
   const page = await overrideDelivery();
+  await page.getByRole('combobox', { name: 'Workspace' }).waitFor({ state: 'attached' });
   await page.getByRole('radio', { name: /^Channel/ }).press('Space');
   await pick('Release approval', 'Check for problems');
   await page.getByText('Fix 1 problem to save').waitFor();

@@ -48,6 +48,10 @@ it('creates the Slack app and connects a second workspace, even if the page is r
 
   const consent = await follow(page.getByRole('button', { name: 'Connect a workspace' }));
   await openTab('Slack and email');
+  const apps = await follow(page.getByRole('button', { name: 'Open your Slack apps' }));
+  await apps.getByRole('link', { name: 'Manage Distribution' }).click();
+  await apps.getByRole('button', { name: 'Activate Public Distribution' }).click();
+  await apps.getByText('Public distribution is active').waitFor();
   await consent.getByLabel('Who are you').selectOption(`${RETAIL.team}/${RETAIL.user}`);
   await consent.getByRole('button', { name: 'Allow' }).click();
   await consent.getByText('Almost done').waitFor();
@@ -55,6 +59,20 @@ it('creates the Slack app and connects a second workspace, even if the page is r
   const retail = page.getByRole('article', { name: 'Lighthouse Retail' });
   await retail.getByRole('button', { name: 'Send a test message' }).click();
   await retail.getByText('Baton found you in Slack.').waitFor();
+});
+
+it('asks for the bot token in a revoked workspace’s card if no credentials are stored', async () => {
+  const { sandbox } = opened;
+  sandbox.slack.revoke(TEAM);
+  await storyOf(sandbox).settle(1);
+  const workspace = (await openTab('Slack and email')).getByRole('article', { name: 'Lighthouse' });
+
+  await workspace.getByRole('button', { name: 'Authorize again' }).click();
+  await workspace.getByLabel('Bot token').and(workspace.locator('input')).fill('xoxb-wrong');
+  await workspace.getByLabel('Signing secret').fill(sandbox.slack.app().signingSecret);
+  await workspace.getByRole('button', { name: 'Connect Slack' }).click();
+
+  await workspace.getByText('Slack does not accept this token').waitFor();
 });
 
 it('connects a workspace authorized by a colleague only after the admin confirms it', async () => {

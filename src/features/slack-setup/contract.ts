@@ -38,6 +38,8 @@ export type ConnectionView = {
   state: 'healthy' | 'revoked' | 'uninstalled' | 'broken';
   /** Slack didn't answer when Baton checked the token. Baton uses it anyway. */
   isUnchecked?: boolean;
+  /** Set if a warning asks the admin to authorize this workspace again. */
+  needsAuthorization?: true;
   defaultChannel?: { id: string; name: string };
 };
 

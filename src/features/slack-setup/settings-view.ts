@@ -17,7 +17,7 @@ import {
   toJsonText,
   toYamlText,
 } from './app-manifest';
-import type { ChannelUseView, SlackAttemptView, SlackView, SlackWarning } from './contract';
+import type { ChannelUseView, ConnectionView, SlackAttemptView, SlackView, SlackWarning } from './contract';
 import type { OAuthProgress } from './oauth-attempts';
 
 const REMIND_AFTER_MS = 90 * 24 * 3_600_000;
@@ -40,22 +40,26 @@ export function toSlackView(
     signingSecrets: signingSecrets
       .filter(({ validUntil }) => validUntil === undefined || at < validUntil)
       .map(({ since, validUntil }) => ({ since, isOld: isOld(since, at), validUntil })),
-    connections: connections.map(
-      ({ team, teamName, name, isDefault, installedAt, installedBy, state, isUnchecked, defaultChannel }) => ({
-        teamId: team,
-        teamName,
-        name,
-        isDefault,
-        installedAt,
-        installedBy,
-        state: state.status,
-        isUnchecked: state.status === 'healthy' ? isUnchecked : undefined,
-        defaultChannel,
-      }),
-    ),
+    connections: connections.map((each) => toConnectionView(each, secrets)),
     most: MAX_CONNECTIONS,
     settings,
     warnings: warningsOf(secrets, at, refused),
+  };
+}
+
+function toConnectionView(connection: Connection, secrets: SlackSecrets): ConnectionView {
+  const { team, teamName, name, isDefault, installedAt, installedBy, state, isUnchecked, defaultChannel } = connection;
+  return {
+    teamId: team,
+    teamName,
+    name,
+    isDefault,
+    installedAt,
+    installedBy,
+    state: state.status,
+    isUnchecked: state.status === 'healthy' ? isUnchecked : undefined,
+    needsAuthorization: accessWarnings(connection, secrets).length > 0 || undefined,
+    defaultChannel,
   };
 }
 
@@ -97,22 +101,28 @@ export function toAttemptView(progress: OAuthProgress): SlackAttemptView {
 export function warningsOf(secrets: SlackSecrets, at: Instant, refused?: InboundRefusal): readonly SlackWarning[] {
   const { client, signingSecrets, connections } = secrets;
   const newest = signingSecrets.at(-1);
-  // The page shows "Authorize again" only if the Slack app's credentials are stored.
-  const reconnect =
-    client === undefined
-      ? 'Connect it again with the bot token of your Slack app, below the workspaces.'
-      : 'Select “Authorize again” for this workspace.';
   return [
     ...(secrets.unfinishedApp?.step === 'events' ? [NO_EVENTS] : []),
     ...missingChannel(secrets),
     ...refusedRequest(secrets, refused),
-    ...connections.flatMap((each) => lostAccess(each, reconnect)),
+    ...connections.flatMap((each) => accessWarnings(each, secrets)),
     ...connections.flatMap(lostChannels),
     ...connections.flatMap(sharedChannels),
-    ...connections.flatMap((each) => formerApp(each, secrets, reconnect)),
-    ...connections.flatMap((each) => ungrantedScopes(each, reconnect)),
     ...(client !== undefined && isOld(client.changedAt, at) ? [OLD_CLIENT_SECRET] : []),
     ...(newest !== undefined && isOld(newest.since, at) ? [OLD_SIGNING_SECRET] : []),
+  ];
+}
+
+/** The problems that a new authorization fixes. While there is one, the workspace has a button for that. */
+function accessWarnings(connection: Connection, secrets: SlackSecrets): readonly SlackWarning[] {
+  const reconnect =
+    secrets.client === undefined
+      ? 'Select “Authorize again” for this workspace, and paste its bot token.'
+      : 'Select “Authorize again” for this workspace.';
+  return [
+    ...lostAccess(connection, reconnect),
+    ...formerApp(connection, secrets, reconnect),
+    ...ungrantedScopes(connection, reconnect),
   ];
 }
 

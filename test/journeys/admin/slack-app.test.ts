@@ -30,6 +30,7 @@ describe('creating the Slack app', () => {
     expect(view.app).toEqual({ ...NAMES, exists: true });
     expect(view.client?.id).toBe(sandbox.slack.app().clientId);
     expect(sandbox.slack.app().commands).toEqual(['/eu']);
+    expect(sandbox.slack.app().distributed).toBe(false);
     expect(sandbox.slack.app().subscriptions).toContain('app_home_opened');
     const logs = spies.map(({ mock }) => mock.calls);
     const kept = JSON.stringify([view, logs, sandbox.state(), sandbox.kvs.dump(sandbox.world.site.installationId)]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type AccountId, toAccountId, toSlackUserId } from '../../../src/base/shared/brand';
 import { PermanentError, TransientError } from '../../../src/base/shared/errors';
-import { warningsOf } from '../../../src/features/slack-setup/settings-view';
+import { toSlackView, warningsOf } from '../../../src/features/slack-setup/settings-view';
 import { connectWorkspace } from '../../../src/messaging/workspaces/changes';
 import { createConnectionHealth } from '../../../src/messaging/workspaces/health';
 import { type InstallationDetails, NO_SECRETS } from '../../../src/messaging/workspaces/model';
@@ -282,6 +282,21 @@ describe('the warnings', () => {
     const lost = connection({ state: { status: 'revoked', since: START } });
 
     expect(warningsOf({ ...of(lost), client }, START)[0]?.remedy).toContain(way);
+  });
+
+  it.each([
+    ['a removed app', { state: { status: 'uninstalled', since: START } }, true],
+    ['missing scopes', { scopes: ['chat:write'] }, true],
+    ['a former app', { clientId: '1.2' }, true],
+    ['no problem', {}, undefined],
+  ] as const)('decide whether a workspace with %s needs authorization', (_what, changes, expected) => {
+    const secrets = { ...of({ ...full, ...changes }), client: { id: '3.4', secret: 's', changedAt: START } };
+    const url = 'https://baton.example';
+    const addresses = { interactions: url, events: url, commands: url, oauth: url };
+
+    const { connections } = toSlackView(secrets, { addresses, at: START, refused: undefined });
+
+    expect(connections[0]?.needsAuthorization).toBe(expected);
   });
 
   it('include workspaces of a former app', () => {

@@ -93,15 +93,20 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     );
   }
 
+  async function deactivatedMembers({ people, active }: PoolWithMembers): Promise<WarningList> {
+    const gone = people.filter(({ id, viaGroup }) => !viaGroup && !active.some(({ accountId }) => accountId === id));
+    const found = await profiles.load(gone.map(({ id }) => id));
+    return gone.map((entry) => ({
+      field: `people[${people.indexOf(entry)}]`,
+      text: `${found.get(entry.id)?.name ?? 'A member'} is deactivated and gets no work. Select “Remove from pool” in their ⋯ menu.`,
+    }));
+  }
+
   async function* poolWarnings(
     ...[draft, members, occasion]: Parameters<RoutingWarnings['ofPool']>
   ): AsyncGenerator<WarningList> {
     const pool = { ...draft, active: await activeAmong(members) };
-    yield draft.people.flatMap(({ id, viaGroup }, index) =>
-      viaGroup || pool.active.some(({ accountId }) => accountId === id)
-        ? []
-        : at(`people[${index}]`, ['This account is deactivated and gets no work. Remove it from the pool.']),
-    );
+    yield await deactivatedMembers(pool);
     const unlinked = await notInSlack(pool);
     yield at('people', textIf(unlinked.length > 0, slackText(namesOf(unlinked))));
     for (const id of (await pools.listed()).find((each) => each.id === draft.id)?.spaces ?? []) {

@@ -2,9 +2,9 @@ import type { LoadView, PeriodFigures, RoutingFigures } from '../../../../src/as
 import type { UnroutedView } from '../../../../src/assignments/unrouted/contract';
 import { csvText } from '../../../../src/base/shared/csv';
 import { loadPeople } from '../people/people';
+import { openWorkOf } from '../routing/pools/load-bars';
 import { teamLoadTexts as texts } from '../texts/team-load';
 import { saveFile } from '../ui/save-file';
-import { openWorkOf } from './open-work';
 
 /** `now` and `unrouted` are missing if they couldn't be loaded. */
 export type PoolFigures = { poolName: string; period: PeriodFigures; now?: LoadView; unrouted?: UnroutedView };
@@ -36,7 +36,7 @@ const personCells = (figures: RoutingFigures): Cells =>
 
 function cellsByPerson({ period, now }: PoolFigures): ReadonlyMap<string, Cells> {
   const cells = new Map(period.people.map((person) => [person.id, personCells(person)]));
-  const { rows = [], series = [] } = now === undefined ? {} : openWorkOf(now);
+  const { rows = [], series = [] } = now === undefined ? {} : openWorkOf(now.pool.members, now.progress);
   for (const row of rows) {
     cells.set(row.id, [
       ...(cells.get(row.id) ?? []),

@@ -59,13 +59,21 @@ export function TeamLoad(): ReactElement {
         )}
       </PageHeading>
       <Answered query={list} what={texts.what.pools}>
-        {(site) => (pool === undefined ? <NoPools {...site} /> : <PoolLoad key={pool.id} pool={pool} days={days} />)}
+        {(site) =>
+          pool === undefined ? (
+            <NoPools {...site} />
+          ) : (
+            <PoolLoad key={pool.id} pool={pool} days={days} isJiraAdmin={site.isJiraAdmin} />
+          )
+        }
       </Answered>
     </>
   );
 }
 
-function PoolLoad({ pool: { id: pool, name }, days }: { pool: PoolSummary; days: number }): ReactElement {
+type PoolLoadProps = { pool: PoolSummary; days: number; isJiraAdmin: boolean };
+
+function PoolLoad({ pool: { id: pool, name }, days, isJiraAdmin }: PoolLoadProps): ReactElement {
   const now = useQuery({ ...query('load/now', { pool }), ...polledEvery(REFRESH_MS) });
   const figures = useQuery({
     ...query('load/figures', { pool, days }),
@@ -81,7 +89,7 @@ function PoolLoad({ pool: { id: pool, name }, days }: { pool: PoolSummary; days:
         <Answered query={now} what={texts.what.now}>
           {(view) => (
             <>
-              <OpenWork {...view} />
+              <OpenWork {...view} isJiraAdmin={isJiraAdmin} />
               <WaitingWork {...view}>
                 <Answered query={unrouted} what={unroutedTexts.what.count}>
                   {({ spaces }) => spaces.map((count) => <UnroutedOffer key={count.space} count={count} pool={pool} />)}

@@ -4,6 +4,7 @@ export const loadBarsTexts = {
   label: 'Open work per person',
   onCall: 'On call',
   load: (open: number, capacity: number) => `${open} of ${capacity} open`,
+  openInJira: (name: string) => `See ${name}’s open work in Jira`,
   away: (day: string) => `Away, back ${day}`,
   share: (percent: number) => `${percent}% share`,
   statuses: {
@@ -100,6 +101,12 @@ export const poolTexts = {
   awayHint: (name: string) =>
     `Baton tells ${name}, and offers new work to others. A lead’s entry holds only in that lead’s pools. Colleagues only see “Not available”.`,
   isAway: (name: string) => `${name} is away`,
+  remove: 'Remove from pool',
+  confirmRemove: 'Remove',
+  removeTitle: (name: string, pool: string) => `Remove ${name} from ${pool}?`,
+  removeHint: 'Their skills and capacity in this pool are removed too.',
+  removeFailed: 'Couldn’t remove the member',
+  removed: (name: string, pool: string) => `${name} is removed from ${pool}`,
   archive: 'Archive pool',
   confirmArchive: 'Archive',
   archiveHint: 'Rules can no longer use this pool. You can’t undo this.',

@@ -12,12 +12,10 @@ export const slackTexts = {
     credentials: 'Credentials',
     noCredentials: 'Needed to connect a workspace through Slack',
     client: (id: string) => `Client ID ${id}`,
-    finish: 'Two settings in Slack',
-    finishNote: 'For App Home, and for more workspaces',
+    finish: 'Events in Slack',
+    finishNote: 'For App Home',
     events:
       'For your Slack app’s Home tab, open its Event Subscriptions, check that the request URL is verified, and turn on Delayed Events.',
-    distribution:
-      'For more than one workspace, activate public distribution under Manage Distribution. This lists the app nowhere.',
     manifest: 'App manifest',
     formats: { yaml: 'YAML', json: 'JSON' },
     manifestNote: 'To create or update the app by hand',
@@ -50,6 +48,10 @@ export const slackTexts = {
   connect: {
     button: 'Connect a workspace',
     waiting: 'Waiting for Slack. Allow Baton in the other tab.',
+    distribution:
+      'Slack allows more than one workspace only if your Slack app has public distribution. If it’s off, activate it under Manage Distribution, then select Open Slack again. This doesn’t list the app anywhere.',
+    openDistribution: 'Open Manage Distribution',
+    openApps: 'Open your Slack apps',
     question: (workspace: string) => `Connect “${workspace}”?`,
     unverified: (name = 'Someone') =>
       `${name} allowed Baton in this workspace, and Baton can’t tell whether that’s you. Connect it only if you expected this: its members can get requests and decide them.`,

@@ -26,7 +26,6 @@ export const teamLoadTexts = {
     blocked: 'Blocked',
     open: 'Open',
     capacity: 'Capacity',
-    ofCapacity: (capacity: number) => `of ${formatNumber(capacity)}`,
   },
   waiting: {
     title: 'Waiting work',

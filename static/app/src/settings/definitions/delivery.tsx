@@ -61,25 +61,22 @@ function Fields({
   if (defaultWorkspace === undefined) return <NotConnected part={part} />;
 
   const chosen = connections.find(({ teamId }) => teamId === value.workspace);
-  const isUnknown = value.workspace !== undefined && chosen === undefined;
   const connection = value.workspace === undefined ? defaultWorkspace : chosen;
   return (
     <>
       <DeliveryModeField {...bind(member(part, 'mode'))} onChange={(mode) => onChange(withMode(value, mode))} />
-      {connections.length > 1 || isUnknown ? (
-        <SelectField
-          {...bind(member(part, 'workspace'))}
-          label={texts.workspace}
-          hint={texts.workspaceHint}
-          isSearchable={false}
-          options={[
-            { value: undefined, label: texts.defaultWorkspace(defaultWorkspace.name) },
-            ...connections.map(({ teamId, name }) => ({ value: teamId, label: name })),
-          ]}
-          unlisted={value.workspace && texts.unknownWorkspace(value.workspace)}
-          onChange={(workspace) => onChange(withWorkspace(value, workspace))}
-        />
-      ) : null}
+      <SelectField
+        {...bind(member(part, 'workspace'))}
+        label={texts.workspace}
+        hint={texts.workspaceHint}
+        isSearchable={false}
+        options={[
+          { value: undefined, label: texts.defaultWorkspace(defaultWorkspace.name) },
+          ...connections.map(({ teamId, name }) => ({ value: teamId, label: name })),
+        ]}
+        unlisted={value.workspace && texts.unknownWorkspace(value.workspace)}
+        onChange={(workspace) => onChange(withWorkspace(value, workspace))}
+      />
       {value.mode === 'direct' || connection === undefined ? null : (
         <Channel key={connection.teamId} part={part} connection={connection} />
       )}

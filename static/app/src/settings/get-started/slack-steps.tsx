@@ -25,7 +25,7 @@ export function AppStep({ setup: { slack, isByHand }, close }: StepProps): React
 }
 
 export function WorkspaceStep({ setup }: StepProps): ReactElement {
-  const { begin, isBusy, status } = useConnectFlow();
+  const { begin, isBusy, status } = useConnectFlow(setup.slack);
   const lost = workspaceOf(setup.slack);
   return (
     <>

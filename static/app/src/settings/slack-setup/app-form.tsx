@@ -11,7 +11,7 @@ import { TextField } from '../../ui/text-field';
 import { SecretField, TextForm } from '../text-form';
 import styles from './app-form.module.css';
 
-const YOUR_APPS_URL = 'https://api.slack.com/apps';
+export const YOUR_APPS_URL = 'https://api.slack.com/apps';
 
 type Props = Pick<SlackView, 'app'>;
 

@@ -1,16 +1,20 @@
 import Button from '@atlaskit/button/new';
+import ExternalIcon from '@atlaskit/icon/core/link-external';
+import SectionMessage from '@atlaskit/section-message';
 import { useQuery } from '@tanstack/react-query';
-import { type ReactElement, useEffect, useState } from 'react';
-import type { Answer, SlackAttemptView } from '../../../../../src/app/contract';
+import { type ReactElement, type ReactNode, useEffect, useState } from 'react';
+import type { Answer, SlackAttemptView, SlackView } from '../../../../../src/app/contract';
 import { type CallValue, openTab, query, useChange, whenAccepted } from '../../api';
 import { polledEvery } from '../../polling/polled';
 import { slackTexts } from '../../texts/slack';
 import { Loaded, Outcome, Refusal } from '../../ui/feedback';
 import { Message } from '../../ui/status';
+import { YOUR_APPS_URL } from './app-form';
 
 const texts = slackTexts.connect;
 
-type Attempt = CallValue<'slack/begin'>;
+/** `teamId` is set if a workspace is being authorized again. */
+type Attempt = CallValue<'slack/begin'> & { teamId?: string };
 
 type ConnectFlow = {
   /** Pass `teamId` to reauthorize that workspace. */
@@ -22,10 +26,11 @@ type ConnectFlow = {
 const REFRESH_MS = 2_000;
 
 /** Opens Slack's consent page, and connects the workspace once the admin has allowed Baton there or confirmed it here. */
-export function useConnectFlow(): ConnectFlow {
+export function useConnectFlow({ connections, appId }: SlackView): ConnectFlow {
   const [attempt, setAttempt] = useState(readAttempt);
   const [refusal, setRefusal] = useState<string>();
   const begin = useChange('slack/begin');
+  const hasOtherWorkspace = connections.some(({ teamId }) => teamId !== attempt?.teamId);
 
   function store(next: Attempt | undefined, reason?: string): void {
     setAttempt(next);
@@ -40,26 +45,48 @@ export function useConnectFlow(): ConnectFlow {
   }
 
   return {
-    begin: (teamId) => begin.mutate({ teamId }, whenAccepted(open)),
+    begin: (teamId) =>
+      begin.mutate(
+        { teamId },
+        whenAccepted((begun: Attempt) => open({ ...begun, teamId })),
+      ),
     isBusy: begin.isPending || attempt !== undefined,
     status: (
       <>
         <Outcome change={begin} what={texts.notOpened} />
         {refusal && <Refusal reason={refusal} />}
         {attempt && (
-          <PendingAuthorization key={attempt.attempt} {...attempt} end={(reason) => store(undefined, reason)} />
+          <PendingAuthorization key={attempt.attempt} {...attempt} end={(reason) => store(undefined, reason)}>
+            {hasOtherWorkspace && <DistributionAdvice appId={appId} />}
+          </PendingAuthorization>
         )}
       </>
     ),
   };
 }
 
+/** Slack shows this refusal only on its own page and doesn't call back, so Baton can't tell whether it happened. */
+const DistributionAdvice = ({ appId }: Pick<SlackView, 'appId'>): ReactElement => (
+  <SectionMessage>
+    <p>{texts.distribution}</p>
+    <div className="actions">
+      <Button
+        iconAfter={ExternalIcon}
+        onClick={() => openTab(appId ? `${YOUR_APPS_URL}/${appId}/distribute` : YOUR_APPS_URL)}
+      >
+        {appId ? texts.openDistribution : texts.openApps}
+      </Button>
+    </div>
+  </SectionMessage>
+);
+
 function PendingAuthorization({
   attempt,
   token,
   url,
   end,
-}: Attempt & { end: (reason?: string) => void }): ReactElement {
+  children,
+}: Attempt & { end: (reason?: string) => void; children: ReactNode }): ReactElement {
   const progress = useQuery({ ...query('slack/attempt', { attempt, token }), ...polledEvery(REFRESH_MS) });
   const answer = progress.data;
   const allowed = answer?.ok && 'teamName' in answer.value ? answer.value.teamName : undefined;
@@ -103,6 +130,7 @@ function PendingAuthorization({
       <Loaded query={progress} what={texts.what}>
         {() => <p role="status">{texts.waiting}</p>}
       </Loaded>
+      {children && <div className="field">{children}</div>}
       <Outcome change={claim} what={texts.failed} />
       <div className="actions">
         <Button onClick={() => openTab(url)}>{texts.reopen}</Button>

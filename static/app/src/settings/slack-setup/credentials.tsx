@@ -68,9 +68,13 @@ export function SigningSecretForm({ close, wasWrong }: { close?: () => void; was
 }
 
 /** Connects the workspace where the app was created, without Slack's consent page. */
-export function TokenForm(): ReactElement {
+export function TokenForm({ close }: { close?: () => void }): ReactElement {
   const { token } = slackTexts;
-  const connect = useChange('slack/connect', { done: token.done, updates: 'slack/get', outdates: ['mechanism/get'] });
+  const connect = useChange('slack/connect', {
+    done: token.done,
+    updates: 'slack/get',
+    outdates: ['health/services', 'mechanism/get'],
+  });
   return (
     <TextForm
       label={token.title}
@@ -80,9 +84,10 @@ export function TokenForm(): ReactElement {
       send={(textOf, form) =>
         connect.mutate(
           { botToken: textOf('botToken'), signingSecret: textOf('signingSecret') },
-          whenAccepted(() => form.reset()),
+          whenAccepted(close ?? (() => form.reset())),
         )
       }
+      cancel={close}
     >
       <SecretField
         name="botToken"

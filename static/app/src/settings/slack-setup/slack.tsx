@@ -6,7 +6,6 @@ import { slackTexts } from '../../texts/slack';
 import { slackAppTexts } from '../../texts/slack-app';
 import { Answered, Loading } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
-import layout from '../../ui/layout.module.css';
 import { CopyField } from '../copy-field';
 import { Mail } from '../mail-setup/mail';
 import { SwitchedToSlack, useMechanism } from '../preferences/mechanism';
@@ -65,10 +64,7 @@ const SlackApp = ({ slack }: Props): ReactElement => (
       <Credentials slack={slack} />
     </Fold>
     <Fold title={texts.finish} note={texts.finishNote}>
-      <ul className={layout.bullets}>
-        <li>{texts.events}</li>
-        <li>{texts.distribution}</li>
-      </ul>
+      <p>{texts.events}</p>
     </Fold>
     <Fold title={texts.manifest} note={texts.manifestNote}>
       <NamesFold app={slack.app} />

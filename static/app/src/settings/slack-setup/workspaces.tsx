@@ -13,14 +13,16 @@ import { Menu } from '../../ui/menu';
 import { refusalAt } from '../../ui/refusals';
 import { TextField } from '../../ui/text-field';
 import { useConnectFlow } from './connect';
+import { TokenForm } from './credentials';
 import { CheckResult } from './self-check';
 import styles from './slack.module.css';
 
 const texts = slackTexts.workspaces;
 
 /** Lists the connected workspaces, and lets the admin connect another one. */
-export function Workspaces({ slack: { connections, most, client } }: { slack: SlackView }): ReactElement {
-  const { begin, isBusy, status } = useConnectFlow();
+export function Workspaces({ slack }: { slack: SlackView }): ReactElement {
+  const { connections, most, client } = slack;
+  const { begin, isBusy, status } = useConnectFlow(slack);
   const { goTo } = useNavigation();
   const canConnect = client !== undefined && !isBusy;
   if (client === undefined && connections.length === 0) {
@@ -40,7 +42,12 @@ export function Workspaces({ slack: { connections, most, client } }: { slack: Sl
       <h2>{texts.title}</h2>
       <div className={styles.workspaces}>
         {connections.map((each) => (
-          <Workspace key={each.teamId} connection={each} authorize={canConnect && (() => begin(each.teamId))} />
+          <Workspace
+            key={each.teamId}
+            connection={each}
+            isBusy={isBusy}
+            openConsent={client && (() => begin(each.teamId))}
+          />
         ))}
         <div className={styles.line}>
           {canConnect && connections.length < most && (
@@ -54,6 +61,13 @@ export function Workspaces({ slack: { connections, most, client } }: { slack: Sl
   );
 }
 
+const StateLozenge = ({ connection: { state, isUnchecked } }: { connection: ConnectionView }): ReactElement =>
+  isUnchecked ? (
+    <Lozenge appearance="moved">{texts.unchecked}</Lozenge>
+  ) : (
+    <Lozenge appearance={state === 'healthy' ? 'success' : 'removed'}>{texts.states[state]}</Lozenge>
+  );
+
 const UncheckedAdvice = ({ connection }: { connection: ConnectionView }): ReactElement | null =>
   connection.isUnchecked ? <p>{texts.uncheckedAdvice}</p> : null;
 
@@ -62,26 +76,28 @@ function Installation({ connection: { installedAt, installedBy } }: { connection
   return <p className="subtle">{texts.since(formatInstant(installedAt), installedBy && nameOf(installedBy))}</p>;
 }
 
-type WorkspaceProps = { connection: ConnectionView; authorize: (() => void) | false };
+type WorkspaceProps = {
+  connection: ConnectionView;
+  isBusy: boolean;
+  /** Undefined without the Slack app's credentials. The admin then pastes a bot token instead. */
+  openConsent: (() => void) | undefined;
+};
 
-function Workspace({ connection, authorize }: WorkspaceProps): ReactElement {
-  const { teamId, name, teamName, isDefault, state, isUnchecked } = connection;
-  const [open, setOpen] = useState<'rename' | 'remove'>();
+function Workspace({ connection, isBusy, openConsent }: WorkspaceProps): ReactElement {
+  const { teamId, name, teamName, isDefault, needsAuthorization } = connection;
+  const [open, setOpen] = useState<'token' | 'rename' | 'remove'>();
   const makeDefault = useSlackChange('slack/set-default', texts.madeDefault(name));
   const check = useChange('slack/check', { outdates: ['slack/get'] });
   const close = (): void => setOpen(undefined);
+  const authorize = !isBusy && (openConsent ?? (() => setOpen('token')));
   return (
     <article className="card" aria-label={name}>
       <div className={styles.line}>
         <h3>{name}</h3>
-        {isUnchecked ? (
-          <Lozenge appearance="moved">{texts.unchecked}</Lozenge>
-        ) : (
-          <Lozenge appearance={state === 'healthy' ? 'success' : 'removed'}>{texts.states[state]}</Lozenge>
-        )}
+        <StateLozenge connection={connection} />
         {isDefault && <Lozenge>{texts.isDefault}</Lozenge>}
         <p className="subtle">{teamName !== name && texts.inSlack(teamName)}</p>
-        {authorize && state !== 'healthy' && (
+        {authorize && needsAuthorization && (
           <Button appearance="primary" onClick={authorize}>
             {texts.authorize}
           </Button>
@@ -99,6 +115,7 @@ function Workspace({ connection, authorize }: WorkspaceProps): ReactElement {
           ]}
         />
       </div>
+      {open === 'token' && <TokenForm close={close} />}
       <UncheckedAdvice connection={connection} />
       <Outcome change={check} what={slackTexts.check.failed} />
       {check.data?.ok && (
