@@ -63,7 +63,7 @@ export function TeamLoad(): ReactElement {
           pool === undefined ? (
             <NoPools {...site} />
           ) : (
-            <PoolLoad key={pool.id} pool={pool} days={days} isJiraAdmin={site.isJiraAdmin} />
+            <PoolLoad key={pool.id} pool={pool} days={days} isJiraAdmin={site.mayCreate} />
           )
         }
       </Answered>
