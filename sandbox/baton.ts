@@ -13,9 +13,10 @@ const HELP = `Usage: baton
 Runs Baton on this machine, with stand-ins for Jira, Confluence, Slack and a mailbox. Stop it with Ctrl+C.
 
 Environment variables:
-  PORT        port on 127.0.0.1 (default: 8787)
-  SANDBOX_DB  file that keeps the data (default: .sandbox/baton.sqlite in the current folder);
-              ":memory:" keeps nothing, and begins without the company's past`;
+  PORT         port on 127.0.0.1 (default: 8787)
+  SANDBOX_DB   file that keeps the data (default: .sandbox/baton.sqlite in the current folder);
+               ":memory:" keeps nothing, and begins without the company's past
+  SANDBOX_LOG  "on" prints the app's log, one JSON object per line`;
 
 const require = createRequire(import.meta.url);
 

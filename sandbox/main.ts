@@ -4,7 +4,7 @@ import { buildPages } from './build-pages';
 import { createSandbox, type Sandbox } from './sandbox';
 import { companyWorld } from './world/service-desk';
 
-const { PORT = '8787', SANDBOX_DB = '.sandbox/baton.sqlite' } = process.env;
+const { PORT = '8787', SANDBOX_DB = '.sandbox/baton.sqlite', SANDBOX_LOG } = process.env;
 /** Variables that the app or the sandbox's Slack reads. */
 const FORWARDED = [
   'SLACK_API_URL',
@@ -49,14 +49,22 @@ function explain(error: unknown): string {
   return `The sandbox did not start: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
 }
 
-/** The past's hundreds of log lines would bury the address. Errors still show. */
-async function withoutLogLines<T>(work: () => Promise<T>): Promise<T> {
-  const { info, warn } = console;
-  Object.assign(console, { info: () => undefined, warn: () => undefined });
-  return await work().finally(() => Object.assign(console, { info, warn }));
+/** Hides the app's JSON log, whose lines would bury the address. Returns a function that shows it again. */
+function hideAppLog(): () => void {
+  const original = { info: console.info, warn: console.warn, error: console.error };
+  for (const level of ['info', 'warn', 'error'] as const) {
+    console[level] = (...parts: unknown[]) => {
+      const isAppLog = typeof parts[0] === 'string' && parts[0].startsWith('{"event":');
+      if (!isAppLog) original[level](...parts);
+    };
+  }
+  return () => Object.assign(console, original);
 }
 
-const sandbox = await withoutLogLines(() => open(toPort(PORT))).catch((error: unknown) => fail(explain(error)));
+const showAppLog = hideAppLog();
+const sandbox = await open(toPort(PORT)).catch((error: unknown) => fail(explain(error)));
+// Only now, because the past writes hundreds of lines.
+if (SANDBOX_LOG === 'on') showAppLog();
 
 let closing: Promise<void> | undefined;
 async function close(): Promise<void> {
@@ -70,12 +78,4 @@ for (const event of ['SIGINT', 'SIGTERM', 'SIGHUP', 'disconnect']) process.on(ev
 if (!(await buildPages())) fail('The pages could not be built.');
 
 console.log(`Baton runs at ${sandbox.url}
-
-  Open it in a browser. In Jira, on ${sandbox.world.workItems[0]?.key ?? 'a work item'}, choose "Release approval" and start it;
-  then look into Slack as Ben and press Approve.
-
-  Client id of the Slack app        ${sandbox.slack.app().clientId}
-  Its client secret                 ${sandbox.slack.app().clientSecret}
-  Its signing secret                ${sandbox.signingSecret}
-  State of the sandbox              ${sandbox.url}/sandbox/state
-  Kept in                           ${SANDBOX_DB}`);
+Open it in a browser. Ctrl+C stops it.`);
