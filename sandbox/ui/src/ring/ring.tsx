@@ -1,4 +1,4 @@
-import { type ReactElement, useEffect, useRef, useState } from 'react';
+import { type MouseEvent, type ReactElement, useEffect, useRef, useState } from 'react';
 import { type NextControl, nextControl, type RingTarget, visibleBoxOf } from './targets';
 
 /** Frames load, grow, and open menus without telling the page, so the ring keeps looking. */
@@ -70,12 +70,18 @@ export function Ring({ path, onLost }: Props): ReactElement {
 
   function goThere(): void {
     ringed.current?.scrollIntoView({ block: 'center' });
-    ringed.current?.focus();
+    // A menu closes when its field loses the focus.
+    if (ringed.current?.role !== 'option') ringed.current?.focus();
   }
 
   return (
     <>
-      <button type="button" className={isOutOfSight ? 'to-ring needed' : 'to-ring'} onClick={goThere}>
+      <button
+        type="button"
+        className={isOutOfSight ? 'to-ring needed' : 'to-ring'}
+        onMouseDown={keepFocus}
+        onClick={goThere}
+      >
         Show what’s next
       </button>
       <div ref={ring} className="ring" aria-hidden="true" {...{ popover: 'manual' }}>
@@ -84,6 +90,9 @@ export function Ring({ path, onLost }: Props): ReactElement {
     </>
   );
 }
+
+/** Otherwise a click on the button would close the menu that it should scroll to. */
+const keepFocus = (event: MouseEvent): void => event.preventDefault();
 
 function draw(ring: HTMLElement, box: DOMRect | undefined): void {
   ring.togglePopover(box !== undefined);
