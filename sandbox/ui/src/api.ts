@@ -102,6 +102,7 @@ const mail = z.object({
   subject: text,
   text: text,
   html: z.string().optional(),
+  via: text,
 });
 
 const invocation = z.object({

@@ -13,13 +13,12 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { followChanges, useMail, usePages, useSandboxState, useScreens, useWorkItems, useWorld } from './api';
-import { Backstage } from './backstage/backstage';
-import { ShownControls, TestControls, useTestSwitch } from './controls';
+import { ShownControls, useTestSwitch } from './controls';
 import { Flags } from './flags';
-import { JiraWindow } from './jira/jira-window';
 import { COLOR_MODE } from './parts';
-import { followNavigation, hrefOf, usePlace } from './places';
-import { SlackWindow } from './slack/slack-window';
+import { followNavigation, goTo, hrefOf, setChoices, useChoices, usePlace } from './places';
+import { forgetRemembered } from './remembered';
+import { Stage } from './stage';
 import { Story } from './story/story';
 import { TopBar } from './top/top-bar';
 
@@ -30,16 +29,17 @@ function App() {
   // Used as a key to remount the frames after a reset. Otherwise they would keep showing the old world.
   const [generation, setGeneration] = useState(1);
   const [firstChapter, setFirstChapter] = useState<string>();
-  const faults = useSandboxState().data?.faults ?? [];
+  const { faults = [], now } = useSandboxState().data ?? {};
   const mails = useMail().data ?? [];
   const [isTesting, setTesting] = useTestSwitch();
   const place = usePlace();
-  const [route, setRoute] = useState('');
-  const [viewers, setViewers] = useState<readonly string[]>([]);
+  const { route = '' } = useChoices();
+  const [visits, setVisits] = useState(0);
   function visit(href: string, as: string): void {
-    location.hash = href;
+    goTo(href);
+    setChoices({ as });
     scrollTo(0, 0);
-    setViewers((before) => [...before, as]);
+    setVisits((before) => before + 1);
   }
   const members = (world.data?.workspaces ?? []).flatMap(({ teamId, members: all }) =>
     all.filter(({ bot, deactivated }) => !(bot || deactivated)).map(({ userId }) => ({ team: teamId, user: userId })),
@@ -47,7 +47,7 @@ function App() {
   const screens = useScreens(members);
 
   // Some chapters need a page, and their tabs must not push the others aside later.
-  if (world.data === undefined || items.data === undefined || !hasPages) {
+  if (world.data === undefined || items.data === undefined || now === undefined || !hasPages) {
     return <p className="waiting">{world.isError || items.isError ? 'The sandbox does not answer.' : 'Loading…'}</p>;
   }
   const first = items.data[0]?.key ?? '';
@@ -55,8 +55,9 @@ function App() {
   const sandbox = { ...world.data, items: items.data, pages, screens, faults, mails, href, route, visit };
   function reset(chapter?: string): void {
     setFirstChapter(chapter);
-    location.hash = first;
-    setViewers([]);
+    goTo(hrefOf(first));
+    setChoices({ chapter, as: '' });
+    forgetRemembered();
     setGeneration(generation + 1);
   }
   return (
@@ -64,25 +65,20 @@ function App() {
       <TopBar isTesting={isTesting} onTesting={setTesting} onReset={reset} />
       <main>
         <Story key={generation} sandbox={sandbox} firstChapter={firstChapter} onReset={reset}>
-          {({ id, viewer = 'Ada', involves, controls = [] }) => (
-            <ShownControls.Provider value={isTesting ? 'all' : controls}>
-              <div className="stage">
-                <JiraWindow
-                  key={viewers.length}
-                  firstViewer={viewers.at(-1)}
-                  world={world.data}
-                  items={items.data}
-                  cast={[viewer, ...screens.filter(involves).map(({ user }) => user.name)]}
-                  onRoute={setRoute}
-                />
-                <SlackWindow key={`${id} ${isTesting}`} world={world.data} screens={screens} involves={involves} />
-              </div>
-              <TestControls name="mailbox">
-                <Backstage />
-              </TestControls>
+          {(chapter) => (
+            <ShownControls.Provider value={isTesting ? 'all' : (chapter.controls ?? [])}>
+              <Stage
+                chapter={chapter}
+                world={world.data}
+                sandbox={sandbox}
+                now={now}
+                visits={visits}
+                hasAllScreens={screens.length === members.length}
+              />
             </ShownControls.Provider>
           )}
         </Story>
+        <div id="out-of-sight" aria-live="polite" />
       </main>
       <Flags />
     </>

@@ -4,6 +4,41 @@ import { placeOfPageUrl } from '../../confluence/addresses';
 /** The open work item, page or Baton page. The URL stores it, so that it can be linked to. */
 export const usePlace = (): string => useSyncExternalStore(subscribe, () => location.hash.slice(1));
 
+/**
+ * The rest of the visitor's place, which is in the URL's query. `as` is a person's first or full name. `tab` and `route`
+ * say where the visitor went in the product's window after the last link.
+ */
+type Choices = { chapter?: string; as?: string; tab?: string; route?: string };
+
+export const useChoices = (): Choices =>
+  Object.fromEntries(new URLSearchParams(useSyncExternalStore(subscribe, () => location.search)));
+
+const CHOSEN = 'chosen';
+
+/** Changes the given choices. An empty text removes one. */
+export function setChoices(choices: Choices): void {
+  const url = new URL(location.href);
+  for (const [name, value] of Object.entries(choices)) {
+    if (value) url.searchParams.set(name, value);
+    else url.searchParams.delete(name);
+  }
+  history.replaceState(CHOSEN, '', url);
+  dispatchEvent(new Event(CHOSEN));
+}
+
+/** Opens a place in its own tab, even if the URL still names it. */
+export function goTo(href: string): void {
+  location.hash = href;
+  showLinkedPlace();
+}
+
+function showLinkedPlace(): void {
+  followed += 1;
+  setChoices({ tab: '', route: '' });
+}
+
+export const CREATE_PAGE = 'create-page';
+
 export const hrefOf = (key: string): string => `#${key}`;
 export const hrefOfPage = (id: string): string => `#page-${id}`;
 
@@ -55,7 +90,7 @@ const SPACE_MODULES: Record<string, WikiApp['type'] | undefined> = {
 
 let followed = 0;
 
-/** Counts the links that the app's frames have followed, because one can lead to the place that the URL still names. */
+/** Counts the links that were followed, because one can lead to the place that the URL still names. */
 export const useFollowedLinks = (): number => useSyncExternalStore(subscribe, () => followed);
 
 function hrefOfNavigation({
@@ -74,10 +109,15 @@ function hrefOfNavigation({
 export function followNavigation(): void {
   addEventListener('message', ({ origin, data }) => {
     const href = origin === location.origin && data?.cmd === 'navigate' ? hrefOfNavigation(data.data ?? {}) : '';
-    if (!href.startsWith('#')) return;
-    followed += 1;
-    if (location.hash === href) dispatchEvent(new Event('hashchange'));
-    else location.hash = href;
+    if (href.startsWith('#')) goTo(href);
+  });
+  // A link to the place that the URL still names makes no new entry.
+  addEventListener('click', ({ target }) => {
+    if (target instanceof Element && target.closest('a')?.href === location.href) showLinkedPlace();
+  });
+  // Any other link makes an entry without a state. Back and Forward return to entries that keep their choices.
+  addEventListener('popstate', () => {
+    if (history.state !== CHOSEN) showLinkedPlace();
   });
 }
 
@@ -106,10 +146,14 @@ export const toSafeHref = (url: string): string | undefined =>
 /** The reverse of `toLocal`, for an address that the visitor has copied from the browser. */
 export const withSiteLinks = (text: string, siteUrl: string): string =>
   text
+    .replace(new RegExp(`(?<=${location.origin}/)\\?[^#\\s]*`, 'g'), '')
     .replaceAll(`${location.origin}/#page-`, `${siteUrl}/wiki/pages/viewpage.action?pageId=`)
     .replaceAll(`${location.origin}/#`, `${siteUrl}/browse/`);
 
 function subscribe(listener: () => void): () => void {
-  addEventListener('hashchange', listener);
-  return () => removeEventListener('hashchange', listener);
+  const events = ['popstate', CHOSEN];
+  for (const event of events) addEventListener(event, listener);
+  return () => {
+    for (const event of events) removeEventListener(event, listener);
+  };
 }

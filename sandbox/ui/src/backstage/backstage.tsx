@@ -15,13 +15,14 @@ import {
   useWorld,
 } from '../api';
 import { useTestControl } from '../controls';
+import { OutOfSight } from '../out-of-sight';
 import { Failure, Tabs, toClock, toDay } from '../parts';
 import { toLocal } from '../places';
 import { PeopleAndAccess } from './people';
 import { Platform } from './platform';
 
 /** The behind-the-scenes panel: email, faults, and the cost of each invocation. */
-export function Backstage() {
+export function Backstage({ mentions, newMails }: { mentions: readonly ShownMail[]; newMails: number }) {
   const [open, setOpen] = useState('mail');
   const isTesting = useTestControl();
   const mail = useMail();
@@ -30,7 +31,9 @@ export function Backstage() {
   const people = useWorld().data?.people ?? [];
   if (mail.data === undefined || state.data === undefined) return null;
   const { faults, invocations } = state.data;
-  const [mails, sandbox] = [mail.data, state.data];
+  const sandbox = state.data;
+  // With Test controls, the mentions are in a tab of their own.
+  const mails = isTesting ? mail.data : [...mail.data, ...mentions].toSorted((one, other) => one.at - other.at);
   const tabs = [
     { id: 'mail', label: 'Mailbox', count: mails.length, content: () => <Mailbox mails={mails} people={people} /> },
     {
@@ -56,6 +59,7 @@ export function Backstage() {
   ];
   return (
     <section className="window" aria-label="Behind the scenes">
+      <OutOfSight label="New email" count={newMails} />
       <div className="window-body">
         <Tabs
           label="Behind the scenes"

@@ -1,6 +1,7 @@
 import { type ConfluencePage, type ShownWorld, useAction, usePages } from '../api';
 import { Frame } from '../jira/frame';
-import { hrefOfPage, hrefOfWikiApp, type WikiApp } from '../places';
+import { CREATE_PAGE, hrefOf, hrefOfPage, hrefOfWikiApp, usePlace, type WikiApp } from '../places';
+import { CreatePage } from './create-page';
 import { PageView } from './page';
 import { restorePage } from './requests';
 
@@ -18,15 +19,23 @@ export function ConfluenceView({ world, pageId, app, viewerId, nameOf }: Props) 
   const current = pages.filter(({ status }) => status === 'current');
   const page = pageId === undefined ? current[0] : pages.find(({ id }) => id === pageId);
   const link = (to: WikiApp) => <AppLink world={world} to={to} open={app} />;
-  const content =
+  const spaces = world.spaces.filter(({ id }) => pages.some(({ spaceId }) => spaceId === id));
+  const isCreating = usePlace() === CREATE_PAGE && spaces.length > 0;
+  const openPage =
     page === undefined || page.status === 'trashed' ? (
       <p className="quiet">{pageId === undefined ? 'There is no page.' : 'You can’t open this page.'}</p>
     ) : (
       <PageView key={page.id} page={page} surfaces={world.surfaces} viewerId={viewerId} nameOf={nameOf} />
     );
+  const content = isCreating ? <CreatePage spaces={spaces} viewerId={viewerId} /> : openPage;
   return (
     <article className={app === undefined ? 'page' : 'page wide'}>
       <nav aria-label="Pages">
+        {spaces.length > 0 && (
+          <button type="button" onClick={() => location.assign(hrefOf(CREATE_PAGE))}>
+            Create page
+          </button>
+        )}
         <section>
           <h3>Apps</h3>
           <ul>{link({ type: 'globalPage' })}</ul>
@@ -41,7 +50,7 @@ export function ConfluenceView({ world, pageId, app, viewerId, nameOf }: Props) 
                   <li key={each.id}>
                     <a
                       href={hrefOfPage(each.id)}
-                      aria-current={app === undefined && each.id === page?.id ? 'page' : undefined}
+                      aria-current={app === undefined && !isCreating && each.id === page?.id ? 'page' : undefined}
                     >
                       {each.title}
                     </a>

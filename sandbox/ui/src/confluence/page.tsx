@@ -1,5 +1,6 @@
 import { type FormEvent, useId, useState } from 'react';
 import { z } from 'zod';
+import { cleanText, cleanTitle } from '../../../confluence/draft';
 import { MACRO_LINE, MACRO_STORAGE, textToStorage } from '../../../confluence/macro';
 import { type ConfluencePage, call, type ShownWorld, useAction, useByline } from '../api';
 import { Attachments } from '../attachments';
@@ -9,6 +10,7 @@ import { part } from '../document/tree';
 import { Frame } from '../jira/frame';
 import { Comments, Failure, Properties, toDay } from '../parts';
 import { hrefOfPage, pageVersionsOf, usePlace } from '../places';
+import { useDraftCheck } from './create-page';
 import { type ExportType, Macro, PARSERS, PageExport, PageHistory, treeOf } from './page-text';
 import { addLabel, removeLabel, savePage, trashPage } from './requests';
 import { Restrictions } from './restrictions';
@@ -161,11 +163,16 @@ function EditPage({ page, viewerId, onClose }: EditProps & { onClose: () => void
   const [title, setTitle] = useState(page.title);
   const isPlain = textToStorage(text) === body.value;
   const [draft, setDraft] = useState(isPlain ? text : body.value);
-  const value = isPlain ? textToStorage(draft) : draft;
+  const cleaned = { title: cleanTitle(title), text: isPlain ? cleanText(draft) : undefined };
+  const value = cleaned.text === undefined ? draft : textToStorage(cleaned.text);
   const hasMacro = value.includes(MACRO_STORAGE);
   const [insertions, setInsertions] = useState(0);
   const [minorEdit, setMinorEdit] = useState(false);
-  const save = useAction(savePage);
+  const check = useDraftCheck(page.spaceId, page.title);
+  const save = useAction(async () => {
+    check(cleaned);
+    await savePage({ viewerId, pageId: page.id, title: cleaned.title, body: { ...body, value }, version, minorEdit });
+  });
 
   function insertMacro(): void {
     setDraft(isPlain ? `${MACRO_LINE}\n${draft}` : MACRO_STORAGE + draft);
@@ -174,10 +181,7 @@ function EditPage({ page, viewerId, onClose }: EditProps & { onClose: () => void
 
   function publish(event: FormEvent) {
     event.preventDefault();
-    save.mutate(
-      { viewerId, pageId: page.id, title, body: { ...body, value }, version, minorEdit },
-      { onSuccess: onClose },
-    );
+    save.mutate(undefined, { onSuccess: onClose });
   }
 
   return (

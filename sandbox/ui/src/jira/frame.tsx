@@ -1,6 +1,7 @@
 import { type ReactElement, type SyntheticEvent, useEffect, useState } from 'react';
 import type { ShownWorkItem, ShownWorld } from '../api';
 import { COLOR_MODE, RealApp } from '../parts';
+import { setChoices, useChoices } from '../places';
 
 type Props = {
   title: string;
@@ -63,14 +64,10 @@ const WIDEST_PAGE = 'all';
 export function FrameWithSidebar({
   world,
   first = '',
-  onRoute,
   ...frame
-}: Props & { world: ShownWorld; first?: string; onRoute?: Routing['onRoute'] }): ReactElement {
-  const [route, setRoute] = useState(first);
-  useEffect(() => {
-    onRoute?.(route);
-    return () => onRoute?.('');
-  }, [route, onRoute]);
+}: Props & { world: ShownWorld; first?: string }): ReactElement {
+  const [route, setRoute] = useState(useChoices().route ?? first);
+  useEffect(() => setChoices({ route }), [route]);
   const sections = world.surfaces.find(({ key }) => key === frame.surface)?.sections ?? [];
   return (
     <div className={route.split('/')[0] === WIDEST_PAGE ? 'with-sidebar needs-room' : 'with-sidebar'}>

@@ -1,15 +1,18 @@
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import { SERVICE_SPACE } from '../../../world/service-desk';
 import type { ShownWorkItem, ShownWorld } from '../api';
 import { ConfluenceView } from '../confluence/confluence-view';
 import { useTestControl } from '../controls';
 import { Tabs, WindowBar } from '../parts';
 import {
+  CREATE_PAGE,
   globalRouteOf,
   pageIdOf,
   portalKeyOf,
+  setChoices,
   settingsRouteOf,
   settingsSpaceOf,
+  useChoices,
   useFollowedLinks,
   usePlace,
   wikiAppOf,
@@ -18,29 +21,29 @@ import { FrameWithSidebar } from './frame';
 import { PortalView } from './portal';
 import { WorkItemView } from './work-item';
 
-/** `firstViewer` is a first name. Without it, the window opens as the admin. */
 type Props = {
-  firstViewer?: string;
   world: ShownWorld;
   items: readonly ShownWorkItem[];
-  /** The chapter's people, by first or full name. */
+  /** The people on the stage, by first or full name. */
   cast: readonly string[];
-  onRoute: (route: string) => void;
 };
 
+const TABS = ['item', 'mine', 'settings', 'space', 'confluence', 'portal'];
+
 /** Jira and Confluence as the chosen person sees them. */
-export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) {
-  const first =
-    world.people.find(({ name, admin }) => (firstViewer ? name.startsWith(`${firstViewer} `) : admin)) ??
+export function JiraWindow({ world, items, cast }: Props) {
+  const choices = useChoices();
+  const viewer =
+    world.people.find(({ name }) => `${name} `.startsWith(`${choices.as} `)) ??
+    world.people.find(({ admin }) => admin) ??
     world.people[0];
-  const [viewerId, setViewer] = useState(first?.accountId ?? '');
+  const viewerId = viewer?.accountId ?? '';
   const place = usePlace();
   const pageId = pageIdOf(place);
   const app = wikiAppOf(place);
   const visit = `${useFollowedLinks()} ${place}`;
-  const [chosen, setChosen] = useState<{ tab: string; visit: string }>();
   // A link opens its tab, until the visitor chooses another one.
-  const open = chosen?.visit === visit ? chosen.tab : tabOf(place);
+  const open = TABS.find((id) => id === choices.tab) ?? tabOf(place);
   const isTesting = useTestControl();
   const viewers = world.people.filter(
     ({ accountId, name }) => isTesting || accountId === viewerId || cast.some((each) => name.startsWith(each)),
@@ -70,7 +73,6 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
           world={world}
           key={visit}
           first={globalRouteOf(place)}
-          onRoute={onRoute}
           title="Baton in Jira"
           surface="my-approvals"
           query={{ accountId: viewerId }}
@@ -86,7 +88,6 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
             world={world}
             key={visit}
             first={settingsRouteOf(place)}
-            onRoute={onRoute}
             title="Baton’s settings"
             surface="administration"
             query={{ accountId: viewerId }}
@@ -116,7 +117,6 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
       ),
     },
   ];
-  const viewer = world.people.find(({ accountId }) => accountId === viewerId);
   const hasJira = viewer?.hasJira !== false && viewer?.type !== 'customer';
   const shown = tabs.map((tab) => (hasJira || tab.id === 'confluence' ? tab : { ...tab, content: NoJira }));
   if (world.projects.some(({ key }) => key === SERVICE_SPACE.key) && (!hasJira || isTesting || open === 'portal'))
@@ -126,12 +126,16 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
       content: () => <PortalView world={world} items={items} viewerId={viewerId} nameOf={nameOf} />,
     });
 
+  function openTab(tab: string): void {
+    if (tab !== open) setChoices({ tab, route: '' });
+  }
+
   return (
     <section className="window jira" aria-label="Jira and Confluence">
       <WindowBar product={open === 'confluence' ? 'Confluence' : 'Jira'}>
         <div className="viewer">
           <label htmlFor={selectId}>You are</label>
-          <select id={selectId} value={viewerId} onChange={(event) => setViewer(event.target.value)}>
+          <select id={selectId} value={viewerId} onChange={(event) => setChoices({ as: nameOf(event.target.value) })}>
             {viewers.map(({ accountId, name, admin: isAdmin, hasJira: isInJira, type, active }) => (
               <option key={accountId} value={accountId}>
                 {name}
@@ -145,7 +149,7 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
         </div>
       </WindowBar>
       <div className="window-body">
-        <Tabs label="Jira and Confluence" tabs={shown} open={open} onOpen={(tab) => setChosen({ tab, visit })} />
+        <Tabs label="Jira and Confluence" tabs={shown} open={open} onOpen={openTab} />
       </div>
     </section>
   );
@@ -154,6 +158,7 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
 const NoJira = () => <p className="quiet">You don’t have access to Jira on this site.</p>;
 
 function tabOf(place: string): string {
+  if (place === CREATE_PAGE) return 'confluence';
   if (portalKeyOf(place) !== undefined) return 'portal';
   if (globalRouteOf(place) !== undefined) return 'mine';
   if (settingsRouteOf(place) !== undefined) return 'settings';

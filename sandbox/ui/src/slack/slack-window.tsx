@@ -1,7 +1,9 @@
 import { type MouseEvent, useEffect, useState } from 'react';
 import { type ShownWorld, useAction } from '../api';
 import { TestControls, useTestControl } from '../controls';
+import { OutOfSight } from '../out-of-sight';
 import { Portrait, RealApp, WindowBar } from '../parts';
+import { keyOfScreen, type SlackArrival, useWindowOrder } from './arrivals';
 import { openHome, uninstallApp } from './calls';
 import { EntryBox, Messages } from './conversation';
 import { type Directory, openDecisions } from './elements';
@@ -10,10 +12,15 @@ import { Home, Modal } from './views';
 
 type Workspace = ShownWorld['workspaces'][number];
 
-type Props = { world: ShownWorld; screens: readonly Screen[]; involves: (screen: Screen) => boolean };
+type Props = {
+  world: ShownWorld;
+  screens: readonly Screen[];
+  involves: (screen: Screen) => boolean;
+  arrivals: readonly SlackArrival[];
+};
 
-/** The open chapter's people. Test controls adds those who have been asked something since the visitor came. */
-export function SlackWindow({ world, screens, involves }: Props) {
+/** The open chapter's people, and anyone with new messages. Test controls adds all who have to decide. */
+export function SlackWindow({ world, screens, involves, arrivals }: Props) {
   const [chosen, choose] = useState<string>();
   const isTesting = useTestControl();
   const [showsAll, setShowsAll] = useState(false);
@@ -21,14 +28,36 @@ export function SlackWindow({ world, screens, involves }: Props) {
   const [lastUsed, setLastUsed] = useState<string>();
   const uninstall = useAction(uninstallApp);
   const workspace = world.workspaces.find(({ teamId }) => teamId === chosen) ?? world.workspaces[0];
+  const isMain = workspace === world.workspaces[0];
+  const all = screens.filter(({ team }) => team.id === workspace?.teamId);
+  const cast = isMain ? all.filter(involves) : all;
+  const isIdle = lastUsed === undefined && cast.every(isEmpty);
+  const order = useWindowOrder(cast.map(keyOfScreen), arrivals, isIdle);
   if (workspace === undefined) return null;
   const { teamId, name, installed, members } = workspace;
   const others = world.people.filter((person) => !members.some((member) => member.name === person.name));
-  const all = screens.filter(({ team }) => team.id === teamId);
-  const isInStory = workspace === world.workspaces[0] ? involves : () => true;
-  const involved = all.filter(
-    (screen) => isInStory(screen) || (isTesting && (isAsked(screen, world.past?.until) || screen.user.id === lastUsed)),
+  const extras = all.filter(
+    (screen) => showsAll || (isTesting && (isAsked(screen, world.past?.until) || screen.user.id === lastUsed)),
   );
+  const keys = isMain ? [...new Set([...order, ...extras.map(keyOfScreen)])] : all.map(keyOfScreen);
+
+  function paneOf(key: string) {
+    const arrival = arrivals.find((each) => each.key === key);
+    const screen = screens.find((each) => keyOfScreen(each) === key);
+    const home = world.workspaces.find((each) => each.teamId === screen?.team.id);
+    if (screen === undefined || home === undefined) return null;
+    return (
+      <SlackPane
+        key={key}
+        screen={screen}
+        workspace={home}
+        isAdmin={world.people.some((person) => person.admin && person.name === screen.user.name)}
+        newMessages={arrival?.count ?? 0}
+        onUse={setLastUsed}
+      />
+    );
+  }
+
   return (
     <section className="slack" aria-label="Slack">
       {world.workspaces.length < 2 ? null : (
@@ -44,7 +73,7 @@ export function SlackWindow({ world, screens, involves }: Props) {
                 {each.name}
               </button>
             ))}
-            {involved.length < all.length ? (
+            {cast.length < all.length ? (
               <button type="button" aria-pressed={showsAll} onClick={() => setShowsAll(!showsAll)}>
                 Show everyone
               </button>
@@ -59,17 +88,7 @@ export function SlackWindow({ world, screens, involves }: Props) {
           </nav>
         </TestControls>
       )}
-      <div className="panes">
-        {(showsAll ? all : involved).map((screen) => (
-          <SlackPane
-            key={`${screen.team.id}:${screen.user.id}`}
-            screen={screen}
-            workspace={workspace}
-            isAdmin={world.people.some((person) => person.admin && person.name === screen.user.name)}
-            onUse={setLastUsed}
-          />
-        ))}
-      </div>
+      <div className="panes">{keys.map(paneOf)}</div>
       {others.length > 0 && installed ? (
         <TestControls>
           <p className="quiet">
@@ -86,20 +105,30 @@ const isAsked = ({ conversations }: Screen, since = 0): boolean =>
     .flatMap(({ kind, messages }) => (kind === 'dm' ? messages : []))
     .some(({ blocks, postedAt }) => postedAt >= since && openDecisions(blocks).length > 0);
 
+const isEmpty = ({ conversations }: Screen): boolean => conversations.every(({ messages }) => messages.length === 0);
+
 const HOME = 'home';
 
-type PaneProps = { screen: Screen; workspace: Workspace; isAdmin: boolean; onUse: (userId: string) => void };
+type PaneProps = {
+  screen: Screen;
+  workspace: Workspace;
+  isAdmin: boolean;
+  newMessages: number;
+  onUse: (userId: string) => void;
+};
 
 /** Slack as one member sees it. Opens the conversation with the latest message until the visitor chooses another. */
-function SlackPane({ screen, workspace, isAdmin, onUse }: PaneProps) {
+function SlackPane({ screen, workspace, isAdmin, newMessages, onUse }: PaneProps) {
   const { team, user, conversations } = screen;
   const member = { team: team.id, user: user.id };
   const [chosen, choose] = useState<string>();
+  // Until the next click, a new message elsewhere doesn't replace the conversation under the pointer.
+  const [pointedAt, setPointedAt] = useState<string>();
   const visit = useAction(openHome);
   const isTesting = useTestControl();
-  const listed = conversations.filter(({ kind }) => isTesting || kind === 'dm');
+  const listed = conversations.filter(({ kind, messages }) => isTesting || kind === 'dm' || messages.length > 0);
   const latestFirst = listed.toSorted((one, other) => latestIn(other) - latestIn(one));
-  const open = conversations.find(({ id }) => id === chosen) ?? latestFirst[0];
+  const open = conversations.find(({ id }) => id === (chosen ?? pointedAt)) ?? latestFirst[0];
   const isHome = chosen === HOME;
   const directory = directoryOf(workspace, conversations);
   const modal = screen.views.at(-1);
@@ -125,19 +154,30 @@ function SlackPane({ screen, workspace, isAdmin, onUse }: PaneProps) {
   /** Follows a deep link to App Home, as Slack's own clients do. */
   function noteClick(event: MouseEvent): void {
     onUse(user.id);
+    setPointedAt(undefined);
     if (!(event.target instanceof Element) || !event.target.closest('a[href^="slack://app"]')) return;
     event.preventDefault();
     showHome();
   }
   return (
-    <section className="pane" aria-label={`Slack of ${user.name}`} onClickCapture={noteClick}>
+    <section
+      className="pane"
+      aria-label={`Slack of ${user.name}`}
+      onClickCapture={noteClick}
+      onPointerEnter={() => setPointedAt(open?.id)}
+      onPointerLeave={() => setPointedAt(undefined)}
+    >
+      <OutOfSight label={`New message for ${user.name}`} count={newMessages} />
       <WindowBar product="Slack">
         <Portrait name={user.name} />
         {user.name}
         {restriction && <span className="status">{restriction.label}</span>}
       </WindowBar>
       {restriction && <p className="quiet outsider-note">{restriction.note}</p>}
-      <nav aria-label={`Conversations of ${user.name}`} hidden={!(isTesting || isHome)}>
+      <nav
+        aria-label={`Conversations of ${user.name}`}
+        hidden={!(isHome || isTesting || listed.some(({ kind }) => kind === 'channel'))}
+      >
         {screen.hasApp ? (
           <button type="button" aria-pressed={isHome} onClick={showHome}>
             Home of Baton

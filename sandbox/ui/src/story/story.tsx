@@ -1,6 +1,8 @@
 import { type ReactElement, type ReactNode, useEffect, useState } from 'react';
+import { z } from 'zod';
 import { numbered, Tabs } from '../parts';
-import { hrefOf } from '../places';
+import { hrefOf, setChoices, useChoices } from '../places';
+import { useRemembered } from '../remembered';
 import { Ring } from '../ring/ring';
 import type { RingTarget } from '../ring/targets';
 import { StartOver } from '../top/top-bar';
@@ -19,10 +21,10 @@ type Props = {
 const MAIN_CHAPTERS = 6;
 const STEP_BUTTON: readonly RingTarget[] = [{ within: '.step', name: /./, kind: '.step > button' }];
 
-/** Opens the first chapter, and stays there until the visitor chooses another. */
+/** Opens the chapter that the address names, or else the first, and stays there until the visitor chooses another. */
 export function Story({ sandbox, firstChapter, onReset, children }: Props): ReactNode {
   const chapters = useChapters(sandbox);
-  const [chosen, setChosen] = useState(firstChapter);
+  const chosen = useChoices().chapter;
   const [showsAll, setShowsAll] = useState(false);
   const open = chapters.find(({ id }) => id === chosen) ?? chapters[0];
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the start leads to the chapter's first page.
@@ -33,10 +35,10 @@ export function Story({ sandbox, firstChapter, onReset, children }: Props): Reac
 
   /** Resets the view: the previous chapter may have ended as another person, or in the settings. */
   function choose(id: string): void {
-    setChosen(id);
     const { href = hrefOf(sandbox.items[0]?.key ?? ''), viewer = 'Ada' } =
       chapters.find((each) => each.id === id) ?? {};
     sandbox.visit(href, viewer);
+    setChoices({ chapter: id });
   }
 
   const unfinished = chapters.filter((chapter) => !isFinished(chapter));
@@ -69,7 +71,7 @@ export function Story({ sandbox, firstChapter, onReset, children }: Props): Reac
 
 /** Looking at a page leaves no trace in the sandbox, so those steps are remembered here until the company changes. */
 function useChapters(sandbox: SandboxView): readonly Chapter[] {
-  const [seen, setSeen] = useState<readonly string[]>([]);
+  const [seen, setSeen] = useRemembered('seen-steps', z.array(z.string()), []);
   const chapters = chaptersOf(sandbox);
   const keyOf = ({ title }: Step): string => [sandbox.isReinstalled, sandbox.past?.until, title].join();
   const wasSeen = (step: Step): boolean => seen.includes(keyOf(step));
