@@ -57,12 +57,12 @@ it('keeps the chapter, the person, the tab, and its page after a reload', async 
   expect(await page.getByLabel('You are').locator('option:checked').textContent()).toBe('Ben Castle');
   expect(page.url()).toMatch(/#SHOP-1$/);
   await storyOf(sandbox).start('Release approval');
-  await windowOf('Slack of Ben').getByRole('link', { name: 'SHOP-1' }).first().click();
+  await windowOf('Slack of Ben').getByRole('link', { name: 'Open in Jira' }).first().click();
   await page.getByRole('tab', { name: 'Work item', selected: true }).waitFor();
 });
 
 it('publishes a pasted page, has it approved, and shows what an edit changed', async () => {
-  const { page, sandbox } = opened;
+  const { page } = opened;
   const pasted = '<b>Dogs</b> are welcome on Mondays.';
   const text = page.locator('.edit-page textarea');
   await page.getByRole('tab', { name: 'Confluence' }).click();
@@ -86,7 +86,6 @@ it('publishes a pasted page, has it approved, and shows what an edit changed', a
   await press(page, 'Edit');
   await text.fill(pasted.replace('Mondays', 'Fridays'));
   await press(page, 'Publish');
-  await sandbox.travel(120_000);
   await windowOf('Slack of Ada').getByText('Fridays').first().waitFor();
 });
 
