@@ -37,6 +37,12 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
   const faults = createFaults();
   const changes = createChanges();
   let server: RunningServer | undefined;
+  let isPlayingPast = false;
+
+  /** Open pages reload their data after each change. During the past, those requests would pile up unanswered. */
+  function announceChange(): void {
+    if (!isPlayingPast) changes.tick();
+  }
 
   const deps: PartsDeps = {
     ...withDefaults(options),
@@ -46,7 +52,7 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     faults,
     origin: () => server?.url ?? 'https://sandbox.example',
     wake: () => pump?.wake(),
-    changed: () => changes.tick(),
+    changed: announceChange,
   };
   let parts: Parts;
   let pump: ReturnType<typeof createPump> | undefined;
@@ -76,10 +82,12 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     clock.restart();
     const past = { from: clock.now() - PAST_MS, until: clock.now() };
     clock.rewind(past.from);
+    isPlayingPast = true;
     try {
       await install(createParts({ ...deps, manualClock: true }, { world: pastWorld, seed }), past.until);
       await playPast(sandbox, parts.host, past.until);
     } finally {
+      isPlayingPast = false;
       clock.restart();
       // The new host follows the present's clock, and lists none of the past's invocations.
       parts = createParts(deps, { world: pastWorld, seed });
@@ -272,7 +280,7 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     parts.host.checkDeadlines();
     parts.host.realtime.deliverDue();
     deps.wake();
-    changes.tick();
+    announceChange();
   });
 
   try {
