@@ -33,5 +33,8 @@ export type Colleague =
 /** A request that is stuck because Lena has left. */
 export const STUCK_REQUEST = 'Renew the courier contract';
 
+/** The page that Cleo has approved, and the name of its definition. */
+export const TRAVEL_POLICY = { pageId: '50003', definition: 'Policy review' };
+
 /** When the past began and ended. */
 export type Period = { from: number; until: number };

@@ -5,6 +5,7 @@ import { planApprovals } from './approvals';
 import { planLena } from './lena';
 import { DAY, workingHoursBefore } from './office-time';
 import { createStage, type Moment } from './stage';
+import { planTravelPolicy } from './travel-policy';
 import { planWork } from './work';
 
 /**
@@ -19,7 +20,13 @@ export async function playPast(sandbox: Sandbox, host: Parts['host'], today: num
   // The first daily run would do this. Later, Baton would take the past for a backlog, and warn about it in Health.
   await stage.asAdmin('retention/get', {});
   const lastSweep: Moment = { ago: DAY, act: () => host.schedules.runNow('sweep') };
-  const moments = [...(await planApprovals(stage)), ...planWork(stage), ...planLena(stage), lastSweep];
+  const moments = [
+    ...(await planApprovals(stage)),
+    ...planWork(stage),
+    ...planLena(stage),
+    planTravelPolicy(stage),
+    lastSweep,
+  ];
 
   /** Runs the queued work that is due by `end`, each piece at its time. */
   async function runQueues(end: number): Promise<void> {

@@ -1,3 +1,5 @@
+import type { World } from './world';
+
 /** First names, which are replaced by the people's account IDs. */
 type FirstNames = readonly string[];
 
@@ -5,7 +7,7 @@ type ExampleDefinition = {
   readonly name: string;
   /** The people named in the definition. The definition is left out if one of them is missing from the world. */
   readonly people: FirstNames;
-  readonly build: (accountOf: (first: string) => string) => Readonly<Record<string, unknown>>;
+  readonly build: (accountOf: (first: string) => string, world: World) => Readonly<Record<string, unknown>>;
 };
 
 const user = (...people: readonly string[]) => ({ type: 'user', people });
@@ -15,14 +17,29 @@ const OFFICE_HOURS = [1, 2, 3, 4, 5].map((day) => ({ day, from: '09:00', to: '17
 
 export const AMOUNT = 'customfield_10103';
 
+/** The smaller worlds keep Baton's defaults, which tests and other Slack emulators rely on. */
+const isWholeCompany = (world: World): boolean => world.serviceDesk === true;
+
+function deliveryToReleases({ workspaces: [workspace] }: World) {
+  const channel = workspace?.channels.find(({ name }) => name === 'releases');
+  return channel && { mode: 'channel', workspace: workspace?.teamId, channel: { id: channel.id, name: channel.name } };
+}
+
 /** Example approval definitions, one for each feature to try. */
 export const DEFINITIONS: readonly ExampleDefinition[] = [
   {
     name: 'Release approval',
     people: ['Ben', 'Cleo'],
-    build: (accountOf) => ({
+    build: (accountOf, world) => ({
       description: 'Two release managers agree before anything goes out.',
-      steps: [{ name: 'Release managers', asks: user(accountOf('Ben'), accountOf('Cleo')), quorum: { type: 'all' } }],
+      steps: [
+        {
+          name: 'Release managers',
+          asks: user(accountOf('Ben'), accountOf('Cleo')),
+          quorum: { type: 'all' },
+          allow: isWholeCompany(world) ? { requestChanges: false, abstain: true } : undefined,
+        },
+      ],
     }),
   },
   {
@@ -62,7 +79,7 @@ export const DEFINITIONS: readonly ExampleDefinition[] = [
   {
     name: 'Release date',
     people: ['Ada', 'Ben', 'Cleo'],
-    build: (accountOf) => ({
+    build: (accountOf, world) => ({
       description: 'The team votes for a day.',
       steps: [
         {
@@ -77,6 +94,7 @@ export const DEFINITIONS: readonly ExampleDefinition[] = [
           allow: { requestChanges: false, abstain: true },
         },
       ],
+      terms: isWholeCompany(world) ? { delivery: deliveryToReleases(world) } : undefined,
     }),
   },
   {

@@ -54,7 +54,7 @@ export async function setUpApp(world: World, { invoke, time, credentials, slackR
   const accountOf = (first: string) => world.people.find(({ name }) => name.startsWith(`${first} `))?.accountId;
   for (const { name, people, build } of DEFINITIONS) {
     if (people.some((first) => accountOf(first) === undefined)) continue;
-    await call('definitions/save', { definition: { name, ...build((first) => accountOf(first) ?? first) } });
+    await call('definitions/save', { definition: { name, ...build((first) => accountOf(first) ?? first, world) } });
   }
   if (world.routing) await setUpRouting(call, time);
   if (world.serviceDesk) await setUpServiceDesk(call, time);

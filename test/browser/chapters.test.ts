@@ -2,6 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
+import { defaultWorld } from '../../sandbox/world/world';
 import { openChapter, pageForEach, press } from './page';
 import { followRing, stepOn } from './ring';
 
@@ -18,16 +19,36 @@ async function popupOf(open: () => Promise<void>): Promise<Page> {
   return popup;
 }
 
-it.each(['Ask anyone', 'The amount changes', 'A vote', 'Someone is away'])(
-  'plays “%s” by the ring',
-  async (chapter) => {
-    await openChapter(opened.page, chapter);
+it.each(['Ask anyone', 'The amount changes', 'Someone is away'])('plays “%s” by the ring', async (chapter) => {
+  await openChapter(opened.page, chapter);
 
-    await followRing(opened.page);
+  await followRing(opened.page);
 
-    await opened.page.getByRole('tab', { name: `✓ ${chapter}` }).waitFor();
-  },
-);
+  await opened.page.getByRole('tab', { name: `✓ ${chapter}` }).waitFor();
+});
+
+it('plays “A vote” by the ring, in a channel with mentions and counted replies', async () => {
+  const { page } = opened;
+  const slack = page.getByRole('region', { name: 'Slack of Ben Castle' });
+  await page.setViewportSize({ width: 1440, height: 820 });
+  await openChapter(page, 'A vote');
+
+  await followRing(page, stepOn(page, '#releases'));
+  await slack.getByText('@Cleo Dale').first().waitFor();
+  await followRing(page, stepOn(page, 'Each reply'));
+  await slack.locator('[data-reply="true"]', { hasText: '2 of 3 voted' }).waitFor();
+  await followRing(page);
+});
+
+it('plays “A vote” by the ring where its definition has no channel', async () => {
+  const { page, sandbox } = opened;
+  await sandbox.reset({ world: defaultWorld });
+  await page.reload();
+  await openChapter(page, 'A vote');
+
+  await followRing(page, stepOn(page, 'Cleo has a vote'));
+  await followRing(page);
+});
 
 it('plays “A supplier” by the ring, which ends at the email’s link', async () => {
   const { page } = opened;

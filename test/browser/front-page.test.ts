@@ -29,15 +29,22 @@ it('stays within its budget, and leads through the first chapter by the ring alo
   await followRing(page, flag.getByText('“Release approval” has started'));
   await flag.getByRole('button', { name: 'Dismiss' }).click();
   await flag.waitFor({ state: 'detached' });
-  await followRing(page, stepOn(page, 'Step 3 of 4'));
+  await followRing(page, stepOn(page, 'Step 3 of 5'));
   await slackOf('Ben Castle').getByText('You approved').first().waitFor();
   await slackOf('Cleo Dale').getByText('1 of 2 approvals').first().waitFor();
-  await followRing(page);
+  await slackOf('Cleo Dale')
+    .getByRole('button', { name: /^Abstain/ })
+    .waitFor();
+  await followRing(page, stepOn(page, 'Step 4 of 5'));
 
   for (const name of ['Ben Castle', 'Cleo Dale']) await slackOf(name).getByText('Approved: SHOP-1').first().waitFor();
   await expect.poll(() => page.getByRole('button', { name: /^(Approve|Reject)/ }).count()).toBe(0);
   await panel.getByText('Approved', { exact: true }).first().waitFor();
   await page.getByText('Release approval: approved', { exact: true }).waitFor();
+  await followRing(page);
+  const settings = page.frameLocator('iframe[title="Baton’s settings"]');
+  await settings.getByRole('tab', { name: 'Notification History', selected: true }).waitFor();
+  await settings.getByRole('row', { name: /Ben Castle.*UPDATED/ }).waitFor();
   await followRing(page, page.getByRole('tab', { name: 'A policy page', selected: true }));
   await expect.poll(() => slackOf('Ben Castle').count()).toBe(0);
 });
@@ -68,7 +75,7 @@ it('checks steps that were done elsewhere, shows only a chapter’s people, and 
   await storyOf(sandbox).start('Release approval');
   await storyOf(sandbox).decide('ben', 'approve');
   await page.goto(`${sandbox.url}/`);
-  await stepOn(page, 'Step 3 of 4').waitFor();
+  await stepOn(page, 'Step 3 of 5').waitFor();
   await openChapter(page, 'Route a bug');
   await slackOf('Sam Reyes').waitFor();
   expect(await slackOf('Cleo Dale').count()).toBe(0);

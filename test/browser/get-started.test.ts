@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { accepted, PEOPLE, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { activate, tabTo } from './keys';
-import { addressOf, pageForEach } from './page';
+import { addressOf, openChapter, pageForEach } from './page';
 
 const opened = pageForEach();
 /** The page ignores a click right after another one in the same place. */
@@ -42,7 +42,7 @@ it('takes a visitor from a fresh installation to an approval in Slack in 6 click
     .addInitScript('for (const type of ["pointerdown", "paste"]) addEventListener(type, () => countInput(type), true)');
   await page.goto(`${sandbox.url}/`);
   await page.frameLocator('iframe').first().getByRole('button', { name: 'Request approval' }).waitFor();
-  await page.getByRole('tab', { name: 'Set up Baton' }).click();
+  await openChapter(page, 'Set up Baton');
   await page.getByRole('button', { name: 'Start with a fresh installation' }).click();
   const baton = page.frameLocator('iframe[title="Baton’s settings"]');
   const button = (name: string): Locator => baton.getByRole('button', { name, exact: true });

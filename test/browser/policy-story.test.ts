@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
-import { PEOPLE, step, storyOf } from '../support/story';
+import { PEOPLE, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { pageForEach, press } from './page';
 import { followRing, stepOn } from './ring';
@@ -11,10 +11,11 @@ const opened = pageForEach({
   open: () => createSandbox({ world: companyWorld, clock: 'running', port: 0, log: () => undefined }),
 });
 
-it('plays “A policy page” by the ring: approve, raise a limit, ask again, read the changes, and approve', async () => {
+it('plays “A policy page” by the ring: get a past, raise a limit, wait, read the changes, and approve', async () => {
   const { page, sandbox } = opened;
   const slack = page.getByRole('region', { name: 'Slack of Cleo Dale' });
   const dialog = slack.getByRole('dialog', { name: 'Read and decide' });
+  await page.setViewportSize({ width: 1440, height: 820 });
   await page.getByRole('tab').nth(1).click();
 
   await followRing(page, stepOn(page, 'Cleo sees what changed'));
@@ -31,22 +32,19 @@ it('plays “A policy page” by the ring: approve, raise a limit, ask again, re
   expect(await dialog.count()).toBe(0);
 });
 
-it('leads back to Cleo if Ben approves in her place, and can start the chapter again', async () => {
+it('leads back to Cleo if she rejects the edit, and can start the chapter again', async () => {
   const { page, sandbox } = opened;
-  const story = storyOf(sandbox);
   const place = { kind: 'page', id: '50003' } as const;
   await page.getByRole('tab', { name: 'A policy page' }).click();
-  await story.define('Either', [step(['ben', 'cleo'], { quorum: { type: 'any' } })]);
-  await story.start('Either', { place });
-  await stepOn(page, 'Cleo can read').waitFor();
-  await story.decide('ben', 'approve', { place });
-  await stepOn(page, 'The travel policy needs a review').waitFor();
-  await followRing(page, stepOn(page, 'Cleo can read'));
+  await followRing(page, stepOn(page, 'Cleo sees what changed'));
+  await storyOf(sandbox).decide('cleo', 'reject', { place, comment: 'Too expensive.' });
+  await stepOn(page, 'Cleo hasn’t approved').waitFor();
+  await followRing(page, stepOn(page, 'Cleo sees what changed'));
 
   await press(page, 'Start this chapter again');
   await press(page, 'Start over');
 
-  await stepOn(page, 'The travel policy needs a review').waitFor();
+  await stepOn(page, 'Ada wants better hotels').waitFor({ timeout: 60_000 });
   await page.getByRole('heading', { name: 'Travel and expenses' }).waitFor();
 });
 

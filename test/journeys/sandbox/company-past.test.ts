@@ -41,6 +41,12 @@ it('ends today, with no lost work and no messages for Ben or Cleo', () => {
   for (const who of ['ben', 'cleo'] as const) expect([...story.messages(who), ...story.mailsTo(who)]).toEqual([]);
 });
 
+it('has an approved travel policy', () => {
+  const { properties } = story.sandbox.confluence.page('50003') ?? {};
+
+  expect(properties?.['baton-approval']).toMatchObject({ approved: ['Policy review'] });
+});
+
 it('has two overdue approvals in Finance, both waiting for Dev', async () => {
   const { rows } = await read('all/approvals', { state: 'overdue', space: 'jira:FIN' });
 

@@ -4,7 +4,7 @@ import { askAnyoneChapter } from './ask-anyone';
 import { bugChapter } from './bug';
 import { handbookChapter } from './handbook';
 import { outageChapter } from './outage';
-import { choosing, inJira, inSlack, tab, viewingAs } from './paths';
+import { choosing, inJira, sidebarPage, tab, viewingAs } from './paths';
 import { policyChapter } from './policy';
 import {
   approveStep,
@@ -19,9 +19,10 @@ import {
   type SandboxView,
   type Step,
 } from './progress';
-import { serviceDeskChapters } from './service-desk';
+import { portalChapter, serviceDeskChapters } from './service-desk';
 import { faultsChapter, timeoutChapter } from './setbacks';
 import { setupChapter } from './setup';
+import { voteChapter } from './vote';
 import { wholePictureChapter } from './whole-picture';
 
 /** Stories to try, the main ones first, with the progress of each. */
@@ -38,7 +39,7 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
   const involves = only('Ada', 'Ben', 'Cleo');
   const more: readonly Chapter[] = [
     amountChapter(sandbox),
-    { id: 'vote', title: 'A vote', steps: vote(sandbox), involves },
+    voteChapter(sandbox),
     {
       id: 'supplier',
       title: 'A supplier',
@@ -53,9 +54,20 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
   const setbacks = bug === undefined ? [] : [timeoutChapter(sandbox), faultsChapter(sandbox)];
   const desk = serviceDeskChapters(sandbox);
   // Only the whole company has a past.
-  const owner = desk.length === 0 ? [] : wholePictureChapter(sandbox);
-  const main = [approver, policyChapter(sandbox) ?? [], setupChapter(sandbox), bug ?? [], askAnyone, owner];
-  return [...main, desk, outageChapter(sandbox), more, handbookChapter(sandbox) ?? [], setbacks].flat();
+  const isWholeCompany = desk.length > 0;
+  const policy = isWholeCompany ? policyChapter(sandbox) : undefined;
+  const owner = isWholeCompany ? wholePictureChapter(sandbox) : undefined;
+  const main = [approver, policy, portalChapter(sandbox), bug, askAnyone, owner];
+  // The setup erases all progress, so it comes last.
+  return [
+    ...main,
+    desk,
+    outageChapter(sandbox),
+    more,
+    handbookChapter(sandbox),
+    setbacks,
+    setupChapter(sandbox),
+  ].flatMap((each) => each ?? []);
 }
 
 function release(sandbox: SandboxView): Step[] {
@@ -64,25 +76,14 @@ function release(sandbox: SandboxView): Step[] {
     requestStep(sandbox, approval, 'Ada needs a release approved.', 'Start here'),
     approveStep(sandbox, approval, 'Ben', 'Baton asks Ben and Cleo in Slack.'),
     approveStep(sandbox, approval, 'Cleo', 'Ben has decided, and Cleo’s message says so.'),
-    outcome(
-      'Everyone knows the outcome.',
-      'It’s in the panel, in a comment, and in both messages.',
-      isReported(sandbox, approval),
-    ),
-  ];
-}
-
-function vote(sandbox: SandboxView): Step[] {
-  const approval = { definition: 'Release date', subject: 'SHOP-1' };
-  return [
-    requestStep(sandbox, approval, 'The team has to pick a day.'),
-    ...['Ada', 'Ben', 'Cleo'].map((name) => ({
-      title: `${name} has a vote.`,
-      hint: `Choose a day in ${name}’s Slack.`,
-      path: [inSlack(name, /^Thursday/, approval.definition), inSlack(name, /^Vote/, approval.definition)],
-      done: hasDecided(sandbox, name, approval),
-    })),
-    outcome('The votes are in.', 'The panel counts them, and a comment has the result.', isReported(sandbox, approval)),
+    {
+      title: 'The panel, a comment, and both messages have the outcome.',
+      hint: 'In Baton’s settings, open “Slack and email”, and then “Notification History”.',
+      path: [viewingAs('Ada'), ...sidebarPage('Baton’s settings', 'Slack and email'), tab('Notification History')],
+      done: hasDecided(sandbox, 'Cleo', approval) && sandbox.route.startsWith('slack/history'),
+      staysDone: true,
+    },
+    outcome('The Notification History lists every message.', 'Both requests were UPDATED with the outcome.'),
   ];
 }
 

@@ -1,4 +1,11 @@
-import type { ConfluencePage, ShownMail, ShownState, ShownWorkItem, ShownWorld } from '../api';
+import {
+  type ConfluencePage,
+  resetWorld,
+  type ShownMail,
+  type ShownState,
+  type ShownWorkItem,
+  type ShownWorld,
+} from '../api';
 import type { TestControl } from '../controls';
 import { hrefOf } from '../places';
 import type { RingTarget } from '../ring/targets';
@@ -54,6 +61,20 @@ export type SandboxView = Pick<ShownWorld, 'people' | 'projects' | 'workspaces' 
 /** A chapter's last step, in which nothing is left to do. */
 export const outcome = (title: string, hint: string, done = true): Step => ({ title, hint, done });
 
+/** The first step of a chapter that needs a past which this database lacks. It leads to `href`. */
+export function pastStep({ visit }: SandboxView, href: string, title: string): Step {
+  async function act(): Promise<void> {
+    await resetWorld({ past: true });
+    visit(href, 'Ada');
+  }
+  return {
+    title,
+    hint: 'This starts over with four weeks of work, so what you did in other chapters is lost.',
+    action: { label: 'Start over with a past', act },
+    done: false,
+  };
+}
+
 /** Leads back to a work item, since only Test controls lists them. */
 export const backTo = ({ href, visit }: SandboxView, key: string | undefined): Step['action'] =>
   key === undefined || href === hrefOf(key)
@@ -106,6 +127,10 @@ export const isApproved = (sandbox: SandboxView, approval: ApprovalRef): boolean
 /** Assumes that the subject has only this approval. */
 export const isRejected = (sandbox: SandboxView, approval: ApprovalRef): boolean =>
   isStarted(sandbox, approval) && listIn(sandbox, approval, 'states').includes('rejected');
+
+/** Assumes that the subject has only this approval. */
+export const isOutdated = (sandbox: SandboxView, approval: ApprovalRef): boolean =>
+  listIn(sandbox, approval, 'states').includes('outdated');
 
 /** Whether a comment reports the outcome. */
 export const isReported = ({ items }: SandboxView, { definition, subject }: ApprovalRef): boolean =>

@@ -51,16 +51,11 @@ const ON_CALL = INCIDENT_TEAM.map(({ name }) => name);
 /** Someone is on shift and someone is on call around the clock, so these stories work at any time. */
 export const serviceDeskChapters = (sandbox: SandboxView): readonly Chapter[] =>
   sandbox.projects.some(({ key }) => key === SERVICE_SPACE.key)
-    ? [
-        portalChapter(sandbox) ?? [],
-        approveChapter(sandbox),
-        latePriorityChapter(sandbox),
-        shiftChapter(sandbox),
-      ].flat()
+    ? [approveChapter(sandbox), latePriorityChapter(sandbox), shiftChapter(sandbox)]
     : [];
 
 /** Follows the customer's latest software request that names her manager. */
-function portalChapter(sandbox: SandboxView): Chapter | undefined {
+export function portalChapter(sandbox: SandboxView): Chapter | undefined {
   if (!sandbox.people.some((each) => each.accountId === CUSTOMER.accountId)) return undefined;
   const request = sandbox.items.findLast(
     ({ reporter, fields }) =>

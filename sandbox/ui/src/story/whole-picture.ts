@@ -1,9 +1,9 @@
 import { FINANCE, STUCK_REQUEST } from '../../../past/company';
 import { accountId } from '../../../world/world';
-import { resetWorld, travel } from '../api';
+import { travel } from '../api';
 import { hrefOf, MY_APPROVALS } from '../places';
 import { choosing, inJira, sidebarPage, tab } from './paths';
-import { type Chapter, messagesTo, only, outcome, type SandboxView, type Step } from './progress';
+import { type Chapter, messagesTo, only, outcome, pastStep, type SandboxView, type Step } from './progress';
 
 const ALL_APPROVALS = hrefOf(`${MY_APPROVALS}/all`);
 const TO_ALL = sidebarPage('Baton', 'All approvals');
@@ -20,17 +20,7 @@ export function wholePictureChapter(sandbox: SandboxView): Chapter {
     stuck !== undefined && messagesTo(sandbox, 'Tom', { definition: '', subject: stuck.key }).length > 0;
   const isReplaced = isTomAsked || JSON.stringify(stuck?.properties ?? {}).includes(accountId('tom'));
 
-  async function playPast(): Promise<void> {
-    await resetWorld({ past: true });
-    sandbox.visit(ALL_APPROVALS, 'Ada');
-  }
-
-  const getPast: Step = {
-    title: 'Give the company a past.',
-    hint: 'This starts over with four weeks of work, so what you did in other chapters is lost.',
-    action: { label: 'Start over with a past', act: playPast },
-    done: false,
-  };
+  const getPast = pastStep(sandbox, ALL_APPROVALS, 'Give the company a past.');
   const questions: readonly Step[] = [
     {
       title: 'What is overdue in Finance?',
