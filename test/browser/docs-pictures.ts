@@ -1,13 +1,17 @@
 /** The pictures in docs/images. They show the company that `npm start` opens, with its past. */
 
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { TRAVEL_POLICY } from '../../sandbox/past/company';
 import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
+import { companyWorld } from '../../sandbox/world/service-desk';
 import { accountId } from '../../sandbox/world/world';
-import { accepted, storyOf } from '../support/story';
+import { SHOP_2, storyOf } from '../support/story';
 import { pick } from './keys';
 
 const VIEWPORT = { width: 1090, height: 900 };
 const MARGIN_PX = 24;
+/** Long enough for an edited page to go back to its approver. */
+const RENEWAL_MS = 37 * 60_000;
 
 /** The box around all text, controls, and borders. It is a string because the tests have no DOM types. */
 const CONTENT_BOX = `(() => {
@@ -23,11 +27,13 @@ const CONTENT_BOX = `(() => {
   return { left: Math.min(...edges('left')), right: Math.max(...edges('right')), bottom: Math.max(...edges('bottom')) };
 })()`;
 
-/** Lifts a message out of the sandbox's frames. */
-const MESSAGE_ALONE = `.message {
+/** Lifts a message or a conversation out of the sandbox's frames. */
+const alone = (selector: string): string => `${selector} {
   position: fixed; inset: 0 auto auto 0; z-index: 9999; width: 640px; padding: 20px;
   background: white; outline: 2px solid white;
 }`;
+
+const KEEP_FIVE_ROWS = `for (const row of [...document.querySelectorAll('tbody tr')].slice(5)) row.style.display = 'none'`;
 
 type Stage = { readonly browser: Browser; readonly sandbox: Sandbox };
 type View = {
@@ -99,7 +105,7 @@ async function saveRequest(stage: Stage): Promise<void> {
   await page.frameLocator('.work-item iframe').getByText('Cleo Dale').first().waitFor();
   await message.waitFor();
   await page.screenshot({ path: fileOf('sandbox'), scale: 'css', animations: 'disabled' });
-  await message.screenshot({ path: fileOf('slack-request'), style: MESSAGE_ALONE });
+  await message.screenshot({ path: fileOf('slack-request'), style: alone('.message') });
   await page.close();
 
   await story.decide('cleo', 'approve', 'The release notes look good.');
@@ -116,27 +122,80 @@ async function saveRequest(stage: Stage): Promise<void> {
 /** Cleo is asked about a page that has changed since she approved it. */
 async function saveSecondRequest(stage: Stage): Promise<void> {
   const story = storyOf(stage.sandbox);
-  const place = { kind: 'page', id: '50003' } as const;
-  async function ask(requestId: string): Promise<void> {
-    const chosen = [{ step: 0, people: [accountId('cleo')] }];
-    accepted(await story.at(place, 'approvals/start', 'ada', { definitionId: 'def-direct', chosen, requestId }));
-    await story.settle(2);
-  }
-  await ask('first-request');
-  await story.decide('cleo', 'approve', { place });
-  await story.settle(10);
-  const storage = String(stage.sandbox.confluence.page(place.id)?.body.value)
+  const { pageId } = TRAVEL_POLICY;
+  const storage = String(stage.sandbox.confluence.page(pageId)?.body.value)
     .replace('>150', '>450')
     .replace('>66<', '>80<')
     .replace('<p>Every expense needs a receipt.</p>', '');
-  await story.editPage(place.id, accountId('ada'), { storage });
-  await ask('second-request');
+  await story.editPage(pageId, accountId('ada'), { storage });
+  await stage.sandbox.travel(RENEWAL_MS);
 
   const page = await open(stage, '/', VIEWPORT, 2);
   const message = page.getByRole('region', { name: 'Slack of Cleo Dale' }).locator('.message').last();
   await message.getByRole('button', { name: 'Read changes' }).waitFor();
-  await message.screenshot({ path: fileOf('slack-changes'), style: MESSAGE_ALONE });
+  await message.screenshot({ path: fileOf('slack-changes'), style: alone('.message') });
   await page.close();
+}
+
+/** Two of three people have voted in #releases. */
+async function saveThread(stage: Stage): Promise<void> {
+  const story = storyOf(stage.sandbox);
+  await story.start('Release date', { by: 'ben' });
+  const page = await open(stage, '/', { width: 1500, height: 1105 }, 2);
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('tab', { name: 'A vote' }).click();
+  const vote = (within: Locator) => within.getByRole('button', { name: /^Vote/ }).press('Enter');
+  for (const name of ['Ben Castle', 'Cleo Dale']) {
+    const slack = page.getByRole('region', { name: `Slack of ${name}` });
+    const form = slack.getByRole('dialog');
+    await Promise.all([page.waitForResponse('**/slack/click'), vote(slack)]);
+    await stage.sandbox.drain();
+    await form.getByRole('radio', { name: 'Thursday' }).press('Space');
+    await Promise.all([page.waitForResponse('**/slack/submit'), vote(form)]);
+    await story.settle(2);
+  }
+  // Ada hasn't voted, so her window has no confirmation that only she would see.
+  const selector = '[aria-label="Slack of Ada Brook"] .messages';
+  const thread = page.locator(selector);
+  await thread.locator('[data-reply="true"]', { hasText: '2 of 3 voted' }).waitFor();
+  await thread.screenshot({
+    path: fileOf('slack-thread'),
+    style: `${alone(selector)} .ring, .to-ring { visibility: hidden; }`,
+  });
+  await page.close();
+}
+
+async function saveNotificationHistory(stage: Stage): Promise<void> {
+  const story = storyOf(stage.sandbox);
+  const place = SHOP_2;
+  // Dev has no Slack user, and Jira refuses to send his email.
+  stage.sandbox.faults.add([
+    { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 403, times: 9 },
+  ]);
+  await story.start('Purchase', { place });
+  await story.decide('ben', 'approve', { place });
+  await story.settle(2);
+  await saveView(stage, 'notification-history', {
+    module: 'administration',
+    route: 'slack/history',
+    width: 900,
+    async prepare(page) {
+      await page.getByRole('row', { name: 'FAILED' }).first().waitFor();
+      await page.evaluate(KEEP_FIVE_ROWS);
+    },
+    text: 'UPDATED',
+  });
+}
+
+/** These two use a company without a past, so that the other pictures don't show their approvals and faults. */
+async function saveMessages(browser: Browser): Promise<void> {
+  const sandbox = await createSandbox({ world: companyWorld, port: 0, log: () => undefined });
+  try {
+    await saveThread({ browser, sandbox });
+    await saveNotificationHistory({ browser, sandbox });
+  } finally {
+    await sandbox.close();
+  }
 }
 
 async function saveRouting(stage: Stage): Promise<void> {
@@ -161,6 +220,7 @@ async function saveRouting(stage: Stage): Promise<void> {
 }
 
 export async function saveDocsPictures(browser: Browser): Promise<void> {
+  await saveMessages(browser);
   const sandbox = await createSandbox({ past: true, port: 0, log: () => undefined });
   const stage = { browser, sandbox };
   try {
