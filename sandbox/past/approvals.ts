@@ -63,10 +63,7 @@ const GO_LIVES: readonly Row<string>[] = [
   [20.3, 'priya', 'Release search 1.8', 'Filters for size and color.', edit(3.5, 'Filters for size and price.')],
 ];
 
-const DIRECT_REQUESTS: readonly Row<Colleague>[] = [
-  [66.5, 'raj', 'Replace the door scanner', 'ines', yes('ines', 0.6)],
-  [5.2, 'ada', 'Move the packing tables', 'ines'],
-];
+const DIRECT_REQUESTS: readonly Row<Colleague>[] = [[5.2, 'ada', 'Move the packing tables', 'ines']];
 
 const requestsOf = <Detail, Rest>(rows: readonly Row<Detail>[], rest: (detail: Detail) => Rest) =>
   rows.map(([ago, by, title, detail, ...turns]) => ({ ago, by, title, turns, ...rest(detail) }));
