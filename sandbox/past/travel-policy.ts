@@ -8,7 +8,6 @@ const PAGE: Subject = { kind: 'page', id: TRAVEL_POLICY.pageId };
 const DEFINITION = {
   name: TRAVEL_POLICY.definition,
   description: 'Cleo approves the page. After an edit, it goes back to her by itself.',
-  scope: { type: 'chosen', spaces: ['POL'] },
   steps: [
     {
       name: 'Policy owner',
