@@ -65,6 +65,8 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     documents.clear();
     clock.restart();
     await install(createParts(deps, { world, seed }), clock.now());
+    // The company's set-up queues on-call notices. If they came later, the page would show them as the visitor's doing.
+    if (!manual && world === companyWorld) await drain();
     stored.put('world', { world, seed });
   }
 
