@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { openAssumptions } from './assumptions';
 import { createChanges } from './changes';
 import { createStoredClock } from './clock';
@@ -23,6 +24,9 @@ export type { Sandbox, SandboxOptions } from './model';
 
 /** Monday, 12 October 2026, 8:00 UTC. */
 export const START = Date.UTC(2026, 9, 12, 8);
+
+/** Slack takes one message a second for each person, and Baton sends a refused one again within this time. */
+const SLACK_RETRY_MS = 3_000;
 
 /** Runs Baton in this process, with an emulated Atlassian site and Slack. */
 export async function createSandbox(options: SandboxOptions = {}): Promise<Sandbox> {
@@ -65,9 +69,18 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     documents.clear();
     clock.restart();
     await install(createParts(deps, { world, seed }), clock.now());
-    // The company's set-up queues on-call notices. If they came later, the page would show them as the visitor's doing.
-    if (!manual && world === companyWorld) await drain();
+    if (!manual && world === companyWorld) await sendSetUpNotices();
     stored.put('world', { world, seed });
+  }
+
+  /** The company's set-up queues on-call notices. If they came later, the page would show them as the visitor's doing. */
+  async function sendSetUpNotices(): Promise<void> {
+    for (;;) {
+      const { nextDueAt = Number.POSITIVE_INFINITY } = await drain();
+      const waitMs = nextDueAt - clock.now();
+      if (waitMs > SLACK_RETRY_MS) return;
+      await setTimeout(Math.max(1, waitMs));
+    }
   }
 
   /** Keeps HTTP requests waiting while `work` runs, because they would arrive weeks ago. */
