@@ -1,18 +1,22 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { z } from 'zod';
+import { useRemembered } from './remembered';
 
 /** A window that shows little more than its bar counts as out of sight. */
 const IN_SIGHT = { rootMargin: '-100px 0px' };
 
 /**
- * Leads to the window around it when its `count` of new messages grows while it is out of sight. The page never scrolls by
+ * Leads to the window around it when a message arrives there while it is out of sight. The page never scrolls by
  * itself, because the visitor may be about to click.
  */
-export function OutOfSight({ label, count }: { label: string; count: number }): ReactElement {
+export function OutOfSight({ label, newestAt }: { label: string; newestAt?: number }): ReactElement {
   const anchor = useRef<HTMLSpanElement>(null);
   const [isInSight, setInSight] = useState<boolean>();
-  const [seen, setSeen] = useState(0);
-  if (isInSight && seen !== count) setSeen(count);
+  const [seenAt, setSeenAt] = useRemembered(label, z.number(), 0);
+  // Starting over turns the clock back, so a new message can be earlier than the one last seen.
+  const isUnseen = newestAt !== undefined && newestAt !== seenAt;
+  if (isInSight && isUnseen) setSeenAt(newestAt);
 
   useEffect(() => {
     const observer = new IntersectionObserver((entries) => setInSight(entries.at(-1)?.isIntersecting), IN_SIGHT);
@@ -22,11 +26,11 @@ export function OutOfSight({ label, count }: { label: string; count: number }): 
 
   function show(): void {
     anchor.current?.parentElement?.scrollIntoView({ block: 'nearest' });
-    setSeen(count);
+    if (isUnseen) setSeenAt(newestAt);
   }
 
   const corner = document.getElementById('out-of-sight');
-  const isMissed = isInSight === false && count > seen;
+  const isMissed = isInSight === false && isUnseen;
   const button = (
     <button type="button" onClick={show}>
       {label}

@@ -31,6 +31,7 @@ export function Stage({ chapter, world, sandbox, now, visits, hasAllScreens }: P
   // On a page, Baton can reach a person without Slack by a mention, which Confluence sends on as an email.
   const mentions = (useProductMail().data ?? []).filter(({ via, at }) => via === 'confluence-mention' && at > since);
   const newMails = [...mails.filter(({ at }) => at > since), ...mentions];
+  const newestMailAt = newMails.length > 0 ? Math.max(...newMails.map(({ at }) => at)) : undefined;
   const cast = [
     viewer,
     ...screens.filter(involves).map(({ user }) => user.name),
@@ -50,7 +51,7 @@ export function Stage({ chapter, world, sandbox, now, visits, hasAllScreens }: P
         />
       </div>
       {(needsMailbox || newMails.length > 0) && (
-        <Backstage key={since} mentions={mentions} newMails={newMails.length} />
+        <Backstage key={since} mentions={mentions} newestMailAt={newestMailAt} />
       )}
     </>
   );

@@ -22,7 +22,7 @@ import { PeopleAndAccess } from './people';
 import { Platform } from './platform';
 
 /** The behind-the-scenes panel: email, faults, and the cost of each invocation. */
-export function Backstage({ mentions, newMails }: { mentions: readonly ShownMail[]; newMails: number }) {
+export function Backstage({ mentions, newestMailAt }: { mentions: readonly ShownMail[]; newestMailAt?: number }) {
   const [open, setOpen] = useState('mail');
   const isTesting = useTestControl();
   const mail = useMail();
@@ -59,7 +59,7 @@ export function Backstage({ mentions, newMails }: { mentions: readonly ShownMail
   ];
   return (
     <section className="window" aria-label="Behind the scenes">
-      <OutOfSight label="New email" count={newMails} />
+      <OutOfSight label="New email" newestAt={newestMailAt} />
       <div className="window-body">
         <Tabs
           label="Behind the scenes"

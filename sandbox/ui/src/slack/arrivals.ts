@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { Screen, ShownMessage } from './schema';
 
 /** A member with new messages from Baton. `key` identifies their window. */
-export type SlackArrival = { key: string; name: string; firstAt: number; count: number };
+export type SlackArrival = { key: string; name: string; firstAt: number; lastAt: number };
 
 export const keyOfScreen = ({ team, user }: Screen): string => `${team.id}:${user.id}`;
 
@@ -18,7 +18,12 @@ export function arrivalsIn(screens: readonly Screen[], since: number): SlackArri
         .filter((message) => readersOf(message, screens).includes(screen))
         .map(({ postedAt }) => postedAt);
       if (times.length === 0) return [];
-      return { key: keyOfScreen(screen), name: screen.user.name, firstAt: Math.min(...times), count: times.length };
+      return {
+        key: keyOfScreen(screen),
+        name: screen.user.name,
+        firstAt: Math.min(...times),
+        lastAt: Math.max(...times),
+      };
     })
     .toSorted((one, other) => one.firstAt - other.firstAt);
 }

@@ -52,7 +52,7 @@ export function SlackWindow({ world, screens, involves, arrivals }: Props) {
         screen={screen}
         workspace={home}
         isAdmin={world.people.some((person) => person.admin && person.name === screen.user.name)}
-        newMessages={arrival?.count ?? 0}
+        newestAt={arrival?.lastAt}
         onUse={setLastUsed}
       />
     );
@@ -113,12 +113,12 @@ type PaneProps = {
   screen: Screen;
   workspace: Workspace;
   isAdmin: boolean;
-  newMessages: number;
+  newestAt?: number;
   onUse: (userId: string) => void;
 };
 
 /** Slack as one member sees it. Opens the conversation with the latest message until the visitor chooses another. */
-function SlackPane({ screen, workspace, isAdmin, newMessages, onUse }: PaneProps) {
+function SlackPane({ screen, workspace, isAdmin, newestAt, onUse }: PaneProps) {
   const { team, user, conversations } = screen;
   const member = { team: team.id, user: user.id };
   const [chosen, choose] = useState<string>();
@@ -167,7 +167,7 @@ function SlackPane({ screen, workspace, isAdmin, newMessages, onUse }: PaneProps
       onPointerEnter={() => setPointedAt(open?.id)}
       onPointerLeave={() => setPointedAt(undefined)}
     >
-      <OutOfSight label={`New message for ${user.name}`} count={newMessages} />
+      <OutOfSight label={`New message for ${user.name}`} newestAt={newestAt} />
       <WindowBar product="Slack">
         <Portrait name={user.name} />
         {user.name}
