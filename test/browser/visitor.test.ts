@@ -39,8 +39,19 @@ it('shows a message, a post, and an email that no chapter expects, and moves no 
   await press(page, 'New email');
   await expect.poll(() => topOf(page.locator('.mails').getByText('to Dev Ellis').first())).toBeLessThan(820);
 
+  await page.evaluate('scrollTo(0, 0)');
   await page.reload();
   await priya.getByRole('button', { name: 'Approve' }).first().waitFor();
+  expect(await page.getByRole('button', { name: 'New email' }).count()).toBe(0);
+});
+
+it('adds two people who are typed and clicked faster than a double-click', async () => {
+  const { page } = opened;
+  await page.addInitScript(`Object.defineProperty(Event.prototype, 'timeStamp', { value: 0 })`);
+
+  await ask('Ben', 'Cleo');
+
+  await page.frameLocator('iframe[title="Approvals"]').getByText('Waiting for Ben Castle and Cleo Dale').waitFor();
 });
 
 it('keeps the chapter, the person, the tab, and its page after a reload', async () => {

@@ -5,6 +5,10 @@ const CONTROLS = 'button, a, summary, [role="button"], [role="option"]';
 /** Prevents a double-click from activating two different controls. */
 export function ignoreStrayPresses(): void {
   let before: Press | undefined;
+  // Two clicks with typing between them are no double-click, as when someone picks two people from a list.
+  document.addEventListener('beforeinput', () => {
+    before = undefined;
+  });
   document.addEventListener(
     'click',
     (event) => {
