@@ -39,7 +39,7 @@ const commented = (kind: 'reject' | 'request-changes') => approvalOf({ decisions
 
 it.each<[Topic, string, string, Approval, Shown?]>([
   ['outcome', 'Approved', 'Approved by Ben.', made([userStep([BEN])], decision(BEN))],
-  ['outcome', 'Approved', 'Final at', made(watching('tell'), decision(BEN), decision(CLEO))],
+  ['outcome', 'Approved', 'Final as of', made(watching('tell'), decision(BEN), decision(CLEO))],
   [
     'outcome',
     'Approved',

@@ -81,7 +81,7 @@ export function outcome(source: MessageSource): ApprovalMessage {
   if (approval.finalAt <= approval.closedAt) return message;
   const effects = expectedEffects(approval);
   const then = listOf([...new Set(effects.map(effectText))].map((each) => [each]));
-  const final = phrase`Final at ${{ at: approval.finalAt }}`;
+  const final = phrase`Final as of ${{ at: approval.finalAt }}`;
   return {
     ...message,
     facts: [definitionFact(approval), effects.length === 0 ? final : phrase`${final}, when Baton ${then}`],
