@@ -137,10 +137,10 @@ export function createBeans({ store, people, siteUrl }: { store: JiraStore; peop
     self: `${api}/group?groupId=${encodeURIComponent(id)}`,
   });
 
-  const history = ({ id, author, created, items }: History): Json => ({
+  const history = ({ id, itemId, author, created, items }: History): Json => ({
     id,
     author: userById(author),
-    created: jiraTime(created),
+    created: jiraTime(created + logLagMs(itemId)),
     items: items.map(({ text, ...rest }) => ({ ...rest, toString: text })),
   });
 
@@ -182,3 +182,6 @@ export function createBeans({ store, people, siteUrl }: { store: JiraStore; peop
     ...{ comment, commentField, issue, history, changelog, transition, component, resolution, parent },
   };
 }
+
+/** Jira logs an edit 2 to 30 ms after the work item's `updated`. One lag for each work item keeps its entries in order. */
+const logLagMs = (itemId: string): number => 2 + (Number(itemId) % 29);

@@ -5,7 +5,7 @@ import { PermanentError } from '../../base/shared/errors';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { logFieldsOf } from '../core/assignment';
-import type { Changelog } from '../core/jira/changelog';
+import { type Changelog, datedByUpdates } from '../core/jira/changelog';
 import { isUnexplained, noteRepair, reconcile } from '../core/jira/repair';
 import { isTakenUpIn, mayBeTakenUp, type TakeUp, takeUpsIn } from '../core/jira/take-up';
 import { type AssignmentTransition, set } from '../core/transition';
@@ -28,8 +28,8 @@ export async function explain(
   space: RoutedSpace | undefined,
 ): Promise<Explanation> {
   if (!mayBeTakenUp(t, item))
-    return { changelog: isUnexplained(t, item) ? await changelogOf(run, item) : undefined, takeUps: [] };
-  const changelog = await changelogOf(run, item);
+    return { changelog: isUnexplained(t, item) ? await changelogOf(run, t.next.item, item) : undefined, takeUps: [] };
+  const changelog = await changelogOf(run, t.next.item, item);
   const transitions = takeUpsIn(changelog, t.next, item);
   // The changelog doesn't give the category of a status that the work item has left again.
   const statuses = transitions.some(({ status }) => status !== item.status)
@@ -57,9 +57,14 @@ export async function compareItem(
   return reconcile(set(taken, { unread: { ...unread, by } }), item, changelog);
 }
 
-async function changelogOf(run: History, { id, updatedAt }: AssignedItem): Promise<Changelog> {
-  const all = (await run.jira.workItemWithHistory(id))?.history.changes ?? [];
-  const changes = all.filter(({ at }) => at <= updatedAt);
+/** The edits up to the read of `item`. `known` is the work item as Baton had seen it before. */
+async function changelogOf(run: History, known: AssignedItem, item: AssignedItem): Promise<Changelog> {
+  const found = await run.jira.workItemWithHistory(item.id);
+  if (found === undefined) return [];
+  // Creation has no entry, so one that follows it closely is another edit.
+  const earlier = [known.updatedAt, item.updatedAt].filter((at) => at !== item.createdAt);
+  const latest = Date.parse(String(found.fields.updated));
+  const changes = datedByUpdates(found.history.changes, { earlier, latest }).filter(({ at }) => at <= item.updatedAt);
   const own = changes.some(({ items }) => items.some(({ field }) => field === 'assignee')) && (await run.ownAccount());
   return changes.map(({ at, by, items }) => {
     const changeOf = (...names: readonly string[]) => items.find(({ field }) => names.includes(field));

@@ -17,6 +17,26 @@ export type LoggedEdit = {
 /** The edits made up to the time the work item was read, newest first. */
 export type Changelog = readonly LoggedEdit[];
 
+/** Jira usually logs an edit 2 to 30 ms after it sets `updated`. A slow transition can take longer. */
+const MAX_LOG_LAG_MS = 1_000;
+
+/**
+ * Dates each entry by the `updated` that its edit set, so that the two can be compared. `earlier` are the values of
+ * `updated` that Baton has seen before, and `latest` is the one that came with the entries.
+ */
+export function datedByUpdates<Entry extends { readonly at: Instant }>(
+  entries: readonly Entry[],
+  { earlier, latest }: { readonly earlier: readonly Instant[]; readonly latest: Instant },
+): readonly Entry[] {
+  function editTimeOf(loggedAt: Instant): Instant {
+    if (loggedAt >= latest) return latest;
+    const updatedAt = Math.max(...earlier.filter((at) => at <= loggedAt));
+    const isFirstSince = !entries.some(({ at }) => updatedAt <= at && at < loggedAt);
+    return isFirstSince && loggedAt - updatedAt <= MAX_LOG_LAG_MS ? updatedAt : loggedAt;
+  }
+  return entries.map((entry) => ({ ...entry, at: editTimeOf(entry.at) }));
+}
+
 export type AssigneeChange = Pick<LoggedEdit, 'at' | 'by' | 'isOwn'> & { readonly to?: AccountId };
 
 export function assigneeChanges(changelog: Changelog, { assignee }: AssignedItem): readonly AssigneeChange[] {
