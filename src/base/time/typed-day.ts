@@ -6,8 +6,8 @@ const MONTHS = 'january february march april may june july august september octo
 /** Dates such as 10/11 are not supported, because they mean different days in different countries. */
 const DATES = [
   /^(?<year>\d{4})-(?<month>\d\d)-(?<day>\d\d)$/,
-  /^(?<day>\d\d?)(?:st|nd|rd|th|\.)? (?<month>[a-z]+)(?:,? (?<year>\d{4}))?$/,
-  /^(?<month>[a-z]+) (?<day>\d\d?)(?:st|nd|rd|th)?(?:,? (?<year>\d{4}))?$/,
+  /^(?:the )?(?<day>\d\d?)(?:st|nd|rd|th|\.)? (?:of )?(?<month>[a-z]+)\.?(?:,? (?<year>\d{4}))?$/,
+  /^(?<month>[a-z]+)\.? ?(?:the )?(?<day>\d\d?)(?:st|nd|rd|th)?(?:,? (?<year>\d{4}))?$/,
 ];
 
 /** A date without a year that passed so recently rarely means next year. */
@@ -25,11 +25,26 @@ export function typedDay(
   if (text === 'today') return today;
   if (text === 'tomorrow') return today.add({ days: 1 });
   const weekday = typedWeekday(text);
-  return weekday === 0 ? calendarDay(text, base) : base.add({ days: (weekday - base.dayOfWeek + 7) % 7 || 7 });
+  if (weekday !== 0) return base.add({ days: (weekday - base.dayOfWeek + 7) % 7 || 7 });
+  return hasWrongWeekday(text, base) ? undefined : calendarDay(splitWeekday(text).rest, base);
+}
+
+/** Whether a text such as `monday, jan 4` has a date that falls on another weekday. */
+export function hasWrongWeekday(text: string, base: Temporal.PlainDate): boolean {
+  const { weekday, rest } = splitWeekday(text);
+  const date = calendarDay(rest, base);
+  return weekday !== 0 && date !== undefined && date.dayOfWeek !== weekday;
+}
+
+/** Takes a weekday off the beginning of a date. `weekday` is 0 if there is none. */
+export function splitWeekday(text: string): { readonly weekday: number; readonly rest: string } {
+  const [, word = '', rest = ''] = /^(?:this |next )?([a-z]+)\.?[, ]+(.+)$/.exec(text) ?? [];
+  const weekday = typedWeekday(word);
+  return { weekday, rest: weekday === 0 ? text : rest };
 }
 
 /** 1 for Monday to 7 for Sunday, or 0 if the text isn't a weekday. */
-export const typedWeekday = (text: string): number => numberIn(WEEKDAYS, text.replace(/^this /, ''));
+export const typedWeekday = (text: string): number => numberIn(WEEKDAYS, text.replace(/^this |\.$/g, ''));
 
 function calendarDay(text: string, base: Temporal.PlainDate): Temporal.PlainDate | undefined {
   const typed = DATES.map((format) => format.exec(text)?.groups).find((groups) => groups !== undefined);
@@ -68,7 +83,7 @@ const written = (month: number | string, day: number | string): string =>
 
 const MONTH = `(?:${MONTHS.map((name) => name.slice(0, 3)).join('|')})[a-z]*`;
 const WITHOUT_YEAR = new RegExp(
-  String.raw`(?:\b\d\d?(?:st|nd|rd|th|\.)? ${MONTH}|${MONTH} \d\d?(?:st|nd|rd|th)?)(?![\w:]|,? \d{4})`,
+  String.raw`(?:\b\d\d?(?:st|nd|rd|th|\.)? (?:of )?${MONTH}|${MONTH}\.? ?(?:the )?\d\d?(?:st|nd|rd|th)?)(?![\w:]|\.?,? \d{4})`,
   'g',
 );
 

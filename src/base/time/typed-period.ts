@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import type { Instant } from '../shared/brand';
 import { err, ok, type Result } from '../shared/result';
-import { aYearLater, readingsOf, typedDay, typedWeekday } from './typed-day';
+import { aYearLater, hasWrongWeekday, readingsOf, splitWeekday, typedDay, typedWeekday } from './typed-day';
 import { instantOf, isTimeZone } from './wall-clock';
 
 /** `from` is missing for a period that begins now. `endsMidDay` is set unless the period ends at midnight. */
@@ -13,6 +13,8 @@ export type PeriodProblem =
   | 'start-or-end'
   /** An ambiguous day, such as `next friday` or `10/11`. */
   | 'unclear-day'
+  /** A weekday with a date that falls on another one. */
+  | 'wrong-weekday'
   /** An hour without minutes, `am` or `pm`. */
   | 'unclear-time'
   /** Today's weekday, where both today and next week make sense. */
@@ -134,7 +136,7 @@ function momentOf(text: string, now: Zoned, base = now): ParseResult<Zoned> {
 function firstReadingOf(text: string, now: Zoned, base: Zoned): ParseResult<Zoned> {
   const { day, time } = partsOf(text);
   const date = day === undefined ? base.toPlainDate() : typedDay(day, now.toPlainDate(), base.toPlainDate());
-  if (date === undefined) return err(problemWith(day ?? ''));
+  if (date === undefined) return err(problemWith(day ?? '', base.toPlainDate()));
   const clock = time === undefined ? '00:00' : clockTimeOf(time);
   if (clock === undefined) return err('unreadable');
   const instant =
@@ -150,8 +152,9 @@ const partsOf = (text: string): { day?: string; time?: string } =>
 
 const isWholeDay = (text: string): boolean => partsOf(text).time === undefined;
 
-function problemWith(day: string): PeriodProblem {
-  if (/^next |^\d\d?[/.-]\d\d?([/.-]\d*)?$/.test(day)) return 'unclear-day';
+function problemWith(day: string, base: Temporal.PlainDate): PeriodProblem {
+  if (hasWrongWeekday(day, base)) return 'wrong-weekday';
+  if (day.startsWith('next ') || /^\d\d?[/.-]\d\d?([/.-]\d*)?$/.test(splitWeekday(day).rest)) return 'unclear-day';
   return /(^| )\d\d?$/.test(day) ? 'unclear-time' : 'unreadable';
 }
 

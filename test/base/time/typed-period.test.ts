@@ -141,3 +141,29 @@ it.each([
   expect(readTypedPeriod(text, 'UTC', noonOn(today))).toEqual({ ok: false, error });
   expect(clearPeriodsFor(text, 'UTC', noonOn(today))).toEqual(proposed);
 });
+
+const readOnNewYearsEve = (text: string) => readTypedPeriod(text, 'UTC', Date.parse('2026-12-31T10:00Z'));
+
+it.each([
+  'until monday, jan 4',
+  'until jan. 4',
+  'until mon. 4 jan.',
+  'until monday the 4th of january',
+  'until next monday, january 4th, 2027',
+  'until mon 2027-01-04',
+  'until jan4',
+  'through sun., jan. 3',
+  'until monday, jan 4 at 12am',
+])('reads “%s” as January 4', (text) => {
+  expect(readOnNewYearsEve(text)).toEqual({ ok: true, value: { until: Date.parse('2027-01-04T00:00Z') } });
+});
+
+it.each([
+  ['until tuesday, jan 4', 'wrong-weekday'],
+  ['from fri jan 4 until jan 9', 'wrong-weekday'],
+  ['until monday 1/4', 'unclear-day'],
+  ['until dec. 20', 'day-passed'],
+  ['until the 20th of december', 'day-passed'],
+])('asks what “%s” means', (text, error) => {
+  expect(readOnNewYearsEve(text)).toEqual({ ok: false, error });
+});

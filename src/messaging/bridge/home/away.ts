@@ -26,6 +26,8 @@ const PROBLEMS: Record<PeriodProblem, string> = {
   unreadable: `Enter how long you’re away, such as \`${APP_COMMAND} away for 1 hour\`, \`until 14:00\`, \`until friday\`, or \`from monday until friday\`.`,
   'start-or-end': `Say whether you’re back then or away then, such as \`${APP_COMMAND} away until 14:00\` or \`from 14:00 until 16:00\`.`,
   'unclear-day': 'People read that day in different ways. Enter a date such as `16 oct`, or a time such as `14:00`.',
+  'wrong-weekday':
+    'That date falls on another weekday. Which day do you mean? Enter only the weekday, or only the date.',
   'unclear-time': 'Enter a time such as `14:00` or `2pm`, or a date such as `16 oct`.',
   'which-week': 'Which week do you mean? Instead of the weekday, enter `today` or a date such as `16 oct`.',
   'last-day-or-back':
