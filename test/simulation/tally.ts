@@ -279,6 +279,7 @@ const ROUTING_KINDS: readonly Kind[] = [
   ],
   ['work that a switch paused', 1, logged({ type: 'withdrawn', because: 'shadow' })],
   ['override in a schedule', 4, scheduled(({ type }) => type === 'override.added')],
+  ['override by its own person', 1, scheduled(({ by, override }) => override !== undefined && override.person === by)],
   ['removed override', 1, scheduled(({ type }) => type === 'override.removed')],
   ['requested swap', 4, scheduled(({ swap }) => swap?.status === 'open')],
   ['accepted swap', 1, scheduled(({ swap }) => swap?.status === 'accepted')],

@@ -40,6 +40,51 @@ const askCleo = async (): Promise<number | undefined> =>
 const hasButtons = (): boolean => JSON.stringify(story.message('cleo').blocks).includes('accept-swap');
 const refusal = (text: string): object => ({ ok: false, error: expect.stringContaining(text) });
 
+describe('a member', () => {
+  const NOW = { ...EVENING, from: '2026-10-12T10:00' };
+  const take = async (by: string) => accepted(await call(by, 'schedule/override', { ...NOW, person: accountId(by) }));
+
+  it('puts themselves on call, which tells the person relieved, and takes that back', async () => {
+    await story.settle(5);
+    const { now, overrides } = await take('cleo');
+    await story.settle(1);
+    expect([now.person, story.headlines('ben').at(-1)]).toEqual([CLEO, 'On-call change: Platform']);
+
+    const removal = { id: overrides[0]?.id, requestId: 'once' };
+    accepted(await call('cleo', 'schedule/remove-override', removal));
+    expect(accepted(await call('cleo', 'schedule/remove-override', removal)).now.person).toBe(BEN);
+    await story.settle(1);
+    expect(story.headlines('ben').at(-1)).toBe('You’re on call: Platform');
+  });
+
+  it('relieves a colleague who is on call by an override, but only once', async () => {
+    await take('tom');
+
+    expect((await take('cleo')).now.person).toBe(CLEO);
+    expect(await call('cleo', 'schedule/override', { ...NOW, person: CLEO })).toMatchObject(
+      refusal('Another override'),
+    );
+  });
+
+  it('can’t put a colleague on call, remove their override, or undo a swap', async () => {
+    const swap = await askCleo();
+    accepted(await call('cleo', 'schedule/answer-swap', { id: swap, answer: 'accepted' }));
+    const toms = (await take('tom')).overrides.find(({ person }) => person === TOM)?.id;
+
+    expect(await call('cleo', 'schedule/override', { ...NOW, person: BEN })).toMatchObject(
+      refusal('Only the pool’s lead'),
+    );
+    for (const id of [swap, toms])
+      expect(await call('cleo', 'schedule/remove-override', { id })).toMatchObject(refusal('Only the pool’s lead'));
+  });
+
+  it('of another pool can’t put themselves on call', async () => {
+    expect(await call('sam', 'schedule/override', { ...NOW, person: accountId('sam') })).toMatchObject(
+      refusal('Only the pool’s members'),
+    );
+  });
+});
+
 describe('a schedule', () => {
   it('is shown to members and changed only by the lead and admins', async () => {
     expect(await call('sam', 'schedule/get')).toMatchObject(refusal('Only the pool’s members'));

@@ -106,7 +106,7 @@ const RARE_DAYS: readonly RareDay[] = [
   { lines: ['work of a person who lost access'], steps: [create, hideFromPool] },
   { lines: ['repair of a stale message'], steps: [create, revokeToken, close, enterToken] },
   {
-    lines: ['removed override', 'choice of a person who covers a shift'],
+    lines: ['removed override', 'override by its own person', 'choice of a person who covers a shift'],
     rule: { strategy: 'on-call' },
     steps: [addOverride, create, ifPossible(removeOverride), accept],
   },

@@ -123,7 +123,10 @@ function addOverride(
   const { overrides } = schedule;
   const override = { ...shift, from: Math.max(shift.from, context.at), id: context.sequence };
   if (!isAvailable(context.crew, override.person, override)) return err('not-available');
-  if (overrides.some((each) => each.replaces === undefined && overlap(each, override))) return err('override-overlaps');
+  const overlapping = overrides.filter((each) => each.replaces === undefined && overlap(each, override));
+  // A member can't remove a colleague's override, so their own goes on top of it.
+  const relievesColleague = shift.person === by && overlapping.every(({ person }) => person !== by);
+  if (overlapping.length > 0 && !relievesColleague) return err('override-overlaps');
   if (overrides.length >= LIMITS.overrides) return err('too-many-overrides');
   const next = { ...schedule, overrides: [...overrides, override] };
   return ok(finishEdit(schedule, { next, event: { type: 'override.added', by, override }, span: override }, context));

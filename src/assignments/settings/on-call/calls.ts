@@ -42,7 +42,8 @@ type Request<Input> = {
   at: Instant;
 };
 
-type PoolRequest<Input> = { poolId: string; parse: () => Input };
+/** `given` is the input before it is parsed. */
+type PoolRequest<Input> = { poolId: string; given: Readonly<Record<string, unknown>>; parse: () => Input };
 
 const poolInput = z.looseObject({ poolId: z.string().check(z.regex(/^[a-zA-Z0-9-]{1,60}$/)) });
 
@@ -51,7 +52,7 @@ function inPool<Shape extends z.core.$ZodShape>(shape: Shape) {
   const rest = z.object(shape);
   const schema: z.ZodMiniType = z.pipe(
     poolInput,
-    z.transform((given) => ({ poolId: given.poolId, parse: () => parseOrThrow(rest, given, 'schedule') })),
+    z.transform((given) => ({ poolId: given.poolId, given, parse: () => parseOrThrow(rest, given, 'schedule') })),
   );
   return schema as z.ZodMiniType<
     PoolRequest<z.output<typeof rest>>,
@@ -73,13 +74,13 @@ const groupHandle = z.string().check(
 
 const FORBIDDEN: Record<Role, string> = {
   reader: 'Only the pool’s members, its lead and admins can see its schedule.',
-  member: 'Only the pool’s members, its lead and Jira admins can swap its shifts.',
+  member: 'Only the pool’s members, its lead and Jira admins can take or swap its shifts.',
   lead: 'Only the pool’s lead or a Jira admin can change its schedule.',
 };
 
 /**
- * Members may read the schedule and swap shifts, and the admins of a space that uses the pool may read it. Everything
- * else is for the pool's lead and Jira admins.
+ * Members may read the schedule, swap shifts, and add and remove their own overrides. The admins of a space that uses the
+ * pool may read it. Everything else is for the pool's lead and Jira admins.
  */
 export function createScheduleCalls(deps: Deps) {
   const { clock, correlation, rights, pools, changes } = deps;
@@ -128,6 +129,16 @@ export function createScheduleCalls(deps: Deps) {
       );
     });
 
+  /** A swap is an agreement with a colleague, so it isn't the member's own. */
+  async function isOwnOverride({ poolId, given }: PoolRequest<unknown>, { accountId }: Caller): Promise<boolean> {
+    if (typeof given.id !== 'number') return false;
+    const { overrides } = await changes.load(poolId);
+    // This also holds for an override that is gone, so that a repeated call gets its usual answer.
+    return overrides
+      .filter(({ id }) => id === given.id)
+      .every(({ person, replaces }) => person === accountId && replaces === undefined);
+  }
+
   return {
     'schedule/get': call({
       access: 'shared',
@@ -150,16 +161,19 @@ export function createScheduleCalls(deps: Deps) {
     'schedule/override': call({
       access: 'shared',
       input: inPool({ ...repeatable, ...span, person: account }),
-      run: change('lead', ({ input: { person, from, until }, viewer: by, crew, zone, at }) => {
-        throwIfAny(checkMember('person', person, crew.members));
-        return { type: 'override', by, shift: { ...readSpan({ from, until }, zone, at), person } };
-      }),
+      run(request, caller) {
+        const role = request.given.person === caller.accountId ? 'member' : 'lead';
+        return change(role, toOverrideCommand)(request, caller);
+      },
     }),
 
     'schedule/remove-override': call({
       access: 'shared',
       input: inPool({ ...repeatable, id: z.number() }),
-      run: change('lead', ({ input: { id }, viewer: by }) => ({ type: 'remove-override', by, id })),
+      async run(request, caller) {
+        const role = (await isOwnOverride(request, caller)) ? 'member' : 'lead';
+        return change(role, toRemoveCommand)(request, caller);
+      },
     }),
 
     'schedule/request-swap': call({
@@ -224,6 +238,19 @@ export function createScheduleCalls(deps: Deps) {
 }
 
 export type ScheduleCalls = ReturnType<typeof createScheduleCalls>;
+
+type OverrideInput = { person: AccountId; from: string; until: string; requestId?: string };
+
+function toOverrideCommand({ input, viewer: by, crew, zone, at }: Request<OverrideInput>): ScheduleCommand {
+  const { person, from, until } = input;
+  throwIfAny(checkMember('person', person, crew.members));
+  return { type: 'override', by, shift: { ...readSpan({ from, until }, zone, at), person } };
+}
+
+const toRemoveCommand = ({
+  input: { id },
+  viewer: by,
+}: Request<{ id: number; requestId?: string }>): ScheduleCommand => ({ type: 'remove-override', by, id });
 
 /** Keeps every fault, so that a form can show each one next to its field. */
 function toRefusal(error: unknown): Answer<never> {

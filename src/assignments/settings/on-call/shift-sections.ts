@@ -73,11 +73,14 @@ const checkSpans = (field: string, spans: readonly TimeSpan[], at: Instant): Def
     ...faultIf(from > daysFrom(at, LIMITS.daysAhead).until, `${path}.from`, 'must be within the next 12 months'),
   ]);
 
+/** A member's own override can lie on top of a colleague's. The later one applies. */
 const checkOverlaps = (overrides: readonly FileOverride[]): DefinitionFaults =>
   checkEach('overrides', overrides, (path, override, index) => {
-    const earlier = overrides.slice(0, index).filter((each) => each.replaces === undefined);
+    const earlier = overrides
+      .slice(0, index)
+      .filter((each) => each.replaces === undefined && each.person === override.person);
     const overlaps = override.replaces === undefined && earlier.some((each) => overlap(each, override));
-    return faultIf(overlaps, path, 'must not overlap another override');
+    return faultIf(overlaps, path, 'must not overlap another override of the same person');
   });
 
 const pastNotes = (count: number): readonly string[] =>

@@ -53,8 +53,8 @@ export const addOverride = editing('override', 3, ({ pool, log, now, random }) =
   pool.members
     .at(now)
     .filter((handle) => handle !== onCallAt(pool, log, now)[0])
-    .map((handle) => ({
-      by: pool.lead,
+    .map((handle, index) => ({
+      by: index % 2 === 0 ? handle : pool.lead,
       input: { ...spanFrom(now, random.pick([20, 180, 1_440])), person: accountOf(handle) },
     })),
 );

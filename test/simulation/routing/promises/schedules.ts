@@ -49,11 +49,12 @@ function editPromises(event: ScheduleEvent, { pool, log, possible }: Edits, { da
     return handle === by && action === button && row?.approvalId === record && row.round === swap?.id;
   });
   const calls = possible.filter((call) => isEffectOf(call, event));
+  const isOwn = override?.person === by && override.replaces === undefined;
   const alike = log.filter((other) => calls.some((call) => isEffectOf(call, other)));
   return brokenOf({
     'has no click or call behind it': calls.length === 0 && !isClicked,
     'repeats a request': alike.length > new Set(calls.map(({ payload }) => payload.requestId)).size,
-    'is by neither the lead nor an admin': override && by !== pool.lead && !isAdmin(by),
+    'is by neither its person, the lead, nor an admin': override && !isOwn && by !== pool.lead && !isAdmin(by),
     'is by the wrong person': swap && by !== (button === undefined ? swap.by : swap.to),
   });
 }

@@ -57,7 +57,7 @@ export function Overrides({ view, people, times }: ScheduleProps): ReactNode {
                 people={people}
                 notes={[...notes, times.span(span), ...(isVoid ? [texts.isVoid] : [])]}
               />
-              {view.mayEdit && (
+              {(view.mayEdit || (person === view.viewer && replaces === undefined)) && (
                 <ItemButton
                   label={label}
                   name={`${label}: ${people.nameOf(person)}, ${times.span(span)}`}

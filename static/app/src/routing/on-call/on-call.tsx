@@ -114,6 +114,8 @@ function CurrentShift({ view, people, times }: Props): ReactElement {
 
 function ScheduleActions({ view, open }: Props): ReactElement {
   const own = view.shifts.find((shift) => isShiftOf(shift, view.viewer));
+  const next = view.shifts.find(({ person }) => person !== view.viewer);
+  const isMember = view.members.includes(view.viewer);
   const more = [
     { label: texts.addOverride, choose: () => open(OverrideDialog) },
     { label: texts.importCalendar, choose: () => open(ImportDialog) },
@@ -123,7 +125,8 @@ function ScheduleActions({ view, open }: Props): ReactElement {
   return (
     <HeadingActions>
       {view.mayEdit && <RotationButton view={view} />}
-      {view.members.includes(view.viewer) && <Button onClick={() => open(SwapDialog, own)}>{texts.swap}</Button>}
+      {isMember && !view.mayEdit && <Button onClick={() => open(OverrideDialog, next)}>{texts.takeShift}</Button>}
+      {isMember && <Button onClick={() => open(SwapDialog, own)}>{texts.swap}</Button>}
       {view.mayEdit && <Menu name={texts.what} items={more} />}
     </HeadingActions>
   );

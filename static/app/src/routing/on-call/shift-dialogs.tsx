@@ -13,36 +13,47 @@ import { memberOptions, remainingSpan, type ScheduleDialogProps, useScheduleChan
 type Props = ScheduleDialogProps & { span: TimeSpan };
 type Draft = LocalSpan & { person: string };
 
-const INPUTS = ['person', 'from', 'until'];
+const SPAN_INPUTS = ['from', 'until'];
+const INPUTS = ['person', ...SPAN_INPUTS];
 
 const draftOf = ({ span, view, times }: Props): Draft => ({ ...times.local(remainingSpan(span, view)), person: '' });
 
+/** The lead chooses a person. A member can put only themselves on call. */
 export function OverrideDialog(props: Props): ReactElement {
   const { view, times, close } = props;
-  const [draft, setDraft] = useState(() => draftOf(props));
+  const [draft, setDraft] = useState(() => ({ ...draftOf(props), person: view.mayEdit ? '' : view.viewer }));
   const add = useScheduleChange('schedule/override', texts.overrideAdded);
   const send = (): void =>
     add.mutate({ ...draft, poolId: view.poolId, requestId: crypto.randomUUID() }, whenAccepted(close));
   return (
     <FormDialog
-      title={texts.overrideTitle}
-      confirm={texts.addOverride}
+      title={view.mayEdit ? texts.overrideTitle : texts.takeTitle}
+      confirm={view.mayEdit ? texts.addOverride : texts.take}
       width="medium"
       isReady={draft.person !== ''}
       isSending={add.isPending}
       send={send}
       close={close}
     >
-      <p>{texts.overrideHint}</p>
-      <ShiftFields
-        label={texts.person}
-        options={memberOptions(props)}
-        zone={times.name}
-        answer={add.data}
-        draft={draft}
-        onChange={setDraft}
-      />
-      <Outcome change={add} what={texts.overrideFailed} inputs={INPUTS} />
+      <p>{view.mayEdit ? texts.overrideHint : texts.takeHint}</p>
+      {view.mayEdit ? (
+        <ShiftFields
+          label={texts.person}
+          options={memberOptions(props)}
+          zone={times.name}
+          answer={add.data}
+          draft={draft}
+          onChange={setDraft}
+        />
+      ) : (
+        <SpanFields
+          hint={times.name}
+          answer={add.data}
+          span={draft}
+          onChange={(span) => setDraft({ ...draft, ...span })}
+        />
+      )}
+      <Outcome change={add} what={texts.overrideFailed} inputs={view.mayEdit ? INPUTS : SPAN_INPUTS} />
     </FormDialog>
   );
 }
