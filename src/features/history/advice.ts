@@ -1,8 +1,11 @@
 import type { DeliveryRoute } from '../../messaging/core/mechanism';
 import type { Notification, Reason } from '../../messaging/core/model';
+import { isShownInSlack } from '../../messaging/core/model';
 import { NOT_SEEN } from '../../messaging/core/next-action';
+import { isAfterSlackFailure, type MissingPost } from '../../messaging/core/replay';
 
 export const LINK_ADVICE = 'Link this person to their Slack user under People.';
+const FOUND_ADVICE = 'Baton can now find this person in Slack. Select Send to Slack to ask them there too.';
 const ASK_ADVICE =
   'Ask the reader whether it arrived. They also find open requests under Baton’s My work, in Jira or Confluence.';
 const EXCLUSION_ADVICE =
@@ -35,8 +38,11 @@ const ROUTE_EXPLANATIONS: Record<DeliveryRoute, string> = {
 };
 
 /** Returns advice for an admin about a notification that wasn't delivered the usual way. */
-export function adviceFor({ progress, route, isCopy }: Notification): string | undefined {
+export function adviceFor(row: Notification, missingPost?: MissingPost): string | undefined {
+  const { progress, route, isCopy } = row;
   if (!('reason' in progress)) return isCopy ? ROUTE_EXPLANATIONS.both : route && ROUTE_EXPLANATIONS[route];
-  if (progress.status === 'fallen-back' && progress.reason === NOT_SEEN) return undefined;
+  if (missingPost !== undefined && !isAfterSlackFailure(row)) return FOUND_ADVICE;
+  const mayBeInSlack = progress.reason === NOT_SEEN || row.isOwedInSlack || isShownInSlack(row);
+  if (progress.status === 'fallen-back' && mayBeInSlack) return undefined;
   return ADVICE[progress.reason] ?? (progress.reason.startsWith('excluded-') ? EXCLUSION_ADVICE : undefined);
 }

@@ -3,7 +3,7 @@ import { type Answer, answered, refused } from '../../base/shared/answer';
 import { type AccountId, isExternal } from '../../base/shared/brand';
 import { asDirect } from '../../clients/slack/remedies';
 import { NOT_ASKED, type Notification, type SlackMessage, STATUSES, type Transcript } from '../../messaging/core/model';
-import { isMissingInSlack, type ReplayObstacle } from '../../messaging/core/replay';
+import { isAfterSlackFailure, isMissingInSlack, type ReplayObstacle } from '../../messaging/core/replay';
 import type { EngineHistory, RetryOutcome } from '../../messaging/delivery/describe';
 import { recordOfToken } from '../../messaging/delivery/due';
 import type { NotificationSearch, SearchResult } from '../../messaging/delivery/history/search';
@@ -25,7 +25,7 @@ import type {
 import type { LaterRequests, LaterSearch } from './engine';
 import { filterInput, type HistoryFilter, statusesOf, toRowFilter } from './filter';
 import { toLaterView } from './later';
-import { canSendToSlack, type Replay } from './replay';
+import { canSendToSlack, type Replay, type ReplayCheck } from './replay';
 import { CHOICES, canDismiss, type UnconfirmedResolver } from './unconfirmed';
 import { type ReasonTexts, toNotificationView, withExplanation } from './view';
 
@@ -187,18 +187,18 @@ export function createHistoryCalls(deps: Deps) {
   }
 
   async function detailOf(
-    row: Notification,
+    { row, obstacle, missingPost }: ReplayCheck,
     view: NotificationRow,
-    obstacle: ReplayObstacle | undefined,
   ): Promise<Omit<NotificationDetail, 'canSendToSlack'>> {
     const { sent, shadow, progress, updatedAt, replayed, slack } = row;
+    const advice = adviceFor(row, missingPost);
     return {
       ...view,
       ...(canRetry(row, view) ? { canRetry: true } : { obstacle: obstacle && OBSTACLES[obstacle] }),
       canResend: obstacle === undefined,
       canDismiss: canDismiss(row),
-      advice: adviceFor(row),
-      needsLink: adviceFor(row) === LINK_ADVICE,
+      advice,
+      needsLink: advice === LINK_ADVICE,
       firstReason:
         progress.status === 'dead' && progress.fallback ? words.reason(asDirect(progress.fallback)) : undefined,
       slack: slack && (await deps.slackTargetOf(slack)),
@@ -215,7 +215,7 @@ export function createHistoryCalls(deps: Deps) {
     const [view] = checked === undefined ? [] : await toVisibleRows([checked.row]);
     if (checked === undefined || view === undefined) return undefined;
     return {
-      ...(await detailOf(checked.row, view, checked.obstacle)),
+      ...(await detailOf(checked, view)),
       canSendToSlack: canSendToSlack(checked),
       isUnconfirmed:
         checked.missingPost === 'unconfirmed' || (checked.obstacle === 'may-have-arrived' && !checked.row.isDismissed),
@@ -286,7 +286,11 @@ export function createHistoryCalls(deps: Deps) {
       access: 'admin',
       input: filterInput,
       run: async (filter) =>
-        pageOf({ ...filter, result: undefined, status: 'fallen-back' }, toSlackPreview, isMissingInSlack),
+        pageOf(
+          { ...filter, result: undefined, status: 'fallen-back' },
+          toSlackPreview,
+          (row) => isMissingInSlack(row) && isAfterSlackFailure(row),
+        ),
     }),
 
     /**

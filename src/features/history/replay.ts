@@ -1,6 +1,7 @@
 import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
+import { isExternal } from '../../base/shared/brand';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import { MAX_SINGLE_MESSAGES, type Notification } from '../../messaging/core/model';
@@ -8,6 +9,7 @@ import { isPropertyLate } from '../../messaging/core/next-action';
 import type { Notifier } from '../../messaging/core/notifier';
 import {
   findReplayObstacle,
+  isAfterSlackFailure,
   isMissingInSlack,
   type MissingPost,
   markOwedInSlack,
@@ -17,6 +19,7 @@ import {
 } from '../../messaging/core/replay';
 import { toDeliveryTasks } from '../../messaging/delivery/due';
 import type { NotificationStore } from '../../messaging/delivery/store';
+import type { Directory } from '../../site/people/directory';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import { webhooksTask } from '../webhooks/tasks';
 import { toReplayWrite } from './replay-log';
@@ -24,9 +27,10 @@ import { toReplayWrite } from './replay-log';
 type Deps = Pick<Ports, 'clock' | 'queue' | 'log' | 'correlation'> & {
   rows: Pick<NotificationStore, 'loadAll' | 'replace'>;
   loadSnapshot: Notifier['snapshot'];
+  people: { directory: Pick<Directory, 'find'> };
 };
 
-type ReplayCheck = {
+export type ReplayCheck = {
   readonly row: Notification;
   readonly obstacle: ReplayObstacle | undefined;
   readonly missingPost: MissingPost | undefined;
@@ -38,7 +42,7 @@ export type Replay = {
   check(keys: readonly string[]): Promise<readonly ReplayCheck[]>;
   /** Returns the number of notifications that were handed back to delivery. */
   send(keys: readonly string[], by: AccountId): Promise<number>;
-  /** Like `send`, but for open requests and offers that were emailed because their post failed. */
+  /** Like `send`, but for open requests and offers that were emailed because they couldn't be posted. */
   sendToSlack(keys: readonly string[], by: AccountId, withUnconfirmed?: boolean): Promise<number>;
   /** Like `send`, but for a value for searches or a label. It shows the present state, so it is never too late. */
   rewrite(key: string, by: AccountId): Promise<number>;
@@ -52,19 +56,25 @@ const MAX_CONCURRENT = 8;
 /**
  * Hands failed rows back to delivery. If two replays race, only one can write a row. The sweep recovers a lost task.
  */
-export function createReplay({ clock, queue, log, correlation, rows, loadSnapshot }: Deps): Replay {
+export function createReplay({ clock, queue, log, correlation, rows, loadSnapshot, people }: Deps): Replay {
   async function check(keys: readonly string[]): Promise<readonly ReplayCheck[]> {
     const snapshotOf = lazilyFor(loadSnapshot);
     return inParallel(MAX_CONCURRENT, await rows.loadAll([...new Set(keys)]), async (row) => {
       const snapshot =
         row.progress.status === 'dead' || isMissingInSlack(row) ? await snapshotOf(row.record) : undefined;
+      const missingPost = missingPostOf(row, snapshot);
       return {
         row,
         obstacle: findReplayObstacle(row, snapshot),
-        missingPost: missingPostOf(row, snapshot),
+        missingPost: missingPost && (isAfterSlackFailure(row) || (await isFoundInSlack(row))) ? missingPost : undefined,
         on: row.webhook?.subject ?? snapshot?.subject,
       };
     });
+  }
+
+  async function isFoundInSlack({ recipient }: Notification): Promise<boolean> {
+    if (recipient === undefined || isExternal(recipient)) return false;
+    return (await people.directory.find([recipient])).get(recipient)?.slack.type === 'user';
   }
 
   async function send(keys: readonly string[], by: AccountId): Promise<number> {

@@ -66,15 +66,19 @@ const OUTAGE_REASONS: readonly Reason[] = [POST_FAILED, STALLED, 'not-connected'
 export const isSlackFailure = (reason: Reason): boolean =>
   OUTAGE_REASONS.includes(reason) || isSlackCode(reason) || reason === NOT_SEEN;
 
-/** Whether this is an open request or offer that went by email because its post failed. */
+/** Whether this is an open request or offer that went by email because it couldn't be posted. */
 export function isMissingInSlack(row: Notification): boolean {
   const { kind, asks, progress, slack, lost = [], former, mailRefused, isOwedInSlack, claim } = row;
   const isUntouched = [slack?.posted, row.list?.posted, former, mailRefused, isOwedInSlack, claim].every(
     (each) => !each,
   );
-  const isFallback = progress.status === 'fallen-back' && isSlackFailure(progress.reason);
+  const isFallback = progress.status === 'fallen-back';
   return kind === 'request' && asks && isFallback && isUntouched && lost.length <= MAX_REPLACED;
 }
+
+/** Whether the email was sent because Slack failed, and not because Baton couldn't find the reader there. */
+export const isAfterSlackFailure = ({ progress }: Notification): boolean =>
+  progress.status === 'fallen-back' && isSlackFailure(progress.reason);
 
 /** An `unconfirmed` post may have arrived, so it is repeated only if an admin asks for exactly that. */
 export type MissingPost = 'refused' | 'unconfirmed';

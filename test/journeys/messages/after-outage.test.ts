@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Fault } from '../../../sandbox/faults';
 import { choicesOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, type Story, step, TEAM } from '../../support/story';
 
 const POST = 'slack:chat.postMessage';
 const DOWN: Fault = { at: 'slack:*', kind: 'server-error', times: 999 };
@@ -99,4 +99,26 @@ it('doesn’t offer to resend a request again if Slack never confirmed the first
   await send(key);
 
   expect([received(), await offered()]).toEqual([{ posts: 1, emails: 1 }, []]);
+});
+
+it.each([
+  ['wasn’t active yet', { deactivated: true }, { deactivated: false }],
+  ['had another address', { email: 'b@other.example' }, { email: 'ben@lighthouse.example' }],
+  ['was a guest', { guest: true }, { guest: false }],
+])('posts a request once Baton can find a reader whose Slack user %s', async (_why, before, after) => {
+  story.sandbox.slack.changeMember(TEAM, PEOPLE.ben.slack, before);
+  await story.start('Launch');
+  const key = (await story.history('fallen-back'))[0]?.key ?? '';
+  const detail = async () => accepted(await story.admin('notifications/get', { key }));
+  expect([(await detail()).canSendToSlack, await send(key)]).toEqual([false, 0]);
+
+  story.sandbox.slack.changeMember(TEAM, PEOPLE.ben.slack, after);
+  await story.hours(1);
+
+  expect(await detail()).toMatchObject({ canSendToSlack: true, needsLink: false });
+  expect([await send(key), await send(key), received()]).toEqual([1, 0, { posts: 1, emails: 1 }]);
+  expect(await detail()).toMatchObject({ canSendToSlack: false, needsLink: false });
+  await story.decide('ben', 'approve');
+  await story.settle(1);
+  expect(choicesOf(story.message('ben'))).toEqual([]);
 });
