@@ -14,6 +14,13 @@ it.each([
   'pat@example.com;pat@example.com;',
   'My manager is “pat@example.com”.',
   'ｐａｔ＠example.com',
+  'Pat pat@example.com',
+  'Pat Doe - pat@example.com',
+  'Doe, Patricia pat@example.com',
+  'Patricia M. Doe pat@example.com',
+  'my manager is pat@example.com',
+  'Manager: pat@example.com',
+  'boss mailto:pat@example.com',
 ])('finds the address in %s', (text) => {
   expect(oneAddressIn(text)).toBe('pat@example.com');
 });
@@ -24,6 +31,20 @@ it.each([
   'pat@example.com, sam@example',
   'pat,doe@example.com',
   'pat;doe@example.com',
+  'pat. doe@example.com',
+  'pat doe@example.com',
+  'Pat doe@example.com',
+  'Pat Doe@example.com',
+  'pat . doe@example.com',
+  'pat_ doe@example.com',
+  'pat\u00A0doe@example.com',
+  'mary ann.smith@example.com',
+  'john johnson@example.com',
+  'Pat Doe <pat doe@example.com>',
+  'Pat Doe pat. doe@example.com',
+  'Ask Pat doe@example.com',
+  'mailto:pat doe@example.com',
+  'my manager is pat doe@example.com',
   'pat@example.co,uk',
   'pat@example.com_old',
   'pat..doe@example.com',
@@ -39,6 +60,11 @@ it.each([
 
 it.each([
   ["o'brien+hr@example.com", "o'brien+hr@example.com"],
+  ['Pat Doe doe@example.com', 'doe@example.com'],
+  ['Pat Doe Jr. <doe@example.com>', 'doe@example.com'],
+  ['Pat Doe Jr. doe@example.com', 'doe@example.com'],
+  ['pat doe pat.doe@example.com', 'pat.doe@example.com'],
+  ['Pat Doe PDoe@example.com', 'pdoe@example.com'],
   ['Pat <pat@Müller.example>', 'pat@xn--mller-kva.example'],
 ])('keeps all of %s', (text, address) => {
   expect(oneAddressIn(text)).toBe(address);
