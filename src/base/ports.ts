@@ -58,6 +58,7 @@ type LeaseDocumentName =
   | 'approval-backfill'
   | 'space-definitions'
   | `replacement:${string}`
+  | `address:${string}`
   | `outage:${'slack' | 'mail' | 'webhooks'}`;
 
 /** Where a document is stored (`ledger/define-document.ts`). */

@@ -1,26 +1,36 @@
 import type { Clock } from '../../base/ports';
-import { type AccountId, type Instant, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
+import {
+  type AccountId,
+  type Instant,
+  isExternal,
+  isFormer,
+  type PersonId,
+  toExternalId,
+} from '../../base/shared/brand';
 import { checkEmail } from '../../base/shared/shapes';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Managers } from '../../messaging/workspaces/managers';
 import type { ResolvePerson } from '../../site/people/account-search';
+import { addressKeyOf, loadAddressOwner, type OwnerStore, saveAddressOwner } from '../../site/people/address-owners';
+import { withoutPlusTag } from '../../site/people/core/addresses';
 import type { Profiles } from '../../site/people/profiles';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/model';
 import { excludedDeciders } from '../core/steps/eligibility';
 import type { NamingProblem } from '../core/steps/naming-problems';
-import { addressOwnersOf, addressProblem } from '../core/steps/outsiders';
+import { addressProblem } from '../core/steps/outsiders';
 import { requestedFor } from '../core/steps/reporter';
-import { barredBy, withoutPlusTag } from '../core/steps/staffing';
+import { barredBy } from '../core/steps/staffing';
 import { currentApprovers } from '../core/steps/steps';
 import { unlessRefused } from '../definition/space/spaces';
 import type { StoredApproval } from '../store/store';
 import { addressesOfPeople, type Outsiders } from './outsiders';
-import { addressIn, addressKeyOf } from './typed-address';
+import { addressIn } from './typed-address';
 
 type Deps = {
   clock: Clock;
+  store: OwnerStore;
   jira: Pick<Jira, 'emails'>;
   profiles: Pick<Profiles, 'activeOf'>;
   people: { resolvePerson: ResolvePerson };
@@ -38,12 +48,25 @@ const WITH_CUSTOMERS = { withCustomers: true };
 const managerFoundFor = (requester: AccountId, { named }: Step): Step['named'] =>
   named?.requester === requester ? named : undefined;
 
+const matchesIn = ({ steps, addressOwners = [] }: Approval) => [
+  ...steps.flatMap(({ named }) => named ?? []),
+  ...addressOwners,
+];
+
 /** Finds the one person whom a text field or a Slack profile names. */
-export function createNamedPeople({ clock, jira, profiles, people, access, outsiders, managers, storedOn }: Deps) {
-  /** The account that an approval of this subject last found for the address. */
+export function createNamedPeople(deps: Deps) {
+  const { clock, store, jira, profiles, people, access, outsiders, managers, storedOn } = deps;
+
+  /** Older approvals hold the only record of the accounts that they found. */
   async function earlierOwnerOf(key: string, approval: Approval): Promise<PersonId | undefined> {
     const others = (await storedOn(approval.subject)).map(({ state }) => state).toReversed();
-    return [approval, ...others].flatMap((each) => addressOwnersOf(each) ?? []).find((each) => each.key === key)?.id;
+    return [approval, ...others].flatMap(matchesIn).find((match) => match.key === key && !isExternal(match.id))?.id;
+  }
+
+  /** Stores an older approval's match before its step names someone else. */
+  async function keepMatch({ named }: Step, next: Step['named']): Promise<void> {
+    if (named === undefined || named.key === next?.key || isExternal(named.id) || isFormer(named.id)) return;
+    if ((await loadAddressOwner(store, named.key)) === undefined) await saveAddressOwner(store, named.key, named.id);
   }
 
   /** Searches once for each address. Jira finds only active accounts, so an account that was found earlier stays. */
@@ -55,6 +78,7 @@ export function createNamedPeople({ clock, jira, profiles, people, access, outsi
   ): Promise<NonNullable<Step['named']>> {
     const key = addressKeyOf(address);
     if (named?.key === key) return named;
+    if (account !== undefined) await saveAddressOwner(store, key, account);
     const found = account ?? (await people.resolvePerson(toExternalId(address), WITH_CUSTOMERS)).id;
     const known = isExternal(found) ? await earlierOwnerOf(key, approval) : undefined;
     return { id: known ?? found, key, at: clock.now() };
@@ -113,6 +137,7 @@ export function createNamedPeople({ clock, jira, profiles, people, access, outsi
     const { named, problem } = await (asks.type === 'manager'
       ? inProfile(approval, step, { label: asks.field, requester: requestedFor(approval, state) }, isDaily)
       : inField(addressIn(step, state), approval, step));
+    await keepMatch(step, named);
     if (named === undefined) return { problem };
     const barred = [
       ...barredBy({ ...approval, involved: state.involved, exclude }).keys(),

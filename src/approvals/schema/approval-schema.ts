@@ -430,6 +430,7 @@ const terms = {
   resumedAt: optionalInstant,
   /** The people who objected before this direct request was restarted. The requester can't remove or replace them. */
   objectors: z.optional(z.array(person)),
+  /** Only older approvals have this. */
   addressOwners,
   /** Set if the requester of a portal request couldn't open the work item at the last check. */
   ownerStandsIn: optionalTrue,

@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { type ChangeLogPorts, logChange } from '../../base/ledger/change-log';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { toExternalId } from '../../base/shared/brand';
+import { addressKeyOf, loadAddressOwner } from '../../site/people/address-owners';
 import { oneAddressIn } from '../../site/people/core/addresses';
 import { call } from '../call';
 import { usesOf } from './address-uses';
@@ -16,10 +17,11 @@ export const createPrivacyCalls = (ports: ChangeLogPorts, open: () => Promise<Pe
   'privacy/find-address': call({
     access: 'admin',
     input: z.object({ address: z.string(), cursor: z.optional(z.string().check(z.maxLength(100))) }),
-    async run({ address: typed, cursor }): Promise<Answer<AddressUses & { address: string }>> {
+    async run({ address: typed, cursor }): Promise<Answer<AddressUses & { address: string; isMatched: boolean }>> {
       const address = oneAddressIn(typed);
       if (address === undefined) return NO_ADDRESS;
-      return answered({ ...(await usesOf(ports.store, toExternalId(address), cursor)), address });
+      const isMatched = (await loadAddressOwner(ports.store, addressKeyOf(address))) !== undefined;
+      return answered({ ...(await usesOf(ports.store, toExternalId(address), cursor)), address, isMatched });
     },
   }),
 

@@ -3,10 +3,11 @@ import * as z from 'zod/mini';
 import { defineDocument } from '../../base/ledger/define-document';
 import { retryOnConflict } from '../../base/ledger/document';
 import type { Ports } from '../../base/ports';
-import { type AccountId, type ExternalId, toFormerId } from '../../base/shared/brand';
+import { type AccountId, type ExternalId, emailOf, toFormerId } from '../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
 import { inChunks } from '../../base/shared/parallel';
+import { forgetAddressOwner } from '../../site/people/address-owners';
 import { accountsIn } from '../../site/people/core/erasure';
 import { noteErased } from '../../site/people/erased';
 import { forgetMatches } from '../../site/people/person-cache';
@@ -207,6 +208,7 @@ export function createPersonalData(deps: Deps): PersonalData {
   }
 
   async function eraseAddress(person: ExternalId): Promise<boolean> {
+    await forgetAddressOwner(store, emailOf(person));
     const { isNew } = await retryOnConflict('personal data', async () => {
       const { version, data } = await storedCycle.load(store);
       if (Object.hasOwn(data.codes, person)) return queueStep(version).then(() => ({ isNew: false }));

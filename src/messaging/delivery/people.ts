@@ -91,7 +91,7 @@ export function createPeople(ports: Ports, deps: Deps) {
   };
   const { resolvePerson } = onDemand(async () => {
     const { createPersonResolver } = await import('../../site/people/account-search');
-    return { resolvePerson: createPersonResolver({ jira: searchedByApp, profiles, nameInSlack }) };
+    return { resolvePerson: createPersonResolver({ store: ports.store, jira: searchedByApp, profiles, nameInSlack }) };
   });
   const emailMatcher = createEmailMatcher({ jira: searchedByApp, workspaces: workspacesAtClick });
 

@@ -1,6 +1,8 @@
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { AccountKinds } from '../../clients/atlassian/jira/people';
+import { addressKeyOf, loadAddressOwner, type OwnerStore, saveAddressOwner } from './address-owners';
+import { withoutPlusTag } from './core/addresses';
 import { normalizeEmail } from './core/identity';
 import type { Profiles } from './profiles';
 
@@ -39,18 +41,42 @@ export const findAccountByEmail = async (
   ...search: Parameters<typeof findAccountsByEmail>
 ): Promise<AccountId | undefined> => (await findAccountsByEmail(...search))[0];
 
+const SKIP_CACHE = 0;
+
 /** Resolves an email address to its account, if it has one, so that the same person is never asked twice. */
 export function createPersonResolver(deps: {
+  store: OwnerStore;
   jira: AccountSearch;
   profiles: Pick<Profiles, 'activeOf'>;
   nameInSlack: (email: string) => Promise<string | undefined>;
 }) {
-  const accountOf = (email: string, kinds?: AccountKinds) =>
-    findAccountByEmail(deps.jira, email, () => deps.nameInSlack(email), kinds);
+  /** An address stays with the account that it was once matched to, until Jira finds another. */
+  async function accountOf(email: string, kinds?: AccountKinds): Promise<AccountId | undefined> {
+    const found = await findAccountByEmail(deps.jira, email, () => deps.nameInSlack(email), kinds);
+    if (found === undefined) return earlierOwnerOf(email, kinds);
+    await saveAddressOwner(deps.store, addressKeyOf(email), found);
+    return found;
+  }
+
+  async function earlierOwnerOf(email: string, kinds?: AccountKinds): Promise<AccountId | undefined> {
+    const exactOwner = await loadAddressOwner(deps.store, addressKeyOf(email));
+    const mailbox = withoutPlusTag(email);
+    const owner =
+      exactOwner ?? (mailbox === email ? undefined : await loadAddressOwner(deps.store, addressKeyOf(mailbox)));
+    if (owner === undefined) return undefined;
+    const hasLeft = !(await deps.profiles.activeOf([owner], SKIP_CACHE, { withCustomers: true })).get(owner);
+    if (hasLeft) return owner;
+    // Where customers' accounts don't count, an active customer is asked by address.
+    return (await isActive(owner, kinds)) ? exactOwner : undefined;
+  }
+
+  const isActive = async (account: AccountId, kinds?: AccountKinds): Promise<boolean> =>
+    (await deps.profiles.activeOf([account], undefined, kinds)).get(account) ?? false;
+
   return async (who: PersonId, kinds?: AccountKinds): Promise<{ readonly id: PersonId; readonly active: boolean }> => {
     const id: PersonId = isExternal(who) ? ((await accountOf(emailOf(who), kinds)) ?? who) : who;
     if (isExternal(id)) return { id, active: true };
-    return { id, active: (await deps.profiles.activeOf([id], undefined, kinds)).get(id) ?? false };
+    return { id, active: await isActive(id, kinds) };
   };
 }
 

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import { toAccountId, toExternalId } from '../../../src/base/shared/brand';
 import { createPersonResolver } from '../../../src/site/people/account-search';
+import { createMemoryStore } from '../../support/memory-store';
 
 const [ada, gone] = [toAccountId('ada'), toAccountId('gone')];
 const resolvePerson = createPersonResolver({
+  store: createMemoryStore({ clock: { now: () => 0 } }),
   jira: {
     searchAccounts: async (text) => (text === 'ada stone' || text === 'Ada Stone' ? [gone, ada] : []),
     emails: async () =>
@@ -33,4 +35,22 @@ it('treats an email that matches no account as an external person', async () => 
 
 it.each([gone, toAccountId('unknown')])('reports a deactivated or unknown account as inactive: %s', async (id) => {
   expect(await resolvePerson(id)).toEqual({ id, active: false });
+});
+
+it('gives an address to the account that Jira now finds, and keeps it there', async () => {
+  let found = [gone];
+  const resolve = createPersonResolver({
+    store: createMemoryStore({ clock: { now: () => 0 } }),
+    jira: {
+      searchAccounts: async () => found,
+      emails: async (ids) => new Map(ids.map((id) => [id, 'boss@a.example'])),
+    },
+    nameInSlack: async () => undefined,
+    profiles: { activeOf: async (ids) => new Map(ids.map((id) => [id, id === ada])) },
+  });
+  const owners = [];
+
+  for (found of [[gone], [], [ada], []]) owners.push((await resolve(toExternalId('boss@a.example'))).id);
+
+  expect(owners).toEqual([gone, gone, ada, ada]);
 });

@@ -6,7 +6,6 @@ import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadline
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval, ResolvingStep, StepClock } from '../model';
 import { eligibleStaffing } from '../steps/eligibility';
-import { addressOwnersOf } from '../steps/outsiders';
 import { countPlaces, placesOnOpening } from '../steps/quorum';
 import { withRequestsSent } from '../steps/round';
 import { stepRefusal } from '../steps/seat';
@@ -27,12 +26,10 @@ type StaffCommand = Extract<ApprovalCommand, { type: 'staff' }>;
 
 /** Applies the result of an approver lookup, and opens a step that waited for it. */
 export function staff(
-  before: PendingApproval,
+  approval: PendingApproval,
   found: StaffCommand,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  const isSameAddress = before.steps[found.step]?.named?.key === found.staffing.named?.key;
-  const approval = isSameAddress ? before : { ...before, addressOwners: addressOwnersOf(before) };
   const step = approval.steps[found.step];
   const clock = found.clock && dueNoEarlier(found.clock, step?.extendedTo ?? 0, at);
   const command = { ...found, clock, staffing: eligibleStaffing(approval, found.step, found.staffing) };

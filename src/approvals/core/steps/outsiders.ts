@@ -63,16 +63,6 @@ export const subjectFromOutside = ({ subject, nameAtClose }: Approval): Approval
   ...nameAtClose,
 });
 
-const MAX_ADDRESS_OWNERS = 20;
-
-/** The accounts that addresses are known to belong to, the latest first. Jira can't find a deactivated one again. */
-export function addressOwnersOf({ steps, addressOwners = [] }: Approval): Approval['addressOwners'] {
-  const named = steps.flatMap(({ named }) => (named && !isExternal(named.id) ? { id: named.id, key: named.key } : []));
-  const all = [...named, ...addressOwners];
-  const latest = all.filter((each) => each === all.find(({ key }) => key === each.key));
-  return latest.length === 0 ? undefined : latest.slice(0, MAX_ADDRESS_OWNERS);
-}
-
 /** Only the definition or an admin makes an outsider, and never of a requester. */
 export function mayBecomeOutsider(approval: Approval, { approvers }: Step, person: PersonId): boolean {
   const { called, byAdmin = false } = approvers.find(({ id }) => id === person) ?? {};

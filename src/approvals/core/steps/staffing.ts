@@ -8,7 +8,7 @@ import {
 } from '../../../base/shared/brand';
 import { NEVER } from '../../../base/time/instant';
 import { absenceAt, appliesToPool } from '../../../site/people/core/absence';
-import { asciiAddress } from '../../../site/people/core/addresses';
+import { withoutPlusTag } from '../../../site/people/core/addresses';
 import {
   activeDelegates,
   type Delegate,
@@ -126,9 +126,6 @@ function withOwnAddresses(
   });
   return new Map([...barred, ...own]);
 }
-
-/** Most mail services deliver `ada+x@` to `ada@`. */
-export const withoutPlusTag = (address: string): string => asciiAddress(address).replace(/\+[^@]*@/, '@');
 
 function exclusionOf({ id, active, isCustomer }: FoundPerson, barred: ExclusionsByPerson): readonly ExcludedPerson[] {
   const because = barred.get(id) ?? (active ? undefined : 'inactive');

@@ -1,3 +1,4 @@
+import { toFormerId } from '../../../base/shared/brand';
 import { addressOf, hasAddress, withAddressCodes } from './addresses';
 import { authorOf, textsIn, withoutTexts } from './texts';
 
@@ -28,7 +29,9 @@ export function withCodes<T>(stored: T, codes: Codes): T {
  * users are stored in connections and in audit entries about links, and a reporter's name in assignments.
  */
 function withoutIdentity(value: unknown, codes: Codes): unknown {
-  const { type, account, installedBy, displayName } = Object(value);
+  const { type, account, installedBy, displayName, addressOwner } = Object(value);
+  // The address stays closed to whoever reads its mailbox, but its hash must not lead to the person's code.
+  if (Object.hasOwn(codes, addressOwner)) return { ...Object(value), addressOwner: toFormerId('owner') };
   if (Object.hasOwn(codes, installedBy)) return { ...Object(value), authorizedBy: undefined };
   if (displayName !== undefined && Object.hasOwn(codes, account)) return { account };
   const isLinkChange = type === 'person.linked' || type === 'person.unlinked';

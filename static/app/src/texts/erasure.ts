@@ -13,6 +13,7 @@ export const erasureTexts = {
   open: (count: number) =>
     `${plural(count, '# open approval', '# open approvals')} can no longer ask this person. A step that still needs them becomes stuck.`,
   definitions: (names: readonly string[]) => `Choose another approver in these definitions: ${names.join(', ')}.`,
+  matched: 'Baton forgets which account had this address. If that person has left, their mailbox can be asked again.',
   staysInDefinitions: (names: readonly string[]) =>
     `The address stays in a condition, action, or text of these definitions until you edit them: ${names.join(', ')}.`,
   staysInRules: (names: readonly string[]) =>

@@ -15,7 +15,7 @@ export function EraseAddress(): ReactElement {
   const [typed, setTyped] = useState('');
   const search = useMutation({ mutationFn: findUses });
   const uses = search.data?.ok ? search.data.value : undefined;
-  const isUnused = uses !== undefined && uses.open + uses.closed + uses.definitions.length === 0;
+  const isUnused = uses !== undefined && !uses.isMatched && uses.open + uses.closed + uses.definitions.length === 0;
 
   function submit(event: FormEvent): void {
     event.preventDefault();
@@ -58,6 +58,7 @@ function Confirmation({ uses, close }: { uses: Uses; close: () => void }): React
         {closed > 0 && <li>{texts.closed(closed)}</li>}
         {open > 0 && <li>{texts.open(open)}</li>}
         {definitions.length > 0 && <li>{texts.definitions(definitions)}</li>}
+        {uses.isMatched && <li>{texts.matched}</li>}
       </ul>
       <Remains stays={uses.stays} />
       <p className="field secondary">{texts.remains}</p>
