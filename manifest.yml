@@ -993,6 +993,8 @@ permissions:
     - read:group:jira
     - read:user:jira
     - read:avatar:jira
+    # The property of the app that shows or hides the portal's section.
+    - write:app-data:jira
     - read:page:confluence
     - write:page:confluence
     # The versions of the files that a page embeds.

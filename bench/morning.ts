@@ -100,7 +100,7 @@ const digestAt = (at: number) => ({
 
 async function put({ sandbox }: Story, entityName: string, key: string, value: unknown): Promise<void> {
   const write = () =>
-    sandbox.kvs.handle(sandbox.world.site.installationId, '/api/v1/entity/set', { entityName, key, value });
+    sandbox.kvs.seed(sandbox.world.site.installationId, '/api/v1/entity/set', { entityName, key, value });
   if ((await write()).status < 300) return;
   // The store limits the number of writes per minute.
   sandbox.clock.advance(MINUTE_MS);

@@ -64,8 +64,8 @@ export const JIRA_OPERATIONS = {
   'POST /rest/api/3/jql/parse': read,
   'POST /rest/api/3/search/jql': read,
   'POST /rest/api/3/search/approximate-count': { ...read, perSecond: 150 },
-  // Atlassian recommends write:app-data:jira, but doesn't require it.
-  'PUT /rest/forge/1/app/properties/{propertyKey}': { scopes: [] },
+  // Atlassian doesn't require this scope yet, but has announced that it will.
+  'PUT /rest/forge/1/app/properties/{propertyKey}': { scopes: ['write:app-data:jira'] },
   // Removed in 2025; old code gets the real error response.
   'GET /rest/api/3/search': read,
   'POST /rest/api/3/search': read,

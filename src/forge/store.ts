@@ -1,4 +1,5 @@
 import { Filter, FilterConditions, ForgeKvsAPIError, kvs, Sort, WhereConditions } from '@forge/kvs';
+import { withStandIns } from '../base/ledger/document';
 import {
   ENTITY_TTL_SECONDS,
   type EntityName,
@@ -39,8 +40,9 @@ export function createForgeStore(wait: Wait): Store {
     setMany: (entries, ttlSeconds) => setMany(guarded, entries, ttlSeconds),
 
     async createEntity(entity, key, value) {
+      const row = withStandIns(entity, value);
       try {
-        await guarded(() => kvs.entity(entity).set(key, value, { keyPolicy: 'FAIL_IF_EXISTS', ...expiryOf(entity) }));
+        await guarded(() => kvs.entity(entity).set(key, row, { keyPolicy: 'FAIL_IF_EXISTS', ...expiryOf(entity) }));
         return 'created';
       } catch (error) {
         // Check the status rather than the error code, because only the status is documented.
@@ -98,7 +100,7 @@ async function commit(guarded: Guard, writes: readonly EntityWrite[]): Promise<'
   const transaction = kvs.transact();
   for (const { entity, key, value, ifVersion } of writes) {
     const conditions = ifVersion === undefined ? undefined : hasVersion(ifVersion);
-    transaction.set(key, value, { entityName: entity, conditions }, expiryOf(entity));
+    transaction.set(key, withStandIns(entity, value), { entityName: entity, conditions }, expiryOf(entity));
   }
   return execute(guarded, transaction);
 }

@@ -12,12 +12,14 @@ const definitionRow = (name: string, version = 1) => ({
   version,
   name,
   state: 'active',
+  trigger: 'manual',
   data: { v: 1, name },
 });
 const notificationRow = (dueAt: number) => ({
   version: 1,
   status: 'pending',
   recipient: 'ada',
+  inbox: 'none',
   step: 'apr-1#0',
   createdAt: START,
   dueAt,
@@ -27,6 +29,29 @@ const notificationRow = (dueAt: number) => ({
 /** Tests the store behavior that the app relies on. Every store implementation runs these tests. */
 export function storeContract(implementation: string, given: Given) {
   describe(`the store (${implementation})`, () => {
+    it('writes a stand-in for an indexed attribute that a row has no use for', async () => {
+      const { store } = given({});
+
+      await store.createEntity('subject', 'created', { data: {} });
+      await store.commit([{ entity: 'subject', key: 'committed', value: { turn: undefined, data: {} } }]);
+
+      for (const key of ['created', 'committed'])
+        expect(await store.getEntity('subject', key)).toEqual({ turn: 'unset', data: {} });
+    });
+
+    it.each(['inbox', 'dueAt'])(
+      'refuses a row without the indexed attribute %s, which has no stand-in',
+      async (name) => {
+        const { store } = given({});
+        const value = { ...notificationRow(1), [name]: undefined };
+
+        await expect(store.createEntity('notification', 'row', value)).rejects.toBeInstanceOf(PermanentError);
+        await expect(store.commit([{ entity: 'notification', key: 'row', value }])).rejects.toBeInstanceOf(
+          PermanentError,
+        );
+      },
+    );
+
     it('returns undefined for a missing entity', async () => {
       const { store } = given({});
 

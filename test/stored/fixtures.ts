@@ -52,7 +52,7 @@ export async function restore(sandbox: Sandbox, lines: readonly Line[]): Promise
 async function write({ kvs, world, signingSecret }: Sandbox, stored: StoredLine): Promise<void> {
   const value = JSON.parse(JSON.stringify(stored).replace('made-up-signing-secret', signingSecret)).value;
   const [path, place] = placeOf(stored);
-  const { status } = await kvs.handle(world.site.installationId, `/api/v1/${path}`, { ...place, value });
+  const { status } = await kvs.seed(world.site.installationId, `/api/v1/${path}`, { ...place, value });
   if (status >= 300) throw new Error(`${JSON.stringify(stored)} was refused: ${status}`);
 }
 

@@ -6,7 +6,7 @@ import { createSubjectIndex } from '../../src/approvals/store/subject-index';
 import { order } from '../../src/assignments/slack/queued-commands';
 import { assignmentCodec } from '../../src/assignments/store/store';
 import { createAudit, toAuditWrite } from '../../src/base/ledger/audit';
-import type { EntityName } from '../../src/base/ports';
+import { ENTITIES, type EntityName } from '../../src/base/ports';
 import { toAccountId, toApprovalId, toPersonId } from '../../src/base/shared/brand';
 import { asRecord } from '../../src/base/shared/parse';
 import { createPreferences } from '../../src/messaging/delivery/preferences';
@@ -110,7 +110,7 @@ it('keeps a delegation that names an email address, or has been ended or announc
   const kept = recordsOf('delegation').filter(({ value }) => isMigrated('delegation', value));
   expect(kept).not.toEqual([]);
   for (const { key, value } of kept) {
-    const { store } = await storeWith('delegation', key, value);
+    const { store } = storeWith('delegation', key, value);
     const found = await createDelegations({ store, clock: fakeClock(), ids }).rulesOf([toPersonId(key)]);
 
     expect(found.get(toPersonId(key))).toMatchObject(Object(value.data).rules);
@@ -122,7 +122,7 @@ it.each(Object.entries(rewrites))('loses no data when rewriting any stored %s', 
   const records = recordsOf(name).filter(({ key, value }) => !isMigrated(name, value) && !key.startsWith('existing-'));
   expect(records.length).toBeGreaterThan(1);
   for (const { key, value } of records) {
-    const { store, stored } = await storeWith(name, key, value);
+    const { store, stored } = storeWith(name, key, value);
 
     await rewrite(store, key, value);
 
@@ -134,9 +134,19 @@ it.each(Object.entries(rewrites))('loses no data when rewriting any stored %s', 
   }
 });
 
+it.each(ENTITIES)('can write back every stored %s as it was read, as an erasure does', async (entity) => {
+  for (const { key, value } of recordsOf(entity)) {
+    const { store, stored } = storeWith(entity, key, value);
+
+    await store.commit([{ entity, key, value }]);
+
+    expect(stored(), key).toMatchObject(value);
+  }
+});
+
 it('reads every stored audit entry', async () => {
   for (const { key, value } of recordsOf('audit')) {
-    const { store } = await storeWith('audit', key, value);
+    const { store } = storeWith('audit', key, value);
 
     const [entry] = (await createAudit({ store }).read(String(value.record), [Number(value.sequence)])).values();
 
@@ -147,7 +157,7 @@ it('reads every stored audit entry', async () => {
 
 it('keeps the approvals and handled changes of every stored subject', async () => {
   for (const { key, value } of recordsOf('subject').filter((each) => /^(page|work-item):/.test(each.key))) {
-    const { store, stored } = await storeWith('subject', key, value);
+    const { store, stored } = storeWith('subject', key, value);
     const [kind, id = ''] = key.split(':');
 
     const subject = { kind: kind === 'page' ? ('page' as const) : ('work-item' as const), id };
@@ -199,9 +209,9 @@ it('writes every stored Slack connection back unchanged', () => {
 
 const recordsOf = (name: string) => lines.flatMap((each) => ('entity' in each && each.entity === name ? [each] : []));
 
-async function storeWith(name: string, key: string, value: Value) {
+function storeWith(name: string, key: string, value: Value) {
   const store = createMemoryStore({ clock: fakeClock() });
   const entity = name as EntityName;
-  await store.createEntity(entity, key, value);
+  store.seed(entity, key, value);
   return { store, stored: () => store.all(entity).get(key) };
 }

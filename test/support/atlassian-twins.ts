@@ -36,6 +36,7 @@ const scopes = [
   'read:group:jira',
   'read:user:jira',
   'read:avatar:jira',
+  'write:app-data:jira',
   'read:page:confluence',
   'read:attachment:confluence',
   'write:page:confluence',

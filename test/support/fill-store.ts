@@ -12,7 +12,7 @@ export async function fillStore(sandbox: Sandbox, rows: readonly Row[]): Promise
   for (let at = 0; at < rows.length; at += BATCH) {
     if (at % WRITES_A_MINUTE === 0) sandbox.clock.advance(60_000);
     const chunk = rows.slice(at, at + BATCH);
-    const { status } = await sandbox.kvs.handle(sandbox.world.site.installationId, '/api/v1/batch/set', chunk);
+    const { status } = await sandbox.kvs.seed(sandbox.world.site.installationId, '/api/v1/batch/set', chunk);
     if (status !== 200) throw new Error(`the store refused ${chunk.length} rows: ${status}`);
   }
 }

@@ -68,6 +68,8 @@ export function givenKvs({
     entities: parseEntities(storage),
     ...rest,
   });
+  // The sample employees have only the attributes that their test is about.
+  const handle = storage === STORAGE ? store.seed : store.handle;
   let installation = 'installation-1';
   const usages: KvsUsage[] = [];
 
@@ -75,7 +77,7 @@ export function givenKvs({
     __forge_runtime__: {},
     async __forge_fetch__(target: { type: string }, path: string, init: { body: string }) {
       if (target.type !== 'kvs') throw new Error(`unexpected target ${target.type}`);
-      const answer = await store.handle(installation, path, JSON.parse(init.body));
+      const answer = await handle(installation, path, JSON.parse(init.body));
       usages.push(answer.usage);
       return toResponse(answer);
     },
@@ -95,7 +97,7 @@ export function givenKvs({
     },
     /** Sends requests that the SDK's types do not allow. */
     async post(operation: string, body: unknown): Promise<string> {
-      const answer = await store.handle(installation, `/api/v1/${operation}`, body);
+      const answer = await handle(installation, `/api/v1/${operation}`, body);
       return answer.status < 300 ? `${answer.status}` : `${answer.status} ${codeOf(answer.body)}`;
     },
   };

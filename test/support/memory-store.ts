@@ -2,8 +2,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { type EntitySchema, parseManifestEntities } from '../../sandbox/forge/kvs/schema';
-import { checkEntityValue, checkKey, checkValue, MAX_VALUE_BYTES } from '../../sandbox/forge/kvs/values';
-import type { Clock, EntityName, EntityQuery, EntityWrite, Store, StoreRef } from '../../src/base/ports';
+import {
+  checkEntityValue,
+  checkIndexedAttributes,
+  checkKey,
+  checkValue,
+  MAX_VALUE_BYTES,
+} from '../../sandbox/forge/kvs/values';
+import { withStandIns } from '../../src/base/ledger/document';
+import type { Clock, EntityName, EntityQuery, EntityValue, EntityWrite, Store, StoreRef } from '../../src/base/ports';
 import { PermanentError } from '../../src/base/shared/errors';
 
 export type StoreCall = { readonly operation: keyof Store; readonly keys: readonly string[] };
@@ -17,6 +24,8 @@ export type StoreInterceptor = <T>(call: StoreCall, effect: () => T) => Promise<
 export type MemoryStore = Store & {
   /** Returns a store with the same contents but a different interceptor. */
   through(around: StoreInterceptor): Store;
+  /** Stores a row exactly as given, as another version of Baton may have left it. */
+  seed(entity: EntityName, key: string, value: unknown): void;
   /** The current rows of one entity. */
   all(entity: EntityName): ReadonlyMap<string, unknown>;
 };
@@ -52,10 +61,10 @@ export function createMemoryStore({ clock, lagMs = 0 }: { clock: Clock; lagMs?: 
     return new Map(found.filter(([, value]) => value !== undefined));
   }
 
-  function createEntity(entity: EntityName, key: string, value: unknown): 'created' | 'exists' {
-    validateEntity(entity, key, value);
+  function createEntity(entity: EntityName, key: string, value: EntityValue): 'created' | 'exists' {
+    validateEntity(entity, key, withStandIns(entity, value));
     if (present(entity, key) !== undefined) return 'exists';
-    put(entity, key, value);
+    put(entity, key, withStandIns(entity, value));
     return 'created';
   }
 
@@ -64,10 +73,10 @@ export function createMemoryStore({ clock, lagMs = 0 }: { clock: Clock; lagMs?: 
     if (new Set(writes.map(({ key }) => key)).size < writes.length) {
       throw new PermanentError('store: KEY_DUPLICATION_ERROR');
     }
-    for (const { entity, key, value } of writes) validateEntity(entity, key, value);
+    for (const { entity, key, value } of writes) validateEntity(entity, key, withStandIns(entity, value));
     if (!writes.every((write) => holds(write, present(write.entity, write.key)))) return 'conflict';
 
-    for (const { entity, key, value } of writes) put(entity, key, value);
+    for (const { entity, key, value } of writes) put(entity, key, withStandIns(entity, value));
     return 'committed';
   }
 
@@ -130,7 +139,7 @@ export function createMemoryStore({ clock, lagMs = 0 }: { clock: Clock; lagMs?: 
   const all = (entity: EntityName) =>
     new Map([...shelfOf(entity)].map(([key, versions]) => [key, toCopy(versions.at(-1))]));
 
-  return { ...through(async (_call, effect) => effect()), through, all };
+  return { ...through(async (_call, effect) => effect()), through, all, seed: put };
 }
 
 function storageOf(document: unknown): EntitySchema[] {
@@ -148,7 +157,8 @@ const validateEntity = (entity: EntityName, key: string, value: unknown) =>
   runValidation(() => {
     checkKey(key);
     checkValue(value, MAX_VALUE_BYTES);
-    checkEntityValue(schemaOf(entity), JSON.parse(JSON.stringify(value)));
+    const schema = schemaOf(entity);
+    checkIndexedAttributes(schema, checkEntityValue(schema, JSON.parse(JSON.stringify(value))));
   });
 
 /** Runs one of Forge's validations, and turns its failure into a `PermanentError`. */
@@ -168,6 +178,13 @@ function schemaOf(entity: EntityName): EntitySchema {
   const schema = schemas.get(entity);
   if (schema === undefined) throw new PermanentError('store: INVALID_ENTITY_NAME');
   return schema;
+}
+
+/** Some value for each attribute that the entity's indexes need. */
+export function indexedAttributesOf(entity: EntityName): Record<string, string | number> {
+  const { indexes, attributes } = schemaOf(entity);
+  const names = indexes.flatMap(({ partition, range }) => [...partition, range]);
+  return Object.fromEntries(names.map((name) => [name, attributes[name] === 'string' ? 'any' : 0]));
 }
 
 function indexOf(entity: EntityName, name: string) {

@@ -2,7 +2,15 @@ import { isObject } from '../../json';
 import { badRequest, Refusal, unprocessable } from './refusal';
 import type { Entry } from './rows';
 import { type EntitySchema, KEY_INDEX } from './schema';
-import { checkEntityValue, checkKey, checkValue, jsonBytes, MAX_SECRET_BYTES, MAX_VALUE_BYTES } from './values';
+import {
+  checkEntityValue,
+  checkIndexedAttributes,
+  checkKey,
+  checkValue,
+  jsonBytes,
+  MAX_SECRET_BYTES,
+  MAX_VALUE_BYTES,
+} from './values';
 
 const MAX_SPAN_BYTES = 900;
 const MAX_PARTITION_BYTES = 1700;
@@ -34,8 +42,8 @@ const secret: KeySpace = {
 
 export type KeySpaces = ReturnType<typeof createKeySpaces>;
 
-export function createKeySpaces(schemas: readonly EntitySchema[]) {
-  const entities = new Map(schemas.map((schema) => [schema.name, entitySpace(schema)]));
+export function createKeySpaces(schemas: readonly EntitySchema[], { allowsSparseRows = false } = {}) {
+  const entities = new Map(schemas.map((schema) => [schema.name, entitySpace(schema, allowsSparseRows)]));
 
   function entity(name: string): KeySpace & { schema: EntitySchema } {
     checkEntityName(name);
@@ -72,13 +80,15 @@ function checkKeyAndValue(key: string, value: unknown, maxBytes: number) {
   checkValue(value, maxBytes);
 }
 
-function entitySpace(schema: EntitySchema): KeySpace & { schema: EntitySchema } {
+function entitySpace(schema: EntitySchema, allowsSparseRows: boolean): KeySpace & { schema: EntitySchema } {
   return {
     space: `${ENTITY_PREFIX}${schema.name}`,
     schema,
     check(key, value) {
       checkKeyAndValue(key, value, MAX_VALUE_BYTES);
-      checkIndexSizes(schema, checkEntityValue(schema, value));
+      const attributes = checkEntityValue(schema, value);
+      checkIndexSizes(schema, attributes);
+      if (!allowsSparseRows) checkIndexedAttributes(schema, attributes);
     },
     entries: (key, value) => [keyEntry(key), ...customEntries(schema, isObject(value) ? value : {})],
   };

@@ -4,7 +4,7 @@ import type { Faults } from '../../faults';
 import { NotEmulatedError } from '../../twin';
 import { batchOperations } from './batch';
 import { injectFault, rateCode } from './faults';
-import { createKeySpaces, entityOf, SECRETS, spaceOf } from './key-spaces';
+import { createKeySpaces, entityOf, type KeySpaces, SECRETS, spaceOf } from './key-spaces';
 import type { KvsCall, KvsOperation, Operations, Success } from './operation';
 import { queryOperations } from './query';
 import { createRates, FORGE_RATES, type RateLimits, unitsOf } from './rates';
@@ -23,6 +23,8 @@ export type KvsAnswer = { status: number; body?: unknown; usage: KvsUsage };
 export type Kvs = {
   /** `path`: for example `/api/v1/entity/set`. `body`: the parsed JSON from the SDK. */
   handle(installationId: string, path: string, body: unknown): Promise<KvsAnswer>;
+  /** Like `handle`, but accepts rows that lack an indexed attribute, as earlier versions of an app stored them. */
+  seed: Kvs['handle'];
   /** All stored values of an installation. Secrets are listed without their values. */
   dump(installationId: string): { key: string; entity?: string; value: unknown }[];
   /** All stored values of one entity, ordered by key. */
@@ -60,21 +62,15 @@ export function createKvs({
   rates = FORGE_RATES,
 }: Deps): Kvs {
   const rows = openRows(database);
-  const keySpaces = createKeySpaces(entities);
+  const strict = createKeySpaces(entities);
   const writer = createWriter({
     rows,
     random,
     indexLagMs: typeof indexLagMs === 'number' ? () => indexLagMs : indexLagMs,
   });
   const limiter = createRates(rates);
-  const operations: Operations = {
-    ...singleOperations({ keySpaces, writer }),
-    ...queryOperations({ rows, keySpaces }),
-    ...transactionOperations({ rows, keySpaces, writer }),
-    ...batchOperations({ keySpaces, writer }),
-  };
   rows.atomically(() => {
-    for (const { space, schema, entries } of keySpaces.entities())
+    for (const { space, schema, entries } of strict.entities())
       rows.reindex(space, JSON.stringify(schema.indexes), entries);
   });
 
@@ -102,13 +98,24 @@ export function createKvs({
     }
   }
 
-  return {
-    async handle(installationId, path, body) {
+  function handlerFor(keySpaces: KeySpaces): Kvs['handle'] {
+    const operations: Operations = {
+      ...singleOperations({ keySpaces, writer }),
+      ...queryOperations({ rows, keySpaces }),
+      ...transactionOperations({ rows, keySpaces, writer }),
+      ...batchOperations({ keySpaces, writer }),
+    };
+    return async (installationId, path, body) => {
       const name = path.startsWith(PREFIX) ? path.slice(PREFIX.length) : '';
       const operation = Object.hasOwn(operations, name) ? operations[name] : undefined;
       if (operation === undefined) throw new NotEmulatedError(`the key-value store at ${path}`);
       return answer({ installation: installationId, now: clock.now() }, name, operation, body);
-    },
+    };
+  }
+
+  return {
+    handle: handlerFor(strict),
+    seed: handlerFor(createKeySpaces(entities, { allowsSparseRows: true })),
 
     dump: (installationId) =>
       rows.dump(installationId, clock.now()).map(({ space, key, value }) => {

@@ -45,6 +45,14 @@ export function checkEntityValue(schema: EntitySchema, value: unknown): Record<s
   return value;
 }
 
+/** Forge doesn't document whether a row may lack an attribute of an index. Refusing it is the stricter assumption. */
+export function checkIndexedAttributes({ indexes }: EntitySchema, value: Record<string, unknown>) {
+  for (const { name, partition, range } of indexes) {
+    const missing = [...partition, range].find((attribute) => value[attribute] === undefined);
+    if (missing !== undefined) throw badRequest('INVALID_ENTITY_VALUE', `Index "${name}" needs property "${missing}"`);
+  }
+}
+
 function checkAttribute(schema: EntitySchema, name: string, value: unknown) {
   const type = attributeType(schema, name);
   if (!hasType(type, value)) {

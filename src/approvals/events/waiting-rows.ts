@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { retryOnConflict, writeNext } from '../../base/ledger/document';
+import { isSet, retryOnConflict, writeNext } from '../../base/ledger/document';
 import { pagesOf } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
@@ -81,7 +81,7 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
   /** Gives a turn to rows that have rested, or that an earlier version stored, and says what waits. */
   async function review(): Promise<Readonly<Record<Stage | 'revived', boolean>>> {
     const awake: WaitingRow[] = [];
-    const withoutTurn = () => awake.filter(({ turn }) => turn === undefined);
+    const withoutTurn = () => awake.filter(({ turn }) => !isSet(turn));
     for await (const rows of pagesOf(store, ALL)) {
       const all = rows.map(({ value }) => parseWaiting(value));
       awake.push(...all.filter(({ data }) => (data.restsUntil ?? 0) <= clock.now()));

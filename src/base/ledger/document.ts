@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { EntityName, EntityValue, EntityWrite, Store } from '../ports';
 import { ConflictError } from '../shared/errors';
+import { NEVER } from '../time/instant';
 
 export type DocumentStore = Pick<Store, 'getEntity' | 'createEntity' | 'commit'>;
 
@@ -43,6 +44,27 @@ export async function writeNext(
   if (version === 0) return (await store.createEntity(entity, key, next)) === 'created';
   return (await store.commit([{ entity, key, value: next, ifVersion: version }, ...along])) === 'committed';
 }
+
+/** The stand-in for an indexed text that a row has no value for. No query asks for it. */
+const UNSET = 'unset';
+
+/** The indexed attributes that some kinds of rows have no use for, or that rows of earlier versions lack. */
+const STAND_INS: Partial<Record<EntityName, Readonly<Record<string, string | number>>>> = {
+  approval: { space: UNSET, stage: UNSET, position: UNSET, rank: UNSET },
+  audit: { correlation: UNSET, person: UNSET },
+  definition: { trigger: UNSET },
+  preference: { digestAt: NEVER },
+  subject: { turn: UNSET },
+};
+
+/** The store applies this to every write, because Forge doesn't promise to accept a row without an indexed attribute. */
+export function withStandIns(entity: EntityName, value: EntityValue): EntityValue {
+  const missing = Object.entries(STAND_INS[entity] ?? {}).filter(([name]) => value[name] === undefined);
+  return { ...value, ...Object.fromEntries(missing) };
+}
+
+/** Whether a stored row has a value of its own for an indexed text. */
+export const isSet = (attribute: unknown): boolean => attribute !== undefined && attribute !== UNSET;
 
 /** Hashes ids that contain characters not allowed in keys. */
 export const keyPart = (id: string): string =>

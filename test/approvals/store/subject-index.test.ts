@@ -188,7 +188,7 @@ describe('the subject index', () => {
   it('refuses to read or overwrite entries written by a newer app version', async () => {
     const { memory, subjectIndex } = given();
     const value = { version: 1, data: { v: 2, approvals: 'all' } };
-    await memory.createEntity('subject', 'work-item:10001', value);
+    memory.seed('subject', 'work-item:10001', value);
 
     await expect(subjectIndex.enter(SUBJECT, approval(1))).rejects.toBeInstanceOf(UnreadableError);
     expect(await memory.getEntity('subject', 'work-item:10001')).toEqual(value);

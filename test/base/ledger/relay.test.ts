@@ -201,7 +201,7 @@ describe('the audit log', () => {
 
   it('throws for an entry in an unknown format', async () => {
     const { memory } = await givenCounter();
-    await memory.createEntity('audit', auditKey('apr-1', 1), { record: 'apr-1', data: { v: 2 } });
+    memory.seed('audit', auditKey('apr-1', 1), { record: 'apr-1', data: { v: 2 } });
 
     await expect(createAudit({ store: memory }).read('apr-1', [1])).rejects.toBeInstanceOf(UnreadableError);
   });

@@ -6,7 +6,7 @@ import { withCodes } from '../../../src/features/privacy/core/accounts';
 import { createPersonalData } from '../../../src/features/privacy/personal-data';
 import { accountsIn } from '../../../src/site/people/core/erasure';
 import { fakeClock, fakeIds, fakeLog, fakeQueue } from '../../support/fake-ports';
-import { createMemoryStore, type StoreInterceptor } from '../../support/memory-store';
+import { createMemoryStore, indexedAttributesOf, type StoreInterceptor } from '../../support/memory-store';
 
 const accountOf = (nth: number): string => nth.toString(16).padStart(24, 'a');
 const [CLOSED, ACTIVE] = [accountOf(1), accountOf(2)];
@@ -115,12 +115,12 @@ describe('erasure', () => {
   it.each(ENTITIES)('replaces the account ID everywhere in rows of the entity "%s"', async (entity) => {
     const { store, runDay, everything } = given();
     const dataOf = (id: string) => ({ members: [id, ACTIVE], turns: { [id]: 3 }, note: `Ask ${id} first` });
-    await store.createEntity(entity, 'shared', { data: dataOf(CLOSED) });
-    await store.createEntity(entity, CLOSED, { data: {} });
+    await store.createEntity(entity, 'shared', { ...indexedAttributesOf(entity), data: dataOf(CLOSED) });
+    await store.createEntity(entity, CLOSED, { ...indexedAttributesOf(entity), data: {} });
 
     await runDay();
 
-    expect(await store.getEntity(entity, 'shared')).toEqual({ data: dataOf(CODE) });
+    expect(await store.getEntity(entity, 'shared')).toEqual({ ...indexedAttributesOf(entity), data: dataOf(CODE) });
     expect(everything()).not.toContain(CLOSED);
   });
 
@@ -177,7 +177,7 @@ describe('erasure', () => {
 
     await site.runDay();
 
-    expect(await site.store.getEntity('subject', 'row')).toEqual({ version: 2, data: [CODE, 'new'] });
+    expect(await site.store.getEntity('subject', 'row')).toEqual({ version: 2, turn: 'unset', data: [CODE, 'new'] });
   });
 
   it('replaces the account with a single code even if the function crashes at any store call', async () => {
@@ -190,7 +190,11 @@ describe('erasure', () => {
         return result;
       });
       await site.put('row', CLOSED);
-      await site.store.createEntity('audit', `account:${CLOSED}#1`, { actor: CLOSED, data: {} });
+      await site.store.createEntity('audit', `account:${CLOSED}#1`, {
+        ...indexedAttributesOf('audit'),
+        actor: CLOSED,
+        data: {},
+      });
 
       await site.runDay().catch(site.runDay);
 

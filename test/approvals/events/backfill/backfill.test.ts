@@ -173,7 +173,7 @@ describe('the backfill', () => {
   it('marks an approval that the subject index has dropped, and skips an unreadable approval', async () => {
     const { on, store, saveOld, rowOf, runAll, percent } = await given(2);
     await saveOld(numbered(-1, APPROVED, '0'), { isRegistered: false });
-    await store.createEntity('approval', idOf(99), { version: 1, data: { v: 9 } });
+    store.seed('approval', idOf(99), { version: 1, data: { v: 9 } });
 
     await on().resume();
     await runAll();
