@@ -101,7 +101,8 @@ export function createHost(deps: HostDeps): Host {
   const meter = createMeter();
   const gate = createGate({ clock, manualClock: deps.manualClock, faults, turnstile });
   const deliveryStore = createDeliveryStore(documents);
-  const broken = createBrokenPlatform({ ...deps, assumptions: openAssumptions(documents) });
+  const assumptions = openAssumptions(documents);
+  const broken = createBrokenPlatform({ ...deps, assumptions });
   const incoming: DeliveryStore = {
     ...deliveryStore,
     add(delivery) {
@@ -138,7 +139,7 @@ export function createHost(deps: HostDeps): Host {
   const privacy = createPrivacy(deps);
   const stargate = createStargate({ gate, privacy, queues, webTriggers });
   const egress = createEgress({ ...deps, gate, slackApiUrl: deps.env.SLACK_API_URL });
-  const realtime = createRealtime({ manifest, site, clock, faults, gate });
+  const realtime = createRealtime({ manifest, site, clock, faults, gate, assumptions });
   const forgeFetch = createForgeFetch({ manifest, site, gate, kvs, quota, products, stargate, realtime });
   const schedules = createSchedules({ manifest, site, functions, documents, clock });
   const deliveries = createDeliveries({ manifest, functions, store: deliveryStore, clock });

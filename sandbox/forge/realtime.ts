@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import type { Assumptions } from '../assumptions';
 import type { SandboxClock } from '../clock';
 import type { Faults } from '../faults';
 import { NotEmulatedError } from '../twin';
@@ -29,7 +30,14 @@ type RealtimeService = Realtime & {
   nextDueAt(): number | undefined;
 };
 
-type Deps = { manifest: Manifest; site: Site; clock: SandboxClock; faults: Faults; gate: Gate };
+type Deps = {
+  manifest: Manifest;
+  site: Site;
+  clock: SandboxClock;
+  faults: Faults;
+  gate: Gate;
+  assumptions: Assumptions;
+};
 type Event = Published & { grant: Grant | undefined };
 type Subscriber = { channel: string; grant: Grant | undefined; onEvent(payload: unknown): void };
 
@@ -53,7 +61,7 @@ const isFor = ({ channel, grant }: Subscriber, event: Event): boolean =>
   channel === event.channel && isDeepStrictEqual(grant?.claims, event.grant?.claims);
 
 /** Forge Realtime for one installation. Only global channels are emulated. */
-export function createRealtime({ manifest, site, clock, faults, gate }: Deps): RealtimeService {
+export function createRealtime({ manifest, site, clock, faults, gate, assumptions }: Deps): RealtimeService {
   const tokens = createRealtimeTokens({ site, clock });
   const subscribers = new Set<Subscriber>();
   const events: Event[] = [];
@@ -132,6 +140,7 @@ export function createRealtime({ manifest, site, clock, faults, gate }: Deps): R
         refuse: (fault) => (fault.kind === 'rate-limited' ? tooManyRequests() : toRefusal(fault, { body: {} })),
         effect: async () => {
           invocation.record.realtimeCalls += 1;
+          if (assumptions.isBroken('realtime')) return toJson(403, {});
           return answer(() => (isSigning ? sign(variables) : publish(variables, invocation)));
         },
       });

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { observeRefusal } from '../base/ledger/observations';
 import { defineTask } from '../base/ledger/task';
 import { DAY_MS, HOUR_MS } from '../base/shared/durations';
 import { describeError, PermanentError } from '../base/shared/errors';
@@ -9,10 +10,12 @@ export const jobTask = defineTask(z.object({ type: z.literal('job'), name: z.str
 
 const INTERVAL_MS: Record<ScheduledJob['when'], number> = { hourly: HOUR_MS, daily: DAY_MS, uninstall: 0 };
 
-type Deps = Pick<Services, 'modules' | 'clock' | 'queue' | 'log'>;
+const callOf = ({ when }: ScheduledJob) => (when === 'daily' ? 'daily-job' : 'hourly-job');
+
+type Deps = Pick<Services, 'modules' | 'store' | 'clock' | 'queue' | 'log'>;
 
 /** Runs the modules' jobs. Forge never retries a scheduled trigger, so the trigger only queues a task for each job. */
-export function createJobs({ modules, clock, queue, log }: Deps, run: (job: ScheduledJob) => Promise<void>) {
+export function createJobs({ modules, store, clock, queue, log }: Deps, run: (job: ScheduledJob) => Promise<void>) {
   const all = modules.flatMap(({ jobs = [] }) => jobs);
 
   const push = (jobs: readonly ScheduledJob[]): Promise<void> =>
@@ -44,7 +47,10 @@ export function createJobs({ modules, clock, queue, log }: Deps, run: (job: Sche
       try {
         await run(job);
       } catch (error) {
-        if (error instanceof PermanentError) return log.error('job-failed', { job: name, ...describeError(error) });
+        if (error instanceof PermanentError) {
+          log.error('job-failed', { job: name, ...describeError(error) });
+          return observeRefusal({ store, clock, log }, callOf(job), error, name);
+        }
         // The next run takes over, so that a long outage doesn't pile up copies of a job.
         if (clock.now() - queuedAt < INTERVAL_MS[job.when]) throw error;
         log.info('job-superseded', { job: name, ...describeError(error) });

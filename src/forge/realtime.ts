@@ -1,7 +1,7 @@
 import { publishGlobal, signRealtimeToken } from '@forge/realtime';
 import type { Realtime } from '../base/ports';
 import { HOUR_MS, MINUTE_MS } from '../base/shared/durations';
-import { TransientError } from '../base/shared/errors';
+import { PermanentError, TransientError } from '../base/shared/errors';
 
 /** A page or a task would otherwise wait for Realtime until Forge ends it. */
 const TIMEOUT_MS = 2_000;
@@ -11,8 +11,8 @@ const TIMEOUT_MS = 2_000;
  * claims. https://developer.atlassian.com/platform/forge/realtime/authorizing-realtime-channels/
  */
 async function sign(channel: string, permission: 'subscribe' | 'publish') {
-  const { token, expiresAt } = await signRealtimeToken(channel, { channel }, [permission]);
-  if (typeof token !== 'string') throw new TransientError('realtime: NOT_SIGNED');
+  const { token, expiresAt, errors } = await signRealtimeToken(channel, { channel }, [permission]);
+  if (typeof token !== 'string') throw toFault('realtime: NOT_SIGNED', errors);
   // Forge doesn't document how long a token lasts.
   const lifeMs = Number(expiresAt) * 1_000 - Date.now() || HOUR_MS;
   return { channel, token, lifeMs: Math.min(Math.max(lifeMs, MINUTE_MS), HOUR_MS) };
@@ -21,7 +21,15 @@ async function sign(channel: string, permission: 'subscribe' | 'publish') {
 async function publish(channel: string): Promise<void> {
   const { token } = await sign(channel, 'publish');
   const { errors } = await publishGlobal(channel, 'changed', { token });
-  if (errors !== undefined) throw new TransientError('realtime: NOT_PUBLISHED');
+  if (errors !== undefined) throw toFault('realtime: NOT_PUBLISHED', errors);
+}
+
+/** An error that Realtime reports in the body of its response has no status. */
+function toFault(code: string, errors: readonly { message?: string; status?: number }[] = []): Error {
+  const isBusy = errors.some(
+    ({ message, status = 0 }) => message === 'RATE_LIMIT_EXCEEDED' || status === 429 || status >= 500,
+  );
+  return isBusy ? new TransientError(code) : new PermanentError(code);
 }
 
 function inTime<T>(call: Promise<T>): Promise<T> {

@@ -5,6 +5,7 @@ import { PermanentError, TransientError } from '../../src/base/shared/errors';
 import type { ScheduledJob } from '../../src/features/module';
 import { fakeClock, fakeLog } from '../support/fake-ports';
 import { givenApp } from '../support/given-app';
+import { createMemoryStore } from '../support/memory-store';
 
 const LIMITED = new TransientError('store: RATE_LIMIT_EXCEEDED');
 const job = (name: string, when: ScheduledJob['when']): ScheduledJob => ({ name, when, run: async () => {} });
@@ -16,7 +17,8 @@ const modules = [
 function givenJobs() {
   const [clock, log] = [fakeClock(), fakeLog()];
   const [pushAll, run] = [vi.fn(async () => {}), vi.fn(async (_name: string) => {})];
-  const jobs = createJobs({ modules, clock, log, queue: { push: vi.fn(), pushAll } }, ({ name }) => run(name));
+  const store = createMemoryStore({ clock });
+  const jobs = createJobs({ modules, store, clock, log, queue: { push: vi.fn(), pushAll } }, ({ name }) => run(name));
   const taskFor = (name: string, ageMs = 0) => jobTask.of({ type: 'job', name, queuedAt: clock.now() - ageMs });
   return { jobs, log, pushAll, run, taskFor };
 }

@@ -1,7 +1,7 @@
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { createSandbox } from '../../sandbox/sandbox';
-import { storyOf } from '../support/story';
+import { step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { activate, button } from './keys';
 import { addressOf, pageForEach, press } from './page';
@@ -62,6 +62,28 @@ describe('the tab', () => {
       }
     },
   );
+
+  it('names a call that the site keeps refusing, also in Health’s overview', async () => {
+    const story = storyOf(opened.sandbox);
+    opened.sandbox.faults.add(
+      ['realtime:publish', 'jira:PUT /rest/forge/*'].map((at) => ({
+        at,
+        kind: 'server-error',
+        status: 403,
+        times: 999,
+      })),
+    );
+    await story.define('Hardware', [step(['ben'])], { terms: { portal: true } });
+    await story.start('Hardware');
+    await story.hours(2);
+
+    const page = await open('health');
+    await page.getByText('Baton is only partly working').waitFor();
+    await page.getByText('Atlassian refuses live updates').waitFor();
+    await page.getByRole('tab', { name: 'Site check' }).click();
+
+    await reads(page, 'Calling Atlassian in the background', 'Failed');
+  });
 
   it('shows the result of the test link without another check', async () => {
     const page = await open('health/site-check');

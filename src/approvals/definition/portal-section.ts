@@ -1,9 +1,10 @@
 import * as z from 'zod/mini';
 import type { ChangeLogPorts } from '../../base/ledger/change-log';
 import { defineDocument } from '../../base/ledger/define-document';
+import { observeRefusal } from '../../base/ledger/observations';
 import type { Log } from '../../base/ports';
 import type { DefinitionId } from '../../base/shared/brand';
-import { describeError } from '../../base/shared/errors';
+import { describeError, PermanentError } from '../../base/shared/errors';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { parseStored } from './definition-codec';
 import type { ScopeLists } from './scope-lists';
@@ -39,7 +40,14 @@ export function createPortalSection(deps: Deps, scopes: Pick<ScopeLists, 'inPort
   /** Also runs hourly, which makes up for a lost write, and for earlier versions of Baton, which had no property. */
   async function publish(): Promise<void> {
     const shown = await shownDefinitions();
-    if (shown !== undefined) await jira.setAppProperty(PROPERTY, { isShown: shown.length > 0 });
+    if (shown === undefined) return;
+    try {
+      await jira.setAppProperty(PROPERTY, { isShown: shown.length > 0 });
+    } catch (error) {
+      if (!(error instanceof PermanentError)) throw error;
+      log.warn('portal-not-updated', describeError(error));
+      await observeRefusal(deps, 'portal', error);
+    }
   }
 
   /** Wraps the save of a definition that is shown in the portal before or after it. */

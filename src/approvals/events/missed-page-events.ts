@@ -67,6 +67,7 @@ const EDITED: Clause = {
 /** Confluence doesn't record when a page was labeled or moved, or when it became visible, so these have no window. */
 const LIVE_OR_COPIED: Clause = {
   key: `${SHARED_MARK.key}:compared`,
+  call: 'page-comparison',
   forms: [
     (window) =>
       join('OR', [inState(LIVE_STATES), join('AND', [inState(ALL_STATES), since('created', window.from, window)])]),

@@ -1,4 +1,5 @@
 import type * as z from 'zod/mini';
+import { type OptionalCall, observeRefusal } from '../../base/ledger/observations';
 import type { Ports } from '../../base/ports';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { inChunks, inParallel } from '../../base/shared/parallel';
@@ -19,6 +20,8 @@ export type SearchTask = z.output<typeof searchTask.schema>;
 /** The subjects that one definition may apply to, or those that have an approval. */
 export type Clause = SearchPart & {
   readonly definition?: Definition;
+  /** What the site check reports if the clause is refused. The default is the hourly search. */
+  readonly call?: OptionalCall;
   /** If the product refuses one form, the next is tried. */
   readonly forms: readonly ((window: SearchWindow) => Jql)[];
 };
@@ -49,7 +52,13 @@ export function createClauseSearch(deps: SearchDeps, { kind, perQuery, readPage 
     const suspects = INVALID_QUERY.includes(error.code) ? clauses : [];
     const retries = retriesOf(suspects);
     if (retries.length > 0) await inParallel(1, retries, (some) => searchOrSplit(some, readAt));
-    else log.warn('missed-events-not-searched', { definition: suspects[0]?.definition?.id, ...describeError(error) });
+    else await giveUp(clauses, suspects[0]?.definition, error);
+  }
+
+  async function giveUp([first]: readonly Clause[], suspect: Definition | undefined, error: PermanentError) {
+    log.warn('missed-events-not-searched', { definition: suspect?.id, ...describeError(error) });
+    if (suspect !== undefined) await observeRefusal(deps, 'start-search', error, suspect.name);
+    else await observeRefusal(deps, first?.call ?? `${kind}-search`, error);
   }
 
   async function searchOnce(parts: readonly Clause[], after?: number): Promise<void> {

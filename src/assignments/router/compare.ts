@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { observeRefusal } from '../../base/ledger/observations';
 import type { Ports } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
@@ -15,7 +16,7 @@ import type { AssignedItem } from '../schema/assignment-schema';
 import type { RoutedSpace } from '../schema/table-schema';
 
 type History = { ownAccount: () => Promise<AccountId>; jira: Pick<Jira, 'workItemWithHistory' | 'statusesOf'> };
-type Repairs = { jira: Pick<Jira, 'setProperty'>; log: Ports['log']; isLate: () => boolean };
+type Repairs = Pick<Ports, 'store' | 'clock' | 'log'> & { jira: Pick<Jira, 'setProperty'>; isLate: () => boolean };
 
 /** What the changelog adds to a read of the work item. */
 type Explanation = { readonly changelog?: Changelog; readonly takeUps: readonly TakeUp[] };
@@ -100,6 +101,7 @@ export async function compareProperty(
   } catch (error) {
     if (!(error instanceof PermanentError)) throw error;
     run.log.warn('property-not-repaired', { ...logFieldsOf(t.next), code: error.code });
+    await observeRefusal(run, 'routing-property', error);
     return t;
   }
 }

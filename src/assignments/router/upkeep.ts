@@ -1,9 +1,11 @@
 import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
+import { observeRefusal } from '../../base/ledger/observations';
 import type { Ports } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { inChunks, inParallel } from '../../base/shared/parallel';
+import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Pools } from '../definition/pools';
 import type { Tables } from '../definition/tables';
 import { createProgress } from '../events/reconcile/progress';
@@ -21,6 +23,7 @@ type Deps = SpaceSearchDeps &
     tables: Pick<Tables, 'space' | 'spaces' | 'version' | 'refresh'>;
     queries: Pick<AssignmentQueries, 'idsIn' | 'restingIn' | 'byIds' | 'heldBy'>;
     router: Router;
+    jira: Pick<Jira, 'project'>;
   };
 type TaskOf<Type extends RoutingTask['type']> = Extract<RoutingTask, { type: Type }>;
 
@@ -157,7 +160,16 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     } catch (error) {
       if (!(error instanceof PermanentError)) throw error;
       log.warn('routing-task-refused', { task: task.type, ...describeError(error) });
+      if (task.type === 'refresh-routing') await observeRefusal(deps, 'routing-refresh', error);
+      if (task.type === 'search-space' && !(await isGone(task.space)))
+        await observeRefusal(deps, 'routing-search', error);
     }
+  }
+
+  /** Jira refuses every search in a deleted space, but no one loses anything by that. */
+  async function isGone(space: string): Promise<boolean> {
+    const [lookup] = await Promise.allSettled([deps.jira.project(space)]);
+    return lookup.status === 'fulfilled' && lookup.value === undefined;
   }
 
   const routedSpaces = async (): Promise<readonly string[]> =>

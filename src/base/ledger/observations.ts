@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
-import type { Log, Store, StoreRef } from '../ports';
-import { DAY_MS } from '../shared/durations';
-import { describeError } from '../shared/errors';
+import type { Clock, Log, Store, StoreRef } from '../ports';
+import type { Instant } from '../shared/brand';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../shared/durations';
+import { describeError, NotConnectedError, PermanentError } from '../shared/errors';
 
 export const OBSERVED = [
   'jira-event',
@@ -64,5 +65,76 @@ export async function observeIf(
     if (last === undefined || isNews(last)) await observe(deps, name, seen);
   } catch (error) {
     deps.log.info('observation-lost', { name, ...describeError(error) });
+  }
+}
+
+/**
+ * An accepted call stores nothing. Instead, a refusal is over once it hasn't recurred for `overAfterMs`, which is a little
+ * longer than the time between two calls. Admins hear of it only once it has gone on for `lastingMs`.
+ */
+const EACH_SWEEP = { lastingMs: 30 * MINUTE_MS, overAfterMs: 20 * MINUTE_MS };
+const HOURLY = { lastingMs: 30 * MINUTE_MS, overAfterMs: 80 * MINUTE_MS };
+const DAILY = { lastingMs: 12 * HOUR_MS, overAfterMs: 27 * HOUR_MS };
+/** Silence says nothing about a call without a schedule, so the site check repeats such a call itself. */
+const ON_DEMAND = { lastingMs: 30 * MINUTE_MS, overAfterMs: 30 * DAY_MS };
+
+/** The calls that Baton goes on without, so that no person sees them fail. */
+const RHYTHMS = {
+  sweep: EACH_SWEEP,
+  portal: HOURLY,
+  'work-item-search': HOURLY,
+  'page-search': HOURLY,
+  'start-search': HOURLY,
+  'routing-search': HOURLY,
+  'hourly-job': HOURLY,
+  'page-comparison': DAILY,
+  'copy-correction': DAILY,
+  'routing-refresh': DAILY,
+  'routing-property': DAILY,
+  'personal-data': DAILY,
+  'daily-job': DAILY,
+  realtime: ON_DEMAND,
+  'field-names': ON_DEMAND,
+  'owner-check': ON_DEMAND,
+};
+export type OptionalCall = keyof typeof RHYTHMS;
+export const OPTIONAL_CALLS = Object.keys(RHYTHMS) as readonly OptionalCall[];
+
+/** A call that is refused all the time causes one write in this time. */
+const REFUSAL_QUIET_MS = 5 * MINUTE_MS;
+
+/** `about` names the definition or job that was refused last. */
+const refusal = z.object({ since: z.number(), at: z.number(), code: z.string(), about: z.optional(z.string()) });
+
+export type ObservedRefusal = z.output<typeof refusal> & { readonly call: OptionalCall; readonly isLasting: boolean };
+export type RefusedCallDeps = ObservationDeps & { clock: Clock };
+
+export const refusalRef = (call: OptionalCall): StoreRef => ({ key: `refused:${call}` });
+
+/** Extracts the refusals that aren't over from rows that were read with `refusalRef`. */
+export const refusalsIn = (rows: ReadonlyMap<string, unknown>, now: Instant): readonly ObservedRefusal[] =>
+  OPTIONAL_CALLS.flatMap((call) => {
+    const found = refusal.safeParse(rows.get(refusalRef(call).key)).data;
+    const { lastingMs, overAfterMs } = RHYTHMS[call];
+    if (found === undefined || now - found.at >= overAfterMs) return [];
+    return [{ ...found, call, isLasting: found.at - found.since >= lastingMs }];
+  });
+
+/** Notes for the site check that the site refused a call. Ignores outages and rate limits, and never throws. */
+export async function observeRefusal(
+  { store, clock, log }: RefusedCallDeps,
+  call: OptionalCall,
+  error: unknown,
+  about?: string,
+): Promise<void> {
+  if (!(error instanceof PermanentError) || error instanceof NotConnectedError) return;
+  try {
+    const at = clock.now();
+    const [last] = refusalsIn(await store.getMany([refusalRef(call)]), at);
+    if (last !== undefined && at - last.at < REFUSAL_QUIET_MS) return;
+    const value = { v: 1, since: last?.since ?? at, at, code: error.code, about };
+    await store.setMany([{ ...refusalRef(call), value }], TTL_SECONDS);
+  } catch (cause) {
+    log.info('observation-lost', { name: call, ...describeError(cause) });
   }
 }

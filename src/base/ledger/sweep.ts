@@ -86,6 +86,7 @@ export function createSweep({ store, clock, log, queue }: Pick<Ports, 'store' | 
       return { source, tasks: [...tasks, ...page.tasks], cursor: page.cursor, isOver };
     } catch (error) {
       log.error('search-failed', { leftover: source.name, ...describeError(error) });
+      await (await import('./observations')).observeRefusal({ store, clock, log }, 'sweep', error);
       return { source, tasks, isOver: true };
     }
   }

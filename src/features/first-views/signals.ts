@@ -1,3 +1,4 @@
+import { observeRefusal } from '../../base/ledger/observations';
 import type { EntityWrite, Ports, Store } from '../../base/ports';
 import { describeError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
@@ -14,7 +15,7 @@ export const inboxChannel = (account: string): string => `person:${account}`;
 
 /** Notes which open pages an invocation's writes concern, so that no task has to think of them. */
 export function createSignals(
-  { store, realtime, log }: Pick<Ports, 'store' | 'realtime' | 'log'>,
+  { store, clock, realtime, log }: Pick<Ports, 'store' | 'clock' | 'realtime' | 'log'>,
   engines: readonly Pick<EngineWithFirstViews, 'subjectShownBy'>[],
 ) {
   const [subjects, inboxes] = [new Set<string>(), new Set<string>()];
@@ -43,9 +44,10 @@ export function createSignals(
   /** Never throws. While Realtime fails, it gives up after a few calls. */
   async function send(): Promise<void> {
     const channels = [...subjects, ...inboxes].slice(0, MAX_SIGNALS);
-    await inParallel(MAX_CONCURRENT, channels, (channel) => realtime.signal(channel)).catch((error: unknown) =>
-      log.info('signal-not-sent', describeError(error)),
-    );
+    await inParallel(MAX_CONCURRENT, channels, (channel) => realtime.signal(channel)).catch((error: unknown) => {
+      log.info('signal-not-sent', describeError(error));
+      return observeRefusal({ store, clock, log }, 'realtime', error);
+    });
   }
 
   return { store: noting, send };

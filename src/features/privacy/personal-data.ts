@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { defineDocument } from '../../base/ledger/define-document';
 import { retryOnConflict } from '../../base/ledger/document';
+import { observeRefusal } from '../../base/ledger/observations';
 import type { Ports } from '../../base/ports';
 import { type AccountId, type ExternalId, emailOf, toFormerId } from '../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../base/shared/durations';
@@ -117,6 +118,7 @@ export function createPersonalData(deps: Deps): PersonalData {
   }
 
   async function postpone(version: number, error: unknown): Promise<void> {
+    await observeRefusal(deps, 'personal-data', error);
     // A retry would be refused too, so the next daily job resumes the cycle.
     if (error instanceof PermanentError) return log.error('personal-data-stopped', describeError(error));
     if (!(error instanceof TransientError) || error.retryAfterMs === undefined) throw error;

@@ -7,6 +7,7 @@ export type SiteCheckId =
   | 'confluence-events'
   | 'index'
   | 'tasks'
+  | 'optional-calls'
   | 'router'
   | 'slack'
   | 'slack-messages'

@@ -1,5 +1,13 @@
 import { lastHoldIn, leaseRef, ROUTER_LEASE } from '../../base/ledger/lease';
-import { OBSERVED, type Observations, observationRef, observationsIn } from '../../base/ledger/observations';
+import {
+  OBSERVED,
+  type Observations,
+  OPTIONAL_CALLS,
+  observationRef,
+  observationsIn,
+  refusalRef,
+  refusalsIn,
+} from '../../base/ledger/observations';
 import { isUsable } from '../../messaging/workspaces/model';
 import type { Services } from '../module';
 import type { SiteFacts } from './core/results';
@@ -14,13 +22,14 @@ export const readObservations = async ({ store }: SiteFactsDeps): Promise<Observ
 export async function readFacts({ store, clock, connections }: SiteFactsDeps): Promise<SiteFacts> {
   const router = leaseRef(ROUTER_LEASE);
   const [rows, slack] = await Promise.all([
-    store.getMany([checkState.ref, router, ...OBSERVED.map(observationRef)]),
+    store.getMany([checkState.ref, router, ...OBSERVED.map(observationRef), ...OPTIONAL_CALLS.map(refusalRef)]),
     connections.all(),
   ]);
   return {
     now: clock.now(),
     state: checkState.from(rows).data,
     observed: observationsIn(rows),
+    refused: refusalsIn(rows, clock.now()),
     routerRun: lastHoldIn(rows.get(router.key)),
     hasSlack: slack.connections.some(isUsable),
   };

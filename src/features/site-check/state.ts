@@ -18,6 +18,7 @@ const fault = z.enum([
   'tasks-lost',
   'tasks-slow',
   'daily-check-missing',
+  'calls-refused',
   'router-slow',
   'slack-slow',
   'blocks-refused',

@@ -1,4 +1,4 @@
-import type { Log } from '../../base/ports';
+import { observeRefusal, type RefusedCallDeps } from '../../base/ledger/observations';
 import type { AccountId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
@@ -17,13 +17,20 @@ export type Grant = {
  */
 export type CheckOwners = () => Promise<readonly AccountId[]>;
 
-type Deps = { log: Log; jira: Pick<Jira, 'isOtherAdmin'> };
+type Deps = RefusedCallDeps & { jira: Pick<Jira, 'isOtherAdmin'> };
 
 const MAX_CONCURRENT = 4;
 
-export function createOwnerCheck({ log, jira }: Deps, sources: readonly (() => Promise<readonly Grant[]>)[]) {
+export function createOwnerCheck(deps: Deps, sources: readonly (() => Promise<readonly Grant[]>)[]) {
+  const { log, jira } = deps;
   /** A failure here must not keep an admin from opening the settings or revoking tokens. */
   const skip = (error: unknown): undefined => void log.warn('owner-not-checked', describeError(error));
+
+  const isStillAdmin = (owner: AccountId): Promise<boolean | undefined> =>
+    jira.isOtherAdmin(owner).catch(async (error: unknown) => {
+      await observeRefusal(deps, 'owner-check', error);
+      return skip(error);
+    });
 
   const listAll = async (): Promise<readonly Grant[]> =>
     (await Promise.all(sources.map((list) => list().catch(skip)))).flatMap((each) => each ?? []);
@@ -32,11 +39,7 @@ export function createOwnerCheck({ log, jira }: Deps, sources: readonly (() => P
     const grants = await listAll();
     const owners = [...new Set(grants.map(({ owner }) => owner))];
     const isAdmin = new Map(
-      await inParallel(
-        MAX_CONCURRENT,
-        owners,
-        async (owner) => [owner, await jira.isOtherAdmin(owner).catch(skip)] as const,
-      ),
+      await inParallel(MAX_CONCURRENT, owners, async (owner) => [owner, await isStillAdmin(owner)] as const),
     );
     const toSwitch = grants.filter(({ owner, isStopped }) => isAdmin.get(owner) === isStopped);
     for (const grant of toSwitch) await grant.setStopped(!grant.isStopped).catch(skip);

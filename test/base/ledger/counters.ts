@@ -4,7 +4,12 @@ import type { Store } from '../../../src/base/ports';
 import { parseOrThrow } from '../../../src/base/shared/parse';
 import { err, ok } from '../../../src/base/shared/result';
 import { type FakeClock, fakeClock } from '../../support/fake-ports';
-import { createMemoryStore, type MemoryStore, type StoreInterceptor } from '../../support/memory-store';
+import {
+  createMemoryStore,
+  indexedAttributesOf,
+  type MemoryStore,
+  type StoreInterceptor,
+} from '../../support/memory-store';
 
 /** A minimal record: a number, with an event for each increment. */
 export type Counted = { readonly type: 'counted'; readonly to: number };
@@ -36,7 +41,7 @@ const codec: Codec<number, Counted> = {
     const { version, data } = parseOrThrow(row, value, 'stored counter');
     return { ...data, version };
   },
-  write: ({ version: _, ...data }) => ({ owedSince: data.owed[0]?.at ?? 0, data }),
+  write: ({ version: _, ...data }) => ({ ...indexedAttributesOf('approval'), owedSince: data.owed[0]?.at ?? 0, data }),
 };
 
 export type Counters = Records<number, Counted>;

@@ -80,6 +80,7 @@ const WORK: Partial<Record<SiteCheckId, () => unknown>> = {
   'transition-edits': useGate,
   'jira-events': editItem,
   'confluence-events': editPage,
+  'optional-calls': () => story.report(),
   router: () => story.report(),
   slack: approveInSlack,
   'slack-events': () => story.sandbox.slack.home({ team: TEAM, user: PEOPLE.ben.slack }),
@@ -104,6 +105,7 @@ const FAULTS: Record<Assumption, string> = {
   'confluence-events': 'confluence-events-missing',
   index: 'index-slow',
   tasks: 'tasks-lost',
+  realtime: 'calls-refused',
   router: 'router-slow',
   slack: 'slack-slow',
   blocks: 'blocks-refused',
@@ -117,6 +119,8 @@ it.each(ASSUMPTION_NAMES)('fails only the matching check while "%s" is broken, a
   const id = assumptions.all().find((each) => each.name === name)?.check as SiteCheckId;
   async function exercise(): Promise<void> {
     await WORK[id]?.();
+    // A refusal is reported only once it has lasted.
+    if (id === 'optional-calls') await story.hours(1);
     await run();
     await story.settle(4);
   }
@@ -184,7 +188,7 @@ describe('results', () => {
     await story.settle(4);
 
     expect((await read()).isRunning).toBe(false);
-    expect(await idsWith('works')).toEqual(['people', 'names', 'page-access', 'index', 'tasks']);
+    expect(await idsWith('works')).toEqual(['people', 'names', 'page-access', 'index', 'tasks', 'optional-calls']);
     expect(await idsWith('failed')).toEqual([]);
     expect(await rowOf('slack')).toMatchObject({ how: expect.stringContaining('Slack isn’t connected') });
     expect(await rowOf('page-access')).toMatchObject({ evidence: { text: 'Tested, but not in a folder' } });
@@ -334,7 +338,7 @@ describe('outages', () => {
       status: 'not-checked',
       how: expect.stringContaining('didn’t answer'),
     });
-    expect(await idsWith('works')).toEqual(['names', 'page-access', 'index', 'tasks']);
+    expect(await idsWith('works')).toEqual(['names', 'page-access', 'index', 'tasks', 'optional-calls']);
     expect(await report()).toContain('Not finished: people (TransientError, 502)');
   });
 

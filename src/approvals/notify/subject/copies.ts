@@ -1,3 +1,4 @@
+import { observeRefusal } from '../../../base/ledger/observations';
 import type { Ports } from '../../../base/ports';
 import { toApprovalId } from '../../../base/shared/brand';
 import { describeError, PermanentError } from '../../../base/shared/errors';
@@ -11,7 +12,7 @@ import { type LabelDeps, removeInheritedLabels } from './labels';
 import { toSubjectProperties } from './state-property';
 
 export type CopyDeps = Omit<LabelDeps, 'ownAccount'> &
-  Pick<Ports, 'log'> & {
+  Pick<Ports, 'clock' | 'log'> & {
     jira: Pick<Jira, 'ownAccount'>;
     subjects: Pick<Subjects, 'putProperty'>;
   };
@@ -32,6 +33,7 @@ export async function correctCopy(deps: CopyDeps, copy: SubjectKey, { approval, 
   } catch (error) {
     if (!(error instanceof PermanentError)) throw error;
     log.warn('copy-not-corrected', { subject: subjectRef(copy), ...describeError(error) });
+    await observeRefusal(deps, 'copy-correction', error);
   }
   await writeProperties(subjects, copy, async () => {
     const stored = await byIds((await createSubjectIndex(deps).load(copy)).approvals);

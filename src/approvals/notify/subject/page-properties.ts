@@ -1,3 +1,4 @@
+import { observeRefusal } from '../../../base/ledger/observations';
 import { DAY_MS } from '../../../base/shared/durations';
 import { describeError, PermanentError } from '../../../base/shared/errors';
 import { asRecord } from '../../../base/shared/parse';
@@ -55,6 +56,7 @@ export function createPageProperties(deps: Deps) {
       } catch (error) {
         if (!(error instanceof PermanentError)) throw error;
         log.warn('copy-not-corrected', { page: page.id, ...describeError(error) });
+        await observeRefusal(deps, 'copy-correction', error);
         return false;
       }
     },

@@ -1,4 +1,4 @@
-import type { Observation, Observations } from '../../../base/ledger/observations';
+import type { Observation, Observations, ObservedRefusal } from '../../../base/ledger/observations';
 import type { Instant } from '../../../base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import type { SiteCheckId } from '../contract';
@@ -8,6 +8,7 @@ export type SiteFacts = {
   readonly now: Instant;
   readonly state: StoredSiteCheck;
   readonly observed: Observations;
+  readonly refused: readonly ObservedRefusal[];
   /** The router's last run that released its lease. */
   readonly routerRun: Observation | undefined;
   readonly hasSlack: boolean;
@@ -76,6 +77,15 @@ function timingResult(timely: Observation | undefined, late: Observation | undef
   return timely === undefined ? notChecked(gap) : works(timely.at, timely.ms);
 }
 
+export const lastingRefusals = ({ refused }: SiteFacts): readonly ObservedRefusal[] =>
+  refused.filter(({ isLasting }) => isLasting);
+
+function optionalCallsResult(facts: SiteFacts): CheckResult {
+  const starts = lastingRefusals(facts).map(({ since }) => since);
+  if (starts.length > 0) return failed('calls-refused', Math.min(...starts));
+  return facts.state.checkedAt === undefined ? notChecked('not-run') : works(facts.state.checkedAt);
+}
+
 export function resultsOf(facts: SiteFacts): Record<SiteCheckId, CheckResult> {
   const { state, observed, routerRun, hasSlack } = facts;
   const { results } = state;
@@ -92,6 +102,7 @@ export function resultsOf(facts: SiteFacts): Record<SiteCheckId, CheckResult> {
     'confluence-events': inConfluence(eventsResult('confluence', facts)),
     index: results.index ?? notChecked('not-run'),
     tasks: tasksResult(facts),
+    'optional-calls': optionalCallsResult(facts),
     router: timingResult(routerRun, observed['late-router'], 'router-slow', 'no-routing'),
     slack: inSlack(timingResult(observed['slack-click'], observed['late-slack-answer'], 'slack-slow', 'no-click')),
     'slack-messages': inSlack(

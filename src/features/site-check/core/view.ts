@@ -1,6 +1,7 @@
 import type { SiteCheckEvidence, SiteCheckId, SiteCheckRow, SiteCheckView } from '../contract';
 import type { CheckResult } from '../state';
-import { isRunning, resultsOf, type SiteFacts } from './results';
+import { describeRefusedCalls } from './refusal-words';
+import { isRunning, lastingRefusals, resultsOf, type SiteFacts } from './results';
 import { FAULTS, GAPS, TITLES } from './words';
 
 const ORDER: readonly CheckResult['status'][] = ['failed', 'not-checked', 'works'];
@@ -20,18 +21,20 @@ function sortedResults(facts: SiteFacts): readonly (readonly [SiteCheckId, Check
 
 function evidenceOf(id: SiteCheckId, result: Extract<CheckResult, { status: 'works' }>): SiteCheckEvidence {
   const { at, ms, isBelowFolder } = result;
+  if (id === 'optional-calls') return { type: 'text', text: 'No lasting refusals' };
   if (isBelowFolder === false) return { type: 'text', text: 'Tested, but not in a folder' };
   if (ms !== undefined) return { type: 'duration', ms };
   return { type: PASSIVE.includes(id) ? 'last' : 'tested', at };
 }
 
-function toRow(id: SiteCheckId, result: CheckResult): SiteCheckRow {
+function toRow(id: SiteCheckId, result: CheckResult, facts: SiteFacts): SiteCheckRow {
   const row = { id, title: TITLES[id], test: TESTS[id] };
   switch (result.status) {
     case 'works':
       return { ...row, status: 'works', evidence: evidenceOf(id, result) };
     case 'failed': {
-      const words = FAULTS[result.fault];
+      const words =
+        result.fault === 'calls-refused' ? describeRefusedCalls(lastingRefusals(facts)) : FAULTS[result.fault];
       return { ...row, status: 'failed', ...words, effect: `${words.effect} ${result.detail ?? ''}`.trim() };
     }
     case 'not-checked':
@@ -42,7 +45,7 @@ function toRow(id: SiteCheckId, result: CheckResult): SiteCheckRow {
 export const toView = (facts: SiteFacts): SiteCheckView => ({
   checkedAt: facts.state.checkedAt,
   isRunning: isRunning(facts),
-  checks: sortedResults(facts).map(([id, result]) => toRow(id, result)),
+  checks: sortedResults(facts).map(([id, result]) => toRow(id, result, facts)),
 });
 
 const timeOf = (at: number): string => new Date(at).toISOString();
@@ -71,6 +74,9 @@ export function toReport(facts: SiteFacts): string {
     ...(transition ? [`Members of the last transition: ${transition.members?.join(', ')}`] : []),
     ...(lateAnswer ? [`Last late answer to Slack: ${measured(lateAnswer)}`] : []),
     ...(lateRouter ? [`Last late routing run: ${measured(lateRouter)}`] : []),
+    ...facts.refused.map(
+      ({ call, code, since, at }) => `Refused: ${call} (${code}, ${timeOf(since)} to ${timeOf(at)})`,
+    ),
     ...state.errors.map(({ probe, error, status = 'no status' }) => `Not finished: ${probe} (${error}, ${status})`),
   ].join('\n');
 }

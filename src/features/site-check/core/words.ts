@@ -11,6 +11,7 @@ export const TITLES: Record<SiteCheckId, string> = {
   'confluence-events': 'Receiving changes from Confluence',
   index: 'Saving and finding records',
   tasks: 'Running background tasks',
+  'optional-calls': 'Calling Atlassian in the background',
   router: 'Routing work within 30 seconds',
   slack: 'Answering Slack within 3 seconds',
   'slack-messages': 'Sending messages to Slack',
@@ -27,7 +28,10 @@ const PLATFORM = {
   link: STATUS_PAGE,
 };
 
-export const FAULTS: Record<SiteFault, { effect: string; remedy: string; link?: RemedyLink }> = {
+export const FAULTS: Record<
+  Exclude<SiteFault, 'calls-refused'>,
+  { effect: string; remedy: string; link?: RemedyLink }
+> = {
   'users-hidden': {
     effect: 'Approvers get no buttons in Slack, and nobody is offered work.',
     remedy: 'Give Baton the “Browse users and groups” permission.',

@@ -1,4 +1,4 @@
-import type { Log } from '../../../base/ports';
+import { observeRefusal, type RefusedCallDeps } from '../../../base/ledger/observations';
 import { describeError } from '../../../base/shared/errors';
 import { fieldTypeOf, UNKNOWN_TYPE } from '../../../base/shared/fields';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -17,12 +17,13 @@ function isReadable({ id, schema }: Field): boolean {
  * Returns the fields whose values a message can quote. Returns none if Jira doesn't answer, so that the message is
  * still sent.
  */
-export async function readableFields(jira: Pick<Jira, 'fieldsAsApp'>, log: Log): Promise<FieldNames> {
+export async function readableFields(deps: RefusedCallDeps & { jira: Pick<Jira, 'fieldsAsApp'> }): Promise<FieldNames> {
   try {
-    const readable = (await jira.fieldsAsApp()).filter(isReadable);
+    const readable = (await deps.jira.fieldsAsApp()).filter(isReadable);
     return Object.fromEntries(readable.map(({ id, name }) => [id, name]));
   } catch (error) {
-    log.warn('field-names-unknown', describeError(error));
+    deps.log.warn('field-names-unknown', describeError(error));
+    await observeRefusal(deps, 'field-names', error);
     return {};
   }
 }

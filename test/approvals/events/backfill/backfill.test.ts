@@ -184,7 +184,7 @@ describe('the backfill', () => {
   it.each(['records.jsonl', 'upgrade.jsonl'])('keeps all existing data of the approvals in %s', async (file) => {
     const { on, store, runAll } = await given(0);
     const rows = readLines(file).flatMap((each) => ('entity' in each && each.entity === 'approval' ? [each] : []));
-    for (const { key, value } of rows) await store.commit([{ entity: 'approval', key, value }]);
+    for (const { key, value } of rows) store.seed('approval', key, value);
     const before = store.all('approval');
 
     await on().resume();

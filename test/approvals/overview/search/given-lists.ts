@@ -53,7 +53,7 @@ export function givenLists() {
     async saveOld(state: Approval, { isRegistered = true } = {}): Promise<void> {
       if (isRegistered) await subjectIndex.enter(state.subject, state.id);
       const { space, stage, position, rank, ...value }: ReturnType<typeof approvalCodec.write> = encode(state, 1);
-      await store.createEntity('approval', state.id, value);
+      store.seed('approval', state.id, value);
     },
   };
 }

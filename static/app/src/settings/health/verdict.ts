@@ -59,7 +59,9 @@ export function toVerdict(facts: HealthFacts): HealthVerdict {
   }
   if (failure !== undefined && !isPaused) return { tone: 'warning', title: texts.incomplete, text: failure, badges };
   const text = day === undefined ? '' : texts.delivered(day.total.sent + day.total.fallenBack, day.isCut);
-  if (badges.every(({ tone }) => tone === 'good' || tone === 'quiet'))
+  // The refused calls can belong to either product or to Forge, so no badge shows them.
+  const hasRefusals = facts.checks.some(({ id, status }) => id === 'optional-calls' && status === 'failed');
+  if (!hasRefusals && badges.every(({ tone }) => tone === 'good' || tone === 'quiet'))
     return { tone: 'good', title: texts.working, text, badges };
   return { tone: 'warning', title: isPaused ? texts.paused : texts.partlyWorking, text, badges };
 }

@@ -1,0 +1,32 @@
+import { type OptionalCall, observeRefusal, refusalRef } from '../../base/ledger/observations';
+import type { AccountId } from '../../base/shared/brand';
+import type { Services } from '../module';
+import type { SiteFacts } from './core/results';
+import { readFacts, type SiteFactsDeps } from './facts';
+
+type Deps = SiteFactsDeps & Pick<Services, 'log' | 'jira' | 'realtime'>;
+
+/** A harmless way to repeat each call that no schedule repeats. */
+const RETRIES: Partial<Record<OptionalCall, (deps: Deps, admin: AccountId) => Promise<unknown>>> = {
+  realtime: ({ realtime }) => realtime.signal('site-check'),
+  'field-names': ({ jira }) => jira.fieldsAsApp(),
+  'owner-check': ({ jira }, admin) => jira.isOtherAdmin(admin),
+};
+
+/** Repeats refused calls first, so that the admin isn't told of a refusal that has ended. */
+export async function readFactsAfterRetries(deps: Deps, admin: AccountId): Promise<SiteFacts> {
+  const facts = await readFacts(deps);
+  const repeatable = facts.refused.filter(({ call }) => call in RETRIES);
+  if (repeatable.length === 0) return facts;
+  await Promise.all(repeatable.map(({ call }) => retry(deps, call, admin)));
+  return readFacts(deps);
+}
+
+async function retry(deps: Deps, call: OptionalCall, admin: AccountId): Promise<void> {
+  try {
+    await RETRIES[call]?.(deps, admin);
+  } catch (error) {
+    return observeRefusal(deps, call, error);
+  }
+  await deps.store.deletePlain([refusalRef(call).key]);
+}
