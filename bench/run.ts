@@ -1,3 +1,4 @@
+import { countApprovedPages } from './approved-pages';
 import { printBudgets, type Section } from './budget';
 import { printBundles, withBundles } from './bundles';
 import { countBulkChange, countUntestedEdits, countWaiting } from './changes';
@@ -62,6 +63,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   crowd: [countHundred, countThousand],
   morning: [countMorning],
   idle: [countIdle],
+  approved: [countApprovedPages],
   stock: [countAssignedWork, countExport, countSpaceFilter],
   load: [countTeamLoad],
   webhooks: [countWebhooks],

@@ -24,6 +24,8 @@ export type ConfluenceUserActions = {
   deleteVersion(id: string, version: number): void;
   /** Publishes a copy with the page's labels and properties, and returns its ID. */
   copy(id: string, by: string): string;
+  /** Adds a new page with the same title, version, and properties, without an event. This fills a large site quickly. */
+  duplicate(id: string): string;
   /** Attaches a file, or uploads a new version if the name is already in use. The page's version doesn't change. */
   attach(id: string, name: string, by: string): void;
   /** Also rewrites the page's references to the file. Neither gets a new version. */
@@ -126,6 +128,15 @@ export function createUserActions({ store, people, events, clock }: ConfluenceSi
         store.properties.put(copied.id, copied);
       }
       events.copied(actor, page, original);
+      return page.id;
+    },
+    duplicate(id) {
+      const page = { ...pageOf(id), id: store.nextId(), created: clock.now() };
+      store.pages.put(page.id, page);
+      for (const property of store.propertiesOf(id)) {
+        const copied = { ...property, id: store.nextId(), ownerId: page.id };
+        store.properties.put(copied.id, copied);
+      }
       return page.id;
     },
     attach(id, name, by) {

@@ -1,5 +1,5 @@
 import type { Instant } from '../../base/shared/brand';
-import { DAY_MS } from '../../base/shared/durations';
+import { DAY_MS, HOUR_MS } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
@@ -38,12 +38,16 @@ type KnownPage = FoundPage & { readonly entry: SubjectEntry; readonly approvals:
 
 /** Earlier versions kept one mark for all definitions. */
 const SHARED_MARK = { key: 'events:pages-searched' } as const;
+/** Earlier versions looked for copies and compared all pages in one daily search. */
+const COMBINED_MARK = { key: `${SHARED_MARK.key}:compared` } as const;
 /** The rows that tell whether there is anything to search for. */
 export const PAGE_SEARCH_REFS = [AUTOMATIC_LIST, PAGES_IN_USE, SHARED_MARK];
 /** Keeps the URL short enough, because Confluence takes a query only in a GET request. */
 const CLAUSES_PER_SEARCH = 20;
 /** Labeling or moving a page doesn't count as modifying it, so new pages are searched this long without an edit. */
 const NEW_PAGE_MS = DAY_MS;
+/** Slightly under a day, so that every 24th hourly job begins a round even if it comes a little early. */
+const ROUND_MS = DAY_MS - HOUR_MS / 2;
 const LIMIT = 50;
 const MAX_CONCURRENT = 4;
 
@@ -65,12 +69,18 @@ const EDITED: Clause = {
 };
 
 /** Confluence doesn't record when a page was labeled or moved, or when it became visible, so these have no window. */
-const LIVE_OR_COPIED: Clause = {
-  key: `${SHARED_MARK.key}:compared`,
+const LIVE: Clause = { key: `${SHARED_MARK.key}:live`, call: 'page-comparison', forms: [() => inState(LIVE_STATES)] };
+
+/** A copy is a new page that has inherited a state. One that was hidden while someone worked on it has a recent edit. */
+const COPIED: Clause = {
+  key: `${SHARED_MARK.key}:copied`,
   call: 'page-comparison',
   forms: [
     (window) =>
-      join('OR', [inState(LIVE_STATES), join('AND', [inState(ALL_STATES), since('created', window.from, window)])]),
+      join('AND', [
+        inState(ALL_STATES),
+        join('OR', [since('created', window.from, window), since('lastmodified', window.from, window)]),
+      ]),
   ],
 };
 
@@ -135,11 +145,23 @@ export function createMissedPageSearch(deps: Deps) {
       isBehind(page, clock.now()) || (await hasNewFiles(page)) ? [eventOf(page, true)] : [],
     );
     await backlog.addAll(events.flat());
-    const unfounded = found.pages.filter(({ approvals }) => !LIVE_STATES.includes(toSearchProperty(approvals).state));
+    return { ...found, hasShrunk: await correctCopies(found.pages) };
+  }
+
+  async function readNew(wanted: Jql, _: unknown, window: SearchWindow): Promise<SearchPage | undefined> {
+    const found = await find(wanted, window);
+    if (found === undefined) return undefined;
+    await backlog.addAll(found.pages.filter((page) => isBehind(page, clock.now())).map((page) => eventOf(page, true)));
+    return { ...found, hasShrunk: await correctCopies(found.pages) };
+  }
+
+  /** Returns whether any of the pages was a copy. */
+  async function correctCopies(pages: readonly KnownPage[]): Promise<boolean> {
+    const unfounded = pages.filter(({ approvals }) => !LIVE_STATES.includes(toSearchProperty(approvals).state));
     const corrected = await inParallel(MAX_CONCURRENT, unfounded, ({ id }) =>
       pageProperties.correctIfCopy({ kind: 'page', id }),
     );
-    return { ...found, hasShrunk: corrected.includes(true) };
+    return corrected.includes(true);
   }
 
   /** An upload creates no version of the page. An open approval reads its page daily anyway. */
@@ -156,11 +178,11 @@ export function createMissedPageSearch(deps: Deps) {
     return attachments !== undefined && embedding.some((each) => hasOtherFiles(each, attachments));
   }
 
-  const searchOf = (readPage: typeof readRecent | typeof readLive) =>
-    createClauseSearch(deps, { kind: 'page', perQuery: CLAUSES_PER_SEARCH, readPage });
+  const searchOf = (readPage: typeof readRecent | typeof readLive, { isSlow = false } = {}) =>
+    createClauseSearch(deps, { kind: 'page', perQuery: CLAUSES_PER_SEARCH, isSlow, readPage });
 
-  /** Finds lost starts and edits. `rows` must have been read with `PAGE_SEARCH_REFS`. */
-  async function hourly(rows: ReadonlyMap<string, unknown>, task?: SearchTask): Promise<void> {
+  /** Finds lost starts and edits. */
+  async function searchRecent(rows: ReadonlyMap<string, unknown>, task?: SearchTask): Promise<void> {
     const automatic = await definitions.automaticFor({ kind: 'page' }, rows);
     const mark = rows.get(SHARED_MARK.key);
     const starts = automatic
@@ -169,19 +191,32 @@ export function createMissedPageSearch(deps: Deps) {
     await searchOf(readRecent)([...(rows.has(PAGES_IN_USE.key) ? [EDITED] : []), ...starts], task);
   }
 
-  return {
-    hourly,
+  /** Corrects new copies. They don't wait for the round, because they show an approval that they never had. */
+  async function daily(): Promise<void> {
+    const rows = await store.getMany([PAGES_IN_USE, COMBINED_MARK]);
+    if (!rows.has(PAGES_IN_USE.key)) return;
+    await notePagesInUse(store);
+    const mark = rows.get(COMBINED_MARK.key);
+    await searchOf(readNew)([{ ...COPIED, firstFrom: typeof mark === 'number' ? mark : undefined }]);
+  }
 
-    /** Compares all approved and pending pages with their approvals, and corrects copies. */
-    async daily(): Promise<void> {
-      if (!(await store.getMany([PAGES_IN_USE])).has(PAGES_IN_USE.key)) return;
-      await notePagesInUse(store);
-      await searchOf(readLive)([LIVE_OR_COPIED]);
+  return {
+    /**
+     * Also compares the next few approved and pending pages with their approvals. A round through all of them begins at
+     * most once a day. `rows` must have been read with `PAGE_SEARCH_REFS`.
+     */
+    async hourly(rows: ReadonlyMap<string, unknown>): Promise<void> {
+      await searchRecent(rows);
+      if (rows.has(PAGES_IN_USE.key))
+        await searchOf(readLive, { isSlow: true })([{ ...LIVE, until: clock.now() - ROUND_MS }]);
     },
 
+    daily,
+
     async resume(task: SearchTask): Promise<void> {
-      await searchOf(readLive)([LIVE_OR_COPIED], task);
-      await hourly(await store.getMany(PAGE_SEARCH_REFS), task);
+      if (task.keys.includes(COMBINED_MARK.key)) return daily();
+      await searchOf(readNew)([COPIED], task);
+      await searchRecent(await store.getMany(PAGE_SEARCH_REFS), task);
     },
   };
 }

@@ -29,6 +29,8 @@ export type Clause = SearchPart & {
 type Search = {
   readonly kind: SearchTask['kind'];
   readonly perQuery: number;
+  /** Reads one page of results, and leaves the next to the next hourly job. */
+  readonly isSlow?: boolean;
   readPage(wanted: Jql, automatic: readonly Definition[], window: SearchWindow): Promise<SearchPage | undefined>;
 };
 
@@ -40,7 +42,7 @@ const INVALID_QUERY = ['jira-400', 'confluence-400'];
  * Searches for many clauses with few queries, and queues a task for each further page. Each clause has its own mark, so
  * one that the product refuses holds up no other, and catches up once it is accepted.
  */
-export function createClauseSearch(deps: SearchDeps, { kind, perQuery, readPage }: Search) {
+export function createClauseSearch(deps: SearchDeps, { kind, perQuery, isSlow, readPage }: Search) {
   const { log, queue, quota } = deps;
 
   async function searchOrSplit(clauses: readonly Clause[], readAt?: number): Promise<void> {
@@ -62,7 +64,7 @@ export function createClauseSearch(deps: SearchDeps, { kind, perQuery, readPage 
   }
 
   async function searchOnce(parts: readonly Clause[], after?: number): Promise<void> {
-    const readAt = await searchNextPage(deps, { parts, readAt: after }, async (window) => {
+    const readAt = await searchNextPage(deps, { parts, readAt: after, isSlow }, async (window) => {
       // Skipping isn't enough: the job runs at the same minute of each hour, when the quota may always be low.
       const wait = await quota.admitBulk();
       if (wait !== undefined) throw wait;
@@ -70,7 +72,7 @@ export function createClauseSearch(deps: SearchDeps, { kind, perQuery, readPage 
       const automatic = parts.flatMap(({ definition }) => definition ?? []);
       return readPage(join('OR', wanted), automatic, window);
     });
-    if (readAt === undefined) return;
+    if (readAt === undefined || isSlow) return;
     const keys = parts.map(({ key }) => key);
     await queue.push('commands', searchTask.of({ type: 'search-events', kind, keys, readAt }), PAUSE_SECONDS);
   }

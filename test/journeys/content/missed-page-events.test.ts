@@ -2,6 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
 import { defaultWorld } from '../../../sandbox/world/world';
 import { DAY_MS } from '../../../src/base/shared/durations';
+import { openApprovedPages } from '../../support/approved-pages';
 import { openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../../support/story';
 
 const DEV = PEOPLE.dev.accountId;
@@ -44,6 +45,8 @@ it('starts one approval within an hour if a label event is lost, even without an
   await story.settle(AN_HOUR);
   expect(started()).toBe(1);
 
+  // The day's round compares the page, which is pending now.
+  expect(await pointsInAnHour()).toBe(8);
   // Two searches, a validation of Jira's, one result, and two points for counting spaces. The page isn't read again.
   expect(await pointsInAnHour()).toBe(6);
   expect(started()).toBe(1);
@@ -258,4 +261,53 @@ describe('an approved page', () => {
 
     expect(new Set(copies.map((copy) => marksOf(copy).join()))).toEqual(new Set(['Approvals,none,false']));
   }, 60_000);
+});
+
+describe('a site with more approved pages than it compares in an hour', () => {
+  const stateOf = (id: string) => Object(story.sandbox.confluence.page(id)?.properties.baton_approval).state;
+
+  /** Returns the newest page, which shows a picture. */
+  async function open(apartMs: number): Promise<string> {
+    const site = await openApprovedPages({ pages: 150, apartMs });
+    story = site.story;
+    story.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 999 }]);
+    return site.ids.at(-1) ?? '';
+  }
+
+  async function beginRound(): Promise<void> {
+    story.sandbox.clock.advance(DAY_MS);
+    await story.settle(2);
+  }
+
+  it.each([
+    ['hours apart', DAY_MS / 4],
+    ['by one import', 0],
+  ])('compares 50 pages an hour if they were created %s', async (_, apartMs) => {
+    const last = await open(apartMs);
+    story.sandbox.confluence.attach(last, '0.png', DEV);
+
+    await beginRound();
+    await story.hours(1);
+    expect(stateOf(last)).toBe('approved');
+    await story.hours(1);
+    await story.settle(1);
+
+    expect(stateOf(last)).toBe('outdated');
+    expect(await pointsInAnHour()).toBeLessThan(10);
+  });
+
+  it('corrects a new copy, and one that was hidden until after its last edit, ahead of the round', async () => {
+    const last = await open(1_000);
+    const { confluence } = story.sandbox;
+    const hidden = confluence.copy(last, DEV);
+    confluence.restrict(hidden, { users: [DEV] }, DEV);
+    await beginRound();
+    confluence.edit(hidden, 'Our own rules.', DEV);
+    confluence.restrict(hidden, undefined, DEV);
+    const copy = confluence.copy(last, DEV);
+
+    await beginRound();
+
+    expect([copy, hidden].map(stateOf)).toEqual(['none', 'none']);
+  });
 });

@@ -3,6 +3,7 @@ import { keyPart } from '../../../base/ledger/document';
 import type { Ports } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
+import { PermanentError } from '../../../base/shared/errors';
 
 /** Something to search for. Its mark, which is stored under `key`, is the time up to which all its changes were read. */
 export type SearchPart = {
@@ -33,9 +34,18 @@ export type SearchPage = {
   readonly hasShrunk?: boolean;
 };
 
+type NextPage = {
+  readonly parts: readonly SearchPart[];
+  readonly readAt?: Instant;
+  /** The search has no window, and its pages are read an hour apart. */
+  readonly isSlow?: boolean;
+};
+
 /** Allows for the lag in the products' search results. */
 export const OVERLAP_MS = 10 * MINUTE_MS;
 const FIRST_GAP_MS = 7 * DAY_MS;
+/** Long enough for a slow search to read 1,440 pages with one cursor. */
+const SLOW_CURSOR_MS = 60 * DAY_MS;
 const KEPT_SECONDS = (300 * DAY_MS) / 1_000;
 
 /** A cursor fits only the same query. Its relative times move with the clock, so they are early by `slackMs`. */
@@ -49,12 +59,19 @@ const query = z.object({
 /** When the search began, when it read its last page, and when the newest subject so far was created. */
 const unfinished = z.object({ at: z.number(), readAt: z.number(), createdAt: z.number(), query: z.optional(query) });
 
-function nextQuery(now: Instant, from: Instant, left?: z.output<typeof unfinished>): z.output<typeof query> {
+function nextQuery(
+  now: Instant,
+  from: Instant,
+  left?: z.output<typeof unfinished>,
+  isSlow = false,
+): z.output<typeof query> {
   const last = left?.query;
   if (last !== undefined && now < last.askedAt + last.slackMs + OVERLAP_MS / 2) return last;
   // An import can create more subjects at one time than a site's share covers. Only a cursor that lasts gets past them.
   const isStuck = last !== undefined && last.createdFrom === left?.createdAt;
-  return { askedAt: now, slackMs: isStuck ? DAY_MS : 0, from, createdFrom: left?.createdAt };
+  const hasNoTimes = isSlow && left === undefined;
+  const lastingMs = isSlow ? SLOW_CURSOR_MS : DAY_MS;
+  return { askedAt: now, slackMs: isStuck || hasNoTimes ? lastingMs : 0, from, createdFrom: left?.createdAt };
 }
 
 /**
@@ -64,7 +81,7 @@ function nextQuery(now: Instant, from: Instant, left?: z.output<typeof unfinishe
  */
 export async function searchNextPage(
   { store, clock }: Pick<Ports, 'store' | 'clock'>,
-  { parts, readAt = 0 }: { readonly parts: readonly SearchPart[]; readonly readAt?: Instant },
+  { parts, readAt = 0, isSlow }: NextPage,
   read: (window: SearchWindow) => Promise<SearchPage | undefined>,
 ): Promise<Instant | undefined> {
   const now = clock.now();
@@ -86,9 +103,14 @@ export async function searchNextPage(
   const isOtherTaskAtWork = left !== undefined && readAt < left.readAt && now - left.readAt < MINUTE_MS;
   if (isOtherTaskAtWork) return undefined;
 
-  const asked = nextQuery(now, from, left);
+  const asked = nextQuery(now, from, left, isSlow);
   const ago = (at: Instant) => `"-${Math.ceil((asked.askedAt - at + asked.slackMs + OVERLAP_MS) / MINUTE_MS)}m"`;
-  const page = await read({ ...asked, ago });
+  const page = await read({ ...asked, ago }).catch(async (error: unknown) => {
+    // The cursor may have expired, so the next attempt continues from the last subject's creation time.
+    if (error instanceof PermanentError && asked.cursor !== undefined)
+      await store.setMany([{ key: unfinishedKey, value: { ...left, query: undefined } }], KEPT_SECONDS);
+    throw error;
+  });
   if (page === undefined) return undefined;
 
   const { cursor, hasShrunk } = page;

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../src/base/shared/durations';
+import { PermanentError } from '../../../../src/base/shared/errors';
 import { type SearchPart, searchNextPage } from '../../../../src/site/subjects/events/lost-event-search';
 import { fakeClock, START } from '../../../support/fake-ports';
 import { createMemoryStore } from '../../../support/memory-store';
@@ -119,4 +120,21 @@ it('continues a search that was stored without its query', async () => {
   await readPage(readAt + 1);
 
   expect([seen, await mark()]).toEqual([[2, 3], at]);
+});
+
+it('keeps the cursor of a slow search for days, and goes on from the last subject if it is refused', async () => {
+  const { store, clock } = givenSearch([]);
+  const asked: unknown[] = [];
+  const readPage = (error?: Error) =>
+    searchNextPage({ store, clock }, { parts: [{ key: KEY }], isSlow: true }, async ({ cursor, createdFrom }) => {
+      asked.push({ cursor, createdFrom });
+      return error === undefined ? { cursor: 'next', createdAt: 5 } : Promise.reject(error);
+    });
+
+  await readPage();
+  clock.advance(4 * DAY_MS);
+  await expect(readPage(new PermanentError('confluence-400'))).rejects.toThrow();
+  await readPage();
+
+  expect(asked).toEqual([{}, { cursor: 'next' }, { createdFrom: 5 }]);
 });
