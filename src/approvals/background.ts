@@ -13,6 +13,7 @@ import {
   archivedTask,
   backfillTask,
   backlogTask,
+  deletedProjectTask,
   existingTask,
   readTask,
   searchTask,
@@ -41,6 +42,9 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
     ),
     archivedTask.handledBy(async (task) =>
       (await import('./settings/archived-definition')).followArchiving(services, task),
+    ),
+    deletedProjectTask.handledBy(async (task) =>
+      (await import('./events/deleted-project')).followDeletedProject(services, task),
     ),
     existingTask.handledBy(async ({ spaceId }) => (await import('./existing/portions')).continueRun(services, spaceId)),
     fillRequestTask.handledBy(async (task) => (await openRequestForm()).runFill(task)),

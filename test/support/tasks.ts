@@ -3,6 +3,7 @@ import { withType } from '../../src/app/tasks';
 import { fillRequestTask, submitRequestTask } from '../../src/approvals/slack/request/tasks';
 import * as ofApprovals from '../../src/approvals/store/tasks';
 import * as ofAssignments from '../../src/assignments/store/tasks';
+import { figuresTask } from '../../src/features/health/tasks';
 import * as ofPrivacy from '../../src/features/privacy/tasks';
 import { replacementTask } from '../../src/features/replacement/tasks';
 import * as ofRetention from '../../src/features/retention/tasks';
@@ -25,6 +26,7 @@ export const TASKS = [
   submitRequestTask,
   replacementTask,
   listTask,
+  figuresTask,
   ...FILES.flatMap((each) => Object.values(each)),
 ];
 

@@ -1,4 +1,4 @@
-import type { StoreRef } from '../../base/ports';
+import type { StoreRef, TaskQueue } from '../../base/ports';
 import type { ApprovalId, Instant } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
@@ -13,11 +13,9 @@ import type {
   SubjectKey,
   SubjectWithHistory,
 } from '../../site/subjects/core/model';
-import { isInSpace } from '../../site/subjects/core/spaces';
 import { awaitsRestore } from '../core/approval';
 import { isConcernedBy, mayStart } from '../core/content/concern';
 import { appliesTo } from '../core/content/trigger';
-import type { Approval } from '../core/model';
 import { awaitsRevision } from '../core/turns/edit-state';
 import { labeledSince } from '../core/verdict/label-state';
 import { isListedElsewhere, moveNote } from '../core/verdict/listing';
@@ -31,6 +29,7 @@ import type { Approvals } from '../store/approvals';
 import type { Marks } from '../store/marks';
 import type { StoredApproval } from '../store/store';
 import { entryRef, parseEntry, type SubjectEntry, type SubjectIndex } from '../store/subject-index';
+import { deletedProjectTask } from '../store/tasks';
 import { mayWait, type Waiting } from '../store/waiting-row';
 import { createAutomaticStart, lastHandled, type StartDeps, type SubjectLook } from './automatic-start';
 import type { WaitingStarts } from './waiting-starts';
@@ -41,8 +40,7 @@ type Deps = CopyDeps &
     waitingStarts: Pick<WaitingStarts, 'add' | 'has'>;
     subjectIndex: SubjectIndex;
     byIds: (ids: SubjectEntry['approvals']) => Promise<readonly StoredApproval[]>;
-    /** All pending approvals, page by page. */
-    pending: () => AsyncIterable<readonly Approval[]>;
+    queue: TaskQueue;
     definitions: Pick<Definitions, 'loadAll'>;
     scopes: Pick<ScopeLists, 'summaryRef' | 'mayConcern' | 'listedFor'>;
     upkeep: Pick<ApprovalUpkeep, 'refresh' | 'noteUnreadable'>;
@@ -64,7 +62,7 @@ const MAX_CONCURRENT = 4;
 
 /** Applies a product event to the approvals of its subject, and starts automatic ones. */
 export function createSubjectChanges(deps: Deps) {
-  const { clock, subjectIndex, approvals, byIds, pending, definitions, scopes, upkeep } = deps;
+  const { clock, subjectIndex, approvals, byIds, queue, definitions, scopes, upkeep } = deps;
   const { readStory, ownAccount } = deps;
   const startIfDue = createAutomaticStart(deps);
 
@@ -223,18 +221,9 @@ export function createSubjectChanges(deps: Deps) {
     await deps.baselines.forget(subject);
   }
 
-  /** Looks through all pending approvals, which is slow but rare. */
-  async function onProjectDeleted(project: string, containerId?: string): Promise<void> {
-    for await (const page of pending()) {
-      const inProject = page.filter(({ subject }) =>
-        isInSpace(subject, { kind: 'work-item', container: project, containerId }),
-      );
-      await cancelAll(
-        inProject.map(({ id }) => id),
-        `jira:deleted:project:${project}`,
-      );
-      await inParallel(1, inProject, ({ subject }) => deps.baselines.forget(subject));
-    }
+  function onProjectDeleted(project: string, projectId?: string): Promise<void> {
+    const start = { project, projectId, deletedAt: clock.now(), list: 0, from: 0 };
+    return queue.push('commands', deletedProjectTask.of({ type: 'cancel-in-project', ...start }));
   }
 
   const cancelAll = async (ids: readonly ApprovalId[], id: string) =>
@@ -265,7 +254,16 @@ export function createSubjectChanges(deps: Deps) {
     }
   }
 
-  return { refsOf, isConcerned, onEvent, onSubjectChanged, onSubjectDeleted, onProjectDeleted, startWaiting };
+  return {
+    cancelAll,
+    refsOf,
+    isConcerned,
+    onEvent,
+    onSubjectChanged,
+    onSubjectDeleted,
+    onProjectDeleted,
+    startWaiting,
+  };
 }
 
 export type SubjectChanges = ReturnType<typeof createSubjectChanges>;

@@ -1,28 +1,39 @@
-import type { DefinitionId } from '../../base/shared/brand';
+import type * as z from 'zod/mini';
+import { runChainStep } from '../../base/ledger/chain';
 import { inParallel } from '../../base/shared/parallel';
 import { type IndexedStage, positionOf, positionsBetween } from '../core/verdict/listing';
 import type { ApprovalServices } from '../services';
 import { archivedTask } from '../store/tasks';
 
-type Progress = { readonly definition: DefinitionId; readonly stage: number; readonly from?: string };
+type Progress = z.output<typeof archivedTask.schema>;
+type Position = Pick<Progress, 'stage' | 'from'>;
 
 /** Where an approved approval can be listed. The turns of a failed request end with those of the approval before it. */
 const STAGES: readonly IndexedStage[] = ['outdated', 'replaced', 'lapsed', 'approved'];
 const PAGE_SIZE = 50;
 /** No index lists a definition's approvals, so the search goes slowly enough to leave the store to people. */
 const PAUSE_SECONDS = 10;
+/** After this many changes in one stage, the next stage gets a task of its own. */
+const MAX_WITHOUT_PAUSE = 10;
 
 /**
- * No one can request an archived definition again, so no notice may ask for that until it is restored. Handles one page
- * of approvals.
+ * No one can request an archived definition again, so no notice may ask for that until it is restored.
  */
-export async function followArchiving(
-  services: ApprovalServices,
-  { definition, stage, from }: Progress,
-): Promise<void> {
-  const { definitions, listed, queries, approvals, queue } = services;
+export function followArchiving(services: ApprovalServices, progress: Progress): Promise<void> {
+  const { definition, changedAt = 0, queuedAt } = progress;
+  return runChainStep(services, { kind: 'archived', id: `${definition}:${changedAt}`, queuedAt }, async () => {
+    const next = await followPage(services, progress);
+    if (next === undefined) return undefined;
+    return { task: (at) => archivedTask.of({ ...progress, ...next, queuedAt: at }), pauseSeconds: PAUSE_SECONDS };
+  });
+}
+
+/** Handles one page of approvals, and goes on to the next stage if that was the last. Returns where to continue. */
+async function followPage(services: ApprovalServices, progress: Progress): Promise<Position | undefined> {
+  const { definitions, listed, queries, approvals } = services;
+  const { definition, stage, from } = progress;
   const name = STAGES[stage];
-  if (name === undefined) return;
+  if (name === undefined) return undefined;
   const isArchived = (await definitions.load(definition)) === undefined;
   const all = positionsBetween();
   const page = await listed.inStage(name, undefined, { range: { ...all, from: from ?? all.from }, limit: PAGE_SIZE });
@@ -38,10 +49,7 @@ export async function followArchiving(
   });
 
   const last = page.cursor === undefined ? undefined : page.approvals.at(-1);
-  const next = last === undefined ? { stage: stage + 1 } : { stage, from: `${positionOf(last)}~` };
-  await queue.push(
-    'commands',
-    archivedTask.of({ type: 'definition-archived', definition, ...next }),
-    last && PAUSE_SECONDS,
-  );
+  if (last !== undefined) return { stage, from: `${positionOf(last)}~` };
+  const next = { stage: stage + 1, from: undefined };
+  return affected.length > MAX_WITHOUT_PAUSE ? next : followPage(services, { ...progress, ...next });
 }

@@ -290,7 +290,10 @@ export function createEditing(deps: EditingDeps) {
       if (found === undefined) return GONE;
       const answer = await (archived ? archive(id, author) : restore(found, author));
       if (answer.ok)
-        await deps.queue.push('commands', archivedTask.of({ type: 'definition-archived', definition: id, stage: 0 }));
+        await deps.queue.push(
+          'commands',
+          archivedTask.of({ type: 'definition-archived', definition: id, stage: 0, changedAt: deps.clock.now() }),
+        );
       return answer;
     },
 

@@ -61,7 +61,7 @@ function listOf(approval: Approval): ApprovalListName {
 /** The maximum number of a person's open approvals that are read from each list. */
 const MAX_LISTED = 1_000;
 
-const PENDING = ['open', 'stuck'] as const satisfies readonly ApprovalListName[];
+export const PENDING_LISTS = ['open', 'stuck'] as const satisfies readonly ApprovalListName[];
 
 export function createApprovalQueries(store: Store) {
   /** Reads by key, in the order of the IDs. Missing approvals are left out. */
@@ -96,13 +96,13 @@ export function createApprovalQueries(store: Store) {
      * twice or after it has closed.
      */
     async openOf(requester: AccountId): Promise<readonly Approval[]> {
-      const lists = await Promise.all(PENDING.map((list) => startedIn(list, requester)));
+      const lists = await Promise.all(PENDING_LISTS.map((list) => startedIn(list, requester)));
       return [...new Map(lists.flat().map((each) => [each.id, each])).values()].sort(newestFirst);
     },
 
     /** Whether any approval is pending or closed. The index can lag. */
     async hasAny(): Promise<boolean> {
-      for (const list of ['closed', ...PENDING] satisfies readonly ApprovalListName[]) {
+      for (const list of ['closed', ...PENDING_LISTS] satisfies readonly ApprovalListName[]) {
         const { rows } = await store.query({ entity: 'approval', index: 'by-state', partition: [list], limit: 1 });
         if (rows.length > 0) return true;
       }
@@ -111,7 +111,7 @@ export function createApprovalQueries(store: Store) {
 
     /** All pending approvals, page by page. */
     async *pending(): AsyncGenerator<readonly Approval[]> {
-      for (const list of PENDING) {
+      for (const list of PENDING_LISTS) {
         for await (const rows of pagesOf(store, { entity: 'approval', index: 'by-state', partition: [list] })) {
           yield (await exactly(rows)).map(({ state }) => state);
         }

@@ -54,5 +54,21 @@ export const archivedTask = defineTask(
     definition: z.pipe(z.string(), z.transform(toDefinitionId)),
     stage: z.number(),
     from: z.optional(z.string()),
+    /** When the definition was archived or restored. Each such change has a chain of its own. */
+    changedAt: z.optional(z.number()),
+    queuedAt: z.optional(z.number()),
+  }),
+);
+
+/** Cancels a deleted project's approvals. Continues in the list with this index, with those started since `from`. */
+export const deletedProjectTask = defineTask(
+  z.object({
+    type: z.literal('cancel-in-project'),
+    project: z.string(),
+    projectId: z.optional(z.string()),
+    deletedAt: z.number(),
+    list: z.number(),
+    from: z.number(),
+    queuedAt: z.optional(z.number()),
   }),
 );

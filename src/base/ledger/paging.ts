@@ -13,3 +13,9 @@ export async function* pagesOf(
     cursor = page.cursor;
   }
 }
+
+/** A quarter of the store's read limit, which is 40 MB per minute per site. */
+const CHARS_PER_MS = 10_000_000 / 60_000;
+
+/** How long a browser must wait before it asks for more of a long list, so that it doesn't block people's clicks. */
+export const pauseMsAfter = (chars: number): number => chars / CHARS_PER_MS;

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { runChainStep } from '../../base/ledger/chain';
 import { defineDocument } from '../../base/ledger/define-document';
 import { pagesOf } from '../../base/ledger/paging';
 import { healthSamplesIn, SAMPLED_HOURS } from '../../base/ledger/samples';
@@ -8,26 +9,22 @@ import { HOUR_MS, hourOf } from '../../base/shared/durations';
 import type { Notification } from '../../messaging/core/model';
 import { createNotificationStore } from '../../messaging/delivery/store';
 import type { FiguresView } from './contract';
-import { type CallHour, type Hour, toCallHour, toHours, toPeriod } from './core/hours';
+import { addUpHours, type CallHour, type Hour, toCallHour, toHours, toPeriod } from './core/hours';
+import { figuresTask, hourSchema } from './tasks';
 
 const WEEK_MS = 7 * 24 * HOUR_MS;
 /** An hour's figures are recomputed for this long, because its messages may still be retried. */
 const SETTLING_MS = 2 * HOUR_MS;
-const MAX_PAGES = { view: 10, store: 100 };
+const MAX_ROWS = { view: 1_000, step: 400 };
+const MAX_STEPS = 25;
+const PAUSE_SECONDS = 20;
 
-const count = z.number();
-const hour = z.object({
-  at: z.number(),
-  sent: count,
-  fallenBack: count,
-  failed: count,
-  retries: count,
-  rateLimits: count,
-  latencies: z.record(z.string(), count),
-  isCut: z.optional(z.boolean()),
-});
-const callHour = z.extend(z.pick(hour, { at: true, retries: true, rateLimits: true, latencies: true }), {
-  apiRepeats: count,
+type Progress = z.output<typeof figuresTask.schema>;
+/** `next` is when the newest message that wasn't counted was created. */
+type Counted = { readonly hours: readonly Hour[]; readonly next?: Instant };
+
+const callHour = z.extend(z.pick(hourSchema, { at: true, retries: true, rateLimits: true, latencies: true }), {
+  apiRepeats: z.number(),
 });
 type Week = { hours: readonly Hour[]; calls: readonly CallHour[] };
 const figures = defineDocument<Week & { v: 1; until: Instant }>({
@@ -36,38 +33,36 @@ const figures = defineDocument<Week & { v: 1; until: Instant }>({
   schema: z.object({
     v: z.literal(1),
     until: z.number(),
-    hours: z.array(hour),
+    hours: z.array(hourSchema),
     calls: z._default(z.array(callHour), []),
   }),
   initial: { v: 1, until: 0, hours: [], calls: [] },
 });
 
 export type HealthFigures = {
-  /** Stores the figures for the latest hours. Safe to run twice. */
-  update(): Promise<void>;
+  /** Counts the next few messages of the latest hours, and stores the figures after the last. Safe to run twice. */
+  update(progress?: Progress): Promise<void>;
   view(): Promise<FiguresView>;
 };
 
 /** Computes a week of figures from the stored notifications and samples, so that no one has to keep counters. */
-export function createFigures({ store, clock }: Pick<Ports, 'store' | 'clock'>): HealthFigures {
+export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue'>): HealthFigures {
+  const { store, clock } = ports;
   const { parse } = createNotificationStore(store);
+  const oldestHour = (): Instant => hourOf(clock.now() - WEEK_MS);
 
-  /**
-   * Computes hourly figures, newest notifications first. At `maxPages`, stops and marks the hour being read as
-   * incomplete.
-   */
-  async function compute(from: Instant, maxPages: number): Promise<readonly Hour[]> {
-    const range = { from, to: clock.now() };
+  /** Counts backward from `to`. Messages of one instant stay together, so that the next step counts none twice. */
+  async function count(storedUntil: Instant, to: Instant, maxRows: number): Promise<Counted> {
+    const range = { from: Math.min(to, Math.max(oldestHour(), hourOf(storedUntil) - SETTLING_MS)), to };
     const rows: Notification[] = [];
-    let pages = 0;
     for await (const page of pagesOf(store, { entity: 'notification', index: 'by-time', range, descending: true })) {
-      rows.push(...page.map(({ key, value }) => parse(key, value)));
-      pages += 1;
-      if (pages < maxPages) continue;
-      const reached = hourOf(rows.at(-1)?.createdAt ?? range.to);
-      return toHours(rows).map((each) => ({ ...each, isCut: each.at === reached }));
+      for (const row of page.map(({ key, value }) => parse(key, value))) {
+        if (rows.length >= maxRows && row.createdAt !== rows.at(-1)?.createdAt)
+          return { hours: toHours(rows), next: row.createdAt };
+        rows.push(row);
+      }
     }
-    return toHours(rows);
+    return { hours: toHours(rows) };
   }
 
   /** Hours without samples are left out. */
@@ -77,25 +72,39 @@ export function createFigures({ store, clock }: Pick<Ports, 'store' | 'clock'>):
     return found.flatMap(({ at, samples }) => (samples.length === 0 ? [] : [toCallHour(at, samples)]));
   }
 
-  async function loadCurrent(maxPages: number): Promise<{ version: number; week: Week; hasChanges: boolean }> {
-    const { version, data } = await figures.load(store);
-    const oldest = hourOf(clock.now() - WEEK_MS);
-    const hours = await compute(Math.max(oldest, hourOf(data.until) - SETTLING_MS), maxPages);
+  async function toWeek(data: Week & { until: Instant }, { hours: counted, next }: Counted) {
+    const oldest = oldestHour();
+    const reached = next === undefined ? undefined : counted.at(-1)?.at;
+    const hours = counted.map((each) => (each.at === reached ? { ...each, isCut: true } : each));
     // Prefer the stored figures of a finished hour to an incomplete recount.
     const fresh = hours.filter(({ at, isCut }) => !isCut || at >= hourOf(data.until));
     const calls = await recentCalls();
     const week = { hours: merged(data.hours, fresh, oldest), calls: merged(data.calls, calls, oldest) };
-    return { version, week, hasChanges: fresh.length + calls.length > 0 };
+    return { week, hasChanges: fresh.length + calls.length > 0 };
+  }
+
+  async function runStep(progress: Progress) {
+    const { until, to, step } = progress;
+    const { version, data } = await figures.load(store);
+    const { hours: added, next } = await count(data.until, to, MAX_ROWS.step);
+    const hours = addUpHours([...progress.hours, ...added]);
+    if (next !== undefined && step < MAX_STEPS) {
+      const task = (queuedAt: Instant) => figuresTask.of({ ...progress, to: next, hours, step: step + 1, queuedAt });
+      return { task, pauseSeconds: PAUSE_SECONDS };
+    }
+    const { week, hasChanges } = await toWeek(data, { hours, next });
+    // Once these figures are stored, a duplicate of this step would count a shorter period.
+    const isStored = step > 1 && data.until >= until;
+    if (hasChanges && !isStored) await figures.save(store, { version, data: { v: 1, until, ...week } });
+    return undefined;
   }
 
   return {
-    async update() {
-      const until = clock.now();
-      const { version, week, hasChanges } = await loadCurrent(MAX_PAGES.store);
-      if (hasChanges) await figures.save(store, { version, data: { v: 1, until, ...week } });
-    },
+    update: (progress = { type: 'count-messages', until: clock.now(), to: clock.now(), hours: [], step: 1 }) =>
+      runChainStep(ports, { kind: 'delivery-figures', queuedAt: progress.queuedAt }, () => runStep(progress)),
     async view() {
-      const { week } = await loadCurrent(MAX_PAGES.view);
+      const { data } = await figures.load(store);
+      const { week } = await toWeek(data, await count(data.until, clock.now(), MAX_ROWS.view));
       return {
         day: toPeriod(week, clock.now(), { bars: 24, hoursEach: 1 }),
         week: toPeriod(week, clock.now(), { bars: 28, hoursEach: 6 }),

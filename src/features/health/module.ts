@@ -19,6 +19,9 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
         createBatchCall(services),
       ];
     },
+    tasks: async (services) => [
+      (await import('./tasks')).figuresTask.handledBy(async (task) => (await openHealth(services)).update(task)),
+    ],
     jobs: [
       { name: 'outage-alerts', when: 'hourly', run: async (services) => (await openHealth(services)).alert() },
       { name: 'delivery-figures', when: 'hourly', run: async (services) => (await openHealth(services)).update() },

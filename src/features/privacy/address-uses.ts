@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { pagesOf } from '../../base/ledger/paging';
+import { pagesOf, pauseMsAfter } from '../../base/ledger/paging';
 import type { EntityName, Store } from '../../base/ports';
 import type { ExternalId } from '../../base/shared/brand';
 import type { AddressUses } from './contract';
@@ -22,13 +22,15 @@ export async function usesOf(store: Store, person: ExternalId, after?: string): 
   const stays = { definitions: namesOf(definitions.filter(keeps('definition', codes))), spaces, approvals: 0 };
   const uses = { definitions: namesOf(definitions.filter(asks(codes))), open: 0, closed: 0, stays };
   let read = 0;
+  let chars = 0;
   for await (const rows of pagesOf(store, { entity: 'approval', index: 'by-key', after })) {
     const found = rows.map(({ value }) => value).filter((value) => mentionsClosedAccount(value, codes));
     uses.open += found.filter(isOpen).filter(asks(codes)).length;
     uses.closed += found.filter((row) => !isOpen(row) && differs(erasedRow('approval', row, codes), row)).length;
     stays.approvals += found.filter(keeps('approval', codes)).length;
     read += rows.length;
-    if (read >= ROWS_PER_CALL) return { ...uses, cursor: rows.at(-1)?.key };
+    chars += JSON.stringify(rows).length;
+    if (read >= ROWS_PER_CALL) return { ...uses, cursor: rows.at(-1)?.key, pauseMs: pauseMsAfter(chars) };
   }
   return uses;
 }

@@ -12,4 +12,6 @@ export type AddressUses = {
   /** What still holds the address after the erasure, such as in a condition. `spaces` have it in their routing rules. */
   stays: { definitions: readonly string[]; spaces: readonly string[]; approvals: number };
   cursor?: string;
+  /** How long to wait before the next call. */
+  pauseMs?: number;
 };

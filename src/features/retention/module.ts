@@ -2,9 +2,9 @@ import type { Instant } from '../../base/shared/brand';
 import type { Module, Services } from '../module';
 import type { ExportedModule } from '../site-file/section';
 
-async function deleteFrom(services: Services, from: Instant): Promise<void> {
+async function deleteFrom(services: Services, from: Instant, queuedAt?: Instant): Promise<void> {
   const { createRetention, closedAtIn } = await import('./retention');
-  await createRetention(services, closedAtIn(services)).run(from);
+  await createRetention(services, closedAtIn(services)).run(from, queuedAt);
 }
 
 /** Deletes old notifications. */
@@ -16,7 +16,7 @@ export const retention = {
     return [retentionSection(createRetentionCalls(services))];
   },
   tasks: async (services) => [
-    (await import('./tasks')).retentionTask.handledBy(({ from }) => deleteFrom(services, from)),
+    (await import('./tasks')).retentionTask.handledBy(({ from, queuedAt }) => deleteFrom(services, from, queuedAt)),
   ],
   jobs: [{ name: 'retention', when: 'daily', run: (services) => deleteFrom(services, 0) }],
 } satisfies Module & ExportedModule;

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { runChainStep } from '../../base/ledger/chain';
 import { pagesOf } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
@@ -21,7 +22,7 @@ type CloseTimeLookup = (record: string) => Promise<Instant>;
 
 export type Retention = {
   /** Runs one step over the rows created since `from`, and queues the next step. Each daily run starts again from 0. */
-  run(from: Instant): Promise<void>;
+  run(from: Instant, queuedAt?: Instant): Promise<void>;
 };
 
 /**
@@ -37,7 +38,7 @@ export function createRetention(
   ports: Pick<Ports, 'store' | 'clock' | 'queue' | 'log'>,
   closedAt: CloseTimeLookup,
 ): Retention {
-  const { store, clock, queue, log } = ports;
+  const { store, clock, log } = ports;
   const rows = createNotificationStore(store);
 
   async function* createdBetween(from: Instant, to: Instant): AsyncGenerator<{ key: string; value: unknown }> {
@@ -63,13 +64,22 @@ export function createRetention(
     }
   }
 
-  async function run(from: Instant): Promise<void> {
+  async function run(from: Instant, queuedAt?: Instant): Promise<void> {
     const { days, startsAt } = (await loadPolicy(ports)).data;
     const cutoff = clock.now() - days * DAY_MS;
-    if (clock.now() >= startsAt && from <= cutoff) await step(from, cutoff);
+    if (clock.now() < startsAt || from > cutoff) return;
+    await runChainStep(ports, { kind: 'retention', queuedAt }, async () => {
+      const next = await step(from, cutoff);
+      if (next === undefined) return undefined;
+      return {
+        task: (at) => retentionTask.of({ type: 'retention', from: next, queuedAt: at }),
+        pauseSeconds: PAUSE_SECONDS,
+      };
+    });
   }
 
-  async function step(from: Instant, cutoff: Instant): Promise<void> {
+  /** Returns where the next step begins, if any rows are left. */
+  async function step(from: Instant, cutoff: Instant): Promise<Instant | undefined> {
     const until = clock.now() + STEP.ms;
     const closedAtOf = lazilyFor(closedAt);
     let seen = 0;
@@ -78,11 +88,11 @@ export function createRetention(
       const isLimitReached = seen >= STEP.rows || clock.now() >= until;
       // Forge's cursors must not be stored, so the next step resumes from a timestamp. That timestamp must be later
       // than `from`, or the step would make no progress.
-      if (isLimitReached && createdAt > from)
-        return queue.push('commands', retentionTask.of({ type: 'retention', from: createdAt }), PAUSE_SECONDS);
+      if (isLimitReached && createdAt > from) return createdAt;
       seen += 1;
       if ((await finishedAt(key, value, closedAtOf)) <= cutoff) await remove(key, value);
     }
+    return undefined;
   }
 
   /** Keeps the evidence of a message in the audit log, and only then deletes its row. */

@@ -2,4 +2,6 @@ import * as z from 'zod/mini';
 import { defineTask } from '../../base/ledger/task';
 
 /** Resumes deletion, starting with notifications created at or after `from`. */
-export const retentionTask = defineTask(z.object({ type: z.literal('retention'), from: z.number() }));
+export const retentionTask = defineTask(
+  z.object({ type: z.literal('retention'), from: z.number(), queuedAt: z.optional(z.number()) }),
+);

@@ -1,18 +1,13 @@
 import { createAudit } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
-import { MAX_DELAY_SECONDS, MINUTE_MS } from '../../base/shared/durations';
+import { MINUTE_MS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
-import { inChunks, inParallel } from '../../base/shared/parallel';
 import { ok } from '../../base/shared/result';
 import type { SlackClient } from '../../clients/slack/client';
 import type { Profiles } from '../../site/people/profiles';
-import type { Notification } from '../core/model';
-import { WHEN_CONNECTED } from '../core/progress';
-import { dueRows, toDeliveryTasks } from '../delivery/due';
 import { type AlertDeps, createAlerts, lostConnectionAlert } from '../delivery/failures/alerts';
 import { createOutages } from '../delivery/failures/outages';
-import type { NotificationStore } from '../delivery/store';
 import { moveChannel } from '../workspaces/changes';
 import { type ChannelUse, createChannelCheck } from '../workspaces/channels-in-use';
 import type { Connection, Connections } from '../workspaces/connections';
@@ -20,29 +15,22 @@ import { type Contacts, findContacts } from '../workspaces/contacts';
 import type { ConnectionEvent } from '../workspaces/events';
 import { createConnectionHealth } from '../workspaces/health';
 import { isUsable } from '../workspaces/model';
-import type { SlackTask } from './requests/tasks';
-import { slackTask } from './requests/tasks';
+import { type LateUpdateDeps, queueLateUpdates, resumeUpdates, searchLateUpdates } from './late-updates';
 
 type Deps = Omit<AlertDeps, 'outages'> &
-  Pick<Ports, 'log' | 'queue' | 'store'> & {
+  LateUpdateDeps &
+  Pick<Ports, 'log'> & {
     connections: Connections;
     plainClientOf: (connection: Connection) => SlackClient;
     /** The channels in a workspace that definitions and pools refer to. */
     channelsOf: (connection: Connection) => Promise<readonly ChannelUse[]>;
     owners: () => Promise<readonly AccountId[]>;
     profiles: Pick<Profiles, 'activeOf'>;
-    rows: Pick<NotificationStore, 'load' | 'replace'>;
-    noteStale: (row: Notification) => Promise<void>;
   };
-
-const ROWS_PER_TASK = 100;
-/** Spreads out thousands of delayed updates, so that they don't use up the per-minute limits. */
-const PAUSE_SECONDS = 30;
-const MAX_CONCURRENT = 4;
 
 /** Checks Slack connections, alerts administrators to lost ones, and sends missed updates once one is restored. */
 export function createWorkspaceMaintenance(deps: Deps) {
-  const { clock, log, queue, store, connections, plainClientOf, profiles, rows, channelsOf, owners, noteStale } = deps;
+  const { clock, log, store, connections, plainClientOf, profiles, channelsOf, owners } = deps;
   const prepareAlert = createAlerts({ ...deps, outages: createOutages(deps, 'slack') });
   const audit = createAudit({ store });
   const health = createConnectionHealth({
@@ -74,42 +62,10 @@ export function createWorkspaceMaintenance(deps: Deps) {
     await health.checkNew(team);
     await checkChannels(team);
     try {
-      await findLateUpdates(team);
+      await queueLateUpdates(deps, team);
     } catch (error) {
       log.warn('late-updates-not-queued', { team, ...describeError(error) });
     }
-  }
-
-  /** Finds the messages that could not be updated while Slack was down or their workspace was disconnected. */
-  async function findLateUpdates(team: SlackTeamId): Promise<void> {
-    const late: string[] = [];
-    for (let cursor: string | undefined, more = true; more; more = cursor !== undefined) {
-      const page = await dueRows(store, WHEN_CONNECTED, cursor, WHEN_CONNECTED);
-      late.push(...page.rows.map(({ key }) => key));
-      cursor = page.cursor;
-    }
-    const tasks = inChunks(ROWS_PER_TASK, late).map((keys, nth) => {
-      const slack: SlackTask = { type: 'connection', event: { type: 'updates-late', team, rows: [...keys] } };
-      return {
-        task: slackTask.of({ type: 'slack', slack }),
-        delaySeconds: Math.min(nth * PAUSE_SECONDS, MAX_DELAY_SECONDS),
-      };
-    });
-    await queue.pushAll('commands', tasks);
-  }
-
-  async function resumeUpdates(team: SlackTeamId, keys: readonly string[]): Promise<void> {
-    const resumed = await inParallel(MAX_CONCURRENT, keys, async (key) => {
-      const row = await rows.load(key);
-      if (row?.retryAt !== WHEN_CONNECTED || row.slack?.team !== team) return [];
-      await noteStale(row);
-      const due = await rows.replace({ ...row, retryAt: clock.now() });
-      return due === undefined ? [] : [due];
-    });
-    await queue.pushAll(
-      'delivery',
-      toDeliveryTasks(resumed.flat()).map((task) => ({ task })),
-    );
   }
 
   async function forEachWorkspace(work: (team: SlackTeamId) => Promise<void>): Promise<void> {
@@ -122,7 +78,7 @@ export function createWorkspaceMaintenance(deps: Deps) {
     await forEachWorkspace(checkChannels);
   }
 
-  const repairMessages = (): Promise<void> => forEachWorkspace(findLateUpdates);
+  const repairMessages = (): Promise<void> => forEachWorkspace((team) => queueLateUpdates(deps, team));
 
   async function handleEvent(event: ConnectionEvent): Promise<void> {
     switch (event.type) {
@@ -132,7 +88,9 @@ export function createWorkspaceMaintenance(deps: Deps) {
       case 'channel-shared':
         return checkChannels(event.team);
       case 'updates-late':
-        return resumeUpdates(event.team, event.rows);
+        return resumeUpdates(deps, event.team, event.rows);
+      case 'search-late-updates':
+        return searchLateUpdates(deps, event);
       case 'channel-moved': {
         await connections.change((present) => {
           const moved = moveChannel(present, event.team, event);

@@ -14,6 +14,8 @@ export const connectionEvent = z.discriminatedUnion('type', [
   z.object({ type: z.literal('channel-shared'), team }),
   /** Notifications whose messages could not be updated until an administrator connected the workspace again. */
   z.object({ type: z.literal('updates-late'), team, rows: z.array(z.string()) }),
+  /** There are too many of those for one task. Continues with the ones that were created since `from`. */
+  z.object({ type: z.literal('search-late-updates'), team, from: z.number(), queuedAt: z.optional(z.number()) }),
 ]);
 
 export type ConnectionEvent = z.output<typeof connectionEvent>;

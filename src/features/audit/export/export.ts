@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { pagesOf } from '../../../base/ledger/paging';
+import { pagesOf, pauseMsAfter } from '../../../base/ledger/paging';
 import type { EntityName, Ports, Store } from '../../../base/ports';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import type { Administrator, Instant } from '../../../base/shared/brand';
@@ -31,11 +31,6 @@ type Deps = BatchDeps &
 const MAX_ENTRIES = { csv: 30_000, json: 30_000, html: 3_000 };
 /** Limits the entries read, because a pool's export has to filter all entries of the period. */
 const MAX_READ = 150_000;
-/**
- * Throttles an export to a quarter of the store's read limit (40 MB per minute per site), so that it doesn't block
- * people's clicks.
- */
-const CHARS_PER_MS = 10_000_000 / 60_000;
 
 const instant = z.optional(z.number().check(z.minimum(0), z.maximum(NEVER)));
 const id = z.string().check(z.regex(/^[\w-]{1,80}$/));
@@ -137,7 +132,7 @@ async function writePart(deps: Deps, before: ExportJob, head = ''): Promise<Expo
   if (next !== undefined && !isFull) {
     const ticket = await saveJob(deps, { ...job, hash: Buffer.from(hash.save()).toString('base64') });
     const share = firstAt === undefined ? 0 : (reached - firstAt) / Math.max(1, scope.to - firstAt);
-    return { text, ticket, entries: job.entries, share, pauseMs: chars / CHARS_PER_MS };
+    return { text, ticket, entries: job.entries, share, pauseMs: pauseMsAfter(chars) };
   }
 
   const cutAt = next === undefined ? undefined : reached;

@@ -43,6 +43,13 @@ export function toHours(rows: readonly CountedRow[]): readonly Hour[] {
   );
 }
 
+/** Adds up the figures that belong to the same hour. */
+export const addUpHours = (parts: readonly Hour[]): Hour[] =>
+  [...new Set(parts.map(({ at }) => at))].map((at) => {
+    const own = parts.filter((each) => each.at === at);
+    return { at, ...totalOf(own), latencies: mergeHistograms(own.map(({ latencies }) => latencies)) };
+  });
+
 function toHour(at: Instant, rows: readonly CountedRow[]): Hour {
   const count = (status: Notification['progress']['status']): number =>
     rows.filter(({ progress }) => progress.status === status).length;

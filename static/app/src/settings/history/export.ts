@@ -9,8 +9,9 @@ import { searchWithTitles } from './titles';
 
 const texts = historyTexts.csv;
 
-/** Keeps an export from using up the store's reads per minute. */
 const MAX_REQUESTS = 50;
+/** A request can read 1,000 rows, so a long export slows down to leave the store's reads to people's clicks. */
+const PACE = { requestsAtOnce: 5, pauseMs: 6_000 };
 
 /**
  * Downloads all rows that match a filter, including those that the page hasn't loaded. Returns an error if the file had
@@ -20,6 +21,7 @@ export async function saveCsv(filter: NotificationFilter): Promise<Answer<undefi
   const rows: NotificationRow[] = [];
   let cursor: string | undefined;
   for (let requests = 0; requests === 0 || (cursor !== undefined && requests < MAX_REQUESTS); requests += 1) {
+    if (requests >= PACE.requestsAtOnce) await new Promise((resolve) => setTimeout(resolve, PACE.pauseMs));
     const query = { ...filter, cursor };
     const page = await load(['notifications/export', query], () => searchWithTitles('notifications/search', query));
     if (!page.ok) return page;

@@ -81,11 +81,15 @@ async function findUses(address: string): Promise<Answer<Uses>> {
   let found = await ask('privacy/find-address', { address });
   while (found.ok && found.value.cursor !== undefined) {
     const { value } = found;
+    await new Promise((resolve) => setTimeout(resolve, value.pauseMs));
     const next = await ask('privacy/find-address', { address, cursor: value.cursor });
     if (!next.ok) return next;
-    const { open, closed, cursor } = next.value;
+    const { open, closed, cursor, pauseMs } = next.value;
     const stays = { ...value.stays, approvals: value.stays.approvals + next.value.stays.approvals };
-    found = { ok: true, value: { ...value, open: value.open + open, closed: value.closed + closed, stays, cursor } };
+    found = {
+      ok: true,
+      value: { ...value, open: value.open + open, closed: value.closed + closed, stays, cursor, pauseMs },
+    };
   }
   return found;
 }

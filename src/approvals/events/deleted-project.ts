@@ -1,0 +1,63 @@
+import type * as z from 'zod/mini';
+import { runChainStep } from '../../base/ledger/chain';
+import { pagesOf } from '../../base/ledger/paging';
+import type { Store } from '../../base/ports';
+import { inParallel } from '../../base/shared/parallel';
+import { isInSpace } from '../../site/subjects/core/spaces';
+import type { Approval } from '../core/model';
+import type { ApprovalServices } from '../services';
+import { approvalCodec, PENDING_LISTS } from '../store/store';
+import { deletedProjectTask } from '../store/tasks';
+
+type Progress = z.output<typeof deletedProjectTask.schema>;
+type Portion = { readonly found: readonly Approval[]; readonly next?: Pick<Progress, 'list' | 'from'> };
+
+/** A step ends at either limit. Each canceled approval also updates its messages. */
+const STEP = { rows: 200, found: 10 };
+const PAUSE_SECONDS = 10;
+
+/** Cancels the next few pending approvals of a deleted project. */
+export function followDeletedProject(services: ApprovalServices, progress: Progress): Promise<void> {
+  const { store, queries, changes, baselines } = services;
+  const { project, projectId = project, queuedAt } = progress;
+  return runChainStep(services, { kind: 'deleted-project', id: projectId, queuedAt }, async () => {
+    const { found, next } = await findPortion(store, progress);
+    // The index lags, and a work item may have been moved just before the deletion.
+    const stored = await queries.byIds(found.map(({ id }) => id));
+    const affected = stored.map(({ state }) => state).filter((each) => isInProject(each, progress));
+    // The texts go first, because a retry doesn't find an approval that is already canceled.
+    await inParallel(1, affected, ({ subject }) => baselines.forget(subject));
+    await changes.cancelAll(
+      affected.map(({ id }) => id),
+      `jira:deleted:project:${project}`,
+    );
+    if (next === undefined) return undefined;
+    return { task: (at) => deletedProjectTask.of({ ...progress, ...next, queuedAt: at }), pauseSeconds: PAUSE_SECONDS };
+  });
+}
+
+/** Looks through all pending approvals, because the index of a space leaves out trials and some old approvals. */
+async function findPortion(store: Store, progress: Progress): Promise<Portion> {
+  const found: Approval[] = [];
+  let rows = 0;
+  for await (const { list, approval } of pendingFrom(store, progress)) {
+    const hasAdvanced = list > progress.list || approval.startedAt > progress.from;
+    const isFull = rows >= STEP.rows || found.length >= STEP.found;
+    if (isFull && hasAdvanced) return { found, next: { list, from: approval.startedAt } };
+    rows += 1;
+    if (isInProject(approval, progress)) found.push(approval);
+  }
+  return { found };
+}
+
+/** Leaves out what started after the deletion, because a project can be restored. */
+async function* pendingFrom(store: Store, progress: Progress): AsyncGenerator<{ list: number; approval: Approval }> {
+  for (const [list, name] of [...PENDING_LISTS.entries()].slice(progress.list)) {
+    const range = { from: list === progress.list ? progress.from : 0, to: progress.deletedAt };
+    for await (const rows of pagesOf(store, { entity: 'approval', index: 'by-state', partition: [name], range }))
+      yield* rows.map(({ value }) => ({ list, approval: approvalCodec.parse(value).state }));
+  }
+}
+
+const isInProject = ({ subject }: Approval, { project, projectId }: Progress): boolean =>
+  isInSpace(subject, { kind: 'work-item', container: project, containerId: projectId });

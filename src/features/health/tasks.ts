@@ -1,0 +1,26 @@
+import * as z from 'zod/mini';
+import { defineTask } from '../../base/ledger/task';
+
+const count = z.number();
+export const hourSchema = z.object({
+  at: z.number(),
+  sent: count,
+  fallenBack: count,
+  failed: count,
+  retries: count,
+  rateLimits: count,
+  latencies: z.record(z.string(), count),
+  isCut: z.optional(z.boolean()),
+});
+
+/** Continues the count of messages with those created up to `to`. `hours` has the later ones, up to `until`. */
+export const figuresTask = defineTask(
+  z.object({
+    type: z.literal('count-messages'),
+    until: z.number(),
+    to: z.number(),
+    hours: z.array(hourSchema),
+    step: z.number(),
+    queuedAt: z.optional(z.number()),
+  }),
+);
