@@ -15,6 +15,8 @@ export async function openApprovedPages(
 ) {
   const story = await openStory({ ...options, world: worldWithHandbook(2) });
   const { confluence, clock } = story.sandbox;
+  // The backfill ends at once on an empty site. Later, it would take these approvals for an earlier version's.
+  await story.hours(1);
   const ids = [pageIdAt(0), pageIdAt(1)];
   for (let n = 0; n < 5; n += 1) confluence.attach(pageIdAt(1), `${n}.png`, BEN);
   await story.editPage(pageIdAt(1), BEN, { text: PICTURE });

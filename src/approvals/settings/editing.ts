@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { TaskQueue } from '../../base/ports';
+import type { Clock, TaskQueue } from '../../base/ports';
 import { type Answer, answered, type Fault, refused, refusedFor } from '../../base/shared/answer';
 import type { Administrator } from '../../base/shared/brand';
 import { type AccountId, type DefinitionId, toDefinitionId } from '../../base/shared/brand';
@@ -45,6 +45,7 @@ export type EditingDeps = DeliveryCheckDeps &
     confluence: Pick<Confluence, 'isConnected'>;
     vocabulary: Pick<Vocabulary, 'resolveDraft' | 'resolveDraftSpaces'>;
     queue: Pick<TaskQueue, 'push'>;
+    clock: Clock;
     fieldList: FieldList;
     dryRun: DryRunner;
     previewDelivery: PreviewDelivery;
