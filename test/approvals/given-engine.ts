@@ -164,7 +164,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       upkeep: upkeep(),
       marks: createMarks({ store, subjectIndex }),
       byIds: queries.byIds,
-      pending: queries.pending,
+      queue,
       clock,
       activeOf: async (ids) => new Map(ids.map((id) => [id, id !== BATON && !world.gone.includes(id)])),
       ownAccount: async () => BATON,

@@ -1,14 +1,20 @@
 import type * as z from 'zod/mini';
 import { runChainStep } from '../../base/ledger/chain';
 import { pagesOf } from '../../base/ledger/paging';
-import type { Store } from '../../base/ports';
+import type { Ports, Store } from '../../base/ports';
 import { inParallel } from '../../base/shared/parallel';
 import { isInSpace } from '../../site/subjects/core/spaces';
 import type { Approval } from '../core/model';
-import type { ApprovalServices } from '../services';
-import { approvalCodec, PENDING_LISTS } from '../store/store';
+import type { Baselines } from '../process/baselines';
+import { type ApprovalQueries, approvalCodec, PENDING_LISTS } from '../store/store';
 import { deletedProjectTask } from '../store/tasks';
+import type { SubjectChanges } from './subject-changes';
 
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
+  queries: Pick<ApprovalQueries, 'byIds'>;
+  changes: Pick<SubjectChanges, 'cancelAll'>;
+  baselines: Pick<Baselines, 'forget'>;
+};
 type Progress = z.output<typeof deletedProjectTask.schema>;
 type Portion = { readonly found: readonly Approval[]; readonly next?: Pick<Progress, 'list' | 'from'> };
 
@@ -17,10 +23,10 @@ const STEP = { rows: 200, found: 10 };
 const PAUSE_SECONDS = 10;
 
 /** Cancels the next few pending approvals of a deleted project. */
-export function followDeletedProject(services: ApprovalServices, progress: Progress): Promise<void> {
-  const { store, queries, changes, baselines } = services;
+export function followDeletedProject(deps: Deps, progress: Progress): Promise<void> {
+  const { store, queries, changes, baselines } = deps;
   const { project, projectId = project, queuedAt } = progress;
-  return runChainStep(services, { kind: 'deleted-project', id: projectId, queuedAt }, async () => {
+  return runChainStep(deps, { kind: 'deleted-project', id: projectId, queuedAt }, async () => {
     const { found, next } = await findPortion(store, progress);
     // The index lags, and a work item may have been moved just before the deletion.
     const stored = await queries.byIds(found.map(({ id }) => id));

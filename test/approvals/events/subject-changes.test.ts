@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Definition } from '../../../src/approvals/core/definition';
+import { followDeletedProject } from '../../../src/approvals/events/deleted-project';
+import { createApprovalQueries } from '../../../src/approvals/store/store';
+import { deletedProjectTask } from '../../../src/approvals/store/tasks';
 import { TransientError } from '../../../src/base/shared/errors';
 import type { KnownSubjectEvent } from '../../../src/site/subjects/core/model';
 import {
@@ -18,6 +21,7 @@ import {
   workItem,
 } from '../../support/builders';
 import { ADMIN, shelving } from '../../support/commands';
+import { NO_BASELINES } from '../../support/upkeep';
 import { type Engine, givenEngine } from '../given-engine';
 
 const SUBJECT = workItem();
@@ -265,11 +269,17 @@ describe('a subject deletion', () => {
   it('cancels the pending approvals of all work items if their project was deleted', async () => {
     const engine = givenEngine();
     const id = await engine.start(definition(), 'request-1');
+    const changes = engine.changes();
+    const deps = { ...engine, changes, queries: createApprovalQueries(engine.store), baselines: NO_BASELINES };
+    async function deleteProject(key: string): Promise<void> {
+      await changes.onProjectDeleted(key);
+      await followDeletedProject(deps, deletedProjectTask.schema.parse(engine.queue.tasks.at(-1)?.task));
+    }
 
-    await engine.changes().onProjectDeleted('OTHER');
+    await deleteProject('OTHER');
     expect((await engine.stateOf(id)).status).toBe('pending');
 
-    await engine.changes().onProjectDeleted(subjectState().subject.container);
+    await deleteProject(subjectState().subject.container);
     expect(await engine.stateOf(id)).toMatchObject({ status: 'cancelled', cancelled: 'subject-deleted' });
   });
 

@@ -81,5 +81,5 @@ it('finds a late update behind those of a disconnected workspace, without readin
   const { usage } = await measured(story.sandbox, () => story.settle(3));
 
   expect(story.stored('notification').filter(({ value }) => value.dueAt === WHEN_CONNECTED)).toHaveLength(400);
-  expect(usage.reads).toBeLessThan(300);
+  expect(usage.reads).toBeLessThan(130);
 });
