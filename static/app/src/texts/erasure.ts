@@ -7,6 +7,7 @@ export const erasureTexts = {
   notFound: 'Couldn’t search for the address',
   nothing: (address: string) =>
     `No approval or definition asks ${address}. If it belongs to an Atlassian account, closing that account erases it.`,
+  searching: (count: number) => `Searched about ${count.toLocaleString()} approvals so far. Keep this page open.`,
   question: (address: string) => `Erase ${address}?`,
   closed: (count: number) =>
     plural(count, '# closed approval keeps its outcome.', '# closed approvals keep their outcomes.'),

@@ -11,14 +11,18 @@ import { TextField } from '../../ui/text-field';
 
 type Uses = CallValue<'privacy/find-address'>;
 
+const APPROVALS_PER_CALL = 500;
+
 export function EraseAddress(): ReactElement {
   const [typed, setTyped] = useState('');
-  const search = useMutation({ mutationFn: findUses });
+  const [searched, setSearched] = useState(0);
+  const search = useMutation({ mutationFn: (address: string) => findUses(address, setSearched) });
   const uses = search.data?.ok ? search.data.value : undefined;
   const isUnused = uses !== undefined && !uses.isMatched && uses.open + uses.closed + uses.definitions.length === 0;
 
   function submit(event: FormEvent): void {
     event.preventDefault();
+    setSearched(0);
     search.mutate(typed);
   }
 
@@ -32,6 +36,7 @@ export function EraseAddress(): ReactElement {
           </Button>
         </div>
       </form>
+      {search.isPending && searched > 0 && <p role="status">{texts.searching(searched)}</p>}
       <Outcome change={search} what={texts.notFound} />
       {isUnused && <p role="status">{texts.nothing(uses.address)}</p>}
       {isUnused && <Remains stays={uses.stays} />}
@@ -77,9 +82,10 @@ function Remains({ stays: { definitions, spaces, approvals } }: Pick<Uses, 'stay
   );
 }
 
-async function findUses(address: string): Promise<Answer<Uses>> {
+async function findUses(address: string, onProgress: (searched: number) => void): Promise<Answer<Uses>> {
   let found = await ask('privacy/find-address', { address });
-  while (found.ok && found.value.cursor !== undefined) {
+  for (let calls = 1; found.ok && found.value.cursor !== undefined; calls += 1) {
+    onProgress(calls * APPROVALS_PER_CALL);
     const { value } = found;
     await new Promise((resolve) => setTimeout(resolve, value.pauseMs));
     const next = await ask('privacy/find-address', { address, cursor: value.cursor });
