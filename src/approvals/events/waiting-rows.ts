@@ -16,6 +16,7 @@ type Stage = 'events' | 'starts';
 type Turn = { readonly lane: string; readonly subject: SubjectKey };
 
 const MAX_CONCURRENT = 4;
+const REVIEWED_ROWS = 500;
 const REVIVED_PER_REVIEW = 100;
 const ALL = { entity: 'subject', index: 'by-key', prefix: WAITING_PREFIX } as const;
 /** The lane of changes by unknown people. It sorts before all hashes. */
@@ -80,18 +81,37 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
 
   /** Gives a turn to rows that have rested, or that an earlier version stored, and says what waits. */
   async function review(): Promise<Readonly<Record<Stage | 'revived', boolean>>> {
-    const awake: WaitingRow[] = [];
-    const withoutTurn = () => awake.filter(({ turn }) => !isSet(turn));
-    for await (const rows of pagesOf(store, ALL)) {
-      const all = rows.map(({ value }) => parseWaiting(value));
-      awake.push(...all.filter(({ data }) => (data.restsUntil ?? 0) <= clock.now()));
-      if (withoutTurn().length >= REVIVED_PER_REVIEW) break;
-    }
-    const revived = await inParallel(MAX_CONCURRENT, withoutTurn(), ({ data }) =>
-      change(data.subject, (waiting) => ({ ...waiting, restsUntil: undefined })),
+    const { rows, isCut } = await loadFirst(REVIEWED_ROWS);
+    const found = isCut ? [...rows, ...(await loadNextInTurn())] : rows;
+    const awake = found.filter(({ data }) => (data.restsUntil ?? 0) <= clock.now());
+    const withoutTurn = awake.filter(({ turn, data }) => !isSet(turn) || data.restsUntil !== undefined);
+    const subjects = new Map(withoutTurn.map(({ data }) => [subjectRef(data.subject), data.subject]));
+    const revived = await inParallel(MAX_CONCURRENT, [...subjects.values()].slice(0, REVIVED_PER_REVIEW), (subject) =>
+      change(subject, (waiting) => ({ ...waiting, restsUntil: undefined })),
     );
     const waitsFor = (stage: Stage) => awake.some(({ data }) => data[stage].length > 0);
     return { events: waitsFor('events'), starts: waitsFor('starts'), revived: revived.length > 0 };
+  }
+
+  async function loadFirst(most: number): Promise<{ rows: readonly WaitingRow[]; isCut: boolean }> {
+    const rows: WaitingRow[] = [];
+    for await (const page of pagesOf(store, ALL)) {
+      rows.push(...page.map(({ value }) => parseWaiting(value)));
+      if (rows.length >= most) return { rows, isCut: true };
+    }
+    return { rows, isCut: false };
+  }
+
+  /** The rows whose rest is over, and the first row of each stage. */
+  async function loadNextInTurn(): Promise<readonly WaitingRow[]> {
+    const query = (from: string, to: string, limit: number) =>
+      store.query({ entity: 'subject', index: 'by-turn', range: { from, to }, limit });
+    const pages = await Promise.all([
+      query('rest:', `rest:${clock.now()}${END}`, REVIVED_PER_REVIEW),
+      query('events:', `events:${END}`, 1),
+      query('starts:', `starts:${END}`, 1),
+    ]);
+    return pages.flatMap(({ rows }) => rows.map(({ value }) => parseWaiting(value)));
   }
 
   async function countStarts(most: number): Promise<number> {
@@ -111,9 +131,11 @@ export type WaitingRows = ReturnType<typeof createWaitingRows>;
 
 const stageOf = ({ events }: Waiting): Stage => (events.length > 0 ? 'events' : 'starts');
 
-function turnOf(waiting: Waiting): string | undefined {
+function turnOf(waiting: Waiting): string {
   const { lane = NO_PERSON, queuedAt, subject, restsUntil } = waiting;
-  return restsUntil === undefined ? `${stageOf(waiting)}:${lane}:${queuedAt}:${subjectRef(subject)}` : undefined;
+  return restsUntil === undefined
+    ? `${stageOf(waiting)}:${lane}:${queuedAt}:${subjectRef(subject)}`
+    : `rest:${restsUntil}`;
 }
 
 /** A row takes the turns of the person who caused its first start, or else its last event. */

@@ -10,7 +10,7 @@ const serial = z.optional(z.number());
 
 const row = z.object({
   version: z.number(),
-  /** The row's position in the index `by-turn`. A resting row has a stand-in, and earlier versions stored nothing. */
+  /** The row's position in the index `by-turn`. Earlier versions stored none. */
   turn: z.optional(z.string()),
   data: z.object({
     v: z.literal(1),

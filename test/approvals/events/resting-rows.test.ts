@@ -1,6 +1,7 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createWaitingRows } from '../../../src/approvals/events/waiting-rows';
 import { waitingRef } from '../../../src/approvals/store/waiting-row';
+import { toDefinitionId } from '../../../src/base/shared/brand';
 import { fakeClock } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
 
@@ -20,4 +21,21 @@ it.each([
   await rows.review();
 
   expect(await rows.inTurns('starts', 5)).toMatchObject([{ subject }]);
+});
+
+it('finds a rested row behind many that still rest, without reading them all', async () => {
+  const clock = fakeClock();
+  const store = createMemoryStore({ clock });
+  const rows = createWaitingRows({ store, clock });
+  const starts = [{ definition: toDefinitionId('def-1'), since: 0 }];
+  const rest = (id: string, ms: number) =>
+    rows.change({ kind: 'page', id }, (waiting) => ({ ...waiting, starts, restsUntil: clock.now() + ms }));
+  for (let id = 1_000; id < 2_000; id += 1) await rest(String(id), 60_000);
+  await rest('9', 0);
+  const query = vi.spyOn(store, 'query');
+
+  expect(await rows.review()).toEqual({ events: false, starts: true, revived: true });
+
+  expect(query).toHaveBeenCalledTimes(8);
+  expect(await rows.inTurns('starts', 5)).toMatchObject([{ subject: { id: '9' } }]);
 });
