@@ -1,4 +1,3 @@
-import { unitsOf } from '../sandbox/forge/kvs/rates';
 import type { Story } from '../test/support/story';
 
 export const minuteOf = (at: number): number => Math.floor(at / 60_000);
@@ -26,12 +25,11 @@ export function watchStore({ sandbox }: Story) {
     const at = minuteOf(sandbox.clock.now());
     const minute = seen.minutes.get(at) ?? { reads: 0, writes: 0 };
     seen.minutes.set(at, minute);
-    const { reads, readBytes, writes, writeBytes } = answer.usage;
-    if (reads > 0) {
-      minute.reads += unitsOf(readBytes);
-      seen.readUnits += unitsOf(readBytes);
+    if (answer.usage.reads > 0) {
+      minute.reads += answer.units;
+      seen.readUnits += answer.units;
     }
-    if (writes > 0) minute.writes += unitsOf(writeBytes);
+    if (answer.usage.writes > 0) minute.writes += answer.units;
     seen.busiest = Math.max(seen.busiest, minute.reads, minute.writes);
     if (answer.status === 429) seen.refused += 1;
     return answer;

@@ -43,6 +43,22 @@ describe('the rate limit', () => {
     expect(await outcome(kvs.get('small'))).toBe('429 RATE_LIMIT_EXCEEDED');
   });
 
+  it('charges for a missing key, but not for a call that it refuses', async () => {
+    const { store } = givenKvs({ rates: { ...NO_LIMITS, readUnitsPerMinute: 1 } });
+    const read = () => store.handle('installation-1', '/api/v1/get', { key: 'missing' });
+
+    expect(await read()).toMatchObject({ status: 404, units: 1 });
+    expect(await read()).toMatchObject({ status: 429, units: 0 });
+  });
+
+  it('charges for a write whose condition fails', async () => {
+    const { employees } = givenKvs({ rates: { ...NO_LIMITS, writeUnitsPerMinute: 2 } });
+    const create = () => outcome(employees.set('k', {}, { keyPolicy: 'FAIL_IF_EXISTS' }));
+    await create();
+
+    expect([await create(), await create()]).toEqual(['409 KEY_CONFLICT', '429 RATE_LIMIT_EXCEEDED']);
+  });
+
   it('allows 4,000 units a minute each for reads and writes', async () => {
     const { kvs, clock } = givenKvs();
     for (let second = 0; second < 4; second++) {

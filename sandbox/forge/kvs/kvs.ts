@@ -17,8 +17,9 @@ import { jsonBytes } from './values';
 import { createWriter } from './write';
 
 export type KvsUsage = { reads: number; writes: number; readBytes: number; writeBytes: number };
-/** `body`: undefined for an empty body. */
-export type KvsAnswer = { status: number; body?: unknown; usage: KvsUsage };
+/** `body`: undefined for an empty body. `units`: what the call took of the minute's limit. */
+export type KvsAnswer = { status: number; body?: unknown; usage: KvsUsage; units: number };
+type Outcome = Omit<KvsAnswer, 'units'>;
 
 export type Kvs = {
   /** `path`: for example `/api/v1/entity/set`. `body`: the parsed JSON from the SDK. */
@@ -74,28 +75,35 @@ export function createKvs({
       rows.reindex(space, JSON.stringify(schema.indexes), entries);
   });
 
-  function perform(call: KvsCall, name: string, operation: KvsOperation, body: unknown): KvsAnswer {
-    const bytes = jsonBytes(body);
-    const writeUnits = operation.kind === 'write' ? unitsOf(bytes) : 1;
-    limiter.admit(call, operation.kind, writeUnits, rateCode(name));
+  function perform(call: KvsCall, operation: KvsOperation, body: unknown, bytes: number): Outcome {
     rows.purge(call.now);
-
     const run = () => operation.run(call, body);
-    const success = operation.kind === 'write' ? rows.atomically(run) : run();
-    const usage = usageOf(operation, success, bytes);
-    limiter.charge(call, operation.kind, operation.kind === 'write' ? writeUnits : unitsOf(usage.readBytes));
-    return { status: success.status, ...(success.body !== undefined && { body: success.body }), usage };
-  }
-
-  function answer(call: KvsCall, name: string, operation: KvsOperation, body: unknown): KvsAnswer {
     try {
-      const injected = injectFault(faults, name, body);
-      if (injected !== undefined) return { ...injected, usage: refusedUsage(operation) };
-      return perform(call, name, operation, body);
+      const success = operation.kind === 'write' ? rows.atomically(run) : run();
+      const usage = usageOf(operation, success, bytes);
+      return { status: success.status, ...(success.body !== undefined && { body: success.body }), usage };
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       return refuse(operation, error);
     }
+  }
+
+  /** Every call that the rate limit admits is charged, even if its key is missing or its condition fails. */
+  function answer(call: KvsCall, name: string, operation: KvsOperation, body: unknown): KvsAnswer {
+    const bytes = jsonBytes(body);
+    const isWrite = operation.kind === 'write';
+    try {
+      const injected = injectFault(faults, name, body);
+      if (injected !== undefined) return { ...injected, usage: refusedUsage(operation), units: 0 };
+      limiter.admit(call, operation.kind, isWrite ? unitsOf(bytes) : 1, rateCode(name));
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      return { ...refuse(operation, error), units: 0 };
+    }
+    const outcome = perform(call, operation, body, bytes);
+    const units = unitsOf(isWrite ? bytes : outcome.usage.readBytes);
+    limiter.charge(call, operation.kind, units);
+    return { ...outcome, units };
   }
 
   function handlerFor(keySpaces: KeySpaces): Kvs['handle'] {
@@ -141,7 +149,7 @@ function refusedUsage({ kind }: KvsOperation): KvsUsage {
   return { reads: kind === 'read' ? 1 : 0, writes: kind === 'write' ? 1 : 0, readBytes: 0, writeBytes: 0 };
 }
 
-function refuse(operation: KvsOperation, { status, code, message }: Refusal): KvsAnswer {
+function refuse(operation: KvsOperation, { status, code, message }: Refusal): Outcome {
   const usage = refusedUsage(operation);
   if (code === 'KEY_NOT_FOUND') usage.readBytes = EMPTY_READ_BYTES;
   return { status, body: { code, message }, usage };
