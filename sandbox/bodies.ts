@@ -151,7 +151,7 @@ export const bodies = {
   'confluence/edit': z.strictObject({ id: name, text: z.string(), by: name.optional() }),
   'confluence/delete-version': z.strictObject({ id: name, version: z.number().int().min(1) }),
   'confluence/copy': z.strictObject({ id: name, by: name.optional() }),
-  'confluence/byline': z.strictObject({ id: name, by: name.optional() }),
+  'confluence/byline': z.strictObject({ id: name, by: name.optional(), isRefresh: z.boolean().optional() }),
   'confluence/export': z.strictObject({
     id: name,
     exportType: z.enum(EXPORT_TYPES).default('pdf'),

@@ -99,7 +99,7 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
     'confluence/edit': ({ id, text, by = admin() }) => sandbox.confluence.edit(id, text, by),
     'confluence/delete-version': ({ id, version }) => sandbox.confluence.deleteVersion(id, version),
     'confluence/copy': ({ id, by = admin() }) => ({ id: sandbox.confluence.copy(id, by) }),
-    'confluence/byline': ({ id, by = admin() }) => sandbox.byline(id, by),
+    'confluence/byline': ({ id, by = admin(), isRefresh }) => sandbox.byline(id, by, { isRefresh }),
     'confluence/export': ({ by = admin(), ...request }) => sandbox.exportMacro({ ...request, accountId: by }),
     'confluence/archive': ({ id, archived, by = admin() }) => sandbox.confluence.archive(id, archived, by),
     'confluence/attach': ({ id, name, by = admin() }) => sandbox.confluence.attach(id, name, by),

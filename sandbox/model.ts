@@ -34,6 +34,8 @@ export type SandboxOptions = {
   app?: AppModule;
   /** YAML to use instead of manifest.yml. */
   manifest?: string;
+  /** How many processes take turns to run each function. With `Infinity`, none is used twice. Default: 1. */
+  processes?: number;
   turnstile?: Turnstile;
   indexLagMs?: number;
   /** As in `forge install --license`. Default: active. */
@@ -63,8 +65,8 @@ export type Sandbox = Pick<
   automate(call: AutomationCall): Promise<AutomationResult>;
   /** The status that Jira shows this person beside the app's collapsed issue context. */
   issueStatus(key: string, accountId: string): Promise<{ label: string; type?: string } | undefined>;
-  /** What this person sees in a page's byline. Empty if the manifest's texts apply. */
-  byline(id: string, accountId: string): Promise<BylineText>;
+  /** What this person sees in a page's byline. Empty if the manifest's texts apply. A refresh isn't counted as a view. */
+  byline(id: string, accountId: string, view?: { isRefresh?: boolean }): Promise<BylineText>;
   /** The ADF that stands for Baton's macro when this person exports the page. */
   exportMacro(request: MacroExport): Promise<unknown>;
   /** Runs all due work, including the work it causes. */

@@ -44,6 +44,7 @@ export type PartsDeps = {
   env: Readonly<Record<string, string>>;
   origin(): string;
   app?: AppModule;
+  processes?: number;
   turnstile?: Turnstile;
   indexLagMs?: number;
   license?: License;

@@ -229,9 +229,9 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
       const item = parts.jira.workItem(key, [accountId]);
       return item?.readers.includes(accountId) ? parts.host.issueStatus(item, accountId) : undefined;
     },
-    async byline(id, accountId) {
+    async byline(id, accountId, view) {
       const page = parts.confluence.page(id, [accountId]);
-      return page?.readers.includes(accountId) ? parts.host.byline(page, accountId) : {};
+      return page?.readers.includes(accountId) ? parts.host.byline(page, accountId, view?.isRefresh) : {};
     },
     async exportMacro(request) {
       const page = parts.confluence.page(request.id);
@@ -314,11 +314,15 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
   return sandbox;
 }
 
-type DefaultedOptions = Pick<PartsDeps, 'manifest' | 'env' | 'log' | 'app' | 'turnstile' | 'indexLagMs' | 'license'>;
+type DefaultedOptions = Pick<
+  PartsDeps,
+  'manifest' | 'env' | 'log' | 'app' | 'turnstile' | 'indexLagMs' | 'license' | 'processes'
+>;
 
 function withDefaults(options: SandboxOptions): DefaultedOptions {
-  const { manifest, env = {}, log, app, turnstile, indexLagMs, license } = options;
+  const { manifest, env = {}, log, app, turnstile, indexLagMs, license, processes } = options;
   return {
+    processes,
     license,
     manifest: manifest === undefined ? readManifest() : parseManifest(manifest),
     env,

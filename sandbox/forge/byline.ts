@@ -12,7 +12,7 @@ type Page = { id: string; kind?: string; spaceId: string; properties: Readonly<R
 
 /** What Confluence shows in a page's byline. If the module names a content property, its function doesn't run. */
 export function createByline({ manifest, functions }: { manifest: Manifest; functions: Functions }) {
-  return async ({ id, kind, spaceId, properties }: Page, accountId: string): Promise<BylineText> => {
+  return async ({ id, kind, spaceId, properties }: Page, accountId: string, isRefresh = false): Promise<BylineText> => {
     const module = manifest.ui.find(({ type }) => type === 'confluence:contentBylineItem');
     if (module?.contentPropertyKey !== undefined) return answer.parse(properties[module.contentPropertyKey] ?? {});
     if (module?.dynamicProperties === undefined) return {};
@@ -24,6 +24,8 @@ export function createByline({ manifest, functions }: { manifest: Manifest; func
       limitMs: LIMIT_MS,
       accountId,
       changesNothing: true,
+      // Unlike Confluence, the sandbox's page asks again after every change, which would look like a crowd.
+      hasOwnProcess: isRefresh,
     });
     return result.outcome === 'returned' ? answer.parse(result.value) : {};
   };

@@ -4,6 +4,7 @@ import type { RunningInvocation } from './gate';
 import { outsideInvocation, type Scope, withScope } from './globals';
 import type { FunctionModule, Manifest } from './manifest';
 import type { Meter } from './meter';
+import { createProcesses } from './processes';
 import { LOAD_TIME_RUNTIME, toRuntime } from './runtime';
 import { contextAri, installationOf, type Site } from './site';
 
@@ -13,6 +14,8 @@ export type AppModule = Readonly<Record<string, unknown>>;
 export type FunctionCall = {
   /** For a function that the sandbox's page calls after each change, so that it doesn't report another. */
   changesNothing?: boolean;
+  /** Runs in a process that no other invocation uses. */
+  hasOwnProcess?: boolean;
   module: { type: string; key: string };
   function: string;
   body: unknown;
@@ -40,6 +43,7 @@ type Deps = {
   meter: Meter;
   env: NodeJS.ProcessEnv;
   app: AppModule | undefined;
+  processes?: number;
   connect: Connect;
   nextId(): string;
   log(line: string): void;
@@ -59,6 +63,7 @@ export function createFunctions(deps: Deps): Functions {
   const { manifest, site, clock, meter } = deps;
   const files = new Map<string, Promise<AppModule>>();
   const active = new Set<RunningInvocation>();
+  const nextProcess = createProcesses(deps.processes);
   let aborted = false;
 
   function find(key: string): FunctionModule {
@@ -91,7 +96,8 @@ export function createFunctions(deps: Deps): Functions {
     if (aborted) running.end('died');
     const timer = setTimeout(() => running.end('timed-out'), call.limitMs);
 
-    const scope = toScope(deps, call, running);
+    const memory = call.hasOwnProcess ? new Map() : nextProcess(call.function);
+    const scope = { ...toScope(deps, call, running), memory };
     const returned = withScope(scope, () => settle(handler, call, contextOf(site, call)));
     const result = await Promise.race([returned, interrupted]);
     clearTimeout(timer);
@@ -183,7 +189,7 @@ function contextOf(site: Site, { accountId, product }: FunctionCall): object {
   return { installContext: contextAri(site, product), ...principal, installation: installationOf(site) };
 }
 
-function toScope({ site, manifest, clock, env, connect }: Deps, call: FunctionCall, running: RunningInvocation): Scope {
+function toScope({ site, manifest, clock, env, connect }: Deps, call: FunctionCall, running: RunningInvocation) {
   const runtime = toRuntime(site, manifest, {
     invocationId: running.id,
     functionKey: call.function,
@@ -199,7 +205,15 @@ function loadScope({ env, clock }: Deps): Scope {
   const refuse = async () => {
     throw new Error('The app must not use the network or timers while it is loading.');
   };
-  return { runtime: LOAD_TIME_RUNTIME, env, now: () => clock.now(), wait: refuse, fetch: refuse, forgeFetch: refuse };
+  return {
+    runtime: LOAD_TIME_RUNTIME,
+    env,
+    memory: new Map(),
+    now: () => clock.now(),
+    wait: refuse,
+    fetch: refuse,
+    forgeFetch: refuse,
+  };
 }
 
 /** Passes a value through JSON, as Forge does with bodies and results. */

@@ -1,10 +1,12 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { scheduler } from 'node:timers/promises';
+import type { ProcessMemory } from './processes';
 
 /** The values of Forge's runtime globals during an invocation or while the app is loading. */
 export type Scope = {
   runtime: object;
   env: NodeJS.ProcessEnv;
+  memory: ProcessMemory;
   now(): number;
   wait(ms: number): Promise<void>;
   fetch: typeof fetch;
@@ -15,6 +17,9 @@ type Installed = { scopes: AsyncLocalStorage<Scope | undefined>; fetch: typeof f
 
 /** Stored on `globalThis`, so that a second copy of this module doesn't wrap the globals again. */
 const INSTALLED = Symbol.for('sandbox.forge.globals');
+
+/** The one global that the app keeps between invocations. Each emulated process has its own. */
+const APP_GLOBAL = Symbol.for('baton.counts');
 
 /** Must run before any @forge package is loaded, because they capture `fetch`. */
 const { scopes, fetch: realFetch } = installOnce();
@@ -49,6 +54,10 @@ function install(): Installed {
       return await scope.forgeFetch(target, path, init);
     },
   });
+  define(globalThis, APP_GLOBAL, {
+    get: () => scopes.getStore()?.memory.get(APP_GLOBAL),
+    set: (value: unknown) => scopes.getStore()?.memory.set(APP_GLOBAL, value),
+  });
   define(globalThis, 'fetch', {
     writable: true,
     value: (...args: Parameters<typeof fetch>) => (scopes.getStore()?.fetch ?? fetch)(...args),
@@ -67,7 +76,7 @@ function install(): Installed {
   return { scopes, fetch };
 }
 
-function define(target: object, name: string, descriptor: PropertyDescriptor): void {
+function define(target: object, name: PropertyKey, descriptor: PropertyDescriptor): void {
   Object.defineProperty(target, name, { configurable: true, ...descriptor });
 }
 

@@ -48,6 +48,7 @@ export type HostDeps = {
   /** The base URL of web triggers. */
   origin(): string;
   app?: AppModule;
+  processes?: number;
   turnstile?: Turnstile;
   /** Called when work may be due. */
   wake(): void;
@@ -119,6 +120,7 @@ export function createHost(deps: HostDeps): Host {
     meter,
     env: { ...process.env, ...deps.env },
     app: deps.app,
+    processes: deps.processes,
     connect: (invocation) => ({
       wait(ms) {
         broken.beforeWait(ms);

@@ -198,3 +198,5 @@ export const approvals = {
   needingMail: async (services) => (await import('./definition/usage')).definitionsNeedingMail(await own(services)),
   unmatchedNames: async (services) => (await import('./definition/usage')).unmatchedNames(await own(services)),
 } satisfies Engine;
+
+export const deferredSignOffs = async () => [(await import('./macro/view')).DEFERRED];

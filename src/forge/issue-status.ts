@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { describeError } from '../base/shared/errors';
 import { parseOrThrow } from '../base/shared/parse';
 import { readerIn } from './context';
+import { admitView } from './crowd';
 import { openInvocation } from './invocation';
 
 const id = z.pipe(z.union([z.string(), z.number()]), z.transform(String));
@@ -16,7 +17,9 @@ export async function approvalStatus(payload: unknown, runtime?: unknown) {
   const { app, log } = openInvocation();
   try {
     const { issue } = parseOrThrow(request, payload, 'work item').extension;
-    const value = await app.statusOf({ kind: 'work-item', id: issue.id }, readerIn(runtime));
+    const subject = { kind: 'work-item', id: issue.id } as const;
+    if (!admitView('status', subject)) return {};
+    const value = await app.statusOf(subject, readerIn(runtime));
     return value === undefined ? {} : { status: { type: 'lozenge', value } };
   } catch (error) {
     log.error('status-failed', describeError(error));
@@ -31,7 +34,9 @@ export async function approvalStatus(payload: unknown, runtime?: unknown) {
 export async function bylineTitle(payload: unknown, runtime?: unknown): Promise<{ title?: string; tooltip?: string }> {
   const { app, log } = openInvocation();
   try {
-    return await app.bylineOf(parseOrThrow(bylineRequest, payload, 'page').extension.content.id, readerIn(runtime));
+    const { content } = parseOrThrow(bylineRequest, payload, 'page').extension;
+    if (!admitView('status', { kind: 'page', id: content.id })) return {};
+    return await app.bylineOf(content.id, readerIn(runtime));
   } catch (error) {
     log.error('status-failed', describeError(error));
     return {};

@@ -1,9 +1,12 @@
 import * as z from 'zod/mini';
 import type { App } from '../app';
+import { deferredSignOffs } from '../approvals/module';
 import { answered } from '../base/shared/answer';
 import { toAccountId } from '../base/shared/brand';
 import { asRecord } from '../base/shared/parse';
+import type { Viewer } from '../site/subjects/viewer';
 import { ANONYMOUS, content, isUnlicensed, placeOfContent, productId, space } from './context';
+import { admitView } from './crowd';
 import { openInvocation } from './invocation';
 
 const lenient = <T>(schema: z.ZodMiniType<T>) => z.catch(z.optional(schema), undefined);
@@ -11,6 +14,12 @@ const extension = z.object({ content: lenient(content), space });
 
 /** Atlassian documents `content` at the top level of an export's context, but PDF exports have it in `extension`. */
 const macroContext = z.object({ ...extension.shape, extension: lenient(extension), contentId: lenient(productId) });
+
+const macroInput = z.object({
+  isSelected: lenient(z.boolean()),
+  pageVersion: lenient(z.int()),
+  deferredAt: lenient(z.number()),
+});
 
 function placeIn(context: unknown) {
   const { extension, contentId, ...top } = macroContext.parse(asRecord(context));
@@ -25,10 +34,30 @@ export function isMacroOfVisitor(context: unknown): boolean {
   return asRecord(extension).type === 'macro' && (accountId === ANONYMOUS || isUnlicensed(accountType));
 }
 
+/**
+ * Runs a load or a poll of the macro, unless it has to give way to a crowd. That answer says nothing about the page. It
+ * has no version, so the macro stops polling and listening.
+ */
+export async function loadUnlessCrowded(place: Viewer['place'], payload: unknown, load: () => Promise<unknown>) {
+  if (place.kind !== 'page') return load();
+  const { isSelected, pageVersion } = macroInput.parse(asRecord(payload));
+  const isAdmitted = admitView('macro', place);
+  if (!isAdmitted && !isSelected)
+    return answered({ view: { signOffs: await deferredSignOffs(), pageVersion, deferredAt: Date.now(), names: {} } });
+  const answer = await load();
+  // A poll that finds a change reads the records twice, so it counts twice.
+  if (asRecord(asRecord(answer).value).hasChanged) admitView('macro', place);
+  return answer;
+}
+
 /** Answers an anonymous or unlicensed visitor. The answer omits the version that the macro would poll with. */
-export async function answerVisitor(app: App, context: unknown) {
-  const view = await (await app.macro()).forVisitor(placeIn(context));
-  return answered({ view: { ...view, names: {} } });
+export async function answerVisitor(app: App, context: unknown, payload: unknown) {
+  const shown = placeIn(context);
+  const { deferredAt } = macroInput.parse(asRecord(payload));
+  return loadUnlessCrowded(shown.place, payload, async () => {
+    const view = await (await app.macro()).forVisitor({ ...shown, deferredAt });
+    return answered({ view: { ...view, names: {} } });
+  });
 }
 
 /**

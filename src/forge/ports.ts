@@ -9,12 +9,12 @@ import { createForgeStore } from './store';
  */
 export function createForgePorts(correlation: string = randomUUID()): Ports {
   const host = onDemand(async () => (await import('./platform')).host);
-  return {
+  const ports: Ports = {
     correlation,
     clock: { now: () => Date.now() },
     wait,
     ids: { next: (prefix) => `${prefix}-${randomUUID()}` },
-    store: createForgeStore(wait),
+    store: createForgeStore(wait, () => noteStoreLimit(ports)),
     queue: { push: host.push, pushAll: host.pushAll },
     http: (url, init) => fetch(url, init),
     jira: onDemand(async () => (await import('./product')).createForgeProduct('requestJira', correlation)),
@@ -28,6 +28,18 @@ export function createForgePorts(correlation: string = randomUUID()): Ports {
     webTriggerUrl: host.webTriggerUrl,
     globalPagePath: host.globalPagePath,
   };
+  return ports;
+}
+
+/**
+ * Leaves a sample for Health, at most one a minute from each process. Reads and writes have separate limits, so this
+ * works while reads are refused. It doesn't wait between attempts, because Slack may be waiting for an answer.
+ */
+async function noteStoreLimit(ports: Ports): Promise<void> {
+  const { countInMinute } = await import('./process-counts');
+  if (countInMinute('store limit') > 1) return;
+  const { saveHealthSample } = await import('../base/ledger/samples');
+  await saveHealthSample({ ...ports, store: createForgeStore(async () => {}) }, { storeLimitAt: ports.clock.now() });
 }
 
 /** Writes one JSON object per line to the console, with the invocation's correlation id. */

@@ -17,7 +17,7 @@ import { asRecord, parseOrThrow } from '../base/shared/parse';
 import { tryAfterPauseText } from '../base/shared/pause';
 import { ANONYMOUS, content, isUnlicensed, placeOfContent, productId, space } from './context';
 import { type Invocation, openInvocation } from './invocation';
-import { answerVisitor, isMacroOfVisitor } from './macro';
+import { answerVisitor, isMacroOfVisitor, loadUnlessCrowded } from './macro';
 import { needsConsent } from './product';
 
 /** Identity comes from the platform's context, never from the payload. */
@@ -90,16 +90,22 @@ const createResolver =
     return makeResolver(found === undefined ? {} : { [name]: answering(found) })(request, runtime);
   };
 
-const memberResolver = createResolver(async (app, name) => (await app.resolvers()).user(name), toViewer);
+const MACRO_CALL = 'approvals/sign-offs';
+
+const memberResolver = createResolver<ReturnType<typeof toViewer>>(async (app, name) => {
+  const call = await (await app.resolvers()).user(name);
+  if (call === undefined || name !== MACRO_CALL) return call;
+  return (reader, payload) => loadUnlessCrowded(reader.place, payload, () => call(reader, payload));
+}, toViewer);
 const visitorResolver = createResolver<unknown>(
-  async (app) => (context) => answerVisitor(app, context),
+  async (app) => (context, payload) => answerVisitor(app, context, payload),
   (context) => context,
 );
 
 /** Guests and anonymous readers can load the macro. `toViewer` refuses all their other calls. */
 export const userResolver: Resolver = (request, runtime) => {
   const context = { ...request.context, accountId: runtime?.principal?.accountId };
-  const isVisit = request.call.functionKey === 'approvals/sign-offs' && isMacroOfVisitor(context);
+  const isVisit = request.call.functionKey === MACRO_CALL && isMacroOfVisitor(context);
   return (isVisit ? visitorResolver : memberResolver)(request, runtime);
 };
 

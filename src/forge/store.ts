@@ -26,8 +26,9 @@ const RETRY_DELAYS_MS = [200, 600];
 /** Runs a store call and converts its errors to Baton's error types. */
 type Guard = <T>(call: () => Promise<T>) => Promise<T>;
 
-export function createForgeStore(wait: Wait): Store {
-  const guarded = createGuard(wait);
+/** `onRateLimit` runs when a call has been refused for the store's rate, and its retries have been too. */
+export function createForgeStore(wait: Wait, onRateLimit?: () => Promise<void>): Store {
+  const guarded = createGuard(wait, onRateLimit);
   return {
     getEntity: (entity, key) => guarded(() => kvs.entity(entity).get(key)),
     getSecret: (key) => guarded(() => kvs.getSecret(key)),
@@ -152,7 +153,7 @@ async function listPlain(guarded: Guard, prefix: string, cursor: string | undefi
 
 /** A rate-limited call has no effect, so any call can be retried. */
 const createGuard =
-  (wait: Wait): Guard =>
+  (wait: Wait, onRateLimit?: () => Promise<void>): Guard =>
   async (call) => {
     for (const waitMs of RETRY_DELAYS_MS) {
       try {
@@ -162,12 +163,17 @@ const createGuard =
       }
       await wait(waitMs);
     }
-    try {
-      return await call();
-    } catch (error) {
-      throw toFault(error);
-    }
+    return lastAttempt(call, onRateLimit);
   };
+
+async function lastAttempt<T>(call: () => Promise<T>, onRateLimit?: () => Promise<void>): Promise<T> {
+  try {
+    return await call();
+  } catch (error) {
+    if (statusOf(error) === 429) await onRateLimit?.();
+    throw toFault(error);
+  }
+}
 
 /** 429 and 5xx are transient. Any other error is a bug in Baton. */
 function toFault(error: unknown): Error {

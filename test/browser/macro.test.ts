@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { MACRO_LINE } from '../../sandbox/confluence/macro';
+import { openMacro } from '../support/sign-offs';
 import { PEOPLE, RETURN_POLICY, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { addressOf, dialogOn, pageForEach, press } from './page';
@@ -73,3 +74,21 @@ it.each(SCREENS.filter(({ name }) => name === 'sign-offs'))(
     await page.getByText('You’re reading version 1. The current version is 2.').waitFor();
   },
 );
+
+it('offers Show approval in a crowd, and loads the approval when it is selected', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.start('Policy page', { place });
+  for (const by of ['ben', 'cleo'] as const) await story.decide(by, 'approve', { place });
+  await story.settle(10);
+  await sandbox.travel(60_000 - (sandbox.clock.now() % 60_000));
+  for (let nth = 0; nth < 30; nth += 1) await openMacro(story, 'cleo');
+
+  await page.goto(addressOf('sign-offs', sandbox, 'dev', { contentId: place.id }));
+  await page.getByText('Many people are reading this page.').waitFor();
+  expect(await seriousFaults(page)).toEqual([]);
+  await press(page, 'Show approval');
+
+  await page.getByText('Version 1 is approved').waitFor();
+  await page.locator('main:focus').waitFor();
+});

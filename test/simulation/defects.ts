@@ -29,6 +29,7 @@ function through(handler: Handler, tamper: Tamper): Handler {
     const scope: Scope = {
       runtime: Reflect.get(globalThis, '__forge_runtime__'),
       env: process.env,
+      memory: new Map(),
       now: () => outer(() => Date.now()),
       wait: (ms) => outer(() => scheduler.wait(ms)),
       async fetch(...about) {

@@ -140,6 +140,8 @@ export async function openStage({
   const quota = createQuotaTrouble(seed, exhaustsQuota);
   const slackTrouble = createSlackTrouble(seed, stressesMessages);
   const options: SandboxOptions = {
+    // The promises look at a subject again and again while the clock stands still, which would look like a crowd.
+    processes: Number.POSITIVE_INFINITY,
     seed,
     startAt: START + quota.startOffsetMs,
     clock: 'manual',

@@ -3,7 +3,16 @@ import { accountId } from '../../sandbox/world/world';
 import type { Answer, SignOff, SignOffsView, WatchResponse } from '../../src/app/contract';
 import { accepted, RETURN_POLICY, type Story } from './story';
 
-type Options = { id?: string; pageVersion?: number; version?: string; accountType?: AccountType; type?: string };
+type Options = {
+  id?: string;
+  pageVersion?: number;
+  version?: string;
+  accountType?: AccountType;
+  type?: string;
+  isSelected?: boolean;
+  deferredAt?: number;
+  listens?: boolean;
+};
 
 /** Loads or polls the macro as Forge would, and returns the answer with its REST points. `by` is a first name. */
 export async function openMacro({ sandbox }: Story, by: string, options: Options = {}) {

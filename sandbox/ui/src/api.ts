@@ -169,7 +169,10 @@ export const usePages = () =>
   useQuery({ queryKey: ['confluence'], queryFn: () => call('/sandbox/confluence', z.array(page)) });
 const byline = z.object({ title: z.string().optional(), tooltip: z.string().optional() });
 export const useByline = (id: string, by: string) =>
-  useQuery({ queryKey: ['confluence', id, by], queryFn: () => call('/sandbox/confluence/byline', byline, { id, by }) });
+  useQuery({
+    queryKey: ['confluence', id, by],
+    queryFn: () => call('/sandbox/confluence/byline', byline, { id, by, isRefresh: true }),
+  });
 export const useMail = () => useQuery({ queryKey: ['mail'], queryFn: () => call('/mail', z.array(mail)) });
 /** The email that Jira and Confluence send on their own. */
 export const useProductMail = () =>

@@ -24,8 +24,14 @@ export const UNREADABLE = statement(
 export const outsidePages = ({ kind }: Viewer['place']): SignOff =>
   kind === 'blog-post' ? statement('Not approved', NO_BLOG_POSTS) : UNREADABLE;
 
-/** `pageVersion` is the version on screen, which doesn't change with later edits. Defaults to the current version. */
-const input = z.extend(watchInput, { pageVersion: z.optional(z.int().check(z.positive())) });
+const input = z.extend(watchInput, {
+  /** The version on screen, which doesn't change with later edits. Defaults to the current version. */
+  pageVersion: z.optional(z.int().check(z.positive())),
+  /** The reader has asked for this load, so it doesn't give way to a crowd. */
+  isSelected: z.optional(z.boolean()),
+  /** From the first answer that gave way. */
+  deferredAt: z.optional(z.number()),
+});
 
 type View = SignOffsView & { names: Readonly<Record<string, string>> };
 
@@ -49,7 +55,7 @@ export function createSignOffCalls(services: ApprovalServices) {
     'approvals/sign-offs': call({
       access: 'user',
       input,
-      async run({ pageVersion, ...asked }, viewer): Promise<Answer<WatchResponse<View>>> {
+      async run({ pageVersion, deferredAt, ...asked }, viewer): Promise<Answer<WatchResponse<View>>> {
         const { place, space, accountId } = viewer;
         if (place.kind !== 'page') return answered({ view: { signOffs: [outsidePages(place)], names: {} } });
         const watched = await watch.subject<SignOffsView>(viewer, asked, {
@@ -60,6 +66,7 @@ export function createSignOffCalls(services: ApprovalServices) {
               reader: 'viewer',
               space,
               version: pageVersion,
+              deferredAt,
               viewer: accountId,
             });
             if (read === undefined) return { view: { signOffs: [UNREADABLE] } };

@@ -46,4 +46,6 @@ export type SignOffsView = {
   signOffs: readonly SignOff[];
   /** The version of the page that the view is about. */
   pageVersion?: number;
+  /** Set if Baton didn't load the approvals, because a crowd is reading the page. */
+  deferredAt?: number;
 };

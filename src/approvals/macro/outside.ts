@@ -10,7 +10,7 @@ import { createReadSignOffs, statesOf } from './read';
 import { currentAmong, NO_APPROVAL, statement, toUncheckedSignOffs } from './view';
 
 /** Where the macro is, according to the platform. Confluence shows a macro only to people who can open its page. */
-type MacroPlace = Pick<Viewer, 'place' | 'space'> & { readonly version?: number };
+type MacroPlace = Pick<Viewer, 'place' | 'space'> & { readonly version?: number; readonly deferredAt?: number };
 
 type ExportRequest = MacroPlace & {
   /** Undefined for a guest or an anonymous reader. */
@@ -30,7 +30,7 @@ export function createOutsideSignOffs(services: ApprovalServices) {
   const readSignOffs = createReadSignOffs(services);
 
   async function signOffsAt(
-    { place, space, version }: MacroPlace,
+    { place, space, version, deferredAt }: MacroPlace,
     how: { readonly hidesPeople: boolean; readonly isVersionKnown: boolean; readonly exporter?: AccountId },
   ): Promise<readonly SignOff[]> {
     if (place.kind !== 'page') return [outsidePages(place)];
@@ -39,7 +39,7 @@ export function createOutsideSignOffs(services: ApprovalServices) {
     if (!how.isVersionKnown) return toUncheckedSignOffs(all, { at: clock.now(), hidesPeople: how.hidesPeople });
     // Anyone on the internet can load a public page, and must not use up the points that approvers need.
     if (how.hidesPeople && (await quota.lowUntil()) !== undefined) return [UNCHECKED];
-    const read = await readSignOffs({ ...how, page: place, space, version, reader: 'app' });
+    const read = await readSignOffs({ ...how, page: place, space, version, deferredAt, reader: 'app' });
     return read?.view.signOffs ?? [UNREADABLE];
   }
 

@@ -15,6 +15,7 @@ import type { SignOffsView } from './contract';
 import {
   approvedAmong,
   currentAmong,
+  EDITED_SINCE_OPENED,
   type SignOffReader,
   toEarlierSignOffs,
   toSignOffs,
@@ -33,6 +34,8 @@ type SignOffRequest = {
   readonly space?: Viewer['space'];
   /** The version on the reader's screen. Defaults to the current version. */
   readonly version?: number;
+  /** When the macro first gave way to a crowd. The text on screen is at least that old. */
+  readonly deferredAt?: number;
   readonly viewer?: AccountId;
   /** The person who exports the page. They get their own time zone, but no buttons. */
   readonly exporter?: AccountId;
@@ -131,6 +134,8 @@ export function createReadSignOffs(deps: SignOffDeps) {
     }
     const { number, createdAt } = latest.version;
     const stored = await deps.checkVersions(loaded, { version: number, versionAt: Date.parse(createdAt) });
+    if (showsUnknownVersion(request, latest))
+      return { view: { signOffs: [EDITED_SINCE_OPENED] }, container: latest.spaceKey, stored };
     const pageVersion = Math.min(request.version ?? latest.version.number, latest.version.number);
     const read = pageVersion < latest.version.number ? readEarlier : readCurrent;
     const compiled =
@@ -146,6 +151,10 @@ export function createReadSignOffs(deps: SignOffDeps) {
     );
   };
 }
+
+/** Forge may not say which version is on screen. A late load can assume the current one only if there was no edit. */
+const showsUnknownVersion = ({ version, deferredAt }: SignOffRequest, latest: ConfluencePage): boolean =>
+  version === undefined && deferredAt !== undefined && Date.parse(latest.version.createdAt) > deferredAt;
 
 export const statesOf = (stored: readonly StoredApproval[]): readonly Approval[] => stored.map(({ state }) => state);
 

@@ -36,6 +36,17 @@ export const statement = (headline: string, note?: string): SignOff => ({
 
 export const NO_APPROVAL = statement('No approval yet');
 
+/** Pages of earlier versions show this. Newer ones replace it with a button. */
+export const DEFERRED = statement(
+  'Many people are reading this page',
+  'To see whether it’s approved, reload the page in a minute.',
+);
+
+export const EDITED_SINCE_OPENED = statement(
+  'This page was edited after you opened it',
+  'Reload the page to see whether it’s approved.',
+);
+
 /** Each line's deciding approval, plus any other open approvals in that line. */
 export function currentAmong(all: readonly Approval[]): readonly Approval[] {
   const deciding = decidingApprovalsPerLine(all, AS_RECORDED).map(({ approval }) => approval);

@@ -12,7 +12,12 @@ const jiraWrite = z.object({
   weight: z.number(),
   setback: z.optional(z.enum(['rate-limit', 'failure'])),
 });
-const healthSample = z.object({ jiraWrites: z.optional(z.array(jiraWrite)), apiRepeats: z.optional(z.number()) });
+const healthSample = z.object({
+  jiraWrites: z.optional(z.array(jiraWrite)),
+  apiRepeats: z.optional(z.number()),
+  /** When Forge's store refused a call for its rate. */
+  storeLimitAt: z.optional(z.number()),
+});
 
 export type JiraWrite = z.output<typeof jiraWrite>;
 /** Counts for Health that can't be derived from stored notifications. */

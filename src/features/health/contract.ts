@@ -30,7 +30,7 @@ export type ProductHealth = {
 export type Counts = { sent: number; fallenBack: number; failed: number; retries: number; rateLimits: number };
 
 /**
- * All fields except `apiRepeats` describe writes to Jira. The times are Jira's response times for a sample of writes.
+ * The first four fields describe writes to Jira. The times are Jira's response times for a sample of writes.
  */
 export type CallsView = {
   /** Includes the writes that hit a rate limit. */
@@ -40,6 +40,8 @@ export type CallsView = {
   p90Ms?: number;
   /** Requests to the web API whose idempotency key had been used before. */
   apiRepeats: number;
+  /** The minutes in which Forge's store refused calls for its rate. Omitted if there were none. */
+  storeLimitMinutes?: number;
 };
 
 export type PeriodView = {

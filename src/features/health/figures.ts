@@ -25,6 +25,7 @@ type Counted = { readonly hours: readonly Hour[]; readonly next?: Instant };
 
 const callHour = z.extend(z.pick(hourSchema, { at: true, retries: true, rateLimits: true, latencies: true }), {
   apiRepeats: z.number(),
+  storeLimitMinutes: z.optional(z.number()),
 });
 type Week = { hours: readonly Hour[]; calls: readonly CallHour[] };
 const figures = defineDocument<Week & { v: 1; until: Instant }>({

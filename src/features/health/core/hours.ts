@@ -1,6 +1,6 @@
 import type { HealthSample } from '../../../base/ledger/samples';
 import type { Instant } from '../../../base/shared/brand';
-import { HOUR_MS, hourOf } from '../../../base/shared/durations';
+import { HOUR_MS, hourOf, MINUTE_MS } from '../../../base/shared/durations';
 import { mergeHistograms, percentile } from '../../../base/shared/histogram';
 import { IN_SHADOW } from '../../../messaging/core/delivery';
 import type { Notification } from '../../../messaging/core/model';
@@ -11,8 +11,11 @@ const GROWTH = 1.2;
 
 /** Figures for the messages created in one hour. `latencies` holds the number of messages in each latency bucket. */
 export type Hour = Counts & { at: Instant; latencies: Record<string, number>; isCut?: boolean };
-/** Figures for the writes to Jira and the repeated requests to the web API in one hour. */
-export type CallHour = Pick<Hour, 'at' | 'retries' | 'rateLimits' | 'latencies'> & { apiRepeats: number };
+/** Figures for the writes to Jira, the repeated requests to the web API, and the store's limit in one hour. */
+export type CallHour = Pick<Hour, 'at' | 'retries' | 'rateLimits' | 'latencies'> & {
+  apiRepeats: number;
+  storeLimitMinutes?: number;
+};
 export type CountedRow = Pick<Notification, 'kind' | 'createdAt' | 'progress' | 'cause' | 'retries' | 'rateLimits'> & {
   readonly sent?: { readonly at: Instant };
 };
@@ -73,12 +76,14 @@ function toHour(at: Instant, rows: readonly CountedRow[]): Hour {
 
 export function toCallHour(at: Instant, samples: readonly HealthSample[]): CallHour {
   const writes = samples.flatMap(({ jiraWrites = [] }) => jiraWrites);
+  const refusalTimes = samples.flatMap(({ storeLimitAt }) => storeLimitAt ?? []);
   return {
     at,
     retries: writes.filter(({ setback }) => setback !== undefined).length,
     rateLimits: writes.filter(({ setback }) => setback === 'rate-limit').length,
     latencies: mergeHistograms(writes.map(({ ms, weight }) => ({ [bucketOf(ms)]: weight }))),
     apiRepeats: sum(samples, ({ apiRepeats = 0 }) => apiRepeats),
+    storeLimitMinutes: new Set(refusalTimes.map((time) => Math.floor(time / MINUTE_MS))).size,
   };
 }
 
@@ -88,6 +93,7 @@ const toCallsView = (hours: readonly CallHour[]): CallsView => ({
   medianMs: percentileMs(hours, 0.5),
   p90Ms: percentileMs(hours, 0.9),
   apiRepeats: sum(hours, ({ apiRepeats }) => apiRepeats),
+  storeLimitMinutes: sum(hours, ({ storeLimitMinutes = 0 }) => storeLimitMinutes) || undefined,
 });
 
 const totalOf = (hours: readonly Hour[]): Counts => ({

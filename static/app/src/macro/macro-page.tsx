@@ -1,4 +1,4 @@
-import type { ComponentType, ReactElement, ReactNode } from 'react';
+import type { ComponentType, MouseEvent, ReactElement, ReactNode } from 'react';
 import type { SignOff, SignOffText } from '../../../../src/app/contract';
 import type { ModuleContext } from '../api';
 import { announce } from '../api';
@@ -6,11 +6,13 @@ import type { AppliedChange } from '../approval/change';
 import { openDialog } from '../dialog/open-dialog';
 import { usePeople } from '../people/people';
 import { HeldNote } from '../polling/held-note';
-import { reloadWatched, useWatched, type Views } from '../polling/watch';
+import { AFTER_ACTION_MS } from '../polling/schedule';
+import { pollWatched, reloadWatched, useWatched, type Views } from '../polling/watch';
 import { approvalTexts } from '../texts/approval';
 import { macroTexts as texts } from '../texts/macro';
 import { Answered } from '../ui/feedback';
 import { PauseNotice } from '../ui/pause-notice';
+import { PlainButton } from '../ui/plain-button';
 import { Status } from '../ui/status';
 import styles from './macro.module.css';
 import { SignOffCard } from './sign-off-card';
@@ -19,10 +21,28 @@ const CALL = 'approvals/sign-offs';
 
 type Content = ModuleContext['content'];
 
+/** Calls this soon after a click never give way to a crowd. That covers the polls that follow an action. */
+const SELECTED_MS = Math.max(...AFTER_ACTION_MS) + 5_000;
+
+let selectedUntil = 0;
+let firstDeferredAt: number | undefined;
+
+function noteSelection(): void {
+  selectedUntil = performance.now() + SELECTED_MS;
+}
+
+function inputFor(content: Content, shown: Views[typeof CALL] | undefined): object {
+  const isSelected = performance.now() < selectedUntil;
+  // The text on screen reflects later edits only in a live doc.
+  if (content.isLive) return { isSelected };
+  firstDeferredAt ??= shown?.deferredAt;
+  return { isSelected, pageVersion: shown?.pageVersion ?? content.version, deferredAt: firstDeferredAt };
+}
+
 /** The sign-off macro. It makes no calls in the editor, where the text on screen is a draft that Baton can't read. */
 export function macroPageOf({ content }: ModuleContext): ComponentType {
   return () => (
-    <main className={styles.macro}>
+    <main className={styles.macro} tabIndex={-1} onClickCapture={noteSelection}>
       <h1 className="visually-hidden">{texts.title}</h1>
       {content.isEditing && !content.isLive ? <Draft /> : <Published content={content} />}
     </main>
@@ -39,18 +59,18 @@ const Draft = (): ReactElement => (
 );
 
 function Published({ content }: { content: Content }): ReactElement {
-  const macro = useWatched(CALL, {
-    // The text on screen reflects later edits only in a live doc.
-    inputOf: (shown) => ({ pageVersion: content.isLive ? undefined : (shown?.pageVersion ?? content.version) }),
-    pollsOnlyWithVersion: true,
-  });
+  const macro = useWatched(CALL, { inputOf: (shown) => inputFor(content, shown), pollsOnlyWithVersion: true });
   return (
     <>
       <PauseNotice />
       <Answered query={macro} what={texts.loading}>
         {({ view, heldUntil }) => (
           <>
-            <SignOffs view={view} content={content} />
+            {view.deferredAt === undefined ? (
+              <SignOffs view={view} content={content} />
+            ) : (
+              <Deferred isLoading={macro.isFetching} />
+            )}
             <HeldNote until={heldUntil} refresh={reload} />
           </>
         )}
@@ -59,7 +79,27 @@ function Published({ content }: { content: Content }): ReactElement {
   );
 }
 
-const reload = (): void => void reloadWatched(CALL);
+const Deferred = ({ isLoading }: { isLoading: boolean }): ReactElement => (
+  <section className={`card ${styles.card}`}>
+    <header>
+      <p className="secondary">{texts.deferred.note}</p>
+      <PlainButton isBusy={isLoading} onClick={showApproval}>
+        {texts.deferred.show}
+      </PlainButton>
+    </header>
+  </section>
+);
+
+function showApproval({ currentTarget }: MouseEvent): void {
+  // The button is about to disappear, and would take the focus with it.
+  currentTarget.closest('main')?.focus();
+  void pollWatched(CALL);
+}
+
+function reload(): void {
+  noteSelection();
+  void reloadWatched(CALL);
+}
 
 function finish(change: AppliedChange | undefined): void {
   if (change) announce(approvalTexts.done[change.type](change.approval));

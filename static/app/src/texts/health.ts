@@ -246,6 +246,9 @@ export const healthTexts = {
       `${plural(retries, '# retry', '# retries')} and ${plural(waits, '# wait', '# waits')} for a rate limit.`,
   },
 
+  storeLimit: (minutes: number): string =>
+    `In the last 24 hours, Baton was at Atlassian’s limit for storage calls for ${plural(minutes, '# minute', '# minutes')}. Some clicks may have failed.`,
+
   calls: {
     title: 'Jira and the web API',
     lead: 'Baton writes assignees, values for searches, comments, and actions to Jira. It counts every retry, and times about one write in 20.',

@@ -13,5 +13,9 @@ export const macroTexts = {
     headline: 'Drafts aren’t approved',
     note: 'The published page shows here whether its text is approved, and by whom.',
   },
+  deferred: {
+    note: 'Many people are reading this page. Baton checks whether it’s approved when you ask.',
+    show: 'Show approval',
+  },
   liveDoc: 'This is a live doc. Baton checked its last saved version, which may lack the newest edits.',
 };

@@ -163,6 +163,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
         {verdict.tone === 'bad' && (isPending || failure !== undefined) && (
           <p className="secondary">{texts.incomplete}</p>
         )}
+        <StoreLimit minutes={answerOf(figures)?.day.calls.storeLimitMinutes} />
         <SwitchedOff />
         <Corrected />
         {unfinished && (
@@ -181,6 +182,9 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
     </>
   );
 }
+
+const StoreLimit = ({ minutes }: { minutes?: number }): ReactElement | null =>
+  minutes === undefined ? null : <p className="secondary">{healthTexts.storeLimit(minutes)}</p>;
 
 const Details = ({ figures }: { figures?: FiguresView }): ReactElement => (
   <div className={`field ${styles.stack}`}>
