@@ -19,6 +19,7 @@ import { countMorning } from './morning';
 import { countNotifications } from './notifications';
 import { countPages } from './pages';
 import { countPortal } from './portal';
+import { countReaders } from './readers';
 import { record } from './recording';
 import { countAssignment, countBurst } from './routing';
 import { raceRules } from './rules';
@@ -61,6 +62,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   share: [countBulkLabel],
   clicks: [countClicks, raceDecide],
   crowd: [countHundred, countThousand],
+  readers: [countReaders],
   morning: [countMorning],
   idle: [countIdle],
   approved: [countApprovedPages],
