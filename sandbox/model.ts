@@ -75,6 +75,8 @@ export type Sandbox = Pick<
   travel(ms: number): Promise<void>;
   /** Runs one due job, chosen by the seed. Returns false if nothing is due. */
   step(): Promise<boolean>;
+  /** Runs a scheduled trigger out of turn. */
+  runSchedule(key: string): Promise<void>;
   state(): SandboxState;
   invocations(): readonly Invocation[];
   /** Deactivates an account. The app's next personal data report for that account gets the status "closed". */

@@ -258,6 +258,7 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
       await run?.();
       return run !== undefined;
     },
+    runSchedule: (key) => parts.host.schedules.runNow(key),
     state: () => stateOf(parts, { clock, faults }),
     invocations: () => parts.host.meter.all(),
     closeAccount(accountId) {

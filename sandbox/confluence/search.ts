@@ -78,11 +78,10 @@ export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexe
     query.get('includeArchivedSpaces') === 'true' || !store.spaces.get(spaceId)?.isArchived;
 
   function findPages(call: RestCall, matches: (page: Searchable) => boolean): object[] {
-    const properties = store.properties.all();
     const direction = call.query.get('cql')?.endsWith(' ASC') ? 1 : -1;
     return store.pages
       .all()
-      .filter((page) => page.status === 'current' && matches(toSearchable(page, properties)))
+      .filter((page) => page.status === 'current' && matches(toSearchable(page, store.propertiesOf(page.id))))
       .filter((page) => isSearched(call, page.spaceId) && isVisible(store, call.actor, page))
       .sort((a, b) => direction * (a.created - b.created))
       .map((page) => toResult(page, call.query.get('expand')?.split(',') ?? []));

@@ -102,9 +102,9 @@ export function createConfluenceStore({ documents, clock }: { documents: Documen
     nextId,
     labelOf,
     ancestorsOf,
-    commentsOf: (pageId: string) => comments.all().filter((comment) => comment.pageId === pageId),
+    commentsOf: (pageId: string) => comments.where('pageId', pageId),
     /** Properties of a page or comment. */
-    propertiesOf: (ownerId: string) => properties.all().filter((property) => property.ownerId === ownerId),
+    propertiesOf: (ownerId: string) => properties.where('ownerId', ownerId),
     /** Oldest first, including the current version. */
     versionsOf(page: PageRecord): PastVersion[] {
       const { title, body, version } = page;

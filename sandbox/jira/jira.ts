@@ -76,6 +76,8 @@ export type JiraTwin = Twin &
     /** `among` limits `readers` to these accounts, which is much faster on a large site. */
     workItem(idOrKey: string, among?: readonly string[]): WorkItemView | undefined;
     workItems(): WorkItemView[];
+    /** Adds a copy of a work item as if it had always been there, without an event or a history. */
+    copyUnseen(id: string, assignee?: string): Record<'original' | 'copy', WorkItemRecord>;
     appProperty(key: string): unknown;
     /** People, groups, and projects as they are now. */
     directory(): Directory;
@@ -217,6 +219,7 @@ export function createJiraTwin({
       const item = store.find(idOrKey);
       return item === undefined ? undefined : toView(item, among);
     },
+    copyUnseen: store.copyUnseen,
     workItems: () => store.items().map((item) => toView(item)),
     appProperty: (key) => store.appProperties.get(key),
     directory: () => ({

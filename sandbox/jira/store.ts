@@ -77,6 +77,11 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     return `${project.key}-${lastNumber}`;
   }
 
+  /** The next free ID and key. */
+  function nextIdentity(project: ProjectRecord): { id: string; key: string } {
+    return { id: String(20_000 + documents.next('jira:work-item')), key: nextKey(project) };
+  }
+
   return {
     find,
     findProject,
@@ -105,11 +110,17 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
       items.delete(item.id);
       ids.delete(item.key);
     },
-    /** The next free ID and key. */
-    nextIdentity(project: ProjectRecord): { id: string; key: string } {
-      return { id: String(20_000 + documents.next('jira:work-item')), key: nextKey(project) };
-    },
+    nextIdentity,
     nextKey,
+    copyUnseen(id: string, assignee?: string) {
+      const original = find(id);
+      const project = original && findProject(original.projectId);
+      if (!original || !project) throw new Error(`there is no work item ${id}`);
+      const copy = { ...original, ...nextIdentity(project), assignee: assignee ?? original.assignee, comments: [] };
+      items.put(copy.id, copy);
+      ids.put(copy.key, copy.id);
+      return { original, copy };
+    },
     comment: (id: string) => comments.get(id),
     commentsOf: (item: WorkItemRecord) => item.comments.flatMap((id) => comments.get(id) ?? []),
     putComment(comment: CommentRecord): void {
@@ -123,7 +134,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
       return stored;
     },
     histories: () => histories.all(),
-    historyOf: (item: WorkItemRecord) => histories.all().filter(({ itemId }) => itemId === item.id),
+    historyOf: (item: WorkItemRecord) => histories.where('itemId', item.id),
     planEdit(edit: Omit<PlannedEdit, 'id'>): void {
       const id = String(documents.next('jira:planned-edit'));
       planned.put(id, { ...edit, id });

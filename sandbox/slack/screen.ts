@@ -17,10 +17,10 @@ export function openScreen(store: SlackStore, app: App, { team, user }: { team: 
   const person = store.person(workspace, user);
   if (person === undefined) throw new Error(`workspace ${team} has no user ${user}`);
 
-  const own = store.messages(team);
   const messagesIn = (channel: Channel) =>
-    (channel.team === team ? own : store.messages(channel.team))
-      .filter((message) => message.channel === channel.id && canSee(user, channel, message))
+    store
+      .messagesIn(channel.team, channel.id)
+      .filter((message) => canSee(user, channel, message))
       .sort((one, other) => Number(one.ts) - Number(other.ts));
   const isShared = (channel: Channel) => channel.team !== team && person.home.teamId === team;
   const channels = store.allChannels().filter(({ members }) => members.includes(user));

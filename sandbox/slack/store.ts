@@ -135,6 +135,7 @@ export function createStore(documents: Documents, clock: SandboxClock) {
     message: (team: string, channel: string, ts: string) => messagesOf(team).get(`${channel}/${ts}`),
     putMessage: (message: SlackMessage) => messagesOf(message.team).put(`${message.channel}/${message.ts}`, message),
     messages: (team: string) => messagesOf(team).all(),
+    messagesIn: (team: string, channel: string) => messagesOf(team).where('channel', channel),
     allChannels: () => channels.all(),
     byToken: (token: string) => workspaces.all().find(({ app }) => app.installed !== false && app.token === token),
   };

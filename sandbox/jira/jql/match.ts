@@ -49,7 +49,8 @@ export function createQueries(site: JiraSite) {
       throw malformed(`The operator '${operator}' takes EMPTY or NULL only.`);
     }
     const isEmpty: Test = (item) => withEmpty && term.values(item).length === 0;
-    const isMatch: Test = (item) => isEmpty(item) || term.values(item).some((value) => expected.includes(value));
+    const wanted = new Set(expected);
+    const isMatch: Test = (item) => isEmpty(item) || term.values(item).some((value) => wanted.has(value));
 
     switch (operator) {
       case '=':
