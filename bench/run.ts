@@ -6,6 +6,7 @@ import { countClicks } from './clicks';
 import { raceColdScreens } from './cold-screens';
 import { raceCold } from './cold-start';
 import { countPermissionLists } from './confluence';
+import { countDailyCheck } from './daily-check';
 import { raceDecide } from './decide';
 import { countRealEdits } from './edits';
 import { countExistingPages } from './existing';
@@ -58,6 +59,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   hour: [countSite],
   bulk: [countBulkEdit],
   large: [() => countLargeSite(size)],
+  check: [() => countDailyCheck(size)],
   paging: [countLongLists],
   share: [countBulkLabel],
   clicks: [countClicks, raceDecide],

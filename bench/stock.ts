@@ -32,7 +32,7 @@ export async function simulateAssignedWork(
   const load = desk.load('ana');
   await story.hours(25);
   const day = await pointsOf(story, () => story.hours(24));
-  const compareNow = await pointsOf(story, () => story.admin('reconciliation/start').then(() => story.settle(5)));
+  const compareNow = await pointsOf(story, () => story.admin('reconciliation/start').then(() => story.settle(7)));
   await sandbox.close();
   return { turningOn, savingAgain, day, compareNow, load };
 }

@@ -132,6 +132,7 @@ export async function openCompany({ definitions: count, items, scale = 1, quota 
 
   return {
     scale,
+    staff,
     groups,
     routedSpaces,
     unroutedSpaces: keys.slice(routedSpaces.length),

@@ -1,10 +1,12 @@
 import { FORGE_RATES } from '../../sandbox/forge/kvs/rates';
 import { HOUR_MS, MINUTE_MS } from '../../src/base/shared/durations';
-import { atMost, counted, type Line, type Section } from '../budget';
+import { accepted } from '../../test/support/story';
+import { atMost, counted, holds, type Line, type Section } from '../budget';
 import { minuteOf } from '../load';
 import { printTable, round } from '../table';
 import { sum } from '../usage';
 import { openCompany, SIZE } from './company';
+import { countOpen, createModels, fillOpenWork, wantedOpen } from './open-work';
 import { awaitHour, PROMPT_MS, planHour, type Scene, secondsUntilSeen, WORK_ITEMS } from './plan';
 import { SEEN_WITHIN_SECONDS } from './report';
 import { createTimeline, type Timeline } from './timeline';
@@ -33,8 +35,13 @@ export async function countLargeSite(size = '10000'): Promise<readonly Section[]
   const company = await openCompany({ definitions: 10 * scale, items: WORK_ITEMS, scale, quota });
   const { sandbox } = company;
   // Routing first takes over the work that is already assigned.
-  await sandbox.travel(2 * HOUR_MS);
+  await sandbox.travel(10 * MINUTE_MS);
+  const models = await createModels(company);
   const backlog = await awaitHour(company, PERIOD);
+  // The copies come last, because they slow down each of the sandbox's searches.
+  await fillOpenWork(company, models);
+  await sandbox.travel(HOUR_MS - (sandbox.clock.now() % HOUR_MS));
+  const open = countOpen(company);
 
   const from = sandbox.clock.now() + PERIOD.fromMs;
   const timeline = createTimeline(sandbox);
@@ -48,9 +55,22 @@ export async function countLargeSite(size = '10000'): Promise<readonly Section[]
     );
   };
   const scene = planHour({ company, timeline: { ...timeline, after } }, backlog, PERIOD);
+  after(PERIOD.fromMs, 'background', async () => {
+    await sandbox.runSchedule('hourly');
+    await sandbox.runSchedule('daily');
+    // On a large site, the daily job would begin its check only after the ten minutes.
+    accepted(await company.story.admin('reconciliation/start'));
+  });
   await timeline.play(PERIOD.fromMs + PERIOD.forMs - 1);
 
   const lines = [...outcomesOf(scene, failures), ...loadOf(scene, from)];
+  // The store may have no units left in the last minute.
+  sandbox.clock.advance(MINUTE_MS);
+  const checked = accepted(await company.story.admin('reconciliation/get')).check?.checked ?? 0;
+  lines.push(
+    holds('open assignments', open, `at least ${wantedOpen(company)}`, open >= wantedOpen(company)),
+    holds('of those, compared with Jira so far', checked, 'some', checked > 0),
+  );
   await sandbox.close();
   return [{ title: `The busiest ten minutes of ${people} people, with a quota of ${quota.limit} points`, lines }];
 }
