@@ -11,6 +11,7 @@ function bulkOf(task: RoutingTask): BulkKind | undefined {
   switch (task.type) {
     case 'reconcile':
     case 'refresh-routing':
+    case 'refresh-schedules':
     case 'search-moved':
       return 'routine';
     case 'search-space':
@@ -18,6 +19,9 @@ function bulkOf(task: RoutingTask): BulkKind | undefined {
     case 'review-assignments':
       if (task.page !== undefined) return 'routine';
       return task.isBulk ? 'one-off' : undefined;
+    case 'review-lane':
+      if (task.lane === 'check') return 'routine';
+      return task.lane === 'bulk' ? 'one-off' : undefined;
     case 'route':
     case 'review-routing':
       return undefined;
@@ -34,10 +38,8 @@ export const handleTasks = ({
   answers,
 }: AssignmentServices): readonly TaskHandler[] => [
   routingTask.handledBy(async (task) => {
-    if (task.type === 'reconcile') {
-      await workspaceMaintenance.repairMessages();
-      await changes.refreshAll();
-    }
+    if (task.type === 'refresh-schedules') return changes.refreshAll(task.pools);
+    if (task.type === 'reconcile') await workspaceMaintenance.repairMessages();
     if (task.type === 'route' && task.clicked !== undefined) await answers.expectRedraw(rowOf(task.clicked));
     await upkeep.run(task);
     if (task.type !== 'review-routing' || task.scope.person === undefined) return;

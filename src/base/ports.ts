@@ -59,6 +59,7 @@ type LeaseDocumentName =
   | 'space-definitions'
   | `replacement:${string}`
   | `address:${string}`
+  | `review:${string}`
   | `outage:${'slack' | 'mail' | 'webhooks'}`;
 
 /** Where a document is stored (`ledger/define-document.ts`). */

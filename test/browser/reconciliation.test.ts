@@ -26,7 +26,7 @@ it('starts a comparison with Jira by keyboard, and lists the restored property',
   await page.getByText('No differences since').waitFor();
 
   await activate(page, 'Compare now');
-  await page.getByText('Counting open assignments').waitFor();
+  await page.getByText('Comparing open assignments').waitFor();
   await story.settle(2);
 
   await page.getByRole('row', { name: /The values for JQL were changed 1 .* SHOP-3/ }).waitFor();

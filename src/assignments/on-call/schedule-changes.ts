@@ -54,10 +54,10 @@ export type ScheduleChanges = {
   reportAbsence(poolId: string, absence: { who: AccountId; by: AccountId; until?: Instant }): Promise<void>;
   /** Triggers a review after the pool has changed. */
   refresh(poolId: string): Promise<void>;
-  /** Refreshes all pools of a person whose absences have changed. */
+  /** Refreshes these pools of a person whose absences have changed. */
   refreshFor(person: string): Promise<void>;
   /** Refreshes all pools, which also restores Slack user groups that were edited by hand. */
-  refreshAll(): Promise<void>;
+  refreshAll(poolIds: readonly string[]): Promise<void>;
 };
 
 /** People without working hours get office hours. The schedule's holidays count for everyone. */
@@ -177,8 +177,8 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
       await handle(poolId, { type: 'report-absence', ...absence });
     },
     refresh,
-    async refreshAll() {
-      for (const { id } of await pools.all()) await refresh(id);
+    async refreshAll(poolIds) {
+      for (const id of poolIds) await refresh(id);
     },
     async refreshFor(person) {
       for (const { id, members } of await pools.all()) {

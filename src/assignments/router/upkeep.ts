@@ -4,48 +4,51 @@ import type { Ports } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { describeError, PermanentError } from '../../base/shared/errors';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Pools } from '../definition/pools';
 import type { Tables } from '../definition/tables';
+import { finishEarlierPage } from '../events/reconcile/earlier-check';
 import { createProgress } from '../events/reconcile/progress';
-import { createSearch, findMovedOffers, type SpaceSearchDeps } from '../events/reconcile/search';
-import { type AssignmentQueries, OPEN_LISTS, type ReviewScope } from '../store/store';
-import { type RoutingTask, routingTask } from '../store/tasks';
+import { createSearch, findMovedOffers, findStalledSearches, type SpaceSearchDeps } from '../events/reconcile/search';
+import { type ListToRead, openListsOf, REVIEW_PAGE, readPage } from '../store/list-reader';
+import type { AssignmentQueries, ReviewScope } from '../store/store';
+import { type LaneName, type RoutingTask, routingTask } from '../store/tasks';
+import { countUnreadable, createLongReviews, REVIEW_TRIES } from './long-reviews';
 import { queueRelays } from './relays';
 import type { Router } from './router';
-import { type LeadDeps, poolsAffectedByAbsence, workFor, workForPools } from './waking';
+import { type LeadDeps, poolsAffectedByAbsence, poolsToWake, withPartnerPools } from './waking';
 
 type Deps = SpaceSearchDeps &
   LeadDeps &
   Pick<Ports, 'queue' | 'log'> & {
     pools: Pick<Pools, 'all' | 'listed' | 'refresh'>;
     tables: Pick<Tables, 'space' | 'spaces' | 'version' | 'refresh'>;
-    queries: Pick<AssignmentQueries, 'idsIn' | 'restingIn' | 'byIds' | 'heldBy'>;
+    queries: Pick<AssignmentQueries, 'idsIn' | 'restingIn' | 'heldBy'>;
     router: Router;
     jira: Pick<Jira, 'project'>;
   };
 type TaskOf<Type extends RoutingTask['type']> = Extract<RoutingTask, { type: Type }>;
 
 export type RoutingUpkeep = {
-  run(task: RoutingTask): Promise<void>;
-  /** Finds changes whose event was lost, and waiting work whose wake-up was lost. */
+  run(task: Exclude<RoutingTask, { type: 'refresh-schedules' }>): Promise<void>;
+  /** Finds changes whose event was lost, waiting work whose wake-up was lost, and reviews whose task was lost. */
   hourly(): Promise<void>;
   /** Looks up groups and spaces again, and compares each open assignment with Jira. */
   daily(): Promise<void>;
 };
 
-const PAGE = 100;
-/** The pause between two pages, so that long lists don't delay people who are waiting. */
+const SCHEDULES_PER_TASK = 5;
+/** The pause between two tasks, so that long lists don't delay people who are waiting. */
 const PAUSE_SECONDS = 10;
-const REVIEW_TRIES = 10;
 /** A review within this time of turning on a space also imports the work that is already assigned there. */
 const JUST_TURNED_ON_MS = 30 * 60_000;
 
 /** The background work of routing. */
 export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
-  const { clock, queue, log, pools, tables, queries, router } = deps;
+  const { store, clock, queue, log, pools, tables, queries, router } = deps;
   const [searchPage, progress] = [createSearch(deps), createProgress(deps)];
+  const longReviews = createLongReviews(deps);
 
   const pushPaced = (tasks: readonly RoutingTask[], firstSeconds = 0): Promise<void> =>
     queue.pushAll(
@@ -61,10 +64,17 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     if (space?.isOn && clock.now() - space.since < JUST_TURNED_ON_MS) {
       await pushPaced([{ type: 'search-space', space: space.id, what: 'assigned' }]);
     }
-    // The first page has the most urgent offers. Neither it nor turning routing off waits for the site's share.
-    const pages = reviewsOf([...new Set(await idsIn(scope))], reads);
-    await pushPaced(pages.map((page, n) => (space?.isOn && n > 0 ? { ...page, isBulk: true } : page)));
+    const lists = (await listsIn(scope)).map((list) => ({ ...list, reads }));
+    // Turning routing off doesn't wait for the site's share.
+    await reviewLists(space?.isOn ? 'bulk' : 'prompt', lists);
     if (scope.person !== undefined) await reviewUnrouted(toAccountId(scope.person));
+  }
+
+  /** The first page has the most urgent work, so it waits neither for the lane nor for the site's share. */
+  async function reviewLists(lane: LaneName, lists: readonly ListToRead[]): Promise<void> {
+    const { ids, reads, rest } = await readPage(store, lists);
+    if (ids.length > 0) await pushPaced(reviewsOf(ids, reads));
+    await longReviews.add(lane, rest);
   }
 
   /**
@@ -82,59 +92,48 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   }
 
   /** For a person or a pool, includes the work that may be waiting for them. */
-  async function idsIn(scope: ReviewScope): Promise<readonly string[]> {
+  async function listsIn(scope: ReviewScope): Promise<readonly ListToRead[]> {
     const { person, pool } = scope;
-    if (person !== undefined) return idsAround(toAccountId(person));
-    const own = await openIn(scope);
-    return pool === undefined ? own : [...own, ...(await workForPools(deps, [pool]))];
+    if (person !== undefined) return listsAround(toAccountId(person));
+    if (pool === undefined) return openListsOf(scope);
+    const partners = (await withPartnerPools(deps, [pool])).filter((id) => id !== pool);
+    return [...openListsOf(scope), ...partners.flatMap(unplacedListsOf)];
   }
 
-  const openIn = async (scope: ReviewScope): Promise<readonly string[]> =>
-    (await inParallel(1, OPEN_LISTS, (list) => queries.idsIn(list, scope))).flat();
-
-  async function idsAround(person: AccountId): Promise<readonly string[]> {
-    const led = await inParallel(1, await poolsAffectedByAbsence(deps, person), (pool) => openIn({ pool }));
+  async function listsAround(person: AccountId): Promise<readonly ListToRead[]> {
+    const led = await poolsAffectedByAbsence(deps, person);
+    const others = (await poolsToWake(deps, new Set([person]))).filter((pool) => !led.includes(pool));
     return [
-      ...(await queries.idsIn('offered', { person })),
-      ...(await queries.idsIn('open', { person })),
-      ...(await workFor(deps, new Set([person]))),
-      ...led.flat(),
+      { name: 'offered', scope: { person } },
+      { name: 'open', scope: { person } },
+      ...others.flatMap(unplacedListsOf),
+      ...led.flatMap((pool) => openListsOf({ pool })),
     ];
   }
 
   async function reviewPage(task: TaskOf<'review-assignments'>): Promise<void> {
     const ids = [...(await router.run(task))];
-    const page = task.page && { ...task.page, unreadable: task.page.unreadable + (await unreadableIn(task, ids)) };
-    if (ids.length === 0) return page && progress.finish(page, page.unreadable);
+    const reviewed = task.ids.filter((id) => !ids.includes(id));
+    const page = task.page && {
+      ...task.page,
+      unreadable: task.page.unreadable + (await countUnreadable(store, reviewed)),
+    };
+    if (ids.length === 0) return page && finishEarlierPage(store, page);
     const tries = task.tries + 1;
     if (tries === REVIEW_TRIES) return log.error('review-given-up', { assignments: ids.length });
     await pushPaced([{ ...task, ids, tries, page }], tries * INDEX_LAG_SECONDS);
   }
 
-  async function unreadableIn({ ids }: TaskOf<'review-assignments'>, left: readonly string[]): Promise<number> {
-    const reviewed = await queries.byIds(ids.filter((id) => !left.includes(id)));
-    return reviewed.filter(({ state }) => state.postponed !== undefined && !state.postponed.isForShare).length;
-  }
-
-  /** Compares each open assignment with Jira, and searches for work items that have none. */
+  /** Compares each open assignment with Jira, searches for work items that have none, and looks at each schedule. */
   async function reconcile({ startedAt }: TaskOf<'reconcile'>): Promise<void> {
     const spaces = await routedSpaces();
-    const pages = inChunks(PAGE, [...new Set((await inParallel(1, spaces, (space) => idsIn({ space }))).flat())]);
-    const since = await progress.begin(
-      startedAt,
-      pages.map(({ length }) => length),
+    const poolIds = (await pools.listed()).map(({ id }) => id);
+    await progress.begin(startedAt, spaces);
+    await pushPaced(
+      inChunks(SCHEDULES_PER_TASK, poolIds).map((some) => ({ type: 'refresh-schedules', pools: [...some] })),
     );
     await pushPaced([...searchesOf(spaces, 'changed'), ...searchesOf(spaces, 'missed')]);
-    await pushPaced(
-      pages.map((ids, index) => ({
-        type: 'review-assignments',
-        ids: [...ids],
-        reads: true,
-        since,
-        tries: 0,
-        page: { startedAt, index, unreadable: 0 },
-      })),
-    );
+    await longReviews.start('check');
   }
 
   async function search(task: TaskOf<'search-space'>): Promise<void> {
@@ -185,6 +184,8 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
           return review(task);
         case 'review-assignments':
           return reviewPage(task);
+        case 'review-lane':
+          return longReviews.step(task);
         case 'reconcile':
           return reconcile(task);
         case 'search-space':
@@ -197,12 +198,16 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     },
 
     async hourly() {
-      const spaces = await routedSpaces();
-      const waiting = spaces.length === 0 ? [] : await queries.idsIn('waiting', {});
-      const hasOffers = spaces.length > 0 && (await queries.idsIn('offered', {})).length > 0;
-      await pushPaced(searchesOf(spaces, 'changed'));
+      const all = await tables.spaces();
+      if (all.length === 0) return;
+      const busyLanes = await longReviews.resume();
+      const routed = all.filter(({ isOn }) => isOn);
+      const spaces = routed.map(({ id }) => id);
+      if (spaces.length === 0) return;
+      const hasOffers = (await queries.idsIn('offered', {}, 1)).length > 0;
+      await pushPaced([...searchesOf(spaces, 'changed'), ...(await findStalledSearches(deps, routed))]);
       if (hasOffers) await pushPaced([{ type: 'search-moved' }]);
-      if (waiting.length > 0) await pushPaced(reviewsOf(waiting));
+      if (!busyLanes.includes('waiting')) await reviewLists('waiting', [{ name: 'waiting', scope: {} }]);
     },
 
     async daily() {
@@ -221,7 +226,12 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
 }
 
 const reviewsOf = (all: readonly string[], reads?: boolean): readonly TaskOf<'review-assignments'>[] =>
-  inChunks(PAGE, all).map((ids) => ({ type: 'review-assignments', ids: [...ids], reads, tries: 0 }));
+  inChunks(REVIEW_PAGE, all).map((ids) => ({ type: 'review-assignments', ids: [...ids], reads, tries: 0 }));
 
 const searchesOf = (spaces: readonly string[], what: TaskOf<'search-space'>['what']): readonly RoutingTask[] =>
   spaces.map((space) => ({ type: 'search-space', space, what }));
+
+const unplacedListsOf = (pool: string): readonly ListToRead[] => [
+  { name: 'waiting', scope: { pool } },
+  { name: 'resting', scope: { pool } },
+];

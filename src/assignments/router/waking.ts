@@ -20,13 +20,20 @@ export type LeadDeps = { clock: Clock; delegations: Pick<Delegations, 'rulesOf'>
 const MAX_CONCURRENT = 4;
 
 /** The work that could be offered to these people, up to `most` work items per pool. */
-export async function workFor(deps: Deps, people: ReadonlySet<AccountId>, most?: number): Promise<readonly string[]> {
+export async function workFor(deps: Deps, people: ReadonlySet<AccountId>, most: number): Promise<readonly string[]> {
+  const lists = await inParallel(MAX_CONCURRENT, await poolsToWake(deps, people), (pool) =>
+    unplacedIn(deps, pool, most),
+  );
+  return [...new Set(lists.flat())];
+}
+
+/** The pools whose work could be offered to these people. Empty if no work waits anywhere. */
+export async function poolsToWake(deps: Deps, people: ReadonlySet<AccountId>): Promise<readonly string[]> {
   if (people.size === 0 || (await unplacedIn(deps, undefined, 1)).length === 0) return [];
   const theirs = (await deps.pools.all()).filter(({ members }) => members.some(({ id }) => people.has(id)));
-  return workForPools(
+  return withPartnerPools(
     deps,
     theirs.map(({ id }) => id),
-    most,
   );
 }
 
@@ -41,18 +48,11 @@ export async function poolsAffectedByAbsence(
   return all.filter(({ lead }) => lead === person || isAway(lead)).map(({ id }) => id);
 }
 
-export async function workForPools(deps: Deps, ids: readonly string[], most?: number): Promise<readonly string[]> {
-  const lists = await inParallel(MAX_CONCURRENT, await withPartnerPools(deps, ids), (pool) =>
-    unplacedIn(deps, pool, most),
-  );
-  return [...new Set(lists.flat())];
-}
-
-const unplacedIn = async ({ queries }: Deps, pool: string | undefined, most?: number): Promise<readonly string[]> =>
+const unplacedIn = async ({ queries }: Deps, pool: string | undefined, most: number): Promise<readonly string[]> =>
   (await Promise.all([queries.idsIn('waiting', { pool }, most), queries.restingIn({ pool }, most)])).flat();
 
 /** Work is listed under one pool, but a rule can pass it between its first pool and its fallback pool. */
-async function withPartnerPools({ pools, tables }: Deps, ids: readonly string[]): Promise<readonly string[]> {
+export async function withPartnerPools({ pools, tables }: Deps, ids: readonly string[]): Promise<readonly string[]> {
   const listed = await pools.listed();
   const spacesOf = (areOwn: boolean) => listed.flatMap(({ id, spaces }) => (ids.includes(id) === areOwn ? spaces : []));
   const shared = [...new Set(spacesOf(true))].filter((space) => spacesOf(false).includes(space));

@@ -1,6 +1,6 @@
 import { pagesOf } from '../../base/ledger/paging';
 import type { Codec, StoredRecord } from '../../base/ledger/record';
-import type { EntityQuery, Store } from '../../base/ports';
+import type { EntityPage, EntityQuery, Store } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { asRecord, readOrThrow } from '../../base/shared/parse';
 import { NEVER } from '../../base/time/instant';
@@ -38,7 +38,7 @@ const NONE = 'none';
  * separately. Work that is both lies where the ranges overlap.
  */
 const PAGED = { from: -1e15, to: -1 };
-const RESTING = { from: -1, to: 0 };
+export const RESTING = { from: -1, to: 0 };
 const MAX_LISTED = 1_000;
 const MAX_COUNTED = 300;
 
@@ -88,7 +88,7 @@ function listOf(assignment: Assignment): AssignmentListName {
   return nomineeOf(assignment) === undefined ? 'waiting' : 'offered';
 }
 
-function queryOf(list: AssignmentListName, { pool, space, person }: ReviewScope): Omit<EntityQuery, 'limit'> {
+export function queryOf(list: AssignmentListName, { pool, space, person }: ReviewScope): Omit<EntityQuery, 'limit'> {
   if (pool !== undefined) return { entity: 'assignment', index: 'by-pool', partition: [pool, list] };
   if (space !== undefined) return { entity: 'assignment', index: 'by-space', partition: [space, list] };
   if (person !== undefined) return { entity: 'assignment', index: 'by-person', partition: [person, list] };
@@ -103,22 +103,26 @@ export function createAssignmentQueries(store: Store) {
   }
 
   /** Sorted by `sortKeyOf`. The index may be slightly out of date. */
-  const idsIn = (list: AssignmentListName, scope: ReviewScope, most?: number): Promise<readonly string[]> =>
+  const idsIn = (list: AssignmentListName, scope: ReviewScope, most: number): Promise<readonly string[]> =>
     idsOf(queryOf(list, scope), most);
 
-  const restingIn = (scope: ReviewScope, most?: number): Promise<readonly string[]> =>
+  const restingIn = (scope: ReviewScope, most: number): Promise<readonly string[]> =>
     idsOf({ ...queryOf('offered', scope), range: RESTING }, most);
 
   const pagedIn = (list: AssignmentListName): Promise<readonly string[]> =>
     idsOf({ ...queryOf(list, {}), range: PAGED }, MAX_COUNTED);
 
-  async function idsOf(query: Omit<EntityQuery, 'limit'>, most = Number.POSITIVE_INFINITY): Promise<readonly string[]> {
-    const ids = new Set<string>();
-    for await (const rows of pagesOf(store, query)) {
-      for (const { key } of rows) ids.add(key);
-      if (ids.size >= most) break;
+  const idsOf = async (query: Omit<EntityQuery, 'limit'>, most: number): Promise<readonly string[]> =>
+    (await rowsOf(query, most)).map(({ key }) => key);
+
+  /** An index returns whole records, so every list has a limit. `list-reader.ts` reads lists of any length. */
+  async function rowsOf(query: Omit<EntityQuery, 'limit'>, most: number): Promise<EntityPage['rows']> {
+    const found = new Map<string, EntityPage['rows'][number]>();
+    for await (const rows of pagesOf(store, query, most)) {
+      for (const row of rows) found.set(row.key, row);
+      if (found.size >= most) break;
     }
-    return [...ids].slice(0, most);
+    return [...found.values()].slice(0, most);
   }
 
   const allIn = async (
@@ -172,7 +176,9 @@ export function createAssignmentQueries(store: Store) {
         : { count: times.length, oldestSince: Math.min(...times), isCut: found.length === MAX_COUNTED };
     },
     async overdueIn(pool: string, now: Instant): Promise<{ count: number; isCut: boolean }> {
-      const found = await allIn('open', { pool });
+      const found = (await rowsOf(queryOf('open', { pool }), MAX_LISTED)).map(({ value }) =>
+        assignmentCodec.parse(value),
+      );
       const overdue = found.filter(({ state }) => isWatched(state) && dueTimesOf(state).some(({ at }) => at <= now));
       return { count: overdue.length, isCut: found.length === MAX_LISTED };
     },

@@ -4,6 +4,13 @@ import { defineTask } from '../../base/ledger/task';
 
 const maybeText = z.optional(z.string());
 
+/**
+ * Long reviews of one kind take turns. `prompt` and `bulk` follow a change, and `bulk` waits for the site's share.
+ * `waiting` is the hourly look at waiting work, and `check` the daily comparison with Jira.
+ */
+export const LANES = ['prompt', 'bulk', 'waiting', 'check'] as const;
+export type LaneName = (typeof LANES)[number];
+
 const routing = z.discriminatedUnion('type', [
   z.object({ type: z.literal('route'), ids: z.optional(z.array(z.string())), clicked: z.optional(clickedRow) }),
   z.object({
@@ -19,9 +26,17 @@ const routing = z.discriminatedUnion('type', [
     since: z.optional(z.number()),
     tries: z._default(z.number(), 0),
     isBulk: z.optional(z.boolean()),
-    /** The position of this page in a check of all open assignments. */
+    /** The position of this page in a check that an earlier version began. */
     page: z.optional(z.object({ startedAt: z.number(), index: z.number(), unreadable: z.number() })),
   }),
+  z.object({
+    type: z.literal('review-lane'),
+    lane: z.enum(LANES),
+    version: z.number(),
+    /** Set if the task only stands in for one that may not have been queued. */
+    isSpare: z.optional(z.boolean()),
+  }),
+  z.object({ type: z.literal('refresh-schedules'), pools: z.array(z.string()) }),
   z.object({ type: z.literal('reconcile'), startedAt: z.number() }),
   z.object({
     type: z.literal('search-space'),

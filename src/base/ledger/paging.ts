@@ -6,9 +6,10 @@ const PAGE_SIZE = 100;
 export async function* pagesOf(
   store: Pick<Store, 'query'>,
   query: Omit<EntityQuery, 'limit' | 'cursor'>,
+  pageSize = PAGE_SIZE,
 ): AsyncGenerator<EntityPage['rows']> {
   for (let cursor: string | undefined, more = true; more; more = cursor !== undefined) {
-    const page = await store.query({ ...query, limit: PAGE_SIZE, cursor });
+    const page = await store.query({ ...query, limit: Math.min(pageSize, PAGE_SIZE), cursor });
     yield page.rows;
     cursor = page.cursor;
   }

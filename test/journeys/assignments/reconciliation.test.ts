@@ -220,6 +220,8 @@ describe('an on-demand check', () => {
 
   it('never runs twice at the same time, and can be restarted if its task is lost', async () => {
     const desk = await givenDesk();
+    // Begins just after the hourly job, which would replace the lost task.
+    await desk.until(desk.sandbox.state().schedules.find(({ module }) => module === 'hourly')?.nextRunAt ?? 0);
     await desk.story.settle(2);
     desk.sandbox.faults.add([{ at: 'queue:deliver:commands', kind: 'delay', delayMs: 1e10 }]);
     await compare(desk);

@@ -75,7 +75,8 @@ export function createReconciliationCalls(deps: Deps) {
       async run(): Promise<Answer<ReconciliationView>> {
         if ((await latestCheck())?.state !== 'running') {
           const startedAt = clock.now();
-          await progress.begin(startedAt);
+          const spaces = (await tables.spaces()).filter(({ isOn }) => isOn).map(({ id }) => id);
+          await progress.begin(startedAt, spaces);
           await queue.push('commands', routingTask.of({ type: 'reconcile', startedAt }));
         }
         return answered(await view());

@@ -1,6 +1,6 @@
 import type { Drift } from '../../core/codes';
 
-/** The latest comparison of all open assignments. `total` is undefined until they are counted. */
+/** The latest comparison of all open assignments. `total` is undefined until all are compared. */
 export type CheckView = {
   state: 'running' | 'done' | 'interrupted';
   startedAt: number;

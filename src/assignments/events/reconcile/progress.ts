@@ -1,70 +1,65 @@
-import * as z from 'zod/mini';
 import type { Ports } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
+import { hasWork, laneDocument, type ReviewLane } from '../../store/lanes';
+import { openListsOf } from '../../store/list-reader';
 import type { CheckView } from './contract';
+import { loadEarlierCheck } from './earlier-check';
 
-const check = z.object({
-  startedAt: z.number(),
-  pages: z.optional(z.array(z.number())),
-  since: z.optional(z.number()),
-});
-
-const KEY = 'reconcile:check';
-const KEPT_SECONDS = 7 * 86_400;
-/** All pages are scheduled to run within the first 15 minutes. */
-const LONGEST_CHECK_MS = 30 * 60_000;
+/** A check that stands still for this long counts as interrupted. */
+const LONGEST_PAUSE_MS = 30 * 60_000;
 /** A check can wait for the site's share for many hours, but Forge retries its tasks only for a day. */
 const LATEST_RESUME_MS = DAY_MS;
 
-export type ReconcilePage = { readonly startedAt: Instant; readonly index: number };
-const keyOf = ({ startedAt, index }: ReconcilePage): string => `${KEY}:${startedAt}:${index}`;
+type Check = Omit<CheckView, 'state'> & { since?: Instant; advancedAt: Instant; isAbandoned?: boolean };
 
-export type ReconcileProgress = {
-  /** `pages` holds the size of each page. Returns the start of the last complete check, if that is known. */
-  begin(startedAt: Instant, pages?: readonly number[]): Promise<Instant | undefined>;
-  finish(page: ReconcilePage, unreadable: number): Promise<void>;
-  /** `heldUntil` is the end of the current or latest wait for the quota. */
-  view(heldUntil: Instant): Promise<CheckView | undefined>;
-};
+/** Begins the check of all open assignments, and reports how far it is. */
+export function createProgress(deps: Pick<Ports, 'store' | 'clock'>) {
+  const { store, clock } = deps;
+  const document = laneDocument('check');
 
-/** Tracks the progress of the latest check. Each page has its own key, so pages can finish twice and in any order. */
-export function createProgress({ store, clock }: Pick<Ports, 'store' | 'clock'>): ReconcileProgress {
-  async function latest(): Promise<{ counts: Omit<CheckView, 'state'>; since?: Instant } | undefined> {
-    const { data } = check.safeParse((await store.getMany([{ key: KEY }])).get(KEY));
-    if (data === undefined) return undefined;
-    const { startedAt, since } = data;
-    const pages = (data.pages ?? []).map((size, index) => ({ size, key: keyOf({ startedAt, index }) }));
-    const results = await store.getMany(pages.map(({ key }) => ({ key })));
-    const total = data.pages && sum(data.pages);
-    const checked = sum(pages.map(({ key, size }) => (results.has(key) ? size : 0)));
-    const unreadable = sum([...results.values()].map(Number));
-    return { counts: { startedAt, total, checked, unreadable }, since };
+  async function checkIn(lane: ReviewLane): Promise<Check | undefined> {
+    if (lane.check === undefined) return loadEarlierCheck(store);
+    const { hasGaps, ...counts } = lane.check;
+    const check = { ...counts, advancedAt: lane.advancedAt };
+    if (hasWork(lane)) return check;
+    return hasGaps ? { ...check, isAbandoned: true } : { ...check, total: check.checked };
   }
 
   return {
-    async begin(startedAt, pages) {
-      const last = await latest();
-      const since = last && last.counts.checked === last.counts.total ? last.counts.startedAt : last?.since;
-      await store.setMany([{ key: KEY, value: { startedAt, pages, since } }], KEPT_SECONDS);
-      return since;
+    /** An unfinished check goes on instead, because one that always starts over might never reach its end. */
+    async begin(startedAt: Instant, spaces: readonly string[]): Promise<void> {
+      const { version, data } = await document.load(store);
+      if (data.check !== undefined && data.check.startedAt >= startedAt) return;
+      const advancedAt = clock.now();
+      // If either write conflicts, another invocation has just moved the check on.
+      if (hasWork(data)) {
+        await document.save(store, { version, data: { ...data, advancedAt } });
+        return;
+      }
+      const last = await checkIn(data);
+      const since = last && last.checked === last.total ? last.startedAt : last?.since;
+      const lists = spaces.flatMap((space) => openListsOf({ space }));
+      const check = { startedAt, since, checked: 0, unreadable: 0 };
+      await document.save(store, { version, data: { v: 1, lists, advancedAt, check } });
     },
-    finish: (page, unreadable) => store.setMany([{ key: keyOf(page), value: unreadable }], KEPT_SECONDS),
 
-    async view(heldUntil) {
-      const counts = (await latest())?.counts;
-      if (counts === undefined) return undefined;
-      const { startedAt, total, checked } = counts;
-      return { ...counts, ...(checked === total ? { state: 'done' } : unfinished(startedAt, heldUntil, clock.now())) };
+    /** `heldUntil` is the end of the current or latest wait for the quota. */
+    async view(heldUntil: Instant): Promise<CheckView | undefined> {
+      const check = await checkIn((await document.load(store)).data);
+      if (check === undefined) return undefined;
+      const { startedAt, total, checked, unreadable } = check;
+      return { startedAt, total, checked, unreadable, ...stateOf(check, heldUntil, clock.now()) };
     },
   };
 }
 
-/** Time spent waiting for the quota doesn't count toward the check's time limit. */
-function unfinished(startedAt: Instant, heldUntil: Instant, now: Instant): Pick<CheckView, 'state' | 'waitsUntil'> {
-  const resumesAt = heldUntil - startedAt < LATEST_RESUME_MS ? Math.max(startedAt, heldUntil) : startedAt;
+/** Time spent waiting for the quota doesn't count as a pause. */
+function stateOf(check: Check, heldUntil: Instant, now: Instant): Pick<CheckView, 'state' | 'waitsUntil'> {
+  const { advancedAt } = check;
+  if (check.checked === check.total) return { state: 'done' };
+  if (check.isAbandoned) return { state: 'interrupted' };
+  const resumesAt = heldUntil - advancedAt < LATEST_RESUME_MS ? Math.max(advancedAt, heldUntil) : advancedAt;
   if (now < resumesAt) return { state: 'running', waitsUntil: resumesAt };
-  return { state: now - resumesAt < LONGEST_CHECK_MS ? 'running' : 'interrupted' };
+  return { state: now - resumesAt < LONGEST_PAUSE_MS ? 'running' : 'interrupted' };
 }
-
-const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0);

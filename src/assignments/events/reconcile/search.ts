@@ -1,3 +1,4 @@
+import * as z from 'zod/mini';
 import type { Ports } from '../../../base/ports';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { type SearchPage, type SearchWindow, searchNextPage } from '../../../site/subjects/events/lost-event-search';
@@ -51,6 +52,13 @@ const searchedKey = ({ id }: RoutedSpace): string => `router:searched:${id}`;
 const importedKey = (space: RoutedSpace): string => `${searchedKey(space)}:assigned:${space.since}`;
 const PAGE = 100;
 
+/** How far a search for open work has come, if it has several pages. After the last one, there is no cursor. */
+const bookmark = z.object({ readAt: z.number(), cursor: z.optional(z.string()) });
+const bookmarkKey = ({ id, since }: RoutedSpace, what: Task['what']): string =>
+  `router:searching:${id}:${what}:${since}`;
+/** If a search stands still for this long, its task counts as lost. */
+const STALLED_MS = 5 * 60_000;
+
 /** Searches a space for work that Baton doesn't know about. Processes one page, and returns the task for the next. */
 export function createSearch(deps: SpaceSearchDeps): (task: Task) => Promise<Task | undefined> {
   const { store, clock, jira, tables, intake } = deps;
@@ -75,19 +83,48 @@ export function createSearch(deps: SpaceSearchDeps): (task: Task) => Promise<Tas
     return readAt === undefined ? undefined : { ...task, readAt };
   }
 
-  return async (task) => {
-    const space = await tables.space(task.space);
-    if (!space?.isOn) return undefined;
-    if (task.what === 'changed') return searchChanges(space, task);
+  /** Whether another task has read a page since this one was queued. Only that one goes on. */
+  async function isOvertaken(task: Task, key: string): Promise<boolean> {
+    if (task.readAt === undefined) return false;
+    const { data } = bookmark.safeParse((await store.getMany([{ key }])).get(key));
+    return data !== undefined && data.readAt !== task.readAt;
+  }
 
+  async function searchOpenWork(space: RoutedSpace, task: Task, wanted: string): Promise<Task | undefined> {
     // Each save of the rules soon after routing was turned on asks for the assigned work again.
     const imported = { key: importedKey(space) };
     if (task.what === 'assigned' && (await store.getMany([imported])).size > 0) return undefined;
-    const { cursor } = await readPage(space, OPEN_WORK[task.what], task.cursor);
-    if (cursor !== undefined) return { ...task, cursor };
+    const key = bookmarkKey(space, task.what);
+    if (await isOvertaken(task, key)) return undefined;
+    const { cursor } = await readPage(space, wanted, task.cursor);
+    const next = { cursor, readAt: clock.now() };
+    if (cursor ?? task.cursor) await store.setMany([{ key, value: next }], IMPORT_KEPT_SECONDS);
+    if (cursor !== undefined) return { ...task, ...next };
     if (task.what === 'assigned') await store.setMany([{ ...imported, value: clock.now() }], IMPORT_KEPT_SECONDS);
     return undefined;
+  }
+
+  return async (task) => {
+    const space = await tables.space(task.space);
+    if (!space?.isOn) return undefined;
+    return task.what === 'changed' ? searchChanges(space, task) : searchOpenWork(space, task, OPEN_WORK[task.what]);
   };
+}
+
+/** Returns the tasks that continue the searches for open work whose own task was lost. */
+export async function findStalledSearches(
+  { store, clock }: Pick<Ports, 'store' | 'clock'>,
+  spaces: readonly RoutedSpace[],
+): Promise<readonly Task[]> {
+  const searches = spaces.flatMap((space) =>
+    (['assigned', 'missed'] as const).map((what) => ({ key: bookmarkKey(space, what), space: space.id, what })),
+  );
+  const rows = await store.getMany(searches.map(({ key }) => ({ key })));
+  return searches.flatMap(({ key, space, what }): readonly Task[] => {
+    const { data } = bookmark.safeParse(rows.get(key));
+    const isStalled = data?.cursor !== undefined && clock.now() - data.readAt > STALLED_MS;
+    return isStalled ? [{ type: 'search-space', space, what, ...data }] : [];
+  });
 }
 
 /** The assignments whose offered work has left the routed `spaces`. The daily comparison finds older moves. */

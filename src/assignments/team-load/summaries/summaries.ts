@@ -1,7 +1,7 @@
 import type { Ports } from '../../../base/ports';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { countedOffers } from '../../../base/shared/counted-offers';
-import { DAY_MS } from '../../../base/shared/durations';
+import { DAY_MS, MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { PermanentError } from '../../../base/shared/errors';
 import { formatDuration, plural } from '../../../base/shared/format';
 import { lazilyFor } from '../../../base/shared/lazily';
@@ -57,7 +57,10 @@ const readersOf = (period: PeriodWithStandIns | undefined): readonly AccountId[]
 /** Covers two hourly runs, in case one is lost. Both runs produce the same notification key. */
 const DUE_MS = 2 * 3_600_000;
 const LOOK_BACK_MS = 8 * DAY_MS;
-const POOLS_PER_TASK = 10;
+const POOLS_AT_ONCE = 10;
+/** A summary reads its pool's open work, and most pools begin their day together, so the summaries are spread out. */
+const PAUSE_SECONDS = 20;
+const MAX_TASKS = MAX_DELAY_SECONDS / PAUSE_SECONDS;
 const NAMED = 10;
 /** The default for a pool without working hours. It applies in the lead's time zone. */
 const EVERY_MORNING = [1, 2, 3, 4, 5, 6, 7].map((day) => ({ day, from: '09:00', to: '17:00' }));
@@ -172,13 +175,14 @@ export function createSummaries(deps: Deps): Summaries {
     relayFor: async () => relay,
     snapshot: async (id) => snapshotOf(id, await load(id)),
     async queueDue() {
-      const periods = await inParallel(POOLS_PER_TASK, await pools.all(), periodOf);
+      const periods = await inParallel(POOLS_AT_ONCE, await pools.all(), periodOf);
       const due = periods.flatMap((each) =>
         each && clock.now() - each.morning < DUE_MS ? [summaryId(each.pool.id)] : [],
       );
+      const poolsPerTask = Math.max(1, Math.ceil(due.length / MAX_TASKS));
       await queue.pushAll(
         'relay',
-        inChunks(POOLS_PER_TASK, due).map((id) => ({ task: { id } })),
+        inChunks(poolsPerTask, due).map((id, n) => ({ task: { id }, delaySeconds: n * PAUSE_SECONDS })),
       );
     },
   };

@@ -7,10 +7,10 @@ export const reconciliationTexts = {
   start: 'Compare now',
   notStarted: 'Couldn’t start the comparison',
   about: 'Baton looks for missed changes every hour, and compares all open assignments every day.',
-  starting: 'Counting open assignments…',
+  starting: 'Comparing open assignments…',
   waiting: (time: string) =>
     `The comparison is waiting because of Atlassian’s hourly API limit. It continues shortly after ${time}.`,
-  running: (checked: number, total: number) => `Compared ${formatNumber(checked)} of ${formatNumber(total)}…`,
+  running: (checked: number) => `Compared ${formatNumber(checked)} so far…`,
   done: (total: number, time: string) =>
     `Last compared ${time}: ${plural(total, '# open assignment', '# open assignments')}.`,
   interrupted: (time: string) => `The comparison of ${time} didn’t finish. Start it again.`,

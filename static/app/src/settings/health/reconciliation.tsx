@@ -16,6 +16,8 @@ import { Table } from '../../ui/table';
 import { batchedQuery } from './batched';
 
 const POLL_MS = 3_000;
+/** A long comparison can take hours, and moves on only this often. */
+const SLOW_POLL_MS = 30_000;
 /** How long to keep polling after starting a check. Repairs reach the audit log shortly after the check ends. */
 const POLL_DURATION_MS = 60_000;
 
@@ -23,11 +25,10 @@ export function Reconciliation(): ReactElement {
   const start = useChange('reconciliation/start', { updates: 'reconciliation/get' });
   const view = useQuery({
     ...batchedQuery('reconciliation/get'),
-    ...polled<Answer<CallValue<'reconciliation/get'>>>(({ data }) =>
-      (data?.ok && data.value.check?.state === 'running') || Date.now() - start.submittedAt < POLL_DURATION_MS
-        ? POLL_MS
-        : false,
-    ),
+    ...polled<Answer<CallValue<'reconciliation/get'>>>(({ data }) => {
+      if (Date.now() - start.submittedAt < POLL_DURATION_MS) return POLL_MS;
+      return data?.ok && data.value.check?.state === 'running' ? SLOW_POLL_MS : false;
+    }),
   });
   return (
     <Answered query={view} what={texts.what}>
@@ -57,11 +58,11 @@ export function Reconciliation(): ReactElement {
   );
 }
 
-function progressOf({ state, startedAt, checked, total, waitsUntil }: CheckView): string {
+function progressOf({ state, startedAt, checked, waitsUntil }: CheckView): string {
   switch (state) {
     case 'running':
       if (waitsUntil !== undefined) return texts.waiting(formatTime(waitsUntil));
-      return total === undefined ? texts.starting : texts.running(checked, total);
+      return checked === 0 ? texts.starting : texts.running(checked);
     case 'done':
       return texts.done(checked, formatInstant(startedAt));
     case 'interrupted':

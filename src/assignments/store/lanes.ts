@@ -1,0 +1,36 @@
+import * as z from 'zod/mini';
+import { defineDocument } from '../../base/ledger/define-document';
+import { listToRead } from './list-reader';
+import type { LaneName } from './tasks';
+
+const lane = z.object({
+  v: z.literal(1),
+  lists: z.array(listToRead),
+  /** The part of the last page that the router didn't get to. */
+  retry: z.optional(z.object({ ids: z.array(z.string()), reads: z.optional(z.boolean()), tries: z.number() })),
+  advancedAt: z.number(),
+  /** Only in the lane `check`. */
+  check: z.optional(
+    z.object({
+      startedAt: z.number(),
+      /** When the last complete check began. */
+      since: z.optional(z.number()),
+      checked: z.number(),
+      unreadable: z.number(),
+      hasGaps: z.optional(z.boolean()),
+    }),
+  ),
+});
+
+/** The lists of assignments that wait for a review of one kind. */
+export type ReviewLane = z.output<typeof lane>;
+
+export const laneDocument = (name: LaneName) =>
+  defineDocument<ReviewLane>({
+    entity: 'lease',
+    key: `review:${name}`,
+    schema: lane,
+    initial: { v: 1, lists: [], advancedAt: 0 },
+  });
+
+export const hasWork = ({ lists, retry }: ReviewLane): boolean => lists.length > 0 || retry !== undefined;

@@ -1,0 +1,71 @@
+import * as z from 'zod/mini';
+import type { Store } from '../../base/ports';
+import { StaleCursorError } from '../../base/shared/errors';
+import { asRecord } from '../../base/shared/parse';
+import { OPEN_LISTS, queryOf, RESTING, type ReviewScope } from './store';
+
+const maybeText = z.optional(z.string());
+
+/** A list of open assignments, or the part of it that is still to be read. */
+export const listToRead = z.object({
+  /** `resting` is the part of `offered` whose people are off duty. */
+  name: z.enum([...OPEN_LISTS, 'resting']),
+  scope: z.object({ pool: maybeText, space: maybeText, person: maybeText }),
+  /** Whether the review reads the work items from Jira. */
+  reads: z.optional(z.boolean()),
+  /** `from` and `reached` are sort keys: where the cursor's query begins, and that of the last row read. */
+  position: z.optional(z.object({ from: z.optional(z.number()), reached: z.optional(z.number()), cursor: maybeText })),
+});
+export type ListToRead = z.output<typeof listToRead>;
+
+export const REVIEW_PAGE = 100;
+/** A cursor works only with the limit that it came from, so a page is filled from several small queries. */
+const ROWS_PER_QUERY = 25;
+const MAX_QUERIES = 30;
+const LAST_SORT_KEY = 1e18;
+
+export const openListsOf = (scope: ReviewScope): readonly ListToRead[] => OPEN_LISTS.map((name) => ({ name, scope }));
+
+/** Reads at most a page of IDs from the front of the lists. `rest` is where the next page begins. */
+export async function readPage(
+  store: Pick<Store, 'query'>,
+  lists: readonly ListToRead[],
+): Promise<{ ids: string[]; reads?: boolean; rest: ListToRead[] }> {
+  const ids = new Set<string>();
+  const rest = [...lists];
+  let reads: boolean | undefined;
+  for (let queries = 0; queries < MAX_QUERIES && ids.size + ROWS_PER_QUERY <= REVIEW_PAGE; queries += 1) {
+    const list = rest.shift();
+    if (list === undefined) break;
+    const { keys, position } = await readOn(store, list);
+    for (const key of keys) ids.add(key);
+    reads ||= list.reads;
+    if (position !== undefined) rest.unshift({ ...list, position });
+  }
+  return { ids: [...ids], reads, rest };
+}
+
+/**
+ * Any number of rows can share a sort key, so only a cursor marks an exact place. If Forge no longer takes the cursor,
+ * the list goes on at the sort key that it had reached.
+ */
+async function readOn(
+  store: Pick<Store, 'query'>,
+  { name, scope, position: { from, reached, cursor } = {} }: ListToRead,
+): Promise<{ keys: readonly string[]; position?: ListToRead['position'] }> {
+  const whole = name === 'resting' ? { ...queryOf('offered', scope), range: RESTING } : queryOf(name, scope);
+  const range = from === undefined ? whole.range : { from, to: name === 'resting' ? RESTING.to : LAST_SORT_KEY };
+  try {
+    const page = await store.query({ ...whole, range, cursor, limit: ROWS_PER_QUERY });
+    const keys = page.rows.map(({ key }) => key);
+    if (page.cursor === undefined) return { keys };
+    const last = page.rows.at(-1);
+    return {
+      keys,
+      position: { from, reached: last ? Number(asRecord(last.value).since) : reached, cursor: page.cursor },
+    };
+  } catch (error) {
+    if (!(error instanceof StaleCursorError)) throw error;
+    return { keys: [], position: { from: reached, reached } };
+  }
+}
