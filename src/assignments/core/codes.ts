@@ -61,3 +61,10 @@ export type Drift = (typeof DRIFTS)[number];
 /** The positions of the routing switch of a space or a pool. */
 export const POSITIONS = ['off', 'shadow', 'on'] as const;
 export type SwitchPosition = (typeof POSITIONS)[number];
+
+/**
+ * Long reviews of one kind take turns. `prompt` and `bulk` follow a change, and `bulk` waits for the site's share.
+ * `waiting` is the hourly look at waiting work, and `check` the daily comparison with Jira.
+ */
+export const LANES = ['prompt', 'bulk', 'waiting', 'check'] as const;
+export type LaneName = (typeof LANES)[number];

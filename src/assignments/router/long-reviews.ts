@@ -2,10 +2,11 @@ import { retryOnConflict } from '../../base/ledger/document';
 import type { Ports } from '../../base/ports';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { describeError, PermanentError } from '../../base/shared/errors';
+import { LANES, type LaneName } from '../core/codes';
 import { hasWork, laneDocument, type ReviewLane } from '../store/lanes';
 import { type ListToRead, readPage } from '../store/list-reader';
 import { createAssignmentQueries } from '../store/store';
-import { LANES, type LaneName, type RoutingTask, routingTask } from '../store/tasks';
+import { type RoutingTask, routingTask } from '../store/tasks';
 import type { Router, RunRequest } from './router';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & { router: Router };

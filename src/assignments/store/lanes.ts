@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { defineDocument } from '../../base/ledger/define-document';
+import type { LaneName } from '../core/codes';
 import { listToRead } from './list-reader';
-import type { LaneName } from './tasks';
 
 const lane = z.object({
   v: z.literal(1),

@@ -1,15 +1,9 @@
 import * as z from 'zod/mini';
 import { clickedRow } from '../../base/ledger/submission';
 import { defineTask } from '../../base/ledger/task';
+import { LANES } from '../core/codes';
 
 const maybeText = z.optional(z.string());
-
-/**
- * Long reviews of one kind take turns. `prompt` and `bulk` follow a change, and `bulk` waits for the site's share.
- * `waiting` is the hourly look at waiting work, and `check` the daily comparison with Jira.
- */
-export const LANES = ['prompt', 'bulk', 'waiting', 'check'] as const;
-export type LaneName = (typeof LANES)[number];
 
 const routing = z.discriminatedUnion('type', [
   z.object({ type: z.literal('route'), ids: z.optional(z.array(z.string())), clicked: z.optional(clickedRow) }),
