@@ -72,7 +72,7 @@ const MAX_CLOSED = 1_500;
  */
 /** Atlassian's limit on accounts per report. */
 const PER_REPORT = 90;
-const STEP = { ms: 15_000, chars: 2_000_000, accounts: 5 * PER_REPORT, erasures: 100 };
+const STEP = { ms: 15_000, chars: 1_000_000, accounts: 5 * PER_REPORT, erasures: 100 };
 const PAUSE_SECONDS = 30;
 
 /** If Atlassian refuses every account, splitting must still end within the task's time limit. */
