@@ -54,9 +54,9 @@ export type ScheduleChanges = {
   reportAbsence(poolId: string, absence: { who: AccountId; by: AccountId; until?: Instant }): Promise<void>;
   /** Triggers a review after the pool has changed. */
   refresh(poolId: string): Promise<void>;
-  /** Refreshes these pools of a person whose absences have changed. */
+  /** Refreshes all pools of a person whose absences have changed. */
   refreshFor(person: string): Promise<void>;
-  /** Refreshes all pools, which also restores Slack user groups that were edited by hand. */
+  /** Refreshes these pools, which also restores Slack user groups that were edited by hand. */
   refreshAll(poolIds: readonly string[]): Promise<void>;
 };
 

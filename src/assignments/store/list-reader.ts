@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
-import type { Store } from '../../base/ports';
+import { pagesOf } from '../../base/ledger/paging';
+import type { EntityQuery, Store } from '../../base/ports';
 import { StaleCursorError } from '../../base/shared/errors';
 import { asRecord } from '../../base/shared/parse';
 import { OPEN_LISTS, queryOf, RESTING, type ReviewScope } from './store';
@@ -17,6 +18,8 @@ export const listToRead = z.object({
   position: z.optional(z.object({ from: z.optional(z.number()), reached: z.optional(z.number()), cursor: maybeText })),
 });
 export type ListToRead = z.output<typeof listToRead>;
+
+type Portion = { keys: readonly string[]; position?: ListToRead['position'] };
 
 export const REVIEW_PAGE = 100;
 /** A cursor works only with the limit that it came from, so a page is filled from several small queries. */
@@ -52,7 +55,7 @@ export async function readPage(
 async function readOn(
   store: Pick<Store, 'query'>,
   { name, scope, position: { from, reached, cursor } = {} }: ListToRead,
-): Promise<{ keys: readonly string[]; position?: ListToRead['position'] }> {
+): Promise<Portion> {
   const whole = name === 'resting' ? { ...queryOf('offered', scope), range: RESTING } : queryOf(name, scope);
   const range = from === undefined ? whole.range : { from, to: name === 'resting' ? RESTING.to : LAST_SORT_KEY };
   try {
@@ -62,10 +65,29 @@ async function readOn(
     const last = page.rows.at(-1);
     return {
       keys,
-      position: { from, reached: last ? Number(asRecord(last.value).since) : reached, cursor: page.cursor },
+      position: { from, reached: last ? sortKeyIn(last.value) : reached, cursor: page.cursor },
     };
   } catch (error) {
     if (!(error instanceof StaleCursorError)) throw error;
-    return { keys: [], position: { from: reached, reached } };
+    const isStuck = reached !== undefined && reached === from;
+    return isStuck ? readPast(store, { ...whole, range }, reached) : { keys: [], position: { from: reached, reached } };
   }
 }
+
+/** Reads all rows with one sort key at once. Without a lasting cursor, that is the only way to get past them. */
+async function readPast(
+  store: Pick<Store, 'query'>,
+  query: Omit<EntityQuery, 'limit'>,
+  sortKey: number,
+): Promise<Portion> {
+  const keys: string[] = [];
+  for await (const rows of pagesOf(store, query)) {
+    for (const { key, value } of rows) {
+      if (sortKeyIn(value) > sortKey) return { keys, position: { from: sortKeyIn(value), reached: sortKeyIn(value) } };
+      keys.push(key);
+    }
+  }
+  return { keys };
+}
+
+const sortKeyIn = (row: unknown): number => Number(asRecord(row).since);

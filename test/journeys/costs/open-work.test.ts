@@ -100,6 +100,25 @@ describe('a check of several pages', () => {
     expect(await site.check()).toMatchObject({ state: 'done', total: site.total });
   });
 
+  it('comes to its end if no cursor outlasts its task', async () => {
+    const site = await givenOpenWork();
+    const { kvs, clock } = site.sandbox;
+    const { handle } = kvs;
+    const givenAt = new Map<unknown, number>();
+    kvs.handle = async (installation, path, body) => {
+      const { cursor } = asRecord(body);
+      const isStale = cursor !== undefined && givenAt.get(cursor) !== clock.now();
+      const answer = await handle(installation, path, isStale ? { ...asRecord(body), cursor: 'stale' } : body);
+      givenAt.set(asRecord(answer.body).cursor, clock.now());
+      return answer;
+    };
+
+    await site.startCheck();
+    await site.sandbox.travel(300_000);
+
+    expect((await site.check())?.total).toBeGreaterThanOrEqual(site.total);
+  });
+
   it('skips nothing if Forge refuses a cursor, and doesn’t hold up new work', async () => {
     const site = await givenOpenWork();
     await site.startCheck();
