@@ -53,6 +53,9 @@ export type SubjectLook = Look & {
   readonly told?: ReportedChange;
 };
 
+/** Jira logs an edit up to 30 ms late, so the edit that caused a start can seem to follow it. */
+const LOG_LAG_MS = 50;
+
 /** Starts a definition once for each change that makes it apply. */
 export function createAutomaticStart(deps: StartDeps) {
   const { log, correlation, subjectIndex, approvals, activeOf, ownAccount } = deps;
@@ -100,7 +103,7 @@ export function createAutomaticStart(deps: StartDeps) {
   async function isLoop({ state }: StoredApproval, { by }: Trigger, { story, entry }: SubjectLook): Promise<boolean> {
     if (by === undefined || Math.max(story.editedAt ?? 0, entry.touchedAt ?? 0) > state.startedAt) return false;
     const baton = await ownAccount();
-    return by === baton && isChangedOnlyByBaton(story.past, state.startedAt, baton);
+    return by === baton && isChangedOnlyByBaton(story.past, state.startedAt + LOG_LAG_MS, baton);
   }
 
   async function stopLoop(stored: StoredApproval, { id: change }: Trigger): Promise<void> {

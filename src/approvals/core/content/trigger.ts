@@ -80,12 +80,9 @@ export function isLabelFor(definition: StartTerms, { added, removed }: ReportedC
   return conditionsOf(definition).some((each) => names(each, false));
 }
 
-/** Jira logs an edit up to 30 ms late, so the edit that caused a start can seem to follow it. */
-const LOG_LAG_MS = 50;
-
 /**
  * Whether only Baton has changed the subject since the given time. This detects approvals whose outcomes would trigger
  * each other in an endless loop.
  */
 export const isChangedOnlyByBaton = (past: readonly PastState[], since: Instant, baton: AccountId): boolean =>
-  past.every(({ at, by }) => at <= since + LOG_LAG_MS || by === baton);
+  past.every(({ at, by }) => at <= since || by === baton);
