@@ -178,6 +178,9 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'Retries of a webhook event': [constant('src/features/webhooks/core/outcome.ts', 'MAX_RETRY_MS') / DAY_MS],
 
   "REST points, Atlassian's measure of API use": [SHARED_QUOTA],
+  'Views of one page or work item that load its state unasked': [
+    constant('src/forge/crowd.ts', 'MAX_VIEWS_PER_MINUTE'),
+  ],
   'File with the setup of a site': [MAX_FILE_BYTES / KB / KB, MAX_ITEMS],
 
   "Members of a step's groups, including deactivated ones": [MAX_FOUND],
@@ -199,7 +202,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   ],
 };
 
-const PLATFORM_LIMITS = ['Requests per minute'];
+const PLATFORM_LIMITS = ['Requests per minute', "Forge's store", 'Invocations of Baton, clicks in Slack included'];
 
 const rows = read('docs/reference/limits.md')
   .split('\n\n')
