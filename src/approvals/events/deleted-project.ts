@@ -1,6 +1,5 @@
 import type * as z from 'zod/mini';
-import { runChainStep } from '../../base/ledger/chain';
-import { pagesOf } from '../../base/ledger/paging';
+import { pagesOf, runChainStep } from '../../base/ledger/paging';
 import type { Ports, Store } from '../../base/ports';
 import { inParallel } from '../../base/shared/parallel';
 import { isInSpace } from '../../site/subjects/core/spaces';

@@ -1,5 +1,5 @@
 import type * as z from 'zod/mini';
-import { runChainStep } from '../../base/ledger/chain';
+import { runChainStep } from '../../base/ledger/paging';
 import { inParallel } from '../../base/shared/parallel';
 import { type IndexedStage, positionOf, positionsBetween } from '../core/verdict/listing';
 import type { ApprovalServices } from '../services';

@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
-import { runChainStep } from '../../base/ledger/chain';
 import { defineDocument } from '../../base/ledger/define-document';
-import { pagesOf } from '../../base/ledger/paging';
+import { pagesOf, runChainStep } from '../../base/ledger/paging';
 import { healthSamplesIn, SAMPLED_HOURS } from '../../base/ledger/samples';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';

@@ -1,6 +1,5 @@
 import * as z from 'zod/mini';
-import { runChainStep } from '../../base/ledger/chain';
-import { pagesOf } from '../../base/ledger/paging';
+import { pagesOf, runChainStep } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';

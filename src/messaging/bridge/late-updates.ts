@@ -1,5 +1,4 @@
-import { runChainStep } from '../../base/ledger/chain';
-import { pagesOf } from '../../base/ledger/paging';
+import { pagesOf, runChainStep } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { Instant, SlackTeamId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runChainStep } from '../../../src/base/ledger/chain';
+import { runChainStep } from '../../../src/base/ledger/paging';
 import type { TaskQueue } from '../../../src/base/ports';
 import { retentionTask } from '../../../src/features/retention/tasks';
 import { brokenQueue, fakeClock, fakeQueue, START } from '../../support/fake-ports';
