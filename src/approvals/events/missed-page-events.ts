@@ -69,7 +69,7 @@ const EDITED: Clause = {
 };
 
 /** Confluence doesn't record when a page was labeled or moved, or when it became visible, so these have no window. */
-const LIVE: Clause = { key: `${SHARED_MARK.key}:live`, call: 'page-comparison', forms: [() => inState(LIVE_STATES)] };
+const LIVE: Clause = { key: `${SHARED_MARK.key}:live`, forms: [() => inState(LIVE_STATES)] };
 
 /** A copy is a new page that has inherited a state. One that was hidden while someone worked on it has a recent edit. */
 const COPIED: Clause = {

@@ -35,7 +35,7 @@ const wordsFor = (about = ''): Record<OptionalCall, { effect: string; remedy?: s
     remedy: UPDATE,
   },
   'page-comparison': {
-    effect: 'Confluence refuses the daily check of approved pages, so a moved or copied page can show the wrong state.',
+    effect: 'Confluence refuses the daily check of approved pages, so a copied page can show the wrong state.',
     remedy: UPDATE,
   },
   'copy-correction': {
