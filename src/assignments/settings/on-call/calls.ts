@@ -74,7 +74,7 @@ const groupHandle = z.string().check(
 
 const FORBIDDEN: Record<Role, string> = {
   reader: 'Only the pool’s members, its lead and admins can see its schedule.',
-  member: 'Only the pool’s members, its lead and Jira admins can take or swap its shifts.',
+  member: 'Only the pool’s members, its lead and Jira admins can swap its shifts or take them.',
   lead: 'Only the pool’s lead or a Jira admin can change its schedule.',
 };
 
