@@ -46,3 +46,15 @@ it('lets the lead reorder the rotation, and two members swap a shift, by keyboar
   await expect.poll(() => page.locator('[aria-current="time"]').textContent()).toContain('For Priya Nair');
   expect(await page.getByRole('button', { name: 'Edit rotation' }).count()).toBe(0);
 });
+
+it('lets a member take the current shift, and give it back', async () => {
+  const { page } = opened;
+  await openAs('tom');
+  await activate(page, 'Take a shift');
+  await activate(page, 'Take shift');
+  await page.getByRole('heading', { name: 'You’re on call' }).waitFor();
+
+  await page.getByRole('button', { name: /^Remove: Tom/ }).press('Enter');
+
+  await page.getByRole('heading', { name: 'Sam Reyes is on call' }).waitFor();
+});
