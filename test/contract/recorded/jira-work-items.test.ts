@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { triggerOf } from '../../../src/approvals/core/content/trigger';
+import { datedByUpdates } from '../../../src/assignments/core/jira/changelog';
 import { createJira } from '../../../src/clients/atlassian/jira/jira';
 import { type Condition, outcomeOf } from '../../../src/site/subjects/core/condition';
 import { toWorkItemEdit } from '../../../src/site/subjects/events/work-item-edit';
@@ -67,6 +68,14 @@ describe.skipIf(lacksRecordings)('a recorded work item', () => {
     ['EE-1', on('resolutiondate'), /^resolution$/],
   ])('finds the change of %s that made %j true', async (key, condition, entry) => {
     expect(await entriesThatStart(itemOf(key), condition)).toContainEqual(expect.stringMatching(entry));
+  });
+
+  it.each(['K5-2', 'K5-3'])('dates the last edit of %s by `updated`, although Jira logged it later', async (key) => {
+    const { past } = await read(itemOf(key));
+    const latest = Date.parse(Object(itemOf(key)?.fields).updated);
+
+    expect(past[0]?.at).toBeGreaterThan(latest);
+    expect(datedByUpdates(past, { earlier: [], latest })[0]?.at).toBe(latest);
   });
 
   it('finds each recorded link in the changelog', async () => {
