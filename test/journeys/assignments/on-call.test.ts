@@ -57,6 +57,19 @@ describe('a member', () => {
     expect(story.headlines('ben').at(-1)).toBe('You’re on call: Platform');
   });
 
+  it('who gives back a regular daily shift doesn’t leave its holder unaware', async () => {
+    accepted(await save([{ ...DAILY, people: [BEN], end: '23:00' }]));
+    await story.hours(48);
+    const today = { from: '2026-10-14T10:00', until: '2026-10-14T23:00', person: CLEO };
+    const { overrides } = accepted(await call('cleo', 'schedule/override', today));
+    await story.settle(5);
+
+    accepted(await call('cleo', 'schedule/remove-override', { id: overrides[0]?.id }));
+    await story.settle(1);
+
+    expect(story.headlines('ben').slice(-2)).toEqual(['On-call change: Platform', 'You’re on call: Platform']);
+  });
+
   it('relieves a colleague who is on call by an override, but only once', async () => {
     await take('tom');
 

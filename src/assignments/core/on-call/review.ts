@@ -64,8 +64,10 @@ function announceShift(
   }
   const notice: ScheduleNotice = { id: sequence, topic: 'shift-started', to: person, until: until ?? at + DAY_MS };
   const { recentShifts: recent = [] } = schedule;
+  const wasCutShort = known?.until !== undefined && at < known.until;
   // A regular daily shift is announced only once. A day can have 23 or 25 hours.
   const isRegular =
+    !wasCutShort &&
     coverage[0]?.missing === undefined &&
     recent.some((each) => each.person === person && Math.abs(each.until + DAY_MS - (until ?? NEVER)) <= HOUR_MS);
   const recentShifts = until === undefined ? recent : [...recent, { person, until }];
