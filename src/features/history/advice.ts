@@ -5,7 +5,7 @@ import { NOT_SEEN } from '../../messaging/core/next-action';
 import { isAfterSlackFailure, type MissingPost } from '../../messaging/core/replay';
 
 export const LINK_ADVICE = 'Link this person to their Slack user under People.';
-const FOUND_ADVICE = 'Baton can now find this person in Slack. Select Send to Slack to ask them there too.';
+const FOUND_ADVICE = 'Select Send to Slack to ask them there too.';
 const ASK_ADVICE =
   'Ask the reader whether it arrived. They also find open requests under Baton’s My work, in Jira or Confluence.';
 const EXCLUSION_ADVICE =
@@ -37,11 +37,20 @@ const ROUTE_EXPLANATIONS: Record<DeliveryRoute, string> = {
   both: 'This person gets both Slack and email.',
 };
 
+const isFoundSince = (row: Notification, missingPost?: MissingPost): boolean =>
+  missingPost !== undefined && !isAfterSlackFailure(row);
+
+/** Takes the place of a reason that is no longer true. */
+export const pastReasonOf = (row: Notification, missingPost?: MissingPost): { reason: string } | undefined =>
+  isFoundSince(row, missingPost)
+    ? { reason: 'Baton couldn’t find this person in Slack then, but it can now.' }
+    : undefined;
+
 /** Returns advice for an admin about a notification that wasn't delivered the usual way. */
 export function adviceFor(row: Notification, missingPost?: MissingPost): string | undefined {
   const { progress, route, isCopy } = row;
   if (!('reason' in progress)) return isCopy ? ROUTE_EXPLANATIONS.both : route && ROUTE_EXPLANATIONS[route];
-  if (missingPost !== undefined && !isAfterSlackFailure(row)) return FOUND_ADVICE;
+  if (isFoundSince(row, missingPost)) return FOUND_ADVICE;
   const mayBeInSlack = progress.reason === NOT_SEEN || row.isOwedInSlack || isShownInSlack(row);
   if (progress.status === 'fallen-back' && mayBeInSlack) return undefined;
   return ADVICE[progress.reason] ?? (progress.reason.startsWith('excluded-') ? EXCLUSION_ADVICE : undefined);

@@ -11,7 +11,7 @@ import type { NotificationStore } from '../../messaging/delivery/store';
 import { HIDDEN_SUBJECT, NO_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
 import { call } from '../call';
-import { adviceFor, LINK_ADVICE } from './advice';
+import { adviceFor, LINK_ADVICE, pastReasonOf } from './advice';
 import type {
   ListedNotification,
   MessagesPage,
@@ -194,6 +194,7 @@ export function createHistoryCalls(deps: Deps) {
     const advice = adviceFor(row, missingPost);
     return {
       ...view,
+      ...pastReasonOf(row, missingPost),
       ...(canRetry(row, view) ? { canRetry: true } : { obstacle: obstacle && OBSTACLES[obstacle] }),
       canResend: obstacle === undefined,
       canDismiss: canDismiss(row),

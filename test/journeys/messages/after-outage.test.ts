@@ -115,7 +115,11 @@ it.each([
   story.sandbox.slack.changeMember(TEAM, PEOPLE.ben.slack, after);
   await story.hours(1);
 
-  expect(await detail()).toMatchObject({ canSendToSlack: true, needsLink: false });
+  expect(await detail()).toMatchObject({
+    canSendToSlack: true,
+    needsLink: false,
+    reason: expect.stringContaining('it can now'),
+  });
   expect([await send(key), await send(key), received()]).toEqual([1, 0, { posts: 1, emails: 1 }]);
   expect(await detail()).toMatchObject({ canSendToSlack: false, needsLink: false });
   await story.decide('ben', 'approve');
