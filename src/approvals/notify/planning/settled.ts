@@ -45,7 +45,8 @@ function settledForReader(approval: Approval, planned: PlannedNotification): str
   const step = approval.steps[index];
   if (recipient === undefined) return undefined;
   if (step?.status !== 'open') return 'settled-before-sent';
-  if (kind === 'reminder' && approval.outdatedAt !== undefined) return 'outdated-before-sent';
+  const repeatsRequest = kind === 'reminder' || planned.isCopy;
+  if (repeatsRequest && approval.outdatedAt !== undefined) return 'outdated-before-sent';
   if (isSuperseded(step, planned, recipient)) return 'asked-anew-before-sent';
 
   const seat = readerSeat(approval, recipient, index);

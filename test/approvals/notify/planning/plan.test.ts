@@ -456,6 +456,13 @@ describe('an unsent notification', () => {
     expect(isAwaited(next, planned)).toBe(reason === undefined);
   });
 
+  it('is dropped if it is the email copy of a request for an outdated approval', () => {
+    const copy = { kind: 'request', step: 0, recipient: ADA, round: 0, isCopy: true } as const;
+    const outdated = replayed(startedApproval(watching('mark')), [observation(NEW)]).next;
+
+    expect(settledReason(outdated, copy)).toBe('outdated-before-sent');
+  });
+
   it('is sent if it is a request for an outdated approval, but expects no answer', () => {
     const planned = { kind: 'request' as const, step: 0, recipient: ADA, round: 0 };
     const outdated = replayed(startedApproval(watching('mark')), [observation(NEW)]).next;
