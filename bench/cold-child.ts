@@ -4,8 +4,8 @@ import { installPlatform } from './platform';
 import type { Recorded } from './recording';
 
 /**
- * Runs in a cold process: loads a bundle, passes it one request, and reports when it was acknowledged. Everything
- * that the platform would have ready is prepared before timing starts.
+ * Runs in a cold process: loads a bundle, passes it one request, and reports when it opened a form or else was
+ * acknowledged. Everything that the platform would have ready is prepared before timing starts.
  */
 const [, , kind, bundle = '', file = ''] = process.argv;
 type Input = { secret: string; request: Recorded; headers: Record<string, string> };
@@ -24,12 +24,16 @@ async function bolt(): Promise<Acknowledgment> {
   return await require(bundle).handler({ body, headers, isBase64Encoded: false }, {});
 }
 
-function cpuMs(): number {
+function measure() {
+  const now = performance.now();
   const { user, system } = process.cpuUsage(spent);
-  return (user + system) / 1_000;
+  return { loadedMs: now - began, cpuMs: (user + system) / 1_000, processMs: now };
 }
 
-const { calls, play } = installPlatform();
+let atForm: ReturnType<typeof measure> | undefined;
+const { calls, play } = installPlatform({}, () => {
+  atForm = measure();
+});
 play(request.store);
 const failures: unknown[] = [];
 console.error = (line) => failures.push(line);
@@ -40,7 +44,6 @@ process.env.SLACK_SIGNING_SECRET = secret;
 const spent = process.cpuUsage();
 const began = performance.now();
 const { statusCode } = await (kind === 'baton' ? baton() : bolt());
-const ended = performance.now();
-const times = { loadedMs: ended - began, cpuMs: cpuMs(), processMs: ended };
+const times = atForm ?? measure();
 process.stdout.write(JSON.stringify({ statusCode, calls, failures, ...times }));
 process.exit(0);

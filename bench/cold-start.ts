@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { atMost, type Section } from './budget';
 import { type Bundles, bundleScript } from './bundles';
-import type { Recording } from './recording';
+import type { Recorded, Recording } from './recording';
 import { signedHeaders } from './sign';
 import { median, medianRatio, printTable, round } from './table';
 
@@ -23,53 +23,56 @@ const runResult = z.object({
   processMs: z.number(),
 });
 type RunResult = z.infer<typeof runResult>;
+type Runs = Record<Kind, RunResult[]>;
+type Figure = 'loadedMs' | 'cpuMs' | 'processMs';
 
 /** Runs Baton and Bolt alternately on the same request. Baton's time includes all its work before it responds. */
 export async function raceCold(recording: Recording, bundles: Bundles): Promise<readonly Section[]> {
-  const runs = await race(recording, bundles);
-  const of = (kind: Kind, pick: (run: RunResult) => number) => median(runs[kind].map(pick));
-  const ratio = (pick: (run: RunResult) => number) => medianRatio(runs.baton.map(pick), runs.bolt.map(pick));
-  const row = (what: string, pick: (run: RunResult) => number) => {
-    return [what, round(of('baton', pick), 1), round(of('bolt', pick), 1), ratio(pick)];
-  };
-  const rows = [
-    row('the loading of the code', ({ loadedMs }) => loadedMs),
-    row('the same, processor time', ({ cpuMs }) => cpuMs),
-    row('the start of the process (Node itself in both)', ({ processMs }) => processMs),
-  ];
-  printTable(
-    `First acknowledgement of a cold process, a click, median of ${RUNS}, ms`,
-    ['from … to the acknowledgement', 'Baton', 'Bolt', 'ratio'],
-    rows,
-  );
-  console.log(`Baton's calls before it answers: ${runs.baton[0]?.calls.join(', ')}; Bolt makes none.`);
+  const { secret, requests, formOpening } = recording;
+  const [click] = requests;
+  if (click === undefined) throw new Error('nothing was recorded');
+  const clickRuns = await race(secret, click, bundles);
+  printRace('a click', 'the acknowledgement', clickRuns);
+  printRace('opening a form', 'Baton’s form, or Bolt’s acknowledgement', await race(secret, formOpening, bundles));
   return [
     {
       title: 'First acknowledgement of a cold process, as a multiple of Bolt’s on the same request',
       lines: [
-        atMost(
-          'from the loading of the code',
-          ratio(({ loadedMs }) => loadedMs),
-          BUDGET,
-        ),
-        atMost(
-          'the same, processor time',
-          ratio(({ cpuMs }) => cpuMs),
-          BUDGET,
-        ),
+        atMost('from the loading of the code', ratioOf(clickRuns, 'loadedMs'), BUDGET),
+        atMost('the same, processor time', ratioOf(clickRuns, 'cpuMs'), BUDGET),
       ],
     },
   ];
 }
 
-async function race({ secret, requests }: Recording, { folder, files }: Bundles): Promise<Record<Kind, RunResult[]>> {
-  const [request] = requests;
-  if (request === undefined) throw new Error('nothing was recorded');
+const timesOf = (runs: readonly RunResult[], figure: Figure): number[] => runs.map((run) => run[figure]);
+
+const ratioOf = ({ baton, bolt }: Runs, figure: Figure) => medianRatio(timesOf(baton, figure), timesOf(bolt, figure));
+
+function printRace(request: string, end: string, runs: Runs): void {
+  const row = (start: string, figure: Figure) => [
+    start,
+    ...KINDS.map((kind) => round(median(timesOf(runs[kind], figure)), 1)),
+    ratioOf(runs, figure),
+  ];
+  printTable(
+    `First request of a cold process, ${request}, median of ${RUNS}, ms`,
+    [`from … to ${end}`, 'Baton', 'Bolt', 'ratio'],
+    [
+      row('the loading of the code', 'loadedMs'),
+      row('the same, processor time', 'cpuMs'),
+      row('the start of the process (Node itself in both)', 'processMs'),
+    ],
+  );
+  console.log(`Baton's calls before it answers: ${runs.baton[0]?.calls.join(', ')}; Bolt makes none.`);
+}
+
+async function race(secret: string, request: Recorded, { folder, files }: Bundles): Promise<Runs> {
   const child = join(folder, 'cold-child.mjs');
   await bundleScript('bench/cold-child.ts', child);
 
   const file = join(folder, 'request.json');
-  const runs: Record<Kind, RunResult[]> = { baton: [], bolt: [] };
+  const runs: Runs = { baton: [], bolt: [] };
   for (let run = 0; run < RUNS; run += 1) {
     writeFileSync(file, JSON.stringify({ secret, request, headers: signedHeaders(secret, request) }));
     for (const kind of KINDS) {

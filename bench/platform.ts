@@ -38,7 +38,7 @@ const RUNTIME = {
  * Replays Forge and Slack without latency: the store returns recorded answers and ignores writes; queues and Slack accept
  * everything. `calls` lists the calls since `play`.
  */
-export function installPlatform(runtime: object = {}) {
+export function installPlatform(runtime: object = {}, onFormOpened: () => void = noop) {
   const calls: string[] = [];
   let exact = new Map<string, StoreAnswer>();
   let byPath = new Map<string, StoreAnswer>();
@@ -59,6 +59,7 @@ export function installPlatform(runtime: object = {}) {
     __forge_fetch__: async (_to: unknown, path: string, init?: RequestInit) => answer(path, String(init?.body ?? '')),
     fetch: async (to: unknown) => {
       calls.push('call to Slack');
+      if (String(to).endsWith('/views.open')) onFormOpened();
       return String(to).includes('/views.') ? json(200, VIEW) : new Response('ok');
     },
   });

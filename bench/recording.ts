@@ -23,6 +23,8 @@ export type Recorded = {
 export type Recording = {
   readonly secret: string;
   readonly requests: readonly Recorded[];
+  /** A click on a button that opens a form. Only the cold race plays it. */
+  readonly formOpening: Recorded;
 };
 
 const BEN = { team: TEAM, user: PEOPLE.ben.slack };
@@ -53,7 +55,7 @@ export async function record(): Promise<Recording> {
     sandbox.slack.command({ ...BEN, channel: 'C0RELEASE', command: '/baton', text: 'list' }),
   );
   await story.start('Commented');
-  await press(story, 'approve-form');
+  const formOpening = await recordOne('a click that opens a form', () => press(story, 'approve-form'));
   const view = sandbox.slack.open(BEN).views.at(-1);
   const form = await recordOne('a form that is sent', () =>
     sandbox.slack.submit({ viewId: view?.id ?? '', user: BEN.user, values: { comment: 'Tested on staging.' } }),
@@ -66,7 +68,7 @@ export async function record(): Promise<Recording> {
 
   const forged = { ...click, name: 'a click with a forged signature', isForged: true };
   const large = { ...click, name: 'a click on a message of 30 KB', body: withLargeMessage(click.body) };
-  return { secret: sandbox.signingSecret, requests: [click, command, form, event, forged, large] };
+  return { secret: sandbox.signingSecret, requests: [click, command, form, event, forged, large], formOpening };
 }
 
 async function prepare(story: Story): Promise<void> {
