@@ -1,0 +1,200 @@
+import { expect, it } from 'vitest';
+import { toAccountId } from '../../src/base/shared/brand';
+import type { PlannedNotification } from '../../src/messaging/core/model';
+import { notificationKey } from '../../src/messaging/delivery/store';
+
+/** Sites have stored these hashes. If one changes, its message is sent twice, so fix the code and never the hash. */
+type Example = readonly [use: string, hash: string, planned: PlannedNotification];
+
+const recipient = toAccountId('ada');
+
+it.each<Example>([
+  ['a request', 'c16758e0b734e867b5bcd669', { kind: 'request', step: 2, round: 3, recipient }],
+  ['an email copy', '15f987397054377dc854da57', { kind: 'request', step: 2, round: 3, recipient, isCopy: true }],
+  ['a Slack copy', '9c43cd319a47ef0f1b6f4faf', { kind: 'request', step: 2, round: 3, recipient, topic: 'slack-copy' }],
+  ['a reminder', '7d4c09bb98dee89091f0e715', { kind: 'reminder', step: 2, round: 4, recipient }],
+  ['a channel request', '28cd4951feeb1bc94611e005', { kind: 'channel-request', step: 2, round: 3 }],
+  [
+    'a closing email',
+    '4981be39f686627c141390b4',
+    { kind: 'notice', step: 0, round: 1, recipient, topic: 'closing-email' },
+  ],
+  [
+    'a person who was not asked',
+    '61115930f7bb4d5d41b5849e',
+    { kind: 'notice', step: 2, round: 0, recipient, topic: 'not-asked' },
+  ],
+  ['a list', '817bd247cd759ab406fbe6b4', { kind: 'list', step: 0, round: 0 }],
+  ['a digest', 'c855693d19c3d8a6029ebdee', { kind: 'digest', step: 0, round: 1767225600000, recipient }],
+])('keeps the key for %s in messaging', (_use, hash, planned) => {
+  expect(notificationKey('record', planned)).toBe(`record:${hash}`);
+});
+
+it.each<Example>([['an event', '9debc9ac713341486c49e4b4', { kind: 'webhook', step: 0, round: 7, topic: 'hook-1' }]])(
+  'keeps the key for %s in webhooks',
+  (_use, hash, planned) => {
+    expect(notificationKey('record', planned)).toBe(`record:${hash}`);
+  },
+);
+
+it.each<Example>([
+  [
+    'a reply in a channel',
+    'b0eccd21b3dc11bced13c759',
+    { kind: 'channel-outcome', step: 2, round: 3, topic: 'decided' },
+  ],
+  ['an outcome in a channel', 'b910311a03e8b9df38df35e5', { kind: 'channel-outcome', step: 2, round: 3 }],
+  ['the properties', 'c5308d934947ccc474e90de7', { kind: 'state-property', step: 0, round: 0 }],
+  ['the labels', 'e1f988d39abc15c947e3927b', { kind: 'state-property', step: 0, round: 0, topic: 'labels' }],
+  ['the outcome comment', '6eacf9770236f94191a4a7e4', { kind: 'outcome-comment', step: 0, round: 0 }],
+  [
+    'the outcome for a customer',
+    'b69888e4e4ee514d7f6d6097',
+    { kind: 'outcome-comment', step: 0, round: 0, topic: 'customer-outcome' },
+  ],
+  [
+    'a comment for a customer',
+    'ca095fb34ee17562be200914',
+    { kind: 'outcome-comment', step: 2, round: 7, topic: 'customer-question' },
+  ],
+  ['an action', '76ddb3afff51bb975ffbf371', { kind: 'effect', step: 0, round: 1 }],
+  ['an event', '6029869eab6627c6eb2944f6', { kind: 'notice', step: 2, round: 7, recipient, topic: 'one-rejection' }],
+  ['an edit', '18230e524618bcf0e7f95849', { kind: 'notice', step: 0, round: 7, recipient, topic: 'asked-again' }],
+  [
+    'an ignored address',
+    '60129baab0491f39fdaa0a59',
+    { kind: 'notice', step: 0, round: 0, recipient, topic: 'address-ignored' },
+  ],
+  [
+    'an unchecked condition',
+    '220edf2e7a47b674685a7e66',
+    { kind: 'notice', step: 2, round: 0, recipient, topic: 'unchecked' },
+  ],
+  [
+    'a turn without a key',
+    '04f44f4a1d7b5a9051ddb395',
+    { kind: 'notice', step: 2, round: 1767225600000, recipient, topic: 'overdue' },
+  ],
+  [
+    'a turn with a key',
+    'bd402f684f55fddd31e9f3f2',
+    { kind: 'notice', step: 2, round: 7, recipient, topic: 'question' },
+  ],
+  [
+    'a turn that came back',
+    '8946b7c79d659954a7b35a33',
+    { kind: 'notice', step: 2, round: 1767225600001, recipient, topic: 'overdue' },
+  ],
+  [
+    'a moderator’s turn',
+    'ae1b7e6e1fe44895e8b8cdd5',
+    { kind: 'notice', step: 2, round: 7, recipient, topic: 'vote-turn' },
+  ],
+  [
+    'a moderator’s reminder',
+    'edc4288f90d87dea56711569',
+    { kind: 'notice', step: 2, round: 1000004, recipient, topic: 'vote-turn' },
+  ],
+  [
+    'a moderator without access',
+    '5c7e61c769f5f9ffd47d3988',
+    { kind: 'notice', step: 2, round: 7, recipient, topic: 'moderator-no-access' },
+  ],
+  [
+    'an approver without access',
+    '04ad4c504cb3dffe85c29a16',
+    { kind: 'notice', step: 2, round: 1, recipient, topic: 'approver-no-access' },
+  ],
+  [
+    'a step without access',
+    '8ee4827767f48a72405508ab',
+    { kind: 'notice', step: 2, round: 0, recipient, topic: 'approver-no-access' },
+  ],
+  [
+    'an undelivered request',
+    'a5815e8068806b7928320f40',
+    { kind: 'notice', step: 2, round: 1, recipient, topic: 'not-delivered' },
+  ],
+  [
+    'a failed message',
+    'e8099f6285eb3754e97d813d',
+    { kind: 'notice', step: 2, round: 7, recipient, topic: 'moderator-not-reached' },
+  ],
+  [
+    'a failed action',
+    'fbf1bb6f2ec3f1c2ae6af90c',
+    { kind: 'notice', step: 0, round: 1, recipient, topic: 'action-failed' },
+  ],
+  [
+    'a failed retry of an action',
+    '326cec1f34fe72be79466850',
+    { kind: 'notice', step: 0, round: 1767225600001, recipient, topic: 'action-failed' },
+  ],
+  [
+    'a refused edit',
+    '70d2eea97546566e8b232ac4',
+    { kind: 'notice', step: 0, round: 0, recipient, topic: 'cannot-edit' },
+  ],
+  [
+    'wrong properties',
+    '291e4989a8b0798742af0727',
+    { kind: 'notice', step: 0, round: 0, recipient, topic: 'wrong-mark' },
+  ],
+  ['wrong labels', 'd650a2903bc6fa1f7aed0a95', { kind: 'notice', step: 0, round: 1, recipient, topic: 'wrong-mark' }],
+  [
+    'a forwarded notice',
+    '82fb1804d454acbf3a4ec991',
+    { kind: 'notice', step: 2, round: 7, recipient, topic: 'forwarded-vote-turn' },
+  ],
+  [
+    'a forwarded notice with a cause',
+    '9d308b129fc875d3d979ba1a',
+    { kind: 'notice', step: 2, round: 5, recipient, topic: 'forwarded-vote-turn' },
+  ],
+  [
+    'a notice to a successor',
+    'ae1b7e6e1fe44895e8b8cdd5',
+    { kind: 'notice', step: 2, round: 7, recipient, topic: 'vote-turn' },
+  ],
+  [
+    'a refused start',
+    '772a68585a95a792a0aa800c',
+    { kind: 'notice', step: 1, round: 20454, recipient, topic: 'not-licensed:d:1' },
+  ],
+  [
+    'a refused start for the next role',
+    '598483dcd8fb484b5d84f7f3',
+    { kind: 'notice', step: 2, round: 20454, recipient, topic: 'not-licensed:d:1' },
+  ],
+  [
+    'the end of a run',
+    'd22d2991cdd8e1dd7e7ad525',
+    { kind: 'notice', step: 0, round: 1767225600000, recipient, topic: 'finished:d:' },
+  ],
+])('keeps the key for %s in approvals', (_use, hash, planned) => {
+  expect(notificationKey('record', planned)).toBe(`record:${hash}`);
+});
+
+it.each<Example>([
+  ['an offer', '9c53ca6b224c329d4280c25d', { kind: 'request', step: 7, round: 7, recipient }],
+  ['another ask', '6fe96a987b26529824f6743a', { kind: 'request', step: 7, round: 7, recipient, topic: 'assigned' }],
+  ['an offer in a channel', '611cd2ef0b857b73a0539ce6', { kind: 'channel-request', step: 7, round: 7 }],
+  ['a bundle', 'e38dd565a0f3dc1a91ce3c07', { kind: 'request', step: 0, round: 0, recipient, topic: 'offer' }],
+  ['the holder’s comment', 'f772a6d0b3364e6f4116e406', { kind: 'outcome-comment', step: 0, round: 7 }],
+  ['the property', '0eefa2c62e58dc26706b7b78', { kind: 'state-property', step: 0, round: 7 }],
+  ['an event', 'bfbfe7e6953c27c6ebfeec07', { kind: 'notice', step: 0, round: 7, recipient, topic: 'forbidden' }],
+  [
+    'a person who was not reached',
+    'abc97664b0afcc98d5fdb104',
+    { kind: 'notice', step: 0, round: 26113, recipient, topic: 'not-reached' },
+  ],
+  [
+    'a schedule’s notice',
+    '09781442196ad480de72166d',
+    { kind: 'notice', step: 0, round: 5, recipient, topic: 'shift-ahead' },
+  ],
+  ['a swap', '79dc109eb299cfdb7e235bfb', { kind: 'notice', step: 0, round: 5, recipient, topic: 'swap-request' }],
+  ['a summary', 'bb0d9b04d1517341fe38bc8d', { kind: 'notice', step: 0, round: 1767225600000, recipient }],
+])('keeps the key for %s in assignments', (_use, hash, planned) => {
+  expect(notificationKey('record', planned)).toBe(`record:${hash}`);
+});
