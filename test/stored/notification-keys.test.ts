@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { toAccountId } from '../../src/base/shared/brand';
+import * as messaging from '../../src/messaging/core/keys';
 import type { PlannedNotification } from '../../src/messaging/core/model';
 import { notificationKey } from '../../src/messaging/delivery/store';
 
@@ -7,25 +8,19 @@ import { notificationKey } from '../../src/messaging/delivery/store';
 type Example = readonly [use: string, hash: string, planned: PlannedNotification];
 
 const recipient = toAccountId('ada');
+const AT = Date.UTC(2026, 0, 1);
+const request = messaging.requestKey({ step: 2, recipient, round: 3 });
 
 it.each<Example>([
-  ['a request', 'c16758e0b734e867b5bcd669', { kind: 'request', step: 2, round: 3, recipient }],
-  ['an email copy', '15f987397054377dc854da57', { kind: 'request', step: 2, round: 3, recipient, isCopy: true }],
-  ['a Slack copy', '9c43cd319a47ef0f1b6f4faf', { kind: 'request', step: 2, round: 3, recipient, topic: 'slack-copy' }],
-  ['a reminder', '7d4c09bb98dee89091f0e715', { kind: 'reminder', step: 2, round: 4, recipient }],
-  ['a channel request', '28cd4951feeb1bc94611e005', { kind: 'channel-request', step: 2, round: 3 }],
-  [
-    'a closing email',
-    '4981be39f686627c141390b4',
-    { kind: 'notice', step: 0, round: 1, recipient, topic: 'closing-email' },
-  ],
-  [
-    'a person who was not asked',
-    '61115930f7bb4d5d41b5849e',
-    { kind: 'notice', step: 2, round: 0, recipient, topic: 'not-asked' },
-  ],
-  ['a list', '817bd247cd759ab406fbe6b4', { kind: 'list', step: 0, round: 0 }],
-  ['a digest', 'c855693d19c3d8a6029ebdee', { kind: 'digest', step: 0, round: 1767225600000, recipient }],
+  ['a request', 'c16758e0b734e867b5bcd669', messaging.requestKey({ step: 2, recipient, round: 3 })],
+  ['an email copy', '15f987397054377dc854da57', messaging.emailCopyKey(request)],
+  ['a Slack copy', '9c43cd319a47ef0f1b6f4faf', messaging.slackCopyKey(request)],
+  ['a reminder', '7d4c09bb98dee89091f0e715', messaging.reminderKey({ step: 2, recipient, number: 4 })],
+  ['a channel request', '28cd4951feeb1bc94611e005', messaging.channelRequestKey({ step: 2, round: 3 })],
+  ['a closing email', '4981be39f686627c141390b4', messaging.closingEmailKey(recipient, 1)],
+  ['a person who was not asked', '61115930f7bb4d5d41b5849e', messaging.notAskedKey(2, recipient)],
+  ['a list', '817bd247cd759ab406fbe6b4', messaging.LIST_MESSAGE],
+  ['a digest', 'c855693d19c3d8a6029ebdee', messaging.endedDigestKey(recipient, AT)],
 ])('keeps the key for %s in messaging', (_use, hash, planned) => {
   expect(notificationKey('record', planned)).toBe(`record:${hash}`);
 });

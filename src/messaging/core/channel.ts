@@ -1,8 +1,9 @@
 import { type AccountId, type Instant, isExternal, type PersonId, type SlackUserId } from '../../base/shared/brand';
 import type { Person } from '../../site/people/core/model';
 import { deliveryFor, IN_SHADOW, type MessageDestination, type Site } from './delivery';
+import { channelRequestKey } from './keys';
 import type { Audience, ChannelMessage, Notification, PlannedNotification, Reason } from './model';
-import type { ReaderGroup, Snapshot } from './notifier';
+import type { Snapshot } from './notifier';
 
 /**
  * People can be asked in a channel, directly, or both. There is one row for the channel request and one for each person
@@ -29,13 +30,6 @@ export type FindRow = (planned: PlannedNotification) => Notification | undefined
 export const isInChannel = ({ kind }: PlannedNotification): boolean =>
   kind === 'channel-request' || kind === 'channel-outcome';
 
-/** A group's latest request in its channel. */
-export const channelRequest = ({ round }: ReaderGroup, step: number): PlannedNotification => ({
-  kind: 'channel-request',
-  step,
-  round,
-});
-
 export function destinationOf({ groupOf }: Snapshot, { step }: PlannedNotification, site: Site): MessageDestination {
   const group = groupOf(step);
   return group === undefined ? { mode: 'direct' } : deliveryFor(group.delivery, site);
@@ -49,7 +43,7 @@ export function channelRequestsFor(
   const asked = new Set(all.flatMap(({ kind, step }) => (kind === 'request' ? [step] : [])));
   return [...asked].flatMap((step) => {
     const group = groupOf(step);
-    return group === undefined ? [] : [channelRequest(group, step)];
+    return group === undefined ? [] : [channelRequestKey({ step, round: group.round })];
   });
 }
 
@@ -72,17 +66,10 @@ export function openChannelRequests(
   });
 }
 
-/** The request that a reply is posted under. */
-const parentRequestOf = ({ step, round }: PlannedNotification): PlannedNotification => ({
-  kind: 'channel-request',
-  step,
-  round,
-});
-
 /** An outcome falls back on the round before, if its own request was being posted but never arrived. */
 const possibleParentsOf = (reply: PlannedNotification): readonly PlannedNotification[] =>
   (reply.topic === undefined && reply.round > 0 ? [reply, { ...reply, round: reply.round - 1 }] : [reply]).map(
-    parentRequestOf,
+    channelRequestKey,
   );
 
 export const threadRequestOf = (reply: PlannedNotification, existing: FindRow): Notification | undefined =>
@@ -103,7 +90,7 @@ export function openChannelOutcomes(
   const replies = placedReplies(all, existing);
   const closing = replies.find((each) => isClosingReply(each) && existing(each)?.progress.status !== 'suppressed');
   if (closing === undefined) return replies;
-  const requestOf = (each: PlannedNotification) => existing(parentRequestOf(each));
+  const requestOf = (each: PlannedNotification) => existing(channelRequestKey(each));
   const channel = postedChannelOf(requestOf(closing));
   const outcome = replies.find((each) => each.topic === undefined && postedChannelOf(requestOf(each)) === channel);
   if (outcome === undefined) return replies;
@@ -119,7 +106,7 @@ export function openChannelOutcomes(
  */
 function placedReplies(all: readonly PlannedNotification[], existing: FindRow): readonly PlannedNotification[] {
   const outcomes = all.filter(({ kind }) => kind === 'channel-outcome');
-  const requestOf = (each: PlannedNotification) => existing(parentRequestOf(each));
+  const requestOf = (each: PlannedNotification) => existing(channelRequestKey(each));
   const channelOf = (each: PlannedNotification) => postedChannelOf(requestOf(each));
   return outcomes.filter((each) => {
     if (existing(each) !== undefined) return true;

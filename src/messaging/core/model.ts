@@ -117,7 +117,7 @@ export type PlannedNotification = {
   readonly recipient?: PersonId;
   /**
    * How many times the step has already sent its request. For a one-time notification, a number that distinguishes it
-   * from others.
+   * from others, which is written and read through a `keys.ts`.
    */
   readonly round: number;
   /** The engine's code for the type of notice. */

@@ -1,3 +1,4 @@
+import { reminderKey, reminderNumber, requestKey } from './keys';
 import type { Notification, PlannedNotification } from './model';
 
 type Row = PlannedNotification & Partial<Notification>;
@@ -17,20 +18,14 @@ export const replacementOf = ({ replaced, slack }: Row): string | undefined =>
 export const MAX_REMINDERS = 10;
 
 /** The request and reminders that precede this reminder. Empty unless the reminder was posted in Slack with buttons. */
-export function messagesBefore({
-  step,
-  recipient,
-  round,
-  asking,
-  hidden,
-  slack,
-}: Notification): readonly PlannedNotification[] {
+export function messagesBefore(reminder: Notification): readonly PlannedNotification[] {
+  const { step, recipient, asking, hidden, slack } = reminder;
   if (asking === undefined || hidden || slack?.posted === undefined) return [];
-  const reminders = Array.from(
-    { length: Math.min(round - 1, MAX_REMINDERS) },
-    (_, n): PlannedNotification => ({ kind: 'reminder', step, recipient, round: round - 1 - n }),
+  const previous = reminderNumber(reminder) - 1;
+  const reminders = Array.from({ length: Math.min(previous, MAX_REMINDERS) }, (_, n) =>
+    reminderKey({ step, recipient, number: previous - n }),
   );
-  return [{ kind: 'request', step, recipient, round: asking }, ...reminders];
+  return [requestKey({ step, recipient, round: asking }), ...reminders];
 }
 
 export const isReplaceableBy = (row: Notification, reminder: Notification): boolean =>

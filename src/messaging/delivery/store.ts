@@ -23,6 +23,7 @@ import { ConflictError } from '../../base/shared/errors';
 import { readOrThrow } from '../../base/shared/parse';
 import { NEVER } from '../../base/time/instant';
 import { SUBJECT_KINDS } from '../../site/subjects/core/model';
+import { requestKey } from '../core/keys';
 import { ROUTES } from '../core/mechanism';
 import {
   awaitsReport,
@@ -251,7 +252,7 @@ export function createNotificationStore(store: Store) {
       const keys = new Map(
         steps.flatMap(({ readers }, step) =>
           [...readers].map(([recipient, round]) => {
-            const key = notificationKey(record, { kind: 'request', step, recipient, round });
+            const key = notificationKey(record, requestKey({ step, recipient, round }));
             return [`${step}:${recipient}`, key] as const;
           }),
         ),

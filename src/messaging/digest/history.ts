@@ -1,7 +1,8 @@
 import { APP_NAME } from '../../base/app-names';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DEACTIVATED, type Digest, type DigestOutcome } from '../core/digest/digest';
-import type { DeliveryProgress, Notification, PlannedNotification } from '../core/model';
+import { endedDigestKey } from '../core/keys';
+import type { DeliveryProgress, Notification } from '../core/model';
 import { DIGEST_RECORD } from '../core/model';
 import { NOT_SEEN } from '../core/next-action';
 import type { Preferences } from '../core/quiet';
@@ -17,15 +18,8 @@ import { planText } from './words';
 
 type Transition = { readonly before: Digest | undefined; readonly after: Digest; readonly sent?: DigestContent };
 
-const plannedDigest = (recipient: AccountId, at: Instant): PlannedNotification => ({
-  kind: 'digest',
-  step: 0,
-  round: at,
-  recipient,
-});
-
 export const digestKey = (recipient: AccountId, at: Instant): string =>
-  notificationKey(DIGEST_RECORD, plannedDigest(recipient, at));
+  notificationKey(DIGEST_RECORD, endedDigestKey(recipient, at));
 
 /**
  * The history row for a digest that has just ended, if any. The row is written once and is never delivered or retried.
@@ -38,7 +32,7 @@ export function toDigestRow(
   const { at, status, mail } = last;
   const { route, attempts = 1 } = (before?.status === 'planned' && before.run) || {};
   return {
-    ...plannedDigest(recipient, at),
+    ...endedDigestKey(recipient, at),
     key: digestKey(recipient, at),
     version: 1,
     record: DIGEST_RECORD,

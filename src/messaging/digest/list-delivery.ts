@@ -7,6 +7,7 @@ import { inParallel } from '../../base/shared/parallel';
 import { err, type Result } from '../../base/shared/result';
 import { UnansweredMailError } from '../../clients/mail/mail-api';
 import type { SlackMessageRef } from '../../clients/slack/client';
+import { emailCopyKey } from '../core/keys';
 import { LIST_PREFIX, type ListRef, MAX_SINGLE_MESSAGES, type Notification, type Transcript } from '../core/model';
 import { nextAction } from '../core/next-action';
 import { markClaimed, markDelivered, markFailed } from '../core/progress';
@@ -16,7 +17,6 @@ import { type CollectorDeps, createCollector, type ListMember, ROWS_AT_ONCE } fr
 import { createListRows, listKeyOf } from '../delivery/lists/list-rows';
 import { awaitsList, holdForList, releaseFromList } from '../delivery/lists/rows';
 import { attempt } from '../delivery/sending/attempt';
-import { copyOf } from '../delivery/sending/email-copies';
 import { createOutcomeStorage } from '../delivery/sending/store-outcome';
 import { notificationKey, toWrite } from '../delivery/store';
 import { byUrgency } from './list-message';
@@ -168,7 +168,7 @@ const hashOf = (parts: readonly (string | number)[]): string =>
 const sizeOf = (members: readonly ListMember[]): number => new Set(members.map(({ row }) => row.record)).size;
 
 function waitingCopyOf({ row, snapshot }: ListMember, at: Instant): Notification {
-  const copy = copyOf(row);
+  const copy = emailCopyKey(row);
   const key = notificationKey(row.record, copy);
   return holdForList(newNotification(copy, { key, snapshot: { ...snapshot, cause: row.cause }, at }), at);
 }

@@ -1,4 +1,4 @@
-import { disconnectedText } from '../../core/disconnected';
+import { disconnectedText } from '../../core/failure';
 import type { Reason } from '../../core/model';
 import { mailRefusalText } from './mail-refusals';
 

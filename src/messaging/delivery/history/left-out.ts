@@ -1,7 +1,8 @@
 import type { Clock } from '../../../base/ports';
 import { isFormer, type PersonId } from '../../../base/shared/brand';
 import { inParallel } from '../../../base/shared/parallel';
-import { NOT_ASKED, type PlannedNotification, type Reason } from '../../core/model';
+import { notAskedKey } from '../../core/keys';
+import type { Reason } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { suppress } from '../../core/progress';
 import { newNotification } from '../../core/settled';
@@ -23,7 +24,7 @@ export async function noteLeftOut(
 ): Promise<void> {
   const people = all.filter(({ recipient }) => !isFormer(recipient));
   await inParallel(MAX_CONCURRENT, people, ({ step, recipient, reason }) => {
-    const planned: PlannedNotification = { kind: 'notice', topic: NOT_ASKED, step, recipient, round: 0 };
+    const planned = notAskedKey(step, recipient);
     const key = notificationKey(snapshot.record, planned);
     return rows.ensure(suppress(newNotification(planned, { key, snapshot, at: clock.now() }), reason));
   });

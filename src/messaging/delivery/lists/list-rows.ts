@@ -2,18 +2,18 @@ import { retryOnConflict } from '../../../base/ledger/document';
 import type { Clock, TaskQueue } from '../../../base/ports';
 import type { AccountId } from '../../../base/shared/brand';
 import type { SlackMessageRef } from '../../../clients/slack/client';
+import { LIST_MESSAGE } from '../../core/keys';
 import { GATHER_MS, withChangedLine } from '../../core/list';
-import type { ListLines, Notification, PlannedNotification } from '../../core/model';
+import type { ListLines, Notification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { type NotificationStore, notificationKey } from '../store';
 
 type Deps = { clock: Clock; queue: Pick<TaskQueue, 'push'>; rows: NotificationStore };
 
-const LIST: PlannedNotification = { kind: 'list', step: 0, round: 0 };
 /** All rows of a list may report to it at the same time, and only one succeeds in each attempt. */
 const ATTEMPTS = 25;
 
-export const listKeyOf = (record: string): string => notificationKey(record, LIST);
+export const listKeyOf = (record: string): string => notificationKey(record, LIST_MESSAGE);
 
 export const isOpenLine = (row: Notification, snapshot: Snapshot): boolean =>
   !row.isResolved && snapshot.listEntryOf?.(row) !== undefined;
@@ -36,7 +36,7 @@ export function createListRows({ clock, queue, rows }: Deps) {
       { reader, slack, lines }: { reader: AccountId; slack: Notification['slack']; lines: ListLines },
     ): Promise<Notification> {
       const row: Notification = {
-        ...LIST,
+        ...LIST_MESSAGE,
         key: listKeyOf(record),
         version: 1,
         record,

@@ -1,7 +1,8 @@
 import type { Store } from '../../../base/ports';
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import type { MailApi } from '../../../clients/mail/mail-api';
-import { CLOSING_EMAIL, type Notification, type PlannedNotification } from '../../core/model';
+import { closingEmailKey } from '../../core/keys';
+import type { Notification, PlannedNotification } from '../../core/model';
 import { startsWithEmail } from '../../core/next-action';
 import type { Snapshot } from '../../core/notifier';
 import type { NotificationStore } from '../store';
@@ -59,17 +60,11 @@ async function planMissingEmails(
   deps: Deps,
   record: string,
   askedAt: RequestTimes,
-  round: number,
+  number: number,
 ): Promise<readonly PlannedNotification[]> {
   if (askedAt.size === 0) return [];
   const { store, rows } = deps;
-  const closingTo = (recipient: PersonId): PlannedNotification => ({
-    kind: 'notice',
-    topic: CLOSING_EMAIL,
-    step: 0,
-    recipient,
-    round,
-  });
+  const closingTo = (recipient: PersonId) => closingEmailKey(recipient, number);
   const planned = [...askedAt.keys()].map(closingTo);
   const existing = rows.existing(record, await store.getMany(rows.refsTo(record, planned)));
   const askedSince = [...askedAt].filter(([person, at]) => {
@@ -78,7 +73,7 @@ async function planMissingEmails(
   });
   return [
     ...planned.filter((each) => existing(each) === undefined),
-    ...(await planMissingEmails(deps, record, new Map(askedSince), round + 1)),
+    ...(await planMissingEmails(deps, record, new Map(askedSince), number + 1)),
   ];
 }
 

@@ -15,7 +15,6 @@ import type { MailApi } from '../../../clients/mail/mail-api';
 import type { People } from '../../../site/people/core/model';
 import {
   type ChannelReader,
-  channelRequest,
   channelRequestsFor,
   destinationOf,
   type FindRow,
@@ -31,7 +30,8 @@ import {
   withThread,
 } from '../../core/channel';
 import { preferredWorkspace, type Site } from '../../core/delivery';
-import { withDisconnectedReason } from '../../core/disconnected';
+import { withDisconnectedReason } from '../../core/failure';
+import { channelRequestKey } from '../../core/keys';
 import { nextListUpdateAt } from '../../core/list';
 import { type Mechanism, routeFor } from '../../core/mechanism';
 import type { Audience, ChannelMessage, Notification, Operation, PlannedNotification } from '../../core/model';
@@ -383,7 +383,7 @@ function createAddresser(
   const person =
     account === undefined ? undefined : withDisconnectedReason(peopleFor(each).get(account), site.disconnected);
   const group = snapshot.groupOf(each.step);
-  const request = group && channelRequest(group, each.step);
+  const request = group && channelRequestKey({ step: each.step, round: group.round });
   const stored = request && existing(request);
   const asked = stored && {
     row: withAudience(stored, audienceIn(request)),

@@ -4,6 +4,7 @@ import type { PersonId } from '../../../base/shared/brand';
 import { TransientError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import { NOT_MENTIONED, requireDirectMessage, unmentionedMembers } from '../../core/channel';
+import { requestKey } from '../../core/keys';
 import { withoutLostList } from '../../core/list';
 import type { Notification, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
@@ -87,7 +88,7 @@ function keysOf(
   if (group === undefined || round !== group.round) return [];
   return [...group.readers]
     .filter(([recipient]) => isMeant(recipient))
-    .map(([recipient, own]) => notificationKey(record, { kind: 'request', step, recipient, round: own }));
+    .map(([recipient, own]) => notificationKey(record, requestKey({ step, recipient, round: own })));
 }
 
 const reasonOf = ({ progress }: Notification): string => {

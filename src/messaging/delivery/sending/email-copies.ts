@@ -1,4 +1,5 @@
 import type { Store } from '../../../base/ports';
+import { emailCopyKey } from '../../core/keys';
 import { type Notification, type PlannedNotification, SLACK_COPY } from '../../core/model';
 import { startsWithEmail } from '../../core/next-action';
 import type { NotificationStore } from '../store';
@@ -15,7 +16,7 @@ export async function missingEmailCopies(
   record: string,
   delivered: readonly (Notification | undefined)[],
 ): Promise<readonly PlannedNotification[]> {
-  const wanted = delivered.flatMap((row) => (row !== undefined && needsCopy(row) ? [copyOf(row)] : []));
+  const wanted = delivered.flatMap((row) => (row !== undefined && needsCopy(row) ? [emailCopyKey(row)] : []));
   if (wanted.length === 0) return [];
   const existing = rows.existing(record, await store.getMany(rows.refsTo(record, wanted)));
   return wanted.filter((each) => existing(each) === undefined);
@@ -40,22 +41,3 @@ export function needsCopy(row: Notification): boolean {
     !isResolved
   );
 }
-
-export const copyOf = ({
-  kind,
-  step,
-  recipient,
-  round,
-  topic,
-  isKept,
-  failure,
-}: PlannedNotification): PlannedNotification => ({
-  kind,
-  step,
-  recipient,
-  round,
-  topic,
-  isKept,
-  failure,
-  isCopy: true,
-});

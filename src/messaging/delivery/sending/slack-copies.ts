@@ -3,7 +3,8 @@ import { emailOf, isExternal } from '../../../base/shared/brand';
 import { describeError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import type { SlackPair } from '../../../site/people/core/model';
-import { type PlannedNotification, SLACK_COPY } from '../../core/model';
+import { slackCopyKey } from '../../core/keys';
+import type { PlannedNotification } from '../../core/model';
 import type { Notify, Snapshot } from '../../core/notifier';
 import { newNotification } from '../../core/settled';
 import { type NotificationStore, notificationKey } from '../store';
@@ -33,7 +34,7 @@ export function withSlackCopies(notify: Notify, { clock, log, store, rows, slack
     const wanted = created.flatMap((mailed) => {
       const { kind, recipient } = mailed;
       if (kind !== 'request' || recipient === undefined || !isExternal(recipient)) return [];
-      return [{ mailed, copy: { ...mailed, topic: SLACK_COPY }, email: emailOf(recipient) }];
+      return [{ mailed, copy: slackCopyKey(mailed), email: emailOf(recipient) }];
     });
     if (wanted.length === 0) return [];
 
