@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { toAccountId } from '../../src/base/shared/brand';
+import * as webhooks from '../../src/features/webhooks/keys';
 import * as messaging from '../../src/messaging/core/keys';
 import type { PlannedNotification } from '../../src/messaging/core/model';
 import { notificationKey } from '../../src/messaging/delivery/store';
@@ -25,7 +26,7 @@ it.each<Example>([
   expect(notificationKey('record', planned)).toBe(`record:${hash}`);
 });
 
-it.each<Example>([['an event', '9debc9ac713341486c49e4b4', { kind: 'webhook', step: 0, round: 7, topic: 'hook-1' }]])(
+it.each<Example>([['an event', '9debc9ac713341486c49e4b4', webhooks.webhookEventKey('hook-1', 7)]])(
   'keeps the key for %s in webhooks',
   (_use, hash, planned) => {
     expect(notificationKey('record', planned)).toBe(`record:${hash}`);

@@ -8,6 +8,7 @@ import { createNotificationStore } from '../../messaging/delivery/store';
 import type { Profiles } from '../../site/people/profiles';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Subject } from '../../site/subjects/core/model';
+import { eventSequence } from './keys';
 
 export type Parts = { access: Pick<SubjectAccess, 'accessOf'>; profiles: Pick<Profiles, 'activeOf'> };
 
@@ -40,14 +41,14 @@ export function createBodyBuilder(store: Store, { access, profiles }: Parts): Bo
   }
 
   return async (row, owner) => {
-    const { record, round, subjectKey: key, cause, webhook } = row;
+    const { record, subjectKey: key, cause, webhook } = row;
     if (webhook === undefined || cause === undefined) throw new TypeError('not the notification of a webhook');
     const { kind, id, container } = webhook.subject;
     const subject = { kind, id, key: key || undefined, space: container };
     const bodyWith = (details: object): object => ({
       type: webhook.type,
       timestamp: new Date(cause.at).toISOString(),
-      data: { id: record, sequence: round, ...details },
+      data: { id: record, sequence: eventSequence(row), ...details },
     });
 
     const ownerAccess = await checkAccess({ ...webhook.subject, key, title: '', url: '' }, owner);

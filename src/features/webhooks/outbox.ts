@@ -2,6 +2,7 @@ import { pagesOf } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
 import type { Notification } from '../../messaging/core/model';
 import { createNotificationStore, OUTBOXES } from '../../messaging/delivery/store';
+import { eventSequence } from './keys';
 
 export type Outbox = { readonly rows: readonly Notification[]; readonly isCut: boolean };
 
@@ -28,4 +29,4 @@ export async function outboxOf(store: Store, id: string): Promise<Outbox> {
 }
 
 const inSendOrder = (rows: readonly Notification[]): readonly Notification[] =>
-  [...rows].sort((one, other) => one.retryAt - other.retryAt || one.round - other.round);
+  [...rows].sort((one, other) => one.retryAt - other.retryAt || eventSequence(one) - eventSequence(other));

@@ -5,9 +5,10 @@ import type { Instant } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { lazily } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
-import type { Notification, PlannedNotification } from '../../messaging/core/model';
+import type { Notification } from '../../messaging/core/model';
 import { createNotificationStore, notificationKey } from '../../messaging/delivery/store';
 import type { Subject } from '../../site/subjects/core/model';
+import { webhookEventKey } from './keys';
 import { loadWebhooks, type Webhook } from './store';
 import { webhooksTask } from './tasks';
 
@@ -55,7 +56,7 @@ function toRow(
   { sequence, at, correlation, event }: OwedEvent<PublicEvent>,
   now: Instant,
 ): Notification {
-  const planned: PlannedNotification = { kind: 'webhook', step: 0, round: sequence, topic: id };
+  const planned = webhookEventKey(id, sequence);
   const { type, ...data } = event;
   return {
     ...planned,
