@@ -15,8 +15,9 @@ import type { ApprovalEvent } from './core/event';
 import type { Approval } from './core/model';
 import { awaitsRevision } from './core/turns/edit-state';
 import { forScripts } from './core/verdict/for-scripts';
-import { LABELS, labelsOfLine } from './core/verdict/label-state';
+import { labelsOfLine } from './core/verdict/label-state';
 import { isListedWrongly } from './core/verdict/line';
+import { LABELS_WRITE } from './notify/keys';
 import { withAddressNotices } from './notify/planning/address-notices';
 import { withDelegateNotices } from './notify/planning/delegate-notices';
 import { plan } from './notify/planning/plan';
@@ -134,7 +135,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const all = statesOf(onSubject);
     // `plan` covers an approval's own labels. This covers labels added by other approvals in its line.
     if (hasOthersLabels(approval, all) && owed.some((each) => mayChangeOthersLabels(approval, each)))
-      await notify(present, { created: [{ kind: 'state-property', topic: LABELS, step: 0, round: 0 }], updated: [] });
+      await notify(present, { created: [LABELS_WRITE], updated: [] });
     // A decision within a step can lift an overruling, which shows up as a change in the lists.
     const movesInLists = isListedWrongly(all);
     const toTell = subject.kind === 'work-item' && (movesInLists || owed.some(mayChangeState)) ? listeners : [];

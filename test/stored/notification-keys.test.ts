@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import * as approvals from '../../src/approvals/notify/keys';
 import { toAccountId } from '../../src/base/shared/brand';
 import * as webhooks from '../../src/features/webhooks/keys';
 import * as messaging from '../../src/messaging/core/keys';
@@ -11,6 +12,11 @@ type Example = readonly [use: string, hash: string, planned: PlannedNotification
 const recipient = toAccountId('ada');
 const AT = Date.UTC(2026, 0, 1);
 const request = messaging.requestKey({ step: 2, recipient, round: 3 });
+const BOB = toAccountId('bob');
+const turn = { step: 2, who: recipient, since: AT };
+const overdue = approvals.turnNoticeKey('overdue', turn);
+const toBob = approvals.voteTurnKey({ step: 2, recipient: BOB, lastAnswer: 7 });
+const toOwner = { role: approvals.ROLES.owner, recipient, day: 20_454 };
 
 it.each<Example>([
   ['a request', 'c16758e0b734e867b5bcd669', messaging.requestKey({ step: 2, recipient, round: 3 })],
@@ -34,139 +40,75 @@ it.each<Example>([['an event', '9debc9ac713341486c49e4b4', webhooks.webhookEvent
 );
 
 it.each<Example>([
-  [
-    'a reply in a channel',
-    'b0eccd21b3dc11bced13c759',
-    { kind: 'channel-outcome', step: 2, round: 3, topic: 'decided' },
-  ],
-  ['an outcome in a channel', 'b910311a03e8b9df38df35e5', { kind: 'channel-outcome', step: 2, round: 3 }],
-  ['the properties', 'c5308d934947ccc474e90de7', { kind: 'state-property', step: 0, round: 0 }],
-  ['the labels', 'e1f988d39abc15c947e3927b', { kind: 'state-property', step: 0, round: 0, topic: 'labels' }],
-  ['the outcome comment', '6eacf9770236f94191a4a7e4', { kind: 'outcome-comment', step: 0, round: 0 }],
-  [
-    'the outcome for a customer',
-    'b69888e4e4ee514d7f6d6097',
-    { kind: 'outcome-comment', step: 0, round: 0, topic: 'customer-outcome' },
-  ],
+  ['a reply in a channel', 'b0eccd21b3dc11bced13c759', approvals.channelReplyKey('decided', { step: 2, round: 3 })],
+  ['an outcome in a channel', 'b910311a03e8b9df38df35e5', approvals.channelOutcomeKey({ step: 2, round: 3 })],
+  ['the properties', 'c5308d934947ccc474e90de7', approvals.PROPERTY_WRITE],
+  ['the labels', 'e1f988d39abc15c947e3927b', approvals.LABELS_WRITE],
+  ['the outcome comment', '6eacf9770236f94191a4a7e4', approvals.OUTCOME_COMMENT],
+  ['the outcome for a customer', 'b69888e4e4ee514d7f6d6097', approvals.CUSTOMER_OUTCOME_COMMENT],
   [
     'a comment for a customer',
     'ca095fb34ee17562be200914',
-    { kind: 'outcome-comment', step: 2, round: 7, topic: 'customer-question' },
+    approvals.customerCommentKey('customer-question', { step: 2, sequence: 7 }),
   ],
-  ['an action', '76ddb3afff51bb975ffbf371', { kind: 'effect', step: 0, round: 1 }],
-  ['an event', '6029869eab6627c6eb2944f6', { kind: 'notice', step: 2, round: 7, recipient, topic: 'one-rejection' }],
-  ['an edit', '18230e524618bcf0e7f95849', { kind: 'notice', step: 0, round: 7, recipient, topic: 'asked-again' }],
+  ['an action', '76ddb3afff51bb975ffbf371', approvals.actionKey(1)],
   [
-    'an ignored address',
-    '60129baab0491f39fdaa0a59',
-    { kind: 'notice', step: 0, round: 0, recipient, topic: 'address-ignored' },
+    'an event',
+    '6029869eab6627c6eb2944f6',
+    approvals.eventNoticeKey('one-rejection', { step: 2, recipient, sequence: 7 }),
   ],
-  [
-    'an unchecked condition',
-    '220edf2e7a47b674685a7e66',
-    { kind: 'notice', step: 2, round: 0, recipient, topic: 'unchecked' },
-  ],
-  [
-    'a turn without a key',
-    '04f44f4a1d7b5a9051ddb395',
-    { kind: 'notice', step: 2, round: 1767225600000, recipient, topic: 'overdue' },
-  ],
-  [
-    'a turn with a key',
-    'bd402f684f55fddd31e9f3f2',
-    { kind: 'notice', step: 2, round: 7, recipient, topic: 'question' },
-  ],
-  [
-    'a turn that came back',
-    '8946b7c79d659954a7b35a33',
-    { kind: 'notice', step: 2, round: 1767225600001, recipient, topic: 'overdue' },
-  ],
-  [
-    'a moderator’s turn',
-    'ae1b7e6e1fe44895e8b8cdd5',
-    { kind: 'notice', step: 2, round: 7, recipient, topic: 'vote-turn' },
-  ],
+  ['an edit', '18230e524618bcf0e7f95849', approvals.editNoticeKey('asked-again', recipient, 7)],
+  ['an ignored address', '60129baab0491f39fdaa0a59', approvals.addressIgnoredKey(recipient)],
+  ['an unchecked condition', '220edf2e7a47b674685a7e66', approvals.uncheckedConditionKey(2, recipient)],
+  ['a turn without a key', '04f44f4a1d7b5a9051ddb395', approvals.turnNoticeKey('overdue', turn)],
+  ['a turn with a key', 'bd402f684f55fddd31e9f3f2', approvals.turnNoticeKey('question', { ...turn, key: 7 })],
+  ['a turn that came back', '8946b7c79d659954a7b35a33', approvals.firstUnusedTurnKey(overdue, [overdue])],
+  ['a moderator’s turn', 'ae1b7e6e1fe44895e8b8cdd5', approvals.voteTurnKey({ step: 2, recipient, lastAnswer: 7 })],
   [
     'a moderator’s reminder',
     'edc4288f90d87dea56711569',
-    { kind: 'notice', step: 2, round: 1000004, recipient, topic: 'vote-turn' },
+    approvals.moderatorReminderKey({ step: 2, recipient, number: 4 }),
   ],
   [
     'a moderator without access',
     '5c7e61c769f5f9ffd47d3988',
-    { kind: 'notice', step: 2, round: 7, recipient, topic: 'moderator-no-access' },
+    approvals.moderatorNoAccessKey({ step: 2, recipient, lastAnswer: 7 }, BOB),
   ],
   [
     'an approver without access',
     '04ad4c504cb3dffe85c29a16',
-    { kind: 'notice', step: 2, round: 1, recipient, topic: 'approver-no-access' },
+    approvals.approverNoAccessKey({ step: 2, recipient, index: 0 }),
   ],
-  [
-    'a step without access',
-    '8ee4827767f48a72405508ab',
-    { kind: 'notice', step: 2, round: 0, recipient, topic: 'approver-no-access' },
-  ],
+  ['a step without access', '8ee4827767f48a72405508ab', approvals.stepNoAccessKey(2, recipient)],
   [
     'an undelivered request',
     'a5815e8068806b7928320f40',
-    { kind: 'notice', step: 2, round: 1, recipient, topic: 'not-delivered' },
+    approvals.notDeliveredKey(approvals.approverNoAccessKey({ step: 2, recipient, index: 0 })),
   ],
   [
     'a failed message',
     'e8099f6285eb3754e97d813d',
-    { kind: 'notice', step: 2, round: 7, recipient, topic: 'moderator-not-reached' },
+    approvals.failedMessageKey('moderator-not-reached', toBob, recipient),
   ],
-  [
-    'a failed action',
-    'fbf1bb6f2ec3f1c2ae6af90c',
-    { kind: 'notice', step: 0, round: 1, recipient, topic: 'action-failed' },
-  ],
+  ['a failed action', 'fbf1bb6f2ec3f1c2ae6af90c', approvals.actionFailedKey(approvals.actionKey(1), recipient)],
   [
     'a failed retry of an action',
     '326cec1f34fe72be79466850',
-    { kind: 'notice', step: 0, round: 1767225600001, recipient, topic: 'action-failed' },
+    approvals.actionFailedKey(approvals.actionKey(1), recipient, AT),
   ],
-  [
-    'a refused edit',
-    '70d2eea97546566e8b232ac4',
-    { kind: 'notice', step: 0, round: 0, recipient, topic: 'cannot-edit' },
-  ],
-  [
-    'wrong properties',
-    '291e4989a8b0798742af0727',
-    { kind: 'notice', step: 0, round: 0, recipient, topic: 'wrong-mark' },
-  ],
-  ['wrong labels', 'd650a2903bc6fa1f7aed0a95', { kind: 'notice', step: 0, round: 1, recipient, topic: 'wrong-mark' }],
-  [
-    'a forwarded notice',
-    '82fb1804d454acbf3a4ec991',
-    { kind: 'notice', step: 2, round: 7, recipient, topic: 'forwarded-vote-turn' },
-  ],
-  [
-    'a forwarded notice with a cause',
-    '9d308b129fc875d3d979ba1a',
-    { kind: 'notice', step: 2, round: 5, recipient, topic: 'forwarded-vote-turn' },
-  ],
-  [
-    'a notice to a successor',
-    'ae1b7e6e1fe44895e8b8cdd5',
-    { kind: 'notice', step: 2, round: 7, recipient, topic: 'vote-turn' },
-  ],
-  [
-    'a refused start',
-    '772a68585a95a792a0aa800c',
-    { kind: 'notice', step: 1, round: 20454, recipient, topic: 'not-licensed:d:1' },
-  ],
+  ['a refused edit', '70d2eea97546566e8b232ac4', approvals.cannotEditKey(recipient)],
+  ['wrong properties', '291e4989a8b0798742af0727', approvals.wrongMarkKey(approvals.PROPERTY_WRITE, recipient)],
+  ['wrong labels', 'd650a2903bc6fa1f7aed0a95', approvals.wrongMarkKey(approvals.LABELS_WRITE, recipient)],
+  ['a forwarded notice', '82fb1804d454acbf3a4ec991', approvals.forwardedKey(toBob, recipient, undefined)],
+  ['a forwarded notice with a cause', '9d308b129fc875d3d979ba1a', approvals.forwardedKey(toBob, recipient, 5)],
+  ['a notice to a successor', 'ae1b7e6e1fe44895e8b8cdd5', approvals.passedOnKey(toBob, recipient)],
+  ['a refused start', '772a68585a95a792a0aa800c', approvals.refusedStartKey('not-licensed:d:1', toOwner)],
   [
     'a refused start for the next role',
     '598483dcd8fb484b5d84f7f3',
-    { kind: 'notice', step: 2, round: 20454, recipient, topic: 'not-licensed:d:1' },
+    approvals.nextRoleKey(approvals.refusedStartKey('not-licensed:d:1', toOwner), recipient),
   ],
-  [
-    'the end of a run',
-    'd22d2991cdd8e1dd7e7ad525',
-    { kind: 'notice', step: 0, round: 1767225600000, recipient, topic: 'finished:d:' },
-  ],
+  ['the end of a run', 'd22d2991cdd8e1dd7e7ad525', approvals.runEndKey('finished:d:', recipient, AT)],
 ])('keeps the key for %s in approvals', (_use, hash, planned) => {
   expect(notificationKey('record', planned)).toBe(`record:${hash}`);
 });

@@ -2,8 +2,9 @@ import type { ChangeLine } from '../../base/ledger/change-log';
 import { plural } from '../../base/shared/format';
 import type { Notifier, Snapshot } from '../../messaging/core/notifier';
 import type { RecordHistory } from '../../messaging/delivery/describe';
+import { runEndKey, runStartedAt } from '../notify/keys';
 import { RUN_PREFIX } from '../notify/starts/ids';
-import { ROLES, type StartNote, startNoticeHistory, startNoticeSnapshot, topicOf } from '../notify/starts/notices';
+import { type StartNote, startNoticeHistory, startNoticeSnapshot, topicOf } from '../notify/starts/notices';
 import type { ApprovalServices } from '../services';
 import { type ExistingRun, isUnderWay, progressOf, runDocumentOf, runIn } from './stored-run';
 
@@ -48,7 +49,7 @@ const snapshotOf = (services: ApprovalServices, spaceId: string, run: ExistingRu
   ...startNoticeSnapshot(services, { record: `${RUN_PREFIX}${spaceId}` }, async () =>
     endNoteOf(run, await namesOf(services, spaceId, run)),
   ),
-  settledReason: ({ round }) => (round === run.startedAt ? undefined : 'settled-before-sent'),
+  settledReason: (row) => (runStartedAt(row) === run.startedAt ? undefined : 'settled-before-sent'),
 });
 
 /** Tells the admin who started the run. Safe to repeat, and throws unless the notification is stored. */
@@ -58,7 +59,7 @@ export async function notifyOfEnd(services: ApprovalServices, spaceId: string, r
   const { notify } = await services.delivery();
   await notify(
     { ...snapshotOf(services, spaceId, run), cause: { at: clock.now(), correlation } },
-    { created: [{ kind: 'notice', step: ROLES.actor, round: run.startedAt, topic, recipient: run.by }], updated: [] },
+    { created: [runEndKey(topic, run.by, run.startedAt)], updated: [] },
   );
 }
 

@@ -2,8 +2,8 @@ import { toApprovalId } from '../../base/shared/brand';
 import type { DescribedRow, NotificationDetails, RecordHistory } from '../../messaging/delivery/describe';
 import { effectsOf } from '../core/approval';
 import type { Approval } from '../core/model';
-import { LABELS } from '../core/verdict/label-state';
 import { customerCommentOf } from '../notify/customer-comments';
+import { actionIndex, LABELS } from '../notify/keys';
 import { noticeTypeOf } from '../notify/notices';
 import { notAskedReason } from '../notify/planning/settled';
 import type { ApprovalQueries } from '../store/store';
@@ -25,15 +25,15 @@ export const createApprovalHistory = ({ queries }: Parts): RecordHistory => ({
 
 export const openApprovalHistory = (deps: Parts & RetryDeps): RecordHistory => ({
   ...createApprovalHistory(deps),
-  async retryAction({ record, round }, by) {
-    const [stored] = await deps.queries.byIds([toApprovalId(record)]);
-    return stored === undefined ? TOO_LATE : retryFailedAction(deps, stored.state, { by, index: round });
+  async retryAction(row, by) {
+    const [stored] = await deps.queries.byIds([toApprovalId(row.record)]);
+    return stored === undefined ? TOO_LATE : retryFailedAction(deps, stored.state, { by, index: actionIndex(row) });
   },
 });
 
 /** `approval` is undefined if it was permanently deleted. */
 function describe(row: DescribedRow, approval: Approval | undefined): NotificationDetails {
-  const effect = row.kind === 'effect' && approval !== undefined ? effectsOf(approval)[row.round] : undefined;
+  const effect = row.kind === 'effect' && approval !== undefined ? effectsOf(approval)[actionIndex(row)] : undefined;
   return {
     topic:
       row.topic === LABELS

@@ -6,6 +6,7 @@ import type { RetryOutcome } from '../../messaging/delivery/describe';
 import { notificationKey } from '../../messaging/delivery/store';
 import type { Approval } from '../core/model';
 import { holdsIn, successorsOf } from '../core/verdict/verdict';
+import { actionKey } from '../notify/keys';
 import type { ApprovalServices } from '../services';
 
 export type RetryDeps = Pick<ApprovalServices, 'clock' | 'correlation' | 'queue' | 'rows' | 'access' | 'storedOn'>;
@@ -30,7 +31,7 @@ export async function retryFailedAction(
 ): Promise<RetryOutcome> {
   const { clock, correlation, queue, rows, access, storedOn } = deps;
   const { id: record, subject } = approval;
-  const row = await rows.load(notificationKey(record, { kind: 'effect', step: 0, round: index }));
+  const row = await rows.load(notificationKey(record, actionKey(index)));
   if (row?.progress.status === 'sent') return ok('done');
   if (row?.progress.status === 'pending') return ok('running');
 

@@ -13,6 +13,13 @@ import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
 import { hasOutsidePlace } from '../core/steps/outsiders';
 import { changeRequestIn, deciderOf } from '../core/steps/steps';
+import {
+  CUSTOMER_OUTCOME,
+  CUSTOMER_OUTCOME_COMMENT,
+  type CustomerEventTopic,
+  customerCommentKey,
+  eventSequence,
+} from './keys';
 import { type ApprovalMessage, type MessageSource, say } from './messages/message';
 import { decisiveIn } from './messages/outcome';
 
@@ -33,21 +40,19 @@ type CustomerComment = {
   readonly isReply?: true;
 };
 
-export const CUSTOMER_OUTCOME = 'customer-outcome';
-
-/** Keyed by topic, which is stored. The round of a question or of changes is the sequence of their event. */
+/** Keyed by topic, which is stored. */
 const CUSTOMER_COMMENTS = {
   'customer-question': {
     label: 'a question for the customer',
-    isSettled(approval, { round }) {
-      const question = questionAt(approval, round);
+    isSettled(approval, row) {
+      const question = questionAt(approval, eventSequence(row));
       return !question?.isPublic || !awaitsAnswer(approval, question);
     },
     content: (source) =>
       say(source, 'customer-question', {
-        approver: nameInPublic(source.approval, questionAt(source.approval, source.row.round)?.by),
+        approver: nameInPublic(source.approval, questionAt(source.approval, eventSequence(source.row))?.by),
       }),
-    quoted: (approval, { round }) => (questionAt(approval, round)?.isPublic ? [round] : []),
+    quoted: (approval, row) => (questionAt(approval, eventSequence(row))?.isPublic ? [eventSequence(row)] : []),
     asks: true,
   },
   'customer-changes': {
@@ -57,7 +62,7 @@ const CUSTOMER_COMMENTS = {
       const asked = changeRequestIn(source.approval.steps[source.row.step]);
       return say(source, 'customer-changes', { approver: nameInPublic(source.approval, asked && deciderOf(asked)) });
     },
-    quoted: (approval, row) => (areChangesAwaited(approval, row) ? [row.round] : []),
+    quoted: (approval, row) => (areChangesAwaited(approval, row) ? [eventSequence(row)] : []),
     asks: true,
   },
   // Jira has emailed the request for changes, so deleting its comment wouldn't tell the customer.
@@ -75,7 +80,7 @@ const CUSTOMER_COMMENTS = {
       say(source, source.reply?.type === 'changes' ? 'customer-resubmitted' : 'customer-answered', {
         person: source.reply?.by ?? ['the customer'],
       }),
-    quoted: (_approval, { round }) => [round],
+    quoted: (_approval, row) => [eventSequence(row)],
     isReply: true,
   },
   [CUSTOMER_OUTCOME]: {
@@ -90,7 +95,7 @@ const CUSTOMER_COMMENTS = {
     },
     quoted: reasonsIn,
   },
-} satisfies Record<string, CustomerComment>;
+} satisfies Record<CustomerEventTopic | typeof CUSTOMER_OUTCOME, CustomerComment>;
 
 export const customerCommentOf = ({
   kind,
@@ -98,15 +103,8 @@ export const customerCommentOf = ({
 }: Pick<PlannedNotification, 'kind' | 'topic'>): CustomerComment | undefined =>
   kind === 'outcome-comment' ? entryOf<CustomerComment>(CUSTOMER_COMMENTS, topic) : undefined;
 
-export const customerRow = (topic: keyof typeof CUSTOMER_COMMENTS, step = 0, round = 0): PlannedNotification => ({
-  kind: 'outcome-comment',
-  topic,
-  step,
-  round,
-});
-
-const areChangesAwaited = ({ steps }: Approval, { step, round }: PlannedNotification): boolean =>
-  asksCustomerForChanges(steps[step]) && changeRequestIn(steps[step])?.decision.sequence === round;
+const areChangesAwaited = ({ steps }: Approval, row: PlannedNotification): boolean =>
+  asksCustomerForChanges(steps[row.step]) && changeRequestIn(steps[row.step])?.decision.sequence === eventSequence(row);
 
 function reasonsIn(approval: Approval): readonly number[] {
   return decisiveIn(approval).flatMap(({ decision }) => (decision.isPublic ? [decision.sequence] : []));
@@ -123,19 +121,21 @@ export function customerCommentsFor(
   { sequence, event }: { readonly sequence: number; readonly event: ApprovalEvent },
 ): readonly PlannedNotification[] {
   if (!isShownToCustomer(approval) || approval.subjectDeleted) return [];
-  if (event.type === 'approval.settled') return isOutcomeNews(approval) ? [customerRow(CUSTOMER_OUTCOME)] : [];
+  if (event.type === 'approval.settled') return isOutcomeNews(approval) ? [CUSTOMER_OUTCOME_COMMENT] : [];
   if (event.type === 'question.asked')
-    return questionAt(approval, sequence)?.isPublic ? [customerRow('customer-question', event.step, sequence)] : [];
+    return questionAt(approval, sequence)?.isPublic
+      ? [customerCommentKey('customer-question', { step: event.step, sequence })]
+      : [];
   const reply = portalReplyIn(event);
-  if (reply !== undefined) return [customerRow('customer-reply', reply.step, sequence)];
+  if (reply !== undefined) return [customerCommentKey('customer-reply', { step: reply.step, sequence })];
   return commentsOnChanges(approval, event, sequence);
 }
 
 function commentsOnChanges(approval: Approval, event: ApprovalEvent, sequence: number): readonly PlannedNotification[] {
   if (event.type === 'decision.withdrawn' && event.hadAskedCustomer)
-    return [customerRow('customer-changes-undone', event.step, sequence)];
+    return [customerCommentKey('customer-changes-undone', { step: event.step, sequence })];
   if (event.type !== 'decision.made') return [];
-  const changes = customerRow('customer-changes', event.step, sequence);
+  const changes = customerCommentKey('customer-changes', { step: event.step, sequence });
   return areChangesAwaited(approval, changes) ? [changes] : [];
 }
 

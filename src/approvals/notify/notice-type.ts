@@ -21,8 +21,6 @@ export type Content = (source: MessageSource, step: Step) => ApprovalMessage;
 export type NoticeType = {
   /** Describes the notice in the notification history. */
   readonly label: string;
-  /** Whether the message follows the approval's events after it is sent. */
-  readonly isKept: boolean;
   /** Whether an unsent notice is no longer needed. */
   readonly isSettled: Check;
   readonly content: Content;
@@ -71,7 +69,6 @@ export function forwarded({
   });
   return {
     label: `${label}, meant for someone else`,
-    isKept: false,
     isSettled: (approval, notice) => isSettled(approval, asSent(approval, notice)),
     end(approval) {
       const hasEnded = end?.(approval);

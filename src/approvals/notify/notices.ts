@@ -11,6 +11,7 @@ import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
 import { requesterAndPortalOwner } from '../core/turns/requester-turns';
 import type { TurnTask } from '../core/turns/turn';
+import { approverIndex, eventSequence, type Topic } from './keys';
 import {
   askedAgain,
   cannotCheck,
@@ -72,12 +73,11 @@ const withStepName =
   (content: Content): Content =>
   (source, step) => ({ ...content(source, step), facts: stepFacts(source).slice(0, 1) });
 
-/**
- * Returns the approver that an access notice is about, or undefined if the notice covers the whole step. The notice's
- * `round` is the approver's 1-based position.
- */
-const approverIn = ({ steps }: Approval, { step, round }: PlannedNotification): Approver | undefined =>
-  steps[step]?.approvers[round - 1];
+/** Returns the approver that an access notice is about, or undefined if the notice covers the whole step. */
+function approverIn({ steps }: Approval, notice: PlannedNotification): Approver | undefined {
+  const index = approverIndex(notice);
+  return index === undefined ? undefined : steps[notice.step]?.approvers[index];
+}
 
 const isApproverDone: Check = (approval, notice) => {
   const approver = approverIn(approval, notice);
@@ -94,7 +94,6 @@ const SAYS_ITS_OWN_END = { end: undefined };
 const NOTICES = {
   outcome: {
     label: 'the outcome',
-    isKept: false,
     isSettled: never,
     isStale: ({ status }) => status === 'pending',
     isOutOfReach: isSubjectDeleted,
@@ -105,21 +104,18 @@ const NOTICES = {
   },
   [CLOSING_EMAIL]: {
     label: 'request closed',
-    isKept: false,
     isSettled: (approval, { recipient }) => recipient === undefined || !isOverFor(approval, recipient),
     isOutOfReach: isSubjectDeleted,
     content: closingEmail,
   },
   'changes-requested': {
     label: 'requested changes',
-    isKept: false,
     ...forTurn('resubmit'),
     quotes: 'decisions',
     content: withStepName(changesRequested),
   },
   'one-rejection': {
     label: 'a rejection that didn’t end the approval',
-    isKept: false,
     // The outcome lists every rejection.
     isSettled: (approval, notice) => isClosed(approval, notice) || rejectionReportedBy(approval, notice) === undefined,
     end: (approval) => (notice) => rejectionReportedBy(approval, notice) === undefined,
@@ -128,61 +124,51 @@ const NOTICES = {
   },
   'vote-turn': {
     label: 'a vote that waits for its moderator',
-    isKept: true,
     ...forTurn('close-vote'),
     ...SAYS_ITS_OWN_END,
     isAwaited: always,
     hasDeadline: true,
     content: withStepName(voteTurn),
   },
-  // Question and answer notices both use the question's sequence number as their round.
   question: {
     label: 'a question',
-    isKept: true,
     ...forTurn('answer'),
     ...SAYS_ITS_OWN_END,
     // A question has one message, which must be there if its step opens again.
-    isSettled: (approval, { round }) => questionAt(approval, round)?.answer !== undefined,
+    isSettled: (approval, notice) => questionAt(approval, eventSequence(notice))?.answer !== undefined,
     quotes: 'questions',
     content: withStepName(question),
   },
   answer: {
     label: 'the answer to a question',
-    isKept: false,
     isSettled: (approval, { recipient }) => recipient !== undefined && hasLostPlace(approval, recipient),
     quotes: 'questions',
     content: withStepName(answer),
   },
   deadlock: {
     label: 'a stuck step',
-    isKept: false,
     ...forTurn('unblock'),
     content: withStepName(deadlock),
   },
   overdue: {
     label: 'an overdue step',
-    isKept: false,
     ...forTurn('chase'),
     content: withStepName(overdue),
   },
-  // The round is the time at which the absence was reported.
   unavailable: {
     label: 'an approver who isn’t available',
-    isKept: false,
     ...forTurn('cover-absence'),
     hasDeadline: true,
     content: withStepName(unavailable),
   },
   'no-access': {
     label: 'a work item or page that Baton can’t open',
-    isKept: false,
     ...forTurn('lift-hold'),
     isOutOfReach: always,
     content: noAccess,
   },
   'cannot-check': {
     label: 'an approved work item or page that Baton can’t open',
-    isKept: false,
     ...forTurn('allow-check'),
     isAwaited: isAboutClosedPage,
     isOutOfReach: always,
@@ -190,7 +176,6 @@ const NOTICES = {
   },
   'not-delivered': {
     label: 'a request that wasn’t delivered',
-    isKept: false,
     isSettled: isApproverDone,
     // Never resend this notice: the request itself may be resent, which would make the notice wrong.
     isStale: always,
@@ -200,7 +185,6 @@ const NOTICES = {
   },
   'moderator-not-reached': {
     label: 'a moderator who wasn’t reached',
-    isKept: false,
     isSettled: ({ steps }, { step }) => steps[step]?.status !== 'open',
     isStale: always,
     hasDeadline: true,
@@ -212,42 +196,36 @@ const NOTICES = {
   },
   'action-failed': {
     label: 'an action that failed',
-    isKept: false,
     isSettled: never,
     ...forFault(requesterAndOwner, ENDS.failedAction),
     content: actionFailed,
   },
   'customer-not-told': {
     label: 'a comment that didn’t reach the customer',
-    isKept: false,
     isSettled: never,
     asks: theOwner,
     content: (source) => ({ ...say(source, 'customer-not-told'), ...failureLines(source.row.failure) }),
   },
   'reply-not-added': {
     label: 'a customer’s reply that didn’t become a comment',
-    isKept: false,
     isSettled: never,
     asks: theOwner,
     content: (source) => ({ ...say(source, 'reply-not-added'), ...failureLines(source.row.failure) }),
   },
   'cannot-edit': {
     label: 'a page that Baton may not edit',
-    isKept: false,
     isSettled: never,
     ...forFault(theRequester, ENDS.refusedEdit),
     content: (source) => say(source, 'cannot-edit', {}),
   },
   'wrong-mark': {
     label: 'a label or value that wrongly says approved',
-    isKept: false,
     isSettled: never,
     ...forFault(requesterAndOwner, ENDS.wrongMark),
     content: wrongMark,
   },
   'approver-no-access': {
     label: 'an approver who can’t open the work item or page',
-    isKept: false,
     isSettled: isApproverDone,
     ...forFault(theRequester, ENDS.withoutAccess),
     content: withStepName((source) =>
@@ -256,7 +234,6 @@ const NOTICES = {
   },
   'moderator-no-access': {
     label: 'a moderator who can’t open the work item or page',
-    isKept: false,
     isSettled: (approval, notice) => isTurnOver(approval, { ...notice, recipient: notice.failure?.recipient }),
     hasDeadline: true,
     ...forFault(theRequester, ENDS.moderatorWithoutAccess),
@@ -265,65 +242,55 @@ const NOTICES = {
   // The reader's decision was refused, and Baton has no way to reply to the click.
   'decision-removed': {
     label: 'a decision that doesn’t count',
-    isKept: false,
     isSettled: never,
     isStale: isClosed,
     content: (source) => say(source, 'decision-removed'),
   },
   'content-changed': {
     label: 'a change of the content',
-    isKept: true,
     isSettled: never,
     content: contentChanged,
   },
   'edit-waiting': {
     label: 'an edit that needs approval',
-    isKept: true,
     ...forTurn('renew'),
     content: withRestart(editWaiting),
   },
   outdated: {
     label: 'an outdated approval',
-    isKept: true,
     ...forTurn('replace-outdated'),
     isAwaited: isAboutClosedPage,
     content: withRestart(outdated),
   },
   'not-approved': {
     label: 'an edit that wasn’t approved',
-    isKept: false,
     ...forTurn('revise'),
     isAwaited: isAboutClosedPage,
     content: withRestart(notApproved),
   },
   'asked-again': {
     label: 'being asked again after a change',
-    isKept: true,
     isSettled: isClosed,
     content: askedAgain,
   },
   renewing: {
     label: 'an approval that ends soon',
-    isKept: false,
     ...forTurn('replace-ending'),
     content: renewing,
   },
   lapsed: {
     label: 'an approval that is no longer valid',
-    isKept: false,
     ...forTurn('replace-lapsed'),
     content: withRestart(lapsed),
   },
   'loop-stopped': {
     label: 'an approval that would start again and again',
-    isKept: false,
     isSettled: never,
     asks: theOwner,
     content: (source) => say(source, 'loop-stopped'),
   },
   unchecked: {
     label: 'a condition that Baton can’t check',
-    isKept: false,
     isSettled: never,
     asks: theOwner,
     content: unchecked,
@@ -331,19 +298,16 @@ const NOTICES = {
   // The reader delegated to an email address that no admin has named in this approval.
   'address-ignored': {
     label: 'a delegation to an email address',
-    isKept: false,
     isSettled: never,
     content: (source) => say(source, 'address-ignored'),
   },
   'delegate-named': {
     label: 'a delegate whom an admin named',
-    isKept: false,
     isSettled: never,
     content: delegateNamed,
   },
   'place-taken': {
     label: 'a place that someone else reassigned or removed',
-    isKept: false,
     isSettled: ({ steps }, { step, recipient }) =>
       !steps[step]?.approvers.some(({ id, left }) => id === recipient && left !== undefined),
     content: withStepName((source, { approvers }) => {
@@ -359,9 +323,7 @@ const NOTICES = {
       };
     }),
   },
-} satisfies Record<string, NoticeType>;
-
-export type Topic = keyof typeof NOTICES;
+} satisfies Record<Topic, NoticeType>;
 
 /** Undefined for a turn that a request or the outcome announces. */
 export const topicOf = (task: TurnTask): Topic | undefined =>
@@ -378,18 +340,6 @@ export function noticeTypeOf(row: Pick<PlannedNotification, 'topic'>): NoticeTyp
 
 export const meantFor = (approval: Approval, notice: PlannedNotification): PersonId =>
   originalReaderOf(noticeTypeOf({ topic: ownTopicOf(notice) }) ?? {}, approval, notice);
-
-export const noticeRow = (
-  topic: Topic,
-  { step, recipient, round }: Pick<PlannedNotification, 'step' | 'recipient' | 'round'>,
-): PlannedNotification => ({
-  kind: 'notice',
-  topic,
-  step,
-  recipient,
-  round,
-  isKept: NOTICES[topic].isKept || undefined,
-});
 
 /** The turns that the definition's owner doesn't get in the requester's place. */
 const OWNERS_OWN: readonly TurnTask[] = ['unblock', 'lift-hold', 'close-vote'];

@@ -21,6 +21,7 @@ import type { Definitions } from '../definition/definitions';
 import { archivedAmong } from './archived';
 import { customerCommentOf, renderCustomerComment } from './customer-comments';
 import { approvalView, forReaderOf, isShutOut } from './hidden';
+import { actionIndex, eventSequence } from './keys';
 import { channelMessage } from './messages/channel';
 import { type PersonalLink, renderColleagueMail, renderExternalMail, withLabeledFacts } from './messages/email';
 import { needsFieldNames } from './messages/excerpt';
@@ -169,8 +170,8 @@ export const createTexts =
         if (!type?.isReply)
           return type && renderCustomerComment(type, { approval, comments: await loadComments() }, context);
         const { row } = context;
-        const reply = await portalReplyAt(approval.id, row.round);
-        const source = { approval, reply, comments: new Map([[row.round, reply?.text ?? '']]) };
+        const reply = await portalReplyAt(approval.id, eventSequence(row));
+        const source = { approval, reply, comments: new Map([[eventSequence(row), reply?.text ?? '']]) };
         return renderCustomerComment(
           type,
           source,
@@ -181,7 +182,7 @@ export const createTexts =
         const onSubject = await approvalsOf(subject);
         return toSubjectProperties(subject.kind, onSubject, await archivedAmong(definitions, onSubject));
       },
-      effect: ({ row }) => effectsOf(approval)[row.round],
+      effect: ({ row }) => effectsOf(approval)[actionIndex(row)],
     };
   };
 

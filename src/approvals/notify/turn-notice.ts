@@ -3,8 +3,8 @@ import type { Notification, PlannedNotification } from '../../messaging/core/mod
 import type { Approval } from '../core/model';
 import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { turnsOf } from '../core/turns/turns';
+import { isModeratorReminder, turnKeyOf, turnStartOf } from './keys';
 import type { NoticeType } from './notice-type';
-import { isModeratorReminder } from './planning/reminder-rounds';
 
 /** A notice that is planned, and may be stored. */
 type Notice = PlannedNotification & Partial<Pick<Notification, 'createdAt' | 'isResolved'>>;
@@ -30,13 +30,9 @@ export function forTurn(task: TurnTask): Required<Pick<NoticeType, 'task' | 'ask
 /** Whether a notice of the turn's topic is about this turn, rather than an earlier one or someone else's. */
 export function standsFor(notice: Notice, { who, step, task, key, since }: ApprovalTurn): boolean {
   if (notice.recipient !== who || notice.step !== step) return false;
-  if (key !== undefined) return notice.round === key || (task === 'close-vote' && isModeratorReminder(notice.round));
+  if (key !== undefined) return turnKeyOf(notice) === key || (task === 'close-vote' && isModeratorReminder(notice));
   return !notice.isResolved && timeOf(notice) >= since;
 }
 
-/** No event's sequence number gets this high. */
-const EARLIEST_TIME = 1_000_000;
-
-/** A notice's round is the start of its turn. Reminders, and notices of earlier versions, have a sequence number. */
-const timeOf = ({ round, createdAt = Number.POSITIVE_INFINITY }: Notice): Instant =>
-  round >= EARLIEST_TIME ? round : createdAt;
+/** If a notice's key lacks the start of its turn, the time of its creation stands in. */
+const timeOf = (notice: Notice): Instant => turnStartOf(notice) ?? notice.createdAt ?? Number.POSITIVE_INFINITY;

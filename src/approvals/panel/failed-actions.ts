@@ -5,6 +5,7 @@ import { causeText } from '../../messaging/delivery/failures/failure-text';
 import { type NotificationStore, notificationKey } from '../../messaging/delivery/store';
 import { effectsOf } from '../core/approval';
 import type { Approval } from '../core/model';
+import { actionIndex, actionKey } from '../notify/keys';
 import { actionText } from '../notify/words/status';
 import type { ApprovalView } from '../views/contract';
 
@@ -20,12 +21,12 @@ export async function failedActionsOf(
 ): Promise<ApprovalView['failedActions']> {
   const effects = effectsOf(approval);
   if (effects.length === 0 || approval.outdatedAt !== undefined || approval.listing?.replacedBy) return undefined;
-  const keys = effects.map((_, round) => notificationKey(approval.id, { kind: 'effect', step: 0, round }));
+  const keys = effects.map((_, index) => notificationKey(approval.id, actionKey(index)));
   const failed = (await rows.loadAll(keys)).filter((row) => row.progress.status === 'dead' && !row.isDismissed);
   if (failed.length === 0) return undefined;
   return failed.map(detailsOf).map((failure) => ({
-    index: failure.round,
-    text: `Baton couldn’t ${actionText(effects[failure.round])}. ${quoteRefusal(failure) ?? causeText(failure)}`,
+    index: actionIndex(failure),
+    text: `Baton couldn’t ${actionText(effects[actionIndex(failure)])}. ${quoteRefusal(failure) ?? causeText(failure)}`,
     canRetry: mayRetry(approval, viewer),
   }));
 }

@@ -1,7 +1,8 @@
 import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { range } from '../../base/shared/range';
 import { arrivalOf, mentionsRecipientOf } from '../../messaging/core/arrival';
-import { type Notification, type PlannedNotification, SLACK_COPY } from '../../messaging/core/model';
+import { channelRequestKey, emailCopyKey, reminderKey, requestKey, slackCopyKey } from '../../messaging/core/keys';
+import type { Notification, PlannedNotification } from '../../messaging/core/model';
 import { MAX_REMINDERS, requestRoundOf } from '../../messaging/core/replaced';
 import { type NotificationStore, notificationKey } from '../../messaging/delivery/store';
 import type { Approval } from '../core/model';
@@ -21,7 +22,7 @@ export async function arrivalsIn(
     silent.has(recipient) ? [{ recipient, round }] : [],
   );
   const planned = [
-    ...range(0, roundOf(step)).map((round): PlannedNotification => ({ kind: 'channel-request', step: index, round })),
+    ...range(0, roundOf(step)).map((round) => channelRequestKey({ step: index, round })),
     ...readers.flatMap((reader) => messagesTo(reader, index, step.reminders)),
   ];
   const found = await rows.loadAll(planned.map((each) => notificationKey(approval.id, each)));
@@ -43,11 +44,11 @@ type Reader = { readonly recipient: PersonId; readonly round: number };
 
 /** The request, the copy sent over the other route, and the latest reminders. */
 function messagesTo({ recipient, round }: Reader, step: number, reminders: number): readonly PlannedNotification[] {
-  const request: PlannedNotification = { kind: 'request', step, recipient, round };
+  const request = requestKey({ step, recipient, round });
   const numbers = range(Math.max(1, reminders - MAX_REMINDERS + 1), reminders);
   return [
     request,
-    isExternal(recipient) ? { ...request, topic: SLACK_COPY } : { ...request, isCopy: true },
-    ...numbers.map((number): PlannedNotification => ({ kind: 'reminder', step, recipient, round: number })),
+    isExternal(recipient) ? slackCopyKey(request) : emailCopyKey(request),
+    ...numbers.map((number) => reminderKey({ step, recipient, number })),
   ];
 }

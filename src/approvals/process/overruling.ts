@@ -10,7 +10,7 @@ import type { Approval } from '../core/model';
 import { undoneAmong } from '../core/verdict/after-edit';
 import { earlierApprovalsKey } from '../core/verdict/earlier-approvals';
 import { actionsOf, overruledAmong } from '../core/verdict/verdict';
-import { CUSTOMER_OUTCOME } from '../notify/customer-comments';
+import { CUSTOMER_OUTCOME } from '../notify/keys';
 import type { Approvals } from '../store/approvals';
 import type { Marks } from '../store/marks';
 import type { StoredApproval } from '../store/store';

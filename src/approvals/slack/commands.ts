@@ -10,6 +10,7 @@ import { seenOf } from '../core/content/seen';
 import type { DecisionAttempt } from '../core/deadlines/silence';
 import type { Approval, Decision, DecisionKind } from '../core/model';
 import { readersOf, roundOf } from '../core/steps/steps';
+import { eventSequence } from '../notify/keys';
 import type { BUTTONS, FORMS } from '../notify/slack/actions';
 import { COMMENT, OPTIONS, PERSON, REASON, refused, SECOND_STEP } from '../notify/slack/answers';
 import { bookmarkIn, isPublicForm, seenIn } from '../notify/slack/seen';
@@ -104,7 +105,13 @@ function reminder({ by, message, step: index }: UserAction): Result<SlackCommand
 
 function answer({ by, message, step: index, entries }: UserAction): Result<SlackCommand, RefusedClick> {
   if (message?.topic !== 'question' || message.hidden) return unknown;
-  return ok({ type: 'answer', by, step: index, question: message.round, comment: entries?.get(COMMENT)?.text ?? '' });
+  return ok({
+    type: 'answer',
+    by,
+    step: index,
+    question: eventSequence(message),
+    comment: entries?.get(COMMENT)?.text ?? '',
+  });
 }
 
 function reassignment({ by, step, team, entries }: UserAction): Result<SlackCommand, RefusedClick> {

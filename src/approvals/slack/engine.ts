@@ -7,6 +7,7 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Approval } from '../core/model';
 import { actorIdOf, textIn } from '../core/person-command';
 import { readersOf } from '../core/steps/steps';
+import { actionIndex, noticeOccurrence } from '../notify/keys';
 import { READING_FORMS } from '../notify/slack/actions';
 import { refused, undoneText } from '../notify/slack/answers';
 import { bookmarkIn } from '../notify/slack/seen';
@@ -63,13 +64,13 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
 
   function retryCommand(approval: Approval, { by, message }: UserAction): ReturnType<SlackRecord['commandFor']> {
     if (message?.topic !== 'action-failed' || message.failure === undefined) return err(refused('not-found'));
-    const what = { type: RETRY, by, index: message.failure.round };
+    const what = { type: RETRY, by, index: actionIndex(message.failure) };
     return ok({ what, isSlow: true, run: () => deps.retryAction(approval, what) });
   }
 
   function restartCommand(stored: StoredApproval, { by, message }: UserAction): ReturnType<SlackRecord['commandFor']> {
     if (message?.kind !== 'notice' || isExternal(by)) return err(refused('not-found'));
-    const what = { type: REQUEST_AGAIN, by, notice: message.round };
+    const what = { type: REQUEST_AGAIN, by, notice: noticeOccurrence(message) };
     return ok({ what, isSlow: true, run: (id) => deps.requestAgain(stored, what, id) });
   }
 

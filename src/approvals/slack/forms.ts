@@ -39,6 +39,7 @@ import { mayPassLater } from '../core/submit';
 import { DECISION_LABEL } from '../core/verdict/labels';
 import { type CardChanges, cardOf } from '../notify/card';
 import { approvalView, viewAsShownIn } from '../notify/hidden';
+import { eventSequence } from '../notify/keys';
 import { FORMS, type FormId } from '../notify/slack/actions';
 import { type ClickContext, COMMENT, OPTIONS, PERSON, REASON, refused, SECOND_STEP } from '../notify/slack/answers';
 import { endsText } from '../notify/slack/buttons';
@@ -199,7 +200,7 @@ async function answerForm(
   { by, message }: Pick<UserAction, 'by' | 'message'>,
   { commentsOf, access }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
-  const question = message?.topic === 'question' ? questionAt(approval, message.round) : undefined;
+  const question = message?.topic === 'question' ? questionAt(approval, eventSequence(message)) : undefined;
   if (question === undefined || !awaitsAnswer(approval, question)) return err(refused('no-answer-needed'));
   const view = await viewFor(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));

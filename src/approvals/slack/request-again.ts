@@ -12,7 +12,7 @@ import { restart } from '../panel/restart';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
 
-/** `notice` is the round of the clicked notice. Each starts one approval at most, however often it is clicked. */
+/** `notice` identifies the clicked notice. Each starts one approval at most, however often it is clicked. */
 const command = z.object({ by: z.pipe(z.string(), z.transform(toAccountId)), notice: z.number() });
 
 const REFUSALS = {

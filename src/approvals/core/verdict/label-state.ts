@@ -83,6 +83,3 @@ export function isInherited(
 /** When the label was first due to be added to the subject, or infinity if it never was. */
 export const labeledSince = (onSubject: readonly Approval[], name: string): Instant =>
   Math.min(...onSubject.flatMap((each) => (each.status !== 'pending' && labelsOf(each).has(name) ? each.finalAt : [])));
-
-/** The topic of the row that keeps a line's labels in sync with its verdict. */
-export const LABELS = 'labels';

@@ -1,6 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { failureLines } from '../../../messaging/delivery/failures/failure-text';
 import { effectsOf } from '../../core/approval';
+import { actionIndex } from '../keys';
 import { actionText } from '../words/status';
 import { type ApprovalMessage, type MessageSource, say } from './message';
 
@@ -12,7 +13,7 @@ export const notDelivered = (source: MessageSource, approver: PersonId | undefin
 
 export function actionFailed(source: MessageSource): ApprovalMessage {
   const { approval, row, isEmail } = source;
-  const effect = row.failure && effectsOf(approval)[row.failure.round];
+  const effect = row.failure && effectsOf(approval)[actionIndex(row.failure)];
   return {
     ...say(source, 'action-failed', { action: actionText(effect), inSlack: !isEmail }),
     ...failureLines(row.failure),

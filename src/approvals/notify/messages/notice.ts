@@ -22,6 +22,7 @@ import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { keepsEarlier, needsNewApproval } from '../../core/verdict/follow-up';
 import { CUSTOMERS, deadlockCauseText, emptyFieldText, REMEDY } from '../../core/words';
 import type { Values } from '../catalog';
+import { absenceReportedAt, eventSequence } from '../keys';
 import { NOT_RENEWED } from '../words/renewal';
 import { type ApprovalMessage, definitionFact, listOf, type MessageSource, namesFor, say } from './message';
 import { outcomeMessage, quoted, stepResult, tiedOptionNames } from './outcome';
@@ -50,7 +51,7 @@ export const lapsed = (source: MessageSource): ApprovalMessage =>
   });
 
 export function question(source: MessageSource): ApprovalMessage {
-  const asked = questionAt(source.approval, source.row.round);
+  const asked = questionAt(source.approval, eventSequence(source.row));
   const isOpen = asked !== undefined && awaitsAnswer(source.approval, asked);
   const { requester, definition } = source.approval;
   if (isOpen && source.row.recipient !== requester && source.row.recipient !== definition.owner)
@@ -66,12 +67,13 @@ export function question(source: MessageSource): ApprovalMessage {
 export const answer = (source: MessageSource): ApprovalMessage =>
   say(source, 'answer', {
     ...questionValues(source),
-    requester: answererOf(source.approval, questionAt(source.approval, source.row.round)),
+    requester: answererOf(source.approval, questionAt(source.approval, eventSequence(source.row))),
   });
 
 function questionValues({ approval, row, comments }: MessageSource): Values {
-  const { by, answer: given } = questionAt(approval, row.round) ?? {};
-  return { approver: by, question: comments?.get(row.round), answer: given && comments?.get(given.sequence) };
+  const sequence = eventSequence(row);
+  const { by, answer: given } = questionAt(approval, sequence) ?? {};
+  return { approver: by, question: comments?.get(sequence), answer: given && comments?.get(given.sequence) };
 }
 
 export function outcome(source: MessageSource): ApprovalMessage {
@@ -110,15 +112,17 @@ export function changesRequested(source: MessageSource, step: Step): ApprovalMes
   return { ...message, notes: customerNotes(source, asked?.decision.isPublic) };
 }
 
-/** The rejection that a notice reports, unless it was undone. The notice's round is the decision's sequence number. */
-export const rejectionReportedBy = (approval: Approval, { round }: MessageSource['row']): RemarkRef | undefined =>
-  [...standingDecisionsOf(approval), ...remarksOfPastRounds(approval)].find(({ sequence }) => sequence === round);
+/** The rejection that a notice reports, unless it was undone. */
+export const rejectionReportedBy = (approval: Approval, row: MessageSource['row']): RemarkRef | undefined =>
+  [...standingDecisionsOf(approval), ...remarksOfPastRounds(approval)].find(
+    ({ sequence }) => sequence === eventSequence(row),
+  );
 
 export function oneRejection(source: MessageSource): ApprovalMessage {
   const { approval, row, comments } = source;
   const person = rejectionReportedBy(approval, row)?.by ?? ['An approver'];
   // The notice only reports an event, so it has no Remind.
-  return { ...say(source, 'one-rejection', { person, comment: comments?.get(row.round) }), offers: {} };
+  return { ...say(source, 'one-rejection', { person, comment: comments?.get(eventSequence(row)) }), offers: {} };
 }
 
 /** Says whether the reader has to pass an approver's words on. */
@@ -148,13 +152,10 @@ export function overdue(source: MessageSource, step: Step): ApprovalMessage {
 }
 
 /** The absences that a notice reports, limited to people the step is still waiting for. */
-function unavailableIn(
-  approval: MessageSource['approval'],
-  { step: index, round }: MessageSource['row'],
-): readonly ApproverAbsence[] {
-  const step = approval.steps[index];
+function unavailableIn(approval: MessageSource['approval'], row: MessageSource['row']): readonly ApproverAbsence[] {
+  const step = approval.steps[row.step];
   const awaited = step?.status === 'open' ? awaitedIn(approval, step) : [];
-  return approval.away?.filter(({ id, toldAt }) => toldAt === round && awaited.includes(id)) ?? [];
+  return approval.away?.filter(({ id, toldAt }) => toldAt === absenceReportedAt(row) && awaited.includes(id)) ?? [];
 }
 
 const MAX_ABSENCES = 5;

@@ -4,7 +4,7 @@ import type { NotificationPlan } from '../../../messaging/core/notifier';
 import type { Delegations } from '../../../site/people/delegations';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
-import { noticeRow } from '../notices';
+import { addressIgnoredKey } from '../keys';
 
 const MAX_CONCURRENT = 4;
 
@@ -24,7 +24,7 @@ export async function withAddressNotices(
   const owners = new Set(staffed.filter((each) => each.addressIgnored).map((each) => each.id));
   const notices = await inParallel(MAX_CONCURRENT, [...owners], async (recipient): Promise<PlannedNotification[]> => {
     const isFirst = await delegations.claimAddressNotice(recipient, id);
-    return isFirst ? [noticeRow('address-ignored', { step: 0, recipient, round: 0 })] : [];
+    return isFirst ? [addressIgnoredKey(recipient)] : [];
   });
   return { ...plan, created: [...plan.created, ...notices.flat()] };
 }

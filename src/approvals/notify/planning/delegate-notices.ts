@@ -3,7 +3,7 @@ import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import type { Delegations } from '../../../site/people/delegations';
 import type { Approval } from '../../core/model';
-import { noticeRow } from '../notices';
+import { eventNoticeKey } from '../keys';
 import type { NumberedEvent } from './plan';
 
 /** Tells a person that an admin has named a delegate for them, the first time that this delegate can decide. */
@@ -13,17 +13,17 @@ export async function withDelegateNotices(
   events: readonly NumberedEvent[],
   delegations: Pick<Delegations, 'claimDelegateNotice'>,
 ): Promise<NotificationPlan> {
-  const candidates = events.flatMap(({ sequence: round, event }) => {
+  const candidates = events.flatMap(({ sequence, event }) => {
     if (event.type !== 'step.staffed') return [];
     return (steps[event.step]?.approvers ?? []).flatMap(({ id: recipient, delegates }) => {
       const named = delegates.flatMap((each) => (each.enteredBy === undefined ? [] : [each.id]));
-      return named.length === 0 ? [] : [{ step: event.step, recipient, round, named }];
+      return named.length === 0 ? [] : [{ step: event.step, recipient, sequence, named }];
     });
   });
   // One at a time, because two events can compete for the same claim.
   const notices = await inParallel(1, candidates, async ({ named, ...row }): Promise<PlannedNotification[]> => {
-    const isFirst = await delegations.claimDelegateNotice(row.recipient, `${id}#${row.round}`, named);
-    return isFirst ? [noticeRow('delegate-named', row)] : [];
+    const isFirst = await delegations.claimDelegateNotice(row.recipient, `${id}#${row.sequence}`, named);
+    return isFirst ? [eventNoticeKey('delegate-named', row)] : [];
   });
   return { ...plan, created: [...plan.created, ...notices.flat()] };
 }

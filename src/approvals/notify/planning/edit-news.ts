@@ -6,20 +6,20 @@ import { getsNextRequest } from '../../core/steps/round';
 import { seatOf } from '../../core/steps/seat';
 import { currentApprovers } from '../../core/steps/steps';
 import { contactOf } from '../../core/turns/edit-state';
-import { noticeRow } from '../notices';
+import { editNoticeKey } from '../keys';
 
 type Edit = { readonly sequence: number; readonly event: ApprovalEvent };
 
 /** Reports the edit that `editNews` names, and updates that report after any other. An outdating edit is a turn instead. */
 export function planEditNews(approval: Approval, { sequence, event }: Edit): NotificationPlan {
   // An event that an earlier version left owed has no `editNews`.
-  const { sequence: round } = approval.editNews ?? { sequence };
-  if (event.type !== 'content.changed' || event.meaning === 'mark' || round === undefined)
+  const { sequence: reported } = approval.editNews ?? { sequence };
+  if (event.type !== 'content.changed' || event.meaning === 'mark' || reported === undefined)
     return { created: [], updated: [] };
   const topic = event.meaning === 'tell' ? 'content-changed' : 'asked-again';
   const readers = event.meaning === 'tell' ? toldOfChange(approval) : toldOfNewRound(approval);
-  const rows = [...new Set(readers)].map((recipient) => noticeRow(topic, { step: 0, recipient, round }));
-  const isNews = round === sequence && event.changes.length > 0;
+  const rows = [...new Set(readers)].map((recipient) => editNoticeKey(topic, recipient, reported));
+  const isNews = reported === sequence && event.changes.length > 0;
   return isNews ? { created: rows, updated: [] } : { created: [], updated: rows };
 }
 

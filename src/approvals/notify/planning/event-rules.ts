@@ -7,9 +7,8 @@ import type { Approval, Step } from '../../core/model';
 import { caretakerOf } from '../../core/turns/closed-turns';
 import { awaitsRevision } from '../../core/turns/edit-state';
 import { turnsOf } from '../../core/turns/turns';
-import type { Topic } from '../notices';
+import type { Topic } from '../keys';
 import { isAskedAgain } from './edit-news';
-import { moderatorReminderRound } from './reminder-rounds';
 
 /** A notice informs people of an event without asking them for a decision. */
 type Notice = {
@@ -17,7 +16,9 @@ type Notice = {
   readonly step: number;
   readonly to: readonly PersonId[];
   /** Set if several events share one notice. By default, each event gets a separate notice. */
-  readonly round?: number;
+  readonly sequence?: number;
+  /** Only for a reminder to a vote's moderator: its number among the step's reminders. */
+  readonly reminder?: number;
 };
 
 /** How one type of event affects the notifications of its approval. */
@@ -73,7 +74,9 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
       submission?.answerTo === undefined ? { topic: 'decision-removed', step, to: [by] } : undefined,
   },
   'question.asked': {},
-  'question.answered': { notice: ({ step, to, question }) => ({ topic: 'answer', step, to: [to], round: question }) },
+  'question.answered': {
+    notice: ({ step, to, question }) => ({ topic: 'answer', step, to: [to], sequence: question }),
+  },
   'step.returned': { steps: ownStep, opensOrCloses: always },
   'step.resubmitted': {
     steps: ownStep,
@@ -106,13 +109,13 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'step.reminded': {
     notice({ step, number }, approval) {
       const turn = turnsOf(approval).find((each) => each.task === 'close-vote' && each.step === step);
-      return turn && { topic: 'vote-turn', step, to: [turn.who], round: moderatorReminderRound(number) };
+      return turn && { topic: 'vote-turn', step, to: [turn.who], reminder: number };
     },
   },
   'requester.reminded': {
     notice({ step, question }, approval) {
       const to = withOwner(approval, approval.requester);
-      if (question !== undefined) return { topic: 'question', step, to, round: question };
+      if (question !== undefined) return { topic: 'question', step, to, sequence: question };
       return approval.steps[step]?.status === 'returned' ? { topic: 'changes-requested', step, to } : undefined;
     },
   },

@@ -2,9 +2,8 @@ import { isMissedRequest } from '../../../messaging/core/failure';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import { accessIn, readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Approval } from '../../core/model';
-import { LABELS } from '../../core/verdict/label-state';
 import { customerCommentOf } from '../customer-comments';
-import { noticeRow } from '../notices';
+import { actionFailedKey, cannotEditKey, failedMessageKey, notDeliveredKey, wrongMarkKey } from '../keys';
 import { accessNoticeFor } from './access-notices';
 
 /** Every start writes the page's property, which shows at no extra cost whether Baton may edit the page. */
@@ -24,30 +23,24 @@ export function failureNoticesFor(
   mark?: string,
 ): readonly PlannedNotification[] {
   const { requester, definition } = approval;
-  if (mark !== undefined) {
-    // One notice about the labels, and one about the properties.
-    const round = Number(failed.topic === LABELS);
-    return [requester, definition.owner].map((recipient) => noticeRow('wrong-mark', { step: 0, recipient, round }));
-  }
-  if (isRefusedEdit(approval, failed)) return [noticeRow('cannot-edit', { step: 0, recipient: requester, round: 0 })];
+  if (mark !== undefined) return [requester, definition.owner].map((recipient) => wrongMarkKey(failed, recipient));
+  if (isRefusedEdit(approval, failed)) return [cannotEditKey(requester)];
   if (failed.kind === 'effect') return actionNoticesFor(approval, failed);
   const comment = customerCommentOf(failed);
   if (comment !== undefined) {
     const topic = comment.isReply ? 'reply-not-added' : 'customer-not-told';
-    return [noticeRow(topic, { step: failed.step, recipient: definition.owner, round: failed.round })];
+    return [failedMessageKey(topic, failed, definition.owner)];
   }
   if (!isMissedRequest(failed)) return [];
-  if (failed.topic === 'vote-turn') return [noticeRow('moderator-not-reached', { ...failed, recipient: requester })];
+  if (failed.topic === 'vote-turn') return [failedMessageKey('moderator-not-reached', failed, requester)];
   const notice = causesAccessNotice(failed) ? undefined : accessNoticeFor(approval, failed);
-  return notice === undefined ? [] : [noticeRow('not-delivered', notice)];
+  return notice === undefined ? [] : [notDeliveredKey(notice)];
 }
 
 function actionNoticesFor(approval: Approval, failed: Notification): readonly PlannedNotification[] {
   const { requester, definition, subjectDeleted } = approval;
   if (subjectDeleted || ('reason' in failed.progress && failed.progress.reason === 'outcome-taken-back')) return [];
-  // Each manual retry gets its own notice.
-  const round = failed.round + (failed.replayed?.at ?? 0);
-  return [requester, definition.owner].map((recipient) => noticeRow('action-failed', { step: 0, recipient, round }));
+  return [requester, definition.owner].map((recipient) => actionFailedKey(failed, recipient, failed.replayed?.at));
 }
 
 const causesAccessNotice = (row: Notification): boolean => accessIn(row) === 'no' && !readsFromOutside(row);

@@ -1,12 +1,13 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
 import { DEACTIVATED } from '../../../messaging/core/digest/digest';
-import { FORWARDED, type PlannedNotification } from '../../../messaging/core/model';
+import type { PlannedNotification } from '../../../messaging/core/model';
 import type { Snapshot } from '../../../messaging/core/notifier';
 import { ONLY_PORTAL } from '../../../messaging/core/settled';
 import type { Profiles } from '../../../site/people/profiles';
 import type { Approval } from '../../core/model';
 import { isPortalRequest, standInsFor } from '../../core/steps/stand-in';
+import { forwardedKey } from '../keys';
 import { noticeTypeOf } from '../notices';
 import { accessNoticeFor } from './access-notices';
 
@@ -49,8 +50,9 @@ export function forwardingOf(
         gone,
         contacts: gone.includes(owner) ? await contacts() : [],
       });
+      const cause = noticeTypeOf(dropped)?.causeOf?.(approval, dropped);
       // Skip stand-ins who already get the notice themselves.
-      return standIns.filter((each) => !asked.includes(each)).map((each) => forwardedRow(approval, dropped, each));
+      return standIns.filter((each) => !asked.includes(each)).map((each) => forwardedKey(dropped, each, cause));
     },
   };
 }
@@ -73,19 +75,4 @@ export function withStandIn(
     const hasOwn = notices.some(({ topic, recipient }) => topic === each.topic && recipient === owner);
     return hasOwn ? [] : [{ ...each, recipient: owner }];
   });
-}
-
-function forwardedRow(approval: Approval, dropped: PlannedNotification, recipient: PersonId): PlannedNotification {
-  const { topic, step, round, isOneOfMany, isDaily, failure } = dropped;
-  const cause = noticeTypeOf(dropped)?.causeOf?.(approval, dropped) ?? round;
-  return {
-    kind: 'notice',
-    topic: `${FORWARDED}${topic}`,
-    step,
-    recipient,
-    round: cause,
-    isOneOfMany,
-    isDaily,
-    failure,
-  };
 }

@@ -1,12 +1,22 @@
-import type { Notification, PlannedNotification } from '../../../messaging/core/model';
+import { requestKey } from '../../../messaging/core/keys';
+import type { Notification } from '../../../messaging/core/model';
 import { ONLY_PORTAL } from '../../../messaging/core/settled';
 import type { Approval, Step } from '../../core/model';
 import { isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
-import { LABELS } from '../../core/verdict/label-state';
+import {
+  actionIndex,
+  actionKey,
+  approverIndex,
+  failedWriteOf,
+  moderatorReminderKey,
+  PROPERTY_WRITE,
+  turnKeyOf,
+  voteTurnKey,
+} from '../keys';
 import type { NoticeEnd } from '../notice-type';
 import { forTurn } from '../turn-notice';
-import { moderatorReminderRound, recentReminders } from './reminder-rounds';
+import { recentReminders } from './reminder-rounds';
 
 /** For a state that gets a new notice if it comes back, so that the old one stays resolved. */
 const endsOnce =
@@ -16,21 +26,20 @@ const endsOnce =
     isResolved ?? hasEnded(approval, approval.steps[step]);
 
 /**
- * For a notice about the approver at the 1-based position `round`, or about the whole step. It is sent only once, so it
- * shows the problem again if that comes back.
+ * For a notice about one approver or the whole step. It is sent only once, so it shows the problem again if that
+ * comes back.
  */
 const endsWithRequests =
   (isFine: (request: Notification) => boolean): NoticeEnd =>
   ({ steps }) =>
-  async ({ step: index, round }, load) => {
-    const step = steps[index];
+  async (notice, load) => {
+    const step = steps[notice.step];
     if (step?.status !== 'open') return true;
+    const about = approverIndex(notice);
     const rounds = readersOf(step);
     const requests = step.approvers
-      .filter((each, position) => isUndecided(each) && (round === 0 || round === position + 1))
-      .map(
-        ({ id }): PlannedNotification => ({ kind: 'request', step: index, recipient: id, round: rounds.get(id) ?? 0 }),
-      );
+      .filter((each, index) => isUndecided(each) && (about === undefined || about === index))
+      .map(({ id }) => requestKey({ step: notice.step, recipient: id, round: rounds.get(id) ?? 0 }));
     const found = await load(requests);
     return found.length === requests.length && found.every(isFine);
   };
@@ -41,17 +50,16 @@ const isDone = ({ progress: { status } }: Notification): boolean => status !== '
 export const isTurnOver = forTurn('close-vote').isSettled;
 
 /** Each message to the moderator checks their access, so the latest one that was sent tells whether they have it. */
-const endsWithModeratorAccess: NoticeEnd =
-  (approval) =>
-  async ({ step: index, round, failure }, load) => {
-    const step = approval.steps[index];
-    const turn = { kind: 'notice', topic: 'vote-turn', step: index, round, recipient: failure?.recipient } as const;
-    if (step === undefined || isTurnOver(approval, turn)) return true;
-    const reminders = recentReminders(step).map((number) => ({ ...turn, round: moderatorReminderRound(number) }));
-    const checked = (await load([turn, ...reminders])).filter(({ sent, hidden }) => sent !== undefined || hidden);
-    const latest = checked.toSorted((one, other) => one.createdAt - other.createdAt).at(-1);
-    return latest !== undefined && !latest.hidden;
-  };
+const endsWithModeratorAccess: NoticeEnd = (approval) => async (notice, load) => {
+  const step = approval.steps[notice.step];
+  const moderator = { step: notice.step, recipient: notice.failure?.recipient };
+  const turn = voteTurnKey({ ...moderator, lastAnswer: turnKeyOf(notice) });
+  if (step === undefined || isTurnOver(approval, turn)) return true;
+  const reminders = recentReminders(step).map((number) => moderatorReminderKey({ ...moderator, number }));
+  const checked = (await load([turn, ...reminders])).filter(({ sent, hidden }) => sent !== undefined || hidden);
+  const latest = checked.toSorted((one, other) => one.createdAt - other.createdAt).at(-1);
+  return latest !== undefined && !latest.hidden;
+};
 
 /** An expiry ends with a new request, and the deletion of a page with its restoration. Other outcomes stay. */
 const endsWithOutcome: NoticeEnd = (approval) => {
@@ -75,13 +83,7 @@ export const ENDS = {
   failedAction:
     () =>
     async ({ failure }, load) =>
-      failure !== undefined && (await load([{ kind: 'effect', step: 0, round: failure.round }])).some(isDone),
-  refusedEdit: () => async (_, load) => (await load([{ kind: 'state-property', step: 0, round: 0 }])).some(isDone),
-  // One notice is about the properties, and the next round about the labels.
-  wrongMark:
-    () =>
-    async ({ round }, load) =>
-      (await load([{ kind: 'state-property', topic: round === 0 ? undefined : LABELS, step: 0, round: 0 }])).some(
-        isDone,
-      ),
+      failure !== undefined && (await load([actionKey(actionIndex(failure))])).some(isDone),
+  refusedEdit: () => async (_, load) => (await load([PROPERTY_WRITE])).some(isDone),
+  wrongMark: () => async (notice, load) => (await load([failedWriteOf(notice)])).some(isDone),
 } satisfies Record<string, NoticeEnd>;

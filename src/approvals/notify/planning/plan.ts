@@ -1,6 +1,7 @@
-import { type Instant, isExternal } from '../../../base/shared/brand';
+import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { range } from '../../../base/shared/range';
+import { channelRequestKey, reminderKey, requestKey } from '../../../messaging/core/keys';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { awaitsRestore, effectsOf, isRenewal } from '../../core/approval';
@@ -11,14 +12,23 @@ import type { Approval, Step } from '../../core/model';
 import { decisionOf, readerSeat } from '../../core/steps/seat';
 import { readersOf, roundOf } from '../../core/steps/steps';
 import { lastAnswerIn } from '../../core/steps/vote';
-import { LABELS, labelsOf } from '../../core/verdict/label-state';
-import { CUSTOMER_OUTCOME, customerCommentsFor, customerRow } from '../customer-comments';
-import { noticeRow } from '../notices';
+import { labelsOf } from '../../core/verdict/label-state';
+import { customerCommentsFor } from '../customer-comments';
+import {
+  actionKey,
+  CUSTOMER_OUTCOME_COMMENT,
+  eventNoticeKey,
+  LABELS_WRITE,
+  moderatorReminderKey,
+  OUTCOME_COMMENT,
+  PROPERTY_WRITE,
+  voteTurnKey,
+} from '../keys';
 import { planEditNews } from './edit-news';
 import { isOpened, noticeFor, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
 import { withStandIn } from './forwarding';
 import { questionUpdates } from './questions';
-import { moderatorReminderRound, olderReminders, recentReminders } from './reminder-rounds';
+import { olderReminders, recentReminders } from './reminder-rounds';
 import { planReplies, sentRounds } from './replies';
 import { planTurns } from './turn-notices';
 
@@ -75,7 +85,7 @@ export function plan(
       ...turns.updated,
       ...news.flatMap(({ updated }) => updated),
       // The outcome's comment may have been held back by an edit that is now undone.
-      ...(isLate && isShownToCustomer(approval) ? [customerRow(CUSTOMER_OUTCOME)] : []),
+      ...(isLate && isShownToCustomer(approval) ? [CUSTOMER_OUTCOME_COMMENT] : []),
       ...approval.steps.flatMap((step, index) => updatesOf(approval, { step, index }, events)),
     ],
   };
@@ -138,13 +148,11 @@ function requestsOf(
   const step = approval.steps[index];
   if (step === undefined || step.approvers.length === 0) return [];
   const olderRounds = countOlderRounds(events, index);
-  const inChannel = sentRounds(step, roundOf(step), olderRounds).map(
-    (round): PlannedNotification => ({ kind: 'channel-request', step: index, round }),
+  const inChannel = sentRounds(step, roundOf(step), olderRounds).map((round) =>
+    channelRequestKey({ step: index, round }),
   );
   const direct = [...readersOf(step)].flatMap(([recipient, newest]) =>
-    sentRounds(step, newest, olderRounds).map(
-      (round): PlannedNotification => ({ kind: 'request', step: index, recipient, round }),
-    ),
+    sentRounds(step, newest, olderRounds).map((round) => requestKey({ step: index, recipient, round })),
   );
   return [...inChannel, ...direct];
 }
@@ -153,7 +161,7 @@ function requestsOf(
 const earlierRequestsOf = ({ steps }: Approval, step: number): readonly PlannedNotification[] =>
   [...readersOf(steps[step] ?? { approvers: [] })].flatMap(([recipient, newest]) =>
     range(0, newest - 1).map(
-      (round): PlannedNotification => ({ kind: 'request', step, recipient, round, isOnlyForList: true }),
+      (round): PlannedNotification => ({ ...requestKey({ step, recipient, round }), isOnlyForList: true }),
     ),
   );
 
@@ -179,11 +187,11 @@ function requestsOfLeavers(approval: Approval, index: number): readonly PlannedN
   const step = approval.steps[index];
   if (step === undefined || isOpened(step)) return [];
   const approvers = step.approvers.filter(({ left }) => left !== undefined);
-  const direct = [...readersOf({ approvers })].map(
-    ([recipient, round]): PlannedNotification => ({ kind: 'request', step: index, recipient, round }),
+  const direct = [...readersOf({ approvers })].map(([recipient, round]) =>
+    requestKey({ step: index, recipient, round }),
   );
   const hasLatestRound = approvers.some(({ round }) => round === roundOf(step));
-  return hasLatestRound ? [...direct, { kind: 'channel-request', step: index, round: roundOf(step) }] : direct;
+  return hasLatestRound ? [...direct, channelRequestKey({ step: index, round: roundOf(step) })] : direct;
 }
 
 /**
@@ -216,35 +224,30 @@ function remindersOf(approval: Approval, event: ApprovalEvent): readonly Planned
     .filter((recipient) => event.by.type !== 'account' || event.by.accountId !== recipient)
     .filter((recipient) => readerSeat(approval, recipient, event.step).ok)
     .filter((recipient) => isManual || !approval.away?.some(({ id }) => id === recipient))
-    .map((recipient) => ({ kind: 'reminder', step: event.step, recipient, round: event.number }));
+    .map((recipient) => reminderKey({ step: event.step, recipient, number: event.number }));
 }
 
 function noticesOf(approval: Approval, { sequence, event }: NumberedEvent): readonly PlannedNotification[] {
   const notice = noticeFor(approval, event);
   if (notice === undefined) return [];
-  const { topic, step, to, round = sequence } = notice;
-  return withStandIn(
-    approval,
-    [...new Set(to)].map((recipient) => noticeRow(topic, { step, recipient, round })),
-  );
+  const { topic, step, to, reminder } = notice;
+  const keyFor = (recipient: PersonId) =>
+    reminder === undefined
+      ? eventNoticeKey(topic, { step, recipient, sequence: notice.sequence ?? sequence })
+      : moderatorReminderKey({ step, recipient, number: reminder });
+  return withStandIn(approval, [...new Set(to)].map(keyFor));
 }
 
 /** A deleted subject gets no updates. */
 function subjectUpdates(approval: Approval, events: readonly NumberedEvent[]): readonly PlannedNotification[] {
   if (awaitsRestore(approval) || areOnlyAboutTurns(approval, events)) return [];
-  const property: PlannedNotification = { kind: 'state-property', step: 0, round: 0 };
   // A page that is restored before its cancellation is relayed gets no comment either.
   if (!isSettledBy(approval, events) || (approval.status === 'cancelled' && approval.subjectRestored))
-    return [property];
+    return [PROPERTY_WRITE];
 
   // Changed content was not approved, so no effects follow.
   const effects = approval.outdatedAt === undefined ? effectsOf(approval) : [];
-  return [
-    property,
-    { kind: 'outcome-comment', step: 0, round: 0 },
-    // The round of an effect is its index.
-    ...effects.map((_, index): PlannedNotification => ({ kind: 'effect', step: 0, round: index })),
-  ];
+  return [PROPERTY_WRITE, OUTCOME_COMMENT, ...effects.map((_, index) => actionKey(index))];
 }
 
 const ONLY_FOR_MESSAGES: readonly ApprovalEvent['type'][] = ['turns.changed', 'step.undo-ended', 'quotes.removed'];
@@ -262,18 +265,18 @@ function labelUpdates(approval: Approval, events: readonly NumberedEvent[]): rea
   if (areOnlyAboutTurns(approval, events)) return [];
   const isValid = approval.outdatedAt === undefined && approval.validity !== 'lapsed';
   const isJustApproved = isValid && events.at(-1)?.event.type === 'approval.settled';
-  return isJustApproved ? [] : [{ kind: 'state-property', topic: LABELS, step: 0, round: 0 }];
+  return isJustApproved ? [] : [LABELS_WRITE];
 }
 
 type IndexedStep = { readonly step: Step; readonly index: number };
 
 function sentReminders({ step, index }: IndexedStep): readonly PlannedNotification[] {
   const readers = [...readersOf(step).keys()];
-  const toReaders = (round: number, isOnlyForList?: true): readonly PlannedNotification[] =>
-    readers.map((recipient) => ({ kind: 'reminder', step: index, recipient, round, isOnlyForList }));
+  const toReaders = (number: number, isOnlyForList?: true): readonly PlannedNotification[] =>
+    readers.map((recipient) => ({ ...reminderKey({ step: index, recipient, number }), isOnlyForList }));
   return [
-    ...olderReminders(step).flatMap((round) => toReaders(round, true)),
-    ...recentReminders(step).flatMap((round) => toReaders(round)),
+    ...olderReminders(step).flatMap((number) => toReaders(number, true)),
+    ...recentReminders(step).flatMap((number) => toReaders(number)),
   ];
 }
 
@@ -293,14 +296,15 @@ function updatesOf(
   const moderator = step.vote?.moderator;
   if (moderator === undefined || !changing.some(({ event }) => mayChangeTurn(event))) return reminded;
   const ended = changing.flatMap(({ event }) => turnsEndedBy(event));
-  const turns = [...new Set([...ended, lastAnswerIn(step), ...recentReminders(step).map(moderatorReminderRound)])];
+  const turns = [...new Set([...ended, lastAnswerIn(step)])];
   // A replacement isn't in `changing` if the step is no longer open.
   const former = events.flatMap(({ event }) =>
     event.type === 'person.replaced' && event.steps.includes(index) ? [event.from] : [],
   );
-  const notices = [moderator, ...former].flatMap((recipient) =>
-    turns.map((round) => noticeRow('vote-turn', { step: index, recipient, round })),
-  );
+  const notices = [moderator, ...former].flatMap((recipient) => [
+    ...turns.map((lastAnswer) => voteTurnKey({ step: index, recipient, lastAnswer })),
+    ...recentReminders(step).map((number) => moderatorReminderKey({ step: index, recipient, number })),
+  ]);
   return [...reminded, ...notices];
 }
 

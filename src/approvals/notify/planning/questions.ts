@@ -2,7 +2,7 @@ import type { NotificationPlan } from '../../../messaging/core/notifier';
 import type { Question } from '../../core/commands/questions';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
-import { noticeRow } from '../notices';
+import { eventNoticeKey } from '../keys';
 import { stepsChangedBy } from './event-rules';
 
 /** A question's messages lose their button when it is answered, its approver can't decide, or their reader is replaced. */
@@ -10,8 +10,8 @@ export function questionUpdates(approval: Approval, events: readonly ApprovalEve
   const changed = (approval.questions ?? []).filter((each) => events.some((event) => affects(event, each, approval)));
   const former = events.flatMap((event) => (event.type === 'person.replaced' ? [event.from] : []));
   const readers = [...new Set([approval.requester, approval.definition.owner, ...former])];
-  return changed.flatMap(({ step, sequence: round }) =>
-    readers.map((recipient) => noticeRow('question', { step, recipient, round })),
+  return changed.flatMap(({ step, sequence }) =>
+    readers.map((recipient) => eventNoticeKey('question', { step, recipient, sequence })),
   );
 }
 

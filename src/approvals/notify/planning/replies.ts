@@ -6,6 +6,7 @@ import { closingDecisionOf, standingDecisionsOf } from '../../core/steps/decisio
 import { roundOf } from '../../core/steps/steps';
 import type { Approval } from '../../schema/approval-schema';
 import type { ApprovalEvent } from '../../schema/record-schema';
+import { channelOutcomeKey, channelReplyKey } from '../keys';
 import { decidedTopic, isPrevented, reopenedTopic, undoneTopic } from '../messages/thread';
 import { isOpened, openedSteps } from './event-rules';
 
@@ -36,8 +37,7 @@ const decisionReplies = (approval: Approval, events: readonly TimedEvent[]): rea
 function repliesInStep({ steps }: Approval, index: number, topic: string): readonly PlannedNotification[] {
   const step = steps[index];
   if (step === undefined || !isOpened(step)) return [];
-  // The reply is kept, so that a second write in the same millisecond can still join it.
-  return allSentRounds(step).map((round) => ({ kind: 'channel-outcome', topic, isKept: true, step: index, round }));
+  return allSentRounds(step).map((round) => channelReplyKey(topic, { step: index, round }));
 }
 
 /**
@@ -50,7 +50,7 @@ function finalReplies(approval: Approval): readonly PlannedNotification[] {
   const outcomes = openedSteps(approval).flatMap((index): readonly PlannedNotification[] => {
     const step = approval.steps[index];
     if (step === undefined || step.approvers.length === 0) return [];
-    return allSentRounds(step).map((round) => ({ kind: 'channel-outcome', step: index, round }));
+    return allSentRounds(step).map((round) => channelOutcomeKey({ step: index, round }));
   });
   return [...(closing ? repliesInStep(approval, closing.step, decidedTopic(closing.at)) : []), ...outcomes];
 }

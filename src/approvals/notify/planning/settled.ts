@@ -1,4 +1,5 @@
 import type { PersonId } from '../../../base/shared/brand';
+import { reminderNumber } from '../../../messaging/core/keys';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import { requestRoundOf } from '../../../messaging/core/replaced';
 import { CLOSED_SINCE } from '../../../site/subjects/core/closure';
@@ -58,7 +59,9 @@ function isSuperseded(step: OpenStep, planned: PlannedNotification, recipient: P
   const round = requestRoundOf(planned);
   if (round !== undefined && round < (readersOf(step).get(recipient) ?? 0)) return true;
   // Daily reminders that an outage held up must not arrive together.
-  return planned.kind === 'reminder' && stepOverdueSince(step) !== undefined && planned.round < step.reminders;
+  return (
+    planned.kind === 'reminder' && stepOverdueSince(step) !== undefined && reminderNumber(planned) < step.reminders
+  );
 }
 
 /** After the subject is closed, only reminders that a person sends by hand are delivered. */

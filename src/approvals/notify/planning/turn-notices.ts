@@ -8,7 +8,8 @@ import { changeRequestIn } from '../../core/steps/steps';
 import { subjectTurnsOf } from '../../core/turns/closed-turns';
 import type { ApprovalTurn } from '../../core/turns/turn';
 import { turnsOf } from '../../core/turns/turns';
-import { noticeRow, noticeTypeOf, topicOf } from '../notices';
+import { firstUnusedTurnKey, passedOnKey, turnKeyOf, turnNoticeKey } from '../keys';
+import { noticeTypeOf, topicOf } from '../notices';
 import { standsFor } from '../turn-notice';
 
 type TimedEvent = { readonly at?: number; readonly event: ApprovalEvent };
@@ -17,10 +18,10 @@ type TurnNotice = { readonly turn: ApprovalTurn; readonly notice: PlannedNotific
 /** The notice that each turn gets, unless it has one. */
 export const turnNoticesOf = (approval: Approval): readonly TurnNotice[] =>
   turnsOf(approval).flatMap((turn) => {
-    const { task, step, who: recipient, key, since, isSilent } = turn;
+    const { task, isSilent } = turn;
     const topic = topicOf(task);
     if (topic === undefined || isSilent) return [];
-    return [{ turn, notice: noticeRow(topic, { step, recipient, round: key ?? since }) }];
+    return [{ turn, notice: turnNoticeKey(topic, turn) }];
   });
 
 /** Plans a notice for each turn that has none among the `stored` ones. Delivery resolves those whose turn has gone. */
@@ -36,7 +37,7 @@ export function planTurns(
     const ofTopic = stored.filter((row) => ownTopicOf(row) === notice.topic && !row.isCopy);
     const row = ofTopic.find((each) => standsFor(each, turn) && hasDoneItsJob(approval, each, turn));
     if (row === undefined) {
-      if (mayCreate(approval, turn, events)) created.push(withUnusedRound(notice, ofTopic));
+      if (mayCreate(approval, turn, events)) created.push(firstUnusedTurnKey(notice, ofTopic));
     } else if (isUnfinished(row, turn, events)) created.push(row);
     else if (isEdited && row.progress.status !== 'suppressed') updated.push(row);
   }
@@ -60,7 +61,7 @@ const isOpenChangeRequest = (row: Notification): boolean =>
 
 /** A notice that was dropped as settled has told no one. Neither has one whose reader has left since. */
 function hasDoneItsJob(approval: Approval, row: Notification, { key, who }: ApprovalTurn): boolean {
-  if (key !== undefined) return row.round === key;
+  if (key !== undefined) return turnKeyOf(row) === key;
   if (row.progress.status === 'suppressed') return isReaderDropped(row.progress.reason);
   return who !== actingRequester(approval) || row.createdAt >= (approval.requesterCheck?.goneSince ?? 0);
 }
@@ -89,13 +90,6 @@ const bringsTurnsBack = (event: ApprovalEvent): boolean =>
   (event.type === 'turns.changed' && event.isBack === true) ||
   (event.type === 'approval.shelved' && event.as === 'none');
 
-/** A turn that comes back gets a new message, and the old one stays resolved. */
-function withUnusedRound(notice: PlannedNotification, ofTopic: readonly Notification[]): PlannedNotification {
-  const { step, recipient, round } = notice;
-  const isUsed = ofTopic.some((row) => row.step === step && row.recipient === recipient && row.round === round);
-  return isUsed ? withUnusedRound({ ...notice, round: round + 1 }, ofTopic) : notice;
-}
-
 /** A fault of delivery is a turn that only its stored notice knows of. It passes to whoever replaces its reader. */
 function passedOnFaults(
   approval: Approval,
@@ -110,5 +104,5 @@ function passedOnFaults(
   };
   return stored
     .filter((row) => row.recipient === event.from && !row.isCopy && isOpenFault(row))
-    .map(({ kind, topic, step, round, failure }) => ({ kind, topic, step, round, failure, recipient: event.to }));
+    .map((row) => passedOnKey(row, event.to));
 }

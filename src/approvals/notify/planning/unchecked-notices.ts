@@ -5,7 +5,7 @@ import { inParallel } from '../../../base/shared/parallel';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
-import { noticeRow } from '../notices';
+import { uncheckedConditionKey } from '../keys';
 
 const firstStep = z.object({ v: z.literal(1), approval: z.string(), step: z.number() });
 
@@ -28,7 +28,7 @@ export async function withUncheckedNotices(
       initial: async () => ({ v: 1, approval: id, step }) as const,
     }).load({ store });
     const isFirst = first.approval === id && first.step === step;
-    return isFirst ? [noticeRow('unchecked', { step, recipient: definition.owner, round: 0 })] : [];
+    return isFirst ? [uncheckedConditionKey(step, definition.owner)] : [];
   });
   return { ...plan, created: [...plan.created, ...notices.flat()] };
 }

@@ -1,3 +1,4 @@
+import { reminderNumber } from '../../../messaging/core/keys';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { SkippedRecipient } from '../../../messaging/delivery/history/left-out';
 import type { ApprovalEvent } from '../../core/event';
@@ -23,6 +24,6 @@ export const leftOutBy = (
 
 /** Whether a message that failed some time ago would mislead its reader now. */
 export function isStale(approval: Approval, planned: PlannedNotification): boolean {
-  if (planned.kind === 'reminder') return planned.round < (approval.steps[planned.step]?.reminders ?? 0);
+  if (planned.kind === 'reminder') return reminderNumber(planned) < (approval.steps[planned.step]?.reminders ?? 0);
   return noticeTypeOf(planned)?.isStale?.(approval, planned) === true;
 }

@@ -13,15 +13,13 @@ import type { Subject } from '../../../site/subjects/core/model';
 import type { Definition } from '../../core/definition';
 import type { Definitions } from '../../definition/definitions';
 import { unlessRefused } from '../../definition/space/spaces';
+import { nextRoleKey, ROLES, readerRole } from '../keys';
 
-/** Notices about a definition's starts have no approval, so a row's topic and step hold what its text needs. */
+/** Notices about a definition's starts have no approval, so a row's key holds what its text needs. */
 
 export type StartNoticeDeps = Pick<Services, 'profiles' | 'workspaceMaintenance'> & {
   definitions: Pick<Definitions, 'find'>;
 };
-
-/** A row's step is its reader's role. If Baton drops a notice because of its reader, the next role gets it. */
-export const ROLES = { actor: 0, owner: 1, contact: 2 } as const;
 
 /** `actor` completes "Baton couldn’t tell the person who", and "because you". Omit it if the owner is told first. */
 export type StartNote = { readonly title: string; readonly text: string; readonly actor?: string };
@@ -46,17 +44,19 @@ export function startNoticeSnapshot(
 ): Snapshot {
   const readTopic = topicReader(deps);
 
-  async function noteFor({ topic, step, hidden }: Notification) {
+  async function noteFor(row: Notification) {
+    const { topic, hidden } = row;
     const shown = hidden ? undefined : page;
     const { title, text, actor } = await write(await readTopic(topic), shown);
-    const { note, because } = readerWords(step, actor);
+    const { note, because } = readerWords(readerRole(row), actor);
     const link = shown && { text: 'Open in Confluence', url: shown.url };
     return { title, lines: note === undefined ? [text] : [text, note], link, because };
   }
 
-  async function successorsOf({ step, topic }: PlannedNotification): Promise<readonly AccountId[]> {
-    if (step === ROLES.actor) return [(await readTopic(topic)).definition?.owner ?? []].flat();
-    return step === ROLES.owner ? (await deps.workspaceMaintenance.contacts()).accounts : [];
+  async function successorsOf(dropped: PlannedNotification): Promise<readonly AccountId[]> {
+    const role = readerRole(dropped);
+    if (role === ROLES.actor) return [(await readTopic(dropped.topic)).definition?.owner ?? []].flat();
+    return role === ROLES.owner ? (await deps.workspaceMaintenance.contacts()).accounts : [];
   }
 
   return {
@@ -68,16 +68,16 @@ export function startNoticeSnapshot(
     isAwaited: () => false,
     accountsIn: (all) => all.flatMap(({ recipient }) => (recipient && !isExternal(recipient) ? [recipient] : [])),
 
-    async reasonToDrop({ step, recipient }) {
+    async reasonToDrop(row) {
+      const { recipient } = row;
       if (recipient === undefined || isExternal(recipient)) return undefined;
       const active = await unlessRefused(deps.profiles.activeOf([recipient], 0));
       if (active !== undefined && !active.get(recipient)) return DEACTIVATED;
-      return page !== undefined && step === ROLES.actor ? NO_ACCESS : undefined;
+      return page !== undefined && readerRole(row) === ROLES.actor ? NO_ACCESS : undefined;
     },
 
     async forwardedFor(dropped) {
-      const { kind, step, round, topic } = dropped;
-      return (await successorsOf(dropped)).map((recipient) => ({ kind, step: step + 1, round, topic, recipient }));
+      return (await successorsOf(dropped)).map((recipient) => nextRoleKey(dropped, recipient));
     },
 
     texts: {
@@ -100,9 +100,9 @@ export function startNoticeSnapshot(
   };
 }
 
-function readerWords(step: number, actor: string | undefined): { note?: string; because: string } {
-  if (step === ROLES.actor) return { because: `you ${actor}` };
-  if (step === ROLES.contact)
+function readerWords(role: number, actor: string | undefined): { note?: string; because: string } {
+  if (role === ROLES.actor) return { because: `you ${actor}` };
+  if (role === ROLES.contact)
     return { note: 'The definition’s owner is deactivated.', because: 'you’re one of its contacts on your site' };
   const note = actor && `You own this definition, and Baton couldn’t tell the person who ${actor}.`;
   return { note, because: 'you own this definition' };

@@ -9,15 +9,9 @@ import type { StartRefusal } from '../../core/commands/start';
 import type { Definition } from '../../core/definition';
 import { spaceText } from '../../core/owning-space';
 import { isAmongFirstLargePages, missedStartText, noteMissedStart } from '../../definition/space/missed-starts';
+import { ROLES, refusedStartKey } from '../keys';
 import { pageOf, refusalsOn, UNNAMED_REFUSALS } from './ids';
-import {
-  ROLES,
-  type StartNote,
-  type StartNoticeDeps,
-  startNoticeHistory,
-  startNoticeSnapshot,
-  topicOf,
-} from './notices';
+import { type StartNote, type StartNoticeDeps, startNoticeHistory, startNoticeSnapshot, topicOf } from './notices';
 
 type Deps = StartNoticeDeps & Pick<Services, 'store' | 'clock' | 'ids' | 'correlation' | 'subjects' | 'delivery'>;
 
@@ -57,13 +51,13 @@ export function createRefusedStarts(deps: Deps): Notifier & { report: ReportRefu
       if (!isLarge && refusal !== 'not-licensed') await noteMissedStart(deps, definition, refusal);
 
       const to = isLarge
-        ? { step: ROLES.actor, recipient: requester }
-        : { step: ROLES.owner, recipient: definition.owner };
+        ? { role: ROLES.actor, recipient: requester }
+        : { role: ROLES.owner, recipient: definition.owner };
       const snapshot = snapshotOf(deps, page ? refusalsOn(page) : UNNAMED_REFUSALS, page);
       const { notify } = await deps.delivery();
       await notify(
         { ...snapshot, cause: { at, correlation } },
-        { created: [{ ...to, kind: 'notice', round: day, topic: topicOf(refusal, definition) }], updated: [] },
+        { created: [refusedStartKey(topicOf(refusal, definition), { ...to, day })], updated: [] },
       );
     },
 

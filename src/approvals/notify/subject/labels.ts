@@ -12,7 +12,6 @@ import type { Approval } from '../../core/model';
 import {
   hasLabel,
   isInherited,
-  LABELS,
   type LabelRecord,
   type LabelState,
   labeledSince,
@@ -24,6 +23,7 @@ import {
 } from '../../core/verdict/label-state';
 import { createApprovalQueries, type StoredApproval } from '../../store/store';
 import { createSubjectIndex } from '../../store/subject-index';
+import { actionKey, LABELS, OUTCOME_COMMENT } from '../keys';
 
 export type LabelDeps = Pick<Ports, 'store' | 'clock' | 'log' | 'wait'> & {
   rows: Pick<NotificationStore, 'loadAll'>;
@@ -180,12 +180,9 @@ async function inferRecord(deps: LabelDeps, stored: readonly StoredApproval[], n
 }
 
 async function hasRun({ rows }: LabelDeps, { id, state, owed }: StoredApproval, name: string): Promise<boolean> {
-  const round = labelsOf(state).get(name);
-  if (round === undefined || state.status === 'pending') return false;
-  const found = await rows.loadAll([
-    notificationKey(id, { kind: 'effect', step: 0, round }),
-    notificationKey(id, { kind: 'outcome-comment', step: 0, round: 0 }),
-  ]);
+  const index = labelsOf(state).get(name);
+  if (index === undefined || state.status === 'pending') return false;
+  const found = await rows.loadAll([notificationKey(id, actionKey(index)), notificationKey(id, OUTCOME_COMMENT)]);
   if (found.length > 0) return found.some(({ kind, progress }) => kind === 'effect' && progress.status === 'sent');
   // The rows are not written yet or were deleted by retention, so infer the answer from the approval.
   const wasSkipped = state.outdatedAt !== undefined && state.outdatedAt <= state.finalAt;

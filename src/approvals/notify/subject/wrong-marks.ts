@@ -9,10 +9,11 @@ import type { Texts } from '../../../messaging/core/notifier';
 import { type NotificationStore, notificationKey } from '../../../messaging/delivery/store';
 import type { SubjectKey } from '../../../site/subjects/core/model';
 import type { Approval } from '../../core/model';
-import { LABELS, labelsOfLine, wantedState } from '../../core/verdict/label-state';
+import { labelsOfLine, wantedState } from '../../core/verdict/label-state';
 import { lineIn, verdictOf } from '../../core/verdict/verdict';
 import type { StoredApproval } from '../../store/store';
 import type { SubjectIndex } from '../../store/subject-index';
+import { LABELS } from '../keys';
 import { PROPERTY, SEARCH_PROPERTY } from './state-property';
 
 type Deps = Pick<Ports, 'clock'> & {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Definition, StepDefinition } from '../../../../src/approvals/core/definition';
+import { isModeratorReminder } from '../../../../src/approvals/notify/keys';
 import { isTurnOver } from '../../../../src/approvals/notify/planning/notice-ends';
 import { type NumberedEvent, plan } from '../../../../src/approvals/notify/planning/plan';
-import { isModeratorReminder } from '../../../../src/approvals/notify/planning/reminder-rounds';
 import { settledReason } from '../../../../src/approvals/notify/planning/settled';
 import { toSlackTeamId, toSlackUserId } from '../../../../src/base/shared/brand';
 import { mayNeedUpdate } from '../../../../src/messaging/core/next-action';
@@ -192,7 +192,7 @@ describe('a vote with a moderator', () => {
     ['a vote is withdrawn', withdrawal(CLEO)],
   ])('updates each reminder to the moderator when %s', (_when, command) => {
     const reminders = [...turns(...all, remind), ...turns(...all, remind, again)].filter(({ round }) =>
-      isModeratorReminder(round),
+      isModeratorReminder({ round }),
     );
     const { next, last } = lastOf(election, ...all, remind, again, command);
 
