@@ -9,7 +9,6 @@ import type { Publish } from '../features/webhooks/publish';
 import { createPublisher } from '../features/webhooks/publish';
 import { WEBHOOKS } from '../features/webhooks/store';
 import type { LateAnswers } from '../messaging/bridge/clicks/late-answers';
-import type { PlannedNotification } from '../messaging/core/model';
 import type { Notifier, Notify, Snapshot } from '../messaging/core/notifier';
 import { withCause } from '../messaging/core/trace';
 import { endPropertyFailures, saveRefusedWrite } from '../messaging/delivery/failures/refused-writes';
@@ -18,6 +17,7 @@ import type { Directory } from '../site/people/directory';
 import { SITE_ROWS } from '../site/subjects/products';
 import type { Subjects } from '../site/subjects/subjects';
 import type { Pools } from './definition/pools';
+import { propertyWriteKey } from './notify/keys';
 import { type ForbiddenNoticeDeps, forbiddenNotices } from './notify/planning/forbidden-notices';
 import { type Events, plan } from './notify/planning/plan';
 import { refused } from './notify/slack/answers';
@@ -77,7 +77,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
       await writeProperty(subjects, snapshot);
     } catch (error) {
       log.warn('property-not-written', { record: snapshot.record, ...snapshot.logFields, ...describeError(error) });
-      const row: PlannedNotification = { kind: 'state-property', step: 0, round: snapshot.sequence };
+      const row = propertyWriteKey(snapshot.sequence);
       // The row fails with the same refusal, so that Jira isn't asked twice.
       const refused = { ...snapshot, texts: { ...snapshot.texts, properties: () => Promise.reject(error) } };
       await notify(error instanceof PermanentError ? refused : snapshot, { created: [row], updated: [] });

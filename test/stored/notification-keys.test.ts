@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import * as approvals from '../../src/approvals/notify/keys';
+import * as assignments from '../../src/assignments/notify/keys';
 import { toAccountId } from '../../src/base/shared/brand';
 import * as webhooks from '../../src/features/webhooks/keys';
 import * as messaging from '../../src/messaging/core/keys';
@@ -114,25 +115,21 @@ it.each<Example>([
 });
 
 it.each<Example>([
-  ['an offer', '9c53ca6b224c329d4280c25d', { kind: 'request', step: 7, round: 7, recipient }],
-  ['another ask', '6fe96a987b26529824f6743a', { kind: 'request', step: 7, round: 7, recipient, topic: 'assigned' }],
-  ['an offer in a channel', '611cd2ef0b857b73a0539ce6', { kind: 'channel-request', step: 7, round: 7 }],
-  ['a bundle', 'e38dd565a0f3dc1a91ce3c07', { kind: 'request', step: 0, round: 0, recipient, topic: 'offer' }],
-  ['the holder’s comment', 'f772a6d0b3364e6f4116e406', { kind: 'outcome-comment', step: 0, round: 7 }],
-  ['the property', '0eefa2c62e58dc26706b7b78', { kind: 'state-property', step: 0, round: 7 }],
-  ['an event', 'bfbfe7e6953c27c6ebfeec07', { kind: 'notice', step: 0, round: 7, recipient, topic: 'forbidden' }],
+  ['an offer', '9c53ca6b224c329d4280c25d', assignments.askKey({ kind: 'offer', round: 7, to: recipient })],
+  ['another ask', '6fe96a987b26529824f6743a', assignments.askKey({ kind: 'assigned', round: 7, to: recipient })],
+  ['an offer in a channel', '611cd2ef0b857b73a0539ce6', assignments.channelOfferKey({ round: 7 })],
+  ['a bundle', 'e38dd565a0f3dc1a91ce3c07', assignments.bundleMessageKey({ kind: 'offer', to: recipient })],
+  ['the holder’s comment', 'f772a6d0b3364e6f4116e406', assignments.holderCommentKey(7)],
+  ['the property', '0eefa2c62e58dc26706b7b78', assignments.propertyWriteKey(7)],
+  ['an event', 'bfbfe7e6953c27c6ebfeec07', assignments.eventNoticeKey('forbidden', recipient, 7)],
   [
     'a person who was not reached',
     'abc97664b0afcc98d5fdb104',
-    { kind: 'notice', step: 0, round: 26113, recipient, topic: 'not-reached' },
+    assignments.notReachedKey(recipient, { recipient: BOB, reason: 'no-slack-user' }),
   ],
-  [
-    'a schedule’s notice',
-    '09781442196ad480de72166d',
-    { kind: 'notice', step: 0, round: 5, recipient, topic: 'shift-ahead' },
-  ],
-  ['a swap', '79dc109eb299cfdb7e235bfb', { kind: 'notice', step: 0, round: 5, recipient, topic: 'swap-request' }],
-  ['a summary', 'bb0d9b04d1517341fe38bc8d', { kind: 'notice', step: 0, round: 1767225600000, recipient }],
+  ['a schedule’s notice', '09781442196ad480de72166d', assignments.scheduleNoticeKey('shift-ahead', recipient, 5)],
+  ['a swap', '79dc109eb299cfdb7e235bfb', assignments.swapNoticeKey('swap-request', recipient, 5)],
+  ['a summary', 'bb0d9b04d1517341fe38bc8d', assignments.poolSummaryKey(recipient, AT)],
 ])('keeps the key for %s in assignments', (_use, hash, planned) => {
   expect(notificationKey('record', planned)).toBe(`record:${hash}`);
 });

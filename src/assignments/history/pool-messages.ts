@@ -5,6 +5,7 @@ import { asRecord } from '../../base/shared/parse';
 import type { MessageRef } from '../../features/audit/engine';
 import { ASSIGNMENT_PREFIX, assignmentId } from '../core/assignment';
 import { scheduleId } from '../core/on-call/id';
+import { eventSequence } from '../notify/keys';
 import { BUNDLE_PREFIX, createBundles, type Member } from '../slack/bundles/bundles';
 import { createAssignmentQueries } from '../store/store';
 import { summaryId } from '../team-load/summaries/id';
@@ -14,7 +15,7 @@ export type PoolMessageDeps = Pick<Ports, 'store' | 'clock' | 'correlation'>;
 const MAX_CONCURRENT = 4;
 
 /**
- * Returns the keys of a pool's messages. A message's round is the sequence number of the event that caused it, so it
+ * Returns the keys of a pool's messages. A message's key has the sequence number of the event that caused it, so it
  * stays with its pool after the work item has left. Failure notices have no such event, and belong to the work item's
  * current pool.
  */
@@ -46,8 +47,9 @@ export async function messagesOfPool(
     .map(({ key }) => key);
 }
 
-async function membersOf(deps: PoolMessageDeps, { record, round }: MessageRef): Promise<readonly Member[]> {
-  if (record.startsWith(ASSIGNMENT_PREFIX)) return [{ id: record, round }];
+async function membersOf(deps: PoolMessageDeps, message: MessageRef): Promise<readonly Member[]> {
+  const { record } = message;
+  if (record.startsWith(ASSIGNMENT_PREFIX)) return [{ id: record, round: eventSequence(message) }];
   const bundle = record.startsWith(BUNDLE_PREFIX) ? await createBundles(deps).records.load(record) : undefined;
   return bundle?.state.members.map(([item, asked]) => ({ id: assignmentId(item), round: asked })) ?? [];
 }

@@ -6,6 +6,7 @@ import { isUnstarted } from '../core/waiting/not-yet';
 import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentEvent } from '../schema/event-schema';
 import { workCatalog } from './catalog';
+import { type AssignmentTopic, eventSequence } from './keys';
 import type { WorkContent } from './messages/content';
 import {
   forbidden,
@@ -25,8 +26,6 @@ import { poolNameOf } from './words';
 type NoticeType = {
   /** The notice's name in the notification history. */
   readonly label: string;
-  /** Whether the message can be updated after it has been sent. */
-  readonly isKept: boolean;
   /** Whether the notice is sent during quiet hours too. */
   readonly isUrgent?: (assignment: Assignment) => boolean;
   /** Whether an unsent notice is no longer needed. */
@@ -45,34 +44,30 @@ const isClosed = ({ closed }: Assignment): boolean => closed !== undefined;
 const NOTICES = {
   reassigned: {
     label: 'Reassigned',
-    isKept: false,
     isSettled: (assignment, { recipient }) => isClosed(assignment) || assignment.holder?.id === recipient,
     content: reassigned,
   },
   moved: {
     label: 'Work item moved',
-    isKept: false,
     // A newer ask already tells the former holder where the work item is.
-    isSettled: (assignment, { recipient, round }) =>
-      isClosed(assignment) || assignment.asks.some((ask) => ask.to === recipient && ask.round > round),
+    isSettled: (assignment, notice) =>
+      isClosed(assignment) ||
+      assignment.asks.some((ask) => ask.to === notice.recipient && ask.round > eventSequence(notice)),
     content: moved,
   },
   'holder-gone': {
     label: 'Reassigned',
-    isKept: false,
     isSettled: isClosed,
     content: holderGone,
   },
   'not-accepted': {
     label: 'Still assigned to you',
-    isKept: false,
     isSettled: (assignment, { recipient }) =>
       isClosed(assignment) || assignment.holder?.id !== recipient || assignment.search !== undefined,
     content: (assignment) => say('not-accepted', { pool: poolNameOf(assignment) }),
   },
   'not-started': {
     label: 'Work not started',
-    isKept: false,
     isUrgent: ({ routing }) => routing?.isOnCall === true,
     isSettled: (assignment) =>
       isClosed(assignment) ||
@@ -85,7 +80,6 @@ const NOTICES = {
   },
   'sla-warning': {
     label: 'SLA at risk',
-    isKept: false,
     isUrgent: ({ routing }) => routing?.isOnCall === true,
     isSettled: (assignment, { recipient }) =>
       isClosed(assignment) ||
@@ -97,41 +91,35 @@ const NOTICES = {
   },
   'still-waiting': {
     label: 'Work still waiting',
-    isKept: false,
     isSettled: (assignment) => deferralOf(assignment) === undefined,
     ends: true,
     content: warned,
   },
   refused: {
     label: 'Not assigned',
-    isKept: false,
     isSettled: isClosed,
     ends: true,
     content: refused,
   },
   'not-released': {
     label: 'Assignee not removed',
-    isKept: false,
     isSettled: isClosed,
     ends: true,
     content: notReleased,
   },
   'unstarted-approval': {
     label: 'Approval not started',
-    isKept: false,
     isSettled: (assignment) => !deferralOf(assignment)?.approvals?.some(isUnstarted),
     ends: true,
     content: unstartedApproval,
   },
   forbidden: {
     label: 'Access needed',
-    isKept: false,
     isSettled: () => false,
     content: forbidden,
   },
   'cannot-browse': {
     label: 'Routing stopped',
-    isKept: false,
     isSettled: ({ postponed }) => !postponed?.isHidden,
     ends: true,
     content: ({ item }) => say('cannot-browse', { space: spaceKeyOf(item) }),
@@ -139,18 +127,16 @@ const NOTICES = {
   'not-reached': {
     label: 'Assignee not reached',
     ends: true,
-    isKept: false,
     isSettled: isClosed,
   },
   [CLOSING_EMAIL]: {
     label: 'Request closed',
-    isKept: false,
     isSettled: (assignment, { recipient }) => lapsedAsksOf(assignment, recipient).length === 0,
   },
-} satisfies Record<string, NoticeType>;
+} satisfies Record<AssignmentTopic, NoticeType>;
 
 export type AssignmentNotice = {
-  readonly topic: keyof typeof NOTICES;
+  readonly topic: AssignmentTopic;
   readonly to: AccountId;
   /** `to` gets the notice as the lead, so their stand-ins get it while they are away. */
   readonly isForLead?: boolean;
@@ -159,13 +145,3 @@ export type AssignmentNotice = {
 /** Undefined for notifications that are not notices of an assignment. */
 export const noticeTypeOf = ({ topic }: Pick<PlannedNotification, 'topic'>): NoticeType | undefined =>
   entryOf<NoticeType>(NOTICES, topic);
-
-/** The round of a notice about an event is the event's sequence number. */
-export const noticeRow = ({ topic, to }: AssignmentNotice, round: number): PlannedNotification => ({
-  kind: 'notice',
-  step: 0,
-  round,
-  topic,
-  recipient: to,
-  isKept: NOTICES[topic].isKept || undefined,
-});

@@ -24,6 +24,7 @@ import type { Ask, Assignment } from '../schema/assignment-schema';
 import { type AssignmentEvent, assignmentEvent } from '../schema/event-schema';
 import type { StoredAssignment } from '../store/store';
 import { workCatalog } from './catalog';
+import { askRoundOf, eventSequence } from './keys';
 import { accessSeenAt, askContent, assignedEmail, isHeld, isUrgent } from './messages/asks';
 import { hiddenWorkContent, type WorkContent, withWorkItem } from './messages/content';
 import { closingEmail, notReached, withFacts } from './messages/notice';
@@ -86,7 +87,7 @@ export function createSnapshots({
     const reader = readerOf(row);
     const notice = noticeTypeOf(row);
     return notice?.content !== undefined && reader !== undefined
-      ? notice.content(stored.state, await eventOf(stored, row.round), reader)
+      ? notice.content(stored.state, await eventOf(stored, eventSequence(row)), reader)
       : statementOf(stored.state, row);
   }
 
@@ -100,7 +101,8 @@ export function createSnapshots({
       submitted: stored.submitted,
       logFields: logFieldsOf(state),
       subject: subjectOf(state),
-      groupOf(round) {
+      groupOf(step) {
+        const round = askRoundOf({ step });
         const asks = state.asks.filter((each) => each.round === round);
         const where = offerOf(state)?.round === round ? delivery : DIRECT;
         const readers = new Map(asks.map(({ to }) => [to, round]));

@@ -6,6 +6,7 @@ import { err, ok, type Result } from '../../base/shared/result';
 import type { CommandSource, RefusedClick, UserAction } from '../../messaging/bridge/engine';
 import { refusedBy } from '../../messaging/bridge/words';
 import type { SlackIdentity } from '../../site/people/trust';
+import { askRoundOf } from '../notify/keys';
 import type { ASSIGNMENT_BUTTONS, ASSIGNMENT_FORMS, BUNDLE_BUTTONS, BUNDLE_FORMS } from '../notify/slack/actions';
 import { INPUT } from '../notify/slack/actions';
 import { type ClickCommand, clickCommand } from '../schema/event-schema';
@@ -40,11 +41,11 @@ const TYPES: Record<Source, QueuedCommand['type'] | 'as-chosen'> = {
   choose: 'as-chosen',
 };
 
-/** Reads the command from a click or a form. The `step` of the action is the round of its ask. */
+/** Reads the command from a click or a form. */
 export function parseQueuedCommand({
   action,
   by,
-  step: round,
+  step,
   entries,
   team,
 }: UserAction): Result<QueuedCommand, RefusedClick> {
@@ -60,7 +61,7 @@ export function parseQueuedCommand({
   const { data } = order.safeParse({
     type: type === 'as-chosen' ? entries?.get(INPUT.answer)?.chosen[0] : type,
     by,
-    round,
+    round: askRoundOf({ step }),
     to: idAfter(WHO.person),
     pool: idAfter(WHO.pool),
     reason: entries?.get(INPUT.reason)?.text,

@@ -10,7 +10,8 @@ import type { Tables } from '../../definition/tables';
 import type { Assignment } from '../../schema/assignment-schema';
 import type { AssignmentEvent } from '../../schema/event-schema';
 import type { StoredAssignment } from '../../store/store';
-import { type AssignmentNotice, noticeRow } from '../notices';
+import { eventNoticeKey } from '../keys';
+import type { AssignmentNotice } from '../notices';
 import type { Events } from './plan';
 
 export type ForbiddenNoticeDeps = Pick<Ports, 'store' | 'clock'> & { tables: Pick<Tables, 'space'> };
@@ -36,7 +37,7 @@ export async function forbiddenNotices(
     const readers = new Set([...leadsOf(state.routing), (await deps.tables.space(space))?.savedBy]);
     for (const to of [...readers].filter((each) => each !== undefined)) {
       const isFirst = await claimDailyLease(deps, `${topic}:${space}:${keyPart(to)}`, auditKey(id, sequence));
-      if (isFirst) rows.push(noticeRow({ topic, to }, sequence));
+      if (isFirst) rows.push(eventNoticeKey(topic, to, sequence));
     }
   }
   return rows;

@@ -7,7 +7,8 @@ import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { leadsOf } from '../../core/assignment';
 import type { Ask, Assignment } from '../../schema/assignment-schema';
 import { type AssignmentEvent, eventContext } from '../../schema/event-schema';
-import { type AssignmentNotice, noticeRow } from '../notices';
+import { askKey, channelOfferKey, eventNoticeKey, holderCommentKey } from '../keys';
+import type { AssignmentNotice } from '../notices';
 import { lossNoticeOf, noticeOf } from './event-rules';
 
 export type Events = readonly Pick<OwedEvent<AssignmentEvent>, 'sequence' | 'at' | 'event' | 'context'>[];
@@ -28,11 +29,8 @@ export function plan(assignment: Assignment, events: Events): NotificationPlan {
   };
 }
 
-/** Each ask gets its own step number, because each can go to a different channel. */
-function rowsOf({ kind: topic, round, to }: Ask): readonly PlannedNotification[] {
-  const direct: PlannedNotification = { kind: 'request', step: round, round, recipient: to };
-  return topic === 'offer' ? [{ kind: 'channel-request', step: round, round }, direct] : [{ ...direct, topic }];
-}
+const rowsOf = (ask: Ask): readonly PlannedNotification[] =>
+  ask.kind === 'offer' ? [channelOfferKey(ask), askKey(ask)] : [askKey(ask)];
 
 /** A person whose choice was refused gets only that notice, because the events that follow would repeat it. */
 function noticesOf(assignment: Assignment, events: Events): readonly PlannedNotification[] {
@@ -42,7 +40,7 @@ function noticesOf(assignment: Assignment, events: Events): readonly PlannedNoti
     return notices.flatMap((notice) =>
       notice === undefined
         ? []
-        : readersOf(assignment, event, notice).map((to) => noticeRow({ ...notice, to }, sequence)),
+        : readersOf(assignment, event, notice).map((to) => eventNoticeKey(notice.topic, to, sequence)),
     );
   });
   const refusals = all.filter(({ topic }) => topic === 'refused');
@@ -71,5 +69,5 @@ function commentsOf({ routing, holder }: Assignment, events: Events): readonly P
   const isWritten = events.some(
     ({ at, event }) => event.type === 'assignment.written' && event.to === holder.id && at < until,
   );
-  return isWritten ? [{ kind: 'outcome-comment', step: 0, round: holder.round }] : [];
+  return isWritten ? [holderCommentKey(holder.round)] : [];
 }

@@ -8,6 +8,7 @@ import { label } from '../../../messaging/blocks/elements';
 import type { ClickOutcome, RefusedClick, SlackRecord, UserAction } from '../../../messaging/bridge/engine';
 import { input, title } from '../../../messaging/bridge/views';
 import type { Profiles } from '../../../site/people/profiles';
+import { scheduleNoticeId } from '../../notify/keys';
 import { SCHEDULE_FORMS } from '../../notify/slack/schedule-buttons';
 import type { Schedule } from '../../schema/schedule-schema';
 import { option } from '../../slack/choices';
@@ -38,7 +39,7 @@ const NO_COLLEAGUE = refusal(
 
 /** The absence that the clicked message is about. Undefined if it is over, or was changed since. */
 function leaveOf({ pool, notices }: Schedule, { message, by }: UserAction): LeaveRef | undefined {
-  const notice = notices.find(({ id, to }) => id === message?.round && to === by);
+  const notice = message && notices.find(({ id, to }) => id === scheduleNoticeId(message) && to === by);
   return notice && { person: notice.to, pool, during: notice.until - 1 };
 }
 

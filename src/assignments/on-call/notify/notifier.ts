@@ -12,6 +12,7 @@ import type { Directory } from '../../../site/people/directory';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { poolIdOf } from '../../core/on-call/id';
 import type { Pools } from '../../definition/pools';
+import { scheduleNoticeId, scheduleNoticeKey, swapNoticeKey } from '../../notify/keys';
 import { SCHEDULE_BUTTONS } from '../../notify/slack/schedule-buttons';
 import { textsOf } from '../../notify/texts';
 import type { Schedule, ScheduleEvent, ShiftSwap } from '../../schema/schedule-schema';
@@ -22,7 +23,7 @@ import { goingAwayContent } from '../absence/message';
 import { isEdit, toAuditEntry } from '../history';
 import type { ScheduleChanges } from '../schedule-changes';
 import type { UserGroups } from '../slack/user-groups';
-import { closingEmailFor, noticeRow, noticeTypeOf } from './notices';
+import { closingEmailFor, noticeTypeOf } from './notices';
 import { REFUSALS } from './refusals';
 import { OUTDATED_CONTENT, type ScheduleContent } from './words';
 
@@ -55,8 +56,8 @@ export function createScheduleNotifier(deps: Deps): Notifier {
     const isSettled = (planned: PlannedNotification): boolean =>
       noticeTypeOf(planned)?.isSettled(said(planned)) ?? true;
 
-    async function leaveContentOf({ round }: PlannedNotification): Promise<ScheduleContent> {
-      const notice = state.notices.find((each) => each.id === round);
+    async function leaveContentOf(row: PlannedNotification): Promise<ScheduleContent> {
+      const notice = state.notices.find((each) => each.id === scheduleNoticeId(row));
       const leave = notice && { person: notice.to, pool: state.pool, during: notice.until - 1 };
       const duties = leave && (await deps.goingAway.find(leave));
       const content = duties ? await goingAwayContent(deps.access, leave.person, duties) : OUTDATED_CONTENT;
@@ -125,8 +126,8 @@ export function createScheduleNotifier(deps: Deps): Notifier {
   };
 }
 
-const requestOf = ({ id, to }: ShiftSwap): PlannedNotification => noticeRow('swap-request', to, id);
-const outcomeOf = ({ id, by }: ShiftSwap): PlannedNotification => noticeRow('swap-outcome', by, id);
+const requestOf = ({ id, to }: ShiftSwap): PlannedNotification => swapNoticeKey('swap-request', to, id);
+const outcomeOf = ({ id, by }: ShiftSwap): PlannedNotification => swapNoticeKey('swap-outcome', by, id);
 
 function plan({ notices }: Schedule, owed: readonly OwedEvent<ScheduleEvent>[]): NotificationPlan {
   const swapsIn = (type: ScheduleEvent['type']): readonly ShiftSwap[] =>
@@ -138,12 +139,12 @@ function plan({ notices }: Schedule, owed: readonly OwedEvent<ScheduleEvent>[]):
       ...ended.filter(({ status }) => status !== 'cancelled' && status !== 'expired').map(outcomeOf),
       ...notices
         .filter(({ id }) => owed.some(({ sequence }) => sequence === id))
-        .map(({ topic, to, id }) => noticeRow(topic, to, id)),
+        .map(({ topic, to, id }) => scheduleNoticeKey(topic, to, id)),
     ],
     updated: [
       ...ended.map(requestOf),
       ...owed.flatMap(({ event }) =>
-        event.type === 'reminder.corrected' ? [noticeRow('shift-ahead', event.who, event.id)] : [],
+        event.type === 'reminder.corrected' ? [scheduleNoticeKey('shift-ahead', event.who, event.id)] : [],
       ),
     ],
   };

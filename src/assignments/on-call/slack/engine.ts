@@ -6,6 +6,7 @@ import { err, ok } from '../../../base/shared/result';
 import type { ClickOutcome, CommandSource, SlackEngine, SlackRecord } from '../../../messaging/bridge/engine';
 import { refusedBy } from '../../../messaging/bridge/words';
 import { swapFor } from '../../core/on-call/swaps';
+import { swapIdOf } from '../../notify/keys';
 import type { SCHEDULE_BUTTONS } from '../../notify/slack/schedule-buttons';
 import { createSubmit } from '../../notify/slack/submissions';
 import { type SwapAnswer, swapAnswer } from '../../schema/schedule-schema';
@@ -61,7 +62,7 @@ export function createScheduleClicks(deps: Deps): ScheduleClicks {
         if (message?.topic === 'going-away') return leaves.commandFor(current.state, given);
         const answer = entryOf(ANSWERS, action);
         if (message === undefined || answer === undefined) return err(refusedBy('message-unknown'));
-        const what = { type: 'answer-swap', id: message.round, by, answer };
+        const what = { type: 'answer-swap', id: swapIdOf(message), by, answer };
         return ok({
           what,
           run: (commandId, attempts, receipt) => store(id, what, { ...commandId, ...receipt }, { attempts, current }),

@@ -7,11 +7,11 @@ import { toAccountId } from '../../../base/shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../../base/shared/parse';
 import { err, ok } from '../../../base/shared/result';
 import { NEVER } from '../../../base/time/instant';
-import type { PlannedNotification } from '../../../messaging/core/model';
 import { createNotificationStore, notificationKey } from '../../../messaging/delivery/store';
 import { ASSIGNMENT_PREFIX, assignmentId, hasLapsed, isAwaited, misplacementOf, offerOf } from '../../core/assignment';
 import { CHANGES } from '../../core/codes';
 import type { AssignmentCommandTime } from '../../core/transition';
+import { bundleMessageKey } from '../../notify/keys';
 import { isHeld, isTurnedOff, isUrgent } from '../../notify/messages/asks';
 import { bundleButtons } from '../../notify/slack/actions';
 import type { Ask, Assignment } from '../../schema/assignment-schema';
@@ -134,7 +134,7 @@ export function createBundles({ store, clock, correlation }: Pick<Ports, 'store'
 
   async function join(id: string, draft: Draft): Promise<boolean> {
     // Only a Slack message can be extended. An email would never show the new members.
-    const message = await createNotificationStore(store).load(notificationKey(id, messageOf(draft)));
+    const message = await createNotificationStore(store).load(notificationKey(id, bundleMessageKey(draft)));
     if (message?.slack?.posted === undefined || message.progress.status === 'dead' || message.route === 'both')
       return false;
     const changed = await records.change(
@@ -181,14 +181,6 @@ export function createBundles({ store, clock, correlation }: Pick<Ports, 'store'
     },
   };
 }
-
-export const messageOf = ({ kind, to }: Pick<Ask, 'kind' | 'to'>): PlannedNotification => ({
-  kind: 'request',
-  step: 0,
-  round: 0,
-  recipient: to,
-  topic: kind,
-});
 
 const latestKey = ({ kind, to, isChange }: Draft): string =>
   `latest-bundle:${kind}:${keyPart(to)}${isChange ? ':change' : ''}`;

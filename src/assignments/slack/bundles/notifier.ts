@@ -4,13 +4,14 @@ import { CLOSING_EMAIL, type Notification } from '../../../messaging/core/model'
 import type { Notifier, Notify, Snapshot } from '../../../messaging/core/notifier';
 import { withCause } from '../../../messaging/core/trace';
 import type { Directory } from '../../../site/people/directory';
+import { bundleMessageKey } from '../../notify/keys';
 import { notReached } from '../../notify/messages/notice';
 import { failureNoticesFor } from '../../notify/planning/failure-notices';
 import { BUNDLE_BUTTONS } from '../../notify/slack/actions';
 import { textsOf } from '../../notify/texts';
 import { workItems } from '../../notify/words';
 import { createAssignmentQueries, type StoredAssignment } from '../../store/store';
-import { createBundles, currentMembers, isAboutHeldWork, membersAt, messageOf, type StoredBundle } from './bundles';
+import { createBundles, currentMembers, isAboutHeldWork, membersAt, type StoredBundle } from './bundles';
 import { bundleClosing, bundleContent } from './content';
 import { type BundleListDeps, listedIn, loadUntilListIsFull } from './list';
 import type { MemberClicks } from './member-clicks';
@@ -88,7 +89,8 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
     const { state, owed } = stored;
     if (owed.length === 0) return;
     const hasMembers = membersAt(state, 'new').length < state.members.length;
-    if (hasMembers) await notify(withCause(owed, snapshotOf(stored)), { created: [messageOf(state)], updated: [] });
+    if (hasMembers)
+      await notify(withCause(owed, snapshotOf(stored)), { created: [bundleMessageKey(state)], updated: [] });
     await records.markRelayed(stored, new Set(owed.map(({ sequence }) => sequence)), []);
   }
 

@@ -9,7 +9,6 @@ import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { type Calendar, loadWorkingTime } from '../../../base/time/calendar';
 import { addDays, dateFormatterFor, mondayOf } from '../../../base/time/dates';
 import type { Quota } from '../../../clients/atlassian/quota';
-import type { PlannedNotification } from '../../../messaging/core/model';
 import type { Notifier, Notify, Snapshot } from '../../../messaging/core/notifier';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Directory } from '../../../site/people/directory';
@@ -17,6 +16,7 @@ import { positionOf } from '../../core/switches';
 import type { Pools } from '../../definition/pools';
 import { findStandIns, type StandInDeps } from '../../definition/stand-ins';
 import { workCatalog } from '../../notify/catalog';
+import { poolSummaryKey, summaryMorning } from '../../notify/keys';
 import type { WorkContent } from '../../notify/messages/content';
 import { leftOverText, type UnroutedTally, waitingText } from '../../notify/messages/waiting';
 import { textsOf } from '../../notify/texts';
@@ -140,8 +140,10 @@ export function createSummaries(deps: Deps): Summaries {
     record,
     sequence: 1,
     groupOf: () => undefined,
-    settledReason: ({ round, recipient }) =>
-      round === period?.morning && readersOf(period).some((id) => id === recipient)
+    settledReason: (row) =>
+      period !== undefined &&
+      summaryMorning(row) === period.morning &&
+      readersOf(period).some((id) => id === row.recipient)
         ? undefined
         : 'outdated-before-sent',
     isAwaited: () => false,
@@ -159,9 +161,7 @@ export function createSummaries(deps: Deps): Summaries {
     const { offers, toRoute } = (await figuresOf(period)).total;
     const hasNews = offers > 0 || (isWeek && toRoute !== undefined) || (await leftOverIn(pool.id)).length > 0;
     if (!hasNews && (await queries.waitingIn(pool.id, 1)).length === 0) return;
-    const planned = readersOf(period).map(
-      (recipient): PlannedNotification => ({ kind: 'notice', step: 0, round: morning, recipient }),
-    );
+    const planned = readersOf(period).map((recipient) => poolSummaryKey(recipient, morning));
     try {
       await notify(snapshotOf(id, period), { created: planned, updated: [] });
     } catch (error) {
