@@ -1,11 +1,9 @@
 import type { Ports } from '../base/ports';
 import type { PersonId } from '../base/shared/brand';
-import { lazily, lazilyFor, onDemand } from '../base/shared/lazily';
+import { type LoadersFor, lazily, lazyServices, onDemand } from '../base/shared/lazily';
 import type { Engine } from '../features/engine';
 import { createSignals } from '../features/first-views/signals';
-import { gather, type Module, type RecordType, type Services } from '../features/module';
-import { byPrefix } from '../messaging/bridge/engine';
-import { createEnqueue, followCopy } from '../messaging/bridge/requests/enqueue';
+import type { Module, Services } from '../features/module';
 import { createPeople } from '../messaging/delivery/people';
 import { createNotificationStore } from '../messaging/delivery/store';
 import type { SlackClients } from '../messaging/workspaces/clients';
@@ -14,98 +12,53 @@ import { withFeatures } from './modules';
 
 type Deps = SlackClients & Pick<Services, 'config' | 'reads' | 'bridge'> & { engines: readonly Engine[] };
 
+const LAZY_SERVICES = {
+  delivery: async () => (await import('./delivery')).createModuleDelivery,
+  mail: async () => (await import('../messaging/delivery/failures/watched-mail')).createWatchedMail,
+  mailSettings: async () => (await import('../clients/mail/mail-settings')).createMailSettings,
+  delegations: async () => (await import('../site/people/delegations')).createDelegations,
+  ownSettings: async () => (await import('../messaging/digest/settings')).openOwnSettings,
+  ownerCheck: async () => (await import('./owner-check')).createModuleOwnerCheck,
+  workspaceMaintenance: async () => (await import('./workspace-maintenance')).createModuleMaintenance,
+};
+
 /** Builds the services that all modules share. Code that a Slack click doesn't need is loaded on demand. */
 export function createServices(host: Ports, { engines, ...given }: Deps): Services {
   const signals = createSignals(host, engines);
   const ports = { ...host, store: signals.store };
   const modules: readonly Module[] = withFeatures(engines);
-  const { connections, clientOf, pacing, withAppNames } = given;
-  const recordTypes = modules.flatMap(({ records = [] }) => records);
+  const lazy = lazyServices(LAZY_SERVICES, (): object => services);
+  LAZY_SERVICES satisfies LoadersFor<Services>;
 
-  const owners = onDemand(async () =>
-    (await import('../site/people/former-admins')).createOwnerCheck(
-      services,
-      modules.flatMap(({ grants }) => (grants ? [() => grants(services)] : [])),
-    ),
-  );
-  const onNoAdmin = lazily(async () => {
-    if (ports.caller !== undefined) await owners.stopGrantsOf(ports.caller);
-  });
-  const products = lazily(async () =>
-    (await import('../site/subjects/products')).createProducts(ports, given.config, onNoAdmin),
-  );
-  const jira = onDemand<Services['jira']>(async () => {
-    const client = (await products()).jira;
-    return { ...client, notify: async (workItem, to, mail) => client.notify(workItem, to, await withAppNames(mail)) };
-  });
-  const confluence = onDemand(async () => {
-    const { createConfluence } = await import('../clients/atlassian/confluence/confluence');
-    return createConfluence((await products()).confluenceApi, ports);
-  });
-  const mailSettings = onDemand(async () => (await import('../clients/mail/mail-settings')).createMailSettings(ports));
+  const { jira, confluence, quota } = createProductClients(ports, { ...given, ...lazy });
   const rows = createNotificationStore(ports.store);
-  const people = createPeople(ports, { jira, connections, clientOf, pacing, rows });
+  const people = createPeople(ports, { ...given, jira, rows });
   const { profiles, directory } = people;
-
-  const notifierOf = lazilyFor(
-    async (type: RecordType) => type.notifier?.(services),
-    ({ prefix }) => prefix,
-  );
   const created = new Map<unknown, unknown>();
 
   const services: Services = {
     ...ports,
     ...given,
+    ...lazy,
+    ...createSubjectServices({ ...ports, jira, confluence, profiles }),
     modules,
-    recordTypes,
+    recordTypes: modules.flatMap(({ records = [] }) => records),
     jira,
     confluence,
-    quota: onDemand(async () => (await products()).quota),
-    mailSettings,
+    quota,
     rows,
     people,
     profiles,
     directory,
-    ...createSubjectServices({ ...ports, jira, confluence, profiles }),
-    mail: onDemand(async () =>
-      (await import('../messaging/delivery/failures/watched-mail')).createWatchedMail(
-        ports,
-        mailSettings,
-        withAppNames,
-      ),
-    ),
-    delegations: onDemand<Services['delegations']>(async () =>
-      (await import('../site/people/delegations')).createDelegations(ports),
-    ),
     approvalFacts: onDemand(async () => {
-      const open = modules.find((each) => each.approvalFacts)?.approvalFacts;
+      const open = modules.find((module) => module.approvalFacts)?.approvalFacts;
       if (!open) throw new TypeError('no module keeps approvals');
       return open(services);
     }),
-    ownSettings: onDemand(async () => (await import('../messaging/digest/settings')).openOwnSettings(ports)),
-    workspaceMaintenance: onDemand(async () =>
-      (await import('../messaging/bridge/workspace-maintenance')).createWorkspaceMaintenance({
-        ...services,
-        channelsOf: (connection) => gather(modules, (each) => each.channels?.(services, connection)),
-        owners: () => gather(modules, (each) => each.owners?.(services)),
-        noteStale: async (row) => byPrefix(recordTypes, row.record)?.onStaleMessage?.(services, row),
-      }),
-    ),
-    delivery: lazily(async () =>
-      (await import('../messaging/delivery/services')).createDeliveryServices(
-        services,
-        async (record) => {
-          const type = byPrefix(recordTypes, record);
-          return type && notifierOf(type);
-        },
-        (copy) => followCopy(createEnqueue(ports.queue), copy),
-      ),
-    ),
-    checkOwners: owners.checkOwners,
     signalChanges: signals.send,
     async delegationsChanged(whose: PersonId) {
       // Assignments go first because they only queue a task. Approvals do their lookups immediately, which can fail.
-      for (const each of modules.toReversed()) await each.onDelegationsChanged?.(services, whose);
+      for (const module of modules.toReversed()) await module.onDelegationsChanged?.(services, whose);
     },
     once<T>(create: (services: Services) => T): T {
       if (!created.has(create)) created.set(create, create(services));
@@ -113,4 +66,31 @@ export function createServices(host: Ports, { engines, ...given }: Deps): Servic
     },
   };
   return services;
+}
+
+/** Jira and Confluence spend the same quota, so the three are loaded from one source. */
+function createProductClients(
+  ports: Ports,
+  { config, withAppNames, ownerCheck }: Pick<Services, 'config' | 'withAppNames' | 'ownerCheck'>,
+): Pick<Services, 'jira' | 'confluence' | 'quota'> {
+  const onNoAdmin = lazily(async () => {
+    if (ports.caller !== undefined) await ownerCheck.stopGrantsOf(ports.caller);
+  });
+  const openProducts = lazily(async () => {
+    const { createProducts } = await import('../site/subjects/products');
+    return createProducts(ports, config, onNoAdmin);
+  });
+
+  return {
+    jira: onDemand<Services['jira']>(async () => {
+      const { jira } = await openProducts();
+      return { ...jira, notify: async (workItem, to, mail) => jira.notify(workItem, to, await withAppNames(mail)) };
+    }),
+    confluence: onDemand(async () => {
+      const { createConfluence } = await import('../clients/atlassian/confluence/confluence');
+      const { confluenceApi } = await openProducts();
+      return createConfluence(confluenceApi, ports);
+    }),
+    quota: onDemand(async () => (await openProducts()).quota),
+  };
 }

@@ -63,7 +63,7 @@ export function createDispatch(services: Services) {
 
     async runRelay(task: unknown): Promise<void> {
       const { id, clicked } = parseOrThrow(relayTask, task, 'relay task');
-      const { notifierOf, redraw } = await services.delivery();
+      const { notifierOf, redraw } = services.delivery;
       if (clicked !== undefined) await services.bridge.answers.expectRedraw(rowOf(clicked));
       const relays = recordTypes.map(({ prefix }) => {
         const records = [id].flat().filter((record) => record.startsWith(prefix));
@@ -81,7 +81,7 @@ export function createDispatch(services: Services) {
     },
 
     async runDelivery(task: unknown): Promise<void> {
-      const { runTask } = await services.delivery();
+      const { runTask } = services.delivery;
       await chargeTo(causeOfRecord(modules, String(asRecord(task).record)), () => runTask(task));
     },
 

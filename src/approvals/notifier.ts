@@ -30,7 +30,7 @@ const statesOf = (stored: readonly StoredApproval[]): readonly Approval[] => sto
 
 /** Connects approvals to delivery: renders their current messages, and writes to their subjects. */
 export async function createApprovalNotifier(services: ApprovalServices, shared: Services): Promise<RecordNotifier> {
-  const delivery = await services.delivery();
+  const { delivery } = services;
   const { clock, jira, connections, people, directory, subjects } = services;
   const { approvals, storedOn, remarks, linkKey } = services;
   const listeners = await Promise.all(services.modules.flatMap((each) => each.approvalChanges?.(shared) ?? []));

@@ -27,7 +27,7 @@ export function createAssignmentCalls(services: AssignmentServices, slack: Slack
     ...services,
     slack,
     deliveryTargets: createDeliveryTargets({ connections, clientOf: services.plainClientOf }),
-    rights: createRights(jira, services.pools),
+    routingRights: createRights(jira, services.pools),
   };
   const settings = {
     ...deps,

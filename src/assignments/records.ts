@@ -8,7 +8,7 @@ export const openAssignments = async (services: Services) =>
   services.once((await import('./services')).createAssignmentServices);
 
 async function withDelivery(services: Services) {
-  const { notify } = await services.delivery();
+  const { notify } = services.delivery;
   return { ...(await openAssignments(services)), notify };
 }
 
@@ -64,7 +64,7 @@ const schedule: EngineRecordType = {
   },
   async notifier(services) {
     const { createScheduleNotifier } = await import('./on-call/notify/notifier');
-    return createScheduleNotifier({ ...(await openAssignments(services)), notify: (await services.delivery()).notify });
+    return createScheduleNotifier({ ...(await openAssignments(services)), notify: services.delivery.notify });
   },
   history: async (services) =>
     (await import('./on-call/history')).createScheduleHistory(await openAssignments(services)),

@@ -25,7 +25,7 @@ import type { ChannelUse } from '../messaging/workspaces/channels-in-use';
 import type { SlackClients } from '../messaging/workspaces/clients';
 import type { Connection } from '../messaging/workspaces/connections';
 import type { Delegations } from '../site/people/delegations';
-import type { CheckOwners, Grant } from '../site/people/former-admins';
+import type { Grant, OwnerCheck } from '../site/people/former-admins';
 import type { KnownSubjectEvent } from '../site/subjects/core/model';
 import type { PinnedJira } from '../site/subjects/reading/language';
 import type { SubjectServices } from '../site/subjects/services';
@@ -149,8 +149,8 @@ export type Services = Host &
     readonly workspaceMaintenance: WorkspaceMaintenance;
     /** Tells the open pages that this invocation's writes concern. Never throws. */
     signalChanges(): Promise<void>;
-    readonly checkOwners: CheckOwners;
-    readonly delivery: () => Promise<DeliveryServices>;
+    readonly ownerCheck: OwnerCheck;
+    readonly delivery: DeliveryServices;
     readonly delegationsChanged: (whose: PersonId) => Promise<void>;
     /** Calls `create` at most once in this invocation, so that a module's members can share what it returns. */
     readonly once: <T>(create: (services: Services) => T) => T;

@@ -24,7 +24,7 @@ function givenJobs() {
 }
 
 it('gives every job of the app its own name', async () => {
-  const services = await givenApp().app.services();
+  const services = givenApp().app.services;
 
   const names = services.modules.flatMap(({ jobs = [] }) => jobs.map(({ name }) => name));
 

@@ -4,7 +4,7 @@ import type { RecordType } from '../../src/features/module';
 import { givenApp } from '../support/given-app';
 
 it('has no record prefix that starts with another record prefix', async () => {
-  const prefixes = (await givenApp().app.services()).recordTypes.map(({ prefix }) => prefix);
+  const prefixes = givenApp().app.services.recordTypes.map(({ prefix }) => prefix);
 
   expect(prefixes.map((prefix) => prefixes.filter((other) => prefix.startsWith(other)))).toEqual(
     prefixes.map((prefix) => [prefix]),
@@ -12,7 +12,7 @@ it('has no record prefix that starts with another record prefix', async () => {
 });
 
 it('has buttons only on engine record types, because the Slack bridge loads no others', async () => {
-  const { recordTypes } = await givenApp().app.services();
+  const { recordTypes } = givenApp().app.services;
   const withButtons = (types: readonly RecordType[]) => types.filter(({ slack }) => slack !== null);
 
   expect(withButtons(recordTypes)).toEqual(withButtons(ENGINES.flatMap(({ records }) => records)));

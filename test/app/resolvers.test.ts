@@ -5,7 +5,7 @@ import { gather, type Services } from '../../src/features/module';
 import { givenApp } from '../support/given-app';
 
 it('finds every declared call, and has no name twice on one resolver', async () => {
-  const services = await givenApp().app.services();
+  const services = givenApp().app.services;
   const declared = toResolvers(await gather(services.modules, (each) => each.calls?.(services)), async () => true);
 
   for (const resolver of ['user', 'admin'] as const) {
@@ -20,7 +20,7 @@ it.each([
   ['site/pause', [['site/pause']]],
   ['constructor', []],
 ])('loads no module for %s but its owner', async (name, expected) => {
-  const services = await givenApp().app.services();
+  const services = givenApp().app.services;
   const loaded: unknown[] = [];
   const modules = services.modules.map((each) => ({
     ...each,

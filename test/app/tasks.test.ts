@@ -7,7 +7,7 @@ import { TASKS } from '../support/tasks';
 it('has exactly one handler for every task that the source defines', async () => {
   const source = globSync('src/**/*.ts').map((file) => readFileSync(file, 'utf8'));
   const handled = TASKS.map((task) => vi.spyOn(task, 'handledBy'));
-  const services = await givenApp().app.services();
+  const services = givenApp().app.services;
 
   await createDispatch(services).runCommand({ type: 'from-a-later-version' });
 

@@ -2,7 +2,6 @@ import type { ApprovalCommand } from '../../src/approvals/core/command';
 import { seenOf } from '../../src/approvals/core/content/seen';
 import type { Definition } from '../../src/approvals/core/definition';
 import type { ApprovalEvent } from '../../src/approvals/core/event';
-import { createScopeLists } from '../../src/approvals/definition/scope-lists';
 import { createSubjectChanges } from '../../src/approvals/events/subject-changes';
 import { plan } from '../../src/approvals/notify/planning/plan';
 import { createClickAnswers } from '../../src/approvals/notify/slack/click-answers';
@@ -102,7 +101,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   };
   const automatic = async () => world.definitions.filter(({ startWhen }) => startWhen !== undefined);
   /** Lookups are cached per invocation, so each use gets a new instance. */
-  const accounts = {
+  const profiles = {
     customersAmong: async () => [],
     activeOf: async (ids: readonly AccountId[]) => new Map(ids.map((id) => [id, !world.gone.includes(id)])),
   };
@@ -112,20 +111,22 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   }
   const delivered: Notification[] = [];
   const told: string[] = [];
-  const answers = createClickAnswers(
-    {
-      delayed: async () => void told.push('(shows the delay)'),
-      confirm: async (_click, text) => void told.push(text(String, String)),
-      refuse: async (_click, { text, written }) =>
-        void told.push([text(String, String), written ?? []].flat().join('\n')),
-    },
+  const answers = createClickAnswers({
     clock,
-  );
+    bridge: {
+      answers: {
+        delayed: async () => void told.push('(shows the delay)'),
+        confirm: async (_click, text) => void told.push(text(String, String)),
+        refuse: async (_click, { text, written }) =>
+          void told.push([text(String, String), written ?? []].flat().join('\n')),
+      },
+    },
+  });
   const upkeep = (more: Partial<Parameters<typeof upkeepWith>[0]> = {}) => {
     const approverLookup = createApproverLookup({
       jira: { emails: async () => undefined },
       clock,
-      accounts,
+      profiles,
       lists: {
         membersOf: (group) => ask(`group ${group}`, () => world.groups[group] ?? []),
         actorsOf: () => ask('role', () => ({ users: [ADA], groups: [] })),
@@ -141,7 +142,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       approvals,
       definitions,
       approverLookup,
-      rights: createRights({ access: { accessOf }, accounts }),
+      rights: createRights({ access: { accessOf }, profiles }),
       answers,
       // Treats every request as delivered.
       rows: { loadAll: async (keys) => delivered.filter(({ key }) => keys.includes(key)) },
@@ -155,24 +156,26 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       baselines: NO_BASELINES,
       quota: { roomFor: async () => ({ free: 1, shared: 0 }), spend: async () => {} },
       waitingStarts: { add: async () => {}, has: async () => false },
-      scopes: createScopeLists({ store, startedBy: automatic }),
+      store,
       log,
       correlation,
       subjectIndex,
       approvals,
-      definitions,
+      definitions: { ...definitions, startedBy: automatic },
       upkeep: upkeep(),
       marks: createMarks({ store, subjectIndex }),
-      byIds: queries.byIds,
+      queries,
       queue,
       clock,
-      activeOf: async (ids) => new Map(ids.map((id) => [id, id !== BATON && !world.gone.includes(id)])),
-      ownAccount: async () => BATON,
+      profiles: { activeOf: async (ids) => new Map(ids.map((id) => [id, id !== BATON && !world.gone.includes(id)])) },
+      jira: { ownAccount: async () => BATON },
       putProperty: () => Promise.reject(new Error('no work item is copied')),
       markMissing: async (state) => state,
-      reportRefusedStart: async () => {},
-      readStory: () =>
-        ask('subject', () => world.subject && { state: world.subject, past: world.past, owners: world.owners }),
+      refusedStarts: { report: async () => {} },
+      subjects: {
+        readWithHistory: () =>
+          ask('subject', () => world.subject && { state: world.subject, past: world.past, owners: world.owners }),
+      },
     });
   const relayed: ApprovalEvent[] = [];
   const newRelay = () =>
@@ -223,7 +226,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
 
   return {
     click,
-    accounts,
+    profiles,
     world,
     clock,
     log,

@@ -33,7 +33,7 @@ const PARSED_LATER = { table: tableDraft, pool: poolDraft, rotation: rotationDra
 
 /** Today's input schema of every call and route, by name. A name can be declared once for each resolver. */
 export async function loadSchemas(): Promise<readonly (readonly [name: string, schema: Schema])[]> {
-  const services = await givenApp().app.services();
+  const services = givenApp().app.services;
   const groups = await Promise.all(services.modules.map(async (each) => (await each.calls?.(services)) ?? []));
   const calls = groups.flat().flatMap((group) => Object.entries(group));
   const schemaOf = (name: string) => calls.find(([each]) => each === name)?.[1].input as Schema;

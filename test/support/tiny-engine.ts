@@ -227,7 +227,7 @@ const own = (services: Services) => services.once(createErrands);
 
 async function createNotifier(services: Services): Promise<Notifier> {
   const { records } = own(services);
-  const { notify } = await services.delivery();
+  const { notify } = services.delivery;
   const relay = createRelay({
     records,
     log: services.log,

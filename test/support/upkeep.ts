@@ -11,7 +11,7 @@ import { ADA, BEN, subjectState } from './builders';
 
 type Deps = Parameters<typeof createApprovalUpkeep>[0];
 
-const accounts = {
+const profiles = {
   customersAmong: async () => [],
   activeOf: async (ids: readonly AccountId[]) => new Map(ids.map((id) => [id, true])),
 };
@@ -36,12 +36,12 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     correlation: 'c-1',
     definitions: { load: async () => undefined },
     subjects: { read: async () => subjectState(), areEditsMinor: async () => false },
-    rights: createRights({ access: { accessOf: async () => 'yes' }, accounts }),
+    rights: createRights({ access: { accessOf: async () => 'yes' }, profiles }),
     roles: { roleOf: async (_approval, { token }) => token && { type: 'token' } },
     approverLookup: createApproverLookup({
       jira: { emails: async () => undefined },
       clock: given.clock,
-      accounts,
+      profiles,
       lists: { membersOf: async () => [ADA, BEN], actorsOf: noOne, allowedIn: noOne },
       delegations: { rulesOf: async () => new Map() },
     }),
@@ -49,7 +49,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     delegations: { rulesOf: async () => new Map() },
     queue: { push: async () => {}, pushAll: async () => {} },
     storedOn: async () => [],
-    accountOf: async () => err('not-linked'),
+    people: { trust: { accountOf: async () => err('not-linked') } },
     answers: { applied: async () => {}, delayed: async () => {} },
     quota: { lowUntil: async () => undefined, lastPause: async () => undefined },
     ...given,

@@ -56,7 +56,7 @@ const snapshotOf = (services: ApprovalServices, spaceId: string, run: ExistingRu
 export async function notifyOfEnd(services: ApprovalServices, spaceId: string, run: ExistingRun): Promise<void> {
   const { clock, correlation } = services;
   const topic = topicOf(run.isStopped ? 'stopped' : 'finished', { id: run.definitionId });
-  const { notify } = await services.delivery();
+  const { notify } = services.delivery;
   await notify(
     { ...snapshotOf(services, spaceId, run), cause: { at: clock.now(), correlation } },
     { created: [runEndKey(topic, run.by, run.startedAt)], updated: [] },

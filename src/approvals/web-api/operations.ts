@@ -21,7 +21,7 @@ import type { Approval } from '../core/model';
 import { inScope } from '../core/scope';
 import { forScripts } from '../core/verdict/for-scripts';
 import type { Definitions } from '../definition/definitions';
-import type { CurrentApprovals } from '../events/current-approvals';
+import type { RefreshApprovals } from '../events/current-approvals';
 import { approvalView } from '../notify/hidden';
 import { type RequestDeps, type RequestRefusal, requestApproval } from '../process/request';
 import type { ApprovalUpkeep } from '../process/upkeep';
@@ -53,20 +53,20 @@ export type ScriptCaller = {
   readonly commentsOf?: (stored: StoredApproval) => Promise<Comments>;
 };
 
-type Deps = RequestDeps &
-  CurrentApprovals & {
-    subjects: Pick<Subjects, 'read'>;
-    definitions: Pick<Definitions, 'load' | 'list' | 'resolve'>;
-    approvals: Pick<Approvals, 'begin' | 'load'>;
-    upkeep: Pick<ApprovalUpkeep, 'handle'>;
-    /** Oldest first. */
-    storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
-    access: Pick<SubjectAccess, 'accessOf'>;
-    isActive: (accountId: AccountId) => Promise<boolean>;
-    findPerson: FindPerson;
-    hasConfluence: () => Promise<boolean>;
-    correlation: string;
-  };
+type Deps = RequestDeps & {
+  currentOn: RefreshApprovals;
+  subjects: Pick<Subjects, 'read'>;
+  definitions: Pick<Definitions, 'load' | 'list' | 'resolve'>;
+  approvals: Pick<Approvals, 'begin' | 'load'>;
+  upkeep: Pick<ApprovalUpkeep, 'handle'>;
+  /** Oldest first. */
+  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  access: Pick<SubjectAccess, 'accessOf'>;
+  isActive: (accountId: AccountId) => Promise<boolean>;
+  findPerson: FindPerson;
+  hasConfluence: () => Promise<boolean>;
+  correlation: string;
+};
 
 export type Operations = ReturnType<typeof createOperations>;
 

@@ -6,7 +6,7 @@ import { isDeleted } from '../core/approval';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { decidingApprovalIn, type VerdictState } from '../core/verdict/verdict';
-import type { CurrentApprovals } from '../events/current-approvals';
+import type { RefreshApprovals } from '../events/current-approvals';
 import { missingText } from '../notify/words/conditions';
 import type { StoredApproval } from '../store/store';
 
@@ -21,7 +21,8 @@ type GateAnswer = { readonly result: true } | { readonly result: false; readonly
 
 type Edits = Readonly<Record<string, unknown>>;
 
-type Deps = CurrentApprovals & {
+type Deps = {
+  currentOn: RefreshApprovals;
   now: () => Instant;
   /**
    * Reads the work item as the app and applies the edits from the transition screen. Undefined if Jira doesn't return

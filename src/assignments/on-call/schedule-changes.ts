@@ -30,7 +30,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlati
     pools: Pick<Pools, 'load' | 'all'>;
     delegations: Pick<Delegations, 'absencesOf'>;
     profiles: Pick<Profiles, 'activeOf'>;
-    actors: Pick<RightsCheck, 'accountRightsOf'>;
+    rights: Pick<RightsCheck, 'accountRightsOf'>;
     membership: Membership;
     answers: LateAnswers;
   };
@@ -73,7 +73,7 @@ async function workingHoursIn(pool: Pool, schedule: Schedule): Promise<WorkingHo
 }
 
 export function createScheduleChanges(deps: Deps): ScheduleChanges {
-  const { store, clock, queue, log, ids, correlation, pools, delegations, profiles, actors, membership } = deps;
+  const { store, clock, queue, log, ids, correlation, pools, delegations, profiles, membership } = deps;
   const records = createRecords({ store, clock, codec: scheduleCodec });
   const newCommand = (): CommandId => ({ id: ids.next('cmd'), correlation });
 
@@ -91,7 +91,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
       const hours = command.type === 'review' ? await workingHoursIn(pool, schedule) : undefined;
       const context = { ...now, zones, hours, crew: { ...crew, standIns } };
       if (!('by' in command)) return decide(schedule, command, context);
-      const rights = await actors.accountRightsOf(command.by);
+      const rights = await deps.rights.accountRightsOf(command.by);
       const hasLeftPool = needsMembership(command) && !(await membership.isMember(pool, command.by));
       return execute(schedule, command, { rights, hasLeftPool }, context);
     };

@@ -36,7 +36,7 @@ type Deps = ReaderZoneDeps &
 
     assignments: Assignments;
     commands: Pick<AssignmentCommands, 'handle'>;
-    actors: RightsCheck;
+    rights: RightsCheck;
     queries: Pick<AssignmentQueries, 'offeredTo' | 'heldBy'>;
     pools: Pick<Pools, 'listed'>;
     tables: Pick<Tables, 'space'>;
@@ -75,7 +75,7 @@ const FIELDS: Partial<Record<AssignmentRefusal, string>> = {
 
 /** The calls for the assignment in a work item's panel, and for a person's own offers. */
 export function createPanelCalls(deps: Deps) {
-  const { clock, correlation, jira, profiles, assignments, commands, actors, queries, pools, tables } = deps;
+  const { clock, correlation, jira, profiles, assignments, commands, rights, queries, pools, tables } = deps;
   const audit = createAudit(deps);
 
   /** Undefined unless the viewer may see the work item and its space is routed. */
@@ -136,7 +136,7 @@ export function createPanelCalls(deps: Deps) {
     requestId: string,
   ): Promise<Answer<AssignmentView>> {
     const id = assignmentId(state.item.id);
-    const caller = await actors.rightsOf(subjectOf(state), actor.by, 'read-as-person');
+    const caller = await rights.rightsOf(subjectOf(state), actor.by, 'read-as-person');
     if (!caller.ok) return explain(caller.error, state, actor.by);
     if (stored === undefined) await assignments.records.create(id, { correlation }, { next: state, events: [] });
     const cause = { id: `${actor.by}:${requestId}`, correlation, via };

@@ -25,7 +25,7 @@ type Deps = FreshFactsDeps &
   ResultsDeps &
   Pick<Ports, 'clock' | 'log' | 'correlation'> & {
     assignments: Pick<Assignments, 'records' | 'wakeRouter'>;
-    accountOf: SlackIdentity['accountOf'];
+    people: { trust: Pick<SlackIdentity, 'accountOf'> };
   };
 
 /** A command from the panel or the web API, whose caller waits for the result. */
@@ -49,11 +49,11 @@ const MAX_CONCURRENT = 20;
 
 /** Handles every command from a person: reads the facts, applies or refuses each command in order, and writes once. */
 export function createCommands(deps: Deps) {
-  const { clock, log, correlation, assignments, accountOf } = deps;
+  const { clock, log, correlation, assignments, people } = deps;
   const { records } = assignments;
 
   async function lookUp({ command }: AssignmentClick, assignment: Assignment, facts: FreshFacts) {
-    const named = await withAccount(command, accountOf);
+    const named = await withAccount(command, people.trust);
     return named.ok
       ? { command: named.value, actor: await facts.actorOf(assignment, named.value) }
       : { command, actor: named };

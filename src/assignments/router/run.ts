@@ -18,7 +18,7 @@ import { findStandIns } from '../definition/stand-ins';
 import type { Tables } from '../definition/tables';
 import type { Teams } from '../definition/teams';
 import type { Assignment } from '../schema/assignment-schema';
-import type { Bundles } from '../slack/bundles/bundles';
+import { createBundles } from '../slack/bundles/bundles';
 import type { Assignments } from '../store/assignments';
 import type { AssignmentQueries } from '../store/store';
 import type { FreshFactsDeps } from './fresh-facts';
@@ -46,7 +46,6 @@ export type RouterDeps = FreshFactsDeps &
     pools: Pick<Pools, 'all' | 'listed'>;
     assignable: AssignabilityCheck;
     teams: Teams;
-    bundles: Pick<Bundles, 'create' | 'joinLatest' | 'joinOrCreate'>;
   };
 
 /** No Jira call starts after this long, so that the run finishes before its lease expires. */
@@ -61,6 +60,7 @@ export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()
     ...deps,
     at,
     holderChecks,
+    bundles: createBundles(deps),
     isLate: (): boolean => clock.now() > at + WORK_MS,
     ...openRules(deps),
     isLicensed: lazily(deps.isLicensed),

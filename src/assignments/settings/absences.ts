@@ -24,8 +24,8 @@ export async function changeAbsence(
   pool: Pool,
   change: AbsenceChange,
 ): Promise<RefusedAnswer | undefined> {
-  if (!(await deps.actors.accountRightsOf(change.by)).ok) return refused(REFUSALS['account-unknown']);
-  const holdsEverywhere = change.by === change.who || (await deps.rights.isAdmin());
+  if (!(await deps.rights.accountRightsOf(change.by)).ok) return refused(REFUSALS['account-unknown']);
+  const holdsEverywhere = change.by === change.who || (await deps.routingRights.isAdmin());
   if (holdsEverywhere) return changeEverywhere(deps, pool, change);
   return pool.space === undefined ? changeInOwnPools(deps, pool, change) : ONLY_OWN;
 }

@@ -42,8 +42,8 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
   deliveryTargets: Pick<DeliveryTargets, 'inspect' | 'enter' | 'describe'>;
   fieldList: FieldList;
   vocabulary: Pick<Vocabulary, 'resolveDraft'>;
-  rights: RoutingRights;
-  actors: Pick<RightsCheck, 'accountRightsOf'>;
+  routingRights: RoutingRights;
+  rights: Pick<RightsCheck, 'accountRightsOf'>;
   pools: Pools;
   tables: Tables;
   assignable: AssignabilityCheck;

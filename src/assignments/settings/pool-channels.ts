@@ -14,10 +14,10 @@ const NOT_ADMIN = refused(
  * The calls for a pool's channel picker, open to leads and admins. Only admins can find private channels or confirm a
  * channel.
  */
-export function createPoolChannelCalls({ rights, pools, connections, slack }: SettingsDeps) {
+export function createPoolChannelCalls({ routingRights, pools, connections, slack }: SettingsDeps) {
   const mayChoose = async ({ accountId }: SettingsCaller): Promise<boolean> =>
-    (await rights.isAdmin()) ||
-    (await Promise.all((await pools.all()).map((pool) => rights.mayEditPool(accountId, pool)))).includes(true);
+    (await routingRights.isAdmin()) ||
+    (await Promise.all((await pools.all()).map((pool) => routingRights.mayEditPool(accountId, pool)))).includes(true);
 
   return {
     /** Lists the default workspace first. */
@@ -40,7 +40,7 @@ export function createPoolChannelCalls({ rights, pools, connections, slack }: Se
       async run(input, caller): Promise<Answer<{ channels: readonly SlackChannelView[]; complete: boolean }>> {
         if (!(await mayChoose(caller))) return NOT_LEAD;
         const found = await slack['slack/channels'](caller, input);
-        if (!found.ok || (await rights.isAdmin())) return found;
+        if (!found.ok || (await routingRights.isAdmin())) return found;
         // List only public channels, because Baton may be in private channels that the lead is not in.
         return answered({ ...found.value, channels: found.value.channels.filter(({ kind }) => kind === 'public') });
       },
@@ -50,7 +50,7 @@ export function createPoolChannelCalls({ rights, pools, connections, slack }: Se
       access: 'shared',
       input: parsedLater<{ teamId: string; channel: string }>(),
       async run(input, caller) {
-        if (!(await rights.isAdmin())) return NOT_ADMIN;
+        if (!(await routingRights.isAdmin())) return NOT_ADMIN;
         const confirmed = await slack['slack/confirm-channel'](caller, input);
         return confirmed.ok ? answered(null) : confirmed;
       },

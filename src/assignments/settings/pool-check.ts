@@ -111,14 +111,14 @@ async function unconfirmedChannelWarnings(
 
 /** Returns the channel with its name in Slack. A channel that is already in use is left to the daily check. */
 async function checkChannel(
-  { rights, slack, deliveryTargets }: SettingsDeps,
+  { routingRights, slack, deliveryTargets }: SettingsDeps,
   { channel }: PoolDraft,
   { caller, present, occasion }: Check,
 ): Promise<Result<PoolDraft['channel'], string>> {
   if (channel === undefined) return ok(undefined);
   const { id, workspace } = channel;
   if (present?.channel?.id === id && present.channel.workspace === workspace) return ok(present.channel);
-  if (!(await rights.isAdmin())) {
+  if (!(await routingRights.isAdmin())) {
     const found = await slack['slack/channels'](caller, { teamId: workspace, query: id });
     if (!found.ok) return err('couldn’t be checked in Slack. Try again, or ask a Jira admin');
     if (found.value.channels.find((each) => each.id === id)?.kind !== 'public') {

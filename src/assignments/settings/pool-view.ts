@@ -14,7 +14,7 @@ import type { MemberView, PoolSummary, PoolView } from './contract';
 import type { SettingsCaller, SettingsDeps } from './deps';
 
 export async function toPoolSummary(
-  rights: RoutingRights,
+  routingRights: RoutingRights,
   { accountId }: SettingsCaller,
   pool: Pool,
 ): Promise<PoolSummary> {
@@ -28,8 +28,8 @@ export async function toPoolSummary(
     space,
     size: members.length,
     skills: [...new Map(skills.map((skill) => [nameKey(skill), skill])).values()].sort(),
-    maySee: await rights.maySeePool(accountId, pool),
-    mayEdit: await rights.mayEditPool(accountId, pool),
+    maySee: await routingRights.maySeePool(accountId, pool),
+    mayEdit: await routingRights.mayEditPool(accountId, pool),
   };
 }
 
@@ -41,20 +41,20 @@ export async function toPoolView(
 ): Promise<PoolView> {
   const ids = pool.members.map(({ id }) => id);
   const [summary, rota, active, absences, time, workers, known, rules] = await Promise.all([
-    toPoolSummary(deps.rights, caller, pool),
+    toPoolSummary(deps.routingRights, caller, pool),
     deps.schedules.rotaOf(pool.id),
     deps.profiles.activeOf(ids),
     deps.delegations.absencesOf(ids, pool.id),
     loadWorkingTime(),
     loadWorkers(deps.store, ids),
-    deps.rights.absencesKnownTo(caller.accountId, pool),
+    deps.routingRights.absencesKnownTo(caller.accountId, pool),
     deps.delegations.rulesOf(ids),
   ]);
   const now = deps.clock.now();
   const team = teamAt({ pool, rota, active, absences, time, assignable: new Set(ids) }, now);
   const crew = { members: new Set(ids.filter((id) => active.get(id))), absences };
   const [onCall] = availableAmong(rota?.at(now).people ?? [], crew, { from: now, until: now + 1 });
-  const isAdmin = summary.mayEdit && team.members.some(({ isAway }) => isAway) && (await deps.rights.isAdmin());
+  const isAdmin = summary.mayEdit && team.members.some(({ isAway }) => isAway) && (await deps.routingRights.isAdmin());
 
   function availabilityOf(member: Team['members'][number]): Pick<MemberView, 'status' | 'backAt' | 'mayEndAbsence'> {
     const { id } = member;

@@ -46,12 +46,12 @@ const TOO_LARGE = refused(
 
 /** The calls for pools. A save fails with an error on `version` if someone else has saved a newer version. */
 export function createPoolCalls(deps: SettingsDeps) {
-  const { jira, rights, pools, tables, profiles, poolChanged } = deps;
+  const { jira, routingRights, pools, tables, profiles, poolChanged } = deps;
 
   async function editable({ accountId }: SettingsCaller, id: string): Promise<Result<StoredPool, RefusedAnswer>> {
     const stored = await pools.find(id);
     if (stored === undefined) return err(GONE);
-    if (await rights.mayEditPool(accountId, stored.pool)) return ok(stored);
+    if (await routingRights.mayEditPool(accountId, stored.pool)) return ok(stored);
     return err(stored.pool.space === undefined ? NOT_LEAD : NOT_SPACE_ADMIN);
   }
 
@@ -62,7 +62,7 @@ export function createPoolCalls(deps: SettingsDeps) {
   ): Promise<Result<{ present?: Pool; space?: Project }, RefusedAnswer>> {
     const stored = input.id === undefined ? undefined : await editable(caller, input.id);
     if (stored?.ok === false) return stored;
-    if (stored === undefined && !(await rights.isAdmin())) return err(NOT_ADMIN);
+    if (stored === undefined && !(await routingRights.isAdmin())) return err(NOT_ADMIN);
     const present = stored?.value.pool;
     const owner = (present ?? input).space;
     if (owner === undefined) return ok({ present });
@@ -72,14 +72,15 @@ export function createPoolCalls(deps: SettingsDeps) {
 
   /** Undefined unless the caller administers the space. */
   async function idOfOwnSpace(space: string | undefined): Promise<string | undefined> {
-    if (space === undefined || !(await rights.mayEditTable(space))) return undefined;
+    if (space === undefined || !(await routingRights.mayEditTable(space))) return undefined;
     return ((await jira.project(space)) ?? (await tables.spaces()).find(({ key }) => key === space))?.id ?? space;
   }
 
   async function view(caller: SettingsCaller, id: string): Promise<Answer<PoolView>> {
     const stored = await pools.find(id);
     if (stored === undefined) return GONE;
-    const maySee = (await rights.maySeePool(caller.accountId, stored.pool)) || (await rights.routesTo(id));
+    const maySee =
+      (await routingRights.maySeePool(caller.accountId, stored.pool)) || (await routingRights.routesTo(id));
     return maySee ? answered(await toPoolView(deps, caller, stored)) : NOT_MEMBER;
   }
 
@@ -117,10 +118,12 @@ export function createPoolCalls(deps: SettingsDeps) {
         const [own, listed, stored] = await Promise.all([idOfOwnSpace(space), pools.listed(), pools.all()]);
         const all = await Promise.all(
           stored.map(async (pool): Promise<PoolSummary> => {
-            const summary = await toPoolSummary(rights, caller, pool);
+            const summary = await toPoolSummary(routingRights, caller, pool);
             const spaces = listed.find(({ id }) => id === pool.id)?.spaces ?? [];
             const maySee =
-              summary.maySee || spaces.some((id) => id === own) || (includesUsed && (await rights.routesTo(pool.id)));
+              summary.maySee ||
+              spaces.some((id) => id === own) ||
+              (includesUsed && (await routingRights.routesTo(pool.id)));
             const firstMembers =
               maySee && own !== undefined ? pool.members.slice(0, LISTED_MEMBERS).map(({ id }) => id) : undefined;
             return { ...summary, maySee, firstMembers, isUnused: spaces.length === 0 || undefined };
@@ -129,7 +132,7 @@ export function createPoolCalls(deps: SettingsDeps) {
         const shown = all.filter((pool) => (own === undefined ? pool.maySee : isUsableIn(pool, own)));
         return answered({
           pools: shown,
-          mayCreate: await rights.isAdmin(),
+          mayCreate: await routingRights.isAdmin(),
           isSiteEmpty: all.length === 0 || undefined,
         });
       },
@@ -168,7 +171,7 @@ export function createPoolCalls(deps: SettingsDeps) {
         if (!checked.ok) return refusedFor(checked.error);
         const { draft, members, warnings } = checked.value;
         const opened = id === undefined ? undefined : { id, revision: version };
-        const isByLead = !(await rights.isAdmin()) || undefined;
+        const isByLead = !(await routingRights.isAdmin()) || undefined;
         const space = target.value.space?.id;
         const saved = await pools.save({ draft, members, opened, space, by: caller.accountId, isByLead });
         if (!saved.ok) return toRefused(saved.error, caller);

@@ -56,7 +56,7 @@ type Space = Project & { readonly isHidden?: true };
 
 /** What the editor of the rules shares with the setup. */
 export function createTableAccess(deps: SettingsDeps) {
-  const { jira, rights, pools, tables, vocabulary } = deps;
+  const { jira, routingRights, pools, tables, vocabulary } = deps;
 
   /** Refuses callers who don't administer the space. `space` is the ID or key of a Jira project. */
   const inSpace =
@@ -65,7 +65,7 @@ export function createTableAccess(deps: SettingsDeps) {
     ) =>
     async (input: Input, caller: SettingsCaller): Promise<Answer<T>> => {
       const space = (await jira.project(input.space)) ?? (await hiddenSpace(input.space));
-      if (!(await rights.mayEditTable(space?.id ?? input.space))) return NOT_ADMIN;
+      if (!(await routingRights.mayEditTable(space?.id ?? input.space))) return NOT_ADMIN;
       return space === undefined ? HIDDEN : run(space, input, caller);
     };
 
@@ -124,7 +124,7 @@ export function createTableAccess(deps: SettingsDeps) {
 }
 
 export function createTableCalls(deps: SettingsDeps) {
-  const { jira, rights, tables, warnings, profiles, assignments, metrics } = deps;
+  const { jira, routingRights, tables, warnings, profiles, assignments, metrics } = deps;
   const { inSpace, read, view } = createTableAccess(deps);
 
   return {
@@ -132,7 +132,7 @@ export function createTableCalls(deps: SettingsDeps) {
     'routing/spaces': call({
       access: 'shared',
       run: async (): Promise<Answer<readonly SpaceSummary[]>> =>
-        (await rights.isAdmin())
+        (await routingRights.isAdmin())
           ? answered((await tables.list()).map(toSummary))
           : refused('Only a Jira admin can list all spaces.'),
     }),

@@ -35,7 +35,7 @@ const figuresInput = z.object({
 
 /** The calls for the "Team load" page, which is open to a pool's members, its lead, and admins. */
 export function createTeamLoadCalls(deps: Deps) {
-  const { store, clock, jira, rights, pools, queries, metrics } = deps;
+  const { store, clock, jira, routingRights, pools, queries, metrics } = deps;
 
   async function ifVisible<T>(
     { accountId }: SettingsCaller,
@@ -43,7 +43,8 @@ export function createTeamLoadCalls(deps: Deps) {
     view: (stored: StoredPool) => Promise<T>,
   ): Promise<Answer<T>> {
     const stored = await pools.find(id);
-    if (stored !== undefined && (await rights.maySeePool(accountId, stored.pool))) return answered(await view(stored));
+    if (stored !== undefined && (await routingRights.maySeePool(accountId, stored.pool)))
+      return answered(await view(stored));
     return refused('This pool was archived, or you’re not in it. Its lead or a Jira admin can add you.');
   }
 
@@ -76,7 +77,7 @@ export function createTeamLoadCalls(deps: Deps) {
       found.map(({ state }) => state.item.id),
       ['summary'],
     );
-    const reading = { actor: { by, isAdmin: await rights.isAdmin() }, at: clock.now(), resolved: undefined };
+    const reading = { actor: { by, isAdmin: await routingRights.isAdmin() }, at: clock.now(), resolved: undefined };
     const waiting = found.flatMap(({ state }): readonly WaitingItem[] => {
       const { id, key, title, url } = subjectOf(state);
       if (state.search === undefined || !visible.some((each) => each.id === id)) return [];
@@ -115,7 +116,7 @@ export function createTeamLoadCalls(deps: Deps) {
         return ifVisible(caller, id, async ({ pool }) => {
           const last = dateFormatterFor(await metrics.timeZoneOf(pool))(clock.now());
           const figures = await metrics.figures(pool, { first: addDays(last, 1 - days), last });
-          if (await rights.mayEditPool(caller.accountId, pool)) return figures;
+          if (await routingRights.mayEditPool(caller.accountId, pool)) return figures;
           return { ...figures, people: figures.people.filter((each) => each.id === caller.accountId) };
         });
       },

@@ -16,7 +16,7 @@ import { type PreviewDeps, previewRouting } from './preview';
 
 type Deps = FindDeps &
   PreviewDeps &
-  Pick<SettingsDeps, 'rights'> & { quota: Pick<Quota, 'lowUntil'>; batches: Batches };
+  Pick<SettingsDeps, 'routingRights'> & { quota: Pick<Quota, 'lowUntil'>; batches: Batches };
 
 /** With `pool`, a call covers only work that the rules route to that pool. */
 const scope = z.object({ space: z.optional(spaceName), pool: z.optional(poolId) });
@@ -35,7 +35,7 @@ const STILL_RUNNING = refused('Baton is still routing other work items in this s
 
 /** Counts the unassigned work that Baton doesn't route, and routes it on request. */
 export function createUnroutedCalls(deps: Deps) {
-  const { tables, pools, rights, quota, batches } = deps;
+  const { tables, pools, routingRights, quota, batches } = deps;
 
   async function spacesIn({ space, pool }: Scope): Promise<readonly RoutedSpace[]> {
     const used = pool === undefined ? undefined : ((await pools.listed()).find(({ id }) => id === pool)?.spaces ?? []);
@@ -46,8 +46,8 @@ export function createUnroutedCalls(deps: Deps) {
 
   async function hasRight(right: 'maySeePool' | 'mayEditPool', { accountId }: SettingsCaller, { space, pool }: Scope) {
     const found = pool === undefined ? undefined : await pools.load(pool);
-    if (found !== undefined && (await rights[right](accountId, found))) return true;
-    return space !== undefined && rights.mayEditTable(space);
+    if (found !== undefined && (await routingRights[right](accountId, found))) return true;
+    return space !== undefined && routingRights.mayEditTable(space);
   }
 
   /** Refuses callers who may not route in the scope, and spaces in which routing isn't on. */

@@ -33,7 +33,7 @@ type Deps = LookupDeps &
     access: Pick<SubjectAccess, 'accessOf'>;
     tables: Pick<Tables, 'space'>;
     commands: Pick<AssignmentCommands, 'handle'>;
-    actors: RightsCheck;
+    rights: RightsCheck;
   };
 type WriteOutcome = ApiOutcome<{ status: 'accepted' | 'completed'; assignment: AssignmentAnswer }>;
 
@@ -42,7 +42,7 @@ type WriteOutcome = ApiOutcome<{ status: 'accepted' | 'completed'; assignment: A
  * offer: then it acts on behalf of the person who was asked, without admin rights.
  */
 export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
-  const { jira, assignments, commands, actors, tables, clock, correlation } = deps;
+  const { jira, assignments, commands, rights, tables, clock, correlation } = deps;
 
   async function apply(
     id: string,
@@ -61,7 +61,7 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
     commandFor: (state: Assignment) => Promise<ApiOutcome<AssignmentCommand>>,
   ): Promise<WriteOutcome> {
     const stored = await findAssignment(deps, name);
-    const creator = stored && (await actors.rightsOf(subjectOf(stored.state), call.token.createdBy));
+    const creator = stored && (await rights.rightsOf(subjectOf(stored.state), call.token.createdBy));
     if (stored === undefined || !creator?.ok) return FAILURES['not-found'];
     // If an interrupted request already took effect, its retry must succeed even if the state has changed since.
     if (stored.commands.includes(call.commandId)) return toWriteOutcome(stored);
@@ -112,7 +112,7 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
   return [
     route(endpoints.requestAssignment, async ({ workItem: key, again }, call) => {
       const workItem = await jira.workItemAsApp(key.toUpperCase());
-      const creator = workItem && (await actors.rightsOf(toWorkItemState(workItem, '').subject, call.token.createdBy));
+      const creator = workItem && (await rights.rightsOf(toWorkItemState(workItem, '').subject, call.token.createdBy));
       if (workItem === undefined || !creator?.ok) return FAILURES['no-subject'];
       const stored = await findOrCreate(workItem, call);
       return stored.ok

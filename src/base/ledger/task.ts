@@ -39,7 +39,6 @@ export const defineTask = <S extends Schema>(schema: S): Task<S> => ({
  */
 export function bodyOf<T extends { readonly of: (body: never) => CommandTask } = never>(
   body: Parameters<T['of']>[0],
-): CommandTask;
-export function bodyOf(body: unknown): unknown {
-  return body;
+): CommandTask {
+  return body as CommandTask;
 }

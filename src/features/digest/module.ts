@@ -24,7 +24,7 @@ export const digest = {
       entity: null,
       slack: null,
       async notifier(services) {
-        const { loadSnapshot } = await services.delivery();
+        const { loadSnapshot } = services.delivery;
         return (await lists()).createListNotifier({ ...services, loadSnapshot });
       },
       history: async () => ({ describe: async (rows) => (await lists()).describeLists(rows) }),
@@ -40,7 +40,7 @@ export const digest = {
     return [
       listTask.handledBy(async (list) => {
         const { sendList } = await import('../../messaging/digest/list-services');
-        await sendList({ ...services, loadSnapshot: (await services.delivery()).loadSnapshot }, list);
+        await sendList({ ...services, loadSnapshot: services.delivery.loadSnapshot }, list);
       }),
       digestsTask.handledBy(async ({ digests }) => {
         const { sendDigests } = await import('../../messaging/digest/services');

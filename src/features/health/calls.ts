@@ -4,14 +4,14 @@ import { type Answer, answered } from '../../base/shared/answer';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { SHARED_QUOTA } from '../../clients/atlassian/points';
 import { readUsage } from '../../clients/atlassian/usage';
-import type { CheckOwners } from '../../site/people/former-admins';
+import type { OwnerCheck } from '../../site/people/former-admins';
 import { call } from '../call';
 import type { FiguresView, ProductHealth, ServiceView, ShareView, UnmatchedNamesView, UsageView } from './contract';
 import type { DeliveryHealth } from './delivery-health';
 
 type Deps = Pick<Host, 'clock' | 'store'> & {
   health: DeliveryHealth;
-  checkOwners: CheckOwners;
+  ownerCheck: Pick<OwnerCheck, 'checkOwners'>;
   share: () => Promise<ShareView | undefined>;
   products: () => Promise<readonly ProductHealth[]>;
   jira: Pick<Jira, 'mayBrowseUsers'>;
@@ -22,7 +22,7 @@ export const createHealthCalls = ({
   clock,
   store,
   health,
-  checkOwners,
+  ownerCheck,
   jira,
   unmatchedNames,
   share,
@@ -35,7 +35,7 @@ export const createHealthCalls = ({
   'health/services': call({
     access: 'admin',
     async run(): Promise<Answer<readonly ServiceView[]>> {
-      const [services] = await Promise.all([health.check(), checkOwners()]);
+      const [services] = await Promise.all([health.check(), ownerCheck.checkOwners()]);
       return answered(services);
     },
   }),

@@ -30,7 +30,7 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
     webhooks: { outages: createOutages(services, 'webhooks'), alert: () => webhookAlert(services) },
     failures: createFailures({
       ...services,
-      loadSnapshot: async (record) => (await services.delivery()).loadSnapshot(record),
+      loadSnapshot: services.delivery.loadSnapshot,
     }),
     services: {
       slack: {

@@ -44,7 +44,7 @@ export async function openEngineHistory(
 export async function openHistoryCalls(services: Services, engines: readonly EngineWithTrail[]) {
   const names = createViewerNames(services);
   const engine = await openEngineHistory(services, engines);
-  const loadSnapshot = async (record: string) => (await services.delivery()).loadSnapshot(record);
+  const { loadSnapshot } = services.delivery;
   const replay = createReplay({ ...services, loadSnapshot });
   return createHistoryCalls({
     rows: services.rows,

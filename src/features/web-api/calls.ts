@@ -6,7 +6,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { normalizeText } from '../../base/shared/names';
 import { formatUtc } from '../../base/time/instant';
-import type { CheckOwners } from '../../site/people/former-admins';
+import type { OwnerCheck } from '../../site/people/former-admins';
 import { call } from '../call';
 import type { ApiView } from './contract';
 import { type ApiTokens, isStopped, labelOf, MAX_TOKENS, type TokenRefusal, UNNAMED } from './tokens';
@@ -21,7 +21,7 @@ const REFUSED: Record<TokenRefusal, RefusedAnswer> = {
 
 /** Creates the calls that manage API tokens. `known` lists the scopes of all engines. */
 export function createTokenCalls<Scope extends string>(
-  ports: ChangeLogPorts & Pick<Ports, 'webTriggerUrl'> & { checkOwners: CheckOwners },
+  ports: ChangeLogPorts & Pick<Ports, 'webTriggerUrl'> & { ownerCheck: Pick<OwnerCheck, 'checkOwners'> },
   tokens: ApiTokens,
   known: readonly Scope[],
 ) {
@@ -33,7 +33,7 @@ export function createTokenCalls<Scope extends string>(
   const knownOf = (scopes: readonly string[]): readonly Scope[] => known.filter((each) => scopes.includes(each));
 
   async function view(): Promise<ApiView<Scope>> {
-    const formerAdmins = await ports.checkOwners();
+    const formerAdmins = await ports.ownerCheck.checkOwners();
     const [url, all] = await Promise.all([ports.webTriggerUrl('approvals-api'), tokens.list()]);
     const unnamed = all.find(({ id }) => id === UNNAMED);
     return {

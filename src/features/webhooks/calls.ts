@@ -6,7 +6,7 @@ import { type Answer, answered, refused, refusedFor } from '../../base/shared/an
 import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { err, ok } from '../../base/shared/result';
-import type { CheckOwners } from '../../site/people/former-admins';
+import type { OwnerCheck } from '../../site/people/former-admins';
 import { call } from '../call';
 import type { EventGroup, WebhookDraft, WebhooksView, WebhookView } from './contract';
 import { afterAttempt } from './core/outcome';
@@ -36,7 +36,11 @@ const createInput = z.extend(saveInput, { isPaused: z._default(z.boolean(), fals
 const pauseInput = z.extend(named, { isPaused: z.boolean() });
 const reasonText = (reason: string): string => webhookReason(reason) ?? reason;
 
-export function createWebhookCalls(ports: Host, groups: readonly EventGroup[], checkOwners: CheckOwners) {
+export function createWebhookCalls(
+  ports: Host,
+  groups: readonly EventGroup[],
+  ownerCheck: Pick<OwnerCheck, 'checkOwners'>,
+) {
   const { store, clock, ids } = ports;
   const alarm = createAlarm(ports, webhooksTask, 'webhooks');
   const known = groups.flatMap(({ events }) => Object.keys(events));
@@ -97,7 +101,7 @@ export function createWebhookCalls(ports: Host, groups: readonly EventGroup[], c
     'webhooks/list': call({
       access: 'admin',
       async run(): Promise<Answer<WebhooksView>> {
-        await checkOwners();
+        await ownerCheck.checkOwners();
         const webhooks = await Promise.all((await loadWithFullUrls(ports)).map(toView));
         return answered({
           webhooks: webhooks.sort((one, other) => one.name.localeCompare(other.name)),

@@ -6,7 +6,7 @@ import type { PublishingEngine } from './engine';
 export function webhooks(engines: readonly PublishingEngine[]) {
   async function adminCalls(services: Services) {
     const groups = await Promise.all(engines.map((engine) => engine.webhookEvents(services)));
-    return (await import('./calls')).createWebhookCalls(services, groups, services.checkOwners);
+    return (await import('./calls')).createWebhookCalls(services, groups, services.ownerCheck);
   }
 
   return {

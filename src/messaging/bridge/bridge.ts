@@ -28,7 +28,7 @@ import { createAnswerSender, type SlackReply } from './requests/reply';
 import { createRequests } from './requests/requests';
 import type { TaskRunner } from './task-runner';
 
-export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'preferences' | 'rulesOf'> & {
+export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'ownSettings'> & {
   clock: Clock;
   correlation: string;
   log: Log;

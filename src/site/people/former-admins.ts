@@ -11,15 +11,11 @@ export type Grant = {
   setStopped(isStopped: boolean): Promise<void>;
 };
 
-/**
- * Suspends grants owned by former admins, resumes grants owned by current admins, and returns the former admins. Jira
- * lets only an admin check other people. A web trigger or a queued task can't check anyone.
- */
-export type CheckOwners = () => Promise<readonly AccountId[]>;
-
 type Deps = RefusedCallDeps & { jira: Pick<Jira, 'isOtherAdmin'> };
 
 const MAX_CONCURRENT = 4;
+
+export type OwnerCheck = ReturnType<typeof createOwnerCheck>;
 
 export function createOwnerCheck(deps: Deps, sources: readonly (() => Promise<readonly Grant[]>)[]) {
   const { log, jira } = deps;
@@ -35,7 +31,11 @@ export function createOwnerCheck(deps: Deps, sources: readonly (() => Promise<re
   const listAll = async (): Promise<readonly Grant[]> =>
     (await Promise.all(sources.map((list) => list().catch(skip)))).flatMap((each) => each ?? []);
 
-  const checkOwners: CheckOwners = async () => {
+  /**
+   * Suspends grants owned by former admins, resumes grants owned by current admins, and returns the former admins. Jira
+   * lets only an admin check other people. A web trigger or a queued task can't check anyone.
+   */
+  async function checkOwners(): Promise<readonly AccountId[]> {
     const grants = await listAll();
     const owners = [...new Set(grants.map(({ owner }) => owner))];
     const isAdmin = new Map(
@@ -44,7 +44,7 @@ export function createOwnerCheck(deps: Deps, sources: readonly (() => Promise<re
     const toSwitch = grants.filter(({ owner, isStopped }) => isAdmin.get(owner) === isStopped);
     for (const grant of toSwitch) await grant.setStopped(!grant.isStopped).catch(skip);
     return owners.filter((owner) => isAdmin.get(owner) === false);
-  };
+  }
 
   /** For a person of whom Jira has just said that they are no admin. */
   async function stopGrantsOf(person: AccountId): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Ports } from '../../base/ports';
-import { onDemand } from '../../base/shared/lazily';
+import { type LoadersFor, lazyServices } from '../../base/shared/lazily';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Profiles } from '../people/profiles';
 import type { PinnedJira } from './reading/language';
@@ -10,25 +10,22 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'globalPagePath'> & {
   profiles: Profiles;
 };
 
+const LAZY_SERVICES = {
+  subjects: async () => (await import('./subjects')).createSubjects,
+  vocabulary: async () => (await import('./conditions/vocabulary')).createVocabulary,
+  fieldList: async () => (await import('./fields/field-list')).createFieldList,
+  markMissing: async () => (await import('./fields/missing-fields')).createMarkMissing,
+  lists: async () => (await import('./access/people-lists')).createPeopleLists,
+  access: async () => (await import('./access/access')).createSubjectAccess,
+  rights: async () => (await import('./access/rights')).createRights,
+  homes: async () => (await import('./homes')).createHomes,
+};
+
 /** Services that read work items and pages and check who may open them. Each is loaded on its first call. */
-export function createSubjectServices({ store, clock, globalPagePath, jira, confluence, profiles }: Deps) {
-  const subjects = onDemand(async () => (await import('./subjects')).createSubjects({ store, jira, confluence }));
-  const vocabulary = onDemand(async () =>
-    (await import('./conditions/vocabulary')).createVocabulary({ store, clock, jira, confluence }),
-  );
-  const lists = onDemand(async () =>
-    (await import('./access/people-lists')).createPeopleLists({ store, clock, jira, confluence }),
-  );
-  const access = onDemand(async () =>
-    (await import('./access/access')).createSubjectAccess({ jira, confluence, lists }),
-  );
-  const rights = onDemand(async () => (await import('./access/rights')).createRights({ access, accounts: profiles }));
-  const homes = onDemand(async () => (await import('./homes')).createHomes({ globalPagePath, jira, confluence }));
-  const fieldList = onDemand(async () => (await import('./fields/field-list')).createFieldList({ store, clock, jira }));
-  const { markMissing } = onDemand(async () => ({
-    markMissing: (await import('./fields/missing-fields')).createMarkMissing({ store, clock, jira }),
-  }));
-  return { subjects, fieldList, markMissing, vocabulary, lists, access, rights, homes };
+export function createSubjectServices(deps: Deps) {
+  const services = lazyServices(LAZY_SERVICES, (): object => ({ ...deps, ...services }));
+  LAZY_SERVICES satisfies LoadersFor<Deps & typeof services>;
+  return services;
 }
 
 export type SubjectServices = ReturnType<typeof createSubjectServices>;

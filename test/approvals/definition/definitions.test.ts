@@ -20,7 +20,7 @@ let definitions: Definitions;
 beforeEach(() => {
   clock = fakeClock();
   store = createMemoryStore({ clock });
-  definitions = createDefinitions({ store, clock, correlation: 'test', ids: fakeIds() }, NO_VOCABULARY);
+  definitions = createDefinitions({ store, clock, correlation: 'test', ids: fakeIds(), vocabulary: NO_VOCABULARY });
 });
 
 async function saved(more: Partial<DefinitionDraft> = {}) {
@@ -197,10 +197,13 @@ describe('queries', () => {
       read.push(...keys);
       return effect();
     };
-    const watched = createDefinitions(
-      { store: store.through(around), clock, correlation: 'test', ids: fakeIds() },
-      NO_VOCABULARY,
-    );
+    const watched = createDefinitions({
+      store: store.through(around),
+      clock,
+      correlation: 'test',
+      ids: fakeIds(),
+      vocabulary: NO_VOCABULARY,
+    });
 
     expect(namesOf(await watched.forSubject({ kind: 'work-item', container: 'SHOP' }))).toEqual(['Shop']);
     expect(read).toEqual(['definitions:manual', 'definitions:automatic', 'def-2']);
@@ -212,10 +215,13 @@ describe('queries', () => {
     const before = createMemoryStore({ clock });
     for (const [key, value] of store.all('definition'))
       await before.createEntity('definition', key, entity.parse(value));
-    definitions = createDefinitions(
-      { store: before, clock, correlation: 'test', ids: { next: () => 'def-3' } },
-      NO_VOCABULARY,
-    );
+    definitions = createDefinitions({
+      store: before,
+      clock,
+      correlation: 'test',
+      ids: { next: () => 'def-3' },
+      vocabulary: NO_VOCABULARY,
+    });
 
     await saved({ name: 'New' });
 

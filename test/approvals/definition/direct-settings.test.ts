@@ -16,7 +16,10 @@ async function givenSite(state?: DefinitionState) {
   const clock = fakeClock();
   const ports = { store: createMemoryStore({ clock }), clock, correlation: 'test', ids: fakeIds() };
   if (state !== undefined) await ports.store.createEntity('definition', OLD.id, toStored(OLD, state));
-  const [definitions, settings] = [createDefinitions(ports, NO_VOCABULARY), createDirectSettings(ports)];
+  const [definitions, settings] = [
+    createDefinitions({ ...ports, vocabulary: NO_VOCABULARY }),
+    createDirectSettings(ports),
+  ];
   async function faultsOf(more: Partial<DefinitionDraft>): Promise<readonly string[]> {
     const saved = await definitions.save(draft(more), ADA);
     if (saved.ok) return [];

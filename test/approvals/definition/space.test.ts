@@ -26,7 +26,7 @@ let definitions: Definitions;
 beforeEach(() => {
   const clock = fakeClock();
   store = createMemoryStore({ clock });
-  definitions = createDefinitions({ store, clock, correlation: 'test', ids: fakeIds() }, NO_VOCABULARY);
+  definitions = createDefinitions({ store, clock, correlation: 'test', ids: fakeIds(), vocabulary: NO_VOCABULARY });
 });
 
 const save = (more: Partial<DefinitionDraft>, space?: OwningSpace) =>
@@ -95,10 +95,13 @@ describe('the name of a space’s definition', () => {
     'is granted to only one of two simultaneous saves, even if neither is indexed yet: %j',
     async (other) => {
       const lagging = { ...store, query: async () => ({ rows: [] }) };
-      definitions = createDefinitions(
-        { store: lagging, clock: fakeClock(), correlation: 'test', ids: fakeIds() },
-        NO_VOCABULARY,
-      );
+      definitions = createDefinitions({
+        store: lagging,
+        clock: fakeClock(),
+        correlation: 'test',
+        ids: fakeIds(),
+        vocabulary: NO_VOCABULARY,
+      });
 
       const both = await Promise.all([save({ name: 'Review' }, SHOP), save({ name: other }, WIKI)]);
 

@@ -15,10 +15,16 @@ it.each([
 ])('after %i seconds, a refusal quotes the changes: %s', async (seconds, isQuoted) => {
   const told: string[] = [];
   const unused = () => Promise.reject(new Error('only refusals are expected'));
-  const answers = createClickAnswers(
-    { delayed: unused, confirm: unused, refuse: async (_click, { text }) => void told.push(text(String, String)) },
-    fakeClock(START + seconds * 1_000),
-  );
+  const answers = createClickAnswers({
+    bridge: {
+      answers: {
+        delayed: unused,
+        confirm: unused,
+        refuse: async (_click, { text }) => void told.push(text(String, String)),
+      },
+    },
+    clock: fakeClock(START + seconds * 1_000),
+  });
   const submission = { by: BEN, command: { type: 'decide', kind: 'approve', step: 0, seen: 'earlier' } };
   const event = { type: 'command.refused', step: 0, by: BEN, because: 'content-changed', submission };
 

@@ -18,9 +18,11 @@ const given = (account: AccountId, { approval, rows = [{}] }: World) =>
     rows: {
       inboxOf: async () => rows.map((each) => notification({ record: approval.id, recipient: account, ...each })),
     },
-    byIds: async () => [storedOf(approval)],
-    openOf: async (whose) => (approval.requester === whose && approval.status === 'pending' ? [approval] : []),
-    changesAsked: async () => 'Name the owner.',
+    queries: {
+      byIds: async () => [storedOf(approval)],
+      openOf: async (whose) => (approval.requester === whose && approval.status === 'pending' ? [approval] : []),
+    },
+    remarks: { changesAsked: async () => 'Name the owner.' },
   });
 
 /** Summarizes each item that is waiting for a person. */

@@ -52,7 +52,7 @@ function givenLookup({ groups = {}, roles = {}, spaces = {}, gone = [], unknown 
   const approverLookup = createApproverLookup({
     jira: { emails: async () => undefined },
     clock: fakeClock(),
-    accounts: {
+    profiles: {
       customersAmong: async () => [],
       activeOf: (ids) =>
         called(
@@ -267,7 +267,7 @@ describe('the lookup', () => {
     const approverLookup = createApproverLookup({
       jira: { emails: async () => undefined },
       clock: fakeClock(),
-      accounts: { customersAmong: async () => [], activeOf: async (ids) => new Map(ids.map((id) => [id, true])) },
+      profiles: { customersAmong: async () => [], activeOf: async (ids) => new Map(ids.map((id) => [id, true])) },
       lists: {
         membersOf: async () => (failures-- > 0 ? Promise.reject(new Error('503')) : [ADA]),
         actorsOf: () => Promise.reject(new Error('not asked')),

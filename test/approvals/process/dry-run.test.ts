@@ -40,7 +40,7 @@ function given({ group = [ADA, BEN, RITA], gone = [], down = false, barred = [] 
   const approverLookup = createApproverLookup({
     jira: { emails: async () => undefined },
     clock,
-    accounts: {
+    profiles: {
       customersAmong: async () => [],
       activeOf: async (ids) => new Map(ids.map((id) => [id, !gone.includes(id)])),
     },

@@ -40,7 +40,7 @@ async function given(size: number, more: Partial<StepDefinition> = {}, rules: De
     clock,
     lists,
     jira: { emails: async () => undefined },
-    accounts: { customersAmong: async () => [], activeOf: async (ids) => new Map(ids.map((id) => [id, true])) },
+    profiles: { customersAmong: async () => [], activeOf: async (ids) => new Map(ids.map((id) => [id, true])) },
     delegations: { rulesOf: async () => delegations(rules) },
   });
   const steps = [step({ asks: GROUP, quorum: { type: 'any' }, ...more })];

@@ -59,7 +59,7 @@ describe('a click', () => {
     const state = paying('900');
     const rights = createRights({
       access: { accessOf: async ({ key }) => (key === state.subject.key ? 'yes' : 'no') },
-      accounts: { activeOf: async (ids) => new Map(ids.map((each) => [each, true])) },
+      profiles: { activeOf: async (ids) => new Map(ids.map((each) => [each, true])) },
     });
     await click();
 
@@ -418,8 +418,8 @@ describe('a click during a failing read', () => {
   const refuse = () => Promise.reject(new PermanentError('jira-403'));
 
   it('is applied even if Jira refuses to return user profiles', async () => {
-    const { click, relay, accounts, status } = await given();
-    accounts.activeOf = refuse;
+    const { click, relay, profiles, status } = await given();
+    profiles.activeOf = refuse;
     await click();
     await relay();
 
@@ -441,7 +441,7 @@ describe('a click during a failing read', () => {
     await click(BEN, { type: 'reassign-in-slack', team: 'T1', user: 'U1', reason: 'Away' });
     await click();
 
-    await upkeep({ accountOf: async () => err('still-looking') }).run(id);
+    await upkeep({ people: { trust: { accountOf: async () => err('still-looking') } } }).run(id);
 
     expect(await status()).toBe('approved');
   });

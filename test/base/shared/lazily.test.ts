@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest';
-import { lazily, lazilyFor } from '../../../src/base/shared/lazily';
+import { describe, expect, it } from 'vitest';
+import { lazily, lazilyFor, lazyServices } from '../../../src/base/shared/lazily';
 
 it('creates a value once and retries after a failure', async () => {
   const outcomes = [Promise.reject(new Error('no answer')), Promise.resolve('first'), Promise.resolve('second')];
@@ -16,4 +16,38 @@ it('keeps one value per set of arguments', async () => {
   await Promise.all([load('a'), load('a'), load('b')]);
 
   expect(asked).toEqual(['a', 'b']);
+});
+
+describe('lazyServices', () => {
+  function givenServices() {
+    const imported: string[] = [];
+    const importing = (name, factory) => async () => {
+      imported.push(name);
+      return factory;
+    };
+    const loaders = {
+      names: importing('names', ({ site }) => ({ fetch: async (id) => `${id} of ${site}` })),
+      greet: importing(
+        'greet',
+        ({ names }) =>
+          async (id) =>
+            `Hello, ${await names.fetch(id)}`,
+      ),
+    };
+    const services = { site: 'Lighthouse', ...lazyServices(loaders, () => services) };
+    return { services, imported };
+  }
+
+  it('imports only the service that is called, and only once', async () => {
+    const { services, imported } = givenServices();
+    const { fetch } = services.names;
+    expect(imported).toEqual([]);
+
+    expect(await Promise.all([fetch('Ben'), fetch('Ada')])).toEqual(['Ben of Lighthouse', 'Ada of Lighthouse']);
+    expect(imported).toEqual(['names']);
+  });
+
+  it('gives a service that is a function the other lazy services', async () => {
+    expect(await givenServices().services.greet('Ben')).toBe('Hello, Ben of Lighthouse');
+  });
 });

@@ -13,7 +13,7 @@ const REFUSAL: ProductResponse = {
 };
 
 it('stores the pause before any of several concurrent calls fails', async () => {
-  const services = await givenApp().app.services();
+  const services = givenApp().app.services;
   const { store } = services;
   let isStored = false;
   const commit = async <T>(write: Promise<T>): Promise<T> => {

@@ -11,7 +11,7 @@ const SEARCH = { method: 'POST', path: ['rest', 'api', '3', 'search', 'jql'] } a
 /** Each use of `invoke` and `hear` is an invocation of its own. */
 async function givenSite({ sitePoints, isLicensed = true }: { sitePoints?: number; isLicensed?: boolean } = {}) {
   const clock = fakeClock();
-  const services = { ...(await givenApp().app.services()), clock, hasLicensing: async () => isLicensed };
+  const services = { ...givenApp().app.services, clock, hasLicensing: async () => isLicensed };
   const invoke = () => createQuota(services, () => services.store.getMany([quotaDocument.ref]), { sitePoints });
   async function hear(policy?: string, header = 'ratelimit-policy'): Promise<void> {
     const answer = async () => ({ status: 200, body: {}, limits: policy === undefined ? {} : { [header]: policy } });

@@ -11,7 +11,7 @@ function given() {
   const store = createMemoryStore({ clock });
   const ports = { store, clock, ids: fakeIds(), log: fakeLog(), correlation: 'c-1', webTriggerUrl: async () => '' };
   const tokens = createApiTokens(ports, ['read']);
-  const calls = createTokenCalls({ ...ports, checkOwners: async () => [] }, tokens, ['read', 'write']);
+  const calls = createTokenCalls({ ...ports, ownerCheck: { checkOwners: async () => [] } }, tokens, ['read', 'write']);
   const add = (more = {}) =>
     calls['api/add-token']({ accountId: RITA }, { name: 'CI', scopes: ['read'], days: 1, ...more });
   return { store, tokens, add };

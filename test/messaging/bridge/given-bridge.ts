@@ -223,11 +223,14 @@ export function givenBridge(setting: Setting = {}) {
   const inboxOf = createInbox({
     clock,
     rows: { inboxOf: async () => setting.inbox ?? [row] },
-    byIds: async (ids) =>
-      [present.state, ...(setting.others ?? [])].filter((each) => ids.includes(each.id)).map((each) => storedOf(each)),
-    openOf: async () => setting.started ?? [],
-    changesAsked: async () => undefined,
-    commentsIn: async () => new Map(),
+    queries: {
+      byIds: async (ids) =>
+        [present.state, ...(setting.others ?? [])]
+          .filter((each) => ids.includes(each.id))
+          .map((each) => storedOf(each)),
+      openOf: async () => setting.started ?? [],
+    },
+    remarks: { changesAsked: async () => undefined, commentsIn: async () => new Map() },
   });
   const noDialog = () => Promise.reject(new Error('the journeys test the dialog'));
   const clicks = createApprovalClicks({
@@ -354,8 +357,8 @@ export function givenBridge(setting: Setting = {}) {
       if (setting.peopleFail !== undefined) throw setting.peopleFail;
       return setting.people ?? peopleOf([RITA, BEN, CLEO], {}, team);
     },
-    rulesOf: async () => new Map([[BEN, setting.rules ?? []]]),
     delegations: {
+      rulesOf: async () => new Map([[BEN, setting.rules ?? []]]),
       async save(whose: unknown, draft: DelegationDraft, by: AccountId) {
         saved.push({ whose, draft, by });
         return setting.saves ?? ok(true);
@@ -377,7 +380,7 @@ export function givenBridge(setting: Setting = {}) {
     async delegationsChanged(whose) {
       did.push(`delegations of ${whose} changed`);
     },
-    preferences: {
+    ownSettings: {
       load: async () => setting.preferences,
       async setQuietHours(whose, { timeZone, quietHours }) {
         const preferences = { timeZone, ...(quietHours === undefined ? {} : { quietHours }) };
@@ -418,7 +421,7 @@ export function givenBridge(setting: Setting = {}) {
   };
   /** Processes the stored clicks as the relay does when the facts are unchanged. */
   async function check() {
-    const answers = createClickAnswers(bridge.answers, clock);
+    const answers = createClickAnswers({ bridge, clock });
     for (const each of waiting.splice(0)) {
       if (each.command.type === 'reassign-in-slack') throw new Error('no approval is reassigned');
       const now = { at: clock.now(), sequence: present.sequence + 1 };

@@ -33,7 +33,7 @@ import { NO_STALLS } from '../../support/no-stalls';
 import { wordsOf } from '../../support/slack-reading';
 import { connection } from '../workspaces/given-connections';
 
-const TEMPLATES = await listTemplates(await givenApp().app.services());
+const TEMPLATES = await listTemplates(givenApp().app.services);
 
 type Arrived = { slack?: string; email?: string; comment?: string };
 

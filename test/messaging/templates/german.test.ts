@@ -6,7 +6,7 @@ import { lint } from '../../../src/messaging/templates/lint';
 import { START } from '../../support/fake-ports';
 import { givenApp } from '../../support/given-app';
 
-const MAIN = (await listTemplates(await givenApp().app.services())).filter(({ main }) => main);
+const MAIN = (await listTemplates(givenApp().app.services)).filter(({ main }) => main);
 
 const ITEM = '{{#isPage}}die Seite{{/isPage}}{{^isPage}}den Vorgang{{/isPage}}';
 const BY_DUE = '{{#due}} bis {{due}}{{/due}}';

@@ -54,7 +54,7 @@ export function createRefusedStarts(deps: Deps): Notifier & { report: ReportRefu
         ? { role: ROLES.actor, recipient: requester }
         : { role: ROLES.owner, recipient: definition.owner };
       const snapshot = snapshotOf(deps, page ? refusalsOn(page) : UNNAMED_REFUSALS, page);
-      const { notify } = await deps.delivery();
+      const { notify } = deps.delivery;
       await notify(
         { ...snapshot, cause: { at, correlation } },
         { created: [refusedStartKey(topicOf(refusal, definition), { ...to, day })], updated: [] },

@@ -24,7 +24,12 @@ import type { ImportDeps } from './import';
 import { toScheduleView } from './view';
 
 type Deps = Pick<Ports, 'clock' | 'correlation'> &
-  ImportDeps & { rights: RoutingRights; pools: Pick<Pools, 'load'>; changes: ScheduleChanges; userGroups: UserGroups };
+  ImportDeps & {
+    routingRights: RoutingRights;
+    pools: Pick<Pools, 'load'>;
+    changes: ScheduleChanges;
+    userGroups: UserGroups;
+  };
 
 type Caller = { readonly accountId: AccountId };
 type Role = 'reader' | 'member' | 'lead';
@@ -83,11 +88,11 @@ const FORBIDDEN: Record<Role, string> = {
  * pool may read it. Everything else is for the pool's lead and Jira admins.
  */
 export function createScheduleCalls(deps: Deps) {
-  const { clock, correlation, rights, pools, changes } = deps;
+  const { clock, correlation, routingRights, pools, changes } = deps;
 
   async function hasRole(role: Role, viewer: AccountId, pool: Pool): Promise<boolean> {
-    if (role === 'lead') return rights.mayEditPool(viewer, pool);
-    return (await rights.maySeePool(viewer, pool)) || (role === 'reader' && rights.routesTo(pool.id));
+    if (role === 'lead') return routingRights.mayEditPool(viewer, pool);
+    return (await routingRights.maySeePool(viewer, pool)) || (role === 'reader' && routingRights.routesTo(pool.id));
   }
 
   function withRole<Input, T>(role: Role, answer: (request: Request<Input>) => Promise<Answer<T>>) {
@@ -96,11 +101,11 @@ export function createScheduleCalls(deps: Deps) {
       if (pool === undefined) return refused(REFUSALS['no-pool']);
       if (!(await hasRole(role, viewer, pool)))
         return role === 'lead' && pool.space !== undefined ? NOT_SPACE_ADMIN : refused(FORBIDDEN[role]);
-      const mayEdit = await rights.mayEditPool(viewer, pool);
+      const mayEdit = await routingRights.mayEditPool(viewer, pool);
 
       const [schedule, crew, zones] = await Promise.all([changes.load(pool.id), changes.crewOf(pool), loadZones()]);
       const zone = zones(schedule.timeZone);
-      const known = await rights.absencesKnownTo(viewer, pool);
+      const known = await routingRights.absencesKnownTo(viewer, pool);
       const parseAndAnswer = async () =>
         answer({ input: parse(), viewer, mayEdit, known, pool, schedule, crew, zone, at: clock.now() });
       return parseAndAnswer().catch(toRefusal);

@@ -17,7 +17,7 @@ import { type QueuedCommand, withAccount } from '../queued-commands';
 import { createClickSubmit, refusalOfClick } from '../submit';
 import { createBundles, SINGLE_ASKS, type StoredBundle } from './bundles';
 
-export type MemberClickDeps = Pick<AssignmentClickDeps, 'assignments' | 'accountOf'> &
+export type MemberClickDeps = Pick<AssignmentClickDeps, 'assignments' | 'people'> &
   Pick<Ports, 'store' | 'clock' | 'log' | 'correlation' | 'ids' | 'queue'> & { answers: Pick<LateAnswers, 'refuse'> };
 
 /** Handling more members than this during a click would exceed Slack's response timeout. */
@@ -34,7 +34,7 @@ export const TOO_LATE: RefusedClick = {
 
 /** Takes a click on a bundle to the bundle's members. */
 export function createMemberClicks(deps: MemberClickDeps) {
-  const { assignments, accountOf, answers, store, clock, log, ids, queue } = deps;
+  const { assignments, people, answers, store, clock, log, ids, queue } = deps;
   const { records, create } = createBundles(deps);
   const submit = createClickSubmit(assignments, clock);
 
@@ -70,7 +70,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
   ): Promise<ClickOutcome> {
     const rounds = new Map(members.map(({ id, round }) => [id, round]));
     // If the colleague can't be looked up now, each member's check does that, and waits as long as it takes.
-    const named = await withAccount(given, accountOf).catch((error: unknown) => {
+    const named = await withAccount(given, people.trust).catch((error: unknown) => {
       log.warn('clicks-postponed', { record: inBundle, ...describeError(error) });
       return ok(given);
     });

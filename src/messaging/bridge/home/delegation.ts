@@ -67,8 +67,8 @@ export type DelegationFormDeps = {
   senders: Pick<Senders, 'accountOf'>;
   followUp: FollowUp;
   knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
-  rulesOf: (people: readonly PersonId[]) => Promise<ReadonlyMap<PersonId, readonly DelegationRule[]>>;
   delegations: {
+    rulesOf: (people: readonly PersonId[]) => Promise<ReadonlyMap<PersonId, readonly DelegationRule[]>>;
     setAway(
       whose: AccountId,
       until: Instant,
@@ -97,8 +97,8 @@ export async function saveDelegation(
     return away.ok ? away : err(faultsOf(away.error));
   }
 
-  const { clock, senders, followUp, delegations, rulesOf } = deps;
-  const [to, found] = await Promise.all([senders.accountOf(submission.team, user, []), rulesOf([account])]);
+  const { clock, senders, followUp, delegations } = deps;
+  const [to, found] = await Promise.all([senders.accountOf(submission.team, user, []), delegations.rulesOf([account])]);
   if (!to.ok) return err({ [PERSON]: to.error === 'still-looking' ? STILL_LOOKING : NOT_KNOWN });
 
   // Only the form in App Home replaces the current absence, including its delegate and end date.
@@ -114,7 +114,7 @@ export async function saveDelegation(
 
 /** Marks the person as away without naming a delegate. Returns the reply to show. */
 export async function saveAbsence(
-  { clock, followUp, delegations, rulesOf, knownIn }: DelegationFormDeps,
+  { clock, followUp, delegations, knownIn }: DelegationFormDeps,
   team: SlackTeamId,
   account: AccountId,
   { until, ...options }: TypedPeriod,
@@ -124,7 +124,7 @@ export async function saveAbsence(
   await followUp({ type: 'delegations', whose: account });
   const { from, endsMidDay } = options;
   if (from !== undefined) return ok(`${plannedText({ from, until, endsMidDay })} ${HOW_TO_CANCEL}`);
-  const [rules, at] = [(await rulesOf([account])).get(account) ?? [], clock.now()];
+  const [rules, at] = [(await delegations.rulesOf([account])).get(account) ?? [], clock.now()];
   const people = await knownIn(team, runningDelegation(rules, at)?.to ?? []);
   return ok(`${availabilityText(rules, at, people)} Work offered to you goes to others.`);
 }

@@ -36,7 +36,7 @@ export type HomeFormDeps = DelegationFormDeps & {
   actionRunner: Pick<ActionRunner, 'actorOf' | 'refusalToAct'>;
   pause: Pick<PauseTexts, 'refusal'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'userById'>;
-  preferences: {
+  ownSettings: {
     load(account: AccountId): Promise<Preferences | undefined>;
     setQuietHours(
       account: AccountId,
@@ -70,7 +70,7 @@ const QUIET_TO = 'quiet-to';
 
 /** Forms for personal settings: absence, quiet hours and the digest. */
 export function createOwnForms(deps: HomeFormDeps) {
-  const { senders, find, actionRunner, followUp, clientOf, preferences, pause } = deps;
+  const { senders, find, actionRunner, followUp, clientOf, ownSettings, pause } = deps;
 
   async function trustedAccount(sender: SlackOrigin): Promise<Result<AccountId, SlackRefusal>> {
     const linked = await senders.linkOf(sender.team, sender.user);
@@ -102,7 +102,7 @@ export function createOwnForms(deps: HomeFormDeps) {
   async function saveQuietHours({ entries }: FormSubmission, { account, timeZone }: Person) {
     const read = readQuietHoursForm(entries);
     if (!read.ok) return read;
-    const saved = await preferences.setQuietHours(account, { timeZone, quietHours: read.value });
+    const saved = await ownSettings.setQuietHours(account, { timeZone, quietHours: read.value });
     const note = saved.digest?.status === 'planned' ? quietNote(saved, saved.digest.plan) : undefined;
     return ok(`Your settings are saved.${note === undefined ? '' : ` About your digest: ${note}`}`);
   }
@@ -110,7 +110,7 @@ export function createOwnForms(deps: HomeFormDeps) {
   async function saveDigest({ entries }: FormSubmission, { account, timeZone }: Person) {
     const read = readDigestForm(entries);
     if (!read.ok) return read;
-    const saved = await preferences.setDigest(account, { timeZone, plan: read.value });
+    const saved = await ownSettings.setDigest(account, { timeZone, plan: read.value });
     return saved.ok ? ok(digestText(saved.value).join(' ')) : err({ [WANTED]: NO_ZONE });
   }
 
@@ -126,7 +126,7 @@ export function createOwnForms(deps: HomeFormDeps) {
     const { view } = forms[name];
     const linked = await senders.linkOf(sender.team, sender.user);
     if (linked === undefined || view === undefined) return textView(OWN_FORMS[name], refusedText('not-linked'));
-    return view(await preferences.load(linked.account));
+    return view(await ownSettings.load(linked.account));
   }
 
   async function submit(submission: FormSubmission, name: Name, connection: Connection): Promise<SlackAnswer> {

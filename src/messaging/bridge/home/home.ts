@@ -30,7 +30,7 @@ type PeopleLoader = HomeFormDeps['knownIn'];
 
 const CORRECTIONS = 3;
 
-export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'preferences' | 'knownIn' | 'rulesOf'> & {
+export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'ownSettings' | 'knownIn'> & {
   clock: Clock;
   log: Log;
   store: Store;
@@ -51,8 +51,8 @@ export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'preferences' | 'kn
 
 /** App Home is published when a person opens it, and again after each action in it. */
 export function createHome(deps: AppHomeDeps) {
-  const { clock, log, senders, behavior, knownIn, inboxOf, rulesOf, connections, clientOf, followUp, forms } = deps;
-  const { delegations, preferences, ownForms, away, pause } = deps;
+  const { clock, log, senders, behavior, knownIn, inboxOf, connections, clientOf, followUp, forms } = deps;
+  const { delegations, ownSettings, ownForms, away, pause } = deps;
 
   async function publish(team: SlackTeamId, user: SlackUserId, reply?: Reply): Promise<void> {
     const connection = await connections.byTeam(team);
@@ -106,8 +106,8 @@ export function createHome(deps: AppHomeDeps) {
     const sender = { team, user, userTeam: team, enterprise: undefined };
     const [inbox, rules, settings, how] = await Promise.all([
       inboxOf(account, { tasks: SHOWN_TASKS, requests: SHOWN_REQUESTS }),
-      rulesOf([account]),
-      preferences.load(account),
+      delegations.rulesOf([account]),
+      ownSettings.load(account),
       behavior(),
     ]);
     const delegating = (rules.get(account) ?? []).filter(({ until }) => until > clock.now());

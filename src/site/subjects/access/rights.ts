@@ -16,12 +16,12 @@ export type AccessProof =
   /** The unnamed API token from earlier versions, which can see everything that Baton can. */
   | 'unnamed-token';
 
-type Deps = { access: Pick<SubjectAccess, 'accessOf'>; accounts: Pick<Profiles, 'activeOf'> };
+type Deps = { access: Pick<SubjectAccess, 'accessOf'>; profiles: Pick<Profiles, 'activeOf'> };
 
 const verified = <Id extends PersonId>(id: Id): ActorRights<Id> => ok({ id } as VerifiedActor<Id>);
 
 /** Checks a person's rights before each command, in both engines. Throws if the product doesn't respond. */
-export function createRights({ access, accounts }: Deps) {
+export function createRights({ access, profiles }: Deps) {
   /**
    * `subject` is undefined if Baton itself can't read it. An external person has no account to check, so only the
    * record determines whether they may act.
@@ -49,7 +49,7 @@ export function createRights({ access, accounts }: Deps) {
   /** Returns undefined if Jira refuses to answer. */
   async function isActive(id: AccountId, kinds?: AccountKinds): Promise<boolean | undefined> {
     try {
-      return (await accounts.activeOf([id], 0, kinds)).get(id) === true;
+      return (await profiles.activeOf([id], 0, kinds)).get(id) === true;
     } catch (error) {
       if (error instanceof PermanentError) return undefined;
       throw error;

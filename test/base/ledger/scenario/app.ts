@@ -72,14 +72,14 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
       return stored && inDelivery({ approval: stored.state, sequence: stored.sequence });
     },
   });
-  const accounts = {
+  const profiles = {
     customersAmong: async () => [],
     activeOf: async (ids: readonly AccountId[]) => ask(new Map(ids.map((id) => [id, true]))),
   };
   const approverLookup = createApproverLookup({
     jira: { emails: async () => undefined },
     clock,
-    accounts,
+    profiles,
     lists: {
       membersOf: () => ask(MEMBERS),
       actorsOf: () => ask({ users: [], groups: [] }),

@@ -1,0 +1,20 @@
+import { lazilyFor } from '../base/shared/lazily';
+import type { RecordType, Services } from '../features/module';
+import { byPrefix } from '../messaging/bridge/engine';
+import { createEnqueue, followCopy } from '../messaging/bridge/requests/enqueue';
+import { createDeliveryServices, type DeliveryServices } from '../messaging/delivery/services';
+
+/** Connects delivery to the notifiers of all modules. */
+export function createModuleDelivery(services: Services): DeliveryServices {
+  const openNotifier = lazilyFor(
+    async (type: RecordType) => type.notifier?.(services),
+    ({ prefix }) => prefix,
+  );
+
+  async function findNotifier(record: string) {
+    const type = byPrefix(services.recordTypes, record);
+    return type && openNotifier(type);
+  }
+
+  return createDeliveryServices(services, findNotifier, (copy) => followCopy(createEnqueue(services.queue), copy));
+}

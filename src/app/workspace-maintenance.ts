@@ -1,0 +1,14 @@
+import { gather, type Services } from '../features/module';
+import { byPrefix } from '../messaging/bridge/engine';
+import { createWorkspaceMaintenance, type WorkspaceMaintenance } from '../messaging/bridge/workspace-maintenance';
+
+/** Connects the maintenance of Slack workspaces to the channels, owners, and records of all modules. */
+export function createModuleMaintenance(services: Services): WorkspaceMaintenance {
+  const { modules, recordTypes } = services;
+  return createWorkspaceMaintenance({
+    ...services,
+    channelsOf: (connection) => gather(modules, (module) => module.channels?.(services, connection)),
+    owners: () => gather(modules, (module) => module.owners?.(services)),
+    noteStale: async (row) => byPrefix(recordTypes, row.record)?.onStaleMessage?.(services, row),
+  });
+}
