@@ -115,6 +115,6 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
 export async function closedAt({ approvals }: ApprovalServices, record: string): Promise<Instant> {
   const stored = await approvals.load(toApprovalId(record));
   if (stored === undefined) return 0;
-  const { state, owed } = stored;
-  return state.status !== 'pending' && state.settled && owed.length === 0 ? state.closedAt : NEVER;
+  const { state, outbox } = stored;
+  return state.status !== 'pending' && state.settled && outbox.length === 0 ? state.closedAt : NEVER;
 }

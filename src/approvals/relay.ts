@@ -38,12 +38,12 @@ type Steps = {
 };
 
 /**
- * Processes an approval's waiting work, and then announces its owed events. If processing throws, all events stay owed,
- * and the relay runs again.
+ * Processes an approval's waiting work, and then announces the events in its outbox. If processing throws, they all
+ * stay there, and the relay runs again.
  */
 export async function relayApproval({ load, process, announce }: Steps, id: string): Promise<void> {
   const stored = await load(id);
-  if (stored === undefined || (stored.owed.length === 0 && !stored.submitted?.length)) return;
+  if (stored === undefined || (stored.outbox.length === 0 && !stored.submitted?.length)) return;
   const processed = await causedBy(pendingCorrelation(stored), () => process(stored));
   if ((await announce(processed)) === 'more') await relayApproval({ load, process, announce }, id);
 }
@@ -66,10 +66,10 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   const publish = createPublisher(services);
 
   /** Turns events into notifications and webhook events. The ledger then writes their audit entries. */
-  async function dispatchEvents(stored: StoredApproval, owed: StoredApproval['owed']): Promise<void> {
+  async function dispatchEvents(stored: StoredApproval, outbox: StoredApproval['outbox']): Promise<void> {
     // Not with the record: a rule that is saved before the events are stored must hear of them.
     services.reads.expect([WEBHOOKS, ...listeners.flatMap(({ refs }) => refs)]);
-    await answers.refusals(stored.state, owed);
+    await answers.refusals(stored.state, outbox);
     const { subject } = stored.state;
     // The subject's property needs all of its approvals anyway, so reuse that read.
     let lastRead: readonly StoredApproval[] | undefined;
@@ -77,46 +77,46 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
       lastRead = await storedOn(subject);
       return lastRead;
     };
-    const present = withCause(stored.owed, snapshot(stored, read));
-    const notices = await loadNotices(stored.state, owed);
-    const own = await withUncheckedNotices(plan(stored.state, owed, notices), stored.state, owed, services.store);
-    const planned = await withAddressNotices(own, stored.state, owed, delegations);
-    await notify(present, await withDelegateNotices(planned, stored.state, owed, delegations));
+    const present = withCause(stored.outbox, snapshot(stored, read));
+    const notices = await loadNotices(stored.state, outbox);
+    const own = await withUncheckedNotices(plan(stored.state, outbox, notices), stored.state, outbox, services.store);
+    const planned = await withAddressNotices(own, stored.state, outbox, delegations);
+    await notify(present, await withDelegateNotices(planned, stored.state, outbox, delegations));
     // Delivery resolves notices along with other rows, and this event may have planned none.
-    if (owed.some(({ event }) => event.type === 'turns.changed'))
+    if (outbox.some(({ event }) => event.type === 'turns.changed'))
       await services.queue.push('delivery', { record: stored.id, rows: [] });
-    await followRemoval(owed, present);
-    await noteLeftOut(services, present, leftOutBy(stored.state, owed));
+    await followRemoval(outbox, present);
+    await noteLeftOut(services, present, leftOutBy(stored.state, outbox));
     const onSubject = lastRead ?? (await read());
-    await publish(approvalPublication(stored, owed, forScripts(stored.state, statesOf(onSubject), clock.now())));
-    if (subject.kind === 'page' && owed.some((each) => each.event.type === 'approval.started' || isApproval(each)))
+    await publish(approvalPublication(stored, outbox, forScripts(stored.state, statesOf(onSubject), clock.now())));
+    if (subject.kind === 'page' && outbox.some((each) => each.event.type === 'approval.started' || isApproval(each)))
       await notePagesInUse(services.store);
-    await followVerdict(stored, owed, { onSubject, present });
-    if (stored.state.automatic && owed.some(({ event }) => event.type === 'approval.started'))
+    await followVerdict(stored, outbox, { onSubject, present });
+    if (stored.state.automatic && outbox.some(({ event }) => event.type === 'approval.started'))
       await countLargeStart(services, planned.created.length);
   }
 
   /** Archiving, deleting, and removing quotes change all messages, also those that no plan covers. */
-  async function followRemoval(owed: StoredApproval['owed'], present: Snapshot): Promise<void> {
-    const types = owed.map(({ event }) => event.type);
+  async function followRemoval(outbox: StoredApproval['outbox'], present: Snapshot): Promise<void> {
+    const types = outbox.map(({ event }) => event.type);
     if (types.includes('quotes.removed')) await forgetMessageTexts(services, present.record);
     if (types.includes('quotes.removed') || types.includes('approval.shelved')) await redrawAll(services, present);
   }
 
   /** Most changes need no notice, and read none. */
-  async function loadNotices(approval: Approval, owed: StoredApproval['owed']): Promise<readonly Notification[]> {
+  async function loadNotices(approval: Approval, outbox: StoredApproval['outbox']): Promise<readonly Notification[]> {
     const expected = turnNoticesOf(approval).map(({ notice }) => notice);
-    const isNeeded = expected.length > 0 || owed.some(({ event }) => concernsStoredNotices(approval, event));
+    const isNeeded = expected.length > 0 || outbox.some(({ event }) => concernsStoredNotices(approval, event));
     return isNeeded ? services.rows.noticesOf(approval.id, expected) : [];
   }
 
   /** Only existing reminders and notices need an update here, because every later event plans the requests again. */
   async function onOvertaken(
     { state }: StoredApproval,
-    owed: StoredApproval['owed'],
+    outbox: StoredApproval['outbox'],
     latest: StoredApproval,
   ): Promise<void> {
-    const updated = plan(state, owed).created.filter(
+    const updated = plan(state, outbox).created.filter(
       ({ kind, isKept }) => kind === 'reminder' || (kind === 'notice' && isKept),
     );
     if (updated.length > 0) await notify(snapshot(latest), { created: [], updated });
@@ -128,17 +128,17 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
    */
   async function followVerdict(
     { state: approval }: StoredApproval,
-    owed: StoredApproval['owed'],
+    outbox: StoredApproval['outbox'],
     { onSubject, present }: { readonly onSubject: readonly StoredApproval[]; readonly present: Snapshot },
   ): Promise<void> {
     const { subject, definition } = approval;
     const all = statesOf(onSubject);
     // `plan` covers an approval's own labels. This covers labels added by other approvals in its line.
-    if (hasOthersLabels(approval, all) && owed.some((each) => mayChangeOthersLabels(approval, each)))
+    if (hasOthersLabels(approval, all) && outbox.some((each) => mayChangeOthersLabels(approval, each)))
       await notify(present, { created: [LABELS_WRITE], updated: [] });
     // A decision within a step can lift an overruling, which shows up as a change in the lists.
     const movesInLists = isListedWrongly(all);
-    const toTell = subject.kind === 'work-item' && (movesInLists || owed.some(mayChangeState)) ? listeners : [];
+    const toTell = subject.kind === 'work-item' && (movesInLists || outbox.some(mayChangeState)) ? listeners : [];
     for (const each of toTell) await each.handle({ workItemId: subject.id, definition: definition.id }, services.store);
     await cancelNeedless(services, onSubject);
     if (movesInLists || all.some(hasTurnChange)) await markLines(services, all);
@@ -149,8 +149,8 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
    * end. An outdated direct request, or a failed one about an edit, must know whether it is still anyone's turn.
    */
   async function withPlace(stored: StoredApproval): Promise<StoredApproval> {
-    const isStarting = stored.owed.some(({ event }) => event.type === 'approval.started');
-    const isOutdating = isDirect(stored.state.definition) && stored.owed.some(({ event }) => outdates(event));
+    const isStarting = stored.outbox.some(({ event }) => event.type === 'approval.started');
+    const isOutdating = isDirect(stored.state.definition) && stored.outbox.some(({ event }) => outdates(event));
     if (!isStarting && !isOutdating && !awaitsRevision(stored.state)) return stored;
     const all = statesOf(await storedOn(stored.state.subject));
     if (!isListedWrongly(all)) return stored;
@@ -185,9 +185,9 @@ function hasOthersLabels(approval: Approval, onSubject: readonly Approval[]): bo
 }
 
 /** Approving never removes another approval's labels, and the approval's own labels are added by its actions. */
-function mayChangeOthersLabels({ status, outdatedAt }: Approval, owed: { readonly event: ApprovalEvent }): boolean {
-  const isApproving = isApproval(owed) || (owed.event.type === 'approval.settled' && status === 'approved');
-  return mayChangeState(owed) && !(isApproving && outdatedAt === undefined);
+function mayChangeOthersLabels({ status, outdatedAt }: Approval, entry: { readonly event: ApprovalEvent }): boolean {
+  const isApproving = isApproval(entry) || (entry.event.type === 'approval.settled' && status === 'approved');
+  return mayChangeState(entry) && !(isApproving && outdatedAt === undefined);
 }
 
 const statesOf = (stored: readonly StoredApproval[]): readonly Approval[] => stored.map(({ state }) => state);

@@ -1,5 +1,5 @@
 import { createAudit } from '../base/ledger/audit';
-import { createRecords, type OwedEvent } from '../base/ledger/record';
+import { createRecords, type OutboxEntry } from '../base/ledger/record';
 import { createRelay } from '../base/ledger/relay';
 import type { Reads } from '../base/ledger/shared-reads';
 import type { Ports } from '../base/ports';
@@ -49,7 +49,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
   const snapshotOf = createSnapshots({ directory, audit: createAudit(deps), poolOf, load: records.load });
 
   async function notifyAbout(stored: StoredAssignment, events: Events): Promise<void> {
-    const snapshot = withCause(stored.owed, await snapshotOf(stored));
+    const snapshot = withCause(stored.outbox, await snapshotOf(stored));
     const { created, ...rest } = plan(stored.state, events);
     await notify(snapshot, { ...rest, created: [...created, ...(await forbiddenNotices(deps, stored, events))] });
     if (events.some(({ event }) => 'refusal' in event && event.refusal !== undefined))
@@ -91,7 +91,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
 
     async function dispatchEvents(
       stored: StoredAssignment,
-      events: readonly OwedEvent<AssignmentEvent>[],
+      events: readonly OutboxEntry<AssignmentEvent>[],
     ): Promise<void> {
       await reportRefusals(stored, events);
       await notifyAbout(stored, events);

@@ -67,7 +67,7 @@ export type DocumentRef =
   | { readonly entity: 'lease'; readonly key: LeaseDocumentName }
   | { readonly entity: Exclude<EntityName, 'lease'>; readonly key: string };
 
-/** The entities that store records. A record holds its pending events and is listed in the `by-owed` index. */
+/** The entities that store records. A record holds its outbox and is listed in the `by-owed` index. */
 export type RecordEntity = Extract<EntityName, 'approval' | 'assignment' | 'schedule'>;
 
 /**

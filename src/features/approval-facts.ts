@@ -25,7 +25,7 @@ export type ApprovalFacts = {
 type ApprovalChange = { readonly workItemId: string; readonly definition: DefinitionId };
 
 /**
- * Notified when an approval's state may have changed. The approval's events stay owed until `handle` returns, so a
+ * Notified when an approval's state may have changed. Its events stay in the outbox until `handle` returns, so a
  * change can arrive twice, but is never lost. `refs` are added to a read that the relay makes anyway, and are available
  * through `store`.
  */

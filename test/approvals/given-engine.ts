@@ -190,7 +190,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
         await answers.refusals(state, events);
         relayed.push(...events.map(({ event }) => event));
       },
-      explain: ({ id }, owed) => toEntry(id, owed, 'system'),
+      explain: ({ id }, entry) => toEntry(id, entry, 'system'),
       log,
     });
 

@@ -12,7 +12,7 @@ async function relay(records: Counters, process = async (stored: StoredCounter) 
   const { announce } = createRelay({
     records,
     dispatchEvents: async (_, events) => void batches.push(events.map(({ sequence }) => sequence)),
-    explain: ({ id }, owed) => toEntry(id, owed, 'ada'),
+    explain: ({ id }, entry) => toEntry(id, entry, 'ada'),
     log: fakeLog(),
   });
   await relayApproval({ load: records.load, process, announce }, 'apr-1');
@@ -28,7 +28,7 @@ it('processes the approval first, then announces the resulting events', async ()
   });
 
   expect(batches).toEqual([[1, 2, 3]]);
-  expect(await counters.load('apr-1')).toMatchObject({ owed: [], sequence: 3 });
+  expect(await counters.load('apr-1')).toMatchObject({ outbox: [], sequence: 3 });
   expect(memory.all('audit').size).toBe(3);
 });
 
@@ -38,15 +38,15 @@ it('announces more events than fit into one commit', async () => {
   expect((await relay(counters)).map(({ length }) => length)).toEqual([20, 20, 5]);
 });
 
-it('leaves all events owed if processing fails', async () => {
+it('leaves all events in the outbox if processing fails', async () => {
   const { counters } = await givenCounter('apr-1', 2);
 
   await expect(relay(counters, () => Promise.reject(new TransientError('jira-503')))).rejects.toThrow(TransientError);
 
-  expect((await counters.load('apr-1'))?.owed).toHaveLength(2);
+  expect((await counters.load('apr-1'))?.outbox).toHaveLength(2);
 });
 
-it('processes nothing if there are no owed events or waiting clicks', async () => {
+it('processes nothing if there are no outbox entries or waiting clicks', async () => {
   const { counters } = await givenCounter();
   await relay(counters);
 

@@ -8,7 +8,7 @@ const row = z.object({ key: z.string(), value: z.looseObject({ data: z.looseObje
 let story: Story;
 let written: ReturnType<typeof recordConsole>;
 
-/** Stores an approval with a pending event, as written by a later version of Baton. */
+/** Stores an approval with an event in its outbox, as written by a later version of Baton. */
 beforeEach(async () => {
   written = recordConsole();
   story = await openStory();

@@ -160,7 +160,7 @@ function without({ memory }: Target, { step, defined }: Acted, from: Person) {
 function expectedWithRight(target: Target, action: OnApproval): Expected {
   const { memory, approval, acted } = target;
   if (action.do === 'archive' || action.do === 'delete') return { must: isFinal(approval) && !approval.shelved };
-  if (action.do === 'restart') return { must: isOwedRestart(target, action.by) };
+  if (action.do === 'restart') return { must: mustAllowRestart(target, action.by) };
   if (action.do === 'replace') return expectedReplacement(target, action);
   if (acted === undefined) return { must: true };
   if (action.do === 'move-due-date' || action.do === 'shorten-due-date')
@@ -179,7 +179,7 @@ function canRestart({ setup, memory, approval }: Target): boolean {
 }
 
 /** An editor has no button if becoming the requester would take a chosen approver's place. */
-function isOwedRestart(target: Target, by: Person): boolean {
+function mustAllowRestart(target: Target, by: Person): boolean {
   if (!canRestart(target)) return false;
   if (rolesOf(target, by, { do: 'restart' }).some((role) => role !== 'editor')) return true;
   return !costsChosenApprover(target.setup, target.memory, by);

@@ -4,7 +4,7 @@ import { noticesOfWhatIsDone } from './promises/done';
 import { isResentToSlack, type Kind, postsOf } from './promises/evidence';
 import { currentLists, isOpen } from './promises/lists';
 import { bulkActionsIn, emailedLists } from './promises/many-at-once';
-import { formsOwedAnswer } from './promises/one-answer';
+import { formsNeedingAnswer } from './promises/one-answer';
 import type { StoredRow } from './records';
 import type { SeenLine } from './seen-lists';
 
@@ -37,7 +37,7 @@ export const BURST_KINDS: readonly Kind[] = [
   ['Undo in a list', 1, clicksOnLines(/^withdraw$/)],
   ['list by email', 1, (evidence) => emailedLists(evidence).length],
   ['action on more than four approvals', 1, (evidence) => bulkActionsIn(evidence).length],
-  ['form that must get an answer', 1, ({ day }) => formsOwedAnswer(day).length],
+  ['form that must get an answer', 1, ({ day }) => formsNeedingAnswer(day).length],
 ];
 
 function lines(fits: (line: SeenLine) => boolean): Kind[2] {

@@ -159,11 +159,11 @@ export function recordsIn(sandbox: Sandbox): Records {
   };
 }
 
-export const isPropertyOwed = ({ kind, status, dueAt }: StoredRow): boolean =>
+export const isPropertyAwaitingRetry = ({ kind, status, dueAt }: StoredRow): boolean =>
   kind === 'state-property' && status === 'dead' && dueAt < NOT_DUE;
 
 /** Whether the row has work due. Refused property writes don't count, because they are retried for more than a day. */
-export const isDue = (row: StoredRow): boolean => row.dueAt < NOT_DUE && !isPropertyOwed(row);
+export const isDue = (row: StoredRow): boolean => row.dueAt < NOT_DUE && !isPropertyAwaitingRetry(row);
 
 export const outdates = ({ type, meaning, steps }: StoredEntry['event']): boolean =>
   (type === 'content.changed' && meaning === 'mark') ||

@@ -19,11 +19,11 @@ import { awaitsAbsentee, FORWARDED } from './promises/absent';
 import { ANNOUNCED, PROGRESS } from './promises/channels';
 import { type Case, type Evidence, isGone, isMailed, isResentToSlack, type Kind, postsOf } from './promises/evidence';
 import { summariesIn } from './promises/failures';
-import { clicksOwedAnswer } from './promises/one-answer';
+import { clicksNeedingAnswer } from './promises/one-answer';
 import { refusedClicks } from './promises/refusals';
 import { changesWithheld, removedTextsShown } from './promises/removed-text';
 import { isAutomatic } from './promises/starts';
-import { isPropertyOwed, type StoredEntry, type StoredRow } from './records';
+import { isPropertyAwaitingRetry, type StoredEntry, type StoredRow } from './records';
 import { REQUEST_KINDS } from './request-tally';
 import type { WorkEvent, WorkEvidence } from './routing/evidence';
 import { type ApiCall, isRepeat, type Switched } from './routing/log';
@@ -55,7 +55,7 @@ const APPROVAL_KINDS: readonly Kind[] = [
   ['deleted subject', 2, ({ cases }) => cases.filter(isGone).length],
   ['approval that waits for access', 6, (evidence) => eventsOf(evidence, 'subject.unreadable').length],
   ['approval that goes on after it', 1, (evidence) => eventsOf(evidence, 'subject.readable').length],
-  ['property that waits for access', 5, ({ records }) => records.rows.filter(isPropertyOwed).length],
+  ['property that waits for access', 5, ({ records }) => records.rows.filter(isPropertyAwaitingRetry).length],
   ['message that hides its subject', 15, ({ messages }) => messages.filter(({ isHidden }) => isHidden).length],
   ['person who was deactivated', 15, ({ day }) => PEOPLE.filter((handle) => wasAway(day, handle)).length],
   ['decision without access', 1, clicked((each, { click, sentAt }) => !couldOpen(each, click.handle, instant(sentAt)))],
@@ -165,7 +165,7 @@ const INVARIANT_KINDS: readonly Kind[] = [
   ['due date that an admin extended', 1, repaired('move-due-date')],
   ['decision of a person who has left the group', 2, ({ day }) => day.asked.filter(isAfterLeaving(day)).length],
   ['stored click', 35, ({ day }) => storedClicks(day).length],
-  ['click that must get an answer', 10, ({ day }) => clicksOwedAnswer(day).length],
+  ['click that must get an answer', 10, ({ day }) => clicksNeedingAnswer(day).length],
   [
     'progress in a clicked message',
     20,

@@ -124,7 +124,7 @@ async function playAndCheck(
   const before = gather(day);
   const untold = unaskedPromises(before);
   const late = minutes > longestRestMinutes(before, calmAt) ? [`rest: only after ${minutes} minutes of calm`] : [];
-  const stuck = rest ? late : ['rest: something is still owed after hours of calm'];
+  const stuck = rest ? late : ['rest: something is still unfinished after hours of calm'];
   // Check routing now, because most offers will have timed out a few hours later.
   const early = workPromises(before.work, { isFinal: false });
   const watch = createWatch(calmAt);
@@ -288,13 +288,13 @@ async function waitUntilIdle({ stage, routing }: Day): Promise<boolean> {
   const { sandbox } = stage;
   const until = stage.now() + HOURS_MS;
   // This parses the whole store, so it is called only when the answer matters.
-  const isOwed = (): boolean =>
+  const hasWorkLeft = (): boolean =>
     hasPendingWork(recordsIn(sandbox)) || (routing.pools.length > 0 && workRecordsIn(sandbox).unfinished.length > 0);
   for (let n = 0; n < MAX_STEPS && stage.now() < until; n += 1) {
     const { waiting, nextDueAt = stage.now() + STEP_MS } = await sandbox.drain();
-    if (waiting === 0 && !isOwed()) return true;
+    if (waiting === 0 && !hasWorkLeft()) return true;
     const toNext = Math.max(1, nextDueAt - stage.now());
-    sandbox.clock.advance(toNext > STEP_MS && isOwed() ? STEP_MS : toNext);
+    sandbox.clock.advance(toNext > STEP_MS && hasWorkLeft() ? STEP_MS : toNext);
   }
   return false;
 }

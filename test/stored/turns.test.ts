@@ -15,7 +15,7 @@ function readSite(name: string) {
   const rows = rowsOf('notification').map(({ key, value }) => createNotificationStore({}).parse(key, value));
   return rowsOf('approval')
     .map(({ value }) => approvalCodec.parse(value))
-    .filter(({ owed }) => owed.length === 0)
+    .filter(({ outbox }) => outbox.length === 0)
     .map(({ state, id }) => ({
       state,
       notices: rows.filter(({ record, kind }) => record === id && kind === 'notice'),

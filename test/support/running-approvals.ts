@@ -158,7 +158,7 @@ export const storedOf = (approval: Approval): StoredRecord<Approval, ApprovalEve
   version: 1,
   sequence: 2,
   state: approval,
-  owed: [],
+  outbox: [],
   commands: [],
 });
 

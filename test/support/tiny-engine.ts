@@ -4,7 +4,7 @@ import {
   type Codec,
   type CommandId,
   createRecords,
-  owedSinceOf,
+  oldestPendingAt,
   type StoredRecord,
 } from '../../src/base/ledger/record';
 import { createRelay } from '../../src/base/ledger/relay';
@@ -120,7 +120,7 @@ const COMMANDS: Record<CommandSource<typeof BUTTONS, typeof FORMS>, (by: PersonI
 
 export const errandButtons = slackButtons('errand-', BUTTONS, FORMS);
 
-/** A real engine adds an entity to the manifest. This one borrows an entity that the sweep searches for owed events. */
+/** A real engine adds an entity to the manifest. This one borrows an entity whose outboxes the sweep searches. */
 export const ERRAND_ENTITY = 'schedule';
 
 type StoredErrand = StoredRecord<Errand, ErrandEvent>;
@@ -131,7 +131,7 @@ const codec: Codec<Errand, ErrandEvent> = {
     const { version, data } = value as { version: number; data: StoredErrand };
     return { ...data, version };
   },
-  write: (stored) => ({ dueAt: NEVER, owedSince: owedSinceOf(stored), data: stored }),
+  write: (stored) => ({ dueAt: NEVER, owedSince: oldestPendingAt(stored), data: stored }),
 };
 
 export function createErrands({ store, clock, queue }: Pick<Ports, 'store' | 'clock' | 'queue'>) {
@@ -231,7 +231,7 @@ async function createNotifier(services: Services): Promise<Notifier> {
   const relay = createRelay({
     records,
     log: services.log,
-    explain: ({ id }, owed) => toAuditEntry(id, owed, 'system'),
+    explain: ({ id }, entry) => toAuditEntry(id, entry, 'system'),
     dispatchEvents: (stored) => notify(snapshotOf(stored), planOf(stored.state)),
   });
   return {
@@ -333,7 +333,7 @@ const errand: EngineRecordType = {
   async closedAt(services, id) {
     const stored = await own(services).records.load(id);
     if (stored === undefined) return 0;
-    return stored.owed.length === 0 ? (stored.state.closedAt ?? NEVER) : NEVER;
+    return stored.outbox.length === 0 ? (stored.state.closedAt ?? NEVER) : NEVER;
   },
   onStaleMessage: null,
 };

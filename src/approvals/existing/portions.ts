@@ -71,7 +71,7 @@ async function reportEnd(services: ApprovalServices, spaceId: string, run: Exist
   );
 }
 
-/** Queues one portion an hour, and the end messages that are owed. Spaces take turns, so that none holds up the others. */
+/** Queues one portion an hour, and the unsent end messages. Spaces take turns, so that none holds up the others. */
 export async function queueDueRuns(
   { store, clock, queue }: ApprovalServices,
   { version, data: last }: Versioned<{ hour: Instant; spaceId: string }>,

@@ -30,7 +30,7 @@ export const createApprovalAudit = ({ storedOn }: Deps): EngineAudit => ({
   recordsOn: async (subject) =>
     (await storedOn(subject)).map((stored) => ({
       ...stored,
-      owed: stored.owed.map((each) => toAuditEntry(stored, each)),
+      outbox: stored.outbox.map((each) => toAuditEntry(stored, each)),
     })),
 });
 

@@ -1,4 +1,4 @@
-import type { OwedEvent } from '../../base/ledger/record';
+import type { OutboxEntry } from '../../base/ledger/record';
 import type { EventGroup } from '../../features/webhooks/contract';
 import type { Publication, PublicEvent } from '../../features/webhooks/publish';
 import { hasChangedSinceDecision, isTrial } from '../core/approval';
@@ -24,7 +24,7 @@ export const APPROVAL_EVENTS: EventGroup = {
 
 export function approvalPublication(
   stored: StoredApproval,
-  relayed: readonly OwedEvent<ApprovalEvent>[],
+  relayed: readonly OutboxEntry<ApprovalEvent>[],
   standing: ScriptVerdict,
 ): Publication {
   const { subject, status, definition } = stored.state;
@@ -34,9 +34,9 @@ export function approvalPublication(
     changed: hasChangedSinceDecision(stored.state),
     definition: { id: definition.id, name: definition.name, version: definition.version },
   };
-  const events = relayed.flatMap((owed) => {
-    const event = isTrial(stored.state) || isSecondCause(owed, relayed) ? undefined : toPublic(owed.event);
-    return event === undefined ? [] : [{ ...owed, event: { ...common, ...event } }];
+  const events = relayed.flatMap((entry) => {
+    const event = isTrial(stored.state) || isSecondCause(entry, relayed) ? undefined : toPublic(entry.event);
+    return event === undefined ? [] : [{ ...entry, event: { ...common, ...event } }];
   });
   const isDeleted = ('cancelled' in stored.state && stored.state.cancelled === 'subject-deleted') || undefined;
   return { record: stored.id, subject, isDeleted, events };

@@ -117,7 +117,7 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
       const handled = await upkeep.handle(stored, command, { id, correlation, isBulk });
       if (!handled.ok) return resultOf(handled.error, to);
       // An earlier attempt may have died before it queued the relay.
-      if (stored.commands.includes(id) && stored.owed.length > 0) await approvals.queueRelay(stored.state.id);
+      if (stored.commands.includes(id) && stored.outbox.length > 0) await approvals.queueRelay(stored.state.id);
       return 'replaced';
     },
   };

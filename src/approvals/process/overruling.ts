@@ -27,7 +27,7 @@ const ASK_AGAIN_MS = 60_000;
 
 /**
  * Cancels the open approvals that are overruled, or whose edit was undone. Runs while one of the subject's approvals
- * still has an owed event, so a failure here is retried.
+ * still has an event in its outbox, so a failure here is retried.
  */
 export async function cancelNeedless(
   { approvals }: { approvals: Pick<Approvals, 'note' | 'queueRelay'> },
@@ -89,7 +89,7 @@ async function followTurnChange({ approvals, queue, correlation }: MarkDeps, id:
   const cleared = await approvals.records.change(id, { id: `turns:${current?.version}`, correlation }, clear, {
     current,
   });
-  if (cleared?.ok && cleared.value.stored.owed.length > 0) await approvals.queueRelay(id);
+  if (cleared?.ok && cleared.value.stored.outbox.length > 0) await approvals.queueRelay(id);
 }
 
 /**

@@ -100,8 +100,8 @@ export function createApprovalUpkeep(deps: Deps) {
   async function run(id: ApprovalId): Promise<void> {
     const stored = await approvals.load(id);
     if (stored === undefined || (await putOffRoutine(stored))) return;
-    const { state, owed } = await followUndoTime(await renewAfterEdit(deps, process, await advance(stored)));
-    if (owed.length > 0) await approvals.queueRelay(id);
+    const { state, outbox } = await followUndoTime(await renewAfterEdit(deps, process, await advance(stored)));
+    if (outbox.length > 0) await approvals.queueRelay(id);
     await queueUndoEnd(state);
   }
 
@@ -134,20 +134,20 @@ export function createApprovalUpkeep(deps: Deps) {
   }
 
   /**
-   * Checks the stored clicks and does what is due, before the relay announces anything. A renewal event stays owed
-   * until the renewal has started, because nothing else would start it.
+   * Checks the stored clicks and does what is due, before the relay announces anything. A renewal event stays in the
+   * outbox until the renewal has started, because nothing else would start it.
    */
   async function processWaiting(stored: StoredApproval): Promise<StoredApproval> {
     // Read the subject again: an edit made while the approval was starting is missed, because its event finds no
     // approval yet.
-    const reads = followsEdits(stored.state) && stored.owed.some(({ event }) => event.type === 'approval.started');
+    const reads = followsEdits(stored.state) && stored.outbox.some(({ event }) => event.type === 'approval.started');
     const advanced = await planQuestionPrompts(await planPrompts(await advance(stored, { reads })));
-    // A request must show its due date. If this write fails, the events stay owed, and no request goes out.
+    // A request must show its due date. If this write fails, the events stay in the outbox, and no request goes out.
     const current = await approvals.records.untilSaved(await followUndoTime(advanced), (each) =>
       startClocks(deps, each),
     );
     await queueNextRequest(current);
-    if (current.owed.some(({ event }) => SETS_UNDO_TIME.includes(event.type))) await queueUndoEnd(current.state);
+    if (current.outbox.some(({ event }) => SETS_UNDO_TIME.includes(event.type))) await queueUndoEnd(current.state);
     try {
       return isRenewing(current) ? await updateListing(deps, await renew(deps, current)) : current;
     } catch (error) {
@@ -158,13 +158,13 @@ export function createApprovalUpkeep(deps: Deps) {
   }
 
   /** The sweep would also find requests that are delayed after an edit, but up to five minutes later. */
-  async function queueNextRequest({ state, owed }: StoredApproval): Promise<void> {
+  async function queueNextRequest({ state, outbox }: StoredApproval): Promise<void> {
     const times = state.steps.flatMap((step) => (step.status === 'open' ? (step.nextRequest?.at ?? []) : []));
-    if (times.length === 0 || !owed.some(({ event }) => event.type === 'content.changed')) return;
+    if (times.length === 0 || !outbox.some(({ event }) => event.type === 'content.changed')) return;
     await queueRun(state.id, Math.min(...times));
   }
 
-  /** If a product doesn't respond, clicks and deadlines wait, but owed events are still relayed. */
+  /** If a product doesn't respond, clicks and deadlines wait, but the outbox is still relayed. */
   async function advance(stored: StoredApproval, request: ProcessRequest = {}, runs = 1): Promise<StoredApproval> {
     if (stored.pausedUntil !== undefined && clock.now() < stored.pausedUntil)
       return keepWaiting(stored, stored.pausedUntil);

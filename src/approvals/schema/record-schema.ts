@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { owedShape } from '../../base/ledger/owed';
+import { outboxEntryShape } from '../../base/ledger/outbox';
 import type { StoredRecord } from '../../base/ledger/record';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { REFUSALS } from '../core/refusal';
@@ -259,7 +259,7 @@ export const approvalRecord = z.object({
     v: z.literal([1, 2]),
     sequence: z.number(),
     approval,
-    owed: z.array(z.object({ ...owedShape, event: approvalEvent, context: z.optional(z.unknown()) })),
+    owed: z.array(z.object({ ...outboxEntryShape, event: approvalEvent, context: z.optional(z.unknown()) })),
     submitted: z.optional(z.array(submission)),
     pausedUntil: z.optional(instant),
     commands: z.array(z.string()),

@@ -1,5 +1,5 @@
 import { type AuditEntry, toEntry } from '../../base/ledger/audit';
-import type { OwedEvent } from '../../base/ledger/record';
+import type { OutboxEntry } from '../../base/ledger/record';
 import { readOrThrow } from '../../base/shared/parse';
 import type { ApprovalEvent, HistoryEntry, HistoryPage } from '../core/event';
 import { keyOfEarlierComment, remarksOfPastRounds } from '../core/steps/remarks';
@@ -19,9 +19,9 @@ export async function readHistory(stored: StoredApproval, readAudit: ReadAudit, 
   const last = Math.min(stored.sequence, from + PAGE - 1);
   const sequences = Array.from({ length: Math.max(0, last - from + 1) }, (_, n) => from + n);
   const audit = await readAudit(stored.id, sequences);
-  const owed = new Map(stored.owed.map((each) => [each.sequence, toAuditEntry(stored, each)]));
+  const unrelayed = new Map(stored.outbox.map((each) => [each.sequence, toAuditEntry(stored, each)]));
   const entries = sequences.flatMap((sequence): readonly HistoryEntry[] => {
-    const entry = audit.get(sequence) ?? owed.get(sequence);
+    const entry = audit.get(sequence) ?? unrelayed.get(sequence);
     if (entry === undefined) return [];
     const { at, correlation } = entry;
     const event = readOrThrow(approvalEvent, entry.event, 'event of the audit log');
@@ -32,22 +32,22 @@ export async function readHistory(stored: StoredApproval, readAudit: ReadAudit, 
 
 /** Reads one event, which is in the record until it is relayed. */
 export async function readEvent(
-  { id, owed }: StoredApproval,
+  { id, outbox }: StoredApproval,
   readAudit: ReadAudit,
   sequence: number,
 ): Promise<ApprovalEvent | undefined> {
-  const own = owed.find((each) => each.sequence === sequence);
+  const own = outbox.find((each) => each.sequence === sequence);
   if (own !== undefined) return own.event;
   const entry = (await readAudit(id, [sequence])).get(sequence);
   return entry && readOrThrow(approvalEvent, entry.event, 'event of the audit log');
 }
 
-export function toAuditEntry({ id, state }: StoredApproval, owed: OwedEvent<ApprovalEvent>): AuditEntry {
+export function toAuditEntry({ id, state }: StoredApproval, outboxEntry: OutboxEntry<ApprovalEvent>): AuditEntry {
   const { definition, subject } = state;
   const context = { definition: definition.id, definitionVersion: definition.version, subject: subject.id };
-  const entry = toEntry(id, owed, actorOf(owed.event));
+  const entry = toEntry(id, outboxEntry, actorOf(outboxEntry.event));
   const notRenewed =
-    owed.event.type === 'approval.renewing' && state.status !== 'pending' ? state.notRenewed : undefined;
+    outboxEntry.event.type === 'approval.renewing' && state.status !== 'pending' ? state.notRenewed : undefined;
   return { ...entry, event: { ...entry.event, ...context, notRenewed, submission: undefined } };
 }
 
@@ -93,10 +93,10 @@ async function readOwnComments(stored: StoredApproval, readAudit: ReadAudit): Pr
   if (sequences.length === 0) return new Map();
 
   const audit = await readAudit(stored.id, sequences);
-  const owed = new Map(stored.owed.map((each) => [each.sequence, each.event]));
+  const unrelayed = new Map(stored.outbox.map((each) => [each.sequence, each.event]));
   return new Map(
     sequences.flatMap((sequence) => {
-      const event = owed.get(sequence) ?? audit.get(sequence)?.event;
+      const event = unrelayed.get(sequence) ?? audit.get(sequence)?.event;
       const comment = event !== undefined && 'comment' in event ? event.comment : undefined;
       return typeof comment === 'string' ? [[sequence, comment] as const] : [];
     }),

@@ -1,5 +1,5 @@
 import { pagesOf } from '../../base/ledger/paging';
-import { type Codec, owedSinceOf } from '../../base/ledger/record';
+import { type Codec, oldestPendingAt } from '../../base/ledger/record';
 import type { EntityPage, Store } from '../../base/ports';
 import { type AccountId, type ApprovalId, toApprovalId } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
@@ -22,22 +22,22 @@ export const approvalCodec: Codec<Approval, ApprovalEvent, SlackCommand> = {
 
   parse(value) {
     const { version, data } = readOrThrow(approvalRecord, value, 'stored approval');
-    const { v, approval: state, ...rest } = data;
-    const stored = { ...rest, id: state.id, version, state };
+    const { v, approval: state, owed: outbox, ...rest } = data;
+    const stored = { ...rest, id: state.id, version, state, outbox };
     return v === 1 ? withUncheckedClicks(stored) : stored;
   },
 
   write(stored) {
-    const { state, sequence, owed, pausedUntil, commands } = stored;
+    const { state, sequence, outbox, pausedUntil, commands } = stored;
     const submitted = stored.submitted?.length ? stored.submitted : undefined;
     return {
       state: listOf(state),
       requester: actingRequester(state),
       startedAt: state.startedAt,
       dueAt: Math.max(nextTickAt(state) ?? NEVER, pausedUntil ?? 0),
-      owedSince: owedSinceOf(stored),
+      owedSince: oldestPendingAt(stored),
       ...listAttributesOf(state),
-      data: { v: 2, sequence, approval: state, owed, submitted, pausedUntil, commands },
+      data: { v: 2, sequence, approval: state, owed: outbox, submitted, pausedUntil, commands },
     };
   },
 

@@ -7,7 +7,7 @@ import type { StoredApproval } from '../schema/record-schema';
  * unchecked clicks in open steps into submissions, and keeps all other decisions.
  */
 export function withUncheckedClicks(stored: StoredApproval): StoredApproval {
-  const { state, owed } = stored;
+  const { state, outbox } = stored;
   const found = state.steps.flatMap((step, index) =>
     step.status === 'open' ? step.approvers.flatMap((approver) => uncheckedClick(stored, approver, index) ?? []) : [],
   );
@@ -25,7 +25,7 @@ export function withUncheckedClicks(stored: StoredApproval): StoredApproval {
       steps: state.steps.map((step): Step => ({ ...step, approvers: step.approvers.map(undecided) })),
     },
     submitted: [...unchecked.values()],
-    owed: owed.map((each) => {
+    outbox: outbox.map((each) => {
       const click = unchecked.get(each.sequence);
       return click === undefined
         ? each
@@ -35,13 +35,13 @@ export function withUncheckedClicks(stored: StoredApproval): StoredApproval {
 }
 
 function uncheckedClick(
-  { state, owed }: StoredApproval,
+  { state, outbox }: StoredApproval,
   { id, decision }: Approver,
   step: number,
 ): { sequence: number; click: ApprovalClick } | undefined {
   if (decision?.via !== 'slack') return undefined;
   const { sequence, at, kind, options, basis: seen, by = id } = decision;
-  const made = owed.find((each) => each.sequence === sequence);
+  const made = outbox.find((each) => each.sequence === sequence);
   if (made === undefined && at < (state.unreadable?.since ?? Number.POSITIVE_INFINITY)) return undefined;
 
   const comment = made?.event.type === 'decision.made' ? made.event.comment : undefined;

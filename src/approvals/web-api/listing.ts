@@ -114,7 +114,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
     { commentsOf }: ScriptCaller,
   ): Promise<readonly ApprovalAnswer[]> {
     const entries = await deps.store.getMany(approvals.map(({ subject }) => entryRef(subject)));
-    // A new comment is still in the record's owed events.
+    // A new comment is still in the record's outbox.
     const records = commentsOf === undefined ? [] : await queries.byIds(approvals.map(({ id }) => id));
     return inParallel(MAX_CONCURRENT, approvals, async (listed) => {
       const stored = records.find(({ id }) => id === listed.id);

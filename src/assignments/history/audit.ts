@@ -45,7 +45,7 @@ export const createAssignmentAudit = ({ assignments, pools, ...ports }: Deps & P
     return [
       {
         ...stored,
-        owed: stored.owed.map((each) => toAuditEntry(stored, each)),
+        outbox: stored.outbox.map((each) => toAuditEntry(stored, each)),
         holdingsFrom: (entries) =>
           holdingsOf(
             stored.state,

@@ -9,14 +9,14 @@ import { createAssignmentQueries } from '../store/store';
 /** The time at which the last of these assignments closed. */
 export async function assignmentsClosedAt({ store }: Host, ids: readonly string[]): Promise<Instant> {
   const stored = await createAssignmentQueries(store).byIds(ids);
-  return Math.max(0, ...stored.map(({ state, owed }) => (owed.length > 0 ? NEVER : (state.closed?.at ?? NEVER))));
+  return Math.max(0, ...stored.map(({ state, outbox }) => (outbox.length > 0 ? NEVER : (state.closed?.at ?? NEVER))));
 }
 
 export async function bundleClosedAt(host: Host, id: string): Promise<Instant> {
   const stored = await createBundles(host).records.load(id);
   if (stored === undefined) return 0;
-  const { state, owed } = stored;
-  if (owed.length > 0 || currentMembers(state).length > 0) return NEVER;
+  const { state, outbox } = stored;
+  if (outbox.length > 0 || currentMembers(state).length > 0) return NEVER;
   const ended = membersAt(state, 'ended').map((member) => member.id);
   return assignmentsClosedAt(host, ended);
 }
@@ -27,5 +27,5 @@ export async function bundleClosedAt(host: Host, id: string): Promise<Instant> {
  */
 export async function scheduleClosedAt({ store, clock }: Host, id: string): Promise<Instant> {
   const stored = await createRecords({ store, clock, codec: scheduleCodec }).load(id);
-  return stored?.owed.length ? NEVER : 0;
+  return stored?.outbox.length ? NEVER : 0;
 }

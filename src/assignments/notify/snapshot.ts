@@ -61,8 +61,8 @@ export function createSnapshots({
     return { mode: 'channel', workspace: channel.workspace, channel: { id: channel.id, name: channel.name } };
   }
 
-  async function eventOf({ id, owed }: StoredAssignment, sequence: number): Promise<AssignmentEvent> {
-    const entry = owed.find((each) => each.sequence === sequence) ?? (await audit.read(id, [sequence])).get(sequence);
+  async function eventOf({ id, outbox }: StoredAssignment, sequence: number): Promise<AssignmentEvent> {
+    const entry = outbox.find((each) => each.sequence === sequence) ?? (await audit.read(id, [sequence])).get(sequence);
     return readOrThrow(assignmentEvent, entry?.event, 'event of a notice');
   }
 

@@ -1,4 +1,4 @@
-import type { OwedEvent } from '../../base/ledger/record';
+import type { OutboxEntry } from '../../base/ledger/record';
 import { asRecord } from '../../base/shared/parse';
 import type { EventGroup } from '../../features/webhooks/contract';
 import type { Publication, PublicEvent } from '../../features/webhooks/publish';
@@ -28,7 +28,7 @@ export const ASSIGNMENT_EVENTS: EventGroup = {
 
 export function assignmentPublication(
   { id, state }: StoredAssignment,
-  relayed: readonly OwedEvent<AssignmentEvent>[],
+  relayed: readonly OutboxEntry<AssignmentEvent>[],
 ): Publication {
   const { holder, routing } = state;
   const common = {
@@ -38,7 +38,7 @@ export function assignmentPublication(
   };
   const events = relayed
     .filter(({ event }) => event.type in ASSIGNMENT_EVENTS.events)
-    .map((owed) => ({ ...owed, event: { ...common, ...toPublic(owed.event) } }));
+    .map((entry) => ({ ...entry, event: { ...common, ...toPublic(entry.event) } }));
   return { record: id, subject: subjectOf(state), isDeleted: state.closed?.isDeleted, events };
 }
 

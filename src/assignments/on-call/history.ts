@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { type AuditEntry, toEntry } from '../../base/ledger/audit';
 import type { ChangeDescriber } from '../../base/ledger/change-log';
-import type { OwedEvent } from '../../base/ledger/record';
+import type { OutboxEntry } from '../../base/ledger/record';
 import { formatUtc } from '../../base/time/instant';
 import type { AuditText } from '../../features/audit/contract';
 import type { EntryDescriber } from '../../features/audit/engine';
@@ -56,11 +56,11 @@ function linesOf(event: ScheduleEvent): readonly Line[] {
 export const isEdit = (event: ScheduleEvent): boolean => linesOf(event).length > 0;
 
 /** Edits are listed in the audit log together with settings changes. */
-export function toAuditEntry(record: string, owed: OwedEvent<ScheduleEvent>, poolName: string): AuditEntry {
-  const event = owed.event.type === 'swap.refused' ? { ...owed.event, submission: undefined } : owed.event;
+export function toAuditEntry(record: string, entry: OutboxEntry<ScheduleEvent>, poolName: string): AuditEntry {
+  const event = entry.event.type === 'swap.refused' ? { ...entry.event, submission: undefined } : entry.event;
   const actor = ('by' in event && event.by) || 'system';
   return {
-    ...toEntry(record, owed, actor),
+    ...toEntry(record, entry, actor),
     event: { ...event, poolName },
     list: isEdit(event) ? 'settings' : undefined,
   };

@@ -130,7 +130,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     const state = emptySchedule(pool.id);
     const decided = await (await judgeIn(pool))(state, command, { at: clock.now(), sequence: 1 });
     if (!decided.ok) return decided;
-    const blank = { id: scheduleId(pool.id), version: 0, sequence: 0, owed: [], commands: [], state };
+    const blank = { id: scheduleId(pool.id), version: 0, sequence: 0, outbox: [], commands: [], state };
     return ok({ ...records.stage(blank, decided.value, correlation), ifVersion: undefined });
   }
 

@@ -16,11 +16,11 @@ export type AssignmentResolvedEvent = Extract<AssignmentEvent, { type: 'assignme
 /** Loads the event that recorded the latest choice of assignee. */
 export async function loadLatestChoice(
   audit: Pick<Audit, 'read'>,
-  { id, state: { explainedAt }, owed }: StoredAssignment,
+  { id, state: { explainedAt }, outbox }: StoredAssignment,
 ): Promise<AssignmentResolvedEvent | undefined> {
   if (explainedAt === undefined) return undefined;
   const entry =
-    owed.find(({ sequence }) => sequence === explainedAt) ?? (await audit.read(id, [explainedAt])).get(explainedAt);
+    outbox.find(({ sequence }) => sequence === explainedAt) ?? (await audit.read(id, [explainedAt])).get(explainedAt);
   const event = entry && readOrThrow(assignmentEvent, entry.event, 'audit entry');
   return event?.type === 'assignment.resolved' ? event : undefined;
 }

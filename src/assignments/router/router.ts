@@ -213,16 +213,18 @@ function peopleIn({ transition: { next }, roster }: StoredJob): readonly Account
 async function relay(deps: RouterDeps, steps: readonly StoredStep[], clicked: ClickedRow | undefined): Promise<void> {
   const own = clicked && recordOfToken(rowOf(clicked));
   if (own !== undefined) await deps.queue.push('relay', { id: own, clicked });
-  const owing = steps.filter(({ stored, transition }) => stored.owed.length + transition.events.length > 0);
+  const unrelayed = steps.filter(({ stored, transition }) => stored.outbox.length + transition.events.length > 0);
   // A write that is queued behind others is relayed once, when it is done.
-  const ready = owing.filter(
+  const ready = unrelayed.filter(
     ({ transition: { next } }) => next.write?.status !== 'owed' || next.write.retryAt === undefined,
   );
   const urgent = new Set(
-    owing.flatMap((step) => {
-      const firstOwed = step.stored.owed[0]?.sequence ?? step.stored.sequence + 1;
+    unrelayed.flatMap((step) => {
+      const firstUnrelayed = step.stored.outbox[0]?.sequence ?? step.stored.sequence + 1;
       const { asks, routing } = step.transition.next;
-      return asksSince(asks, firstOwed).flatMap(({ bundle }) => bundle ?? (routing?.isOnCall ? step.stored.id : []));
+      return asksSince(asks, firstUnrelayed).flatMap(
+        ({ bundle }) => bundle ?? (routing?.isOnCall ? step.stored.id : []),
+      );
     }),
   );
   return queueRelays(

@@ -67,8 +67,8 @@ const needsWrite = (state: Assignment, isComparison: boolean): boolean =>
   isUnwritten(state) && (isComparison || !isWriteRefused(state));
 
 /** While events are waiting to be relayed, the property hasn't been written yet. */
-const checksProperty = ({ owed }: StoredAssignment, isComparison: boolean): boolean =>
-  isComparison && owed.length === 0;
+const checksProperty = ({ outbox }: StoredAssignment, isComparison: boolean): boolean =>
+  isComparison && outbox.length === 0;
 
 /** Reads work items and writes their assignees. If time runs out, the remaining ones are left out of the result. */
 export function createSync(run: RouterRun): Sync {
@@ -247,7 +247,7 @@ export function createSync(run: RouterRun): Sync {
   }
 
   async function assign(t: AssignmentTransition, failingSince: number | undefined): Promise<AssignmentTransition> {
-    const { holder, item, write: owed } = t.next;
+    const { holder, item, write: pendingWrite } = t.next;
     const { outcome, refusal } = await jira.assign(item.id, holder?.id);
     const explanation = explanationOf(refusal);
     switch (outcome) {
@@ -258,7 +258,7 @@ export function createSync(run: RouterRun): Sync {
         if (holder !== undefined) await run.assignable.among(spaceKeyOf(item), [holder.id], 0);
         return refuseHolder(t, 'not-assignable', { explanation: explanation?.replace(QUOTED_NAME, '[name]') });
       case 'forbidden': {
-        const next = retryAt(owed?.since ?? at, at, { longestMs: DAY_MS });
+        const next = retryAt(pendingWrite?.since ?? at, at, { longestMs: DAY_MS });
         return forbidWrite(t, refusal?.code === JIRA_FORBIDS ? undefined : next, { explanation });
       }
       case 'not-found':
@@ -272,10 +272,10 @@ export function createSync(run: RouterRun): Sync {
   }
 
   function deferWrite(stored: StoredAssignment): void {
-    const { write: owed, unread, search } = stored.state;
-    if (owed === undefined || unread !== undefined || search !== undefined) return;
+    const { write: pendingWrite, unread, search } = stored.state;
+    if (pendingWrite === undefined || unread !== undefined || search !== undefined) return;
     const later = {
-      ...owed,
+      ...pendingWrite,
       correlation: correlationOf(stored),
       retryAt: at + Math.floor((writes - 1) / WRITES_PER_RUN) * WRITE_PAUSE_MS,
     };

@@ -1,16 +1,16 @@
 import * as z from 'zod/mini';
-import { owedShape } from '../../base/ledger/owed';
+import { outboxEntryShape } from '../../base/ledger/outbox';
 import { assignment, instant } from './assignment-schema';
 import { assignmentEvent, click, eventContext } from './event-schema';
 
-/** The stored row: an assignment, with the events that it still owes. */
+/** The stored row: an assignment, with its outbox. */
 export const assignmentRecord = z.object({
   version: z.number(),
   data: z.object({
     v: z.literal([1, 2]),
     sequence: z.number(),
     assignment,
-    owed: z.array(z.object({ ...owedShape, event: assignmentEvent, context: z.optional(eventContext) })),
+    owed: z.array(z.object({ ...outboxEntryShape, event: assignmentEvent, context: z.optional(eventContext) })),
     submitted: z.optional(z.array(click)),
     pausedUntil: z.optional(instant),
     commands: z.array(z.string()),

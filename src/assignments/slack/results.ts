@@ -18,7 +18,7 @@ export type ProcessedAssignment = {
   readonly delayed?: readonly AssignmentClick[];
 };
 
-/** A click in a bundle gets one answer for all its work items. Refusals are owed events, so the relay reports them. */
+/** A click in a bundle gets one answer for all its work items. The relay reports refusals from the outbox. */
 export async function reportResults(deps: ResultsDeps, all: readonly ProcessedAssignment[]): Promise<void> {
   const { answers, log } = deps;
   for (const { click } of byClick(all, 'delayed')) await answers.delayed(click);
@@ -52,8 +52,8 @@ async function answerForBundle(deps: ResultsDeps, bundle: string, click: Assignm
   );
   if (members.some(({ submitted = [] }) => submitted.some((each) => each.id === id))) return;
 
-  const refusals = members.flatMap(({ state, owed }) =>
-    owed.flatMap(({ event }) =>
+  const refusals = members.flatMap(({ state, outbox }) =>
+    outbox.flatMap(({ event }) =>
       event.type === 'assignment.refused' && event.submission?.id === id
         ? [refused(event.because, state, command)]
         : [],

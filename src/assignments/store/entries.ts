@@ -1,15 +1,15 @@
 import { type AuditEntry, toEntry } from '../../base/ledger/audit';
-import type { OwedEvent } from '../../base/ledger/record';
+import type { OutboxEntry } from '../../base/ledger/record';
 import { type AssignmentEvent, type EventContext, eventContext } from '../schema/event-schema';
 import type { StoredAssignment } from './store';
 
-export function toAuditEntry({ id, state }: StoredAssignment, owed: OwedEvent<AssignmentEvent>): AuditEntry {
-  const event = owed.event.type === 'assignment.refused' ? { ...owed.event, submission: undefined } : owed.event;
-  const context = eventContext.safeParse(owed.context).data ?? {};
+export function toAuditEntry({ id, state }: StoredAssignment, entry: OutboxEntry<AssignmentEvent>): AuditEntry {
+  const event = entry.event.type === 'assignment.refused' ? { ...entry.event, submission: undefined } : entry.event;
+  const context = eventContext.safeParse(entry.context).data ?? {};
   // The first request is recorded before a rule has chosen the pool, so fall back to the current pool.
   const pool = context.pool ?? (event.type === 'assignment.requested' ? state.routing?.pool : undefined);
   return {
-    ...toEntry(id, { ...owed, event }, actorOf(event, context) ?? 'system'),
+    ...toEntry(id, { ...entry, event }, actorOf(event, context) ?? 'system'),
     context: { ...context, pool },
     list: event.type === 'assignment.repaired' ? 'repair' : 'assignment',
   };

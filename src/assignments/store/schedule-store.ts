@@ -1,4 +1,4 @@
-import { type Codec, owedSinceOf, type StoredRecord } from '../../base/ledger/record';
+import { type Codec, oldestPendingAt, type StoredRecord } from '../../base/ledger/record';
 import { readOrThrow } from '../../base/shared/parse';
 import { scheduleId } from '../core/on-call/id';
 import { type Schedule, type ScheduleEvent, type SwapAnswer, scheduleRecord } from '../schema/schedule-schema';
@@ -10,13 +10,13 @@ export const scheduleCodec: Codec<Schedule, ScheduleEvent, SwapAnswer> = {
 
   parse(value) {
     const { version, data } = readOrThrow(scheduleRecord, value, 'stored schedule');
-    const { schedule, sequence, owed, submitted, pausedUntil, commands } = data;
+    const { schedule, sequence, owed: outbox, submitted, pausedUntil, commands } = data;
     return {
       id: scheduleId(schedule.pool),
       version,
       sequence,
       state: schedule,
-      owed,
+      outbox,
       submitted,
       pausedUntil,
       commands,
@@ -24,11 +24,11 @@ export const scheduleCodec: Codec<Schedule, ScheduleEvent, SwapAnswer> = {
   },
 
   write(stored) {
-    const { state, sequence, owed, submitted, pausedUntil, commands } = stored;
+    const { state, sequence, outbox, submitted, pausedUntil, commands } = stored;
     return {
       dueAt: state.reviewAt,
-      owedSince: owedSinceOf(stored),
-      data: { v: 2, sequence, schedule: state, owed, submitted, pausedUntil, commands },
+      owedSince: oldestPendingAt(stored),
+      data: { v: 2, sequence, schedule: state, owed: outbox, submitted, pausedUntil, commands },
     };
   },
 };

@@ -52,19 +52,19 @@ export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> =
 
   parse(value) {
     const { version, data } = readOrThrow(assignmentRecord, value, 'stored assignment');
-    const { assignment: state, sequence, owed, submitted, pausedUntil, commands } = data;
-    return { id: assignmentId(state.item.id), version, sequence, state, owed, submitted, pausedUntil, commands };
+    const { assignment: state, sequence, owed: outbox, submitted, pausedUntil, commands } = data;
+    return { id: assignmentId(state.item.id), version, sequence, state, outbox, submitted, pausedUntil, commands };
   },
 
-  write: ({ state, sequence, owed, submitted, pausedUntil, commands }) => ({
+  write: ({ state, sequence, outbox, submitted, pausedUntil, commands }) => ({
     state: listOf(state),
     pool: state.routing?.pool ?? deferredKey(deferralOf(state)?.pool),
     person: nomineeOf(state) ?? state.holder?.id ?? NONE,
     space: state.item.space,
     since: sortKeyOf(state),
     dueAt: nextLookAt({ state, submitted, pausedUntil }),
-    owedSince: owed[0]?.at ?? 0,
-    data: { v: 2, sequence, assignment: state, owed, submitted, pausedUntil, commands },
+    owedSince: outbox[0]?.at ?? 0,
+    data: { v: 2, sequence, assignment: state, owed: outbox, submitted, pausedUntil, commands },
   }),
 };
 

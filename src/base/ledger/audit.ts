@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { EntityQuery, EntityWrite, Store } from '../ports';
 import type { Instant } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
-import type { OwedEvent } from './record';
+import type { OutboxEntry } from './record';
 
 type AuditList = 'settings' | 'export' | 'assignment' | 'repair' | 'replay' | 'message';
 
@@ -73,7 +73,7 @@ const personIn = ({ event, actor }: AuditEntry): string | undefined =>
 
 export function toEntry<E extends { type: string }>(
   record: string,
-  { sequence, at, correlation, token, event, context }: OwedEvent<E>,
+  { sequence, at, correlation, token, event, context }: OutboxEntry<E>,
   actor: string,
 ): AuditEntry {
   return { record, sequence, at, actor, correlation, event: { ...event, token }, context };

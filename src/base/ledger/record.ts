@@ -3,11 +3,11 @@ import type { Instant } from '../shared/brand';
 import { ConflictError } from '../shared/errors';
 import { ok, type Result } from '../shared/result';
 import { retryOnConflict } from './document';
-import type { TokenUse } from './owed';
+import type { TokenUse } from './outbox';
 import type { Submission } from './submission';
 
 /** An event that has not been relayed yet. `sequence` numbers the events of a record, starting at 1. */
-export type OwedEvent<E> = {
+export type OutboxEntry<E> = {
   readonly sequence: number;
   readonly at: Instant;
   readonly correlation: string;
@@ -19,7 +19,7 @@ export type OwedEvent<E> = {
 };
 
 /**
- * State and pending events are stored in one write, so they can't get out of sync. `version` counts writes and detects
+ * The state and the outbox are stored in one write, so they can't get out of sync. `version` counts writes and detects
  * conflicts; `sequence` counts events.
  */
 export type StoredRecord<S, E, C = never> = {
@@ -27,7 +27,7 @@ export type StoredRecord<S, E, C = never> = {
   readonly version: number;
   readonly sequence: number;
   readonly state: S;
-  readonly owed: readonly OwedEvent<E>[];
+  readonly outbox: readonly OutboxEntry<E>[];
   /** Clicks that are waiting for their access check, oldest first. */
   readonly submitted?: readonly Submission<C>[];
   /** The product has asked Baton to pause its reads until this time, so submissions and deadlines wait. */
@@ -108,7 +108,7 @@ export function createRecords<S, E, C = never>({
 
   /** Returns the existing record if the id is taken. */
   async function create(id: string, command: Cause, decided: Transition<S, E>): Promise<ApplyResult<S, E, C>> {
-    const blank = { id, version: 0, sequence: 0, owed: [], commands: [], state: decided.next };
+    const blank = { id, version: 0, sequence: 0, outbox: [], commands: [], state: decided.next };
     const stored = advance<S, E, C>(codec, blank, decided, command, clock.now());
     if ((await store.createEntity(entity, id, toWrite(stored).value)) === 'created') return { stored, repeated: false };
 
@@ -194,10 +194,10 @@ export function createRecords<S, E, C = never>({
   ) {
     for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
       const stored = attempt === 0 ? relayed : await load(relayed.id);
-      if (stored === undefined || !stored.owed.some((each) => sequences.has(each.sequence))) return stored;
+      if (stored === undefined || !stored.outbox.some((each) => sequences.has(each.sequence))) return stored;
 
-      const owed = stored.owed.filter((each) => !sequences.has(each.sequence));
-      const next = { ...stored, owed, version: stored.version + 1 };
+      const outbox = stored.outbox.filter((each) => !sequences.has(each.sequence));
+      const next = { ...stored, outbox, version: stored.version + 1 };
       const outcome = await store.commit([{ ...toWrite(next), ifVersion: stored.version }, ...auditWrites]);
       if (outcome === 'committed') return stored;
     }
@@ -213,15 +213,15 @@ export function createRecords<S, E, C = never>({
 }
 
 /** Work caused by an event reuses that event's correlation id, so that one id traces the whole chain. */
-export const correlationAfter = ({ owed }: StoredRecord<unknown, unknown, unknown>, own: string): string =>
-  owed.at(-1)?.correlation ?? own;
+export const correlationAfter = ({ outbox }: StoredRecord<unknown, unknown, unknown>, own: string): string =>
+  outbox.at(-1)?.correlation ?? own;
 
-/** Returns when the record's oldest pending event or submission was added, or 0 if there is none. */
-export const owedSinceOf = ({
-  owed,
+/** Returns when the record's oldest outbox entry or submission was added, or 0 if there is none. */
+export const oldestPendingAt = ({
+  outbox,
   submitted,
-}: Pick<StoredRecord<unknown, unknown, unknown>, 'owed' | 'submitted'>): Instant =>
-  owed[0]?.at ?? submitted?.[0]?.receivedAt ?? 0;
+}: Pick<StoredRecord<unknown, unknown, unknown>, 'outbox' | 'submitted'>): Instant =>
+  outbox[0]?.at ?? submitted?.[0]?.receivedAt ?? 0;
 
 function advance<S, E, C>(
   codec: Codec<S, E, C>,
@@ -245,7 +245,7 @@ function advance<S, E, C>(
     version: stored.version + 1,
     sequence: stored.sequence + events.length,
     state: next,
-    owed: [...stored.owed, ...added],
+    outbox: [...stored.outbox, ...added],
     commands: command.id === undefined ? stored.commands : [...stored.commands, command.id].slice(-REMEMBERED_COMMANDS),
   };
 }

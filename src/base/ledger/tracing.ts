@@ -53,8 +53,10 @@ export const causedBy = <T>(correlation: string | undefined, work: () => T): T =
 export const currentCorrelation = (): string | undefined => correlations.getStore();
 
 /** The correlation ID of the click or event that a record has yet to act on. */
-export const pendingCorrelation = ({ submitted, owed }: StoredRecord<unknown, unknown, unknown>): string | undefined =>
-  (submitted?.[0] ?? owed.at(-1))?.correlation;
+export const pendingCorrelation = ({
+  submitted,
+  outbox,
+}: StoredRecord<unknown, unknown, unknown>): string | undefined => (submitted?.[0] ?? outbox.at(-1))?.correlation;
 
 /** Tells scripts and receivers which installation of Baton they are talking to. */
 export const tenantHeaders = (tenant: { cloudId: string; environment: string }): Record<string, string> => ({

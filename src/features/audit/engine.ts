@@ -17,7 +17,7 @@ export type Description = Omit<AuditLine, 'id' | 'at' | 'type' | 'correlation' |
 export type AuditedRecord = {
   readonly id: string;
   readonly sequence: number;
-  readonly owed: readonly AuditEntry[];
+  readonly outbox: readonly AuditEntry[];
   /** Computes who held the subject and when, from the record's latest entries (oldest first). */
   holdingsFrom?(entries: readonly AuditEntry[]): readonly Holding[];
 };

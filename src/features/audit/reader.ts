@@ -1,5 +1,5 @@
 import { type Audit, type AuditEntry, auditKey } from '../../base/ledger/audit';
-import { tokenUse } from '../../base/ledger/owed';
+import { tokenUse } from '../../base/ledger/outbox';
 import { inParallel } from '../../base/shared/parallel';
 import { HIDDEN_SUBJECT, type NamedSubject, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import { subjectRef } from '../../site/subjects/core/model';
@@ -41,7 +41,7 @@ export const createReader = ({ audit, names, engines, recordWords, others }: Dep
     const found = await inParallel(MAX_CONCURRENT, [...new Set(refs.map(({ record }) => record))], async (record) => {
       const sequences = refs.flatMap((ref) => (ref.record === record ? [ref.sequence] : []));
       const written = await audit.read(record.id, sequences);
-      return sequences.flatMap((n) => written.get(n) ?? record.owed.find(({ sequence }) => sequence === n) ?? []);
+      return sequences.flatMap((n) => written.get(n) ?? record.outbox.find(({ sequence }) => sequence === n) ?? []);
     });
     return found.flat().sort(inTimeOrder);
   },

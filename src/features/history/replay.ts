@@ -12,7 +12,7 @@ import {
   isAfterSlackFailure,
   isMissingInSlack,
   type MissingPost,
-  markOwedInSlack,
+  markForSlackReplay,
   markReplayed,
   missingPostOf,
   type ReplayObstacle,
@@ -84,7 +84,7 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
 
   async function sendToSlack(keys: readonly string[], by: AccountId, withUnconfirmed?: boolean): Promise<number> {
     const emailed = (await check(keys)).filter((each) => canSendToSlack(each, withUnconfirmed));
-    return handBack(emailed, markOwedInSlack, by);
+    return handBack(emailed, markForSlackReplay, by);
   }
 
   async function rewrite(key: string, by: AccountId): Promise<number> {
@@ -99,16 +99,16 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
       const marked = { ...mark(row, by, at), isOneOfMany: isOneOfMany || undefined };
       return rows.replace(marked, [toReplayWrite(marked, on, { at, actor: by, correlation })]);
     });
-    const owed = written.filter((row) => row !== undefined);
-    log.info('notifications-replayed', { notifications: owed.map(({ key }) => key) });
-    const messages = owed.filter(({ kind }) => kind !== 'webhook');
-    if (messages.length < owed.length)
+    const replayed = written.filter((row) => row !== undefined);
+    log.info('notifications-replayed', { notifications: replayed.map(({ key }) => key) });
+    const messages = replayed.filter(({ kind }) => kind !== 'webhook');
+    if (messages.length < replayed.length)
       await queue.push('commands', webhooksTask.of({ type: 'webhooks' }), INDEX_LAG_SECONDS);
     await queue.pushAll(
       'delivery',
       toDeliveryTasks(messages).map((task) => ({ task })),
     );
-    return owed.length;
+    return replayed.length;
   }
 
   return { check, send, sendToSlack, rewrite };

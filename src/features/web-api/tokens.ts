@@ -1,7 +1,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import * as z from 'zod/mini';
 import { createLease } from '../../base/ledger/lease';
-import type { TokenUse } from '../../base/ledger/owed';
+import type { TokenUse } from '../../base/ledger/outbox';
 import type { Ports } from '../../base/ports';
 import { type AccountId, isFormer, toAccountId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';

@@ -1,5 +1,5 @@
 import { createAlarm } from '../../base/ledger/alarm';
-import type { OwedEvent } from '../../base/ledger/record';
+import type { OutboxEntry } from '../../base/ledger/record';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
@@ -21,7 +21,7 @@ export type Publication = {
   readonly subject: Subject;
   /** Whether the subject was deleted. */
   readonly isDeleted?: true;
-  readonly events: readonly OwedEvent<PublicEvent>[];
+  readonly events: readonly OutboxEntry<PublicEvent>[];
 };
 
 /** Stores one notification per event and webhook. Running it twice creates no duplicates. */
@@ -38,7 +38,7 @@ export function createPublisher(ports: Pick<Ports, 'store' | 'clock' | 'queue' |
     const rows = (await webhooks()).flatMap((webhook) =>
       publication.events
         .filter(({ event }) => webhook.events.includes(event.type))
-        .map((owed) => toRow(webhook, publication, owed, clock.now())),
+        .map((entry) => toRow(webhook, publication, entry, clock.now())),
     );
     if (rows.length === 0) return;
     await inParallel(MAX_CONCURRENT, rows, createNotificationStore(store).ensure);
@@ -53,7 +53,7 @@ export function createPublisher(ports: Pick<Ports, 'store' | 'clock' | 'queue' |
 function toRow(
   { id, name }: Webhook,
   { record, subject, isDeleted }: Publication,
-  { sequence, at, correlation, event }: OwedEvent<PublicEvent>,
+  { sequence, at, correlation, event }: OutboxEntry<PublicEvent>,
   now: Instant,
 ): Notification {
   const planned = webhookEventKey(id, sequence);

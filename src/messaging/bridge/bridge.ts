@@ -50,7 +50,7 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'ownSettings'> & {
   reply: SlackReply;
   replaceOriginal: ClickProgressDeps['replaceOriginal'];
   copyContent: ClickProgressDeps['copyContent'];
-  oweRedraw: ClickProgressDeps['oweRedraw'];
+  requestRedraw: ClickProgressDeps['requestRedraw'];
   queue: ClickProgressDeps['queue'];
   enqueue: Enqueue;
   pause: PauseTexts;

@@ -32,7 +32,7 @@ function progressAfterClick({ progress, claim }: Notification): DeliveryProgress
 export const markOutOfDate = (row: Notification): Notification =>
   isShownInSlack(row) ? { ...row, shown: 0, attempts: 0, retryAt: 0 } : row;
 
-/** A redraw that was asked for during a delivery is still owed after it. */
+/** A redraw that was asked for during a delivery is still needed after it. */
 export function redrawAfterDelivery({ redraw }: Notification, showsClick: boolean): Notification['redraw'] {
   if (redraw === 'owed') return redraw;
   return showsClick ? 'after-click' : undefined;

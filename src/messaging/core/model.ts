@@ -259,7 +259,7 @@ export type Notification = PlannedNotification & {
   /** A hash of the content that the reader sees, if the engine provides one. */
   readonly digest?: string;
   /**
-   * A click changes a message without an event. `owed`: the message needs an update that begins from now on. `begun`:
+   * A click changes a message without an event. `outbox`: the message needs an update that begins from now on. `begun`:
    * that update has been claimed. `after-click`: the message shows a waiting click, and needs an update when that ends.
    */
   readonly redraw?: 'owed' | 'begun' | 'after-click';

@@ -95,7 +95,7 @@ export function missingPostOf(
   return 'reason' in row.progress && row.progress.reason === NOT_SEEN ? 'unconfirmed' : 'refused';
 }
 
-export const markOwedInSlack = (row: Notification, by: AccountId, at: Instant): Notification => ({
+export const markForSlackReplay = (row: Notification, by: AccountId, at: Instant): Notification => ({
   ...row,
   isOwedInSlack: true,
   ...MAY_JOIN_LIST,

@@ -45,8 +45,8 @@ export function suppressIfSettled(row: Notification, snapshot: Snapshot): Notifi
 function suppressOrRevive(row: Notification, snapshot: Snapshot): Notification {
   const { progress } = row;
   if (progress.status === 'suppressed') {
-    const isOwedOnce = row.failure !== undefined || isCommentHeldBack(row);
-    const isNeeded = snapshot.isAwaited(row) || (isOwedOnce && isDueAgain(row, snapshot));
+    const mustBeSentOnce = row.failure !== undefined || isCommentHeldBack(row);
+    const isNeeded = snapshot.isAwaited(row) || (mustBeSentOnce && isDueAgain(row, snapshot));
     return progress.reason !== TOLD_IN_CHANNEL && !isReaderDropped(progress.reason) && isNeeded ? revive(row) : row;
   }
   const reason = progress.status === 'pending' ? snapshot.settledReason(row) : undefined;

@@ -8,7 +8,7 @@ export const withCause = ([first]: readonly NotificationCause[], snapshot: Snaps
   cause: first && { at: first.at, correlation: first.correlation },
 });
 
-/** An unsent row is still owed to the event that created it. */
+/** An unsent row is still attributed to the event that created it. */
 export const withUpdateCause = (row: Notification, { cause }: Snapshot): Notification =>
   cause === undefined || row.progress.status === 'pending' ? row : { ...row, updateCause: cause.correlation };
 

@@ -3,7 +3,7 @@ import { canBeRedrawn } from '../core/next-action';
 import type { NotificationStore } from './store';
 
 /** Stores that a message needs an update whatever its row says, because a click may have changed it in Slack. */
-export async function oweRedraw(rows: Pick<NotificationStore, 'load' | 'replace'>, key: string): Promise<void> {
+export async function requestRedraw(rows: Pick<NotificationStore, 'load' | 'replace'>, key: string): Promise<void> {
   await retryOnConflict(`notification ${key}`, async () => {
     const row = await rows.load(key);
     if (row === undefined || row.redraw === 'owed' || !canBeRedrawn(row)) return true;

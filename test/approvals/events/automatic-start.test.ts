@@ -66,7 +66,7 @@ describe('an automatic start', () => {
 
     const [started] = await startedOn(engine);
     expect(started).toMatchObject({ requester: BEN, status: 'pending', automatic: true });
-    expect((await engine.load(started?.id ?? fail())).owed[0]?.event).toEqual({
+    expect((await engine.load(started?.id ?? fail())).outbox[0]?.event).toEqual({
       ...{ type: 'approval.started', by: BEN, automatic: true, changedBy: BEN },
     });
   });
@@ -232,7 +232,7 @@ describe('a change made by Baton', () => {
     await event(engine);
 
     expect(engine.all()).toHaveLength(1);
-    const events = (await engine.load(first?.id ?? fail())).owed.map(({ event: { type } }) => type);
+    const events = (await engine.load(first?.id ?? fail())).outbox.map(({ event: { type } }) => type);
     expect(events.filter((type) => type === 'approval.loop-stopped')).toHaveLength(1);
   });
 

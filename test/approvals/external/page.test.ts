@@ -169,7 +169,7 @@ describe('submitting a decision', () => {
     ]);
 
     expect(answers.map(({ status }) => status)).toEqual([200, 200]);
-    const made = (await stored())?.owed.filter(({ event }) => event.type === 'decision.made');
+    const made = (await stored())?.outbox.filter(({ event }) => event.type === 'decision.made');
     expect(made).toHaveLength(1);
   });
 

@@ -35,13 +35,13 @@ it('marks an overdue approval in the lists of its approvers and its requester', 
 });
 
 it('tells scripts and webhooks that a step is overdue', () => {
-  const owed = { sequence: 3, at: DUE_AT, correlation: 'c-1', event: { type: 'step.overdue', step: 0 } } as const;
+  const entry = { sequence: 3, at: DUE_AT, correlation: 'c-1', event: { type: 'step.overdue', step: 0 } } as const;
 
   expect(toApprovalAnswer(inFull(inTime), forScripts(inTime, [inTime], DUE_AT))).not.toHaveProperty('overdueSince');
   expect(toApprovalAnswer(inFull(overdue), forScripts(overdue, [overdue], DUE_AT)).overdueSince).toBe(
     new Date(DUE_AT).toISOString(),
   );
-  expect(approvalPublication(storedOf(overdue), [owed]).events).toMatchObject([{ event: owed.event }]);
+  expect(approvalPublication(storedOf(overdue), [entry]).events).toMatchObject([{ event: entry.event }]);
 });
 
 it('doesn’t interrupt quiet hours for a step that keeps waiting', () => {

@@ -167,7 +167,7 @@ describe('a click', () => {
     await sweep();
 
     const stored = await load(id);
-    const entries = JSON.stringify(stored.owed.map((each) => toAuditEntry(stored, each)));
+    const entries = JSON.stringify(stored.outbox.map((each) => toAuditEntry(stored, each)));
     expect(entries).toContain('command.refused');
     expect(entries).not.toMatch(/Fine by me|hooks\.slack/);
   });

@@ -90,13 +90,13 @@ describe('a step that needs a lookup', () => {
     expect(await engine.due()).toEqual([]);
   });
 
-  it('does not delay owed events, and logs one warning', async () => {
+  it('does not delay the outbox, and logs one warning', async () => {
     const { engine, id } = await givenRelayed(definition({ steps: [step(), groupStep({ together: true })] }), {
       down: true,
     });
 
     expect(typesOf(engine)).toEqual(['approval.started', 'step.opened', 'step.reached']);
-    expect((await engine.load(id)).owed).toEqual([]);
+    expect((await engine.load(id)).outbox).toEqual([]);
     expect(engine.log.events()).toContain('upkeep-failed');
   });
 

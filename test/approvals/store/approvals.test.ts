@@ -91,11 +91,11 @@ describe('begin', () => {
     const { approvals } = given();
     const follows = toApprovalId('apr-old');
 
-    const { state, owed } = expectStarted(await approvals.begin(pair, { ...about, follows, automatic: true }, 'c-1'));
+    const { state, outbox } = expectStarted(await approvals.begin(pair, { ...about, follows, automatic: true }, 'c-1'));
 
     expect(state).toMatchObject({ requester: RITA, follows, subject: workItem() });
     expect(Object.keys(state.basis.parts)).toEqual(['description', 'summary']);
-    expect(owed[0]).toMatchObject({ correlation: 'c-1', event: { type: 'approval.started', automatic: true } });
+    expect(outbox[0]).toMatchObject({ correlation: 'c-1', event: { type: 'approval.started', automatic: true } });
   });
 
   it('adds the approval to the subject index before storing the approval', async () => {

@@ -5,7 +5,7 @@ import { ADA, EVE, RITA } from '../../support/builders';
 import { START } from '../../support/fake-ports';
 import { approvalOf, closedApproval, storedOf } from '../../support/running-approvals';
 
-const owed = <E extends ApprovalEvent>(event: E) => ({ sequence: 7, at: START, correlation: 'c-1', event });
+const outboxEntryOf = <E extends ApprovalEvent>(event: E) => ({ sequence: 7, at: START, correlation: 'c-1', event });
 const byRita = { type: 'account', accountId: RITA } as const;
 
 describe('toAuditEntry', () => {
@@ -15,7 +15,7 @@ describe('toAuditEntry', () => {
     ['system', { type: 'approval.closed', outcome: 'approved', by: { type: 'system' } }],
     ['system', { type: 'approval.lapsed' }],
   ])('records the event with %s as its actor, and the definition’s version', (actor, event) => {
-    expect(toAuditEntry(storedOf(approvalOf()), owed(event))).toEqual({
+    expect(toAuditEntry(storedOf(approvalOf()), outboxEntryOf(event))).toEqual({
       record: 'apr-1',
       sequence: 7,
       at: START,
@@ -28,7 +28,7 @@ describe('toAuditEntry', () => {
   it('records why an approval was not renewed', () => {
     const given = storedOf(closedApproval({ notRenewed: 'out-of-scope' }));
 
-    expect(toAuditEntry(given, owed({ type: 'approval.renewing' })).event).toMatchObject({
+    expect(toAuditEntry(given, outboxEntryOf({ type: 'approval.renewing' })).event).toMatchObject({
       notRenewed: 'out-of-scope',
     });
   });

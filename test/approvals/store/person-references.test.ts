@@ -8,7 +8,7 @@ import { played } from '../../support/running-approvals';
 
 function storedFor(person: AccountId, name: string): StoredApproval {
   const id = toApprovalId(name);
-  return { id, version: 1, sequence: 1, owed: [], commands: [], state: { ...played([userStep([person])]).next, id } };
+  return { id, version: 1, sequence: 1, outbox: [], commands: [], state: { ...played([userStep([person])]).next, id } };
 }
 
 it('searches a bounded number of pages, continues where it stopped, and rereads what it finds', async () => {

@@ -55,17 +55,17 @@ const storedOf = (state: Approval, more: Partial<StoredApproval> = {}): StoredAp
   version: 4,
   sequence: 9,
   state,
-  owed: [],
+  outbox: [],
   commands: ['m-1', 'm-2'],
   ...more,
 });
 
 function storedAfter(what: Definition, ...commands: readonly Dated[]): StoredApproval {
   const { next, events } = played(what, ...commands);
-  return storedOf(next, { owed: owedOf(events) });
+  return storedOf(next, { outbox: toOutbox(events) });
 }
 
-const owedOf = (events: readonly StoredApproval['owed'][number]['event'][], at = START) =>
+const toOutbox = (events: readonly StoredApproval['outbox'][number]['event'][], at = START) =>
   events.map((event, n) => ({ sequence: n + 1, at, correlation: 'c-1', event }));
 const written = (stored: StoredApproval): EntityValue & Readonly<Record<string, unknown>> => ({
   ...approvalCodec.write(stored),
@@ -78,7 +78,7 @@ describe('a stored approval', () => {
     fc.assert(
       fc.property(someDefinition, someHistory, (what, history) => {
         const story = walk(what, history);
-        const stored = storedOf(lastOf(story), { owed: owedOf(eventsOf(story)) });
+        const stored = storedOf(lastOf(story), { outbox: toOutbox(eventsOf(story)) });
 
         expect(approvalCodec.parse(throughJson(written(stored)))).toStrictEqual(throughJson(stored));
         expect(throughJson(stored)).toEqual(stored);
@@ -93,7 +93,7 @@ describe('a stored approval', () => {
         const what = { ...definition(), ...draft, id: definition().id };
         fc.pre(what.steps.some(({ when }) => when === undefined));
         const { next, events } = startedApproval(what);
-        const stored = storedOf(next, { owed: owedOf(events) });
+        const stored = storedOf(next, { outbox: toOutbox(events) });
 
         expect(approvalCodec.parse(throughJson(written(stored)))).toEqual(throughJson(stored));
       }),
@@ -118,7 +118,7 @@ describe('a stored approval', () => {
       reassignment(EVE, 'mailto:x@y.example' as typeof EVE),
     );
 
-    const all = [stored, storedOf(begun.next, { owed: owedOf(begun.events) })];
+    const all = [stored, storedOf(begun.next, { outbox: toOutbox(begun.events) })];
 
     expect(all.map((each) => approvalCodec.parse(throughJson(written(each))))).toEqual(all);
   });
@@ -143,7 +143,7 @@ describe('a stored approval', () => {
     ['an unknown kind of decision', 'data.approval.steps[0].approvers[0].decision.kind', 'maybe'],
     ['an unknown reason for leaving', 'data.approval.steps[0].approvers[0].left', { reason: 'bored', at: 1 }],
     ['an unknown change policy', 'data.approval.terms.changes.onChange', 'panic'],
-    ['an unknown owed event', 'data.owed[2].event.type', 'step.forgotten'],
+    ['an unknown event in the outbox', 'data.owed[2].event.type', 'step.forgotten'],
     ['a command ID that is not a string', 'data.commands[1]', 7],
   ])('with %s is refused, naming the field', (_name, field, value) => {
     const mangled = throughJson(whole);
@@ -181,10 +181,10 @@ describe('the index attributes', () => {
     expect(written(storedAfter(alone, decision(ADA))).dueAt).toBe(NEVER);
   });
 
-  it('contain the time of the oldest owed event, or 0', () => {
+  it('contain the time of the oldest outbox entry, or 0', () => {
     const { next, events } = startedApproval(alone);
 
-    expect(written(storedOf(next, { owed: owedOf(events, START + 5) })).owedSince).toBe(START + 5);
+    expect(written(storedOf(next, { outbox: toOutbox(events, START + 5) })).owedSince).toBe(START + 5);
     expect(written(storedOf(next)).owedSince).toBe(0);
   });
 });
@@ -284,12 +284,12 @@ describe('approval queries', () => {
     expect(await queries.byIds([])).toEqual([]);
   });
 
-  it('return approvals with events owed since before a given time', async () => {
+  it('return approvals with events in the outbox since before a given time', async () => {
     const { events } = startedApproval(alone);
     const { store } = await given({
       paid: from(START),
-      late: from(START, { owed: owedOf(events, START + 10) }),
-      fresh: from(START, { owed: owedOf(events, START + 30) }),
+      late: from(START, { outbox: toOutbox(events, START + 10) }),
+      fresh: from(START, { outbox: toOutbox(events, START + 30) }),
     });
 
     expect(await sweptKeys(store, 'owed-events', START + 20)).toEqual(['late']);

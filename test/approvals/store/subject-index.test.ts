@@ -103,7 +103,7 @@ describe('the subject index', () => {
       for (let n = 0; n < 100; n += 1) {
         const state = others.find(({ id }) => id === approval(n)) ?? over(n, true);
         await subjectIndex.enter(SUBJECT, state.id);
-        const stored = { id: state.id, version: 1, sequence: 1, state, owed: [], commands: [] };
+        const stored = { id: state.id, version: 1, sequence: 1, state, outbox: [], commands: [] };
         await memory.createEntity('approval', state.id, { ...approvalCodec.write(stored), version: 1 });
       }
       return subjectIndex;

@@ -14,7 +14,7 @@ const idsAsNames = { nameOf: (id: string) => id };
 function given(commands: readonly Dated[], relayed = 0) {
   const { next, events } = replayed(startedApproval([step()]), commands);
   const numbered = events.map((event, n) => ({ sequence: n + 1, at: START + n, correlation: `cor-${n + 1}`, event }));
-  const stored = { ...storedOf(next), sequence: events.length, owed: numbered.slice(relayed) };
+  const stored = { ...storedOf(next), sequence: events.length, outbox: numbered.slice(relayed) };
   const log = new Map(numbered.slice(0, relayed).map((each) => [each.sequence, toAuditEntry(stored, each)]));
   const read = async (_record: string, wanted: readonly number[]): Promise<ReadonlyMap<number, AuditEntry>> =>
     new Map([...log].filter(([sequence]) => wanted.includes(sequence)));

@@ -226,8 +226,8 @@ it('reads back every state and event as it was stored', () => {
   always(
     ({ events }) => events.length > 0,
     ({ next: state, events, at }) => {
-      const owed = events.map((event, sequence) => ({ event, sequence, at, correlation: 'test' }));
-      const stored = { id: `asg-${state.item.id}`, version: 1, sequence: 1, state, owed, commands: [] };
+      const outbox = events.map((event, sequence) => ({ event, sequence, at, correlation: 'test' }));
+      const stored = { id: `asg-${state.item.id}`, version: 1, sequence: 1, state, outbox, commands: [] };
       expect(
         assignmentCodec.parse(JSON.parse(JSON.stringify({ ...assignmentCodec.write(stored), version: 1 }))),
       ).toEqual(stored);

@@ -118,7 +118,7 @@ function givenLog() {
       event,
     }));
     const state = assignment({ item: item({ id: String(id), createdAt: at }) });
-    const stored = { id: record, version: 1, sequence: 2, state, owed: isRelayed ? [] : events, commands: [] };
+    const stored = { id: record, version: 1, sequence: 2, state, outbox: isRelayed ? [] : events, commands: [] };
     await store.commit([
       { entity: 'assignment', key: record, value: { ...assignmentCodec.write(stored), version: 1 } },
       ...(isRelayed ? events : []).map((each) =>

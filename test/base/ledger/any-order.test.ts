@@ -53,7 +53,7 @@ function expectRecordOf(story: Scenario, rest: Outcome) {
   const accepted = [...answers].flatMap(([id, all]) => (all.includes('accepted') ? [id] : []));
   const applied = new Set(history.flatMap(({ commands }) => commands));
 
-  expect([stored.owed, stored.submitted]).toEqual([[], undefined]);
+  expect([stored.outbox, stored.submitted]).toEqual([[], undefined]);
   expect(recordProblems(story, rest)).toEqual([]);
   expect(Object.fromEntries(rest.audit)).toEqual(auditOf(rest));
   expect(rest.audit.size).toBe(stored.sequence);

@@ -23,7 +23,7 @@ const row = z.object({
     id: z.string(),
     sequence: z.number(),
     state: z.number(),
-    owed: z.array(
+    outbox: z.array(
       z.object({
         sequence: z.number(),
         at: z.number(),
@@ -41,7 +41,11 @@ const codec: Codec<number, Counted> = {
     const { version, data } = parseOrThrow(row, value, 'stored counter');
     return { ...data, version };
   },
-  write: ({ version: _, ...data }) => ({ ...indexedAttributesOf('approval'), owedSince: data.owed[0]?.at ?? 0, data }),
+  write: ({ version: _, ...data }) => ({
+    ...indexedAttributesOf('approval'),
+    owedSince: data.outbox[0]?.at ?? 0,
+    data,
+  }),
 };
 
 export type Counters = Records<number, Counted>;

@@ -25,7 +25,7 @@ describe('create()', () => {
       version: 1,
       sequence: 2,
       state: 2,
-      owed: [
+      outbox: [
         { sequence: 1, at: START, correlation: 'c-first', event: { type: 'counted', to: 1 } },
         { sequence: 2, at: START, correlation: 'c-first', event: { type: 'counted', to: 2 } },
       ],
@@ -77,7 +77,7 @@ describe('change()', () => {
       value: { repeated: false, stored: { version: 2, sequence: 3, state: 3, commands: ['first', 'second'] } },
     });
     const stored = await counters.load('apr-1');
-    expect(stored?.owed.map(({ sequence, at, event }) => [sequence, at, event.to])).toEqual([
+    expect(stored?.outbox.map(({ sequence, at, event }) => [sequence, at, event.to])).toEqual([
       [1, START, 1],
       [2, START + 5, 2],
       [3, START + 5, 3],

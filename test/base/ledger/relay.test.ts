@@ -16,7 +16,7 @@ function relayOver(counters: Counters, dispatchEvents: DispatchEvents = () => {}
         events.map(({ sequence }) => sequence),
         stored,
       ),
-    explain: ({ id }, owed) => toEntry(id, owed, 'ada'),
+    explain: ({ id }, entry) => toEntry(id, entry, 'ada'),
     log: fakeLog(),
   });
 }
@@ -41,7 +41,7 @@ describe('the relay', () => {
       ['commit', 'apr-1', ...keys(1, 2)],
     ]);
     expect(await world.counters.load('apr-1')).toMatchObject({
-      owed: [],
+      outbox: [],
       sequence: 2,
       version: 2,
       commands: ['first'],
@@ -56,12 +56,12 @@ describe('the relay', () => {
     const overtaken: number[] = [];
     const relay = createRelay({
       records,
-      async dispatchEvents({ id, state }, owed) {
-        const events = owed.slice(0, more).map(({ event }) => event);
+      async dispatchEvents({ id, state }, outbox) {
+        const events = outbox.slice(0, more).map(({ event }) => event);
         await records.change(id, { id: 'later', correlation: 'c' }, () => ok({ next: state, events }));
       },
       onOvertaken: async (_stored, _events, { sequence }) => void overtaken.push(sequence),
-      explain: ({ id }, owed) => toEntry(id, owed, 'ada'),
+      explain: ({ id }, entry) => toEntry(id, entry, 'ada'),
       log: fakeLog(),
     });
 
@@ -105,7 +105,7 @@ describe('the relay', () => {
 
     await expect(relay.run('apr-1')).rejects.toBeInstanceOf(TransientError);
 
-    expect((await world.counters.load('apr-1'))?.owed.length).toBe(2);
+    expect((await world.counters.load('apr-1'))?.outbox.length).toBe(2);
     expect(auditOf(world)).toEqual([]);
   });
 
@@ -121,7 +121,7 @@ describe('the relay', () => {
       [41, 45],
     ]);
     expect(auditOf(world)).toEqual(keys(1, 45));
-    expect(await world.counters.load('apr-1')).toMatchObject({ owed: [], sequence: 45 });
+    expect(await world.counters.load('apr-1')).toMatchObject({ outbox: [], sequence: 45 });
   });
 
   it('keeps events that were added while it was running', async () => {
@@ -133,7 +133,7 @@ describe('the relay', () => {
 
     const stored = await world.counters.load('apr-1');
     expect(stored).toMatchObject({ state: 2, commands: ['first', 'second'] });
-    expect(stored?.owed.map(({ sequence }) => sequence)).toEqual([2]);
+    expect(stored?.outbox.map(({ sequence }) => sequence)).toEqual([2]);
     expect(auditOf(world)).toEqual(keys(1, 1));
   });
 
@@ -142,7 +142,7 @@ describe('the relay', () => {
 
     await relayOver(world.counters, () => relayOver(world.counters).run('apr-1')).run('apr-1');
 
-    expect(await world.counters.load('apr-1')).toMatchObject({ owed: [], version: 2 });
+    expect(await world.counters.load('apr-1')).toMatchObject({ outbox: [], version: 2 });
   });
 
   it('throws a ConflictError if every commit conflicts', async () => {

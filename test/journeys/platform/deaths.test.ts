@@ -99,7 +99,7 @@ const finished =
 
 const approvalStates = async (story: Story) => ({
   approvals: (await story.panel()).approvals.map(({ state, outdated }) => [state, outdated]),
-  owed: story.stored('approval').filter(({ value }) => value.owedSince !== 0),
+  unrelayed: story.stored('approval').filter(({ value }) => value.owedSince !== 0),
   unfinished: (await story.history()).filter(({ status }) => ['pending', 'sending'].includes(status)),
   comments: story.comments().length,
   isAskedTwice: story.messages('ben').flatMap(choicesOf).length > 2,
@@ -128,7 +128,7 @@ const SCENARIOS: readonly Scenario[] = [
     outcome: finished(`Approved: ${SHOP_1_NAME}`, 'ben', 'cleo'),
   },
   {
-    name: 'the relay is never requested and the sweep finds what is owed',
+    name: 'the relay is never requested and the sweep finds the events in the outbox',
     functions: ['run-sweep', 'run-relay'],
     faults: [
       { at: 'queue:push', kind: 'server-error' },

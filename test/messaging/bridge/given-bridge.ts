@@ -310,7 +310,7 @@ export function givenBridge(setting: Setting = {}) {
     },
     queue: { push: async () => void did.push('queue redraw') },
     copyContent: async () => undefined,
-    oweRedraw: async () => {},
+    requestRedraw: async () => {},
     store: {
       ...store,
       async getMany(refs) {

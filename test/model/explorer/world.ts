@@ -206,8 +206,8 @@ export function createWorld(played: Played, core: Core) {
     const { approval: state } = done;
     const { requests, asked } = sendRequests(facts, before, state);
     const stored = toStored(before.site, state, done.now.sequence - 1, requests);
-    const owed = eventsOf(done).map((event) => ({ event })) as unknown as StoredApproval['owed'];
-    const renews = state.status === 'approved' && isRenewing({ state, owed } as StoredApproval);
+    const outbox = eventsOf(done).map((event) => ({ event })) as unknown as StoredApproval['outbox'];
+    const renews = state.status === 'approved' && isRenewing({ state, outbox } as StoredApproval);
     if (!state.steps.some((step) => isLookupDue(step, facts.at))) return { stored, asked, renews };
     const next = settle(facts, stored, run(facts, stored, {}).run);
     return { ...next, asked: [...asked, ...next.asked] };

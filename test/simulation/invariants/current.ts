@@ -40,8 +40,8 @@ function wrongGate(day: Day, { plan, at, isOpen, isAnswered }: Day['gates'][numb
   const [line] = plan.direct ? [] : linesOf(day, plan, { at });
   if (line === undefined) return isOpen ? [`${plan.name} opens the gate without an approval`] : [];
   if (isOpen) return mayHold(line) ? [] : [`${plan.name} opens the gate (${reasonsOf(line)})`];
-  const isOwed = isAnswered && isOpenToApp(day.world, plan.place, at, at) && sureHolderOf(line) !== undefined;
-  return isOwed ? [`${plan.name} holds, and its gate is closed`] : [];
+  const mustBeOpen = isAnswered && isOpenToApp(day.world, plan.place, at, at) && sureHolderOf(line) !== undefined;
+  return mustBeOpen ? [`${plan.name} holds, and its gate is closed`] : [];
 }
 
 function wrongLabel(day: Day, plan: Plan): string[] {

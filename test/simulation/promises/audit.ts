@@ -21,11 +21,11 @@ export function auditPromises(evidence: Evidence): string[] {
 
 function brokenIn(each: Case, evidence: Evidence): string[] {
   const { kept, entries, plan } = each;
-  const { approval, owed, sequence } = kept;
+  const { approval, owed: outbox, sequence } = kept;
   const numbers = entries.map((entry) => entry.sequence);
   const broken = [...decisionPromises(each, evidence), ...approvedPromises(each, evidence)];
-  if (owed.length > 0) broken.push(`${owed.length} events are still owed`);
-  if (kept.owedSince !== 0) broken.push('the index says that something is owed');
+  if (outbox.length > 0) broken.push(`${outbox.length} events are still in the outbox`);
+  if (kept.owedSince !== 0) broken.push('the index says that something waits for the relay');
   if (kept.dueAt < evidence.day.stage.now() - SWEEP_MS)
     broken.push(`something is due since ${new Date(kept.dueAt).toISOString()}`);
   if (numbers.length !== sequence || numbers.some((number, index) => number !== index + 1)) {

@@ -18,11 +18,11 @@ export function closingPromises({ rows, entries }: Case): string[] {
     const isNew = (row: StoredRow, index: number) =>
       requests.some(({ createdAt }) => createdAt <= row.createdAt && createdAt >= (sent[index - 1]?.createdAt ?? 0));
     const who = handleOf(person);
-    const isOwed = isFinal && OUTSIDERS.includes(who) && requests.some(isMailed);
+    const needsClosingEmail = isFinal && OUTSIDERS.includes(who) && requests.some(isMailed);
     return [
       ...(sent.every(isNew) ? [] : [`${who} got a closing email without a new request`]),
       ...(closings.some((row) => postsOf(row) > 0) ? [`${who} got a closing email in Slack`] : []),
-      ...(isOwed && closings.length === 0 ? [`${who} was asked by email and got no closing email`] : []),
+      ...(needsClosingEmail && closings.length === 0 ? [`${who} was asked by email and got no closing email`] : []),
     ];
   });
 }

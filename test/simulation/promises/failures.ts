@@ -36,7 +36,7 @@ export const unaskedPromises = (evidence: Evidence): string[] =>
 
 /** Failures that no one else could be told about, including failed warnings, reach the contacts. */
 export function summaryPromises({ records, day }: Evidence): string[] {
-  const owed = records.rows.filter(
+  const toReport = records.rows.filter(
     ({ status, reported, isCopy, topic }) =>
       status === 'dead' &&
       !isCopy &&
@@ -44,7 +44,9 @@ export function summaryPromises({ records, day }: Evidence): string[] {
       reported &&
       reported.at < day.stage.now() - SUMMARY_WITHIN_MS,
   );
-  return owed.length === 0 || summariesIn(day) > 0 ? [] : [`failures: the contacts never heard of ${owed[0]?.key}`];
+  return toReport.length === 0 || summariesIn(day) > 0
+    ? []
+    : [`failures: the contacts never heard of ${toReport[0]?.key}`];
 }
 
 export const summariesIn = (day: Day): number => received(day).filter(({ text }) => SUMMARY.test(text)).length;

@@ -27,15 +27,15 @@ function routePromises(row: StoredRow, handle: string, evidence: Evidence): stri
   const isPosted = postsOf(row) > 0;
   const mayUseSlack =
     row.mailRefused !== undefined && choices.some(({ allowed }) => allowed.some((each) => each !== 'email'));
-  // The copy of a list is owed by the rows of its lines.
+  // The copy of a list is left to the rows of its lines.
   const isOwnPost = isSent && isPosted && row.kind !== 'list';
-  const owesCopy = isOwnPost && !row.hidden && !row.unanswered && !mayUseSlack && !isSoonObsolete(row, cases);
+  const needsEmailCopy = isOwnPost && !row.hidden && !row.unanswered && !mayUseSlack && !isSoonObsolete(row, cases);
   return brokenOf({
     'is an email, unasked': isSent && isMailed(row) && !chose('email') && !chose('both'),
     'is in Slack, unasked': isPosted && !chose('slack') && !chose('both') && !mayUseSlack,
     'has a copy, unasked': copy !== undefined && !chose('both'),
     'has no copy by email':
-      owesCopy && copy === undefined && !chose('slack') && !chose('email') && !isResolved(row, evidence),
+      needsEmailCopy && copy === undefined && !chose('slack') && !chose('email') && !isResolved(row, evidence),
     'was emailed twice': copy !== undefined && isMailed(copy) && isMailed(row) && row.lost.length === 0,
   });
 }

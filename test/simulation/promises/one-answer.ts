@@ -28,7 +28,7 @@ const mayLoseAnswer = ({ invocation, operation: { hasStoredEvent, faults } }: Ru
   (hasStoredEvent === true &&
     (/running|died|timed-out/.test(invocation?.outcome ?? '') || faults.some((each) => each.startsWith('kvs:'))));
 
-function isOwedAnswer(day: Day, team: string, { operation, sentAt }: Attempt<unknown>): boolean {
+function mustGetAnswer(day: Day, team: string, { operation, sentAt }: Attempt<unknown>): boolean {
   const { runs, responses } = day.stage;
   const since = runs.filter(({ begunAt }) => begunAt > sentAt - RUN_MS);
   // After its response URL has expired, a click is answered in a direct message.
@@ -40,17 +40,17 @@ function isOwedAnswer(day: Day, team: string, { operation, sentAt }: Attempt<unk
   );
 }
 
-export const clicksOwedAnswer = (day: Day): readonly SentClick[] =>
+export const clicksNeedingAnswer = (day: Day): readonly SentClick[] =>
   clicksOf(day).filter(
     (sent) =>
       sent.click.kind === 'genuine' &&
       isCommand(sent.click) &&
       sent.answer === 200 &&
-      isOwedAnswer(day, sent.click.on.team, sent),
+      mustGetAnswer(day, sent.click.on.team, sent),
   );
 
-export const formsOwedAnswer = (day: Day): readonly SentForm[] =>
-  day.forms.filter((form) => form.answer === 'accepted' && isOwedAnswer(day, form.team, form));
+export const formsNeedingAnswer = (day: Day): readonly SentForm[] =>
+  day.forms.filter((form) => form.answer === 'accepted' && mustGetAnswer(day, form.team, form));
 
 const answersAt = ({ stage }: Day, address: string): readonly ClickResponse[] =>
   stage.responses.filter(({ to, kind }) => to === address && kind === 'answer');
@@ -73,7 +73,7 @@ function clickPromise(day: Day, sent: SentClick): string[] {
     answersSince(day, click.on.team, click.handle, sentAt).some(({ ephemeralTo }) => !ephemeralTo);
   return brokenOf({
     'gets several answers': answers.filter(isConfirmed).length > requestsFrom(day, address),
-    'gets no answer': answers.length === 0 && clicksOwedAnswer(day).includes(sent) && !hasMessage(),
+    'gets no answer': answers.length === 0 && clicksNeedingAnswer(day).includes(sent) && !hasMessage(),
     'shows progress although it is forged':
       click.kind !== 'genuine' &&
       day.stage.responses.some(({ by, kind }) => by === operation && kind.endsWith('progress')),
@@ -85,7 +85,7 @@ function formPromise(day: Day, form: SentForm): string[] {
   const address = slackOf(handle, team);
   return brokenOf({
     'gets several answers': answersAt(day, address).filter(isConfirmed).length > requestsFrom(day, address),
-    'gets no answer': formsOwedAnswer(day).includes(form) && answersSince(day, team, handle, sentAt).length === 0,
+    'gets no answer': formsNeedingAnswer(day).includes(form) && answersSince(day, team, handle, sentAt).length === 0,
   }).map((text) => `${operation.name}, which ${text}`);
 }
 

@@ -81,7 +81,7 @@ function turnFaults(scene: Scene, restedAt: number): string[] {
   if (turn === undefined) return [];
   const { topic, to, endsAt } = turn;
   const { step = 0 } = entry.event;
-  const isOwed = endsAt > Math.max(restedAt, entry.at);
+  const needsNotice = endsAt > Math.max(restedAt, entry.at);
   const beginnings = each.entries.filter(
     (other) => (other.event.step ?? 0) === step && turnOf({ ...scene, entry: other })?.topic === topic,
   );
@@ -91,7 +91,7 @@ function turnFaults(scene: Scene, restedAt: number): string[] {
     const all = noticesTo(each, topic, recipient).filter((row) => row.step === step);
     const sent = all.filter(({ status }) => status !== 'suppressed');
     const what = `of ${topic} (${entry.sequence}) to ${handleOf(recipient)}`;
-    if (isOwed && !all.some(({ createdAt }) => createdAt >= since)) return [`no notice ${what}`];
+    if (needsNotice && !all.some(({ createdAt }) => createdAt >= since)) return [`no notice ${what}`];
     return sent.length > beginnings.length + repeatsOf(each, topic) ? [`${sent.length} notices ${what}`] : [];
   });
 }

@@ -12,7 +12,7 @@ import {
   sureHolderOf,
 } from '../invariants/lines';
 import { observedOn } from '../invariants/observed';
-import { isPropertyOwed, recordsIn } from '../records';
+import { isPropertyAwaitingRetry, recordsIn } from '../records';
 import { brokenOf } from '../routing/evidence';
 import {
   type ApiAnswer,
@@ -166,7 +166,7 @@ const rowPromises = (list: string, rows: readonly ListRow[], line: Asked): strin
 /** The surfaces that go by Baton's records. */
 async function copyPromises(day: Day, place: Place, lines: readonly Asked[]): Promise<string[]> {
   const ofProperty = propertyPromises(day, place, lines);
-  const broken = ofProperty.length > 0 && isOwingProperty(day, lines) ? [] : ofProperty;
+  const broken = ofProperty.length > 0 && hasPropertyAwaitingRetry(day, lines) ? [] : ofProperty;
   if (place.kind === 'work-item') {
     const lozenge = await askLozenge(day, place);
     broken.push(...overallPromises('the lozenge', lozenge?.startsWith('Approved') === true, lines));
@@ -181,9 +181,9 @@ async function copyPromises(day: Day, place: Place, lines: readonly Asked[]): Pr
 }
 
 /** A product that refuses a property is asked again at growing intervals. */
-const isOwingProperty = ({ stage }: Day, lines: readonly Asked[]): boolean =>
+const hasPropertyAwaitingRetry = ({ stage }: Day, lines: readonly Asked[]): boolean =>
   recordsIn(stage.sandbox).rows.some(
-    (row) => isPropertyOwed(row) && lines.some(({ best }) => best.some(({ id }) => id === row.approvalId)),
+    (row) => isPropertyAwaitingRetry(row) && lines.some(({ best }) => best.some(({ id }) => id === row.approvalId)),
   );
 
 function propertyPromises(day: Day, place: Place, lines: readonly Asked[]): string[] {

@@ -83,7 +83,7 @@ export type WorkRecords = {
   readonly bundles: readonly (z.infer<typeof bundle> & { readonly key: string })[];
   /** The IDs of each person's open work. */
   readonly workers: ReadonlyMap<string, readonly string[]>;
-  /** The keys of records with pending events, or with work for the router. */
+  /** The keys of records with events in their outbox, or with work for the router. */
   readonly unfinished: readonly string[];
 };
 

@@ -71,15 +71,15 @@ function checkSpell(day: StartDay, line: Line, spell: Spell, own: readonly Liste
   const [first, ...later] = own.filter((each) => isIn(spell, each)).sort((a, b) => a.startedAt - b.startedAt);
   const deadline = deadlineOf(day, spell);
   const wasOpen = own.some(({ startedAt, closedAt }) => startedAt < spell.from && spell.from <= closedAt);
-  const isOwed = !wasOpen && spell.until > deadline && !isBeyondSearch(day, line, spell, own);
+  const mustStart = !wasOpen && spell.until > deadline && !isBeyondSearch(day, line, spell, own);
   const refusals = line.subject.isTooLarge ? refusalsOf(day, line, spell) : 0;
   if (first !== undefined && isAutomatic(line, first)) day.count(`start whose event was ${spell.fate}`);
   if (first !== undefined && !isAutomatic(line, first)) day.count('request while a start was due');
   if (first === undefined && !wasOpen && spell.until < deadline) day.count('start that stopped being due');
 
   return brokenOf({
-    'never started, and no one was told': isOwed && first === undefined && refusals === 0,
-    'started too late': isOwed && first !== undefined && first.startedAt > deadline,
+    'never started, and no one was told': mustStart && first === undefined && refusals === 0,
+    'started too late': mustStart && first !== undefined && first.startedAt > deadline,
     'started twice': later.some((each) => isAutomatic(line, each)),
     'was refused in several messages': refusals > 1,
   }).map((text) => `${text} (due since ${new Date(spell.from).toISOString()})`);

@@ -12,7 +12,7 @@ type Edit = { readonly sequence: number; readonly event: ApprovalEvent };
 
 /** Reports the edit that `editNews` names, and updates that report after any other. An outdating edit is a turn instead. */
 export function planEditNews(approval: Approval, { sequence, event }: Edit): NotificationPlan {
-  // An event that an earlier version left owed has no `editNews`.
+  // An event that an earlier version left in the outbox has no `editNews`.
   const { sequence: reported } = approval.editNews ?? { sequence };
   if (event.type !== 'content.changed' || event.meaning === 'mark' || reported === undefined)
     return { created: [], updated: [] };

@@ -62,19 +62,19 @@ async function findLast(
 }
 
 /** Whom a renewal asks isn't known before it has started, so all of the site's count. */
-function isBeingRenewed({ state, owed }: StoredApproval, now: Instant): boolean {
+function isBeingRenewed({ state, outbox }: StoredApproval, now: Instant): boolean {
   if (state.status === 'pending') {
-    const isAsking = owed.length > 0 || state.steps.some(({ status }) => status === 'resolving');
+    const isAsking = outbox.length > 0 || state.steps.some(({ status }) => status === 'resolving');
     return isAsking && isRenewal(state) && now - state.startedAt < LONGEST_RENEWAL_WAIT_MS;
   }
   const { validity, validUntil } = state;
   const isDue = validity === 'valid' && validUntil !== undefined && renewalTimeOf(state, validUntil) <= now;
-  return (isDue && !isDeleted(state)) || owed.some(({ event }) => event.type === 'approval.renewing');
+  return (isDue && !isDeleted(state)) || outbox.some(({ event }) => event.type === 'approval.renewing');
 }
 
-function unreportedLapseOf({ state, owed }: StoredApproval): Instant | undefined {
+function unreportedLapseOf({ state, outbox }: StoredApproval): Instant | undefined {
   if (state.status !== 'approved' || state.listing?.isRenewed || isPutOff(state.notRenewed) || isDeleted(state))
     return undefined;
-  const isReported = state.validity === 'lapsed' && !owed.some(({ event }) => event.type === 'approval.lapsed');
+  const isReported = state.validity === 'lapsed' && !outbox.some(({ event }) => event.type === 'approval.lapsed');
   return isReported ? undefined : state.validUntil;
 }

@@ -179,14 +179,14 @@ async function inferRecord(deps: LabelDeps, stored: readonly StoredApproval[], n
     : { name, state: 'released', at: deps.clock.now() };
 }
 
-async function hasRun({ rows }: LabelDeps, { id, state, owed }: StoredApproval, name: string): Promise<boolean> {
+async function hasRun({ rows }: LabelDeps, { id, state, outbox }: StoredApproval, name: string): Promise<boolean> {
   const index = labelsOf(state).get(name);
   if (index === undefined || state.status === 'pending') return false;
   const found = await rows.loadAll([notificationKey(id, actionKey(index)), notificationKey(id, OUTCOME_COMMENT)]);
   if (found.length > 0) return found.some(({ kind, progress }) => kind === 'effect' && progress.status === 'sent');
   // The rows are not written yet or were deleted by retention, so infer the answer from the approval.
   const wasSkipped = state.outdatedAt !== undefined && state.outdatedAt <= state.finalAt;
-  return !wasSkipped && !owed.some(({ event }) => event.type === 'approval.settled');
+  return !wasSkipped && !outbox.some(({ event }) => event.type === 'approval.settled');
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { OwedEvent } from '../../../base/ledger/record';
+import type { OutboxEntry } from '../../../base/ledger/record';
 import type { AccountId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { RETENTION_DAYS } from '../../../features/retention/period';
@@ -11,7 +11,7 @@ import { askKey, channelOfferKey, eventNoticeKey, holderCommentKey } from '../ke
 import type { AssignmentNotice } from '../notices';
 import { lossNoticeOf, noticeOf } from './event-rules';
 
-export type Events = readonly Pick<OwedEvent<AssignmentEvent>, 'sequence' | 'at' | 'event' | 'context'>[];
+export type Events = readonly Pick<OutboxEntry<AssignmentEvent>, 'sequence' | 'at' | 'event' | 'context'>[];
 
 /** The notifications that these events create or may update. A bundle plans its own message. */
 export function plan(assignment: Assignment, events: Events): NotificationPlan {

@@ -1,4 +1,4 @@
-import type { OwedEvent } from '../../../base/ledger/record';
+import type { OutboxEntry } from '../../../base/ledger/record';
 import { createRecords } from '../../../base/ledger/record';
 import { createRelay } from '../../../base/ledger/relay';
 import type { Ports } from '../../../base/ports';
@@ -93,19 +93,19 @@ export function createScheduleNotifier(deps: Deps): Notifier {
     await createRelay({
       records,
       log,
-      explain: (stored, owed) => toAuditEntry(stored.id, owed, name),
-      async dispatchEvents(stored, owed) {
-        for (const { event } of owed) {
+      explain: (stored, entry) => toAuditEntry(stored.id, entry, name),
+      async dispatchEvents(stored, outbox) {
+        for (const { event } of outbox) {
           if (event.type !== 'swap.refused' || event.submission === undefined) continue;
           await deps.answers.refuse(event.submission, { text: () => REFUSALS[event.because] });
         }
-        if (owed.some(({ event }) => isEdit(event))) await assignments.review({ pool: stored.state.pool });
-        await notify(withCause(owed, snapshotOf(stored, name)), plan(stored.state, owed));
+        if (outbox.some(({ event }) => isEdit(event))) await assignments.review({ pool: stored.state.pool });
+        await notify(withCause(outbox, snapshotOf(stored, name)), plan(stored.state, outbox));
       },
     }).run(record);
   }
 
-  /** The sweep also queues schedules that are due for review. Owed events are relayed even if the review fails. */
+  /** The sweep also queues schedules that are due for review. The outbox is relayed even if the review fails. */
   async function reviewAndRelay(record: string): Promise<void> {
     const stored = await records.load(record);
     if (stored === undefined) return;
@@ -129,21 +129,21 @@ export function createScheduleNotifier(deps: Deps): Notifier {
 const requestOf = ({ id, to }: ShiftSwap): PlannedNotification => swapNoticeKey('swap-request', to, id);
 const outcomeOf = ({ id, by }: ShiftSwap): PlannedNotification => swapNoticeKey('swap-outcome', by, id);
 
-function plan({ notices }: Schedule, owed: readonly OwedEvent<ScheduleEvent>[]): NotificationPlan {
+function plan({ notices }: Schedule, outbox: readonly OutboxEntry<ScheduleEvent>[]): NotificationPlan {
   const swapsIn = (type: ScheduleEvent['type']): readonly ShiftSwap[] =>
-    owed.flatMap(({ event }) => (event.type === type && 'swap' in event ? [event.swap] : []));
+    outbox.flatMap(({ event }) => (event.type === type && 'swap' in event ? [event.swap] : []));
   const ended = swapsIn('swap.ended');
   return {
     created: [
       ...swapsIn('swap.requested').map(requestOf),
       ...ended.filter(({ status }) => status !== 'cancelled' && status !== 'expired').map(outcomeOf),
       ...notices
-        .filter(({ id }) => owed.some(({ sequence }) => sequence === id))
+        .filter(({ id }) => outbox.some(({ sequence }) => sequence === id))
         .map(({ topic, to, id }) => scheduleNoticeKey(topic, to, id)),
     ],
     updated: [
       ...ended.map(requestOf),
-      ...owed.flatMap(({ event }) =>
+      ...outbox.flatMap(({ event }) =>
         event.type === 'reminder.corrected' ? [scheduleNoticeKey('shift-ahead', event.who, event.id)] : [],
       ),
     ],

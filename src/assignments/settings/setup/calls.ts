@@ -38,7 +38,7 @@ export function createSetupCalls(deps: SettingsDeps) {
   const saveRules = async (first: Omit<Parameters<Tables['save']>[0], 'opened'>): Saved =>
     (await tables.save({ ...first, opened: 0 })).ok ? undefined : POOLS_CHANGED;
 
-  /** Stores the pool, its schedule and the rules in one commit. The schedule holds the messages that are owed. */
+  /** Stores the pool, its schedule and the rules in one commit. The schedule holds the messages to send. */
   async function save({ pool, draft, rotation, table }: CheckedSetup, publication: Publication): Saved {
     const { project, by } = publication;
     if (draft === undefined) return saveRules({ ...publication, table });

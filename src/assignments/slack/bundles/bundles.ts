@@ -1,6 +1,12 @@
 import * as z from 'zod/mini';
 import { keyPart } from '../../../base/ledger/document';
-import { type Codec, createRecords, owedSinceOf, type Records, type StoredRecord } from '../../../base/ledger/record';
+import {
+  type Codec,
+  createRecords,
+  oldestPendingAt,
+  type Records,
+  type StoredRecord,
+} from '../../../base/ledger/record';
 import { submissionShape } from '../../../base/ledger/submission';
 import type { Ports } from '../../../base/ports';
 import { toAccountId } from '../../../base/shared/brand';
@@ -82,18 +88,18 @@ const codec: Codec<Bundle, BundleEvent, QueuedCommand> = {
   parse(value) {
     const { version, data } = readOrThrow(row, value, 'stored bundle');
     // Changes to a bundle are idempotent, so it stores no command ids.
-    const { id, sequence, bundle: state, owed, submitted } = data;
-    return { id, version, sequence, state, owed, submitted, commands: [] };
+    const { id, sequence, bundle: state, owed: outbox, submitted } = data;
+    return { id, version, sequence, state, outbox, submitted, commands: [] };
   },
-  write: ({ id, sequence, state, owed, submitted }) => ({
+  write: ({ id, sequence, state, outbox, submitted }) => ({
     state: 'bundle',
     pool: 'none',
     person: state.to,
     space: 'none',
     since: state.at,
     dueAt: NEVER,
-    owedSince: owedSinceOf({ owed, submitted }),
-    data: { v: 1, id, sequence, bundle: state, owed, submitted: submitted?.length ? submitted : undefined },
+    owedSince: oldestPendingAt({ outbox, submitted }),
+    data: { v: 1, id, sequence, bundle: state, owed: outbox, submitted: submitted?.length ? submitted : undefined },
   }),
 };
 

@@ -86,12 +86,12 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
   }
 
   async function show(stored: StoredBundle): Promise<void> {
-    const { state, owed } = stored;
-    if (owed.length === 0) return;
+    const { state, outbox } = stored;
+    if (outbox.length === 0) return;
     const hasMembers = membersAt(state, 'new').length < state.members.length;
     if (hasMembers)
-      await notify(withCause(owed, snapshotOf(stored)), { created: [bundleMessageKey(state)], updated: [] });
-    await records.markRelayed(stored, new Set(owed.map(({ sequence }) => sequence)), []);
+      await notify(withCause(outbox, snapshotOf(stored)), { created: [bundleMessageKey(state)], updated: [] });
+    await records.markRelayed(stored, new Set(outbox.map(({ sequence }) => sequence)), []);
   }
 
   async function relay(id: string): Promise<void> {
@@ -125,5 +125,5 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
 }
 
 /** New members wait for the bundle's own relay, which counts all of them at once. */
-const hasUnrelayedMembers = ({ owed }: StoredBundle): boolean =>
-  owed.some(({ event }) => event.type !== 'bundle.changed');
+const hasUnrelayedMembers = ({ outbox }: StoredBundle): boolean =>
+  outbox.some(({ event }) => event.type !== 'bundle.changed');

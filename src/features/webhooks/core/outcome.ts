@@ -17,9 +17,9 @@ const MAX_RETRY_MS = 72 * 3_600_000;
 const MAX_ACCESS_RETRY_MS = 3_600_000;
 const LONGEST_PAUSE_MS = 5 * 60_000;
 
-const owedSince = (row: Notification): Instant => row.replayed?.at ?? row.createdAt;
+const waitingSince = (row: Notification): Instant => row.replayed?.at ?? row.createdAt;
 
-export const isOverdue = (row: Notification, at: Instant): boolean => at - owedSince(row) > MAX_RETRY_MS;
+export const isOverdue = (row: Notification, at: Instant): boolean => at - waitingSince(row) > MAX_RETRY_MS;
 
 export const afterSuccess = ({ row, receiver }: WebhookAttempt, body: object, at: Instant): WebhookAttempt => ({
   row: {
@@ -50,7 +50,7 @@ export function afterAccessProblem(attempt: WebhookAttempt, problem: AccessProbl
     case 'no':
       return { row: suppress(row, WITHHELD), receiver: { ...receiver, withheldAt: at } };
     case 'unknown': {
-      const failure = { reason: 'webhook-access-refused', isFinal: at - owedSince(row) > MAX_ACCESS_RETRY_MS };
+      const failure = { reason: 'webhook-access-refused', isFinal: at - waitingSince(row) > MAX_ACCESS_RETRY_MS };
       return failure.isFinal
         ? afterFailure(attempt, failure, at)
         : { row: recordFailedAttempt(row, failure, at), receiver };
@@ -66,7 +66,9 @@ export const markFailed = (row: Notification, reason: Reason): Notification => (
 
 function recordFailedAttempt(row: Notification, { reason, isFinal }: WebhookFailure, at: Instant): Notification {
   const tried = { ...row, attempts: row.attempts + 1 };
-  return isFinal ? markFailed(tried, reason) : { ...tried, waitsFor: reason, retryAt: retryAt(owedSince(row), at, {}) };
+  return isFinal
+    ? markFailed(tried, reason)
+    : { ...tried, waitsFor: reason, retryAt: retryAt(waitingSince(row), at, {}) };
 }
 
 /** A failure pauses all of the webhook's events, so an outage costs few calls no matter how many events are waiting. */

@@ -29,7 +29,7 @@ export type ClickProgressDeps = {
   copyContent: (copy: ClickedCopy) => Promise<CopyContent>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'publishHome'>;
   /** Leaves the redraw of a row to the sweep. */
-  oweRedraw: (row: string) => Promise<void>;
+  requestRedraw: (row: string) => Promise<void>;
 };
 
 /** The button that was clicked, while Slack still waits for the acknowledgment. */
@@ -62,7 +62,7 @@ export function createClickProgress({
   replaceOriginal,
   copyContent,
   clientOf,
-  oweRedraw,
+  requestRedraw,
 }: ClickProgressDeps): ClickProgress {
   async function begin({ stored, replaced, queueCheck }: ClickConfirmation, screen?: Screen): Promise<void> {
     const row = clickedIn(stored?.answerTo);
@@ -128,7 +128,7 @@ export function createClickProgress({
       await push;
     } catch (error) {
       warn(error);
-      if (row !== undefined) await oweRedraw(row).catch(warn);
+      if (row !== undefined) await requestRedraw(row).catch(warn);
     }
   }
 

@@ -39,7 +39,7 @@ export async function missingAccessNotices(
       wanted.map(({ notice }) => notice),
     ),
   );
-  const isOwed = async (
+  const needsDelivery = async (
     stored: Notification | undefined,
     { row, reader }: (typeof wanted)[number],
   ): Promise<boolean> => {
@@ -58,7 +58,7 @@ export async function missingAccessNotices(
     const { notice } = each;
     const key = notificationKey(snapshot.record, notice);
     const stored = written.has(key) ? rows.parse(key, written.get(key)) : undefined;
-    if (!missing.has(key) && (await isOwed(stored, each))) missing.set(key, notice);
+    if (!missing.has(key) && (await needsDelivery(stored, each))) missing.set(key, notice);
   }
   return { notices: [...missing.values()], unconfirmed };
 }

@@ -19,7 +19,7 @@ import { replacementOf } from '../../core/replaced';
 import { newNotification } from '../../core/settled';
 import { type DeliveryTask, PER_TASK } from '../due';
 import { createBursts } from '../lists/bursts';
-import { oweRedraw } from '../redraw';
+import { requestRedraw } from '../redraw';
 import { notificationKey } from '../store';
 import { deliveryTask } from '../tasks';
 import { type BatchDeliveryDeps, createBatchDelivery } from './deliver-batch';
@@ -106,7 +106,7 @@ export function createDelivery(deps: Deps) {
 
   async function runTask(body: unknown): Promise<void> {
     const { record, planned, rows: listed, clicked } = parseOrThrow(deliveryTask, body, 'delivery task');
-    if (clicked !== undefined) await oweRedraw(rows, rowOf(clicked));
+    if (clicked !== undefined) await requestRedraw(rows, rowOf(clicked));
     const keys = clicked === undefined ? listed : [...listed, rowOf(clicked)];
     const snapshot = await loadSnapshot(record);
     if (snapshot === undefined) return log.error('delivery-without-record', { record });

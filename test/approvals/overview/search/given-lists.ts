@@ -31,7 +31,7 @@ export function givenLists() {
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const rowOf = (n: number): Record<string, unknown> => Object(store.all('approval').get(idOf(n)));
   const encode = (state: Approval, version: number) => ({
-    ...approvalCodec.write({ id: state.id, version, sequence: 1, state, owed: [], commands: [] }),
+    ...approvalCodec.write({ id: state.id, version, sequence: 1, state, outbox: [], commands: [] }),
     version,
   });
 

@@ -7,7 +7,7 @@ import { assignment, item, NOW } from '../given-assignment';
 
 const [ANA, BERT, EVA] = [toAccountId('ana'), toAccountId('bert'), toAccountId('eva')];
 
-/** Reports that Baton replaced `former` with Ana, just after its latest write of Ana was owed. */
+/** Reports that Baton replaced `former` with Ana, just after its latest write of Ana became due. */
 function afterOwnWrite(former: AccountId | undefined, replaces: (AccountId | null)[]) {
   const held = assignment({
     item: item({ assignee: ANA }),

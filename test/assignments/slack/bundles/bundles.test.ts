@@ -19,7 +19,7 @@ function member(id: string, changes: Partial<Assignment> = {}): StoredAssignment
     counted: [],
     ...changes,
   };
-  return { id: `asg-${id}`, version: 1, sequence: 2, state, owed: [], commands: [] };
+  return { id: `asg-${id}`, version: 1, sequence: 2, state, outbox: [], commands: [] };
 }
 
 /** Each report starts from the bundle as it was created, like relays that run at the same time. */

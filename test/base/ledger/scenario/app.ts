@@ -93,8 +93,8 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     records: approvals.records,
     explain: toAuditEntry,
     log,
-    dispatchEvents: ({ state, sequence }, owed) =>
-      delivery.notify(inDelivery({ approval: state, sequence }), plan(state, owed)),
+    dispatchEvents: ({ state, sequence }, outbox) =>
+      delivery.notify(inDelivery({ approval: state, sequence }), plan(state, outbox)),
   });
   const relay = (id: string) => relayApproval({ load: approvals.load, process: upkeep.processWaiting, announce }, id);
   const sweepUp = createSweep({ store, clock, log, queue });

@@ -35,7 +35,7 @@ const outcomeIn = ({ state }: StoredApproval) => [state.status, state.steps];
 /** Checks that a write applies or refuses exactly the clicks that it removes from `submitted`. */
 function clickProblems(before: StoredApproval, after: StoredApproval): readonly string[] {
   const gone = (before.submitted ?? []).filter(({ id }) => !after.submitted?.some((each) => each.id === id));
-  const answers = after.owed
+  const answers = after.outbox
     .filter(({ sequence }) => sequence > before.sequence)
     .filter(({ event }) => event.type === 'decision.made' || event.type === 'command.refused');
   const [clicked, answered] = [gone, answers].map((all) => all.map(({ correlation }) => correlation));
@@ -44,7 +44,7 @@ function clickProblems(before: StoredApproval, after: StoredApproval): readonly 
 
 /** Checks that applying the command again leads to the stored state. */
 function transitionProblems(what: ApprovalCommand, before: StoredApproval, after: StoredApproval): readonly string[] {
-  const added = after.owed.filter(({ sequence }) => sequence > before.sequence);
+  const added = after.outbox.filter(({ sequence }) => sequence > before.sequence);
   const at = added[0]?.at ?? timeWithoutEvent(what, after.state);
   if (at === undefined) return [];
   const result = decide(before.state, what, { at, sequence: before.sequence + 1 });
@@ -71,9 +71,9 @@ const sorted = (value: unknown) =>
 /** The expected audit log: one entry for each event of the record. */
 export function auditOf({ history, stored }: Outcome): Readonly<Record<string, unknown>> {
   const context = { definition: 'def-1', definitionVersion: 3, subject: workItem().id };
-  const owed = new Map(history.flatMap((each) => each.owed.map((one) => [one.sequence, one] as const)));
+  const everInOutbox = new Map(history.flatMap((each) => each.outbox.map((one) => [one.sequence, one] as const)));
   return Object.fromEntries(
-    [...owed.values()].map(({ sequence, at, correlation, event, context: owedContext }) => [
+    [...everInOutbox.values()].map(({ sequence, at, correlation, event, context: entryContext }) => [
       auditKey(stored.id, sequence),
       {
         record: stored.id,
@@ -84,7 +84,7 @@ export function auditOf({ history, stored }: Outcome): Readonly<Record<string, u
         list: 'none',
         correlation,
         person: expect.any(String),
-        data: { v: 1, correlation, event: { ...event, ...context, submission: undefined }, context: owedContext },
+        data: { v: 1, correlation, event: { ...event, ...context, submission: undefined }, context: entryContext },
       },
     ]),
   );

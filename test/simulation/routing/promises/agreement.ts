@@ -13,7 +13,7 @@ import { isRightlyPaused } from './switches';
 
 /** Nothing is left to do, and the audit log and each person's open work agree with the records. */
 export const recordPromises = (work: WorkEvidence): string[] => [
-  ...work.unfinished.map((key) => `records: ${key} is still owed or due`),
+  ...work.unfinished.map((key) => `records: ${key} is still unrelayed or due`),
   ...inEachCase(work, 'records', ({ kept, events, edits }) =>
     brokenOf({
       'its log has gaps': events.length !== (kept?.sequence ?? 0),

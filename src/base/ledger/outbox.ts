@@ -4,8 +4,8 @@ import * as z from 'zod/mini';
 export const tokenUse = z.object({ id: z.string(), name: z.string(), owner: z.string() });
 export type TokenUse = z.output<typeof tokenUse>;
 
-/** The fields that a record stores with each pending event. */
-export const owedShape = {
+/** The fields that a record stores with each event in its outbox. */
+export const outboxEntryShape = {
   sequence: z.number(),
   at: z.number(),
   correlation: z.string(),
