@@ -72,10 +72,10 @@ async function wrongLabels(
   onSubject: readonly Approval[],
 ): Promise<string | undefined> {
   const { labels = [] } = await subjectIndex.load(approval.subject);
-  const isSettled = (label: string) =>
+  const isRemovedOrReleased = (label: string) =>
     labels.some(({ name, state }) => name === label && (state === 'removed' || state === 'released'));
   const wrong = labelsOfLine(approval, onSubject).filter(
-    (name) => !isSettled(name) && wantedState(name, onSubject, clock.now()) === 'removed',
+    (name) => !isRemovedOrReleased(name) && wantedState(name, onSubject, clock.now()) === 'removed',
   );
   if (wrong.length === 0) return undefined;
   return `the ${wrong.length === 1 ? 'label' : 'labels'} ${list(wrong.map((name) => `“${name}”`))}`;

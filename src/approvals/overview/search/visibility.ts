@@ -59,9 +59,9 @@ export function createVisibility(
   let pointsLeft = pointsForReads;
   let searches = 0;
 
-  const isSettled = (subject: Subject): boolean => isShown.has(subjectRef(subject));
+  const isVisibilityKnown = (subject: Subject): boolean => isShown.has(subjectRef(subject));
   const unknownAmong = (subjects: readonly Subject[]) =>
-    subjects.filter((each) => !isSettled(each) && !skipped.has(subjectRef(each)));
+    subjects.filter((each) => !isVisibilityKnown(each) && !skipped.has(subjectRef(each)));
   const knownShown = (subjects: readonly Subject[]) => subjects.filter((each) => isShown.get(subjectRef(each)));
 
   /** Returns each subject as it is now, or undefined if the viewer can't open it. */
@@ -214,7 +214,7 @@ export function createVisibility(
         const { count, isComplete } = await countOnce(batch);
         if (isComplete) await narrowDown(batch, count);
       }
-      return { shown: new Set(knownShown(all).map(subjectRef)), isComplete: all.every(isSettled) };
+      return { shown: new Set(knownShown(all).map(subjectRef)), isComplete: all.every(isVisibilityKnown) };
     },
   };
 }

@@ -343,13 +343,13 @@ describe('plan, after any sequence of commands', () => {
   it('plans each notification once, and updates the subject unless it is deleted', () => {
     always((rows, approval, news) => {
       const isDeleted = approval.status === 'cancelled' && approval.cancelled === 'subject-deleted';
-      const isSettled = !isDeleted && news.some(({ event }) => event.type === 'approval.settled');
+      const hasSettled = !isDeleted && news.some(({ event }) => event.type === 'approval.settled');
       const effects = approval.outdatedAt === undefined ? effectsOf(approval).length : 0;
       const count = (...kinds: readonly string[]) => rows.filter(({ kind }) => kinds.includes(kind)).length;
 
       expect(new Set(rows.map((each) => JSON.stringify(each))).size).toBe(rows.length);
       expect(count('state-property')).toBe(isDeleted || news.length === 0 ? 0 : 1);
-      expect(count('outcome-comment', 'effect')).toBe(isSettled ? 1 + effects : 0);
+      expect(count('outcome-comment', 'effect')).toBe(hasSettled ? 1 + effects : 0);
     });
   });
 
