@@ -118,7 +118,7 @@ testDefects([
   {
     name: 'leaves the buttons on an offer that ended',
     scenario: { steps: [create, declineAtOnce] },
-    sign: /is settled, and still has buttons/,
+    sign: /is obsolete, and still has buttons/,
     change: { calls: pretended(/chat\.update$/, /Offer ended/) },
   },
   {
@@ -167,7 +167,7 @@ testDefects([
   {
     name: 'leaves messages stale after Slack is connected again',
     scenario: { steps: [create, revokeToken, close, enterToken] },
-    sign: /is settled, and still has buttons/,
+    sign: /is obsolete, and still has buttons/,
     change: {
       calls: (call) => (call.body.includes('updates-late') ? rewritten('asg-', 'asg-0')(call) : call.send()),
     },

@@ -273,7 +273,7 @@ function snapshotOf({ id, sequence, state: errand }: StoredErrand): Snapshot {
     sequence,
     subject,
     groupOf: (step) => (step === 0 ? { readers: new Map([[runner, 0]]), round: 0, delivery: undefined } : undefined),
-    settledReason: ({ kind }) => (kind === 'request' && status !== 'open' ? 'settled-before-sent' : undefined),
+    obsoleteReason: ({ kind }) => (kind === 'request' && status !== 'open' ? 'settled-before-sent' : undefined),
     isAwaited: ({ kind }) => kind === 'request' && status === 'open',
     accountsIn: () => [requester, runner],
     texts: {

@@ -44,12 +44,12 @@ function endNoteOf(run: ExistingRun, names: Names): StartNote {
   return { title, text: `${title}.\n${resultOf(run, names)}. ${next}`, actor: 'started these approvals' };
 }
 
-/** A space keeps only its latest run, so the next one settles a notice that is still waiting. */
+/** A space keeps only its latest run, so the next one makes a waiting notice obsolete. */
 const snapshotOf = (services: ApprovalServices, spaceId: string, run: ExistingRun): Snapshot => ({
   ...startNoticeSnapshot(services, { record: `${RUN_PREFIX}${spaceId}` }, async () =>
     endNoteOf(run, await namesOf(services, spaceId, run)),
   ),
-  settledReason: (row) => (runStartedAt(row) === run.startedAt ? undefined : 'settled-before-sent'),
+  obsoleteReason: (row) => (runStartedAt(row) === run.startedAt ? undefined : 'settled-before-sent'),
 });
 
 /** Tells the admin who started the run. Safe to repeat, and throws unless the notification is stored. */

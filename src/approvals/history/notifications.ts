@@ -5,7 +5,7 @@ import type { Approval } from '../core/model';
 import { customerCommentOf } from '../notify/customer-comments';
 import { actionIndex, LABELS } from '../notify/keys';
 import { noticeTypeOf } from '../notify/notices';
-import { notAskedReason } from '../notify/planning/settled';
+import { notAskedReason } from '../notify/planning/obsolete';
 import type { ApprovalQueries } from '../store/store';
 import { effectText } from '../views/words';
 import { type RetryDeps, retryFailedAction, TOO_LATE } from './retry-action';

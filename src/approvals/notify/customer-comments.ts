@@ -30,7 +30,7 @@ type CustomerComment = {
   /** Describes the comment in the notification history. */
   readonly label: string;
   /** Whether an unsent comment is no longer needed. */
-  readonly isSettled: (approval: Approval, row: PlannedNotification) => boolean;
+  readonly isObsolete: (approval: Approval, row: PlannedNotification) => boolean;
   readonly content: (source: CommentSource) => ApprovalMessage;
   /** The sequences of the words that follow the content. Only words that are marked as public belong here. */
   readonly quoted: (approval: Approval, row: PlannedNotification) => readonly number[];
@@ -44,7 +44,7 @@ type CustomerComment = {
 const CUSTOMER_COMMENTS = {
   'customer-question': {
     label: 'a question for the customer',
-    isSettled(approval, row) {
+    isObsolete(approval, row) {
       const question = questionAt(approval, eventSequence(row));
       return !question?.isPublic || !awaitsAnswer(approval, question);
     },
@@ -57,7 +57,7 @@ const CUSTOMER_COMMENTS = {
   },
   'customer-changes': {
     label: 'changes for the customer',
-    isSettled: (approval, row) => !areChangesAwaited(approval, row),
+    isObsolete: (approval, row) => !areChangesAwaited(approval, row),
     content(source) {
       const asked = changeRequestIn(source.approval.steps[source.row.step]);
       return say(source, 'customer-changes', { approver: nameInPublic(source.approval, asked && deciderOf(asked)) });
@@ -69,13 +69,13 @@ const CUSTOMER_COMMENTS = {
   'customer-changes-undone': {
     label: 'changes that the customer no longer has to make',
     // After a newer request for changes, this would seem to withdraw that one.
-    isSettled: ({ steps }, { step }) => asksCustomerForChanges(steps[step]),
+    isObsolete: ({ steps }, { step }) => asksCustomerForChanges(steps[step]),
     content: (source) => say(source, 'customer-changes-undone'),
     quoted: () => [],
   },
   'customer-reply': {
     label: 'the customer’s reply',
-    isSettled: () => false,
+    isObsolete: () => false,
     content: (source) =>
       say(source, source.reply?.type === 'changes' ? 'customer-resubmitted' : 'customer-answered', {
         person: source.reply?.by ?? ['the customer'],
@@ -86,7 +86,7 @@ const CUSTOMER_COMMENTS = {
   [CUSTOMER_OUTCOME]: {
     label: 'for the customer',
     // An approval that its content has outdated is no news to act on, unless the edit is undone.
-    isSettled: ({ status, outdatedAt }) => status === 'approved' && outdatedAt !== undefined,
+    isObsolete: ({ status, outdatedAt }) => status === 'approved' && outdatedAt !== undefined,
     content(source) {
       const { approval } = source;
       const people = [...new Set(decisiveIn(approval).map(({ decider }) => decider))];

@@ -22,7 +22,7 @@ export type NoticeType = {
   /** Describes the notice in the notification history. */
   readonly label: string;
   /** Whether an unsent notice is no longer needed. */
-  readonly isSettled: Check;
+  readonly isObsolete: Check;
   readonly content: Content;
   /** Set for a notice about a state. Its message says "Resolved" once that state has ended. */
   readonly end?: NoticeEnd;
@@ -32,7 +32,7 @@ export type NoticeType = {
   readonly isOutOfReach?: Check;
   /** Set if the notice stands for a turn. */
   readonly task?: TurnTask;
-  /** Whether My work lists the notice until it is settled. */
+  /** Whether My work lists the notice until it is obsolete. */
   readonly isAwaited?: Check;
   /** The people who need to act on the notice. If one of them is deactivated, the notice goes to their stand-ins. */
   readonly asks?: AskedPeopleSelector;
@@ -54,7 +54,7 @@ export const originalReaderOf = (
 /** The stand-in gets the same message, without the buttons that only the original recipient could use. */
 export function forwarded({
   label,
-  isSettled,
+  isObsolete,
   content,
   end,
   asks,
@@ -69,7 +69,7 @@ export function forwarded({
   });
   return {
     label: `${label}, meant for someone else`,
-    isSettled: (approval, notice) => isSettled(approval, asSent(approval, notice)),
+    isObsolete: (approval, notice) => isObsolete(approval, asSent(approval, notice)),
     end(approval) {
       const hasEnded = end?.(approval);
       return hasEnded && ((row, load) => hasEnded({ ...row, ...asSent(approval, row) }, load));

@@ -94,7 +94,7 @@ const SAYS_ITS_OWN_END = { end: undefined };
 const NOTICES = {
   outcome: {
     label: 'the outcome',
-    isSettled: never,
+    isObsolete: never,
     isStale: ({ status }) => status === 'pending',
     isOutOfReach: isSubjectDeleted,
     asks: (approval) =>
@@ -104,7 +104,7 @@ const NOTICES = {
   },
   [CLOSING_EMAIL]: {
     label: 'request closed',
-    isSettled: (approval, { recipient }) => recipient === undefined || !isOverFor(approval, recipient),
+    isObsolete: (approval, { recipient }) => recipient === undefined || !isOverFor(approval, recipient),
     isOutOfReach: isSubjectDeleted,
     content: closingEmail,
   },
@@ -117,7 +117,7 @@ const NOTICES = {
   'one-rejection': {
     label: 'a rejection that didn’t end the approval',
     // The outcome lists every rejection.
-    isSettled: (approval, notice) => isClosed(approval, notice) || rejectionReportedBy(approval, notice) === undefined,
+    isObsolete: (approval, notice) => isClosed(approval, notice) || rejectionReportedBy(approval, notice) === undefined,
     end: (approval) => (notice) => rejectionReportedBy(approval, notice) === undefined,
     quotes: 'decisions',
     content: withStepName(oneRejection),
@@ -135,13 +135,13 @@ const NOTICES = {
     ...forTurn('answer'),
     ...SAYS_ITS_OWN_END,
     // A question has one message, which must be there if its step opens again.
-    isSettled: (approval, notice) => questionAt(approval, eventSequence(notice))?.answer !== undefined,
+    isObsolete: (approval, notice) => questionAt(approval, eventSequence(notice))?.answer !== undefined,
     quotes: 'questions',
     content: withStepName(question),
   },
   answer: {
     label: 'the answer to a question',
-    isSettled: (approval, { recipient }) => recipient !== undefined && hasLostPlace(approval, recipient),
+    isObsolete: (approval, { recipient }) => recipient !== undefined && hasLostPlace(approval, recipient),
     quotes: 'questions',
     content: withStepName(answer),
   },
@@ -176,7 +176,7 @@ const NOTICES = {
   },
   'not-delivered': {
     label: 'a request that wasn’t delivered',
-    isSettled: isApproverDone,
+    isObsolete: isApproverDone,
     // Never resend this notice: the request itself may be resent, which would make the notice wrong.
     isStale: always,
     hasDeadline: true,
@@ -185,7 +185,7 @@ const NOTICES = {
   },
   'moderator-not-reached': {
     label: 'a moderator who wasn’t reached',
-    isSettled: ({ steps }, { step }) => steps[step]?.status !== 'open',
+    isObsolete: ({ steps }, { step }) => steps[step]?.status !== 'open',
     isStale: always,
     hasDeadline: true,
     ...forFault(theRequester, ENDS.moderatorMissed),
@@ -196,37 +196,37 @@ const NOTICES = {
   },
   'action-failed': {
     label: 'an action that failed',
-    isSettled: never,
+    isObsolete: never,
     ...forFault(requesterAndOwner, ENDS.failedAction),
     content: actionFailed,
   },
   'customer-not-told': {
     label: 'a comment that didn’t reach the customer',
-    isSettled: never,
+    isObsolete: never,
     asks: theOwner,
     content: (source) => ({ ...say(source, 'customer-not-told'), ...failureLines(source.row.failure) }),
   },
   'reply-not-added': {
     label: 'a customer’s reply that didn’t become a comment',
-    isSettled: never,
+    isObsolete: never,
     asks: theOwner,
     content: (source) => ({ ...say(source, 'reply-not-added'), ...failureLines(source.row.failure) }),
   },
   'cannot-edit': {
     label: 'a page that Baton may not edit',
-    isSettled: never,
+    isObsolete: never,
     ...forFault(theRequester, ENDS.refusedEdit),
     content: (source) => say(source, 'cannot-edit', {}),
   },
   'wrong-mark': {
     label: 'a label or value that wrongly says approved',
-    isSettled: never,
+    isObsolete: never,
     ...forFault(requesterAndOwner, ENDS.wrongMark),
     content: wrongMark,
   },
   'approver-no-access': {
     label: 'an approver who can’t open the work item or page',
-    isSettled: isApproverDone,
+    isObsolete: isApproverDone,
     ...forFault(theRequester, ENDS.withoutAccess),
     content: withStepName((source) =>
       say(source, 'approver-no-access', { approver: approverIn(source.approval, source.row)?.id }),
@@ -234,7 +234,7 @@ const NOTICES = {
   },
   'moderator-no-access': {
     label: 'a moderator who can’t open the work item or page',
-    isSettled: (approval, notice) => isTurnOver(approval, { ...notice, recipient: notice.failure?.recipient }),
+    isObsolete: (approval, notice) => isTurnOver(approval, { ...notice, recipient: notice.failure?.recipient }),
     hasDeadline: true,
     ...forFault(theRequester, ENDS.moderatorWithoutAccess),
     content: withStepName((source) => say(source, 'moderator-no-access', { moderator: source.row.failure?.recipient })),
@@ -242,13 +242,13 @@ const NOTICES = {
   // The reader's decision was refused, and Baton has no way to reply to the click.
   'decision-removed': {
     label: 'a decision that doesn’t count',
-    isSettled: never,
+    isObsolete: never,
     isStale: isClosed,
     content: (source) => say(source, 'decision-removed'),
   },
   'content-changed': {
     label: 'a change of the content',
-    isSettled: never,
+    isObsolete: never,
     content: contentChanged,
   },
   'edit-waiting': {
@@ -270,7 +270,7 @@ const NOTICES = {
   },
   'asked-again': {
     label: 'being asked again after a change',
-    isSettled: isClosed,
+    isObsolete: isClosed,
     content: askedAgain,
   },
   renewing: {
@@ -285,30 +285,30 @@ const NOTICES = {
   },
   'loop-stopped': {
     label: 'an approval that would start again and again',
-    isSettled: never,
+    isObsolete: never,
     asks: theOwner,
     content: (source) => say(source, 'loop-stopped'),
   },
   unchecked: {
     label: 'a condition that Baton can’t check',
-    isSettled: never,
+    isObsolete: never,
     asks: theOwner,
     content: unchecked,
   },
   // The reader delegated to an email address that no admin has named in this approval.
   'address-ignored': {
     label: 'a delegation to an email address',
-    isSettled: never,
+    isObsolete: never,
     content: (source) => say(source, 'address-ignored'),
   },
   'delegate-named': {
     label: 'a delegate whom an admin named',
-    isSettled: never,
+    isObsolete: never,
     content: delegateNamed,
   },
   'place-taken': {
     label: 'a place that someone else reassigned or removed',
-    isSettled: ({ steps }, { step, recipient }) =>
+    isObsolete: ({ steps }, { step, recipient }) =>
       !steps[step]?.approvers.some(({ id, left }) => id === recipient && left !== undefined),
     content: withStepName((source, { approvers }) => {
       const { left, removal } = approvers.find(({ id }) => id === source.row.recipient) ?? {};

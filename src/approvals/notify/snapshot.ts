@@ -16,9 +16,8 @@ import { isOverFor } from './planning/closing';
 import { failureNoticesFor } from './planning/failure-notices';
 import { withStandIn } from './planning/forwarding';
 import { listEntryIn } from './planning/list-entry';
+import { isAwaited, obsoleteReason } from './planning/obsolete';
 import { outcomeReplies } from './planning/replies';
-
-import { isAwaited, settledReason } from './planning/settled';
 import { isStale } from './planning/unsent';
 import { hasComments, messageOf } from './texts';
 import { deadlineZoneOf } from './words/due';
@@ -34,7 +33,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
     const delivery = step.delivery ?? approval.terms.delivery;
     return { readers: readersOf(step), round: roundOf(step), delivery };
   },
-  settledReason: (planned) => settledReason(approval, planned),
+  obsoleteReason: (planned) => obsoleteReason(approval, planned),
   isStale: (planned) => isStale(approval, planned),
   endCheckOf: (planned) => noticeTypeOf(planned)?.end?.(approval),
   isAwaited: (planned) => isAwaited(approval, planned),

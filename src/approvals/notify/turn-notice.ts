@@ -10,7 +10,9 @@ import type { NoticeType } from './notice-type';
 type Notice = PlannedNotification & Partial<Pick<Notification, 'createdAt' | 'isResolved'>>;
 
 /** Derives from `turnsOf` whom a notice asks, and when it ends. */
-export function forTurn(task: TurnTask): Required<Pick<NoticeType, 'task' | 'asks' | 'isSettled' | 'causeOf' | 'end'>> {
+export function forTurn(
+  task: TurnTask,
+): Required<Pick<NoticeType, 'task' | 'asks' | 'isObsolete' | 'causeOf' | 'end'>> {
   const turnsIn = (approval: Approval, { step }: Notice) =>
     turnsOf(approval).filter((turn) => turn.task === task && turn.step === step);
   const turnOf = (approval: Approval, notice: Notice) =>
@@ -18,7 +20,7 @@ export function forTurn(task: TurnTask): Required<Pick<NoticeType, 'task' | 'ask
   return {
     task,
     asks: (approval, notice) => turnsIn(approval, notice).flatMap(({ who, isShared }) => (isShared ? [] : [who])),
-    isSettled: (approval, notice) => turnOf(approval, notice) === undefined,
+    isObsolete: (approval, notice) => turnOf(approval, notice) === undefined,
     causeOf(approval, notice) {
       const turn = turnOf(approval, notice);
       return turn?.key ?? turn?.since;

@@ -23,7 +23,7 @@ import { toRowSubject } from './viewer';
 
 type Deps = {
   queries: Pick<ApprovalQueries, 'openOf' | 'byIds'>;
-  rows: Pick<NotificationStore, 'settledOf'>;
+  rows: Pick<NotificationStore, 'listDoneRecords'>;
   names: Pick<ViewerNames, 'of'>;
   accessToUnread: MissingSubjectAccessCheck;
 };
@@ -73,7 +73,7 @@ export function createOwnListCalls({ queries, rows, names, accessToUnread }: Dep
         let { cursor } = input;
         const done = new Map<string, Approval>();
         for (let asked = 0; asked < MAX_QUERIES && done.size < PAGE_SIZE; asked += 1) {
-          const page = await rows.settledOf(viewer.accountId, PAGE_SIZE, cursor);
+          const page = await rows.listDoneRecords(viewer.accountId, PAGE_SIZE, cursor);
           const stored = await queries.byIds([...new Set(page.records)].map(toApprovalId));
           const own = stored.filter(({ state }) => isDoneFor(state, viewer.accountId));
           for (const { state } of own) done.set(state.id, state);

@@ -29,8 +29,8 @@ type NoticeType = {
   /** Whether the notice is sent during quiet hours too. */
   readonly isUrgent?: (assignment: Assignment) => boolean;
   /** Whether an unsent notice is no longer needed. */
-  readonly isSettled: (assignment: Assignment, notice: PlannedNotification) => boolean;
-  /** Set for a notice about a state, which reads "Resolved" once it is settled. */
+  readonly isObsolete: (assignment: Assignment, notice: PlannedNotification) => boolean;
+  /** Set for a notice about a state, which reads "Resolved" once it is obsolete. */
   readonly ends?: true;
   /** Omitted if the notice is triggered by another notification instead of an event. */
   readonly content?: (assignment: Assignment, event: AssignmentEvent, reader: AccountId) => WorkContent;
@@ -44,32 +44,32 @@ const isClosed = ({ closed }: Assignment): boolean => closed !== undefined;
 const NOTICES = {
   reassigned: {
     label: 'Reassigned',
-    isSettled: (assignment, { recipient }) => isClosed(assignment) || assignment.holder?.id === recipient,
+    isObsolete: (assignment, { recipient }) => isClosed(assignment) || assignment.holder?.id === recipient,
     content: reassigned,
   },
   moved: {
     label: 'Work item moved',
     // A newer ask already tells the former holder where the work item is.
-    isSettled: (assignment, notice) =>
+    isObsolete: (assignment, notice) =>
       isClosed(assignment) ||
       assignment.asks.some((ask) => ask.to === notice.recipient && ask.round > eventSequence(notice)),
     content: moved,
   },
   'holder-gone': {
     label: 'Reassigned',
-    isSettled: isClosed,
+    isObsolete: isClosed,
     content: holderGone,
   },
   'not-accepted': {
     label: 'Still assigned to you',
-    isSettled: (assignment, { recipient }) =>
+    isObsolete: (assignment, { recipient }) =>
       isClosed(assignment) || assignment.holder?.id !== recipient || assignment.search !== undefined,
     content: (assignment) => say('not-accepted', { pool: poolNameOf(assignment) }),
   },
   'not-started': {
     label: 'Work not started',
     isUrgent: ({ routing }) => routing?.isOnCall === true,
-    isSettled: (assignment) =>
+    isObsolete: (assignment) =>
       isClosed(assignment) ||
       !assignment.holder?.startClock?.isOverdue ||
       assignment.holder.startClock.type === 'stopped' ||
@@ -81,7 +81,7 @@ const NOTICES = {
   'sla-warning': {
     label: 'SLA at risk',
     isUrgent: ({ routing }) => routing?.isOnCall === true,
-    isSettled: (assignment, { recipient }) =>
+    isObsolete: (assignment, { recipient }) =>
       isClosed(assignment) ||
       waitsForOthers(assignment) ||
       assignment.holder?.id !== recipient ||
@@ -91,47 +91,47 @@ const NOTICES = {
   },
   'still-waiting': {
     label: 'Work still waiting',
-    isSettled: (assignment) => deferralOf(assignment) === undefined,
+    isObsolete: (assignment) => deferralOf(assignment) === undefined,
     ends: true,
     content: warned,
   },
   refused: {
     label: 'Not assigned',
-    isSettled: isClosed,
+    isObsolete: isClosed,
     ends: true,
     content: refused,
   },
   'not-released': {
     label: 'Assignee not removed',
-    isSettled: isClosed,
+    isObsolete: isClosed,
     ends: true,
     content: notReleased,
   },
   'unstarted-approval': {
     label: 'Approval not started',
-    isSettled: (assignment) => !deferralOf(assignment)?.approvals?.some(isUnstarted),
+    isObsolete: (assignment) => !deferralOf(assignment)?.approvals?.some(isUnstarted),
     ends: true,
     content: unstartedApproval,
   },
   forbidden: {
     label: 'Access needed',
-    isSettled: () => false,
+    isObsolete: () => false,
     content: forbidden,
   },
   'cannot-browse': {
     label: 'Routing stopped',
-    isSettled: ({ postponed }) => !postponed?.isHidden,
+    isObsolete: ({ postponed }) => !postponed?.isHidden,
     ends: true,
     content: ({ item }) => say('cannot-browse', { space: spaceKeyOf(item) }),
   },
   'not-reached': {
     label: 'Assignee not reached',
     ends: true,
-    isSettled: isClosed,
+    isObsolete: isClosed,
   },
   [CLOSING_EMAIL]: {
     label: 'Request closed',
-    isSettled: (assignment, { recipient }) => lapsedAsksOf(assignment, recipient).length === 0,
+    isObsolete: (assignment, { recipient }) => lapsedAsksOf(assignment, recipient).length === 0,
   },
 } satisfies Record<AssignmentTopic, NoticeType>;
 

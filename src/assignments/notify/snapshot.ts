@@ -132,9 +132,9 @@ const readerOf = ({ recipient }: PlannedNotification): AccountId | undefined =>
 
 const rulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'groupOf' | 'texts'> => ({
   isAwaited: (row) => isRequest(row) && isAwaited(state, row),
-  settledReason: (row) => (isSettled(state, row) ? 'settled-before-sent' : undefined),
+  obsoleteReason: (row) => (isObsolete(state, row) ? 'settled-before-sent' : undefined),
   // A state that comes back gets a new notice, so the old one stays resolved.
-  endCheckOf: (row) => noticeTypeOf(row)?.ends && ((notice) => notice.isResolved ?? isSettled(state, notice)),
+  endCheckOf: (row) => noticeTypeOf(row)?.ends && ((notice) => notice.isResolved ?? isObsolete(state, notice)),
   accountsIn: (all) =>
     [...new Set([state.holder?.id, offerOf(state)?.to, ...all.map(readerOf)])].filter((id) => id !== undefined),
   isOverFor: (person, request) => lapsedAsksOf(state, person).some(({ round }) => round === request.round),
@@ -157,8 +157,8 @@ const rulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'gro
     isRequest(row) ? contentHash(withWorkItem(assignmentView(state, 'yes'), statementOf(state, row))) : undefined,
 });
 
-function isSettled(assignment: Assignment, row: PlannedNotification): boolean {
-  if (row.kind === 'notice') return noticeTypeOf(row)?.isSettled(assignment, row) ?? true;
+function isObsolete(assignment: Assignment, row: PlannedNotification): boolean {
+  if (row.kind === 'notice') return noticeTypeOf(row)?.isObsolete(assignment, row) ?? true;
   if (row.kind === 'outcome-comment' || row.topic === 'assigned') return !isHeld(assignment, row.round);
   if (row.topic === 'misplaced') return misplacementOf(assignment)?.round !== row.round;
   return isRequest(row) && row.topic !== 'relieved' && !isAwaited(assignment, row);

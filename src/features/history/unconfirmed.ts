@@ -45,7 +45,7 @@ export function createUnconfirmedResolver({
   async function send(row: Notification, by: AccountId): Promise<string | undefined> {
     if (!mayHaveArrived(row)) return (await replay.sendToSlack([row.key], by, true)) > 0 ? undefined : CHANGED;
     const snapshot = await loadSnapshot(row.record);
-    if (snapshot === undefined || snapshot.settledReason(row) !== undefined || snapshot.isStale?.(row)) {
+    if (snapshot === undefined || snapshot.obsoleteReason(row) !== undefined || snapshot.isStale?.(row)) {
       return 'The message is no longer needed. Select Dismiss instead.';
     }
     const at = clock.now();

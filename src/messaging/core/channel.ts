@@ -259,7 +259,7 @@ export function unknownMembers(
 ): { readonly place: ChannelMessage; readonly people: readonly ChannelReader[] } | undefined {
   const group = snapshot.groupOf(request.step);
   const place = placeOf(row, destination);
-  if (group === undefined || place === undefined || snapshot.settledReason(request) !== undefined) return undefined;
+  if (group === undefined || place === undefined || snapshot.obsoleteReason(request) !== undefined) return undefined;
 
   // Only the first post notifies the people it mentions; an edit notifies no one.
   const isPosted = row?.slack?.posted !== undefined;

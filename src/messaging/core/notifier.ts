@@ -34,8 +34,8 @@ export type Snapshot = {
   /** The people of a step; undefined for a step that does not exist. */
   groupOf(step: number): ReaderGroup | undefined;
   /** Why an unsent notification is no longer needed, or undefined if it still is. */
-  settledReason(planned: PlannedNotification): Reason | undefined;
-  /** Whether a failed notification is too old to replay, even though it is not settled. */
+  obsoleteReason(planned: PlannedNotification): Reason | undefined;
+  /** Whether a failed notification is too old to replay, even though it is not obsolete. */
   isStale?(planned: PlannedNotification): boolean;
   /** Undefined unless the notification is a notice about a state that can end. */
   endCheckOf?(planned: PlannedNotification): EndCheck | undefined;

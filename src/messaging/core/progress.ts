@@ -243,7 +243,7 @@ export const withWantedSequence = (row: Notification, wanted: number): Notificat
     : { ...row, wanted };
 
 /**
- * Whether the pending post replaces a message that can't be updated. It is needed even after the record is settled,
+ * Whether the pending post replaces a message that can't be updated. It is needed even once the row is obsolete,
  * because the old message still shows its buttons.
  */
 export const replacesLost = ({ progress, lost }: Notification): boolean =>

@@ -34,7 +34,7 @@ export const unlessNearDeadline = (
   deadline = Number.POSITIVE_INFINITY,
 ): Instant | undefined => (until !== undefined && deadline - until >= HOUR_MS ? until : undefined);
 
-/** Delays a first attempt until quiet hours end. If the record is settled by then, nothing is sent. */
+/** Delays a first attempt until quiet hours end. If the notification is obsolete by then, nothing is sent. */
 export function deferForQuietHours(row: Notification, until: Instant | undefined): Notification {
   // Stop waiting if quiet hours no longer apply, for example because a deadline has been set in the meantime.
   if (until === undefined && row.waitsFor === 'quiet-hours' && isUnsent(row)) {

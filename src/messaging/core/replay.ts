@@ -24,7 +24,7 @@ const NEVER_REPLAYED: Partial<Record<Kind, ReplayObstacle>> = {
 /** Why a row must not be sent again. Undefined only if its reader is known to have missed it, and still needs it. */
 export function findReplayObstacle(
   row: Notification,
-  snapshot: Pick<Snapshot, 'settledReason' | 'isStale'> | undefined,
+  snapshot: Pick<Snapshot, 'obsoleteReason' | 'isStale'> | undefined,
 ): ReplayObstacle | undefined {
   const { progress } = row;
   if (isWithheld(row)) return undefined;
@@ -35,7 +35,7 @@ export function findReplayObstacle(
   if (row.kind in NEVER_REPLAYED) return NEVER_REPLAYED[row.kind];
   if (row.unanswered || progress.reason === NOT_SEEN || progress.fallback === NOT_SEEN) return 'may-have-arrived';
   if (progress.fallback === undefined && !startsWithEmail(row) && mayHideAnAttempt(row)) return 'may-have-arrived';
-  const isNeeded = snapshot !== undefined && snapshot.settledReason(row) === undefined && !snapshot.isStale?.(row);
+  const isNeeded = snapshot !== undefined && snapshot.obsoleteReason(row) === undefined && !snapshot.isStale?.(row);
   return isNeeded ? undefined : 'outdated';
 }
 

@@ -284,7 +284,7 @@ export function createNotificationStore(store: Store) {
      * The records behind one page of a person's notifications, newest first. Covers only notifications that need no
      * response.
      */
-    async settledOf(
+    async listDoneRecords(
       recipient: PersonId,
       limit: number,
       cursor?: string,

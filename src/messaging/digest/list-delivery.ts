@@ -10,8 +10,8 @@ import type { SlackMessageRef } from '../../clients/slack/client';
 import { emailCopyKey } from '../core/keys';
 import { LIST_PREFIX, type ListRef, MAX_SINGLE_MESSAGES, type Notification, type Transcript } from '../core/model';
 import { nextAction } from '../core/next-action';
+import { newNotification } from '../core/obsolete';
 import { markClaimed, markDelivered, markFailed } from '../core/progress';
-import { newNotification } from '../core/settled';
 import { toStoredAccess } from '../core/stored-access';
 import { type CollectorDeps, createCollector, type ListMember, ROWS_AT_ONCE } from '../delivery/lists/collect';
 import { createListRows, listKeyOf } from '../delivery/lists/list-rows';
@@ -76,7 +76,7 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
     const record = `${LIST_PREFIX}${hashOf([clock.now(), ...members.map(({ row }) => row.key)])}`;
     const listedIn = route === 'post' ? listKeyOf(record) : undefined;
     const claimed = (await inParallel(ROWS_AT_ONCE, members, (each) => claim(each, route, listedIn))).flat();
-    // Some rows were settled in the meantime.
+    // Some rows became obsolete in the meantime.
     if (sizeOf(claimed) <= MAX_SINGLE_MESSAGES) return storeFailure(claimed, { type: 'give-up', reason: 'too-few' });
 
     const sent = await trySending(route, claimed, record);

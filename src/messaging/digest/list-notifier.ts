@@ -29,7 +29,7 @@ export function createListNotifier(deps: ListDrawingDeps): Notifier {
       sequence: wanted,
       groupOf: () => undefined,
       // The rows of a list that went to the wrong person are sent again by themselves.
-      settledReason: () => (misdelivered || former?.length ? 'list-not-posted' : undefined),
+      obsoleteReason: () => (misdelivered || former?.length ? 'list-not-posted' : undefined),
       isAwaited: () => isOpen && progress.status !== 'suppressed' && !misdelivered && !former?.length,
       accountsIn: () => (recipient === undefined || isExternal(recipient) ? [] : [recipient]),
       texts: textsOf(lines),

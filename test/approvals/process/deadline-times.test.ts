@@ -6,7 +6,7 @@ import { nextOverdueReminderAt, overdueSince } from '../../../src/approvals/core
 import type { Deadline, StepDefinition, Terms } from '../../../src/approvals/core/definition';
 import type { Approval } from '../../../src/approvals/core/model';
 import { applyAll, startRun } from '../../../src/approvals/core/run';
-import { settledReason } from '../../../src/approvals/notify/planning/settled';
+import { obsoleteReason } from '../../../src/approvals/notify/planning/obsolete';
 import { clockOf, workdaysOf } from '../../../src/approvals/process/deadline-times';
 import { officeHoursIn, withWholeDays } from '../../../src/base/time/office-hours';
 import {
@@ -192,7 +192,7 @@ describe('a step that keeps waiting', () => {
     const story = await waiting();
     await story.until('13 12:00');
     const reasonOf = (round: number) =>
-      settledReason(story.approval(), { kind: 'reminder', step: 0, recipient: ADA, round });
+      obsoleteReason(story.approval(), { kind: 'reminder', step: 0, recipient: ADA, round });
     expect([1, 2].map(reasonOf)).toEqual(['asked-anew-before-sent', undefined]);
   });
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Definition } from '../../../src/approvals/core/definition';
 import { readersOf } from '../../../src/approvals/core/steps/steps';
-import { isAwaited } from '../../../src/approvals/notify/planning/settled';
+import { isAwaited } from '../../../src/approvals/notify/planning/obsolete';
 import { loadWorkingTime } from '../../../src/base/time/calendar';
 import { someCommand, someDefinition } from '../../approvals/core/arbitraries';
 import { cancelBy, crowd, RITA, SUBJECT_DELETED } from '../../support/builders';

@@ -76,7 +76,7 @@ describe('searchRows', () => {
 describe('findReplayObstacle', () => {
   const progress = { status: 'dead', reason: 'jira-403', fallback: 'no-slack-user' } as const;
   const old = { ...progress, fallback: undefined };
-  const open = { settledReason: () => undefined };
+  const open = { obsoleteReason: () => undefined };
 
   it.each<[string, Partial<Notification>, ReplayObstacle | undefined]>([
     ['a message that failed both in Slack and by email', {}, undefined],

@@ -232,7 +232,7 @@ describe('a failure', () => {
       ['replaces a message whose request is still open', updating(), 'edit_window_closed', act('post')],
       ['replaces a message with outdated buttons', updating(isOver), 'edit_window_closed', act('post')],
       ['replaces a deleted message whose request is still open', updating(), 'message_not_found', act('post')],
-      ['does not replace a deleted message whose request is settled', updating(isOver), 'message_not_found', NOTHING],
+      ['does not replace a deleted message whose request is obsolete', updating(isOver), 'message_not_found', NOTHING],
       [
         'sends an email after three replacements',
         updating({ lost: [1, 2, 3].map((ts) => ({ channel: 'D1', ts: `${ts}` })) }),

@@ -79,7 +79,7 @@ const saying = (sequence: number, text: string): Snapshot => ({
   record: RECORD,
   sequence,
   groupOf: () => undefined,
-  settledReason: () => undefined,
+  obsoleteReason: () => undefined,
   isAwaited: () => false,
   accountsIn: () => [BEN],
   contentHash: () => text,

@@ -284,11 +284,11 @@ describe('the lists of notifications', () => {
   });
 });
 
-it('leaves digests out of a person’s settled records, so that they don’t crowd out the others', async () => {
+it('leaves digests out of a person’s done records, so that they don’t crowd out the others', async () => {
   const rows = createNotificationStore(createMemoryStore({ clock: fakeClock() }));
   const done = { recipient: ADA, asks: false, progress: { status: 'sent' } } as const;
   await rows.create(notification({ ...done, key: 'one', record: APPROVAL, createdAt: START }));
   await rows.create(notification({ ...done, key: 'two', record: 'digest', kind: 'digest', createdAt: START + 1 }));
 
-  expect((await rows.settledOf(ADA, 1)).records).toEqual([APPROVAL]);
+  expect((await rows.listDoneRecords(ADA, 1)).records).toEqual([APPROVAL]);
 });

@@ -51,7 +51,7 @@ function snapshotOf(template: Template, subject: Subject): Snapshot {
     sequence: 1,
     subject,
     groupOf: () => undefined,
-    settledReason: () => undefined,
+    obsoleteReason: () => undefined,
     isAwaited: () => false,
     accountsIn: () => [ADA, BEN],
     texts: {

@@ -79,7 +79,7 @@ function notifiedPromises({ rows, kept }: Case, { day: { world } }: Evidence): s
   });
 }
 
-/** Whether the request is still needed. It isn't if it was settled before it could be posted. */
+/** Whether the request is still needed. It isn't if it became obsolete before it could be posted. */
 function isAwaited(
   approval: Case['kept']['approval'],
   { step: index, round, recipient }: { step: number; round: number; recipient: string },

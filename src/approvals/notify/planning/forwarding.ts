@@ -3,7 +3,7 @@ import { PermanentError } from '../../../base/shared/errors';
 import { DEACTIVATED } from '../../../messaging/core/digest/digest';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { Snapshot } from '../../../messaging/core/notifier';
-import { ONLY_PORTAL } from '../../../messaging/core/settled';
+import { ONLY_PORTAL } from '../../../messaging/core/obsolete';
 import type { Profiles } from '../../../site/people/profiles';
 import type { Approval } from '../../core/model';
 import { isPortalRequest, standInsFor } from '../../core/steps/stand-in';

@@ -1,6 +1,6 @@
 import { requestKey } from '../../../messaging/core/keys';
 import type { Notification } from '../../../messaging/core/model';
-import { ONLY_PORTAL } from '../../../messaging/core/settled';
+import { ONLY_PORTAL } from '../../../messaging/core/obsolete';
 import type { Approval, Step } from '../../core/model';
 import { isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
@@ -47,7 +47,7 @@ const endsWithRequests =
 const isDone = ({ progress: { status } }: Notification): boolean => status !== 'pending' && status !== 'dead';
 
 /** Whether the vote no longer waits for the moderator who got this notice. */
-export const isTurnOver = forTurn('close-vote').isSettled;
+export const isTurnOver = forTurn('close-vote').isObsolete;
 
 /** Each message to the moderator checks their access, so the latest one that was sent tells whether they have it. */
 const endsWithModeratorAccess: NoticeEnd = (approval) => async (notice, load) => {

@@ -1,6 +1,6 @@
 import { isShownInSlack, type Notification, ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
-import { isReaderDropped } from '../../../messaging/core/settled';
+import { isReaderDropped } from '../../../messaging/core/obsolete';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { actingRequester } from '../../core/steps/stand-in';
@@ -59,7 +59,7 @@ const endsReturn = ({ steps }: Approval, { type }: ApprovalEvent): boolean =>
 const isOpenChangeRequest = (row: Notification): boolean =>
   ownTopicOf(row) === 'changes-requested' && isShownInSlack(row) && !row.isResolved;
 
-/** A notice that was dropped as settled has told no one. Neither has one whose reader has left since. */
+/** A notice that was dropped as obsolete has told no one. Neither has one whose reader has left since. */
 function hasDoneItsJob(approval: Approval, row: Notification, { key, who }: ApprovalTurn): boolean {
   if (key !== undefined) return turnKeyOf(row) === key;
   if (row.progress.status === 'suppressed') return isReaderDropped(row.progress.reason);
@@ -98,9 +98,9 @@ function passedOnFaults(
 ): readonly PlannedNotification[] {
   if (event.type !== 'person.replaced') return [];
   const isOpenFault = (row: Notification): boolean => {
-    const { task, end, asks, isSettled } = noticeTypeOf(row) ?? {};
+    const { task, end, asks, isObsolete } = noticeTypeOf(row) ?? {};
     const isFault = task === undefined && end !== undefined && asks?.(approval, row).includes(event.to) === true;
-    return isFault && !row.isResolved && !isSettled?.(approval, row);
+    return isFault && !row.isResolved && !isObsolete?.(approval, row);
   };
   return stored
     .filter((row) => row.recipient === event.from && !row.isCopy && isOpenFault(row))

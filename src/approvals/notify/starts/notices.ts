@@ -6,7 +6,7 @@ import { renderNote } from '../../../messaging/blocks/render';
 import { DEACTIVATED } from '../../../messaging/core/digest/digest';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import type { Snapshot } from '../../../messaging/core/notifier';
-import { NO_ACCESS } from '../../../messaging/core/settled';
+import { NO_ACCESS } from '../../../messaging/core/obsolete';
 import type { NotificationDetails, RecordHistory } from '../../../messaging/delivery/describe';
 import { button, frameMail, paragraph } from '../../../messaging/templates/mail-frame';
 import type { Subject } from '../../../site/subjects/core/model';
@@ -64,7 +64,7 @@ export function startNoticeSnapshot(
     sequence: 1,
     subject: page,
     groupOf: () => undefined,
-    settledReason: () => undefined,
+    obsoleteReason: () => undefined,
     isAwaited: () => false,
     accountsIn: (all) => all.flatMap(({ recipient }) => (recipient && !isExternal(recipient) ? [recipient] : [])),
 

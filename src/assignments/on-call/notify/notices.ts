@@ -27,7 +27,7 @@ type NoticeType = {
   /** The notice's name in the notification history. */
   readonly label: string;
   /** Whether an unsent notice is no longer needed. */
-  readonly isSettled: (content: ScheduleContent | undefined) => boolean;
+  readonly isObsolete: (content: ScheduleContent | undefined) => boolean;
   readonly content: Content;
   /** Set if the notice is sent even during quiet hours. */
   readonly isUrgent?: true;
@@ -35,7 +35,7 @@ type NoticeType = {
   readonly tab?: 'people';
 };
 
-const isOver: NoticeType['isSettled'] = (content) => content === undefined;
+const isOver: NoticeType['isObsolete'] = (content) => content === undefined;
 
 /** Renders a notice that is stored in the schedule, as long as it hasn't expired. */
 const stored =
@@ -61,62 +61,62 @@ const swapContent =
 const NOTICES: Record<ScheduleTopic, NoticeType> = {
   'shift-started': {
     label: 'Shift started',
-    isSettled: isOver,
+    isObsolete: isOver,
     isUrgent: true,
     content: stored('shift-started', shiftStarted),
   },
   'shift-ahead': {
     label: 'Shift reminder',
-    isSettled: isOver,
+    isObsolete: isOver,
     content: stored('shift-ahead', shiftsAhead),
   },
   'shifts-changed': {
     label: 'Shifts changed',
-    isSettled: isOver,
+    isObsolete: isOver,
     content: stored('shifts-changed', shiftsChanged),
   },
   gap: {
     label: 'Nobody on call',
-    isSettled: isOver,
+    isObsolete: isOver,
     content: stored('gap', ({ standsInFor }, schedule) => gapsFound(schedule, standsInFor)),
   },
   'new-lead': {
     label: 'New lead',
-    isSettled: isOver,
+    isObsolete: isOver,
     tab: 'people',
     content: stored('new-lead', () => onCallCatalog.say('new-lead')),
   },
   'set-away': {
     label: 'Marked as away',
-    isSettled: isOver,
+    isObsolete: isOver,
     tab: 'people',
     content: stored('set-away', absenceChanged),
   },
   'set-back': {
     label: 'Marked as back',
-    isSettled: isOver,
+    isObsolete: isOver,
     tab: 'people',
     content: stored('set-back', absenceChanged),
   },
   'going-away': {
     label: 'While you’re away',
-    isSettled: isOver,
+    isObsolete: isOver,
     // The notifier replaces this with the person's work and shifts, which the schedule doesn't hold.
     content: stored('going-away', () => OUTDATED_CONTENT),
   },
   'swap-request': {
     label: 'Swap requested',
-    isSettled: (content) => content?.buttons === undefined,
+    isObsolete: (content) => content?.buttons === undefined,
     content: swapContent(swapRequestContent),
   },
   'swap-outcome': {
     label: 'Outcome of a swap request',
-    isSettled: isOver,
+    isObsolete: isOver,
     content: swapContent(swapOutcomeContent),
   },
   [CLOSING_EMAIL]: {
     label: 'Request closed',
-    isSettled: isOver,
+    isObsolete: isOver,
     content: swapContent(swapRequestContent),
   },
 };

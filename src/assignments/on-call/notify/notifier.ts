@@ -53,8 +53,8 @@ export function createScheduleNotifier(deps: Deps): Notifier {
     const said = (planned: PlannedNotification): ScheduleContent | undefined =>
       noticeTypeOf(planned)?.content(state, planned, at);
     const isAwaited = (planned: PlannedNotification): boolean => said(planned)?.buttons !== undefined;
-    const isSettled = (planned: PlannedNotification): boolean =>
-      noticeTypeOf(planned)?.isSettled(said(planned)) ?? true;
+    const isObsolete = (planned: PlannedNotification): boolean =>
+      noticeTypeOf(planned)?.isObsolete(said(planned)) ?? true;
 
     async function leaveContentOf(row: PlannedNotification): Promise<ScheduleContent> {
       const notice = state.notices.find((each) => each.id === scheduleNoticeId(row));
@@ -79,7 +79,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
       sequence,
       submitted,
       groupOf: () => undefined,
-      settledReason: (planned) => (isSettled(planned) ? 'settled-before-sent' : undefined),
+      obsoleteReason: (planned) => (isObsolete(planned) ? 'settled-before-sent' : undefined),
       isAwaited,
       closingEmailFor: (notice) => closingEmailFor(state, notice),
       isUrgent: (planned) => noticeTypeOf(planned)?.isUrgent === true,

@@ -43,7 +43,7 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
       record: id,
       sequence,
       groupOf: () => undefined,
-      settledReason: ({ topic }) => ((topic === CLOSING_EMAIL ? isOver : isNews) ? undefined : 'settled-before-sent'),
+      obsoleteReason: ({ topic }) => ((topic === CLOSING_EMAIL ? isOver : isNews) ? undefined : 'settled-before-sent'),
       isOverFor: () => isOver,
       isAwaited: ({ kind }) => isOpen && kind !== 'notice',
       async failureNoticesFor(failed) {

@@ -140,7 +140,7 @@ export function createSummaries(deps: Deps): Summaries {
     record,
     sequence: 1,
     groupOf: () => undefined,
-    settledReason: (row) =>
+    obsoleteReason: (row) =>
       period !== undefined &&
       summaryMorning(row) === period.morning &&
       readersOf(period).some((id) => id === row.recipient)

@@ -4,8 +4,8 @@ import { inParallel } from '../../../base/shared/parallel';
 import { notAskedKey } from '../../core/keys';
 import type { Reason } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
+import { newNotification } from '../../core/obsolete';
 import { suppress } from '../../core/progress';
-import { newNotification } from '../../core/settled';
 import { type NotificationStore, notificationKey } from '../store';
 
 export type SkippedRecipient = { readonly step: number; readonly recipient: PersonId; readonly reason: Reason };

@@ -18,7 +18,7 @@ export function listEntryOf(row: Notification, snapshot: Snapshot, at: Instant):
   // An email copy follows its Slack message.
   if (isCopy && listTries === 0) return undefined;
 
-  const entry = snapshot.settledReason(row) === undefined ? snapshot.listEntryOf?.(row) : undefined;
+  const entry = snapshot.obsoleteReason(row) === undefined ? snapshot.listEntryOf?.(row) : undefined;
   const isUrgent = entry?.dueAt !== undefined && at <= entry.dueAt && entry.dueAt <= at + URGENT_MS;
   return isUrgent ? undefined : entry;
 }

@@ -14,6 +14,7 @@ import { explanationOf } from '../../core/explanation';
 import type { Notification, Operation, PlannedNotification, Reason, SlackMessage } from '../../core/model';
 import { isTooLateToRepeat, needsRedraw, nextAction } from '../../core/next-action';
 import { clicksOn, type Snapshot } from '../../core/notifier';
+import { belongsInInbox, newNotification, suppressIfObsolete } from '../../core/obsolete';
 import {
   markClaimed,
   markDelivered,
@@ -25,7 +26,6 @@ import {
   withWantedSequence,
 } from '../../core/progress';
 import { deferForQuietHours } from '../../core/quiet';
-import { belongsInInbox, newNotification, suppressIfSettled } from '../../core/settled';
 import { limitWait } from '../../core/stall';
 import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
 import { latestCorrelation, withRetryCounts, withUpdateCause } from '../../core/trace';
@@ -422,7 +422,7 @@ const withEndedClicks = (row: Notification, snapshot: Snapshot): Notification =>
   row.redraw === 'after-click' && clicksOn(snapshot, row).length === 0 ? { ...row, redraw: 'owed' } : row;
 
 /**
- * Marks the snapshot as the state to show, and removes settled requests from the inbox. Returns the same row if nothing
+ * Marks the snapshot as the state to show, and drops obsolete requests from the inbox. Returns the same row if nothing
  * changes.
  */
 function applySnapshot(row: Notification, snapshot: Snapshot): Notification {
@@ -433,7 +433,7 @@ function applySnapshot(row: Notification, snapshot: Snapshot): Notification {
       : row;
   const asks = sequence >= row.wanted ? belongsInInbox(row, snapshot) : row.asks;
   const present = asks && !row.asks ? reopenDeadRequest(next) : next;
-  return suppressIfSettled(asks === row.asks ? present : { ...present, asks }, snapshot);
+  return suppressIfObsolete(asks === row.asks ? present : { ...present, asks }, snapshot);
 }
 
 const hasSameContent = (row: Notification, { contentHash }: Snapshot): boolean =>

@@ -6,7 +6,7 @@ import type { SlackPair } from '../../../site/people/core/model';
 import { slackCopyKey } from '../../core/keys';
 import type { PlannedNotification } from '../../core/model';
 import type { Notify, Snapshot } from '../../core/notifier';
-import { newNotification } from '../../core/settled';
+import { newNotification } from '../../core/obsolete';
 import { type NotificationStore, notificationKey } from '../store';
 
 type Deps = Pick<Ports, 'clock' | 'log' | 'store'> & {

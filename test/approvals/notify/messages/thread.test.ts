@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { decidedTopic } from '../../../../src/approvals/notify/messages/thread';
-import { settledReason } from '../../../../src/approvals/notify/planning/settled';
+import { obsoleteReason } from '../../../../src/approvals/notify/planning/obsolete';
 import { inThread } from '../../../support/approval-messages';
 import { BEN, CLEO, decision, userStep } from '../../../support/builders';
 import { withdrawal } from '../../../support/commands';
@@ -15,13 +15,13 @@ const reply = { kind: 'channel-outcome', step: 0, round: 0, topic: decidedTopic(
 it.each([reply.topic, 'progress-0'])(
   'shows the approval count as of the decision, even if the reply is sent late (%s)',
   (topic) => {
-    expect(settledReason(approved, { ...reply, topic })).toBeUndefined();
+    expect(obsoleteReason(approved, { ...reply, topic })).toBeUndefined();
     expect(wordsOf(inThread(approved, { topic }))).toBe('Ben approved. 1 of 2 approvals.');
   },
 );
 
 it('drops an unsent reply to a decision that was undone', () => {
-  expect(settledReason(played(both, decision(BEN), withdrawal(BEN)).next, reply)).toBe('settled-before-sent');
+  expect(obsoleteReason(played(both, decision(BEN), withdrawal(BEN)).next, reply)).toBe('settled-before-sent');
 });
 
 it.each([

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { Definition, StepDefinition } from '../../../../src/approvals/core/definition';
 import { isModeratorReminder } from '../../../../src/approvals/notify/keys';
 import { isTurnOver } from '../../../../src/approvals/notify/planning/notice-ends';
+import { obsoleteReason } from '../../../../src/approvals/notify/planning/obsolete';
 import { type NumberedEvent, plan } from '../../../../src/approvals/notify/planning/plan';
-import { settledReason } from '../../../../src/approvals/notify/planning/settled';
 import { toSlackTeamId, toSlackUserId } from '../../../../src/base/shared/brand';
 import { mayNeedUpdate } from '../../../../src/messaging/core/next-action';
 import {
@@ -183,8 +183,8 @@ describe('a vote with a moderator', () => {
     const [turn] = turns(...all);
     if (turn === undefined) throw new Error('nobody is told');
 
-    expect(settledReason(lastOf(election, ...all).next, turn)).toBeUndefined();
-    expect(settledReason(lastOf(election, ...all, voteClosing(DEV)).next, turn)).toBe('settled-before-sent');
+    expect(obsoleteReason(lastOf(election, ...all).next, turn)).toBeUndefined();
+    expect(obsoleteReason(lastOf(election, ...all, voteClosing(DEV)).next, turn)).toBe('settled-before-sent');
   });
 
   it.each([

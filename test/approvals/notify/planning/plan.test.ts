@@ -5,8 +5,8 @@ import type { Definition, StepDefinition } from '../../../../src/approvals/core/
 import type { ApprovalEvent } from '../../../../src/approvals/core/event';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { readersOf, roundOf } from '../../../../src/approvals/core/steps/steps';
+import { isAwaited, obsoleteReason } from '../../../../src/approvals/notify/planning/obsolete';
 import { type NumberedEvent, plan as planned } from '../../../../src/approvals/notify/planning/plan';
-import { isAwaited, settledReason } from '../../../../src/approvals/notify/planning/settled';
 import { isInChannel } from '../../../../src/messaging/core/channel';
 import {
   ADA,
@@ -452,7 +452,7 @@ describe('an unsent notification', () => {
     const { next } = replayed(startedApproval(steps), commands);
     const planned = { kind: 'request' as const, step: index, recipient: ADA, round: 0 };
 
-    expect(settledReason(next, planned)).toBe(reason);
+    expect(obsoleteReason(next, planned)).toBe(reason);
     expect(isAwaited(next, planned)).toBe(reason === undefined);
   });
 
@@ -460,7 +460,7 @@ describe('an unsent notification', () => {
     const copy = { kind: 'request', step: 0, recipient: ADA, round: 0, isCopy: true } as const;
     const outdated = replayed(startedApproval(watching('mark')), [observation(NEW)]).next;
 
-    expect(settledReason(outdated, copy)).toBe('outdated-before-sent');
+    expect(obsoleteReason(outdated, copy)).toBe('outdated-before-sent');
   });
 
   it('is sent if it is a request for an outdated approval, but expects no answer', () => {
@@ -468,7 +468,7 @@ describe('an unsent notification', () => {
     const outdated = replayed(startedApproval(watching('mark')), [observation(NEW)]).next;
     const back = replayed(startedApproval(watching('mark')), [observation(NEW), observation(OLD)]).next;
 
-    expect([settledReason(outdated, planned), isAwaited(outdated, planned)]).toEqual([undefined, false]);
+    expect([obsoleteReason(outdated, planned), isAwaited(outdated, planned)]).toEqual([undefined, false]);
     expect(isAwaited(back, planned)).toBe(true);
   });
 
@@ -479,7 +479,7 @@ describe('an unsent notification', () => {
   ])('%s', (_name, commands, reason) => {
     const { next } = replayed(startedApproval(watching('mark')), commands);
 
-    expect(settledReason(next, { kind: 'reminder', step: 0, recipient: ADA, round: 1 })).toBe(reason);
+    expect(obsoleteReason(next, { kind: 'reminder', step: 0, recipient: ADA, round: 1 })).toBe(reason);
   });
 
   it.each(['outcome-comment', 'state-property', 'effect', 'notice'] as const)(
@@ -487,7 +487,7 @@ describe('an unsent notification', () => {
     (kind) => {
       const { next } = replayed(startedApproval([step()]), [cancelBy(RITA)]);
 
-      expect(settledReason(next, { kind, step: 0, round: 0, recipient: RITA })).toBeUndefined();
+      expect(obsoleteReason(next, { kind, step: 0, round: 0, recipient: RITA })).toBeUndefined();
     },
   );
 });

@@ -4,7 +4,7 @@ import { decide } from '../../../../src/approvals/core/decide';
 import type { ApprovalEvent } from '../../../../src/approvals/core/event';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { readersOf } from '../../../../src/approvals/core/steps/steps';
-import { isAwaited } from '../../../../src/approvals/notify/planning/settled';
+import { isAwaited } from '../../../../src/approvals/notify/planning/obsolete';
 import type { StoredApproval } from '../../../../src/approvals/store/store';
 import { auditKey } from '../../../../src/base/ledger/audit';
 import type { Instant } from '../../../../src/base/shared/brand';

@@ -5,7 +5,7 @@ import { listEntryOf } from '../../../../src/messaging/delivery/lists/rows';
 import { notification } from '../../../support/builders';
 
 const entry = {} as ListEntry;
-const snapshot = { settledReason: () => undefined, listEntryOf: () => entry } as unknown as Snapshot;
+const snapshot = { obsoleteReason: () => undefined, listEntryOf: () => entry } as unknown as Snapshot;
 
 it.each([
   ['lets a request join a list after its email was refused', { type: 'give-up', reason: 'mail-refused' }, entry],

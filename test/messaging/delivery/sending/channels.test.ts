@@ -185,7 +185,7 @@ describe('a request in a channel', () => {
     expect(calls).toEqual(['post channel-request 2']);
   });
 
-  it('is suppressed once settled, and posted if the decision is withdrawn', async () => {
+  it('is suppressed once obsolete, and posted if the decision is withdrawn', async () => {
     const either = definition({ steps: [userStep([ADA, BEN], { type: 'any' })], terms: terms({ undoMinutes: 10 }) });
     const over = snapshotAfter(either, decision(ADA));
     const again = snapshotAfter(either, decision(ADA), withdrawal(ADA));

@@ -123,7 +123,7 @@ describe('the inbox of a person', () => {
   });
 });
 
-describe('a request that was settled before it was sent', () => {
+describe('a request that became obsolete before it was sent', () => {
   const either = definition({ steps: [userStep([ADA, BEN], ANY)], terms: terms({ undoMinutes: 10 }) });
   const over = snapshotAfter(either, decision(ADA));
   const again = snapshotAfter(either, decision(ADA), withdrawal(ADA));

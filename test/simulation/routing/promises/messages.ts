@@ -98,7 +98,7 @@ function buttonPromises(seen: SeenMessage, work: WorkEvidence): string[] {
   const isOwn = asks.some(({ kept, round }) => isHeld(kept, round) && kept?.withdrawn !== 'turned-off');
   const mayAnswer = seen.buttons.some((id) => ANSWERS.includes(id));
   return brokenOf({
-    'is settled, and still has buttons': !isOpen && (mayAnswer || (!isOwn && seen.buttons.includes('reassign'))),
+    'is obsolete, and still has buttons': !isOpen && (mayAnswer || (!isOwn && seen.buttons.includes('reassign'))),
     'is open, and has no buttons': isOpen && !mayAnswer && !seen.buttons.includes('check-access'),
   });
 }

@@ -28,7 +28,7 @@ export function newNotification(
     shown: 0,
     wanted: snapshot.sequence,
   };
-  return suppressIfSettled(row, snapshot);
+  return suppressIfObsolete(row, snapshot);
 }
 
 /** Only people have an inbox, and email copies are left out so that each request is listed once. */
@@ -36,7 +36,7 @@ export const belongsInInbox = (planned: PlannedNotification, snapshot: Snapshot)
   planned.recipient !== undefined && !planned.isCopy && snapshot.isAwaited(planned);
 
 /** Suppresses a pending notification that is no longer needed, and revives it if it is needed again. */
-export function suppressIfSettled(row: Notification, snapshot: Snapshot): Notification {
+export function suppressIfObsolete(row: Notification, snapshot: Snapshot): Notification {
   if (row.claim !== undefined || replacesLost(row)) return row;
   if (row.isOwedInSlack) return snapshot.isAwaited(row) ? row : { ...row, isOwedInSlack: undefined };
   return suppressOrRevive(row, snapshot);
@@ -49,16 +49,16 @@ function suppressOrRevive(row: Notification, snapshot: Snapshot): Notification {
     const isNeeded = snapshot.isAwaited(row) || (mustBeSentOnce && isDueAgain(row, snapshot));
     return progress.reason !== TOLD_IN_CHANNEL && !isReaderDropped(progress.reason) && isNeeded ? revive(row) : row;
   }
-  const reason = progress.status === 'pending' ? snapshot.settledReason(row) : undefined;
+  const reason = progress.status === 'pending' ? snapshot.obsoleteReason(row) : undefined;
   // The email service may have accepted an earlier attempt without confirming it.
   return reason === undefined ? row : suppress(row, row.attempts > 0 ? 'settled-while-sending' : reason);
 }
 
-/** Whether the row was dropped as settled, but is needed again after an undo. */
+/** Whether the row was dropped as obsolete, but is needed again after an undo. */
 export function isDueAgain(row: Notification, snapshot: Snapshot): boolean {
   const { progress } = row;
   const wasDropped = progress.status === 'suppressed' && progress.reason === 'settled-before-sent';
-  return wasDropped && snapshot.settledReason(row) === undefined;
+  return wasDropped && snapshot.obsoleteReason(row) === undefined;
 }
 
 export const ONLY_PORTAL: Reason = 'only-portal';

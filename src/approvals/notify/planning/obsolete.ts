@@ -12,19 +12,19 @@ import { hasNothingToReport } from '../messages/thread';
 import { noticeTypeOf } from '../notices';
 
 /** Why an unsent notification is no longer needed. */
-export function settledReason(approval: Approval, planned: PlannedNotification): string | undefined {
+export function obsoleteReason(approval: Approval, planned: PlannedNotification): string | undefined {
   const step = approval.steps[planned.step];
   switch (planned.kind) {
     case 'request':
     case 'reminder':
-      return settledForReader(approval, planned);
+      return obsoleteReasonForReader(approval, planned);
     case 'channel-request':
       if (step?.status !== 'open') return 'settled-before-sent';
       if (planned.round < roundOf(step)) return 'asked-anew-before-sent';
       return step.approvers.some(isUndecided) ? undefined : 'nobody-left-to-ask';
     case 'notice':
     case 'outcome-comment':
-      return isSettled(approval, planned) ? 'settled-before-sent' : undefined;
+      return isObsolete(approval, planned) ? 'settled-before-sent' : undefined;
     case 'channel-outcome':
       return step && planned.topic && hasNothingToReport(approval, step, planned.topic)
         ? 'settled-before-sent'
@@ -38,10 +38,10 @@ export function settledReason(approval: Approval, planned: PlannedNotification):
   }
 }
 
-const isSettled = (approval: Approval, planned: PlannedNotification): boolean | undefined =>
-  (customerCommentOf(planned) ?? noticeTypeOf(planned))?.isSettled(approval, planned);
+const isObsolete = (approval: Approval, planned: PlannedNotification): boolean | undefined =>
+  (customerCommentOf(planned) ?? noticeTypeOf(planned))?.isObsolete(approval, planned);
 
-function settledForReader(approval: Approval, planned: PlannedNotification): string | undefined {
+function obsoleteReasonForReader(approval: Approval, planned: PlannedNotification): string | undefined {
   const { kind, step: index, recipient } = planned;
   const step = approval.steps[index];
   if (recipient === undefined) return undefined;
@@ -81,5 +81,5 @@ export function isAwaited(approval: Approval, planned: PlannedNotification): boo
   const { kind } = planned;
   const isRequest = kind === 'request' || kind === 'channel-request';
   const asks = isRequest ? approval.outdatedAt === undefined : noticeTypeOf(planned)?.isAwaited?.(approval, planned);
-  return asks === true && settledReason(approval, planned) === undefined;
+  return asks === true && obsoleteReason(approval, planned) === undefined;
 }
