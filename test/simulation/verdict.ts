@@ -146,7 +146,7 @@ async function playAndCheck(
   const evidence = gather(day);
   addLogsToStory(stage, evidence);
   const clicked = new Set(unconfirmedMessages(before).map(({ token }) => token));
-  const unhealed = unconfirmedMessages(evidence).filter(
+  const unrepaired = unconfirmedMessages(evidence).filter(
     (each) =>
       clicked.has(each.token) &&
       !isRedrawnCopy(each, evidence, clickedAt) &&
@@ -183,7 +183,7 @@ async function playAndCheck(
     ...commentPromises(evidence),
     ...afterOutagePromises(evidence),
     ...channelPromises(evidence),
-    ...unhealed.map(({ plan, step, handle }) => `messages: ${plan} ${step} to ${handle}: a click did not heal it`),
+    ...unrepaired.map(({ plan, step, handle }) => `messages: ${plan} ${step} to ${handle}: a click did not repair it`),
     ...subjectPromises(evidence),
     ...webhookPromises(evidence),
     ...clickPromises(evidence),

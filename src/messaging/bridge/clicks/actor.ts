@@ -8,12 +8,12 @@ import type { Senders } from './senders';
 import type { ClickTarget } from './target';
 
 /**
- * The person that a click is attributed to. `heal` is the location of the clicked message, set if Slack's response to
+ * The person that a click is attributed to. `messageToRepair` locates the clicked message, set if Slack's response to
  * posting it was lost. `knownIn` is the workspace in which the account was found, for a click in a channel.
  */
 export type ClickActor = {
   readonly by: PersonId;
-  readonly heal?: SlackMessage;
+  readonly messageToRepair?: SlackMessage;
   readonly knownIn?: SlackTeamId;
   /** The click was on a post that arrived although Slack answered with an HTTP 5xx, and that Baton has repeated. */
   readonly isStray?: true;
@@ -49,7 +49,7 @@ export function createActorOf(senders: Pick<Senders, 'linkOf' | 'askedAccount'>)
     { sender, message }: ClickSource,
   ): Promise<Result<ClickActor, SlackRefusal>> {
     const actor = await inRow(row, record, { sender, message: row.slack?.posted ?? message });
-    return actor.ok ? ok({ ...actor.value, heal: undefined, isStray: true }) : actor;
+    return actor.ok ? ok({ ...actor.value, messageToRepair: undefined, isStray: true }) : actor;
   }
 
   function inRow(
@@ -101,7 +101,7 @@ export function createActorOf(senders: Pick<Senders, 'linkOf' | 'askedAccount'>)
     if (!found.ok) return found;
     const actor = { by: found.value.account, knownIn: found.value.team };
     const isNew = slack.posted === undefined && message !== undefined;
-    return ok(isNew ? { ...actor, heal: { ...slack, posted: message } } : actor);
+    return ok(isNew ? { ...actor, messageToRepair: { ...slack, posted: message } } : actor);
   }
 }
 
@@ -114,7 +114,7 @@ function actorOfMessage(
   const { posted } = slack;
   if (posted !== undefined && !isSame(posted, message)) return err('message-unknown');
   if (slack.user !== sender.user) return err('not-your-message');
-  return ok(posted === undefined ? { by, heal: { ...slack, posted: message } } : { by });
+  return ok(posted === undefined ? { by, messageToRepair: { ...slack, posted: message } } : { by });
 }
 
 /** Whether the click came from this message. Always true for a form submission, which has no message to compare. */

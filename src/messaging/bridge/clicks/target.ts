@@ -29,7 +29,7 @@ export type ClickTarget = {
   /** The other open lines, if the message is in a list. */
   loadRest(): Promise<RestOfList | undefined>;
   /** Stores the message's location if Slack's response to the post was lost. */
-  heal(message: SlackMessage): Promise<void>;
+  repair(message: SlackMessage): Promise<void>;
   /** Updates the message if it still offers the action that was refused. */
   refresh(refused: Pick<RefusedClick, 'forEveryone'>): Promise<void>;
 };
@@ -88,21 +88,21 @@ export function createTargets({ log, store, engines, rows, refreshRow }: TargetD
   }
 
   /** A row whose list wasn't confirmed doesn't know that it has a line. */
-  const lineRepairs = (row: Notification, list: Notification): Pick<ClickTarget, 'heal' | 'refresh'> => ({
+  const lineRepairs = (row: Notification, list: Notification): Pick<ClickTarget, 'repair' | 'refresh'> => ({
     refresh: repairs(isShownInSlack(row) && row.listedIn === list.key ? row : list).refresh,
-    async heal(message) {
-      await repairs(list).heal(message);
+    async repair(message) {
+      await repairs(list).repair(message);
       await refreshRow(list);
     },
   });
 
-  const repairs = (row: Notification): Pick<ClickTarget, 'heal' | 'refresh'> => ({
+  const repairs = (row: Notification): Pick<ClickTarget, 'repair' | 'refresh'> => ({
     async refresh({ forEveryone }) {
       if (row.kind === 'channel-request' && !forEveryone) return;
       await rows.replace(markOutOfDate(row));
       await refreshRow(row);
     },
-    async heal(message) {
+    async repair(message) {
       const stored = await rows.replace(withClickedMessage(row, message));
       log.info('notification-healed', {
         notification: row.key,
@@ -118,8 +118,8 @@ export function createTargets({ log, store, engines, rows, refreshRow }: TargetD
 const recordOf = (token: string): string => readPartToken(token)?.record ?? recordOfToken(token) ?? '';
 
 const noop = async (): Promise<undefined> => undefined;
-const WITHOUT_MESSAGE: Pick<ClickTarget, 'heal' | 'refresh' | 'loadRest'> = {
-  heal: noop,
+const WITHOUT_MESSAGE: Pick<ClickTarget, 'repair' | 'refresh' | 'loadRest'> = {
+  repair: noop,
   refresh: noop,
   loadRest: noop,
 };
