@@ -163,7 +163,7 @@ async function timeAutomaticStart(office: Office, title: string, others = 0): Pr
   const ids: string[] = [];
   while (ids.length < others) ids.push((await create('WARE', 'Other work').finally(() => sandbox.travel(5_000))).id);
   await office.rest();
-  // A start that is put off until its minute has ended must miss the budget.
+  // A start that is deferred until its minute has ended must miss the budget.
   await sandbox.travel(0.8 * MINUTE_MS);
   for (const other of ids) {
     await story.labelItem(other, ADA, { add: 'next-quarter' });

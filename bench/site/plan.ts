@@ -60,7 +60,7 @@ const GLANCE_MS = 20_000;
 /** The share of passing loads that find an approval or an assignment. */
 const FILLED_SHARE = 0.3;
 
-/** A request or an offer that takes longer than this to reach Slack counts as put off. */
+/** A request or an offer that takes longer than this to reach Slack counts as deferred. */
 export const PROMPT_MS = 10_000;
 
 type Tally = {

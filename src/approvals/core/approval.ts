@@ -107,6 +107,6 @@ export const isApprovedQuietly = ({ runBy, afterEdit }: Approval): boolean =>
 export const isOutdatedByEdits = ({ terms }: Approval): boolean =>
   terms.changes.onChange === 'mark' || terms.changes.onChange === 'ask-again';
 
-/** Whether the renewal was put off until the page leaves the archive. */
+/** Whether the renewal was deferred until the page leaves the archive. */
 export const awaitsUnarchiving = (approval: Approval): boolean =>
   approval.status === 'approved' && approval.notRenewed === 'page-archived' && !isDeleted(approval);

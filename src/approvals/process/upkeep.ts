@@ -99,7 +99,7 @@ export function createApprovalUpkeep(deps: Deps) {
   /** Called by the sweep when something is due, or by a task that was queued for that time. */
   async function run(id: ApprovalId): Promise<void> {
     const stored = await approvals.load(id);
-    if (stored === undefined || (await putOffRoutine(stored))) return;
+    if (stored === undefined || (await deferRoutineLookups(stored))) return;
     const { state, outbox } = await followUndoTime(await renewAfterEdit(deps, process, await advance(stored)));
     if (outbox.length > 0) await approvals.queueRelay(id);
     await queueUndoEnd(state);
@@ -124,7 +124,7 @@ export function createApprovalUpkeep(deps: Deps) {
   }
 
   /** While the quota is low, routine lookups wait for its reset. The time is stored, so that the sweep skips them. */
-  async function putOffRoutine(stored: StoredApproval): Promise<boolean> {
+  async function deferRoutineLookups(stored: StoredApproval): Promise<boolean> {
     const { state, submitted = [] } = stored;
     if (submitted.length > 0 || !isOnlyRoutineDue(state, clock.now())) return false;
     const routineAfter = await quota.lowUntil();

@@ -23,7 +23,7 @@ export const backfillTask = defineTask(
   z.object({ type: z.literal('approval-backfill'), version: z.number(), isBulk: z.optional(z.boolean()) }),
 );
 
-/** Continues with the product events that were put off during a bulk change, after the lane `after`. */
+/** Continues with the product events that were deferred during a bulk change, after the lane `after`. */
 export const backlogTask = defineTask(z.object({ type: z.literal('event-backlog'), after: z.optional(z.string()) }));
 
 /** Continues with the starts that wait for the site's share. Only the task with the latest `at` does anything. */

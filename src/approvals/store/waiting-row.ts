@@ -15,7 +15,7 @@ const row = z.object({
   data: z.object({
     v: z.literal(1),
     subject: z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string() }),
-    /** Events that were put off during a bulk change, or that failed. Oldest first. */
+    /** Events that were deferred during a bulk change, or that failed. Oldest first. */
     events: z._default(z.array(z.object({ event: subjectTask.schema, since: z.number(), serial })), []),
     /**
      * Automatic starts whose conditions haven't been checked yet. `told` is kept because only its event says who labeled

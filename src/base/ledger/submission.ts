@@ -54,7 +54,7 @@ export type Submission<C> = {
   readonly command: C;
   /** Missing for clicks stored by an earlier version of Baton. */
   readonly answerTo?: ReplyTarget;
-  /** Set once the check has been put off, which the clicked message then says. */
+  /** Set once the check has been deferred, which the clicked message then says. */
   readonly isDelayed?: true;
 };
 

@@ -41,7 +41,7 @@ function given(onEvent: (event: KnownSubjectEvent) => Promise<unknown> = async (
 
 it.each([
   ['handles 150 events at once if they are spread over a minute', 400, 150],
-  ['puts off the rest of the minute’s events after 25 in ten seconds', 300, 25],
+  ['defers the rest of the minute’s events after 25 in ten seconds', 300, 25],
 ])('%s', async (_, gapMs, atOnce) => {
   const { backlog, clock, handled, memory } = given();
   clock.advance(60_000 - (clock.now() % 60_000));

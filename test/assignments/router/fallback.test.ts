@@ -55,7 +55,7 @@ describe('the fallback pool', () => {
     expect(desk.asked(id)).toBe('ana');
   });
 
-  it('doesn’t put off the question to the lead if it can’t take the work either', async () => {
+  it('doesn’t defer the question to the lead if it can’t take the work either', async () => {
     const hoursFrom = (from: string, to: string) => ({
       ...OFFICE_HOURS,
       hours: OFFICE_HOURS.hours.map(({ day }) => ({ day, from, to })),

@@ -28,7 +28,7 @@ export async function replayAll(day: Day): Promise<readonly string[]> {
   for (const keys of await failedIn(day, 'notifications/preview-replay'))
     await accepted(day.stage, 'notifications/replay', { keys });
   const { records, cases } = gather(day);
-  // A row learns that a delegation has run out only at the next lookup, which a hidden subject can put off.
+  // A row learns that a delegation has run out only at the next lookup, which a hidden subject can defer.
   const isFormerDelegate = ({ approvalId, step, recipient: delegate = '' }: StoredRow): boolean =>
     cases.some(
       ({ plan, kept }) =>

@@ -65,8 +65,8 @@ export async function playBulkChange(day: StartDay): Promise<void> {
   for (const line of others) await labelAgain(day, line, PROMPTLY);
 
   const { doneBy = 0 } = accepted(await story.admin('health/figures')).share ?? {};
-  for (const spell of items.flatMap((each) => legalOn(day, each).spells)) spell.putOffUntil = doneBy;
-  for (const spell of legalOn(day, single).spells) spell.putOffUntil = endOfNextHour;
+  for (const spell of items.flatMap((each) => legalOn(day, each).spells)) spell.deferredUntil = doneBy;
+  for (const spell of legalOn(day, single).spells) spell.deferredUntil = endOfNextHour;
   await sandbox.travel(HOUR_MS - (now() % HOUR_MS) - MINUTE_MS);
   const at = random.pick(['jira:GET *', 'queue:push', 'kvs:entity/delete']);
   sandbox.faults.add([{ at, kind: 'server-error', times: random.int(1, 3) }]);

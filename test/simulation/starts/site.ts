@@ -38,8 +38,8 @@ export type Spell = {
   until: number;
   readonly by: Requester;
   readonly fate: Fate;
-  /** The time by which it must have started, if a bulk change puts it off. */
-  putOffUntil?: number;
+  /** The time by which it must have started, if a bulk change defers it. */
+  deferredUntil?: number;
 };
 
 export type Line = {

@@ -39,8 +39,8 @@ const ALLOWED_MS: Readonly<Record<Fate, number>> = {
   lost: 2 * HOUR_MS,
 };
 
-function deadlineOf({ outages }: StartDay, { from, fate, putOffUntil = 0 }: Spell): number {
-  const usual = Math.max(from + ALLOWED_MS[fate], putOffUntil);
+function deadlineOf({ outages }: StartDay, { from, fate, deferredUntil = 0 }: Spell): number {
+  const usual = Math.max(from + ALLOWED_MS[fate], deferredUntil);
   return outages.reduce(
     (at, outage) => (outage.from <= at && from <= outage.until ? Math.max(at, outage.until + ALLOWED_MS.lost) : at),
     usual,

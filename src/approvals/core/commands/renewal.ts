@@ -21,7 +21,7 @@ export function renewOrLapse(approval: ClosedApproval, at: Instant): ApprovalTra
 }
 
 /** These reasons are no fault, and can end: a newer approval may be canceled, and a page may leave the archive. */
-export const isPutOff = (because: RenewalFault | undefined): boolean =>
+export const isDeferred = (because: RenewalFault | undefined): boolean =>
   because === 'succeeded' || because === 'page-archived';
 
 /** Records why the renewal did not start. A fault is reported in a notice, so it can't change later. */
@@ -31,6 +31,6 @@ export function giveUpRenewal(
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if (approval.status === 'pending') return err('not-closed');
   const { notRenewed, ...rest } = approval;
-  if (notRenewed === because || (notRenewed !== undefined && !isPutOff(notRenewed))) return err('unchanged');
+  if (notRenewed === because || (notRenewed !== undefined && !isDeferred(notRenewed))) return err('unchanged');
   return ok({ next: because === undefined ? rest : { ...rest, notRenewed: because }, events: [] });
 }

@@ -1,6 +1,6 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { isDeleted, isRenewal, renewalTimeOf } from '../approval';
-import { isPutOff } from '../commands/renewal';
+import { isDeferred } from '../commands/renewal';
 import { withOwner } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval } from '../model';
@@ -123,7 +123,7 @@ function expiryTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
 /** No one has to act if a newer approval has taken over, or the page is archived. */
 function validityTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { validUntil, validity, notRenewed, listing } = approval;
-  if (validUntil === undefined || isPutOff(notRenewed) || listing?.isRenewed) return [];
+  if (validUntil === undefined || isDeferred(notRenewed) || listing?.isRenewed) return [];
   const contact = validityContactOf(approval);
   const turnsAbout = (task: TurnTask, since: Instant): readonly ApprovalTurn[] =>
     turnsFor(approval, withOwner(approval, contact), contactTurn(approval, contact, { task, since }));

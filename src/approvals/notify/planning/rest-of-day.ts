@@ -4,7 +4,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { type Notification, ownTopicOf } from '../../../messaging/core/model';
 import { isDeleted, isRenewal, renewalTimeOf } from '../../core/approval';
-import { isPutOff } from '../../core/commands/renewal';
+import { isDeferred } from '../../core/commands/renewal';
 import type { Approval } from '../../core/model';
 import { actingRequester } from '../../core/steps/stand-in';
 import { approvalCodec, type StoredApproval } from '../../store/store';
@@ -73,7 +73,7 @@ function isBeingRenewed({ state, outbox }: StoredApproval, now: Instant): boolea
 }
 
 function unreportedLapseOf({ state, outbox }: StoredApproval): Instant | undefined {
-  if (state.status !== 'approved' || state.listing?.isRenewed || isPutOff(state.notRenewed) || isDeleted(state))
+  if (state.status !== 'approved' || state.listing?.isRenewed || isDeferred(state.notRenewed) || isDeleted(state))
     return undefined;
   const isReported = state.validity === 'lapsed' && !outbox.some(({ event }) => event.type === 'approval.lapsed');
   return isReported ? undefined : state.validUntil;
