@@ -74,7 +74,7 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
   const { rules } = facts;
   if (rules === undefined || !isRouted(switched.next, facts)) return { transition: switched, roster: NO_ROSTER };
   const offer = offerOf(switched.next);
-  // A person may have taken the work up before going away, so Jira is read before their offer moves on.
+  // A person may have started the work before going away, so Jira is read before their offer moves on.
   if (offer !== undefined && roster.away.has(offer.to) && facts.item === undefined)
     return { transition: set(switched, { unread: switched.next.unread ?? { isFound: true } }), roster: NO_ROSTER };
 

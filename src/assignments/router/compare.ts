@@ -7,8 +7,13 @@ import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { logFieldsOf } from '../core/assignment';
 import { type Changelog, datedByUpdates } from '../core/jira/changelog';
+import {
+  type ImplicitAccept,
+  implicitAcceptsIn,
+  isWorkStarted,
+  mayHaveImplicitAccept,
+} from '../core/jira/implicit-accept';
 import { isUnexplained, noteRepair, reconcile } from '../core/jira/repair';
-import { isTakenUpIn, mayBeTakenUp, type TakeUp, takeUpsIn } from '../core/jira/take-up';
 import { type AssignmentTransition, set } from '../core/transition';
 import { progressIn } from '../events/item';
 import { hasProperty, propertyOf } from '../notify/state-property';
@@ -19,7 +24,7 @@ type History = { ownAccount: () => Promise<AccountId>; jira: Pick<Jira, 'workIte
 type Repairs = Pick<Ports, 'store' | 'clock' | 'log'> & { jira: Pick<Jira, 'setProperty'>; isLate: () => boolean };
 
 /** What the changelog adds to a read of the work item. */
-type Explanation = { readonly changelog?: Changelog; readonly takeUps: readonly TakeUp[] };
+type Explanation = { readonly changelog?: Changelog; readonly implicitAccepts: readonly ImplicitAccept[] };
 
 /** The changelog costs REST points, so it is read only for a change that no event explains. */
 export async function explain(
@@ -28,10 +33,13 @@ export async function explain(
   item: AssignedItem,
   space: RoutedSpace | undefined,
 ): Promise<Explanation> {
-  if (!mayBeTakenUp(t, item))
-    return { changelog: isUnexplained(t, item) ? await changelogOf(run, t.next.item, item) : undefined, takeUps: [] };
+  if (!mayHaveImplicitAccept(t, item))
+    return {
+      changelog: isUnexplained(t, item) ? await changelogOf(run, t.next.item, item) : undefined,
+      implicitAccepts: [],
+    };
   const changelog = await changelogOf(run, t.next.item, item);
-  const transitions = takeUpsIn(changelog, t.next, item);
+  const transitions = implicitAcceptsIn(changelog, t.next, item);
   // The changelog doesn't give the category of a status that the work item has left again.
   const statuses = transitions.some(({ status }) => status !== item.status)
     ? await run.jira.statusesOf(item.space)
@@ -40,19 +48,19 @@ export async function explain(
     status === item.status
       ? item.progress
       : progressIn(space, status, statuses.find(({ id }) => id === status)?.category);
-  return { changelog, takeUps: transitions.filter(({ status }) => isTakenUpIn(progressOf(status))) };
+  return { changelog, implicitAccepts: transitions.filter(({ status }) => isWorkStarted(progressOf(status))) };
 }
 
-/** Brings the assignment in line with the work item. `takeUp` checks and applies a take-up as if it were a click. */
+/** Brings the assignment in line with the work item. An implicit accept is checked and applied like a click. */
 export async function compareItem(
   t: AssignmentTransition,
   item: AssignedItem,
-  { changelog, takeUps }: Explanation,
-  takeUp: (t: AssignmentTransition, found: TakeUp) => Promise<AssignmentTransition>,
+  { changelog, implicitAccepts }: Explanation,
+  applyImplicitAccept: (t: AssignmentTransition, found: ImplicitAccept) => Promise<AssignmentTransition>,
 ): Promise<AssignmentTransition> {
-  if (takeUps.length === 0) return reconcile(t, item, changelog);
+  if (implicitAccepts.length === 0) return reconcile(t, item, changelog);
   let taken = t;
-  for (const found of takeUps) taken = await takeUp(taken, found);
+  for (const found of implicitAccepts) taken = await applyImplicitAccept(taken, found);
   const by = changelog?.find(({ status }) => status !== undefined)?.by;
   const { unread = { isFound: true } } = t.next;
   return reconcile(set(taken, { unread: { ...unread, by } }), item, changelog);

@@ -126,7 +126,7 @@ export function createSync(run: RouterRun): Sync {
       return (await mayHaveNewSla(state, since + FIRST_LOOK_SECONDS * 1_000)) || hasLostRule(state);
     // The router loads deferred work only when it is due, or when the rules or a switch have changed.
     if (phase.type === 'deferred') return true;
-    // Jira is read before an offer moves on, because the person may have taken the work up.
+    // Jira is read before an offer moves on, because the person may have started the work.
     if (phase.type === 'due' || Math.min(phase.until, phase.checkAt ?? NEVER) <= at) return true;
     return isResting(state) && hasLostRule(state);
   }
@@ -210,7 +210,7 @@ export function createSync(run: RouterRun): Sync {
 
     const explanation = await explain(run, transition, item, space);
     const read = await compareItem(transition, item, explanation, (t, found) =>
-      openFacts(run, [stored]).takeUp(t, found),
+      openFacts(run, [stored]).applyImplicitAccept(t, found),
     );
     const seen = checksProperty(stored, isComparison) ? await compareProperty(run, read, workItem) : read;
     const written = needsWrite(seen.next, isComparison) && !run.isLate() ? await write(seen, postponed?.since) : seen;

@@ -392,7 +392,7 @@ export const assignment = z.object({
       by: maybeAccount,
       /** The change was found by a search, not reported by an event. */
       isFound: flag,
-      /** When the latest transition was made that may have taken up an offer. A later one may have undone it. */
+      /** When the latest transition was made that may have accepted an offer. A later one may have undone it. */
       transitionAt: z.optional(instant),
       assigned: z.optional(z.object({ at: instant, to: maybeAccount, by: maybeAccount })),
       /** Baton's write replaced this assignee, who was set either by a person or by an earlier write. */

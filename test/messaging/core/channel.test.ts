@@ -246,7 +246,7 @@ it.each([
   expect(threadRequestOf(reply, ({ round }) => requests[round])).toBe(requests[expected]);
 });
 
-it('takes up a dropped outcome once a click has revealed its request', () => {
+it('revives a dropped outcome once a click has revealed its request', () => {
   const outcome = notification({ kind: 'channel-outcome', progress: { status: 'pending' } });
   const dropped = withThread(outcome, request({ progress: { status: 'fallen-back', reason: 'answer-not-seen' } }));
   expect(dropped.progress.status).toBe('suppressed');

@@ -4,7 +4,7 @@ import type { Day } from '../day-log';
 import { acceptAtOnce } from './actions/answers';
 import { decideApproval, requestApproval } from './actions/approvals';
 import { customerReplies, endShift, raiseHeld } from './actions/attention';
-import { createLate, prioritizeAccepted, prioritizeOffered, startAccepted, takeUp } from './actions/jira';
+import { createLate, prioritizeAccepted, prioritizeOffered, startAccepted, startOffered } from './actions/jira';
 import { goAway, leadGoesAway, poolOn, spaceOn } from './actions/teams';
 
 const LAST_ACTIONS: readonly (readonly [Action, chance: number])[] = [
@@ -20,7 +20,7 @@ const LAST_ACTIONS: readonly (readonly [Action, chance: number])[] = [
   [startAccepted, 0.7],
   [createLate, 1],
   [prioritizeOffered, 0.8],
-  [takeUp, 0.4],
+  [startOffered, 0.4],
   [leadGoesAway, 0.5],
   [goAway, 0.4],
   [endShift, 0.5],

@@ -7,7 +7,7 @@ import { acceptAtOnce, declineAtOnce, press, pressStale } from './actions/answer
 import { decideApproval, requestApproval } from './actions/approvals';
 import { customerReplies, deactivateOnCall, endShift, raiseHeld } from './actions/attention';
 import { writeLate } from './actions/drift';
-import { close, move, remove, sendBack, startAccepted, takeUp, tamper } from './actions/jira';
+import { close, move, remove, sendBack, startAccepted, startOffered, tamper } from './actions/jira';
 import { addOverride, removeOverride } from './actions/schedules';
 import { writeByApi } from './actions/scripts';
 import { leaveOrJoin, spaceInShadow, spaceOff } from './actions/teams';
@@ -83,7 +83,7 @@ const RARE_DAYS: readonly RareDay[] = [
   {
     lines: ['offer accepted by starting the work'],
     rule: { strategy: 'on-call', acceptMinutes: 30 },
-    steps: [create, ifPossible(takeUp), create, waitAnHour, ifPossible(takeUp)],
+    steps: [create, ifPossible(startOffered), create, waitAnHour, ifPossible(startOffered)],
   },
   { lines: ['lead told of work that isn’t ready'], needsTriage: true, steps: [create] },
   {

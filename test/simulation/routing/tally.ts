@@ -5,7 +5,7 @@ import { isChoice, openOfferAfter, requestIn, type WorkCase, type WorkEvent } fr
 import type { Absence, Edit } from './log';
 import { isAway } from './people';
 import { STATUS } from './plan';
-import { takeUpBehind } from './promises/hands';
+import { implicitAcceptBehind } from './promises/hands';
 import { replyDuringLeave } from './promises/overdue';
 import { poolNamed, ruleNamed, waitsAt } from './rules';
 
@@ -48,7 +48,7 @@ export const CHANGE_KINDS: readonly Kind[] = [
     1,
     ({ work, day }) => work.cases.filter((each) => replyDuringLeave(day, each) !== undefined).length,
   ],
-  ['offer accepted by starting the work', 2, events((event, each) => takeUpBehind(each, event) !== undefined)],
+  ['offer accepted by starting the work', 2, events((event, each) => implicitAcceptBehind(each, event) !== undefined)],
   ['deactivated person on call', 1, ({ day }) => day.routing.deactivatedOnCall.length],
   ['unattended work that moved', 1, unattended('assigned')],
   ['pool asked to take over unattended work', 1, unattended('offered')],

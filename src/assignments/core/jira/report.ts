@@ -13,10 +13,10 @@ import {
   writeHolder,
 } from '../transition';
 import { followsFacts } from './change';
+import { allowsImplicitAccept } from './implicit-accept';
 import { observe, override } from './observe';
 import { markUnstarted } from './progress';
 import { isTarget, noteMissed, noteRepair } from './repair';
-import { canBeTakenUp } from './take-up';
 
 /** A work item as an event or a search reported it. The report may be outdated by the time it arrives. */
 export type ItemReport = {
@@ -138,11 +138,11 @@ export function applyReport(t: AssignmentTransition, report: ItemReport): Assign
     : wakeIfHidden(noteSentBack(noted, item));
 }
 
-/** An earlier event may be missing, so only the changelog shows whether a person who is asked took the work up. */
+/** An earlier event may be missing, so only the changelog shows whether a person who is asked started the work. */
 function latestTransitionAt(known: Assignment, { item, wasOpen = false }: ItemReport): Instant | undefined {
   const earlier = known.unread?.transitionAt;
   const isTransition = item.progress !== 'closed' && (wasOpen || item.status !== known.item.status);
-  return isTransition && canBeTakenUp(known) ? Math.max(item.updatedAt, earlier ?? 0) : earlier;
+  return isTransition && allowsImplicitAccept(known) ? Math.max(item.updatedAt, earlier ?? 0) : earlier;
 }
 
 /**

@@ -139,7 +139,7 @@ function peopleAskedFor(ticket: LiveTicket, { stage }: Day): readonly string[] {
 const START = '11';
 
 /** A person who is asked starts the work without selecting Accept. Some workflows assign it to them as they do. */
-export const takeUp = editing(
+export const startOffered = editing(
   'start',
   8,
   (ticket, day) => isToDo(ticket) && peopleAskedFor(ticket, day).length > 0,

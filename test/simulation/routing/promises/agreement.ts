@@ -8,7 +8,7 @@ import { PROPERTY, switchesOf, type Ticket } from '../log';
 import { hoursOf } from '../people';
 import type { StoredAssignment } from '../records';
 import { waitsAt } from '../rules';
-import { takeUpBehind } from './hands';
+import { implicitAcceptBehind } from './hands';
 import { isRightlyPaused } from './switches';
 
 /** Nothing is left to do, and the audit log and each person's open work agree with the records. */
@@ -94,7 +94,7 @@ function isClearlyStarted(each: WorkCase, day: Day): boolean {
   const last = each.edits.findLast(({ type }) => ['start', 'send-back', 'assign', 'move', 'reopen'].includes(type));
   // A status that is set in the instant of creation is the one that the work item arrives in.
   const isArrival = last?.at === each.edits[0]?.at;
-  const wasHeld = last?.wasAssigned === true || each.events.some((event) => takeUpBehind(each, event) === last);
+  const wasHeld = last?.wasAssigned === true || each.events.some((event) => implicitAcceptBehind(each, event) === last);
   return last?.type === 'start' && wasHeld && !isArrival && !waitsAt(day, each, last.at);
 }
 

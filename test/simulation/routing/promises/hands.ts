@@ -30,13 +30,13 @@ export const handPromises = (work: WorkEvidence): string[] => [
         ...commandPromises(event, before, work.day),
         ...brokenOf({
           'has no click, call or start of the work behind it':
-            isCommand(event) && !hasAsked(work.day, each, event) && takeUpBehind(each, event) === undefined,
+            isCommand(event) && !hasAsked(work.day, each, event) && implicitAcceptBehind(each, event) === undefined,
           'has no choice in Jira behind it': event.type === 'overridden' && !wasChosen(each, event),
         }),
       ].map((text) => `entry ${event.sequence} (${event.type}) ${text}`);
     }),
     ...manualPromise(each, work.day),
-    ...each.edits.flatMap((edit) => takeUpPromise(each, edit, work.day)),
+    ...each.edits.flatMap((edit) => implicitAcceptPromise(each, edit, work.day)),
   ]),
   ...replyPromises(work),
 ];
@@ -62,7 +62,7 @@ function isStillAsked(person: string | undefined, before: readonly WorkEvent[], 
 }
 
 /** The transition with which the person accepted: one that they made after they were asked. */
-export function takeUpBehind({ edits, events }: WorkCase, event: WorkEvent): Edit | undefined {
+export function implicitAcceptBehind({ edits, events }: WorkCase, event: WorkEvent): Edit | undefined {
   const { type, how, by, at, sequence } = event;
   if (type !== 'accepted' && how !== 'taken-over') return undefined;
   const before = events.slice(0, sequence - 1);
@@ -77,7 +77,7 @@ const SETTLES = ['accepted', 'reassigned', 'overridden', 'released', 'closed', '
  * A person who starts the work while they are asked has accepted it, even if the event is lost. Their offer doesn't run
  * out or move on, and no one is paged. An answer that was on its way, or another choice in Jira, can still come first.
  */
-function takeUpPromise({ edits, events }: WorkCase, edit: Edit, day: Day): string[] {
+function implicitAcceptPromise({ edits, events }: WorkCase, edit: Edit, day: Day): string[] {
   const { type, by, at } = edit;
   const before = events.filter((event) => event.at < at);
   const offer = openOfferAfter(before);
@@ -152,8 +152,8 @@ function manualPromise(each: WorkCase, day: Day): string[] {
   const edit = edits.findLast(({ choice }) => choice !== undefined);
   const assignee = shown?.assignee && handleOf(shown.assignee);
   if (shown === undefined || edit === undefined || edit.choice?.to === assignee) return [];
-  // A workflow that assigns the person who takes the work up is no choice against the rules.
-  if (events.some((event) => takeUpBehind(each, event) === edit)) return [];
+  // A workflow that assigns the person who starts the work is no choice against the rules.
+  if (events.some((event) => implicitAcceptBehind(each, event) === edit)) return [];
   const hasArrived = edits.some(({ type, at }) => at > edit.at && (type === 'move' || type === 'reopen'));
   if (hasArrived || events.some((event) => event.at >= edit.at && mayReplace(event, edit, each, day))) return [];
   return [`a person chose ${edit.choice?.to ?? 'no one'} in Jira, and the assignee is ${assignee ?? 'no one'}`];

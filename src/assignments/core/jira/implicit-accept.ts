@@ -7,23 +7,23 @@ import type { AssignmentCommand } from '../command';
 import type { AssignmentTransition } from '../transition';
 import { assigneeChanges, type Changelog } from './changelog';
 
-/** A person who is asked to take the work, and takes it up in Jira, has accepted it. */
+/** A person who is asked to take the work, and starts it in Jira, has accepted it implicitly. */
 
 /** A transition by a person who was being asked. `status` is the ID of the status that it led to. */
-export type TakeUp = { readonly by: AccountId; readonly at: Instant; readonly status: string };
+export type ImplicitAccept = { readonly by: AccountId; readonly at: Instant; readonly status: string };
 
-export const isTakenUpIn = (progress: WorkProgress | undefined): boolean =>
+export const isWorkStarted = (progress: WorkProgress | undefined): boolean =>
   progress === 'in-progress' || progress === 'waiting' || progress === 'blocked';
 
-export const canBeTakenUp = (assignment: Assignment): boolean =>
+export const allowsImplicitAccept = (assignment: Assignment): boolean =>
   offerOf(assignment) !== undefined || assignment.search?.paging !== undefined;
 
 /**
- * Whether the changelog may hold a take-up. The work item can be back in its known status, so any edit is suspect
- * before another person is asked.
+ * Whether the changelog may hold an implicit accept. The work item can be back in its known status, so any edit is
+ * suspect before another person is asked.
  */
-export function mayBeTakenUp({ next: known, at }: AssignmentTransition, item: AssignedItem): boolean {
-  if (!canBeTakenUp(known) || item.progress === 'closed' || item.space !== known.item.space) return false;
+export function mayHaveImplicitAccept({ next: known, at }: AssignmentTransition, item: AssignedItem): boolean {
+  if (!allowsImplicitAccept(known) || item.progress === 'closed' || item.space !== known.item.space) return false;
   const { transitionAt = NEVER } = known.unread ?? {};
   const { until = at, checkAt = NEVER } = offerOf(known) ?? {};
   const isDue = known.search?.paging !== undefined || Math.min(until, checkAt) <= at;
@@ -32,7 +32,11 @@ export function mayBeTakenUp({ next: known, at }: AssignmentTransition, item: As
 }
 
 /** The transitions that people made while they were asked, oldest first. A choice of another assignee wins. */
-export function takeUpsIn(changelog: Changelog, known: Assignment, item: AssignedItem): readonly TakeUp[] {
+export function implicitAcceptsIn(
+  changelog: Changelog,
+  known: Assignment,
+  item: AssignedItem,
+): readonly ImplicitAccept[] {
   const choices = assigneeChanges(changelog, item).filter(({ at, isOwn }) => !isOwn && at > known.item.updatedAt);
   return changelog.toReversed().flatMap(({ by, at, status }) => {
     if (by === undefined || status === undefined || at < askedSince(known, by)) return [];
@@ -52,7 +56,7 @@ function askedSince(assignment: Assignment, person: AccountId): Instant {
 }
 
 /** What the person's button would do, if they are still asked. A lead who is paged has no offer to accept. */
-export function commandFor(assignment: Assignment, { by, at }: TakeUp): AssignmentCommand | undefined {
+export function commandFor(assignment: Assignment, { by, at }: ImplicitAccept): AssignmentCommand | undefined {
   if (at < askedSince(assignment, by)) return undefined;
   return { type: isOfferedTo(assignment, by) ? 'accept' : 'take-over', by };
 }
