@@ -3,7 +3,7 @@ import type { ApprovalAction } from '../../../../src/app/contract';
 import { failureOf, useApprovalMutation } from '../approval/change';
 import { SecondStepWarning } from '../approval/second-step';
 import { usePeople } from '../people/people';
-import { PersonField } from '../people/people-picker';
+import { PersonPicker } from '../people/people-picker';
 import type { ShownPerson } from '../people/person';
 import { approvalTexts } from '../texts/approval';
 import { dialogTexts as texts } from '../texts/dialog';
@@ -62,7 +62,7 @@ export function ApproverDialog({ type, approval, close }: DialogProps<'approver'
       send={send}
       close={close}
     >
-      <PersonField
+      <PersonPicker
         label={texts.approver.person}
         allowsAddresses={may.askByAddress}
         chosen={person}

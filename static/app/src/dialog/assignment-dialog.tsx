@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from 'react';
 import { useAnswer } from '../api';
 import { useAssignmentMutation } from '../assignment/act';
-import { PersonField } from '../people/people-picker';
+import { PersonPicker } from '../people/people-picker';
 import type { ShownPerson } from '../people/person';
 import { assignmentTexts } from '../texts/assignment';
 import { dialogTexts as texts } from '../texts/dialog';
@@ -48,7 +48,7 @@ export function AssignmentDialog(props: DialogProps<'assignment'>): ReactElement
         <TargetField workItemId={workItem?.id} isHeld={isHeld} value={target} onChange={setTarget} />
       ) : null}
       {target === PERSON ? (
-        <PersonField label={texts.assignment.person} error={errors.to} chosen={person} onChange={setPerson} />
+        <PersonPicker label={texts.assignment.person} error={errors.to} chosen={person} onChange={setPerson} />
       ) : null}
       <TextAreaField
         label={needsReason ? texts.reason : texts.optionalReason}

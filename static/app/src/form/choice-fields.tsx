@@ -16,7 +16,7 @@ const texts = formTexts.fields;
 type Search = 'choices/groups' | 'space-definitions/groups' | 'choices/projects' | 'choices/spaces';
 type SearchProps = Labels & { part: FormPart<readonly NamedChoice[]>; search: Search };
 
-export function SearchField({ part, search, ...field }: SearchProps): ReactElement {
+export function ChoiceSearchField({ part, search, ...field }: SearchProps): ReactElement {
   const [failure, setFailure] = useState<string>();
   const { error } = bind(part, { deep: true });
   const noMatch = search === 'choices/spaces' ? texts.noSpace : texts.noMatch;
@@ -62,7 +62,7 @@ export const KeysField = ({
   part,
   ...field
 }: Omit<SearchProps, 'part'> & { part: FormPart<readonly string[]> }): ReactElement => (
-  <SearchField
+  <ChoiceSearchField
     {...field}
     part={{
       ...part,

@@ -2,7 +2,7 @@ import Button from '@atlaskit/button/new';
 import Checkbox from '@atlaskit/checkbox';
 import { CreatableSelect } from '@atlaskit/select';
 import { type ReactElement, type ReactNode, useState } from 'react';
-import { PeopleField as PeoplePicker } from '../people/people-picker';
+import { PeoplePicker } from '../people/people-picker';
 import type { ShownPerson } from '../people/person';
 import { formTexts } from '../texts/form';
 import { Field, type FieldProps, type Option, SelectField } from '../ui/field';

@@ -7,10 +7,10 @@ import { Loaded, Refusal } from '../ui/feedback';
 import { PlainButton } from '../ui/plain-button';
 import { Status } from '../ui/status';
 import { usePages } from '../ui/table';
-import { Details } from './details';
-import { FilterBar, type FilterBarProps, NoRows } from './filter-bar';
+import { ApprovalDetails } from './approval-details';
 import { type FollowedItem, peopleIn, toAccepted, toDone, toRequested } from './followed';
 import styles from './inbox.module.css';
+import { type FilterBarProps, InboxFilters, NoRows } from './inbox-filters';
 import { matches } from './item';
 import { Row } from './row';
 
@@ -43,7 +43,7 @@ export function FollowedList({ list, ...bar }: FilterBarProps & { list: List }):
   const isEmpty = matching.length === 0 && !query.hasNextPage && refusal === undefined;
   return (
     <>
-      <FilterBar {...bar} hasWork={pages.some(({ work = [] }) => work.length > 0)} />
+      <InboxFilters {...bar} hasWork={pages.some(({ work = [] }) => work.length > 0)} />
       <Loaded query={query} what={texts.loading}>
         {() => (
           <>
@@ -76,6 +76,6 @@ const toRow = (item: FollowedItem): ReactElement => (
     item={item}
     when={item.when}
     actions={item.badge && <Status {...item.badge} />}
-    details={item.approvalId && <Details approvalId={item.approvalId} hasUndo />}
+    details={item.approvalId && <ApprovalDetails approvalId={item.approvalId} hasUndo />}
   />
 );

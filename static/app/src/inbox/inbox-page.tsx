@@ -11,9 +11,9 @@ import { PlainButton } from '../ui/plain-button';
 import { Tabs } from '../ui/tab-list';
 import { useAddress } from './address';
 import { useBulkApproval } from './bulk';
-import { FilterBar } from './filter-bar';
 import { FollowedList } from './followed-list';
 import styles from './inbox.module.css';
+import { InboxFilters } from './inbox-filters';
 import { NO_FILTER } from './item';
 import { useShortcuts } from './shortcuts';
 import { ToDo } from './to-do';
@@ -52,7 +52,7 @@ export function InboxPage(): ReactElement {
         </div>
       </PageHeading>
       <Tabs label={texts.title} tabs={tabs} open={tab} onOpen={openTab}>
-        {tab === 'to-do' && <FilterBar {...bar} hasWork={tasks.latest.some((task) => 'offer' in task)} />}
+        {tab === 'to-do' && <InboxFilters {...bar} hasWork={tasks.latest.some((task) => 'offer' in task)} />}
         {tab === 'to-do' ? (
           <Answered query={tasks.query} what={texts.loading}>
             {({ view: { more }, heldUntil }) => (

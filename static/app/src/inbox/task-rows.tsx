@@ -23,8 +23,8 @@ import { PlainButton } from '../ui/plain-button';
 import { SelectBox } from '../ui/selection';
 import { Status } from '../ui/status';
 import { useRenderAt } from '../ui/time';
+import { ApprovalDetails } from './approval-details';
 import type { BulkApproval } from './bulk';
-import { Details } from './details';
 import { nameOf } from './item';
 import { Row } from './row';
 import {
@@ -93,7 +93,7 @@ export function ApprovalRow(
     <Row
       item={task}
       {...(done ?? followUpOf(task) ?? waiting)}
-      details={isHidden(entry) ? undefined : <Details approvalId={entry.approvalId} />}
+      details={isHidden(entry) ? undefined : <ApprovalDetails approvalId={entry.approvalId} />}
     >
       {entry.task.type === 'resubmit' && entry.task.remark ? <blockquote>{entry.task.remark}</blockquote> : null}
       {failure !== undefined && mutation.isIdle ? <Refusal reason={failure} /> : null}

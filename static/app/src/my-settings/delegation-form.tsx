@@ -1,7 +1,7 @@
 import Select from '@atlaskit/select';
 import { type FormEvent, type ReactElement, useState } from 'react';
 import { useChange, whenAccepted } from '../api';
-import { PeopleField } from '../people/people-picker';
+import { PeoplePicker } from '../people/people-picker';
 import { delegationTexts as texts } from '../texts/my-settings';
 import { DateField } from '../ui/date-field';
 import { Outcome } from '../ui/feedback';
@@ -57,7 +57,7 @@ export function DelegationForm({ initial, definitions, close }: FormProps): Reac
         value={draft.lastDay}
         onChange={(day) => setDraft({ ...draft, lastDay: day ?? '' })}
       />
-      <PeopleField
+      <PeoplePicker
         label={isAbsence ? texts.optionalDelegate : texts.delegate}
         hint={texts.delegateHint}
         error={errorAt('to')}

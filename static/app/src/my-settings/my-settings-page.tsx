@@ -4,14 +4,14 @@ import { mySettingsTexts as texts } from '../texts/my-settings';
 import { Delegations } from './delegations';
 import { Digest } from './digest';
 import styles from './my-settings.module.css';
+import { OwnSlackLink, useLinkedCode } from './own-slack-link';
 import { QuietHours } from './quiet-hours';
-import { SlackLink, useLinkedCode } from './slack-link';
 
 export function MySettingsPage(): ReactElement {
   const hasCode = useLinkedCode() !== undefined;
   const slack = (
     <Card title={texts.slack}>
-      <SlackLink />
+      <OwnSlackLink />
     </Card>
   );
   return (

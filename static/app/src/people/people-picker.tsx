@@ -21,7 +21,7 @@ type Props = FieldProps & {
 };
 
 /** A picker for the people that the viewer can see in Jira or Confluence. */
-export function PeopleField({ chosen, allowsAddresses = false, search, onChange, ...field }: Props) {
+export function PeoplePicker({ chosen, allowsAddresses = false, search, onChange, ...field }: Props) {
   const [failure, setFailure] = useState<string>();
 
   /** Rethrows errors, because the select would otherwise cache a failed search as a result. */
@@ -97,14 +97,14 @@ export const toOption = ({ accountId, name, picture }: ShownPerson): Option => (
 const toPerson = ({ value, label, picture, __isNew__ }: Option): ShownPerson =>
   __isNew__ === true ? toExternal(value) : { accountId: value, name: label, picture };
 
-type PersonFieldProps = Omit<Props, 'chosen' | 'onChange'> & {
+type PersonPickerProps = Omit<Props, 'chosen' | 'onChange'> & {
   chosen: ShownPerson | undefined;
   onChange: (person: ShownPerson | undefined) => void;
 };
 
 /** Selects one person. A new selection replaces the previous one. */
-export const PersonField = ({ chosen, onChange, ...field }: PersonFieldProps) => (
-  <PeopleField
+export const PersonPicker = ({ chosen, onChange, ...field }: PersonPickerProps) => (
+  <PeoplePicker
     hint={field.allowsAddresses ? texts.addressHint : undefined}
     {...field}
     chosen={chosen === undefined ? [] : [chosen]}

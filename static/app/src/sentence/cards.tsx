@@ -2,11 +2,11 @@ import type { ComponentProps, ReactElement, ReactNode } from 'react';
 import styles from './cards.module.css';
 
 /** A numbered list of sentences, such as steps or rules. */
-export const Cards = (list: ComponentProps<'ol'>): ReactElement => <ol {...list} className={styles.cards} />;
+export const SentenceCards = (list: ComponentProps<'ol'>): ReactElement => <ol {...list} className={styles.cards} />;
 
 type Props = ComponentProps<'li'> & { number: number; name?: string; handle?: ReactNode; tools?: ReactNode };
 
-export const Card = ({ number, name, handle, tools, children, ...item }: Props): ReactElement => (
+export const SentenceCard = ({ number, name, handle, tools, children, ...item }: Props): ReactElement => (
   <li {...item}>
     <span className={styles.handle}>{handle}</span>
     <span className={styles.number}>{number}</span>

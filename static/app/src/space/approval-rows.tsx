@@ -9,7 +9,7 @@ import { Empty, Loaded } from '../ui/feedback';
 import { Filter, FilterBar, SearchFilter } from '../ui/filter';
 import { PlainButton } from '../ui/plain-button';
 import type { RowChoices, SpaceChoices } from './address';
-import { RowTable } from './row-table';
+import { SpaceTable } from './space-table';
 import { type Rows, reloadAfterRequest } from './use-rows';
 
 type Props = Rows & { choices: RowChoices; open: (choices: SpaceChoices) => void };
@@ -29,7 +29,7 @@ export function ApprovalRows(props: Props): ReactElement {
       <Loaded query={list} what={texts.approvals}>
         {() => (
           <>
-            {rows.length === 0 ? null : <RowTable rows={rows} onRequested={reloadAfterRequest} />}
+            {rows.length === 0 ? null : <SpaceTable rows={rows} onRequested={reloadAfterRequest} />}
             <ListEnd
               list={list}
               notSearched={texts.notSearched}

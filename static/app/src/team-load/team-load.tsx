@@ -13,8 +13,8 @@ import { unroutedTexts } from '../texts/unrouted';
 import { Answered } from '../ui/feedback';
 import { Filter } from '../ui/filter';
 import { Fold } from '../ui/fold';
-import { Details } from './details';
 import { OpenWork } from './open-work';
+import { PoolDetails } from './pool-details';
 import { Speed } from './speed';
 import { Summaries } from './summaries';
 import styles from './team-load.module.css';
@@ -104,7 +104,7 @@ function PoolLoad({ pool: { id: pool, name }, days, isJiraAdmin }: PoolLoadProps
       </div>
       {figures.data?.ok && (
         <Fold title={texts.details.title} note={texts.details.note} isLazy>
-          <Details
+          <PoolDetails
             poolName={name}
             period={figures.data.value}
             now={load}

@@ -9,7 +9,7 @@ import { describeResults } from './result-text';
 import type { Bulk, BulkRun } from './use-bulk';
 
 /** Loaded lazily, because Atlaskit's modal and select are larger than the rest of the page. */
-const ReassignDialog = lazy(async () => ({ default: (await import('./reassign-dialog')).ReassignDialog }));
+const ReassignDialog = lazy(async () => ({ default: (await import('./bulk-reassign-dialog')).BulkReassignDialog }));
 
 type Props = { bulk: Bulk; people: PeopleNames; approver: string | undefined };
 

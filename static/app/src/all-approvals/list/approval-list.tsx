@@ -11,8 +11,8 @@ import { isSearched, type ListChoices } from '../address';
 import { BulkBar } from '../bulk/bulk-bar';
 import { useBulk } from '../bulk/use-bulk';
 import { CountedInConfluence, Nothing, Unchecked } from '../notices';
-import { Filters } from './filters';
-import { RowTable } from './row-table';
+import { ApprovalFilters } from './approval-filters';
+import { ApprovalTable } from './approval-table';
 import { peopleIn } from './row-text';
 import { type LoadedList, reloadList, useList } from './use-list';
 
@@ -38,12 +38,12 @@ export function ApprovalList({ choices, open }: Props): ReactElement {
           open({ ...choices, state: state === 'open' ? undefined : state, order: undefined, thorough: undefined })
         }
       />
-      <Filters choices={choices} open={open} list={list} people={people} />
+      <ApprovalFilters choices={choices} open={open} list={list} people={people} />
       <Unchecked products={list.unchecked} isRetrying={pages.isRefetching} retry={reloadList} />
       <Loaded query={pages} what={texts.what}>
         {() => (
           <>
-            {rows.length === 0 ? null : <RowTable {...{ choices, open, list, people, bulk }} />}
+            {rows.length === 0 ? null : <ApprovalTable {...{ choices, open, list, people, bulk }} />}
             <ListEnd
               list={pages}
               notSearched={texts.notSearched(rows.length)}

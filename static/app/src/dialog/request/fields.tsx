@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { optionsOf } from '../../form/lists';
-import { PeopleField } from '../../people/people-picker';
+import { PeoplePicker } from '../../people/people-picker';
 import { requestTexts as texts } from '../../texts/request';
 import { DateField } from '../../ui/date-field';
 import { toDay } from '../../ui/days';
@@ -51,7 +51,7 @@ export function ApproversField({ request, step, ...labels }: ApproversProps): Re
   // The dry run may still include a person who was just removed.
   const checked = run?.steps[step]?.people.filter(({ id }) => names.has(id)) ?? [];
   return (
-    <PeopleField
+    <PeoplePicker
       {...labels}
       id={field}
       error={errors[field]}

@@ -14,8 +14,8 @@ import { onCallTexts as texts } from '../../texts/on-call';
 import { Answered, Empty } from '../../ui/feedback';
 import layout from '../../ui/layout.module.css';
 import { Menu } from '../../ui/menu';
+import { CalendarImportDialog, RemoveImportDialog } from './calendar-import-dialog';
 import { Overrides, SwapRequest } from './changes';
-import { ImportDialog, RemoveImportDialog } from './import-dialog';
 import { accountsIn, isShiftOf, remainingSpan, type ScheduleDialogProps, type ScheduleProps } from './schedule';
 import { OverrideDialog, SwapDialog } from './shift-dialogs';
 import { timeFormatsFor } from './times';
@@ -80,7 +80,7 @@ function NoRotation({ view, open }: Props): ReactElement {
   const buttons = (
     <div className="actions">
       <RotationButton view={view} />
-      <Button onClick={() => open(ImportDialog)}>{texts.importCalendar}</Button>
+      <Button onClick={() => open(CalendarImportDialog)}>{texts.importCalendar}</Button>
     </div>
   );
   return (
@@ -118,7 +118,7 @@ function ScheduleActions({ view, open }: Props): ReactElement {
   const isMember = view.members.includes(view.viewer);
   const more = [
     { label: texts.addOverride, choose: () => open(OverrideDialog) },
-    { label: texts.importCalendar, choose: () => open(ImportDialog) },
+    { label: texts.importCalendar, choose: () => open(CalendarImportDialog) },
     view.hasImport && { label: texts.removeImport, choose: () => open(RemoveImportDialog) },
     { label: texts.userGroup, choose: () => open(UserGroupDialog) },
   ];

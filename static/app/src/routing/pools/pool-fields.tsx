@@ -4,7 +4,7 @@ import { type CallValue, useAnswer } from '../../api';
 import { CalendarFields } from '../../form/calendar';
 import { describeHours, localHours } from '../../form/calendar-hours';
 import { ChannelPicker, ConfirmChannel, type PickedChannel } from '../../form/channel-picker';
-import { SearchField } from '../../form/choice-fields';
+import { ChoiceSearchField } from '../../form/choice-fields';
 import { bind, NumberField, OptionalPart, PeopleField, PersonField, TextsField } from '../../form/fields';
 import form from '../../form/form.module.css';
 import { type FormPart, items, member } from '../../form/part';
@@ -34,7 +34,7 @@ export function PoolFields({ part }: Props): ReactElement {
         }}
       />
       <div className={form.columns}>
-        <SearchField
+        <ChoiceSearchField
           part={member(part, 'groups')}
           label={texts.groups}
           hint={texts.groupsHint}

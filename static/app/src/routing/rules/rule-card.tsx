@@ -6,7 +6,7 @@ import { type FormPart, isWithin } from '../../form/part';
 import { DragHandle, type Reorder } from '../../form/reorder';
 import { useOpen } from '../../frame/app-link';
 import { to } from '../../frame/destinations';
-import { Card } from '../../sentence/cards';
+import { SentenceCard } from '../../sentence/cards';
 import { ruleModes, rulesTexts, ruleCardTexts as texts } from '../../texts/rules';
 import { formatIsoDate } from '../../ui/dates';
 import { Menu } from '../../ui/menu';
@@ -57,7 +57,7 @@ export function RuleCard({ view, editor, pools, counts, part, rowKey, index, reo
     </>
   );
   return (
-    <Card
+    <SentenceCard
       {...reorder.item(index)}
       aria-label={rulesTexts.rule(index + 1)}
       number={index + 1}
@@ -75,7 +75,7 @@ export function RuleCard({ view, editor, pools, counts, part, rowKey, index, reo
           )}
         </Notice>
       ))}
-    </Card>
+    </SentenceCard>
   );
 }
 

@@ -4,7 +4,7 @@ import { useAnswer } from '../../api';
 import type { FormPart } from '../../form/part';
 import { useReorder } from '../../form/reorder';
 import { usePeople } from '../../people/people';
-import { Cards } from '../../sentence/cards';
+import { SentenceCards } from '../../sentence/cards';
 import { OpeningContext } from '../../sentence/setting';
 import { rulesTexts as texts } from '../../texts/rules';
 import { Loading } from '../../ui/feedback';
@@ -43,7 +43,7 @@ export function RuleList({ view, editor, pools }: Props): ReactElement {
 
   return (
     <OpeningContext.Provider value={editor}>
-      <Cards aria-label={texts.label}>
+      <SentenceCards aria-label={texts.label}>
         {rows.map((row, index) => (
           <RuleCard
             key={row.key}
@@ -58,7 +58,7 @@ export function RuleList({ view, editor, pools }: Props): ReactElement {
             moveTo={(to) => move(index, to)}
           />
         ))}
-      </Cards>
+      </SentenceCards>
       <p className="visually-hidden" role="status">
         {announcement}
       </p>

@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
-import { ChoiceField, KeysField, SearchField, useFields, useRoles } from '../../form/choice-fields';
+import { ChoiceField, ChoiceSearchField, KeysField, useFields, useRoles } from '../../form/choice-fields';
 import { OptionField, PeopleField, TextsField, TypeField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
@@ -72,7 +72,7 @@ function Details({ part, project, isAddress }: Props): ReactElement {
       return <PeopleField part={member({ ...part, value }, 'people')} label={texts.people} />;
     case 'group':
       return (
-        <SearchField
+        <ChoiceSearchField
           part={member({ ...part, value }, 'groups')}
           label={texts.groups}
           hint={texts.groupsHint}

@@ -7,7 +7,7 @@ import { useNavigation } from '../../frame/navigation';
 import { definitionTexts as texts } from '../../texts/definitions';
 import { spaceDefinitionTexts } from '../../texts/space-definitions';
 import { withLocalZones } from './deadline-form';
-import { Editor } from './editor';
+import { DefinitionEditor } from './definition-editor';
 import { type Form, inSpace, newForm } from './form';
 import { Gallery } from './gallery';
 import { Overview } from './overview';
@@ -56,9 +56,9 @@ export function Definitions({ allowsDirect = false }: { allowsDirect?: boolean }
     );
   }
   if (id !== 'new') return <SavedDefinition key={key} {...editing} id={id} isCopy={detail === 'copy'} />;
-  if (detail === 'blank') return <Editor key={key} {...editing} initial={inSpace(newForm(), space)} />;
+  if (detail === 'blank') return <DefinitionEditor key={key} {...editing} initial={inSpace(newForm(), space)} />;
   if (detail === 'file' && imported)
-    return <Editor key={key} {...editing} initial={inSpace(imported, space)} isImport />;
+    return <DefinitionEditor key={key} {...editing} initial={inSpace(imported, space)} isImport />;
   if (detail === 'file' || detail === '') return <Gallery back={back} begin={begin} openFile={openFile} />;
   return <FromExample key={key} {...editing} example={detail} />;
 }
@@ -71,7 +71,9 @@ function FromExample({ example, ...editing }: EditorProps & { example: string })
       {(examples) => {
         const found = examples.find(({ key }) => key === example);
         if (found === undefined) return <NotEditable {...heading} reason={texts.editor.noExample} />;
-        return <Editor {...editing} initial={inSpace(withLocalZones(found.form), space)} blanks={found.blanks} />;
+        return (
+          <DefinitionEditor {...editing} initial={inSpace(withLocalZones(found.form), space)} blanks={found.blanks} />
+        );
       }}
     </Opened>
   );
@@ -87,13 +89,13 @@ function SavedDefinition({ id, isCopy, ...editing }: EditorProps & { id: string;
         const sharedWith = space === undefined ? source.space : undefined;
         if (isCopy) {
           const name = sharedWith ? spaceDefinitionTexts.copyName(form.name, sharedWith) : texts.list.copyOf(form.name);
-          return <Editor {...editing} initial={{ ...form, name }} />;
+          return <DefinitionEditor {...editing} initial={{ ...form, name }} />;
         }
         if (archived) return <NotEditable title={form.name} back={back} reason={texts.editor.isArchived} />;
         if (sharedWith) return <SharedDefinition form={form} back={back} copy={() => goTo(`${route}/${id}/copy`)} />;
         return (
           <SourceContext.Provider value={{ ...source, space, id }}>
-            <Editor {...editing} saved={{ id, version, reopen }} initial={form} />
+            <DefinitionEditor {...editing} saved={{ id, version, reopen }} initial={form} />
           </SourceContext.Provider>
         );
       }}

@@ -7,7 +7,7 @@ import { definitionTexts } from '../../texts/definitions';
 import { Outcome } from '../../ui/feedback';
 import { FileField } from '../../ui/file-button';
 import { readFile } from '../../ui/file-text';
-import { ImportDialog } from '../template-editor/import-dialog';
+import { TemplateImportDialog } from '../template-editor/template-import-dialog';
 import styles from './definitions.module.css';
 import type { Form } from './form';
 import { labelOf } from './labels';
@@ -58,7 +58,11 @@ export function ImportFile({ begin }: Props): ReactElement {
       <FileField label={texts.label} hint={texts.hint} accept=".json,application/json" choose={open} />
       <Outcome change={check} what={texts.notChecked} />
       {withTemplates && (
-        <ImportDialog json={withTemplates} cancel={texts.skipTemplates} close={() => openDefinition(withTemplates)} />
+        <TemplateImportDialog
+          json={withTemplates}
+          cancel={texts.skipTemplates}
+          close={() => openDefinition(withTemplates)}
+        />
       )}
       {problem === undefined ? null : <FileProblem {...problem} begin={begin} />}
     </section>

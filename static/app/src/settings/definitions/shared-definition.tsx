@@ -4,7 +4,7 @@ import { type Back, BackLink } from '../../editor/back-link';
 import { type FormPart, items, member } from '../../form/part';
 import { PageHeading } from '../../frame/page-heading';
 import { usePeople } from '../../people/people';
-import { Card, Cards } from '../../sentence/cards';
+import { SentenceCard, SentenceCards } from '../../sentence/cards';
 import { spaceDefinitionTexts as texts } from '../../texts/space-definitions';
 import { type Form, peopleIn } from './form';
 import { StartSentence } from './start-sentence';
@@ -28,13 +28,13 @@ export function SharedDefinition({ form, copy, back }: Props): ReactElement {
       </PageHeading>
       <p className="secondary">{form.description}</p>
       <StartSentence part={part} />
-      <Cards>
+      <SentenceCards>
         {items(member(part, 'steps')).map((step, index) => (
-          <Card key={step.path} number={index + 1} name={step.value.name}>
+          <SentenceCard key={step.path} number={index + 1} name={step.value.name}>
             <StepSentence part={step} index={index} defaults={defaults} form={form} />
-          </Card>
+          </SentenceCard>
         ))}
-      </Cards>
+      </SentenceCards>
       <DefaultsLine {...defaults} />
       <TermsSentence part={part} />
     </>

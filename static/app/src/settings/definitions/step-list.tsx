@@ -5,7 +5,7 @@ import { MAX_STEPS } from '../../../../../src/approvals/schema/definition-contra
 import { isUnnamedStep } from '../../../../../src/base/shared/steps/step-names';
 import { type FormPart, items, member } from '../../form/part';
 import { DragHandle, useReorder } from '../../form/reorder';
-import { Card, Cards } from '../../sentence/cards';
+import { SentenceCard, SentenceCards } from '../../sentence/cards';
 import { definitionTexts } from '../../texts/definitions';
 import { Menu } from '../../ui/menu';
 import styles from './definitions.module.css';
@@ -65,9 +65,9 @@ export function StepList({ editor: { draft, setDraft, open }, part }: Props): Re
 
   return (
     <section aria-label={texts.title}>
-      <Cards>
+      <SentenceCards>
         {steps.map((step, index) => (
-          <Card
+          <SentenceCard
             key={draft.keys[index]}
             {...reorder.item(index)}
             aria-label={texts.numbered(index + 1)}
@@ -77,9 +77,9 @@ export function StepList({ editor: { draft, setDraft, open }, part }: Props): Re
             tools={menuOf(index)}
           >
             <StepSentence part={step} index={index} defaults={defaults} form={draft.form} />
-          </Card>
+          </SentenceCard>
         ))}
-      </Cards>
+      </SentenceCards>
       <div className={styles.tools}>
         <Button
           appearance="subtle"

@@ -4,7 +4,7 @@ import { type ReactElement, useState } from 'react';
 import type { GalleryItem } from '../../../../../src/app/contract';
 import { query, useAnswer, useChange } from '../../api';
 import { useNavigation } from '../../frame/navigation';
-import { PeopleField } from '../../people/people-picker';
+import { PeoplePicker } from '../../people/people-picker';
 import type { ShownPerson } from '../../people/person';
 import { polledEvery } from '../../polling/polled';
 import { setupTexts } from '../../texts/get-started';
@@ -90,7 +90,7 @@ function Approvers({
       <p>{texts.scope(title)}</p>
       <div className={styles.fields} ref={focusInput}>
         {blanks.map(({ field, choose: question }) => (
-          <PeopleField
+          <PeoplePicker
             key={field}
             label={question}
             error={errorAt(field)}

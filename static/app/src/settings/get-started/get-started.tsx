@@ -13,7 +13,7 @@ import { SwitchedToSlack } from '../preferences/mechanism';
 import { FirstCheck } from '../site-check/first-check';
 import styles from './get-started.module.css';
 import { isConnected, type Setup, slackUrlOf, stepsOf, usesSlack } from './progress';
-import { StepList } from './step-list';
+import { SetupSteps } from './setup-steps';
 
 /** Enough for Slack to open Baton, and to report that with an event. */
 const EVENT_WAIT_MS = 15_000;
@@ -58,7 +58,7 @@ export function GetStarted(): ReactElement {
       </PageHeading>
       {setup && (
         <div className={layout.stack}>
-          <StepList setup={setup} />
+          <SetupSteps setup={setup} />
           {done === steps.length && <SetupComplete setup={setup} openSlack={openSlack} />}
           {setup.choices.isEmailOnly && <SwitchedToSlack />}
           {!isConnected(setup.slack) && <Alternatives setup={setup} setByHand={setByHand} />}

@@ -9,10 +9,10 @@ import { Tabs } from '../../ui/tab-list';
 import { Export } from '../audit/export/export';
 import { Trace } from '../audit/trace/trace';
 import type { HistoryChoices } from './address';
-import { Filters } from './filters';
 import { type HistoryMatch, Matches } from './matches';
+import { MessageFilters } from './message-filters';
 import { Notifications } from './notifications';
-import { PersonFilter, SearchBar } from './search-bar';
+import { HistoryPersonFilter, SearchBar } from './search-bar';
 
 const { tabs, page: texts, search: searchTexts } = historyTexts;
 
@@ -54,10 +54,10 @@ export function HistoryTab({ tab, route }: { tab: Tab; route: string }): ReactEl
   return (
     <>
       {tab === 'messages' ? (
-        <Filters {...props} />
+        <MessageFilters {...props} />
       ) : (
         <SearchBar {...props}>
-          <PersonFilter {...props} label={searchTexts.person} />
+          <HistoryPersonFilter {...props} label={searchTexts.person} />
         </SearchBar>
       )}
       <Matches search={choices} choose={props.change} correct={(changed) => replace(routeAfter(changed))}>

@@ -30,7 +30,11 @@ export function SearchBar({ choices, change, children }: ChoiceProps & { childre
   );
 }
 
-export function PersonFilter({ choices: { person }, change, label }: ChoiceProps & { label: string }): ReactElement {
+export function HistoryPersonFilter({
+  choices: { person },
+  change,
+  label,
+}: ChoiceProps & { label: string }): ReactElement {
   const { nameOf } = usePeople([person]);
   const [text, setText] = useState('');
   const typed = useTypedSearch('people/anyone', text || undefined, (name) => ask('people/identify', { text: name }));

@@ -13,7 +13,7 @@ import {
 } from '../../my-settings/delegation';
 import { firstNameOf, fullNameOf } from '../../people/account';
 import { type PeopleNames, usePeople } from '../../people/people';
-import { PeopleField } from '../../people/people-picker';
+import { PeoplePicker } from '../../people/people-picker';
 import { delegationTexts } from '../../texts/my-settings';
 import { personTexts } from '../../texts/person';
 import { DateField } from '../../ui/date-field';
@@ -138,7 +138,7 @@ export function AbsenceDialog({ person, initial, close }: DialogProps): ReactEle
         value={draft.lastDay}
         onChange={(day) => setDraft({ ...draft, lastDay: day ?? '' })}
       />
-      <PeopleField
+      <PeoplePicker
         label={draft.definitions === 'all' ? delegationTexts.optionalDelegate : delegationTexts.delegate}
         hint={texts.hint(firstNameOf(person))}
         error={errorAt('to')}

@@ -3,7 +3,7 @@ import type { AccountView, ApprovalPlaceView } from '../../../../../src/app/cont
 import { useChange, whenAccepted } from '../../api';
 import { SecondStepWarning } from '../../approval/second-step';
 import { firstNameOf } from '../../people/account';
-import { PersonField } from '../../people/people-picker';
+import { PersonPicker } from '../../people/people-picker';
 import type { ShownPerson } from '../../people/person';
 import { dialogTexts } from '../../texts/dialog';
 import { personTexts } from '../../texts/person';
@@ -51,7 +51,7 @@ export function ReassignDialog({ person, place, close }: Props): ReactElement {
       close={close}
     >
       <p>{texts.lead(who, stepName)}</p>
-      <PersonField
+      <PersonPicker
         label={texts.to}
         error={wasSent && successor === undefined ? texts.choose : refusalAt(change.data, 'to')}
         chosen={successor}

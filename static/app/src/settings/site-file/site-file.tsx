@@ -9,7 +9,7 @@ import { FileButton } from '../../ui/file-button';
 import { readFile } from '../../ui/file-text';
 import layout from '../../ui/layout.module.css';
 import { saveFile } from '../../ui/save-file';
-import { Preview } from './preview';
+import { ImportPreview } from './import-preview';
 
 type SelectedFile = { id: string; name: string; items: ReturnType<typeof parseSiteFile> };
 
@@ -53,7 +53,7 @@ export function SiteFile(): ReactElement {
       </div>
       {file &&
         (file.items.ok ? (
-          <Preview key={file.id} name={file.name} items={file.items.value} />
+          <ImportPreview key={file.id} name={file.name} items={file.items.value} />
         ) : (
           <Refusal reason={file.items.error} />
         ))}

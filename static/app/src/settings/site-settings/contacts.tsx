@@ -3,7 +3,7 @@ import { type ReactElement, useState } from 'react';
 import type { ContactsView } from '../../../../../src/app/contract';
 import { useChange, whenAccepted } from '../../api';
 import { usePeople } from '../../people/people';
-import { PeopleField } from '../../people/people-picker';
+import { PeoplePicker } from '../../people/people-picker';
 import { siteSettingsTexts } from '../../texts/site-settings';
 import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
@@ -47,7 +47,7 @@ function EditContacts({ saved, close }: { saved: readonly string[]; close: () =>
       send={() => change.mutate({ accounts }, whenAccepted(close))}
       close={close}
     >
-      <PeopleField
+      <PeoplePicker
         label={texts.title}
         hint={texts.hint}
         chosen={accounts.map((accountId) => ({ accountId, name: nameOf(accountId) }))}

@@ -7,7 +7,7 @@ import { switchesTexts as texts } from '../../texts/switches';
 import { Answered, Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import layout from '../../ui/layout.module.css';
-import { Preview } from './preview';
+import { SwitchImpact } from './switch-impact';
 
 type Props = {
   target: Omit<SwitchView, 'related'>;
@@ -42,7 +42,7 @@ export function RoutingDialog({ target, wanted, want }: Props): ReactElement {
         <Outcome change={change} what={texts.failed} />
         <p>{wanted === 'off' ? texts[kind].off : texts[wanted]}</p>
         <Answered query={preview} what={texts.what.preview}>
-          {(found) => <Preview target={target} wanted={wanted} preview={found} />}
+          {(found) => <SwitchImpact target={target} wanted={wanted} preview={found} />}
         </Answered>
         {position === 'off' && wanted === 'on' ? (
           <div>

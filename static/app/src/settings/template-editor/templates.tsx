@@ -11,9 +11,9 @@ import { Menu } from '../../ui/menu';
 import { saveFile } from '../../ui/save-file';
 import { SearchField } from '../../ui/search-field';
 import { mainOf } from './arrange';
-import { Editor } from './editor';
-import { ImportDialog } from './import-dialog';
 import { linkIdOf, TemplateList } from './list';
+import { TemplateEditor } from './template-editor';
+import { TemplateImportDialog } from './template-import-dialog';
 
 const texts = templatesTexts.list;
 
@@ -34,7 +34,7 @@ export function Templates(): ReactElement {
   const back = { label: texts.title, route };
   if (template !== undefined) {
     return (
-      <Editor
+      <TemplateEditor
         key={template.id}
         template={template}
         product={product === 'confluence' && template.confluence ? product : 'jira'}
@@ -94,7 +94,7 @@ function Heading({ search, setSearch }: { search: string; setSearch: (text: stri
         (file.json === undefined ? (
           <Refusal reason={texts.tooLarge} />
         ) : (
-          <ImportDialog json={file.json} close={() => setFile(undefined)} />
+          <TemplateImportDialog json={file.json} close={() => setFile(undefined)} />
         ))}
     </>
   );

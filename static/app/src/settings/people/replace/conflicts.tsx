@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { firstNameOf } from '../../../people/account';
-import { PersonField } from '../../../people/people-picker';
+import { PersonPicker } from '../../../people/people-picker';
 import type { ShownPerson } from '../../../people/person';
 import { replaceTexts as texts } from '../../../texts/replace';
 import { Fold } from '../../../ui/fold';
@@ -57,7 +57,7 @@ export function Conflicts({ conflicts, pair, others, errorOf, onChange }: Props)
             label={texts.obstacle(conflict.obstacle, pair.to, conflict)}
           />
           <div className={styles.other}>
-            <PersonField
+            <PersonPicker
               label={texts.other(conflict)}
               hint={hintOf(conflict)}
               error={problemOf(conflict)}
@@ -83,7 +83,7 @@ export function Conflicts({ conflicts, pair, others, errorOf, onChange }: Props)
         <>
           <Status tone="warning" label={texts.forExample(texts.obstacle(first.obstacle, pair.to, first))} />
           <div className={styles.other}>
-            <PersonField
+            <PersonPicker
               label={texts.otherForAll(conflicts.length)}
               error={common && errorOf(common)}
               chosen={common}

@@ -5,7 +5,7 @@ import type { AccountView, PlaceKind, ReplaceablePlace } from '../../../../../..
 import { DEACTIVATED_REASON, REPLACEMENT_LIMITS } from '../../../../../../src/base/shared/replacement-limits';
 import { type Input, queries, query, useChange, whenAccepted } from '../../../api';
 import { firstNameOf, fullNameOf } from '../../../people/account';
-import { PersonField } from '../../../people/people-picker';
+import { PersonPicker } from '../../../people/people-picker';
 import type { ShownPerson } from '../../../people/person';
 import { reasonOf } from '../../../retries';
 import { replaceTexts as texts } from '../../../texts/replace';
@@ -75,7 +75,7 @@ export function ReplaceDialog({ person, close }: Props): ReactElement {
     >
       <div className={styles.form}>
         <div className={styles.pair}>
-          <PersonField
+          <PersonPicker
             label={texts.to}
             chosen={to}
             error={checks.data?.ok === false ? checks.data.error : undefined}

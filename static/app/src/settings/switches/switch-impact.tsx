@@ -9,7 +9,7 @@ import styles from './switches.module.css';
 type Props = { target: Pick<SwitchView, 'kind' | 'position'>; wanted: SwitchPosition; preview: SwitchPreview };
 
 /** Shows how changing a switch would affect open work, and new work similar to the most recent items. */
-export function Preview(props: Props): ReactElement {
+export function SwitchImpact(props: Props): ReactElement {
   const { target, wanted, preview } = props;
   const effects = effectsOnOpenWork(props);
   return (

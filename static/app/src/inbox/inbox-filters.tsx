@@ -15,7 +15,7 @@ const KINDS = ['all', 'approval', 'work'] as const;
 export type FilterBarProps = FilterProps & { hasKinds: boolean; onType: (text: string) => void; onTyped: () => void };
 
 /** A viewer in Confluence may not have Jira, so the kinds are offered there only once the list has had an assignment. */
-export function FilterBar({
+export function InboxFilters({
   filter,
   setFilter,
   hasKinds,

@@ -20,7 +20,7 @@ import { Instant } from '../../ui/time';
 import { parseSubject } from '../definitions/subject';
 import { casesOf, followedBy, isEdited, mainOf } from './arrange';
 import { Fields, inputId } from './fields';
-import { Preview, usePreview } from './preview';
+import { PreviewPane, usePreview } from './preview-pane';
 import styles from './templates.module.css';
 
 const texts = templatesTexts.editor;
@@ -66,7 +66,7 @@ function inheritedTextOf(
 
 const refusalIn = (answer: Answer<unknown> | undefined) => (answer?.ok === false ? answer : undefined);
 
-export function Editor({ template, product, all, subjects, setSubjects, back }: Props): ReactElement {
+export function TemplateEditor({ template, product, all, subjects, setSubjects, back }: Props): ReactElement {
   const { route, goTo } = useNavigation();
   const { inherited, title, hint } = inheritedTextOf(template, product, all);
   const { id, initial, custom, revision: savedRevision } = savedTextOf(template, product);
@@ -133,7 +133,7 @@ export function Editor({ template, product, all, subjects, setSubjects, back }: 
           </Fold>
         )}
       </div>
-      <Preview
+      <PreviewPane
         template={template}
         preview={preview}
         subject={subject}

@@ -7,14 +7,14 @@ import { Filter } from '../../ui/filter';
 import { PlainButton } from '../../ui/plain-button';
 import { type ChoiceProps, type HistoryChoices, instantOf } from './address';
 import styles from './history.module.css';
-import { PersonFilter, SearchBar } from './search-bar';
+import { HistoryPersonFilter, SearchBar } from './search-bar';
 
 const texts = historyTexts.filters;
 
 const { products, results, narrowResults, types } = historyTexts.row;
 
 /** The shared search, with the filters that only messages have. */
-export function Filters(props: ChoiceProps): ReactElement {
+export function MessageFilters(props: ChoiceProps): ReactElement {
   const { from, to, type, product, workspace, status } = props.choices;
   const more = [from, to, type, product, workspace].filter(Boolean).length;
   const narrow = knownKey(narrowResults, status);
@@ -24,7 +24,7 @@ export function Filters(props: ChoiceProps): ReactElement {
     <>
       <SearchBar {...props}>
         <ChoiceFilter {...props} name="status" label={texts.result} anyLabel={texts.anyResult} labels={statuses} />
-        <PersonFilter {...props} label={historyTexts.search.recipient} />
+        <HistoryPersonFilter {...props} label={historyTexts.search.recipient} />
         <ChoiceFilter
           choices={props.choices}
           change={(changed) => props.change({ ...changed, from: undefined, to: undefined })}

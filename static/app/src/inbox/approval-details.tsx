@@ -24,7 +24,7 @@ const MAX_BUTTONS = 2;
  * Shows the content to approve and the approval's progress, so that the viewer doesn't have to open the work item or
  * page.
  */
-export function Details({ approvalId, hasUndo }: { approvalId: string; hasUndo?: boolean }): ReactElement {
+export function ApprovalDetails({ approvalId, hasUndo }: { approvalId: string; hasUndo?: boolean }): ReactElement {
   const details = useQuery({ ...query('approvals/get', { approvalId }), ...RARELY_RELOADED });
   return (
     <div className={styles.details}>

@@ -32,7 +32,7 @@ type CellProps = { row: ApprovalRow; people: PeopleNames };
 
 const { columns: titles } = texts;
 
-export function RowTable({ choices, open, list: { rows, mayReplace }, people, bulk }: Props): ReactElement {
+export function ApprovalTable({ choices, open, list: { rows, mayReplace }, people, bulk }: Props): ReactElement {
   const isClosed = choices.state === 'closed';
   const columns: readonly Column<ApprovalRow>[] = [
     ...(rows.some(isOpen) ? [selectColumn(rows, bulk)] : []),

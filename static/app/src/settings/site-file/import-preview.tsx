@@ -5,7 +5,7 @@ import SectionMessage from '@atlaskit/section-message';
 import { type ReactElement, useState } from 'react';
 import type { SiteItem } from '../../../../../src/app/contract';
 import { useUnsaved } from '../../frame/navigation';
-import { PersonField } from '../../people/people-picker';
+import { PersonPicker } from '../../people/people-picker';
 import type { ShownPerson } from '../../people/person';
 import { siteFileTexts as texts } from '../../texts/site-file';
 import { Problem } from '../../ui/feedback';
@@ -44,7 +44,7 @@ const columnsFor = (chosen: readonly ImportRow[]): readonly Column<ImportRow>[] 
 ];
 
 /** Shows what importing each item would do on this site and, after the import, what it did. */
-export function Preview({ name, items }: { name: string; items: readonly SiteItem[] }): ReactElement {
+export function ImportPreview({ name, items }: { name: string; items: readonly SiteItem[] }): ReactElement {
   const [replacements, setReplacements] = useState<Record<string, ShownPerson | undefined>>({});
   const [skipped, setSkipped] = useState<Record<number, boolean>>({});
   const { rows, progress, error, check, importRows } = useRows(items, replacements);
@@ -81,7 +81,7 @@ export function Preview({ name, items }: { name: string; items: readonly SiteIte
         />
         <div className={styles.people}>
           {[...absent].sort().map((id) => (
-            <PersonField
+            <PersonPicker
               key={id}
               label={texts.replace(nameOf(id))}
               chosen={replacements[id]}

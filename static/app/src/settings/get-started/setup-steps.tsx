@@ -20,7 +20,7 @@ const STEP_COMPONENTS: Record<StepId, ComponentType<StepProps>> = {
 const PAGES: Partial<Record<StepId, string>> = { app: 'slack', workspace: 'slack', definition: 'approvals' };
 
 /** Opens the first incomplete step, and moves the focus to the next one when it is done. */
-export function StepList({ setup }: { setup: Setup }): ReactElement {
+export function SetupSteps({ setup }: { setup: Setup }): ReactElement {
   const { goTo } = useNavigation();
   const steps = stepsOf(setup);
   const [reopened, reopen] = useState<StepId>();

@@ -16,7 +16,7 @@ const AGES = {
   closed: ['under-1', 'under-7', 'under-30', 'under-90', 'under-365', 'over-365'],
 };
 
-export function Filters({ choices, open, list: { rows, space, pages }, people }: Props): ReactElement {
+export function ApprovalFilters({ choices, open, list: { rows, space, pages }, people }: Props): ReactElement {
   const change = (changed: ListChoices) => open({ ...choices, ...changed, thorough: undefined });
   const isClosed = choices.state === 'closed';
   const age = isClosed ? texts.closedAge : texts.age;

@@ -23,7 +23,7 @@ const SOON_DAYS = 30;
 
 const formatWithYear = dateFormat({ dateStyle: 'medium' });
 
-export function RowTable({ rows, onRequested }: Props): ReactElement {
+export function SpaceTable({ rows, onRequested }: Props): ReactElement {
   const people = usePeople(rows.flatMap(peopleIn));
   const { page, state, approved, validUntil, actions } = texts.columns;
   return (

@@ -46,7 +46,7 @@ const READING_ORDER = [
 
 const hasSentence = (path: string): boolean => /^(name|description|scope|startWhen|steps\[|terms)/.test(path);
 
-export function Editor({ saved, initial, blanks = [], isImport, back, onSaved }: Props): ReactElement {
+export function DefinitionEditor({ saved, initial, blanks = [], isImport, back, onSaved }: Props): ReactElement {
   const [base, rebase] = useBase(initial, ({ id }: DefinitionView) => onSaved(id));
   const stored = base.stored ?? saved;
   const editor = useEditor(base.draft, stored === undefined);

@@ -11,7 +11,7 @@ const texts = templatesTexts.importing;
 type Props = { json: string; cancel?: string; close: () => void };
 
 /** Shows which templates a file would replace before importing it, because templates apply to the whole site. */
-export function ImportDialog({ json, cancel, close }: Props): ReactElement {
+export function TemplateImportDialog({ json, cancel, close }: Props): ReactElement {
   const changes = useQuery({ ...query('templates/import', { json, isDryRun: true }), gcTime: 0 });
   const save = useChange('templates/import', {
     done: (names) => texts.done(names.length),

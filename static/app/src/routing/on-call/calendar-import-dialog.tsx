@@ -15,7 +15,7 @@ import { ownTimeZone, type TimeFormats, timeFormatsFor } from './times';
 const MAX_FILE_MB = 20;
 const LEAVE_OUT = { value: '', label: texts.leaveOut };
 
-export function ImportDialog(props: ScheduleDialogProps): ReactElement {
+export function CalendarImportDialog(props: ScheduleDialogProps): ReactElement {
   const { view, close } = props;
   const { poolId, rotation } = view;
   const [timeZone, setTimeZone] = useState(view.isEmpty ? ownTimeZone() : rotation.timeZone);

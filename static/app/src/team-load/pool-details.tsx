@@ -37,7 +37,7 @@ function eventRows({ period: { total }, unrouted }: PoolFigures): readonly Row[]
   ];
 }
 
-export function Details({ isLoading, ...figures }: PoolFigures & { isLoading: boolean }): ReactElement {
+export function PoolDetails({ isLoading, ...figures }: PoolFigures & { isLoading: boolean }): ReactElement {
   const { total, people } = figures.period;
   const { spaces = [], moreSpaces = 0, heldUntil } = figures.unrouted ?? {};
   const { nameOf } = usePeople(people.map(({ id }) => id));

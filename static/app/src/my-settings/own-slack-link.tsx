@@ -20,7 +20,7 @@ export function useLinkedCode(): string | undefined {
   return part === 'link' ? code : undefined;
 }
 
-export const SlackLink = (): ReactElement => (
+export const OwnSlackLink = (): ReactElement => (
   <Answered query={useAnswer('link/get')} what={texts.loading}>
     {({ link, slackConnected }) => {
       if (link !== undefined) return <LinkedAccount link={link} />;

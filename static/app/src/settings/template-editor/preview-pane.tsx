@@ -52,7 +52,7 @@ export function usePreview(id: string, text: CustomText, entered: string): Previ
 
 type Props = { template: TemplateView; preview: PreviewState; subject: string; setSubject: (entered: string) => void };
 
-export function Preview({
+export function PreviewPane({
   template,
   preview: { result, faults, shown, show },
   subject,

@@ -3,7 +3,7 @@ import type { ApprovalRow } from '../../../../../src/app/contract';
 import { list } from '../../../../../src/base/shared/format';
 import { SecondStepWarning } from '../../approval/second-step';
 import type { PeopleNames } from '../../people/people';
-import { PersonField } from '../../people/people-picker';
+import { PersonPicker } from '../../people/people-picker';
 import type { ShownPerson } from '../../people/person';
 import { bulkTexts } from '../../texts/all-approvals';
 import { dialogTexts } from '../../texts/dialog';
@@ -21,7 +21,7 @@ const MAX_REASON_CHARS = 500;
 /** A special value meaning each approval's sole approver. It can't match a person's ID. */
 const EACH = '*';
 
-export function ReassignDialog({ rows, bulk, people, preferred }: Props): ReactElement {
+export function BulkReassignDialog({ rows, bulk, people, preferred }: Props): ReactElement {
   const { placesIn } = bulk.rights;
   const places = rows.flatMap(placesIn);
   const holders = [...new Set(places)];
@@ -74,7 +74,7 @@ export function ReassignDialog({ rows, bulk, people, preferred }: Props): ReactE
               onChange={setFrom}
             />
           )}
-          <PersonField
+          <PersonPicker
             label={texts.to}
             chosen={to}
             error={unlessGiven(to, dialogTexts.choosePerson) ?? refusal}
