@@ -12,7 +12,7 @@ import type { RecordNotifier } from '../messaging/delivery/services';
 import { SITE_ROWS } from '../site/subjects/products';
 import { readableFields } from '../site/subjects/reading/field-names';
 import type { Approval } from './core/model';
-import { hasOutsidePlace } from './core/steps/outsiders';
+import { hasOutsideSeat } from './core/steps/outsiders';
 import { withDelegationsAt } from './core/steps/seat';
 import { undecidedIn } from './core/steps/waiting';
 import { APPROVER_TOPICS } from './notify/hidden';
@@ -80,8 +80,8 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
         );
         const isAsked =
           kind === 'notice'
-            ? APPROVER_TOPICS.includes(topic) && hasOutsidePlace({ steps }, recipient)
-            : hasOutsidePlace(state, recipient, step);
+            ? APPROVER_TOPICS.includes(topic) && hasOutsideSeat({ steps }, recipient)
+            : hasOutsideSeat(state, recipient, step);
         return recipient && isAsked ? () => services.outsiders.accessOf(state, recipient) : undefined;
       },
       restrictionOn: state.definition.space && ((row) => services.confinement.refusalToDeliver(state, row)),

@@ -82,10 +82,10 @@ const replacementsIn = ({ gifts = [] }: Setup, { requester }: Approval, n: numbe
 type Where = { readonly n: number; readonly step: number };
 
 function actionsInStep(setup: Setup, approval: Approval, where: Where): Action[] {
-  const { status, places } = at(approval.steps, where.step);
-  const awaited = status === 'open' ? places.filter(({ answer }) => !answer).map(({ who }) => who) : [];
+  const { status, seats } = at(approval.steps, where.step);
+  const awaited = status === 'open' ? seats.filter(({ answer }) => !answer).map(({ who }) => who) : [];
   const actions = onlyIf(!awaited.includes('ben'), { do: 'approve', ...where, by: 'ben' });
-  for (const { answer } of places)
+  for (const { answer } of seats)
     if (answer && answer.kind !== 'silence') actions.push({ do: 'undo', ...where, by: answer.by });
   if (status === 'returned') actions.push(...managersOf(setup).map((by): Action => ({ do: 'resubmit', ...where, by })));
   if (status !== 'open') return actions;
@@ -127,16 +127,16 @@ function handoversOf(setup: Setup, where: Where, from: Person): Action[] {
   ];
 }
 
-function repairsOf(setup: Setup, { places }: Step, where: Where): Action[] {
+function repairsOf(setup: Setup, { seats }: Step, where: Where): Action[] {
   if (!setup.plays && !setup.isDirect) return [];
   return (setup.plays ? managersOf(setup) : (['rita'] as const)).flatMap((by) => [
-    ...places.map(({ who }): Action => ({ do: 'remove', ...where, by, from: who })),
+    ...seats.map(({ who }): Action => ({ do: 'remove', ...where, by, from: who })),
     { do: 'move-due-date', ...where, by },
     ...onlyIf(plays(setup, 'shorten-due-date'), { do: 'shorten-due-date', ...where, by }),
   ]);
 }
 
-/** Who gives a place to whom. An email address can only decide. */
+/** Who gives a seat to whom. An email address can only decide. */
 function giftsOf(setup: Setup, approver: Person): NonNullable<Setup['gifts']> {
   if (setup.gifts) return setup.gifts;
   const givers = approver === 'eve' || approver === 'pat' ? managersOf(setup) : [approver, ...managersOf(setup)];

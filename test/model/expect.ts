@@ -17,8 +17,8 @@ import {
   isOpenToOutsiders,
   lacksAccess,
   type Memory,
-  placeOf,
   requestOf,
+  seatHeldBy,
   seatOf,
   setupOf,
 } from './memory';
@@ -57,7 +57,7 @@ export function expected(setup: Setup, memory: Memory, action: Action): Expected
       : { ifAccepted: 'Entitled: it started where its definition does not apply' };
   if (!('n' in action)) return {};
   if (isGone(memory, action.by)) return { ifAccepted: 'Entitled: a deactivated person acted' };
-  if ('to' in action && isGone(memory, action.to)) return { ifAccepted: 'Entitled: a deactivated person got a place' };
+  if ('to' in action && isGone(memory, action.to)) return { ifAccepted: 'Entitled: a deactivated person got a seat' };
   const target = targetOf(setup, memory, action);
   const act = actOf(target, action);
   if (act === undefined) return target.acted ? expectedAnswer(target, target.acted, action) : {};
@@ -90,7 +90,7 @@ export function rolesIn(setup: Setup, memory: Memory, action: OnApproval): Role[
 function actOf(target: Target, action: OnApproval): Act | undefined {
   const { approval, acted } = target;
   const hasSpoken = (who: Person) =>
-    acted && (placeOf(acted.step, who)?.answer || hasObjected(acted.step, who) || approval.objectors?.includes(who));
+    acted && (seatHeldBy(acted.step, who)?.answer || hasObjected(acted.step, who) || approval.objectors?.includes(who));
   switch (action.do) {
     case 'restart':
     case 'cancel':
@@ -141,15 +141,15 @@ const approvesEarly = ({ step, defined }: Acted): boolean =>
   (winnerOf(defined.vote, step) ?? 'rejecting') !== 'rejecting' &&
   !hasQuorumVoted(defined, step);
 
-const withoutPlace = (step: Step, from: Person): Step => ({
+const withoutSeat = (step: Step, from: Person): Step => ({
   ...step,
-  places: step.places.filter(({ who }) => who !== from),
+  seats: step.seats.filter(({ who }) => who !== from),
 });
 
 function without({ memory }: Target, { step, defined }: Acted, from: Person) {
-  const rest = withoutPlace(step, from);
+  const rest = withoutSeat(step, from);
   return {
-    isLast: !rest.places.some(
+    isLast: !rest.seats.some(
       ({ who, kind, answer }) => kind === 'own' && (answer !== undefined || !isGone(memory, who)),
     ),
     isNeeded: canPass(defined, memory, step) && !canPass(defined, memory, rest),
@@ -166,7 +166,7 @@ function expectedWithRight(target: Target, action: OnApproval): Expected {
   if (action.do === 'move-due-date' || action.do === 'shorten-due-date')
     return { must: minutesGained(target, acted, action) > 0 };
   if (action.do === 'remove')
-    return { must: action.by !== 'ada' || canPass(acted.defined, memory, withoutPlace(acted.step, action.from)) };
+    return { must: action.by !== 'ada' || canPass(acted.defined, memory, withoutSeat(acted.step, action.from)) };
   if (action.do === 'close-vote') return expectedClosing(target, acted, action.by);
   return 'to' in action ? expectedGift(acted, action.to) : { must: true };
 }
@@ -178,7 +178,7 @@ function canRestart({ setup, memory, approval }: Target): boolean {
   return applies(setup, memory) && approval.shelved !== 'delete' && !isUsedUp && !isRetired;
 }
 
-/** An editor has no button if becoming the requester would take a chosen approver's place. */
+/** An editor has no button if becoming the requester would take a chosen approver's seat. */
 function mustAllowRestart(target: Target, by: Person): boolean {
   if (!canRestart(target)) return false;
   if (rolesOf(target, by, { do: 'restart' }).some((role) => role !== 'editor')) return true;
@@ -186,27 +186,27 @@ function mustAllowRestart(target: Target, by: Person): boolean {
 }
 
 const takesPart = ({ step }: Acted, person: Person): boolean =>
-  step.places.some(({ who, answer }) => who === person || answer?.by === person);
+  step.seats.some(({ who, answer }) => who === person || answer?.by === person);
 
 function expectedGift(acted: Acted, to: Person): Expected {
-  if (acted.defined.excluded.includes(to)) return { ifAccepted: 'Entitled: an excluded person got a place' };
-  return takesPart(acted, to) ? { ifAccepted: 'Complete: a person got a second place in a step' } : { must: true };
+  if (acted.defined.excluded.includes(to)) return { ifAccepted: 'Entitled: an excluded person got a seat' };
+  return takesPart(acted, to) ? { ifAccepted: 'Complete: a person got a second seat in a step' } : { must: true };
 }
 
 function expectedReplacement({ setup, approval }: Target, { from, to }: Of<'replace'>): Expected {
   const steps = approval.steps.map((_, index) => stepIn(setup, approval, index));
   const awaiting = steps.filter(
-    ({ step }) => step.status === 'open' && placeOf(step, from)?.answer === undefined && placeOf(step, from),
+    ({ step }) => step.status === 'open' && seatHeldBy(step, from)?.answer === undefined && seatHeldBy(step, from),
   );
   if (from !== approval.requester && awaiting.length === 0) return {};
   if (awaiting.some(({ defined }) => defined.excluded.includes(to)))
-    return { ifAccepted: 'Entitled: an excluded person got a place' };
+    return { ifAccepted: 'Entitled: an excluded person got a seat' };
   const hasSay = (each: Acted) =>
-    each.step.status === 'approved' ? placeOf(each.step, to)?.answer : takesPart(each, to);
+    each.step.status === 'approved' ? seatHeldBy(each.step, to)?.answer : takesPart(each, to);
   if (steps.some(hasSay)) return { ifAccepted: 'Complete: a successor has a say already' };
   const isKnown = ({ step, defined }: Acted) =>
     defined.asks.includes(to) ||
-    step.places.some(({ who, heir }) => who === to || heir === to) ||
+    step.seats.some(({ who, heir }) => who === to || heir === to) ||
     defined.excluded.includes(to);
   return { must: !steps.some(isKnown) };
 }
@@ -222,8 +222,8 @@ function expectedClosing({ setup, memory, approval }: Target, { step, defined }:
 function expectedUndo({ memory, approval }: Target, { step, defined }: Acted, by: Person): Expected {
   const { undo, steps } = approval;
   const isInTime = step.status === 'open' || (undo?.by === by && steps[undo.step] === step);
-  const { who = by, space, isForOther } = step.places.find(({ answer }) => answer?.by === by) ?? {};
-  const { named = inField(memory.content) } = (defined.asks === 'field' && placeOf(step, by)) || {};
+  const { who = by, space, isForOther } = step.seats.find(({ answer }) => answer?.by === by) ?? {};
+  const { named = inField(memory.content) } = (defined.asks === 'field' && seatHeldBy(step, by)) || {};
   return {
     must:
       isInTime &&
@@ -237,17 +237,17 @@ function expectedUndo({ memory, approval }: Target, { step, defined }: Acted, by
 function expectedAnswer(target: Target, { step, defined }: Acted, action: OnApproval): Expected {
   const { setup, memory, approval } = target;
   const { by } = action;
-  if (lacksAccess(memory, by) && !(placeOf(step, by)?.admitsOutsider && isOpenToOutsiders(setup, memory)))
+  if (lacksAccess(memory, by) && !(seatHeldBy(step, by)?.admitsOutsider && isOpenToOutsiders(setup, memory)))
     return { ifAccepted: 'Entitled: a person without access acted, and is no outsider of the step' };
   if (action.do === 'undo') return expectedUndo(target, { step, defined }, by);
   if (defined.excluded.includes(by)) return { ifAccepted: 'Entitled: an excluded person decided' };
   if (defined.forbids?.some((kind) => kind === action.do))
     return { ifAccepted: 'Entitled: a decision counted that the step does not offer' };
   const seat = seatOf(memory, step, by);
-  if (seat === undefined) return { ifAccepted: 'Entitled: a person without a place decided' };
+  if (seat === undefined) return { ifAccepted: 'Entitled: a person without a seat decided' };
   if (step.status !== 'open') return { ifAccepted: 'Final: a decision counted in a step that is not open' };
-  if (seat.answer || step.places.some(({ answer }) => answer?.by === by))
-    return { ifAccepted: 'Complete: a person or a place counted twice' };
+  if (seat.answer || step.seats.some(({ answer }) => answer?.by === by))
+    return { ifAccepted: 'Complete: a person or a seat counted twice' };
   if (action.do === 'approve-unseen') return { ifAccepted: 'Seen: a decision counted for content that was not shown' };
   return { must: !isHeldUp(setup, memory, approval) };
 }

@@ -30,13 +30,13 @@ import {
   isRejected,
   lineIn,
   type Memory,
-  placeOf,
+  seatHeldBy,
   seatOf,
   setupOf,
 } from './memory';
 import { isDecision, isRequest, mayBeSilent, noteAction, noteShown, reachesClock } from './remember';
 import type { Setup } from './setups';
-import { type Place, passes, type Step } from './step';
+import { passes, type Seat, type Step } from './step';
 import type { Action, Asked, Shown, ShownStep, ShownVerdict } from './story';
 import { faultOfTurns } from './turns';
 
@@ -221,15 +221,15 @@ const mayClear = ({ setup, before, memory, action }: Scene): boolean =>
 function faultOfOpenStep(scene: Scene, { approval, step, former, defined, shown }: InStep): Fault {
   const { setup, memory } = scene;
   const awaited = awaitedIn(defined, memory, step);
-  if (shown.awaited.some((who) => !placeOf(step, who))) return 'Entitled: a person without a place is asked';
+  if (shown.awaited.some((who) => !seatHeldBy(step, who))) return 'Entitled: a person without a seat is asked';
   if (shown.awaited.some((who) => defined.excluded.includes(who))) return 'Entitled: an excluded person is asked';
-  if (awaited.some(({ who }) => !shown.awaited.includes(who))) return 'Honest: the holder of a place is not asked';
-  if (former && !mayClear(scene) && awaited.some(({ who }) => placeOf(former, who)?.answer))
+  if (awaited.some(({ who }) => !shown.awaited.includes(who))) return 'Honest: the holder of a seat is not asked';
+  if (former && !mayClear(scene) && awaited.some(({ who }) => seatHeldBy(former, who)?.answer))
     return 'Answered: a decision was lost';
   if (isHeldUp(setup, memory, approval)) return undefined;
   const isMisled = (who: Person, knows = memory.content) => knows !== memory.content && !shown.warned.includes(who);
-  const misleads = (place: Place) =>
-    isMisled(place.who, place.knows) || (seatOf(memory, step, 'tom') === place && isMisled('tom', place.delegateKnows));
+  const misleads = (seat: Seat) =>
+    isMisled(seat.who, seat.knows) || (seatOf(memory, step, 'tom') === seat && isMisled('tom', seat.delegateKnows));
   if (setup.onChange !== 'ignore' && awaited.some(misleads))
     return 'Seen: a request hides that the content has changed';
   return faultOfStayingOpen(memory, defined, step);
@@ -238,7 +238,7 @@ function faultOfOpenStep(scene: Scene, { approval, step, former, defined, shown 
 function faultOfStayingOpen(memory: Memory, defined: Defined, step: Step): Fault {
   if (defined.deadline?.counts && isPastDeadline(memory, defined, step)) return 'Honest: a deadline came too late';
   if (memory.on.includes('hide')) return undefined;
-  // With an empty place, it may count as stuck instead.
+  // With an empty seat, it may count as stuck instead.
   if (memory.ben !== 'leave' && isRejected(defined, memory, step))
     return 'Last word: a step that people rejected stays open';
   return passes(defined, step) && 'Honest: a step with its quorum stays open';
@@ -251,10 +251,8 @@ function faultOfClosedStep({ setup, memory, action }: Scene, { approval, step, f
   const isBySilence = reachesClock(action) && defined.deadline?.does === 'approve';
   if (step.status === 'approved' && !passes(defined, step))
     return isBySilence ? 'Asked: silence counted without enough time to object' : 'Complete: a step lacks its quorum';
-  const hadWholeRound = step.places.every((place) =>
-    place.answer
-      ? place.answer.kind === 'approve'
-      : mayBeSilent(setup, memory, approval, place) && place.had >= step.age,
+  const hadWholeRound = step.seats.every((seat) =>
+    seat.answer ? seat.answer.kind === 'approve' : mayBeSilent(setup, memory, approval, seat) && seat.had >= step.age,
   );
   const shouldPass = isBySilence && hadWholeRound && !isHeldUp(setup, memory, approval) && !memory.on.includes('hide');
   return step.status === 'expired' && shouldPass && 'Honest: a silence of the whole round did not count';
@@ -296,7 +294,7 @@ function faultOfRequests(setup: Setup, before: Memory, action: Action, { asked }
     const { deadline, escalateAfter } = definedIn(setup, approval, step);
     const mayBeEscalation = who === 'tom' && escalateAfter !== undefined;
     if (deadline?.does === 'approve' || mayBeEscalation) return false;
-    return placeOf(at(approval.steps, step), who)?.hasUnansweredRequest === true;
+    return seatHeldBy(at(approval.steps, step), who)?.hasUnansweredRequest === true;
   };
   return asked.some(isRepeated) && 'Honest: an undecided approver is asked twice';
 }

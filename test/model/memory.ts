@@ -16,7 +16,7 @@ import {
 import type { Told } from './line';
 import { type Actor, countsIn, type Request } from './rights';
 import { followsEditors, type Setup, type StepSetup } from './setups';
-import { type Answer, fails, isConsent, isReachable, type Place, passes, type Step } from './step';
+import { type Answer, fails, isConsent, isReachable, passes, type Seat, type Step } from './step';
 import type { Outcome, Switch } from './story';
 
 export type Approval = {
@@ -116,7 +116,7 @@ export const copyOf = (memory: Memory): Memory => ({
   ...memory,
   approvals: memory.approvals.map((approval) => ({
     ...approval,
-    steps: approval.steps.map((step) => ({ ...step, places: step.places.map((place) => ({ ...place })) })),
+    steps: approval.steps.map((step) => ({ ...step, seats: step.seats.map((seat) => ({ ...seat })) })),
   })),
 });
 
@@ -140,7 +140,7 @@ export const isFinal = ({ outcome, undo }: Approval): boolean => outcome !== und
 export const isObjection = (answer?: Answer): boolean =>
   answer?.kind === 'reject' || answer?.kind === 'request-changes';
 
-export const placeOf = ({ places }: Step, who: Person): Place | undefined => places.find((each) => each.who === who);
+export const seatHeldBy = ({ seats }: Step, who: Person): Seat | undefined => seats.find((each) => each.who === who);
 
 /** A step of one approval: with the people whom its requester chose, and those whom it excludes now. */
 export type Defined = StepSetup & { readonly excluded: readonly Person[] };
@@ -164,7 +164,7 @@ export function definedIn(setup: Setup, approval: Approval, index: number): Defi
   // No one decides in two steps if either excludes the deciders of others.
   for (const [other, { excludes: its }] of own.entries())
     if (other !== index && (excludes.includes('earlier-deciders') || its?.includes('earlier-deciders')))
-      excluded.push(...at(steps, other).places.flatMap(({ answer }) => answer?.by ?? []));
+      excluded.push(...at(steps, other).seats.flatMap(({ answer }) => answer?.by ?? []));
   const manager = managerIn(setupOf(setup, approval), defined, reporter);
   return { ...defined, asks: chosen ?? (manager ? [manager] : defined.asks), excluded };
 }
@@ -177,8 +177,8 @@ export function requestersOf({ isDirect, steps }: Setup, approval: Approval): Pe
   return [...new Set([requester, ...formerRequesters, ...editors.filter(isMember).filter((who) => !isChosen(who))])];
 }
 
-/** A named person's place exists even if they have left. A role or a group has only its active members. */
-export function definedPlaces({ asks, from, excluded }: Defined, memory: Memory, { removed }: Step): Place[] {
+/** A named person's seat exists even if they have left. A role or a group has only its active members. */
+export function definedSeats({ asks, from, excluded }: Defined, memory: Memory, { removed }: Step): Seat[] {
   if (asks === 'field') return [];
   const space = asks === 'role' ? memory.space : undefined;
   const all = asks === 'role' ? ROLE[memory.space] : asks;
@@ -189,31 +189,31 @@ export function definedPlaces({ asks, from, excluded }: Defined, memory: Memory,
 
 const canDecideIn =
   ({ excluded }: Defined, memory: Memory) =>
-  ({ who }: Place): boolean =>
+  ({ who }: Seat): boolean =>
     !isGone(memory, who) && !excluded.includes(who);
 
-export const awaitedIn = (defined: Defined, memory: Memory, { places }: Step): Place[] =>
-  places.filter(({ answer }) => answer === undefined).filter(canDecideIn(defined, memory));
+export const awaitedIn = (defined: Defined, memory: Memory, { seats }: Step): Seat[] =>
+  seats.filter(({ answer }) => answer === undefined).filter(canDecideIn(defined, memory));
 
 export const canPass = (defined: Defined, memory: Memory, step: Step): boolean =>
   isReachable(defined, step, canDecideIn(defined, memory));
 
 export function isRejected(defined: Defined, memory: Memory, step: Step): boolean {
-  const kept: Place[] = step.keepsPlaceForAddress ? [{ who: 'pat', kind: 'own', had: 0 }] : [];
-  return fails(defined, { ...step, places: [...step.places, ...kept] }, canDecideIn(defined, memory));
+  const kept: Seat[] = step.keepsSeatForAddress ? [{ who: 'pat', kind: 'own', had: 0 }] : [];
+  return fails(defined, { ...step, seats: [...step.seats, ...kept] }, canDecideIn(defined, memory));
 }
 
-/** The place in which a person decides: their own, or else that of the person whom they stand in for. */
-export function seatOf({ ben }: Memory, step: Step, by: Person): Place | undefined {
+/** The seat in which a person decides: their own, or else that of the person whom they stand in for. */
+export function seatOf({ ben }: Memory, step: Step, by: Person): Seat | undefined {
   const isDelegate = by === 'tom' && ben === 'delegate';
-  return placeOf(step, by) ?? (isDelegate ? placeOf(step, 'ben') : undefined);
+  return seatHeldBy(step, by) ?? (isDelegate ? seatHeldBy(step, 'ben') : undefined);
 }
 
 /** Why the answers of an approval don't approve the subject as it is now, and where it is now. */
 export function doubtAbout(setup: Setup, memory: Memory, { steps, outcome }: Approval): string | undefined {
   const { content, space } = memory;
   const approvedFor = outcome === 'approved' ? setup.scope : undefined;
-  const allPass = (counts?: (place: Place) => boolean) =>
+  const allPass = (counts?: (seat: Seat) => boolean) =>
     setup.steps.every((defined, index) => {
       const step = at(steps, index);
       return (step.status === 'left-out' && !isNeeded(defined, memory)) || passes(defined, step, counts);
@@ -222,28 +222,28 @@ export function doubtAbout(setup: Setup, memory: Memory, { steps, outcome }: App
   if (isWatched(setup) && !allPass(({ answer }) => answer?.content === content))
     return 'Seen: the consent was to other content';
   if (!allPass(({ isForOther }) => !isForOther)) return 'Entitled: the consent was given for another reporter';
-  const isAtHome = allPass((place) => countsIn(space, place.space, approvedFor));
-  return isAtHome ? undefined : 'Entitled: the consent comes from a place of another space';
+  const isAtHome = allPass((seat) => countsIn(space, seat.space, approvedFor));
+  return isAtHome ? undefined : 'Entitled: the consent comes from a seat of another space';
 }
 
 export const hasObjected = (step: Step, who: Person): boolean => {
-  const answer = placeOf(step, who)?.answer;
+  const answer = seatHeldBy(step, who)?.answer;
   return answer === undefined ? step.objectors.includes(who) : isObjection(answer);
 };
 
 export const hasRejection = ({ steps }: Approval): boolean =>
-  steps.some(({ places }) => places.some(({ answer }) => answer?.kind === 'reject'));
+  steps.some(({ seats }) => seats.some(({ answer }) => answer?.kind === 'reject'));
 
 export const hasObjection = (step: Step): boolean =>
-  step.places.some(({ answer }) => isObjection(answer)) || step.objectors.some((who) => hasObjected(step, who));
+  step.seats.some(({ answer }) => isObjection(answer)) || step.objectors.some((who) => hasObjected(step, who));
 
 function consentSince(setup: Setup, { steps }: Approval): number {
   let first = Number.POSITIVE_INFINITY;
-  for (const [index, { status, places, since }] of steps.entries()) {
+  for (const [index, { status, seats, since }] of steps.entries()) {
     // Undoing a request for changes lets the same silence go on.
     const isRunning = status === 'open' || status === 'returned';
     if (isRunning && setup.steps[index]?.deadline?.does === 'approve') first = Math.min(first, since);
-    for (const { answer } of places) if (answer && isConsent(answer.kind)) first = Math.min(first, answer.since);
+    for (const { answer } of seats) if (answer && isConsent(answer.kind)) first = Math.min(first, answer.since);
   }
   return first;
 }
@@ -278,7 +278,7 @@ export const actorOf = (memory: Memory, id: Person, acted?: Acted): Actor => ({
   hasAccess: !isGone(memory, id) && !lacksAccess(memory, id),
   isJiraAdmin: id === 'ada',
   isSpaceAdmin: id === 'sam' && memory.space === 'OTHER',
-  isApprover: id !== 'eve' && acted?.step.places.some(({ who, space }) => who === id && countsIn(memory.space, space)),
+  isApprover: id !== 'eve' && acted?.step.seats.some(({ who, space }) => who === id && countsIn(memory.space, space)),
   isModerator: acted?.defined.vote?.moderator === id,
   isExcluded: acted?.defined.excluded.includes(id),
 });
@@ -286,7 +286,7 @@ export const actorOf = (memory: Memory, id: Person, acted?: Acted): Actor => ({
 export function requestOf(setup: Setup, memory: Memory, approval: Approval, acted?: Acted): Request {
   const { requester, formerRequesters, follows } = approval;
   const isStuck = setup.isRun && acted && !canPass(acted.defined, memory, acted.step);
-  const stuck = acted?.step.places.length === 0 ? 'empty' : 'with-places';
+  const stuck = acted?.step.seats.length === 0 ? 'empty' : 'with-seats';
   return {
     requester,
     formerRequesters,

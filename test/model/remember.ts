@@ -29,7 +29,7 @@ import {
   at,
   type Defined,
   definedIn,
-  definedPlaces,
+  definedSeats,
   hasObjected,
   hasRejection,
   isFinal,
@@ -38,15 +38,15 @@ import {
   isOpenToOutsiders,
   type Memory,
   managerIn,
-  placeOf,
   reporterOf,
   requestersOf,
+  seatHeldBy,
   seatOf,
   setupOf,
 } from './memory';
 import { isSilenceConsent, type Role } from './rights';
 import { followsEditors, type Setup, type StepSetup } from './setups';
-import type { Place, Step } from './step';
+import type { Seat, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
 
 /** After an edit, the new request waits for this long. */
@@ -169,16 +169,16 @@ function changeReporter(setup: Setup, memory: Memory): void {
     approval.reporter = reporterOf(setup, memory);
     for (const [index, step] of approval.steps.entries()) {
       const defined = definedIn(setup, approval, index);
-      if (managerIn(setup, defined, former)) for (const place of step.places) place.isForOther = !place.isForOther;
+      if (managerIn(setup, defined, former)) for (const seat of step.seats) seat.isForOther = !seat.isForOther;
       else admit(defined, memory, step, former);
     }
   }
 }
 
-/** A person who is no longer excluded gets their place in a step that has begun. */
+/** A person who is no longer excluded gets their seat in a step that has begun. */
 function admit(defined: Defined, memory: Memory, step: Step, person: Person): void {
-  if (step.places.length > 0 && !placeOf(step, person))
-    step.places.push(...definedPlaces(defined, memory, step).filter(({ who }) => who === person));
+  if (step.seats.length > 0 && !seatHeldBy(step, person))
+    step.seats.push(...definedSeats(defined, memory, step).filter(({ who }) => who === person));
 }
 
 /** An ignored minor edit is as if everyone had known of it. It comes to light with the next edit that isn't minor. */
@@ -211,9 +211,9 @@ function overlook(approval: Approval): void {
   const flipped = (content?: Content) => (content === undefined ? undefined : content ^ EDITS.minor);
   approval.overlooksEdit = !approval.overlooksEdit;
   approval.content ^= EDITS.minor;
-  for (const place of approval.steps.flatMap(({ places }) => places)) {
-    [place.knows, place.delegateKnows] = [flipped(place.knows), flipped(place.delegateKnows)];
-    place.answer &&= { ...place.answer, content: place.answer.content ^ EDITS.minor };
+  for (const seat of approval.steps.flatMap(({ seats }) => seats)) {
+    [seat.knows, seat.delegateKnows] = [flipped(seat.knows), flipped(seat.delegateKnows)];
+    seat.answer &&= { ...seat.answer, content: seat.answer.content ^ EDITS.minor };
   }
 }
 
@@ -229,8 +229,8 @@ function pass(setup: Setup, memory: Memory, approval: Approval, minutes: number)
     step.age = ageAfter(defined, step, minutes);
     const isStopped = isHeldUp(setup, memory, approval) || memory.on.includes('hide');
     if (step.status !== 'open' || defined.deadline?.does !== 'approve' || isStopped) continue;
-    const asked = step.places.filter((place) => hasRequest(setup, memory, place));
-    for (const place of asked) giveTime(memory, step, place, minutes);
+    const asked = step.seats.filter((seat) => hasRequest(setup, memory, seat));
+    for (const seat of asked) giveTime(memory, step, seat, minutes);
   }
 }
 
@@ -240,14 +240,14 @@ function ageAfter({ deadline, escalateAfter }: StepSetup, { status, age }: Step,
   return isRunning ? age + minutes : Math.max(age, Math.min(0, age + minutes));
 }
 
-/** Tom can stand in for Ben only if he has no place of his own. */
-function giveTime(memory: Memory, step: Step, place: Place, minutes: number): void {
-  const isDelegated = place.who === 'ben' && seatOf(memory, step, 'tom') === place;
-  if (isDelegated || place.who !== 'ben' || memory.ben === undefined) place.had += minutes;
-  if (isDelegated) place.delegateHad = (place.delegateHad ?? 0) + minutes;
+/** Tom can stand in for Ben only if he has no seat of his own. */
+function giveTime(memory: Memory, step: Step, seat: Seat, minutes: number): void {
+  const isDelegated = seat.who === 'ben' && seatOf(memory, step, 'tom') === seat;
+  if (isDelegated || seat.who !== 'ben' || memory.ben === undefined) seat.had += minutes;
+  if (isDelegated) seat.delegateHad = (seat.delegateHad ?? 0) + minutes;
 }
 
-const hasRequest = ({ onChange }: Setup, { content }: Memory, { knows }: Place): boolean =>
+const hasRequest = ({ onChange }: Setup, { content }: Memory, { knows }: Seat): boolean =>
   onChange === 'ignore' ? knows !== undefined : knows === content;
 
 type Answering = { n: number; step: number; by: Person; option?: 'second' };
@@ -255,20 +255,19 @@ type Answering = { n: number; step: number; by: Person; option?: 'second' };
 function answer(setup: Setup, memory: Memory, action: Answering, kind: Decision): void {
   const step = stepOf(memory, action);
   const { content, rejections: since } = memory;
-  const place = seatOf(memory, step, action.by);
-  if (place === undefined) return;
-  const isAlone =
-    place.kind === 'escalation' || (place.who === 'tom' && isEscalated(at(setup.steps, action.step), step));
-  place.answer = { kind, option: action.option, by: action.by, content, since, isAlone: isAlone || undefined };
-  place.hasUnansweredRequest = false;
-  place[place.who === action.by ? 'knows' : 'delegateKnows'] = content;
+  const seat = seatOf(memory, step, action.by);
+  if (seat === undefined) return;
+  const isAlone = seat.kind === 'escalation' || (seat.who === 'tom' && isEscalated(at(setup.steps, action.step), step));
+  seat.answer = { kind, option: action.option, by: action.by, content, since, isAlone: isAlone || undefined };
+  seat.hasUnansweredRequest = false;
+  seat[seat.who === action.by ? 'knows' : 'delegateKnows'] = content;
   at(memory.approvals, action.n).undo = undefined;
 }
 
 const isEscalated = ({ escalateAfter = Number.POSITIVE_INFINITY }: StepSetup, { age }: Step) => age >= escalateAfter;
 
 function undo(approval: Approval, { step, by }: { step: number; by: Person }): void {
-  for (const place of at(approval.steps, step).places) if (place.answer?.by === by) place.answer = undefined;
+  for (const seat of at(approval.steps, step).seats) if (seat.answer?.by === by) seat.answer = undefined;
   if (approval.undo?.by === by && approval.undo.step === step) approval.undo = undefined;
 }
 
@@ -276,22 +275,22 @@ function changePeople(setup: Setup, memory: Memory, action: Giving | Of<'remove'
   const [approval, step] = [at(memory.approvals, action.n), stepOf(memory, action)];
   if (action.do === 'remove') remove(setup, step, action);
   else give(setup, memory, action);
-  if (action.do === 'add' && placeOf(step, action.to)?.kind === 'own') step.keepsPlaceForAddress = undefined;
+  if (action.do === 'add' && seatHeldBy(step, action.to)?.kind === 'own') step.keepsSeatForAddress = undefined;
   if (setup.isDirect && action.by === approval.requester)
     approval.chosen = [
-      ...step.places.flatMap(({ who, kind }) => (kind === 'own' ? [who] : [])),
+      ...step.seats.flatMap(({ who, kind }) => (kind === 'own' ? [who] : [])),
       ...(step.removed ?? []),
     ];
 }
 
-/** A role doesn't ask those again who had handed the place on. */
+/** A role doesn't ask those again who had handed the seat on. */
 function remove({ isDirect }: Setup, step: Step, { from, by }: Of<'remove'>): void {
-  const { handedOnBy = [] } = (!isDirect && placeOf(step, from)) || {};
-  step.places = step.places.filter(({ who }) => who !== from);
+  const { handedOnBy = [] } = (!isDirect && seatHeldBy(step, from)) || {};
+  step.seats = step.seats.filter(({ who }) => who !== from);
   if (!isDirect || by === 'ada') step.removed = [...(step.removed ?? []), from, ...handedOnBy].sort();
 }
 
-/** A decision stays, and its place passes on if the decision is cleared. */
+/** A decision stays, and its seat passes on if the decision is cleared. */
 function replace(setup: Setup, memory: Memory, { n, from, to }: Of<'replace'>): void {
   const approval = at(memory.approvals, n);
   const { requester, formerRequesters = [] } = approval;
@@ -301,67 +300,67 @@ function replace(setup: Setup, memory: Memory, { n, from, to }: Of<'replace'>): 
   }
   for (const [index, step] of approval.steps.entries()) {
     const defined = definedIn(setup, approval, index);
-    if (step.places.length === 0 && defined.asks.includes(from)) step.places = definedPlaces(defined, memory, step);
-    for (const place of step.places)
-      if ((place.heir ?? place.who) === from && !defined.excluded.includes(to)) place.heir = to;
+    if (step.seats.length === 0 && defined.asks.includes(from)) step.seats = definedSeats(defined, memory, step);
+    for (const seat of step.seats)
+      if ((seat.heir ?? seat.who) === from && !defined.excluded.includes(to)) seat.heir = to;
   }
 }
 
 function passToHeirs(step: Step): void {
-  step.places = step.places.map((former) => {
-    if (former.heir === undefined || former.answer || placeOf(step, former.heir)) return former;
-    const place: Place = { who: former.heir, named: former.named, kind: former.kind, had: 0 };
-    inherit(place, former);
-    return place;
+  step.seats = step.seats.map((former) => {
+    if (former.heir === undefined || former.answer || seatHeldBy(step, former.heir)) return former;
+    const seat: Seat = { who: former.heir, named: former.named, kind: former.kind, had: 0 };
+    inherit(seat, former);
+    return seat;
   });
 }
 
 function give(setup: Setup, memory: Memory, action: Giving): void {
   const step = stepOf(memory, action);
   const roles = rolesIn(setup, memory, action);
-  const vacancy = step.places.find(({ who, answer }) => isGone(memory, who) && !answer);
+  const vacancy = step.seats.find(({ who, answer }) => isGone(memory, who) && !answer);
   const asApprover = actsAsApprover(roles, action.do === 'add' && vacancy !== undefined);
   const filled = asApprover ? undefined : vacancy;
-  const former = action.do === 'add' ? filled : placeOf(step, action.from);
+  const former = action.do === 'add' ? filled : seatHeldBy(step, action.from);
   const { kind = asApprover ? 'on-top' : 'own', named } = former ?? {};
-  const place: Place = { who: action.to, named, kind, had: 0 };
-  place.admitsOutsider = admitsOutsider(at(setup.steps, action.step), roles);
-  if (action.do !== 'add' && former) inherit(place, former);
-  if (roles.includes('space-admin') && !(asApprover && former)) markAsGiven(place, memory.space, former);
-  // A delegate who gets a place has the request already.
+  const seat: Seat = { who: action.to, named, kind, had: 0 };
+  seat.admitsOutsider = admitsOutsider(at(setup.steps, action.step), roles);
+  if (action.do !== 'add' && former) inherit(seat, former);
+  if (roles.includes('space-admin') && !(asApprover && former)) markAsGiven(seat, memory.space, former);
+  // A delegate who gets a seat has the request already.
   const { delegateKnows, delegateHad = 0 } = seatOf(memory, step, action.to) ?? {};
-  [place.knows, place.had] = [delegateKnows, delegateHad];
-  step.places = [...step.places.filter((each) => each !== former), place];
+  [seat.knows, seat.had] = [delegateKnows, delegateHad];
+  step.seats = [...step.seats.filter((each) => each !== former), seat];
   step.removed = step.removed?.filter((who) => who !== action.to);
-  if (action.to === 'tom') takeDelegatesTime(placeOf(step, 'ben'));
+  if (action.to === 'tom') takeDelegatesTime(seatHeldBy(step, 'ben'));
 }
 
 const admitsOutsider = ({ asks }: StepSetup, givers: readonly Role[]): boolean =>
   asks === 'field' && givers.includes('jira-admin');
 
-/** One person's silence can't count for two places. */
-function takeDelegatesTime(place?: Place): void {
-  if (place) [place.had, place.delegateHad] = [Math.max(0, place.had - (place.delegateHad ?? 0)), undefined];
+/** One person's silence can't count for two seats. */
+function takeDelegatesTime(seat?: Seat): void {
+  if (seat) [seat.had, seat.delegateHad] = [Math.max(0, seat.had - (seat.delegateHad ?? 0)), undefined];
 }
 
-/** An approver who is also an admin adds someone to the quorum only to fill an empty place. */
+/** An approver who is also an admin adds someone to the quorum only to fill an empty seat. */
 const actsAsApprover = (roles: readonly Role[], couldFill: boolean): boolean =>
   roles.includes('approver') && (roles.length === 1 || !couldFill);
 
-/** A place keeps its space when it is handed on. A person who is added has a new one. */
-function inherit(place: Place, { who, space, formerly, handedOnBy = [] }: Place): void {
-  [place.space, place.formerly, place.handedOnBy] = [space, formerly, [...new Set([...handedOnBy, who])].sort()];
+/** A seat keeps its space when it is handed on. A person who is added has a new one. */
+function inherit(seat: Seat, { who, space, formerly, handedOnBy = [] }: Seat): void {
+  [seat.space, seat.formerly, seat.handedOnBy] = [space, formerly, [...new Set([...handedOnBy, who])].sort()];
 }
 
-function markAsGiven(place: Place, space: Space, former?: Place): void {
-  place.space = space;
-  place.formerly = former?.space ? former.formerly : former && [former.who, ...(former.handedOnBy ?? [])];
+function markAsGiven(seat: Seat, space: Space, former?: Seat): void {
+  seat.space = space;
+  seat.formerly = former?.space ? former.formerly : former && [former.who, ...(former.handedOnBy ?? [])];
 }
 
 function beginRound({ rejections }: Memory, step: Step, age: number): void {
   step.age = age;
   step.since = rejections;
-  for (const place of step.places) [place.had, place.delegateHad] = [0, undefined];
+  for (const seat of step.seats) [seat.had, seat.delegateHad] = [0, undefined];
 }
 
 const objectorsIn = ({ objectors = [], steps }: Approval): Person[] =>
@@ -377,12 +376,12 @@ export function noteShown(setup: Setup, memory: Memory, action: Action, { approv
   forgetSettledEdits(setup, memory);
   for (const request of asked) {
     const step = stepOf(memory, request);
-    const place = seatOf(memory, step, request.who);
+    const seat = seatOf(memory, step, request.who);
     // An outdated approval still asks about the content before the edit.
     const approval = at(memory.approvals, request.n);
     const { content } = setupOf(setup, approval).onChange === 'mark' ? approval : memory;
-    if (place?.who === request.who) [place.knows, place.had, place.hasUnansweredRequest] = [content, 0, true];
-    else if (place) [place.delegateKnows, place.delegateHad] = [content, 0];
+    if (seat?.who === request.who) [seat.knows, seat.had, seat.hasUnansweredRequest] = [content, 0, true];
+    else if (seat) [seat.delegateKnows, seat.delegateHad] = [content, 0];
   }
 }
 
@@ -407,7 +406,7 @@ function newApproval(
     chosen: former?.chosen,
     objectors: setup.isDirect && former && objectorsIn(former),
     content: memory.content,
-    steps: setup.steps.map((): Step => ({ status: 'waiting', places: [], objectors: [], age: 0, since: 0 })),
+    steps: setup.steps.map((): Step => ({ status: 'waiting', seats: [], objectors: [], age: 0, since: 0 })),
   };
 }
 
@@ -454,7 +453,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     if (isEdited && startsAnew(setup, defined)) beginRound(memory, step, -STILL_MINUTES);
     if (isOpening(step, now, seen)) open(defined, memory, step);
     if (mayStartOver(approval, step, now, seen)) {
-      dropForeignPlaces(defined, memory, step, now);
+      dropForeignSeats(defined, memory, step, now);
       askNewManager(defined, memory, step);
     }
     followField(setup, memory, step, { asks: defined.asks, status: now.status });
@@ -466,8 +465,8 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
   if (shown.outcome !== approval.outcome) noteOutcome(setup, memory, seen);
 }
 
-function endRequests({ places }: Step, { awaited }: ShownStep): void {
-  for (const place of places) place.hasUnansweredRequest &&= awaited.includes(place.who);
+function endRequests({ seats }: Step, { awaited }: ShownStep): void {
+  for (const seat of seats) seat.hasUnansweredRequest &&= awaited.includes(seat.who);
 }
 
 /** A step that starts over after a move can fail at once, by the rejections that stand. A returned one waits for its undo. */
@@ -487,9 +486,9 @@ function isOpening({ status }: Step, now: ShownStep, { action, n }: Seen): boole
 
 function open(defined: Defined, memory: Memory, step: Step): void {
   // Who has decided in earlier steps can differ each time.
-  if (defined.excludes?.includes('earlier-deciders')) step.places = step.places.filter(({ named }) => !named);
-  if (defined.asks !== 'role' && (step.places.length === 0 || defined.excludes?.includes('earlier-deciders')))
-    step.places.push(...definedPlaces(defined, memory, step).filter(({ who }) => !placeOf(step, who)));
+  if (defined.excludes?.includes('earlier-deciders')) step.seats = step.seats.filter(({ named }) => !named);
+  if (defined.asks !== 'role' && (step.seats.length === 0 || defined.excludes?.includes('earlier-deciders')))
+    step.seats.push(...definedSeats(defined, memory, step).filter(({ who }) => !seatHeldBy(step, who)));
   beginRound(memory, step, 0);
 }
 
@@ -515,47 +514,47 @@ export const isDecision = (action: Action): action is Of<Decision | 'late-click'
 
 /** A decision that Baton no longer shows has been cleared, but an objection is remembered. */
 function clearAnswers(step: Step, { status, decided }: ShownStep): void {
-  for (const place of step.places) {
-    const { who, answer } = place;
+  for (const seat of step.seats) {
+    const { who, answer } = seat;
     if (answer === undefined || (answer.kind === 'silence' ? status === 'approved' : decided.includes(who))) continue;
     if (answer.kind !== 'silence')
       step.objectors = [...step.objectors.filter((each) => each !== who), ...(isObjection(answer) ? [who] : [])];
-    place.answer = undefined;
+    seat.answer = undefined;
   }
 }
 
 /** The step starts over with the definition's own people. Rejections stand. */
-function dropForeignPlaces(defined: Defined, memory: Memory, step: Step, { awaited }: ShownStep): void {
-  const isForeign = ({ space = memory.space, answer }: Place) => space !== memory.space && !isObjection(answer);
-  const foreign = step.places.filter(isForeign);
+function dropForeignSeats(defined: Defined, memory: Memory, step: Step, { awaited }: ShownStep): void {
+  const isForeign = ({ space = memory.space, answer }: Seat) => space !== memory.space && !isObjection(answer);
+  const foreign = step.seats.filter(isForeign);
   const isRole = defined.asks === 'role';
   if (foreign.length === 0 && (!isRole || step.roleOf === memory.space)) return;
-  step.places = step.places.filter((each) => !isForeign(each));
+  step.seats = step.seats.filter((each) => !isForeign(each));
   step.roleOf = isRole ? memory.space : undefined;
 
-  // A place goes back to a person who had it before, or else to the one whom the definition names for it.
-  const own = definedPlaces(defined, memory, step);
-  const isFree = (who: Person) => (awaited.includes(who) || isGone(memory, who)) && !placeOf(step, who);
-  const returning = foreign.flatMap(({ formerly = [], named, kind }): Place[] => {
+  // A seat goes back to a person who had it before, or else to the one whom the definition names for it.
+  const own = definedSeats(defined, memory, step);
+  const isFree = (who: Person) => (awaited.includes(who) || isGone(memory, who)) && !seatHeldBy(step, who);
+  const returning = foreign.flatMap(({ formerly = [], named, kind }): Seat[] => {
     const who = formerly.find(isFree) ?? own.find((each) => each.who === named)?.who;
     return who ? [{ who, named, kind, had: 0 }] : [];
   });
-  const hasHandedOn = (who: Person) => step.places.some(({ handedOnBy }) => handedOnBy?.includes(who));
+  const hasHandedOn = (who: Person) => step.seats.some(({ handedOnBy }) => handedOnBy?.includes(who));
   const asked = own.filter(({ who }) => awaited.includes(who) || (isRole && !hasHandedOn(who)));
-  for (const place of [...returning, ...asked]) if (!placeOf(step, place.who)) step.places.push(place);
+  for (const seat of [...returning, ...asked]) if (!seatHeldBy(step, seat.who)) step.seats.push(seat);
   beginRound(memory, step, 0);
 }
 
 /** The step starts over for the new reporter. Rejections stand. */
 function askNewManager(defined: Defined, memory: Memory, step: Step): void {
-  const kept = step.places.filter(({ isForOther, answer }) => !isForOther || isObjection(answer));
-  if (kept.length === step.places.length) return;
-  step.places = kept;
-  step.places.push(...definedPlaces(defined, memory, step).filter(({ who }) => !placeOf(step, who)));
+  const kept = step.seats.filter(({ isForOther, answer }) => !isForOther || isObjection(answer));
+  if (kept.length === step.seats.length) return;
+  step.seats = kept;
+  step.seats.push(...definedSeats(defined, memory, step).filter(({ who }) => !seatHeldBy(step, who)));
   beginRound(memory, step, 0);
 }
 
-/** The field's place goes to the person in it now. An address without an account can be asked only as an outsider. */
+/** The field's seat goes to the person in it now. An address without an account can be asked only as an outsider. */
 function followField(
   setup: Setup,
   memory: Memory,
@@ -565,33 +564,33 @@ function followField(
   if (asks !== 'field' || status !== 'open') return;
   const who = inField(memory.content);
   const canBeAsked = who !== 'pat' || isOpenToOutsiders(setup, memory);
-  const staying = step.places.filter(
+  const staying = step.seats.filter(
     (each) => !each.named || each.handedOnBy || each.answer || (each.who === who && canBeAsked),
   );
-  if (canBeAsked) step.keepsPlaceForAddress = undefined;
-  else if (staying.length < step.places.length) step.keepsPlaceForAddress = true;
-  step.places = staying;
-  const isKnown = step.places.some((each) => each.who === who || each.handedOnBy?.includes(who));
-  if (canBeAsked && !isKnown) step.places.push({ who, named: who, kind: 'own', had: 0, admitsOutsider: true });
+  if (canBeAsked) step.keepsSeatForAddress = undefined;
+  else if (staying.length < step.seats.length) step.keepsSeatForAddress = true;
+  step.seats = staying;
+  const isKnown = step.seats.some((each) => each.who === who || each.handedOnBy?.includes(who));
+  if (canBeAsked && !isKnown) step.seats.push({ who, named: who, kind: 'own', had: 0, admitsOutsider: true });
 }
 
 function followEscalation(defined: StepSetup, step: Step, { awaited }: ShownStep): void {
   if (defined.escalateAfter === undefined) return;
-  if (!isEscalated(defined, step)) step.places = step.places.filter(({ kind }) => kind !== 'escalation');
-  else if (awaited.includes('tom') && !placeOf(step, 'tom'))
-    step.places.push({ who: 'tom', kind: 'escalation', had: 0 });
+  if (!isEscalated(defined, step)) step.seats = step.seats.filter(({ kind }) => kind !== 'escalation');
+  else if (awaited.includes('tom') && !seatHeldBy(step, 'tom'))
+    step.seats.push({ who: 'tom', kind: 'escalation', had: 0 });
 }
 
 function noteSilences(setup: Setup, memory: Memory, approval: Approval, index: number): void {
   const [defined, step] = [at(setup.steps, index), at(approval.steps, index)];
   if (defined.deadline?.does !== 'approve' || !isPastDeadline(memory, defined, step)) return;
-  for (const place of step.places)
-    if (!place.answer && mayBeSilent(setup, memory, approval, place) && isSilenceConsent(place.had, step.age))
-      place.answer = { kind: 'silence', by: place.who, content: memory.content, since: step.since };
+  for (const seat of step.seats)
+    if (!seat.answer && mayBeSilent(setup, memory, approval, seat) && isSilenceConsent(seat.had, step.age))
+      seat.answer = { kind: 'silence', by: seat.who, content: memory.content, since: step.since };
 }
 
-export const mayBeSilent = (setup: Setup, memory: Memory, approval: Approval, place: Place): boolean =>
-  hasRequest(setup, memory, place) && !isGone(memory, place.who) && !approval.isSubjectClosed;
+export const mayBeSilent = (setup: Setup, memory: Memory, approval: Approval, seat: Seat): boolean =>
+  hasRequest(setup, memory, seat) && !isGone(memory, seat.who) && !approval.isSubjectClosed;
 
 function noteOutcome(setup: Setup, memory: Memory, { action, n, shown: { outcome } }: Seen): void {
   const approval = at(memory.approvals, n);

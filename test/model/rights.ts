@@ -8,7 +8,7 @@ export type Actor = {
   readonly isJiraAdmin: boolean;
   /** Whether they administer the space that the subject is in now. */
   readonly isSpaceAdmin: boolean;
-  /** Whether they have a place in the step that they act on. */
+  /** Whether they have a seat in the step that they act on. */
   readonly isApprover?: boolean;
   readonly isModerator?: boolean;
   /** Whether the step that they act on excludes them. */
@@ -35,11 +35,11 @@ export type Request = {
   readonly spacesMayAskAddresses?: boolean;
   /** The admin whose run over a space's existing pages started it. */
   readonly runBy?: string;
-  /** Set if the step that is acted on is stuck. It is `empty` if it has no place, not even a deactivated person's. */
-  readonly stuck?: 'with-places' | 'empty';
+  /** Set if the step that is acted on is stuck. It is `empty` if it has no seat, not even a deactivated person's. */
+  readonly stuck?: 'with-seats' | 'empty';
 };
 
-/** `hasSpoken` means that the place's holder has decided, or has objected in an earlier round or before a restart. */
+/** `hasSpoken` means that the seat's holder has decided, or has objected in an earlier round or before a restart. */
 type Taking = { readonly from: string; readonly hasSpoken?: boolean };
 type Giving = { readonly to: string; readonly isAddress?: boolean };
 
@@ -123,8 +123,8 @@ const mayApprover = ({ id }: Actor, act: Act): boolean =>
   (act.do === 'add' || (act.do === 'reassign' && act.from === id)) && !act.isAddress;
 
 /**
- * Whether consent from a place counts while the subject is in `space`. `from` is the space whose role, permission, or
- * admin gave the place. `approvedFor` is set once the approval is approved, if its definition applies to only one space.
+ * Whether consent from a seat counts while the subject is in `space`. `from` is the space whose role, permission, or
+ * admin gave the seat. `approvedFor` is set once the approval is approved, if its definition applies to only one space.
  */
 export const countsIn = (space: string, from: string | undefined, approvedFor?: string): boolean =>
   from === undefined || from === space || from === approvedFor;

@@ -81,7 +81,7 @@ export type Setup = {
   readonly versions?: readonly Omit<Extract<Action, { do: 'edit' }>, 'do'>[];
   /** The actions with which every story begins. They don't count toward its depth. */
   readonly opening?: readonly Action[];
-  /** Who tries to give a place to whom, instead of the usual attempts. */
+  /** Who tries to give a seat to whom, instead of the usual attempts. */
   readonly gifts?: readonly (readonly [by: Person, to: Person])[];
 };
 

@@ -1,4 +1,4 @@
-/** The places of a step, and what their answers add up to. */
+/** The seats of a step, and what their answers add up to. */
 import type { Content, Person, Space } from './company';
 import type { Rule, StepSetup, Vote } from './setups';
 import type { Decision, ShownStep } from './story';
@@ -13,23 +13,23 @@ export type Answer = {
   isAlone?: true;
 };
 
-export type Place = {
+export type Seat = {
   who: Person;
   /** A person on top is needed besides the quorum. An escalation's decision closes the step alone. */
   kind: 'own' | 'on-top' | 'escalation';
-  /** The space whose role or admin gave the place. */
+  /** The space whose role or admin gave the seat. */
   space?: Space;
-  /** Set while the reporter isn't the one for whom the place was given. */
+  /** Set while the reporter isn't the one for whom the seat was given. */
   isForOther?: boolean;
-  /** The person for whom the definition has this place. Missing if it was added, or comes from a role. */
+  /** The person for whom the definition has this seat. Missing if it was added, or comes from a role. */
   named?: Person;
-  /** Set if the definition or an admin gave the place, in a step that asks outsiders. */
+  /** Set if the definition or an admin gave the seat, in a step that asks outsiders. */
   admitsOutsider?: boolean;
-  /** A role needn't ask these people again while the place exists. */
+  /** A role needn't ask these people again while the seat exists. */
   handedOnBy?: Person[];
-  /** Who had the place before a space's admin gave it away. */
+  /** Who had the seat before a space's admin gave it away. */
   formerly?: Person[];
-  /** Who has replaced the person everywhere, and takes the place whenever it has no decision. */
+  /** Who has replaced the person everywhere, and takes the seat whenever it has no decision. */
   heir?: Person;
   /** The content that the person was last asked about, or decided on. */
   knows?: Content;
@@ -45,15 +45,15 @@ export type Place = {
 
 export type Step = {
   status: ShownStep['status'];
-  places: Place[];
+  seats: Seat[];
   /** The space whose role the step has asked. */
   roleOf?: Space;
   /** Those whose last cleared decision was an objection. */
   objectors: Person[];
   /** Those whom a Jira admin has removed. */
   removed?: Person[];
-  /** An address has no place for now, because of a security level or a move. An admin can give the place away. */
-  keepsPlaceForAddress?: true;
+  /** An address has no seat for now, because of a security level or a move. An admin can give the seat away. */
+  keepsSeatForAddress?: true;
   isClosedByHand?: true;
   /** The due date that an admin has set. No round of the step is due before it. */
   extendedTo?: number;
@@ -63,14 +63,14 @@ export type Step = {
   since: number;
 };
 
-/** The answer that counts for a place. */
-type Reading = (place: Place) => Answer['kind'] | undefined;
+/** The answer that counts for a seat. */
+type Reading = (seat: Seat) => Answer['kind'] | undefined;
 
 const asGiven: Reading = ({ answer }) => answer?.kind;
 export const isConsent = (kind?: Answer['kind']): boolean => kind === 'approve' || kind === 'silence';
 
-function meets(rule: Rule, places: readonly Place[], read: Reading): boolean {
-  const count = (is: (kind?: Answer['kind']) => boolean) => places.filter((place) => is(read(place))).length;
+function meets(rule: Rule, seats: readonly Seat[], read: Reading): boolean {
+  const count = (is: (kind?: Answer['kind']) => boolean) => seats.filter((seat) => is(read(seat))).length;
   const consents = count(isConsent);
   if (consents === 0 || rule === 'any') return consents > 0;
   const counted = count((kind) => kind !== 'abstain');
@@ -78,14 +78,14 @@ function meets(rule: Rule, places: readonly Place[], read: Reading): boolean {
   if (rule === 'all-responded') return consents + count((kind) => kind === 'reject') === counted;
   if ('pass' in rule) return consents >= rule.pass;
   if ('percent' in rule) return 100 * consents >= rule.percent * counted;
-  if ('anyOf' in rule) return rule.anyOf.some((each) => meets(each, places, read));
-  return rule.named.every((who) => places.some((place) => place.named === who && isConsent(read(place))));
+  if ('anyOf' in rule) return rule.anyOf.some((each) => meets(each, seats, read));
+  return rule.named.every((who) => seats.some((seat) => seat.named === who && isConsent(read(seat))));
 }
 
-const ownIn = ({ places }: Step): Place[] => places.filter(({ kind }) => kind === 'own');
+const ownIn = ({ seats }: Step): Seat[] => seats.filter(({ kind }) => kind === 'own');
 
-const agreeOnTop = ({ places }: Step, read: Reading): boolean =>
-  places.every((place) => place.kind !== 'on-top' || isConsent(read(place)) || read(place) === 'abstain');
+const agreeOnTop = ({ seats }: Step, read: Reading): boolean =>
+  seats.every((seat) => seat.kind !== 'on-top' || isConsent(read(seat)) || read(seat) === 'abstain');
 
 const hasQuorum = ({ quorum }: StepSetup, step: Step, read: Reading): boolean =>
   meets(quorum, ownIn(step), read) && agreeOnTop(step, read);
@@ -93,8 +93,8 @@ const hasQuorum = ({ quorum }: StepSetup, step: Step, read: Reading): boolean =>
 /** The quorum of a vote counts every vote, whatever it is for. */
 const asVotes =
   (read: Reading): Reading =>
-  (place) =>
-    read(place) === 'reject' ? 'approve' : read(place);
+  (seat) =>
+    read(seat) === 'reject' ? 'approve' : read(seat);
 
 export const hasQuorumVoted = (defined: StepSetup, step: Step): boolean => hasQuorum(defined, step, asVotes(asGiven));
 
@@ -104,10 +104,10 @@ const OPTIONS = ['first', 'second', 'rejecting'] as const;
 type Option = (typeof OPTIONS)[number];
 
 /** The options with the most votes. A person on top can only vote against. */
-export function leadersIn({ places }: Step, read = asGiven): Option[] {
-  const votes = places.map((place): Option | undefined => {
-    if (read(place) === 'reject') return 'rejecting';
-    return read(place) === 'approve' && place.kind === 'own' ? (place.answer?.option ?? 'first') : undefined;
+export function leadersIn({ seats }: Step, read = asGiven): Option[] {
+  const votes = seats.map((seat): Option | undefined => {
+    if (read(seat) === 'reject') return 'rejecting';
+    return read(seat) === 'approve' && seat.kind === 'own' ? (seat.answer?.option ?? 'first') : undefined;
   });
   const counts = OPTIONS.map((option) => votes.filter((each) => each === option).length);
   return OPTIONS.filter((_, n) => counts[n] === Math.max(1, ...counts));
@@ -128,9 +128,9 @@ function resultOf(defined: StepSetup, vote: Vote, step: Step, read: Reading): Op
 }
 
 /** Whether the step passes with the answers that `counts` accepts. */
-export function passes(defined: StepSetup, step: Step, counts = (_: Place) => true): boolean {
-  const read: Reading = (place) => (counts(place) ? place.answer?.kind : undefined);
-  if (step.places.some((place) => place.answer?.isAlone && isConsent(read(place)))) return true;
+export function passes(defined: StepSetup, step: Step, counts = (_: Seat) => true): boolean {
+  const read: Reading = (seat) => (counts(seat) ? seat.answer?.kind : undefined);
+  if (step.seats.some((seat) => seat.answer?.isAlone && isConsent(read(seat)))) return true;
   if (defined.vote) return (resultOf(defined, defined.vote, step, read) ?? 'rejecting') !== 'rejecting';
   return hasQuorum(defined, step, read) && !hasEnoughRejections(defined, step);
 }
@@ -139,21 +139,21 @@ const hasEnoughRejections = ({ fail }: StepSetup, step: Step): boolean =>
   fail !== undefined && ownIn(step).filter(({ answer }) => answer?.kind === 'reject').length >= fail;
 
 /** Whether the quorum would be met if everyone who can still decide approved. */
-export function isReachable(defined: StepSetup, step: Step, canDecide: (place: Place) => boolean): boolean {
-  const isUndecided = ({ answer }: Place) => answer === undefined || answer.kind === 'request-changes';
-  const read: Reading = (place) => (isUndecided(place) && canDecide(place) ? 'approve' : place.answer?.kind);
+export function isReachable(defined: StepSetup, step: Step, canDecide: (seat: Seat) => boolean): boolean {
+  const isUndecided = ({ answer }: Seat) => answer === undefined || answer.kind === 'request-changes';
+  const read: Reading = (seat) => (isUndecided(seat) && canDecide(seat) ? 'approve' : seat.answer?.kind);
   return hasQuorum(defined, step, defined.vote ? asVotes(read) : read);
 }
 
 /** Whether people have rejected the step. A quorum that abstentions have put out of reach leaves it stuck. */
-export function fails(defined: StepSetup, step: Step, canDecide: (place: Place) => boolean): boolean {
-  const rejects = ({ answer }: Place) => answer?.kind === 'reject';
-  if (step.places.some((place) => place.answer?.isAlone && rejects(place))) return true;
+export function fails(defined: StepSetup, step: Step, canDecide: (seat: Seat) => boolean): boolean {
+  const rejects = ({ answer }: Seat) => answer?.kind === 'reject';
+  if (step.seats.some((seat) => seat.answer?.isAlone && rejects(seat))) return true;
   if (defined.vote) return resultOf(defined, defined.vote, step, asGiven) === 'rejecting';
-  if (step.places.some((place) => place.kind === 'on-top' && rejects(place))) return true;
+  if (step.seats.some((seat) => seat.kind === 'on-top' && rejects(seat))) return true;
   if (defined.fail !== undefined) return hasEnoughRejections(defined, step);
   const own = ownIn(step);
   const forgiving: Reading = ({ answer }) => (answer?.kind === 'abstain' ? 'abstain' : 'approve');
-  const isOutOfReach = () => !isReachable(defined, { ...step, places: own }, canDecide);
+  const isOutOfReach = () => !isReachable(defined, { ...step, seats: own }, canDecide);
   return own.some(rejects) && isOutOfReach() && meets(defined.quorum, own, forgiving);
 }

@@ -60,7 +60,7 @@ export type Outcome = 'approved' | 'rejected' | 'expired' | 'cancelled';
 export type ShownStep = {
   readonly status: 'waiting' | 'left-out' | 'open' | 'returned' | 'approved' | 'rejected' | 'expired' | 'skipped';
   readonly awaited: readonly Person[];
-  /** The holders of the places whose decisions stand. */
+  /** The holders of the seats whose decisions stand. */
   readonly decided: readonly Person[];
   /** Those whose request says that the content has changed since they were asked. */
   readonly warned: readonly Person[];

@@ -196,7 +196,7 @@ const CHANGES: Readonly<Record<string, (entry: Entry) => void>> = {
   },
   'decision.withdrawn'({ history, plan, step, event: { step: index, by = '', inPlaceOf = by } }) {
     Object.assign(step.approvers.get(inPlaceOf) ?? {}, { decision: undefined });
-    passPlacesOn(step);
+    passSeatsOn(step);
     if (step.status !== 'open') resetAfter(history, plan, Math.max(index, step.joinedAt ?? 0));
   },
 };
@@ -220,7 +220,7 @@ function startOver(history: History, plan: Plan): void {
   for (const step of history.steps) {
     endRound(step);
     step.joinedAt = undefined;
-    if (step.status === 'open') passPlacesOn(step);
+    if (step.status === 'open') passSeatsOn(step);
   }
 }
 
@@ -233,14 +233,14 @@ function resetAfter({ steps }: History, plan: Plan, index: number): void {
 
 function open(step: LoggedStep, at: number): void {
   Object.assign(step, { status: 'open', openedAt: at, dueAt: undefined });
-  passPlacesOn(step);
+  passSeatsOn(step);
 }
 
-function passPlacesOn(step: LoggedStep): void {
+function passSeatsOn(step: LoggedStep): void {
   for (const { from, to } of step.successions) {
-    const place = step.approvers.get(from);
-    if (place?.isAsked !== true || place.decision !== undefined || step.approvers.get(to)?.isAsked) continue;
-    place.isAsked = false;
+    const seat = step.approvers.get(from);
+    if (seat?.isAsked !== true || seat.decision !== undefined || step.approvers.get(to)?.isAsked) continue;
+    seat.isAsked = false;
     ask(step, [to]);
   }
 }

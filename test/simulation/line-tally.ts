@@ -91,9 +91,9 @@ const renamed =
 /** The lines of the tally that the days which stress spaces must fill. */
 export const SPACE_KINDS: readonly Kind[] = [
   ['approval by a definition of a space', 5, approvals(({ plan }) => plan.owner !== undefined)],
-  ['place that a space’s admin gave', 2, approvals(givenBySpaceAdmin)],
-  ['place that a space’s admin was refused', 5, ({ day }) => refusedToSpaceAdmins(day)],
-  ['approval whose places came from another space', 1, approvals(lacksConsentHere)],
+  ['seat that a space’s admin gave', 2, approvals(givenBySpaceAdmin)],
+  ['seat that a space’s admin was refused', 5, ({ day }) => refusedToSpaceAdmins(day)],
+  ['approval whose seats came from another space', 1, approvals(lacksConsentHere)],
   ['new key of a Jira space', 5, renamed('work-item')],
   ['new key of a Confluence space', 2, renamed('page')],
 ];

@@ -37,7 +37,7 @@ export const DESK_KINDS = [
   ['changed manager', 2],
   ['edited address', 2],
   ['request that was closed to outsiders', 2],
-  ['place of a manager that was reassigned', 1],
+  ['seat of a manager that was reassigned', 1],
   ['outcome that a customer heard', 2],
   ['reason that a customer read', 1],
   ['comment that was kept from a customer', 2],

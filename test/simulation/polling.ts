@@ -66,8 +66,8 @@ export type Polls = ReadonlyMap<string, readonly Poll[]>;
 type Cause = Pick<Poll, 'at' | 'readFrom' | 'operation'>;
 
 const write = z.object({ entityName: z.string().optional(), key: z.string(), value: z.unknown() });
-const place = z.object({ id: z.string(), decision: z.object({ sequence: z.number() }).optional() });
-const steps = z.array(z.object({ status: z.string(), approvers: z.array(place) }));
+const seat = z.object({ id: z.string(), decision: z.object({ sequence: z.number() }).optional() });
+const steps = z.array(z.object({ status: z.string(), approvers: z.array(seat) }));
 const record = z.object({ data: z.object({ approval: z.object({ status: z.string(), steps }) }) });
 const writes = z.union([
   z.object({ set: z.array(write) }).transform(({ set }) => set),

@@ -51,7 +51,7 @@ export function oneApproval(definition: Definition, first: SubjectState = subjec
       run = applyAll(run, [staffing(people, { step, clock: open && (await clockOf(run.approval, open, now())) })]);
       return this;
     },
-    /** The people who have a place in a step. */
+    /** The people who have a seat in a step. */
     asked: (step = 0): readonly PersonId[] =>
       run.approval.steps[step]?.approvers.flatMap(({ id, left }) => (left ? [] : [id])) ?? [],
   };

@@ -8,8 +8,8 @@ import { withEdit } from './content/seen';
 import type { StaffCommand, SubjectReading } from './fresh';
 import type { Approval } from './model';
 import { type ApprovalRun, append, applyAll, eventsOf } from './run';
-import { mustStartOver } from './steps/foreign-places';
-import { withUnnamedPlaces } from './steps/outsiders';
+import { mustStartOver } from './steps/foreign-seats';
+import { withUnnamedSeats } from './steps/outsiders';
 import { followOpenEdits } from './turns/editors';
 import { followTurns } from './turns/follow-read';
 
@@ -31,7 +31,7 @@ export function applyFacts(
   const after = append(observed, followIgnoredEdit(observed.approval, reading, observed.now.sequence));
   const events = eventsOf(after).slice(eventsOf(run).length);
   const edited = withEdit(run.approval, after.approval, events);
-  const named = reading.addressKeys ? withUnnamedPlaces(edited, reading.state, reading.addressKeys) : edited;
+  const named = reading.addressKeys ? withUnnamedSeats(edited, reading.state, reading.addressKeys) : edited;
   const shown = withDisplay(named, reading.state, run.now.sequence);
   const listed = followFiles(shown, reading, after.now.sequence);
   const isNewRound = events.some((each) => each.type === 'content.changed' && each.meaning === 'ask-again');
@@ -57,7 +57,7 @@ export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReadin
     { type: 'note-closed', isClosed, closedSince },
     ...(mayBeRestored(run.approval) ? [] : [observationOf(run.approval, reading)]),
   ]);
-  // A place from another space is kept only for its objection, which an edit can clear.
+  // A seat from another space is kept only for its objection, which an edit can clear.
   const { approval } = observed;
   return approval.steps.some((step) => mustStartOver(approval, step))
     ? applyAll(observed, [followConditions])

@@ -6,10 +6,10 @@ import { isDirect } from './direct';
 import type { AdminRole, Approval, CommandCaller } from './model';
 import { inScope } from './scope';
 import { actingRequester, requestersOf } from './steps/stand-in';
-import { hasNoPlace } from './steps/vacancies';
+import { hasNoSeat } from './steps/vacancies';
 import { mayTakeOver } from './turns/edit-state';
 
-/** Who may manage an approval. What approvers and moderators may do follows from their place in a step instead. */
+/** Who may manage an approval. What approvers and moderators may do follows from their seat in a step instead. */
 
 const REQUESTER = ['remind', 'resubmit', 'cancel', 'restart', 'archive'] as const;
 const ADMIN = [...REQUESTER, 'delete', 'close-vote', 'add', 'reassign'] as const;
@@ -48,12 +48,12 @@ function rolesOf(approval: Approval, { id, role }: CommandCaller, power: Power, 
 
 /**
  * A space's admin is the requester of every approval in their run over its existing pages, but may still hand a stuck
- * step to a colleague. They add a person only if there is no place to reassign.
+ * step to a colleague. They add a person only if there is no seat to reassign.
  */
 function repairsOwnRun({ runBy, steps }: Approval, { id, role }: CommandCaller, power: Power, index?: number): boolean {
   if (id !== runBy || role?.type !== 'space-admin' || !inScope(role.scope, role.subject)) return false;
   const step = index === undefined ? undefined : steps[index];
-  return step?.status === 'open' && step.deadlock !== undefined && (power !== 'add' || hasNoPlace(step));
+  return step?.status === 'open' && step.deadlock !== undefined && (power !== 'add' || hasNoSeat(step));
 }
 
 /** The caller's most privileged role that has this power. */
@@ -68,8 +68,8 @@ export const mayAnswer = (approval: Approval, id: PersonId, role?: AdminRole): b
   id === actingRequester(approval) ||
   (!isExternal(id) && isShownToCustomer(approval) && may(approval, { id, role }, 'resubmit'));
 
-/** The role that lets the caller give a place to `to`. Ignores any rights that come from the caller's own place. */
-export function roleForGivingPlace(
+/** The role that lets the caller give a seat to `to`. Ignores any rights that come from the caller's own seat. */
+export function roleForGivingSeat(
   approval: Approval,
   by: CommandCaller,
   power: 'add' | 'reassign',

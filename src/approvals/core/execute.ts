@@ -31,11 +31,11 @@ export function execute(
   const decided = decide(approval, complete.value, { ...now, receivedAt });
   if (!decided.ok) return decided;
 
-  const events = actsFromPlace(approval, complete.value) ? decided.value.events : [];
-  const [place] = events.flatMap((event) => placeUsedIn(event, actor.id) ?? []);
-  const refusal = place && placeRefusal(approval, place, actor, fresh);
+  const events = actsFromSeat(approval, complete.value) ? decided.value.events : [];
+  const [seat] = events.flatMap((event) => seatUsedIn(event, actor.id) ?? []);
+  const refusal = seat && seatRefusal(approval, seat, actor, fresh);
   if (refusal !== undefined) return err(refusal);
-  if (asksFirst(command) && givesPlaceInSecondStep(approval, complete.value, fresh)) return err('second-step');
+  if (asksFirst(command) && givesSeatInSecondStep(approval, complete.value, fresh)) return err('second-step');
   const files = filesInView(approval, command);
   if (isStale(approval, command, fresh) || !areFilesIntact(approval, files, fresh.reading))
     return err('content-changed');
@@ -69,13 +69,13 @@ const hasConsentAt = ({ steps }: Approval, sequence: number): boolean =>
     step.approvers.some(({ decision }) => decision?.sequence === sequence && isConsent(step, decision)),
   );
 
-function actsFromPlace(approval: Approval, command: ApprovalCommand): boolean {
+function actsFromSeat(approval: Approval, command: ApprovalCommand): boolean {
   if (command.type !== 'reassign' && command.type !== 'add-approver') return command.type !== 'replace';
   const giver = giverRoleOf(approval, command);
   return giver.ok && giver.value === 'approver';
 }
 
-function givesPlaceInSecondStep(
+function givesSeatInSecondStep(
   { steps }: Approval,
   command: ApprovalCommand,
   { ahead = [] }: FreshApprovalFacts,
@@ -159,10 +159,10 @@ function withFacts(
   }
 }
 
-type Place = { readonly step: number; readonly holder: PersonId };
+type SeatRef = { readonly step: number; readonly holder: PersonId };
 
-/** The approver's place used by the command that caused this event, if any. */
-function placeUsedIn(event: ApprovalEvent, actor: PersonId): Place | undefined {
+/** The approver's seat used by the command that caused this event, if any. */
+function seatUsedIn(event: ApprovalEvent, actor: PersonId): SeatRef | undefined {
   const { type } = event;
   if (type === 'decision.made' || type === 'decision.withdrawn')
     return { step: event.step, holder: event.inPlaceOf ?? actor };
@@ -173,18 +173,18 @@ function placeUsedIn(event: ApprovalEvent, actor: PersonId): Place | undefined {
  * The record keeps listing an approver after they have decided, or when their group or role can't be read. So being
  * listed is not enough: the approver must still have access and still be named by the step.
  */
-function placeRefusal(
+function seatRefusal(
   { steps }: Approval,
-  place: Place,
+  seat: SeatRef,
   actor: VerifiedActor,
   { rights, lookups }: FreshApprovalFacts,
 ): ApprovalRefusal | undefined {
-  const holder = place.holder === actor.id ? ok(actor) : rights.get(place.holder);
+  const holder = seat.holder === actor.id ? ok(actor) : rights.get(seat.holder);
   if (!holder?.ok) return holder?.error === 'access-unknown' ? 'principal-unconfirmed' : 'principal-without-access';
 
-  const step = steps[place.step];
-  const approver = step?.approvers.find(({ id }) => id === place.holder);
-  const staffing = lookups.find((each) => each.step === place.step)?.staffing;
+  const step = steps[seat.step];
+  const approver = step?.approvers.find(({ id }) => id === seat.holder);
+  const staffing = lookups.find((each) => each.step === seat.step)?.staffing;
   if (step === undefined || approver === undefined || staffing === undefined) return undefined;
   const clock = 'clock' in step ? step.clock : undefined;
   if (approver.added !== undefined || isEscalatedTo({ clock }, approver)) return undefined;

@@ -22,7 +22,7 @@ import {
   type HousekeepingCommand,
 } from './person-command';
 import { type ApprovalRun, append, applyAll, eventsOf } from './run';
-import { hasOutsidePlace } from './steps/outsiders';
+import { hasOutsideSeat } from './steps/outsiders';
 import { refusalEvent } from './submit';
 import type { ApprovalTransition } from './transition';
 
@@ -139,7 +139,7 @@ function applyOrRefuse(
 function rightsFor(approval: Approval, command: ApprovalPersonCommand, fresh: FreshApprovalFacts): ActorRights {
   const id = actorIdOf(command);
   const own = fresh.rights.get(id) ?? err('access-unknown' as const);
-  if ((own.ok && !isExternal(id)) || !hasOutsidePlace(approval, id, 'step' in command ? command.step : undefined))
+  if ((own.ok && !isExternal(id)) || !hasOutsideSeat(approval, id, 'step' in command ? command.step : undefined))
     return own;
   const outside = (fresh.reading && fresh.outsiders?.get(id)) ?? err('access-unknown' as const);
   return outside.ok && (approval.sharing?.isStopped || !isForOutsiders(command)) ? err('no-access') : outside;

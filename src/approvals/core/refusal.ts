@@ -56,7 +56,7 @@ export const REFUSALS = [
   'added-voter-awaited',
   'person-inactive',
   'address-needs-admin',
-  /** Limits on space admins: adding an email address, and giving a place to themselves or the requester. */
+  /** Limits on space admins: adding an email address, and giving a seat to themselves or the requester. */
   'address-needs-jira-admin',
   'needs-jira-admin',
   'token-creator',

@@ -98,8 +98,8 @@ function check(approval: Approval, { command, receivedAt: at }: ApprovalClick): 
 export function mayPassLater({ steps }: Approval, index: number, refusal: ApprovalRefusal): boolean {
   if (refusal === 'outdated' || refusal === 'step-expired') return true;
   const step = steps[index];
-  const isAboutPlace = refusal === 'not-an-approver' || refusal === 'no-longer-asked' || refusal === 'person-excluded';
-  return isAboutPlace && step?.status === 'open' && needsLookup(step);
+  const isAboutSeat = refusal === 'not-an-approver' || refusal === 'no-longer-asked' || refusal === 'person-excluded';
+  return isAboutSeat && step?.status === 'open' && needsLookup(step);
 }
 
 export const refusalEvent = (submission: ApprovalClick, because: ApprovalRefusal): ApprovalEvent => ({

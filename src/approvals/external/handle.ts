@@ -15,7 +15,7 @@ import { needsVersionCheck } from '../core/content/deleted-versions';
 import { isPastMovableLimit } from '../core/deadlines/extend';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
-import { hasOutsidePlace } from '../core/steps/outsiders';
+import { hasOutsideSeat } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { unlessRefused } from '../definition/space/spaces';
 import { readToken, toPersonMark } from '../notify/link';
@@ -136,7 +136,7 @@ export function createExternalPage(deps: Deps) {
 
   async function outsiderIn(visit: ExternalVisit): Promise<PersonId | undefined> {
     const holder = visit.stored.state.sharing && (await holderIn(visit));
-    return hasOutsidePlace(visit.stored.state, holder, visit.link.step) ? holder : undefined;
+    return hasOutsideSeat(visit.stored.state, holder, visit.link.step) ? holder : undefined;
   }
 
   async function holderIn({ link, stored }: ExternalVisit): Promise<PersonId | undefined> {

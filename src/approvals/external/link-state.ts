@@ -5,7 +5,7 @@ import { keepsWaiting } from '../core/deadlines/overdue';
 import { decide } from '../core/decide';
 import type { Approval, ApprovalOutcome, Decision, DecisionKind, OpenStep, Step } from '../core/model';
 import { isUnnamedAddress } from '../core/steps/eligibility';
-import { hasLostPlace, hasOutsidePlace } from '../core/steps/outsiders';
+import { hasLostSeat, hasOutsideSeat } from '../core/steps/outsiders';
 import { type Seat, seatOf } from '../core/steps/seat';
 import { deciderOf, isEscalatedTo, readersOf } from '../core/steps/steps';
 import { cardOf } from '../notify/card';
@@ -60,7 +60,7 @@ export function linkStateOf(
   if (step === undefined || isDeleted(approval)) return { type: 'not-found' };
 
   const person = holderOf(approval, link, markOf);
-  if (person === undefined || hasLostPlace(approval, person)) return { type: 'no-longer-asked' };
+  if (person === undefined || hasLostSeat(approval, person)) return { type: 'no-longer-asked' };
   const wasApprover = step.approvers.some(({ id }) => id === person);
   if (!wasApprover && isUnnamedAddress(approval, person)) return { type: 'no-longer-asked' };
 
@@ -135,6 +135,6 @@ export function holderOf(
 ): PersonId | undefined {
   const readers = readersOf(steps[link.step] ?? { approvers: [] });
   return [...readers.keys()].find(
-    (each) => (isExternal(each) || hasOutsidePlace({ steps }, each, link.step)) && markOf(each) === link.person,
+    (each) => (isExternal(each) || hasOutsideSeat({ steps }, each, link.step)) && markOf(each) === link.person,
   );
 }

@@ -44,14 +44,14 @@ function renderForm(
   const kind = open.step.vote === undefined ? 'Approval' : 'Vote';
   const title = `${kind} requested: ${subjectName({ ...approval.subject, title: (content ?? approval.subject).title })}`;
   const requester = html`<bdi>${nameOf(approval.requester)}</bdi>`;
-  const place = open.inPlaceOf === undefined ? NOTHING : html` You decide for <bdi>${nameOf(open.inPlaceOf)}</bdi>.`;
+  const onBehalf = open.inPlaceOf === undefined ? NOTHING : html` You decide for <bdi>${nameOf(open.inPlaceOf)}</bdi>.`;
   return toPage(
     status,
     rejected === undefined ? title : `Not saved yet: ${title}`,
     html`${letterhead(company)}<h1 dir="auto">${title}</h1>
 ${fault?.at === 'form' ? html`<p class="fault" role="alert">${fault.text}</p>` : NOTHING}
 ${isAsked ? html`<p class="done" role="status">Your question is on its way to <bdi>${askedName(context)}</bdi>. You get the answer by email.</p>` : NOTHING}
-<p>${requester} from <bdi>${company.name}</bdi> needs your ${kind.toLowerCase()}${dueText(approval, open.step)}.${place}</p>
+<p>${requester} from <bdi>${company.name}</bdi> needs your ${kind.toLowerCase()}${dueText(approval, open.step)}.${onBehalf}</p>
 ${facts(context, open.step, content?.version)}
 ${content?.markup ?? html`<p class="fault">Baton can’t show the content right now, so you can’t decide yet. Try again later, or ask <bdi>${nameOf(actingRequester(approval))}</bdi>.</p>`}
 ${ownEarlierComment(context, open)}
@@ -178,14 +178,14 @@ function renderUsed(
   // If the policy ignores changes, the record doesn't know which state of a work item was shown.
   const isKnown = approval.terms.changes.onChange !== 'ignore';
   const title = justNow ? 'Decision saved' : 'You’ve already decided';
-  const place = used.inPlaceOf === undefined ? NOTHING : html` for <bdi>${nameOf(used.inPlaceOf)}</bdi>`;
+  const onBehalf = used.inPlaceOf === undefined ? NOTHING : html` for <bdi>${nameOf(used.inPlaceOf)}</bdi>`;
   return toPage(
     200,
     title,
     html`${letterhead(context.company)}<h1>${title}</h1>
 <p dir="auto"><strong>${subjectName(subjectFromOutside(approval))}</strong></p>
 ${fault === undefined ? NOTHING : html`<p class="fault" role="alert">${fault.text}</p>`}
-<p dir="auto">You ${decidedText(step.vote, decision)}${place} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}. ${whatFollows(approval, step)}</p>
+<p dir="auto">You ${decidedText(step.vote, decision)}${onBehalf} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}. ${whatFollows(approval, step)}</p>
 ${changedSince(approval)}
 ${facts(context, step, decision.version)}
 ${renderTypedText(sent)}

@@ -28,8 +28,8 @@ export function decisionsOf(context: ExternalPageContext, reader: PersonId): Htm
   const shownAs = namesShownTo(context, reader);
   const lines = decisionsIn(steps).map(({ id, decider, decision, step }) => {
     const stepName = steps.length > 1 ? html`<bdi>${step.name}</bdi>: ` : NOTHING;
-    const place = decider === id ? NOTHING : html` for <bdi>${shownAs(id)}</bdi>`;
-    return html`<li>${stepName}<bdi>${shownAs(decider)}</bdi> ${decidedText(step.vote, decision)}${place} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}</li>`;
+    const onBehalf = decider === id ? NOTHING : html` for <bdi>${shownAs(id)}</bdi>`;
+    return html`<li>${stepName}<bdi>${shownAs(decider)}</bdi> ${decidedText(step.vote, decision)}${onBehalf} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}</li>`;
   });
   return html`<h2>Decisions so far</h2>${lines.length === 0 ? html`<p>None yet.</p>` : html`<ul>${lines}</ul>`}`;
 }

@@ -18,7 +18,7 @@ import { sectionsFor } from './words/sections';
 
 type CardReader = RemarkReader & {
   readonly outside?: true;
-  /** The place in which the reader can decide now. */
+  /** The seat in which the reader can decide now. */
   readonly seat?: Seat;
 };
 
@@ -41,7 +41,7 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
   readonly attachments?: ShownFiles;
   /** The approver for whom the reader decides as a delegate. */
   readonly principal?: PersonId;
-  /** The approver whose place was reassigned to the reader. */
+  /** The approver whose seat was reassigned to the reader. */
   readonly formerHolder?: PersonId;
   readonly isOwnRequest?: boolean;
   readonly offers: OfferedActions;
@@ -98,7 +98,7 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
   };
 }
 
-/** The original holder of the place that has since been reassigned to `id`. */
+/** The original holder of the seat that has since been reassigned to `id`. */
 export function formerHolderOf({ approvers }: Pick<Step, 'approvers'>, id: PersonId): PersonId | undefined {
   const giver = approvers.findLast(({ left }) => left?.to === id);
   return giver && (formerHolderOf({ approvers: approvers.filter((each) => each !== giver) }, giver.id) ?? giver.id);

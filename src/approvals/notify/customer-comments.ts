@@ -11,7 +11,7 @@ import { asksCustomerForChanges, isShownToCustomer } from '../core/customer';
 import { type PortalReply, portalReplyIn } from '../core/customer-asks';
 import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
-import { hasOutsidePlace } from '../core/steps/outsiders';
+import { hasOutsideSeat } from '../core/steps/outsiders';
 import { changeRequestIn, deciderOf } from '../core/steps/steps';
 import {
   CUSTOMER_OUTCOME,
@@ -113,7 +113,7 @@ function reasonsIn(approval: Approval): readonly number[] {
 /** An outsider is a colleague. Any other address belongs to another company, and isn't the customer's to know. */
 function nameInPublic(approval: Approval, person: PersonId | undefined): Phrase {
   if (person === undefined) return ['an approver'];
-  return isExternal(person) && !hasOutsidePlace(approval, person) ? ['an external approver'] : [{ person }];
+  return isExternal(person) && !hasOutsideSeat(approval, person) ? ['an external approver'] : [{ person }];
 }
 
 export function customerCommentsFor(

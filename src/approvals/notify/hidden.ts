@@ -3,7 +3,7 @@ import { CLOSING_EMAIL, type Notification, type PlannedNotification } from '../.
 import { readsFromOutside, type StoredAccess } from '../../messaging/core/stored-access';
 import { defineView, hiddenSubject, type View } from '../../site/subjects/core/view';
 import type { Approval } from '../core/model';
-import { hasLostPlace, hasOutsidePlace, subjectFromOutside } from '../core/steps/outsiders';
+import { hasLostSeat, hasOutsideSeat, subjectFromOutside } from '../core/steps/outsiders';
 import { readerSeat } from '../core/steps/seat';
 import { basisForOutside } from './words/included';
 
@@ -52,8 +52,8 @@ export const APPROVER_TOPICS = ['content-changed', 'answer', 'place-taken', 'dec
 export function isShutOut(approval: Approval, row: PlannedNotification & StoredAccess): boolean {
   const { kind, topic = '', step, recipient } = row;
   if (recipient === undefined || (kind === 'notice' && !APPROVER_TOPICS.includes(topic))) return false;
-  if (!row.hidden) return readsFromOutside(row) && hasLostPlace(approval, recipient);
-  return (isExternal(recipient) || hasOutsidePlace(approval, recipient)) && !readerSeat(approval, recipient, step).ok;
+  if (!row.hidden) return readsFromOutside(row) && hasLostSeat(approval, recipient);
+  return (isExternal(recipient) || hasOutsideSeat(approval, recipient)) && !readerSeat(approval, recipient, step).ok;
 }
 
 /** Whether the title, the content or a field has changed since the message was rendered. */

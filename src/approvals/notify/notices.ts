@@ -6,7 +6,7 @@ import { failureLines } from '../../messaging/delivery/failures/failure-text';
 import { phrase } from '../../messaging/templates/phrase';
 import { questionAt } from '../core/commands/questions';
 import type { Approval, Approver, Step } from '../core/model';
-import { hasLostPlace } from '../core/steps/outsiders';
+import { hasLostSeat } from '../core/steps/outsiders';
 import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
 import { requesterAndPortalOwner } from '../core/turns/requester-turns';
@@ -54,7 +54,7 @@ import {
   type NoticeType,
   originalReaderOf,
 } from './notice-type';
-import { isOverFor, placesOf } from './planning/closing';
+import { isOverFor, seatsInvolving } from './planning/closing';
 import { ENDS, isTurnOver } from './planning/notice-ends';
 import { forTurn } from './turn-notice';
 
@@ -141,7 +141,7 @@ const NOTICES = {
   },
   answer: {
     label: 'the answer to a question',
-    isObsolete: (approval, { recipient }) => recipient !== undefined && hasLostPlace(approval, recipient),
+    isObsolete: (approval, { recipient }) => recipient !== undefined && hasLostSeat(approval, recipient),
     quotes: 'questions',
     content: withStepName(answer),
   },
@@ -367,12 +367,12 @@ function closingEmail(source: MessageSource): ApprovalMessage {
   const { approval, row } = source;
   const reader = row.recipient;
   if (reader === undefined) throw new TypeError('a closing email has no reader');
-  const index = approval.steps.findLastIndex((each) => placesOf(each, reader).length > 0);
+  const index = approval.steps.findLastIndex((each) => seatsInvolving(each, reader).length > 0);
   const step = approval.steps[index];
   if (step === undefined) return say(source, 'removed');
 
   const inStep = { ...source, row: { ...row, step: index } };
-  const hasLeft = approval.steps.every((each) => placesOf(each, reader).every(({ left }) => left !== undefined));
+  const hasLeft = approval.steps.every((each) => seatsInvolving(each, reader).every(({ left }) => left !== undefined));
   if (hasLeft) {
     const to = step.approvers.find(({ id }) => id === reader)?.left?.to;
     return to === undefined ? say(inStep, 'removed') : say(inStep, 'reassigned', { to });

@@ -22,7 +22,7 @@ import { shortFileName } from './words/files';
 export type Remark = Review['remarks'][number] & {
   /** Undefined for the reader's own remark. */
   readonly by?: PersonId;
-  /** Whether it is the last round's comment in the reader's place, or the requester's reply in that step. */
+  /** Whether it is the last round's comment in the reader's seat, or the requester's reply in that step. */
   readonly isOwnExchange?: boolean;
   /** The label without its date, for pages, which format dates themselves. */
   readonly undated?: { readonly label: Phrase; readonly at: Instant };

@@ -8,7 +8,7 @@ import { readSubjects } from '../../features/person/subjects';
 import type { ViewerNames } from '../../site/subjects/access/viewer-names';
 import { isDeleted } from '../core/approval';
 import type { Approval, Step } from '../core/model';
-import { isNeeded, openPlacesIn, type StepRole } from '../core/steps/person-references';
+import { isNeeded, openRolesIn, type StepRole } from '../core/steps/person-references';
 import { exclusionReason } from '../core/steps/steps';
 import { lacksRequester, requesterTurnsOf } from '../core/turns/requester-turns';
 import { dueDateOf } from '../notify/words/due';
@@ -57,7 +57,7 @@ export function createPersonApprovalCalls({
       access: 'admin',
       input: z.object({ accountId, cursor }),
       async run(input): Promise<Answer<{ rows: readonly ApprovalPlaceView[]; cursor?: string }>> {
-        const awaits = (approval: Approval): boolean => openPlacesIn(approval, input.accountId).length > 0;
+        const awaits = (approval: Approval): boolean => openRolesIn(approval, input.accountId).length > 0;
         const found = await personReferences.openOf(input.accountId, input.cursor, awaits);
         const shown = await readSubjects(
           names,
@@ -107,7 +107,7 @@ function stageOf({ status }: Step, role: StepRole): ApprovalPlaceView['stage'] {
 }
 
 const toViews = (approval: Approval, person: AccountId, subject: PlaceSubject): readonly ApprovalPlaceView[] =>
-  openPlacesIn(approval, person).flatMap(({ step: index, role }): readonly ApprovalPlaceView[] => {
+  openRolesIn(approval, person).flatMap(({ step: index, role }): readonly ApprovalPlaceView[] => {
     const step = approval.steps[index];
     if (step === undefined || role === 'decided') return [];
     const about = {

@@ -7,8 +7,8 @@ import type { Handover, Replacement, Replacer } from '../../features/replacement
 import type { PlaceResult } from '../../features/replacement/kinds';
 import type { Definition } from '../core/definition';
 import type { OwningSpace } from '../core/owning-space';
-import { placesInDefinition } from '../core/steps/person-references';
-import { mayBeInTwoSteps, substituteInDefinition, wouldHoldTwoPlaces, wouldMissQuorum } from '../core/steps/substitute';
+import { rolesInDefinition } from '../core/steps/person-references';
+import { mayBeInTwoSteps, substituteInDefinition, wouldHoldTwoSeats, wouldMissQuorum } from '../core/steps/substitute';
 import { unlessRefused } from '../definition/space/spaces';
 import type { ApprovalServices } from '../services';
 
@@ -42,7 +42,7 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
     const owned = definition.owner === handover.from ? definition.space : undefined;
     if (owned !== undefined && (await unlessRefused(isShutOut(owned, handover.to)))) return 'no-access';
     const groups = (await groupsFor(definition, handover.to)) ?? [];
-    if (wouldHoldTwoPlaces(definition, handover, groups)) return 'has-place';
+    if (wouldHoldTwoSeats(definition, handover, groups)) return 'has-place';
     return wouldMissQuorum(definition, handover, groups) ? 'not-asked' : undefined;
   }
 
@@ -51,8 +51,8 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
     const { from, to } = replacement;
     const present = await load(id);
     if (present === undefined) return 'gone';
-    if (placesInDefinition(present, from).length === 0)
-      return placesInDefinition(present, to).length > 0 ? 'replaced' : 'gone';
+    if (rolesInDefinition(present, from).length === 0)
+      return rolesInDefinition(present, to).length > 0 ? 'replaced' : 'gone';
     return (await obstacleIn(present, replacement)) ?? saveWith(present, replacement);
   }
 
@@ -87,7 +87,7 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
 
     async check(id, handover) {
       const definition = await load(id);
-      if (definition === undefined || placesInDefinition(definition, handover.from).length === 0)
+      if (definition === undefined || rolesInDefinition(definition, handover.from).length === 0)
         return { obstacle: 'gone' };
       return {
         obstacle: await obstacleIn(definition, handover),

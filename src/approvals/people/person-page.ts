@@ -3,14 +3,14 @@ import type { DefinitionPlaceView, DefinitionRoleView } from '../../features/per
 import type { Mention, PersonReferences } from '../../features/person/engine';
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
-import { hasOutsidePlace } from '../core/steps/outsiders';
+import { hasOutsideSeat } from '../core/steps/outsiders';
 import {
   isNeeded,
   isNeededByDefinition,
-  openPlacesIn,
+  openRolesIn,
   peopleIn,
   peopleInDefinition,
-  placesInDefinition,
+  rolesInDefinition,
 } from '../core/steps/person-references';
 import { requesterTurnsOf } from '../core/turns/requester-turns';
 import type { ApprovalServices } from '../services';
@@ -35,7 +35,7 @@ export const createPersonPage = ({
 
 const approvalMentions = (approval: Approval): readonly Mention[] =>
   peopleIn(approval).flatMap((person) => {
-    const awaited = openPlacesIn(approval, person);
+    const awaited = openRolesIn(approval, person);
     const isEssential = awaited.some(({ step: index, role }) => {
       const step = approval.steps[index];
       if (role === 'requester') return requesterTurnsOf(approval).length > 0;
@@ -43,7 +43,7 @@ const approvalMentions = (approval: Approval): readonly Mention[] =>
     });
     return awaited.length === 0
       ? []
-      : [{ person, kind: 'approval', id: approval.id, isEssential, admitsCustomer: hasOutsidePlace(approval, person) }];
+      : [{ person, kind: 'approval', id: approval.id, isEssential, admitsCustomer: hasOutsideSeat(approval, person) }];
   });
 
 /** A space's definition acts with its owner's access. */
@@ -61,12 +61,12 @@ const definitionMentions = (definition: Definition): readonly Mention[] =>
   }));
 
 function toView(definition: Definition, person: AccountId): DefinitionPlaceView {
-  const roles = placesInDefinition(definition, person).flatMap((place): readonly DefinitionRoleView[] => {
-    if (place.role === 'owner') return [{ role: 'owner', isNeeded: needsOwner(definition) }];
-    const step = definition.steps[place.step];
+  const roles = rolesInDefinition(definition, person).flatMap((heldRole): readonly DefinitionRoleView[] => {
+    if (heldRole.role === 'owner') return [{ role: 'owner', isNeeded: needsOwner(definition) }];
+    const step = definition.steps[heldRole.step];
     if (step === undefined) return [];
-    const about = { stepName: step.name, isNeeded: isNeededByDefinition(step, place.role, person) };
-    if (place.role !== 'approver') return [{ ...about, role: place.role }];
+    const about = { stepName: step.name, isNeeded: isNeededByDefinition(step, heldRole.role, person) };
+    if (heldRole.role !== 'approver') return [{ ...about, role: heldRole.role }];
     return [{ ...about, role: 'approver', approvers: step.asks.type === 'user' ? step.asks.people.length : 0 }];
   });
   return { id: definition.id, name: definition.name, space: definition.space?.name, roles };

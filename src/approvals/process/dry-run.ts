@@ -15,7 +15,7 @@ import type { Approval, Step } from '../core/model';
 import { inScope } from '../core/scope';
 import type { RequesterChoices } from '../core/steps/chosen';
 import { eligibleStaffing } from '../core/steps/eligibility';
-import { placesOnOpening, quorumResultOf } from '../core/steps/quorum';
+import { quorumResultOf, seatsOnOpening } from '../core/steps/quorum';
 import { awayUntil } from '../core/steps/stand-in';
 import { groupsOf } from '../core/steps/steps';
 import type { Confinement } from '../definition/space/confinement';
@@ -86,10 +86,10 @@ export function createDryRun({
 
     const staffing = eligibleStaffing(approval, index, staffed.staffing);
     const { excluded, away } = staffing;
-    const places = { approvers: staffing.people };
+    const stepSeats = { approvers: staffing.people };
     const people = staffing.people.map((each) => ({
       ...each,
-      awayUntil: awayUntil({ ...approval, away }, each.id, places),
+      awayUntil: awayUntil({ ...approval, away }, each.id, stepSeats),
     }));
     const needAccess = people.filter(({ id }) => approval.sharing?.isStopped || !staffing.outside?.includes(id));
     const cannotOpen = await withoutAccess(needAccess, state.subject);
@@ -122,6 +122,6 @@ export function problemOf(step: Step, { people, excluded, problem }: Staffing): 
   if (problem !== undefined) return problem;
   const approvers = people.map(({ id, delegates }) => ({ id, delegates, round: 0 }));
   const opening = { ...step, approvers, excluded };
-  const quorumResult = quorumResultOf({ ...opening, places: placesOnOpening(opening) });
+  const quorumResult = quorumResultOf({ ...opening, places: seatsOnOpening(opening) });
   return quorumResult === 'out-of-reach' ? 'quorum-out-of-reach' : undefined;
 }

@@ -143,7 +143,7 @@ export function createNamedPeople(deps: Deps) {
       ...barredBy({ ...approval, involved: state.involved, exclude }).keys(),
       ...excludedDeciders(approval, approval.steps.indexOf(step)),
     ];
-    // An approver who loses access keeps their place. Addresses cost points, and each decision compares them anyway.
+    // An approver who loses access keeps their seat. Addresses cost points, and each decision compares them anyway.
     const isAsked = currentApprovers(step).some(({ id }) => id === named.id);
     const exclusion =
       isAsked && isDaily && !barred.includes(named.id) ? undefined : await exclusionOf(named.id, barred);

@@ -15,7 +15,7 @@ import { NAMING_PROBLEMS } from '../core/steps/naming-problems';
 import { baselines, change, fieldValues } from './change-schema';
 import { exclusion as definedExclusion, definedStep, definedTerms, onExpiry, owningSpace } from './definition-contract';
 import { fileList, fingerprint } from './fingerprint-schema';
-import { addressOwners, namedPerson, outsidePlace, sharing } from './outsider-schema';
+import { addressOwners, namedPerson, outsideSeat, sharing } from './outsider-schema';
 import { quoteSources } from './quote-schema';
 import { DECISION_KINDS } from './submission-schema';
 
@@ -118,13 +118,13 @@ const approver = z.object({
   left: departure,
   /** The Jira admin who removed the approver, and why. */
   removal: optionalLazy(() => z.object({ by: account, reason: optionalText })),
-  /** The earlier departure of a person who reassigned their place and was then brought back by an escalation. */
+  /** The earlier departure of a person who reassigned their seat and was then brought back by an escalation. */
   leftBefore: departure,
-  /** The ID of the space whose role, permission or admin granted this place. Omitted if the place counts everywhere. */
+  /** The ID of the space whose role, permission or admin granted this seat. Omitted if the seat counts everywhere. */
   space: optionalText,
-  /** Set while the place is for someone who is no longer the reporter. Null if it was given while there was none. */
+  /** Set while the seat is for someone who is no longer the reporter. Null if it was given while there was none. */
   formerReporter: z.optional(z.nullable(account)),
-  /** The person originally named for this place, if someone else has it now. */
+  /** The person originally named for this seat, if someone else has it now. */
   inPlaceOf: z.optional(person),
   /** Set if the approver was added later rather than named by the definition, so that a lookup does not remove them. */
   added: z.optional(z.enum(['by-hand', 'escalation'])),
@@ -133,18 +133,18 @@ const approver = z.object({
    * it.
    */
   onTop: optionalTrue,
-  ...outsidePlace,
+  ...outsideSeat,
   /** Set if the approver delegates to an email address that no admin has named in this approval. */
   addressIgnored: optionalTrue,
   /** The person who added the approver, and why. */
   called: z.optional(z.object({ by: account, reason: anyText })),
   /**
-   * Set while a manually added approver is not allowed to decide. They keep their place, so the step cannot pass
-   * without it and the place can be reassigned.
+   * Set while a manually added approver is not allowed to decide. They keep their seat, so the step cannot pass
+   * without it and the seat can be reassigned.
    */
   barred: z.optional(exclusion),
   /**
-   * Set if an admin has replaced this person everywhere. If the place can't be transferred yet, because its step has
+   * Set if an admin has replaced this person everywhere. If the seat can't be transferred yet, because its step has
    * closed or its decision stands, it is transferred when the step starts over.
    */
   successor: optionalLazy(() => z.object({ to: account, by: account, reason: anyText, at: instant })),

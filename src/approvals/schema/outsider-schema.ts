@@ -3,12 +3,12 @@ import { optionalLazy } from '../../base/ledger/schema-parts';
 import { toAccountId, toPersonId } from '../../base/shared/brand';
 import { scope } from './scope-schema';
 
-export const outsidePlace = {
+export const outsideSeat = {
   /** Set if the approver is an outsider whenever they can't open the work item. */
   outside: z.optional(z.literal(true)),
   /** Set while the step's field doesn't name the approver. Only an open step looks up its approvers again. */
   isUnnamed: z.optional(z.literal(true)),
-  /** Set if the place was given by an admin who may make outsiders. */
+  /** Set if the seat was given by an admin who may make outsiders. */
   byAdmin: z.optional(z.literal(true)),
 };
 

@@ -140,7 +140,7 @@ export const approvalEvent = z.lazy(() =>
       reason: z.string(),
     }),
     /**
-     * An admin reassigned places that have no open request yet: in later steps and rounds, or as moderator, requester
+     * An admin reassigned roles that have no open request yet: in later steps and rounds, or as moderator, requester
      * or owner.
      */
     z.object({
@@ -208,7 +208,7 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('steps.joined'), ...byConditions }),
     z.object({ type: z.literal('step.unchecked'), ...uncheckedStep() }),
     /**
-     * These steps start over, because they had places from one of the subject's former spaces, or for a former
+     * These steps start over, because they had seats from one of the subject's former spaces, or for a former
      * reporter. The moderators' `turns` start over too.
      */
     z.object({

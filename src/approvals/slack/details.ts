@@ -264,9 +264,9 @@ function decisionLine(
   commentChars: number,
 ): string {
   const { by, kind, at, options, commented, sequence } = decision;
-  const place = by === undefined ? '' : ` for ${personIn(people, id)}`;
+  const onBehalf = by === undefined ? '' : ` for ${personIn(people, id)}`;
   const chosen = options === undefined ? '' : ` ${optionsText(step, options)}`;
-  const said = `${personIn(people, by ?? id)} ${DECIDED[kind]}${chosen}${place} ${slackDate(at)}`;
+  const said = `${personIn(people, by ?? id)} ${DECIDED[kind]}${chosen}${onBehalf} ${slackDate(at)}`;
   const comment = commented ? comments.get(sequence) : undefined;
   if (comment !== undefined) return `${said}\n${quoted(comment, commentChars)}`;
   return commented ? `${said}, with a comment` : said;

@@ -16,7 +16,7 @@ import { seenInRequest } from '../core/content/seen';
 import { overdueSince, stepOverdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { Approval, OpenStep, ReturnedStep } from '../core/model';
-import { hasLostPlace, hasOutsidePlace } from '../core/steps/outsiders';
+import { hasLostSeat, hasOutsideSeat } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
@@ -61,8 +61,8 @@ export function inboxItems(
       principals: each.type === 'decide' ? principalsOf(each.approval, each.index, account) : undefined,
       shownWith: (access) => ({ ...toTask(waitingView(each, access), account), click: each.click }),
       async shownOutside() {
-        if (each.type !== 'decide' || !hasOutsidePlace(each.approval, account, each.index)) return undefined;
-        if (hasLostPlace(each.approval, account)) return undefined;
+        if (each.type !== 'decide' || !hasOutsideSeat(each.approval, account, each.index)) return undefined;
+        if (hasLostSeat(each.approval, account)) return undefined;
         const access = await outsiders.accessOf(each.approval, account).catch((error: unknown) => {
           if (!(error instanceof TransientError)) throw error;
         });

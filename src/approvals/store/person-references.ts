@@ -4,7 +4,7 @@ import { StaleCursorError } from '../../base/shared/errors';
 import { isTrial } from '../core/approval';
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
-import { placesIn, placesInDefinition } from '../core/steps/person-references';
+import { heldRolesIn, rolesInDefinition } from '../core/steps/person-references';
 import type { Definitions } from '../definition/definitions';
 import { type ApprovalQueries, approvalCodec } from './store';
 
@@ -71,7 +71,7 @@ export function createApprovalReferences({ store, queries, definitions }: Deps) 
     async openOf(
       person: AccountId,
       from?: string,
-      concerns: ApprovalPredicate = (approval) => placesIn(approval, person).length > 0,
+      concerns: ApprovalPredicate = (approval) => heldRolesIn(approval, person).length > 0,
     ): Promise<ApprovalPage> {
       const { approvals, cursor } = await search(concerns, from, ENOUGH);
       const exact = (await queries.byIds(approvals.map(({ id }) => id))).map(({ state }) => state);
@@ -83,6 +83,6 @@ export function createApprovalReferences({ store, queries, definitions }: Deps) 
 
     /** The active site and space definitions, sorted by name. */
     definitionsOf: async (person: AccountId): Promise<readonly Definition[]> =>
-      (await definitions.list()).filter((each) => placesInDefinition(each, person).length > 0),
+      (await definitions.list()).filter((each) => rolesInDefinition(each, person).length > 0),
   };
 }

@@ -59,7 +59,7 @@ export type ApproverView = {
   onTop?: true;
   /** The person who added this approver, and the reason. */
   called?: { by: string; reason: string };
-  /** The person who had this place before. `hasLeft` is true if they were replaced for being deactivated. */
+  /** The person who had this seat before. `hasLeft` is true if they were replaced for being deactivated. */
   predecessor?: { id: string; hasLeft: boolean };
 };
 
@@ -308,7 +308,7 @@ export type InboxEntry = {
   /** The version of the page. */
   version?: number;
   remarks?: ApprovalView['remarks'];
-  /** The approver whose place was reassigned to the viewer. */
+  /** The approver whose seat was reassigned to the viewer. */
   formerHolder?: string;
   task: InboxTask;
 };

@@ -31,13 +31,13 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
   const steps = approval.steps.map((step, index) => ({ step, index }));
   const stepsFor = (toCommand: (step: number) => ApprovalCommand) =>
     steps.filter(({ index }) => accepts(toCommand(index))).map(({ index }) => index);
-  const places = steps.flatMap(({ step, index }) =>
+  const seats = steps.flatMap(({ step, index }) =>
     [...currentApprovers(step).map(({ id }) => id), ...vacatedIn(step)].map((from) => ({ step: index, from })),
   );
-  const placesFor = (toCommand: (step: number, from: PersonId) => ApprovalCommand) =>
-    places.filter(({ step, from }) => accepts(toCommand(step, from)));
+  const seatsFor = (toCommand: (step: number, from: PersonId) => ApprovalCommand) =>
+    seats.filter(({ step, from }) => accepts(toCommand(step, from)));
 
-  const remove = placesFor((step, who) => ({ type: 'remove-approver', by, step, who }));
+  const remove = seatsFor((step, who) => ({ type: 'remove-approver', by, step, who }));
   const [resubmit] = stepsFor((step) => ({ type: 'resubmit', by, step, seen: approval.basis }));
   return {
     ...decideView(approval, by, at),
@@ -48,7 +48,7 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
       ?.map(({ sequence }) => sequence)
       .filter((question) => accepts({ type: 'answer', by: by.id, role: by.role, question, comment: CHOSEN.reason })),
     remind: stepsFor((step) => ({ type: 'remind', by, step })),
-    reassign: placesFor((step, from) => ({ type: 'reassign', by, step, from, to: PLACEHOLDER, ...CHOSEN })),
+    reassign: seatsFor((step, from) => ({ type: 'reassign', by, step, from, to: PLACEHOLDER, ...CHOSEN })),
     remove: remove.length === 0 ? undefined : remove,
     removalNeedsReason: (remove.length > 0 && !may(approval, { id: by.id }, 'remove')) || undefined,
     moveDueDate: accepts({ type: 'move-due-date', by, due: LATER_DATE }) || undefined,

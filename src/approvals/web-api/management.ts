@@ -38,7 +38,7 @@ type Deps = RestartDeps & {
 /** `commandId` stays the same when a write is retried. */
 type Write = { readonly caller: ScriptCaller; readonly commandId: string };
 type Reassignment = z.output<typeof reassignInput>;
-type Place = { readonly from: PersonId; readonly step: number };
+type SeatRef = { readonly from: PersonId; readonly step: number };
 type RemindResult = { readonly approval: ApprovalAnswer; readonly reminded: readonly number[] };
 
 export type Management = ReturnType<typeof createManagement>;
@@ -94,25 +94,25 @@ export function createManagement(deps: Deps) {
     const cause = causeOf(write);
     if (stored.commands.includes(cause.id)) return ok(await operations.answerOf(stored.state));
 
-    const place = await findPlace(stored.state, input);
-    if (!place.ok) return place;
-    const to = await findSuccessor(stored.state, place.value, input.to);
+    const seat = await findSeat(stored.state, input);
+    if (!seat.ok) return seat;
+    const to = await findSuccessor(stored.state, seat.value, input.to);
     if (!to.ok) return to;
     if (await isCreatorsAddress(to.value, write)) return refuse(endpoints.reassignApproval, 'token-creator');
-    const command = { ...place.value, by: creatorOf(write), to: to.value, active: true, reason: input.reason };
+    const command = { ...seat.value, by: creatorOf(write), to: to.value, active: true, reason: input.reason };
     const result = await upkeep.handle(stored, { type: 'reassign', ...command }, cause);
     return result.ok
       ? ok(await operations.answerOf(result.value.state))
       : refuse(endpoints.reassignApproval, result.error.code);
   }
 
-  async function findPlace(approval: Approval, { from: given, step }: Reassignment): Promise<ApiOutcome<Place>> {
+  async function findSeat(approval: Approval, { from: given, step }: Reassignment): Promise<ApiOutcome<SeatRef>> {
     if (step !== undefined && step >= approval.steps.length) return NO_STEP;
     if (!approval.steps.some(({ status }) => status === 'open'))
       return refuse(endpoints.reassignApproval, whyNoStepIsOpen(approval));
     const from = await findApprover(approval, given);
     if (!from.ok) return from;
-    return step === undefined ? onlyPlaceOf(from.value, approval) : ok({ from: from.value, step });
+    return step === undefined ? onlySeatOf(from.value, approval) : ok({ from: from.value, step });
   }
 
   async function findApprover({ steps }: Approval, given: string): Promise<ApiOutcome<PersonId>> {
@@ -124,9 +124,9 @@ export function createManagement(deps: Deps) {
   }
 
   /** Scripts run unattended, so they must not reassign a request to a person who can't decide on it. */
-  async function findSuccessor(approval: Approval, place: Place, given: string): Promise<ApiOutcome<PersonId>> {
+  async function findSuccessor(approval: Approval, seat: SeatRef, given: string): Promise<ApiOutcome<PersonId>> {
     const found = await findPerson(given, { field: 'to', described: 'active account', includes: isActive });
-    const outsider = await asOutsider(approval, place, personOrAddress(found, given));
+    const outsider = await asOutsider(approval, seat, personOrAddress(found, given));
     if (outsider !== undefined) return ok(outsider);
     if (!found.ok) return found;
     if ((await access.accessOf(approval.subject, found.value)) !== 'no') return found;
@@ -134,8 +134,8 @@ export function createManagement(deps: Deps) {
     return refuse(endpoints.reassignApproval, code);
   }
 
-  async function asOutsider(approval: Approval, place: Place, person?: PersonId): Promise<PersonId | undefined> {
-    const step = approval.steps[place.step];
+  async function asOutsider(approval: Approval, seat: SeatRef, person?: PersonId): Promise<PersonId | undefined> {
+    const step = approval.steps[seat.step];
     if (person === undefined || !step?.outsiders) return undefined;
     const { id } = await people.resolvePerson(person, { withCustomers: true });
     const isAllowed = (await outsiders.among(approval, step, [id])).includes(id);
@@ -185,12 +185,12 @@ function personOrAddress(found: ApiOutcome<AccountId>, given: string): PersonId 
 
 const creatorOf = ({ caller }: Write) => ({ id: caller.accountId });
 
-/** The place of a deactivated approver is empty, but can still be reassigned. */
+/** The seat of a deactivated approver is empty, but can still be reassigned. */
 const isAwaitedIn = (step: Step, person: PersonId): boolean =>
   vacatedIn(step).includes(person) ||
   currentApprovers(step).some(({ id, decision }) => id === person && decision === undefined);
 
-function onlyPlaceOf(from: PersonId, { steps }: Approval): ApiOutcome<Place> {
+function onlySeatOf(from: PersonId, { steps }: Approval): ApiOutcome<SeatRef> {
   const open = [...steps.entries()].filter(([, { status }]) => status === 'open');
   const [step, another] = open.flatMap(([index, each]) => (isAwaitedIn(each, from) ? [index] : []));
   if (another !== undefined) return SEVERAL_STEPS;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { JIRA_ADMIN, may, type Power, roleForGivingPlace } from '../../../src/approvals/core/authority';
+import { JIRA_ADMIN, may, type Power, roleForGivingSeat } from '../../../src/approvals/core/authority';
 import { DIRECT } from '../../../src/approvals/core/direct';
 import type { AdminRole, Approval, CommandCaller } from '../../../src/approvals/core/model';
 import { type PersonId, toExternalId } from '../../../src/base/shared/brand';
@@ -69,7 +69,7 @@ it.each<[string, string, Approval, CommandCaller, PersonId]>([
   ],
 ])('when the approver is chosen by %s, returns %s', (_who, expected, approval, by, to) => {
   for (const power of ['add', 'reassign'] as const) {
-    const result = roleForGivingPlace(approval, by, power, to, 0);
+    const result = roleForGivingSeat(approval, by, power, to, 0);
     expect(result.ok ? result.value : result.error).toBe(expected);
   }
 });

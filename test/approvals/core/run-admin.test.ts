@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { roleForGivingPlace } from '../../../src/approvals/core/authority';
+import { roleForGivingSeat } from '../../../src/approvals/core/authority';
 import type { AdminRole, Step } from '../../../src/approvals/core/model';
 import { isExternal, type PersonId, toExternalId } from '../../../src/base/shared/brand';
 import { type Request, rolesFor } from '../../model/rights';
@@ -17,7 +17,7 @@ const withState = (step: Step, stuck: Request['stuck']): Step =>
 
 const situations = fc.record({
   runBy: fc.constantFrom(RITA, ADA, undefined),
-  stuck: fc.constantFrom(undefined, 'empty', 'with-places'),
+  stuck: fc.constantFrom(undefined, 'empty', 'with-seats'),
   power: fc.constantFrom('add', 'reassign'),
   to: fc.constantFrom<PersonId>(BEN, RITA, toExternalId('eve@partner.example')),
   isSpaceAdmin: fc.boolean(),
@@ -25,7 +25,7 @@ const situations = fc.record({
   belongsToSpace: fc.boolean(),
 });
 
-it('lets the admin of a run give a place exactly where the model does', () => {
+it('lets the admin of a run give a seat exactly where the model does', () => {
   const agrees = fc.property(situations, ({ power, to, isSpaceAdmin, ...facts }) => {
     const definition = { ...APPROVAL.definition, space: facts.belongsToSpace ? SPACE : undefined };
     const steps = APPROVAL.steps.map((each) => withState(each, facts.stuck));
@@ -42,7 +42,7 @@ it('lets the admin of a run give a place exactly where the model does', () => {
       { do: power, from: ADA, to, isAddress: isExternal(to) },
     );
 
-    expect(roleForGivingPlace({ ...APPROVAL, definition, steps, runBy: facts.runBy }, by, power, to, 0).ok).toBe(
+    expect(roleForGivingSeat({ ...APPROVAL, definition, steps, runBy: facts.runBy }, by, power, to, 0).ok).toBe(
       expected.length > 0,
     );
   });

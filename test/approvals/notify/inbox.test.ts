@@ -107,7 +107,7 @@ it.each([
   const steps = asked.steps.map((each) => ({
     ...each,
     outsiders: { domains: ['lighthouse.example'] },
-    approvers: each.approvers.map((place) => ({ ...place, outside: true as const, isUnnamed })),
+    approvers: each.approvers.map((seat) => ({ ...seat, outside: true as const, isUnnamed })),
   }));
   const inbox = await given(BEN, { approval: { ...asked, steps } })(BEN);
 

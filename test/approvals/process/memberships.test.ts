@@ -57,7 +57,7 @@ async function given(size: number, more: Partial<StepDefinition> = {}, rules: De
 
 describe.each([SMALL, LARGE])('a group of %i', (size) => {
   it.each([GROUP, ROLE, FIELD, PERMISSION])(
-    'gives a former member no place in a step that asks a $type',
+    'gives a former member no seat in a step that asks a $type',
     async (asks) => {
       const { members, askedAt } = await given(size, { asks });
       members.delete(BEN);
@@ -65,13 +65,13 @@ describe.each([SMALL, LARGE])('a group of %i', (size) => {
     },
   );
 
-  it('gives the delegate of a former member no place', async () => {
+  it('gives the delegate of a former member no seat', async () => {
     const { members, askedAt } = await given(size, {}, [rule(BEN, [CLEO])]);
     members.delete(BEN);
     expect(await askedAt(CLEO)).not.toContain(BEN);
   });
 
-  it('gives a former member no place through a delegation that the step hasn’t seen', async () => {
+  it('gives a former member no seat through a delegation that the step hasn’t seen', async () => {
     const [colleague = OLGA] = crowd(1);
     const { members, rules, askedAt } = await given(size, {}, [rule(colleague, [CLEO])]);
     rules[0] = rule(BEN, [CLEO]);
@@ -92,7 +92,7 @@ describe.each([SMALL, LARGE])('a group of %i', (size) => {
   });
 });
 
-it('gives a former member of a large group no place six minutes after their last check', async () => {
+it('gives a former member of a large group no seat six minutes after their last check', async () => {
   const { clock, members, askedAt } = await given(LARGE);
   await askedAt(BEN);
   members.delete(BEN);
@@ -100,7 +100,7 @@ it('gives a former member of a large group no place six minutes after their last
   expect(await askedAt(BEN)).not.toContain(BEN);
 });
 
-it('gives a person who has lost their role no place', async () => {
+it('gives a person who has lost their role no seat', async () => {
   const { holders, askedAt } = await given(SMALL, { asks: ROLE });
   holders.users.pop();
   expect(await askedAt(OLGA)).not.toContain(OLGA);

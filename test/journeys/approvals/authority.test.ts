@@ -98,7 +98,7 @@ describe('an admin of a space', () => {
     expect(errorOf(await story.act('ben', { type: 'delete' }, place))).toContain('Ask a Jira admin');
   });
 
-  it('gives a place to a colleague, but not to themselves, the requester or an email address', async () => {
+  it('gives a seat to a colleague, but not to themselves, the requester or an email address', async () => {
     await givenApproval([step(['cleo'])]);
 
     for (const action of [reassign('cleo', 'ben'), reassign('cleo', 'dev'), add('ben'), add('dev')])
@@ -112,7 +112,7 @@ describe('an admin of a space', () => {
     expect(errorOf(await story.act('ben', add(PRIVATE)))).toBe('accepted');
   });
 
-  it('can take a place if the definition belongs to their space', async () => {
+  it('can take a seat if the definition belongs to their space', async () => {
     story = await openStory({ world });
     const definition = { name: 'Ours', steps: [step(['cleo'])] };
     accepted(await inJiraSpace(story)<DefinitionView>('save', { definition }));
@@ -121,7 +121,7 @@ describe('an admin of a space', () => {
     expect(askedIn(accepted(await story.act('ben', reassign('cleo', 'ben'))))).toEqual([ben.accountId]);
   });
 
-  it('can’t get a place back as the delegate of the person they gave it to', async () => {
+  it('can’t get a seat back as the delegate of the person they gave it to', async () => {
     await givenApproval([step(['cleo'])]);
     const now = story.sandbox.clock.now();
     const rule = { to: [ben.accountId], from: now, until: now + 86_400_000, definitions: 'all' };
@@ -494,7 +494,7 @@ describe('a reassignment into a second step', () => {
   });
 });
 
-it('notifies a person whose place is reassigned, and mentions the change in the outcome', async () => {
+it('notifies a person whose seat is reassigned, and mentions the change in the outcome', async () => {
   await givenApproval([step(['cleo'])], { by: 'ada' });
 
   accepted(await story.act('ben', reassign('cleo', 'dev')));

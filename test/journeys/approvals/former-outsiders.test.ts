@@ -141,7 +141,7 @@ it.each<[string, OutsiderName, Asking, Loss]>([
       await story.hours(25);
     },
   ],
-])('tells %s nothing once their place is gone', async (_, name, asking, lose) => {
+])('tells %s nothing once their seat is gone', async (_, name, asking, lose) => {
   const asked = await askOutsider(name, asking);
   await lose(asked, OUTSIDERS[name].id);
 

@@ -244,7 +244,7 @@ describe.each(['olga', 'uma', 'pat'] as const)('the outsider %s', (name) => {
     expect(choicesOf(asked.message()).includes('approve')).toBe(isOutsider);
   });
 
-  it('loses the place when the address is edited', async () => {
+  it('loses the seat when the address is edited', async () => {
     const asked = await askOutsider(name);
     await asked.edit({ [ADDRESS_FIELD]: 'cleo@lighthouse.example', description: adfOf('SECRET') });
     await asked.visit('decision=approve');

@@ -115,7 +115,7 @@ describe('a new reporter', () => {
     expect(choicesOf(story.message('ben'))).toContain('approve');
   });
 
-  it('takes the place from someone to whom the former manager had handed it', async () => {
+  it('takes the seat from someone to whom the former manager had handed it', async () => {
     const { story } = await request();
     const to = account('ana');
     accepted(await story.act('ben', { type: 'reassign', step: 0, from: ben.accountId, to, reason: 'Away' }));

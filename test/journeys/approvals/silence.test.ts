@@ -102,7 +102,7 @@ describe('silence from an approver who had half of the time or less', () => {
 
   it.each<[string, () => Promise<unknown>]>([
     [
-      'because the place was handed on late',
+      'because the seat was handed on late',
       () => story.settle(58).then(async () => accepted(await story.act('ben', handOn))),
     ],
     [

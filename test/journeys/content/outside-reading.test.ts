@@ -205,7 +205,7 @@ describe('an outsider', () => {
     const act = ({ story, place }: AskedOutsider, action: Parameters<AskedOutsider['story']['act']>[1]) =>
       story.act('ada', action, place);
 
-    it.each(['olga', 'pat'] as const)('%s takes over a place, and gets no removed text anywhere', async (name) => {
+    it.each(['olga', 'pat'] as const)('%s takes over a seat, and gets no removed text anywhere', async (name) => {
       const fields = { ...stayAt('Ritz'), summary: 'Ritz', customfield_10106: OUTSIDERS.uma.email };
       const asked = await askOutsider(name, { fields, terms: { changes: { onChange } } });
       await asked.edit({ ...stayAt('Hostel'), summary: 'A trip' });

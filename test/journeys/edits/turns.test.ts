@@ -53,7 +53,7 @@ const goAway: Deed = ({ inMyWork, sandbox: { clock } }) =>
 
 const DECIDED: Ending = ['the approver decides', approve];
 const REASSIGNED: Ending = [
-  'the place is reassigned',
+  'the seat is reassigned',
   (policy) => policy.act('ada', 'reassign', { step: 0, from: accountId('ben'), to: accountId('eva'), reason: 'Busy' }),
 ];
 const CANCELLED: Ending = ['the approval is cancelled', (policy) => policy.act('ada', 'cancel')];

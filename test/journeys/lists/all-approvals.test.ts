@@ -335,7 +335,7 @@ describe('bulk actions', () => {
     expect(await act(story, 'all/reassign', 'ada', input)).toEqual(results);
   });
 
-  it('reassigns a deactivated person’s places to an eligible person', async () => {
+  it('reassigns a deactivated person’s seats to an eligible person', async () => {
     const story = await open();
     await story.define('Both', [step(['ben', 'cleo'])]);
     const hidden = { kind: 'work-item', id: story.sandbox.jira.clone('SHOP-2', ada.accountId) } as const;

@@ -83,7 +83,7 @@ describe('a request about a page', () => {
     ]);
   });
 
-  it('says whose place was reassigned to the reader', async () => {
+  it('says whose seat was reassigned to the reader', async () => {
     await ask('cleo');
     accepted(
       await story.act(

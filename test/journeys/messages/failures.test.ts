@@ -93,16 +93,16 @@ describe('an approver whom no route reaches', () => {
 describe('a delegate whom no route reaches', () => {
   const [ben, cleo, dev] = [PEOPLE.ben.accountId, PEOPLE.cleo.accountId, PEOPLE.dev.accountId];
   const reason = 'Knows it';
-  const PLACES: Record<string, () => Promise<unknown>> = {
-    'is given another approver’s place': async () =>
+  const WAYS_TO_A_SEAT: Record<string, () => Promise<unknown>> = {
+    'is given another approver’s seat': async () =>
       accepted(await story.act('ada', { type: 'reassign', step: 0, from: cleo, to: dev, reason })),
-    'is given the place that they stood in for': async () =>
+    'is given the seat that they stood in for': async () =>
       accepted(await story.act('ada', { type: 'reassign', step: 0, from: ben, to: dev, reason })),
     'is added': async () => accepted(await story.act('ada', { type: 'add-approver', step: 0, who: dev, reason })),
     'is asked by an escalation': () => story.hours(3),
   };
 
-  it.each(Object.keys(PLACES))('is reported once, when the delegate %s', async (how) => {
+  it.each(Object.keys(WAYS_TO_A_SEAT))('is reported once, when the delegate %s', async (how) => {
     const deadline = { dueInMinutes: 6_000, onExpiry: 'wait', escalate: [{ afterMinutes: 120, to: dev }] };
     await story.define('Go', [step(['ben', 'cleo'], how.includes('escalation') ? { deadline } : {})]);
     const from = story.sandbox.clock.now();
@@ -115,7 +115,7 @@ describe('a delegate whom no route reaches', () => {
     expect(await story.history('dead')).toHaveLength(1);
     expect(textsTo('ada', /Request not delivered/)).toEqual([]);
 
-    await PLACES[how]?.();
+    await WAYS_TO_A_SEAT[how]?.();
     await story.settle(15);
     accepted(await story.act('ada', { type: 'remind', step: 0 }));
     await story.settle(15);

@@ -33,7 +33,7 @@ async function remind(all: readonly Started[]): Promise<void> {
   await story.sandbox.drain();
 }
 
-/** Asks Cleo, and then reassigns all of her places in one action. */
+/** Asks Cleo, and then reassigns all of her seats in one action. */
 async function reassign(count: number, to: PersonName = 'ben', more: { deadline?: object } = {}) {
   const all = await request(count, 'cleo', more);
   const approvals = all.map(({ id }) => ({ approvalId: id, from: cleo.accountId }));

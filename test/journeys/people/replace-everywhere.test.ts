@@ -120,7 +120,7 @@ describe('Replace everywhere', () => {
   it.each([
     ['Account deactivated', true],
     ['Moves to another team', false],
-  ])('tells the panel whose place the new person has, for the reason "%s"', async (reason, hasLeft) => {
+  ])('tells the panel whose seat the new person has, for the reason "%s"', async (reason, hasLeft) => {
     const { story, places } = await openCompany();
 
     accepted(await start(story, places, { reason }));
@@ -130,7 +130,7 @@ describe('Replace everywhere', () => {
     expect(approvers?.map(({ predecessor }) => predecessor)).toEqual([undefined, { id: BEN, hasLeft }]);
   });
 
-  it('asks for someone else if the new person is the requester, already has a place, or lacks access', async () => {
+  it('asks for someone else if the new person is the requester, already has a seat, or lacks access', async () => {
     const { story, places } = await openCompany();
     const { id: own } = await story.start('Sign-off', { by: 'cleo', place: SHOP_2 });
     const { id: page } = await story.start('Sign-off', { place: RETURN_POLICY });

@@ -238,7 +238,7 @@ describe('commands', () => {
     expect((await send('remind')).outcome).toBe('409 approval-closed');
   });
 
-  it('reassigns one place, even if the request is retried', async () => {
+  it('reassigns one seat, even if the request is retried', async () => {
     const answers = await withoutStoredAnswer('reassign', { from: cleo.slack, to: DEV, reason: 'On leave' });
     await story.sandbox.drain();
 
@@ -266,7 +266,7 @@ describe('commands', () => {
     expect(await outcomeOf({ from: BEN, to: CLEO, step: 0 })).toBe('200');
   });
 
-  it('finds and fills a deactivated approver’s vacant place', async () => {
+  it('finds and fills a deactivated approver’s vacant seat', async () => {
     await story.define('Solo', [step(['cleo'])]);
     story.sandbox.jira.setActive(CLEO, false);
     id = await start('Solo');

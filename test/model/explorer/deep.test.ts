@@ -7,7 +7,7 @@ const SHELVES = 'archive,delete';
 it.each([
   ['lines', `--only plain,undo --without move,edit,wait-almost,pause,archive,${PEOPLE}`],
   ['rounds', `--line 1 --only silence-tell,silence-mark,two-steps,delegate --without move,cancel,${PEOPLE},${SHELVES}`],
-  ['places', `--line 1 --only role,whole-role --without edit,cancel,request-changes,approve-unseen,${SHELVES}`],
+  ['seats', `--line 1 --only role,whole-role --without edit,cancel,request-changes,approve-unseen,${SHELVES}`],
   [
     'returned steps',
     `--line 1 --only role --without edit,cancel,restart,reassign,remove,leave,away,approve-unseen,${SHELVES}`,

@@ -80,7 +80,7 @@ const PLANTED: readonly Planted[] = [
     story: 'rita: start > edit',
   },
   {
-    fault: 'the place of a leaver is no longer needed',
+    fault: 'the seat of a leaver is no longer needed',
     name: 'whole-role',
     core: misread((approval) => ({ ...approval, steps: approval.steps.map((step) => ({ ...step, places: 0 })) })),
     finding: 'Complete: a step lacks its quorum',
@@ -178,7 +178,7 @@ const PLANTED: readonly Planted[] = [
     fault: 'a restart forgets the former requesters',
     name: 'replacement',
     core: { carriedOver: (...given) => ({ ...CORE.carriedOver(...given), formerRequesters: undefined }) },
-    finding: 'Entitled: an excluded person got a place',
+    finding: 'Entitled: an excluded person got a seat',
     story: 'rita: start > ada: replace #1 rita to tom > sam: restart #1 > ada: replace #2 ben to rita',
   },
   {
@@ -211,7 +211,7 @@ const PLANTED: readonly Planted[] = [
         formerRequesters: undefined,
       }),
     },
-    finding: 'Entitled: a person without a place is asked',
+    finding: 'Entitled: a person without a seat is asked',
     story: `${APPROVED} > ben: edit > sam: restart #1`,
   },
   {

@@ -8,7 +8,7 @@ const IGNORED = new Set([
   ...['terms', 'definition', 'asks', 'deadline', 'allow', 'exclude', 'when', 'staffedAt', 'scope', 'outsiders'],
 ]);
 
-/** Who gave a place matters only if it came from a space, and who cancelled doesn't matter. */
+/** Who gave a seat matters only if it came from a space, and who cancelled doesn't matter. */
 const isIgnored = (name: string, members: Record<string, unknown>): boolean =>
   IGNORED.has(name) ||
   (name === 'called' && members.space === undefined) ||

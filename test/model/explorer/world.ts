@@ -155,7 +155,7 @@ export function createWorld(played: Played, core: Core) {
     const indexes = (which: (step: Step) => boolean) => indexesOf(approval.steps, which);
     const isLookedUp = (step: Step) =>
       action?.do === 'undo' ? 'openedAt' in step : step.status === 'open' || step.status === 'resolving';
-    // A manager's command rests on no place.
+    // A manager's command rests on no seat.
     const needsLookups = action === undefined || !['rita', 'ada'].includes(action.by);
     const lookups = needsLookups ? indexes(isLookedUp).map((index) => site.lookUp(world, approval, index)) : [];
     const expired = indexes((step) => isExpired(step, world.at));

@@ -6,7 +6,7 @@ import { tryGate } from '../gate';
 import { happens, here, moveElsewhere } from '../happening';
 import type { Action } from './action';
 
-/** What a space's admins do, and what a move or a new key does to the places that came from a space. */
+/** What a space's admins do, and what a move or a new key does to the seats that came from a space. */
 
 /** The day's log goes on calling a space by its first key. */
 export const renameSpace: Action = {
@@ -29,8 +29,8 @@ export const renameSpace: Action = {
 const known = (day: Day): readonly Known[] => latestPolls(day).filter(({ plan }) => here(day, [plan.place]).length > 0);
 const awaiting = (day: Day) => known(day).filter(({ poll }) => awaitedIn(poll).length > 0);
 
-/** An admin of a space, mostly the subject's, gives a place to someone, who then approves. */
-export const givePlace: Action = {
+/** An admin of a space, mostly the subject's, gives a seat to someone, who then approves. */
+export const giveSeat: Action = {
   weight: 14,
   isPossible: (day) => awaiting(day).length > 0,
   async run(day) {

@@ -158,10 +158,10 @@ async function reassign(day: DeskDay, { place, appointed, leavers }: DeskRequest
     place,
   );
   if (!answer.ok) return;
-  day.log.tell(`  ${to} gets the place`);
+  day.log.tell(`  ${to} gets the seat`);
   appointed.add(to);
   leavers.delete(to);
-  day.count('place of a manager that was reassigned');
+  day.count('seat of a manager that was reassigned');
 }
 
 /** Everyone who has a button or a link uses it, whether or not they should have one. */

@@ -29,9 +29,9 @@ export type DeskRequest = {
   /** Everything that was ever its title or text. */
   versions: string[];
   typed?: Visitor;
-  /** The people to whom an admin has given the place. */
+  /** The people to whom an admin has given the seat. */
   appointed: Set<Visitor>;
-  /** Deactivated while they had the place. If they are named anew, Baton asks their address: see docs/reference/limits.md. */
+  /** Deactivated while they had the seat. If they are named anew, Baton asks their address: see docs/reference/limits.md. */
   leavers: Set<Visitor>;
   isRestricted: boolean;
   isMoved: boolean;

@@ -79,7 +79,7 @@ export const hasUndone = (observed: Observed, who: string, until: number): boole
 
 /**
  * The roles in which the model lets the sender give this command, at any time between Baton's read and its write.
- * `isApprover` tells whether they have a place in the step.
+ * `isApprover` tells whether they have a seat in the step.
  */
 export function rolesOf(observed: Observed, command: Command, isApprover = wasListed(observed, command)): Role[] {
   const { day, plan, polls } = observed;
@@ -165,6 +165,6 @@ function actOf(
 const bringsForward = ({ before, after }: Change): boolean =>
   after.steps.some(({ dueAt = Number.POSITIVE_INFINITY }, index) => dueAt < (before.steps[index]?.dueAt ?? 0));
 
-/** Whether the command gives this person a place. */
+/** Whether the command gives this person a seat. */
 export const givesTo = ({ type, to, who }: Command, person: string): boolean =>
   type !== 'remove-approver' && (to ?? who) === person;

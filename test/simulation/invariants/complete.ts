@@ -13,7 +13,7 @@ import {
   passedSteps,
   standingFor,
 } from './observed';
-import { countsHere } from './places';
+import { countsHere } from './seats';
 
 /**
  * Checks that, when an approval closes, every step whose condition holds has passed with enough approvers, and that no
@@ -25,7 +25,7 @@ export const complete = (observed: Observed): string[] => [
   ),
   ...approvalsOf(observed)
     .filter((close) => ![close.readFrom, close.at].some((at) => hasConsentHere(observed, close, at)))
-    .map(() => 'is approved by places that came from another space'),
+    .map(() => 'is approved by seats that came from another space'),
   ...passedSteps(observed)
     .filter((passed) => !hasQuorum(observed, passed, () => maySilenceApprove(observed, passed)))
     .map(({ index }) => `step ${index} has passed with too few people`),
@@ -67,7 +67,7 @@ export function hasQuorum(observed: Observed, passed: Passed, consents: (who: st
   }));
   const commands = commandsOn(observed).filter((each) => each.step === index && each.readFrom <= poll.at);
   const successorOf = (who: string) => commands.reduce((now, { from, to = now }) => (from === now ? to : now), who);
-  // A place can be reassigned again by someone who got it through a replacement.
+  // A seat can be reassigned again by someone who got it through a replacement.
   const lastHolderOf = (who: string) =>
     commands.reduce(
       (now, { from = '', to = now, at }) => (standingFor(observed, from, at).includes(now) ? to : now),
@@ -113,14 +113,14 @@ function secondVoice({ plan }: Observed, { step, approver, by, poll }: Applied):
   const own = decisionsIn(poll).filter((each) => each.by === by);
   const hasDecidedEarlier = own.some((each) => each.step !== step);
   return brokenOf({
-    'in two places': own.filter((each) => each.step === step).length > 1,
+    'in two seats': own.filter((each) => each.step === step).length > 1,
     'as a delegate, after an earlier step': hasDecidedEarlier && by !== approver,
     'although it excludes earlier deciders':
       hasDecidedEarlier && plan.steps[step]?.exclude.includes('earlier-deciders'),
   }).map((text) => `${by} decides step ${step} ${text}`);
 }
 
-/** Whether each step of an approved approval has its quorum without the places that don't count at this time. */
+/** Whether each step of an approved approval has its quorum without the seats that don't count at this time. */
 export function hasConsentHere(observed: Observed, close: Poll, at: number): boolean {
   const all = passedSteps(observed).filter(({ poll }) => poll.at <= close.at);
   return all

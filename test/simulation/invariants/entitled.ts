@@ -35,7 +35,7 @@ function unentitledStart(observed: Observed): string[] {
     : [];
 }
 
-/** A removal survives lookups, new rounds, and escalations. Only a person can give the removed one a place again. */
+/** A removal survives lookups, new rounds, and escalations. Only a person can give the removed one a seat again. */
 function returnsOfRemoved(observed: Observed): string[] {
   const commands = commandsOn(observed);
   const removals = commands.filter(({ type, isConfirmed }) => type === 'remove-approver' && isConfirmed);
@@ -58,7 +58,7 @@ function unentitledDecision(observed: Observed, { step, approver, by, poll }: Ap
     'without access': !isAddress && !couldOpen(observed, by, poll),
     'as an address that no admin named': isAddress && !isNamedByAdmin,
     [`for ${approver}, who has no access`]: by !== approver && !couldOpen(observed, approver, poll),
-    [`in the place of ${approver}, who has none`]: !holdsPlace(observed, approver, step, poll),
+    [`in the seat of ${approver}, who has none`]: !holdsSeat(observed, approver, step, poll),
     [`for ${approver}, without a delegation`]: by !== approver && !isDelegate(observed, by, approver, poll),
   }).map((text) => `${by} decides in step ${step} ${text}`);
 }
@@ -92,16 +92,16 @@ function hasRight(observed: Observed, command: Command): boolean {
   const { type, by, step } = command;
   if (type === 'withdraw')
     return observed.applied.some((decision) => decision.by === by) || hasClicked(observed, command);
-  return rolesOf(observed, command, holdsPlace(observed, by, step, command)).length > 0;
+  return rolesOf(observed, command, holdsSeat(observed, by, step, command)).length > 0;
 }
 
-/** A person who replaces another takes the places that the other had at some time of the day. */
-const holdsPlace = (observed: Observed, who: string, step: number, reading: ReadPeriod): boolean =>
+/** A person who replaces another takes the seats that the other had at some time of the day. */
+const holdsSeat = (observed: Observed, who: string, step: number, reading: ReadPeriod): boolean =>
   standingFor(observed, who, reading.at).some((each) =>
-    holdsOwnPlace(observed, each, step, each === who ? reading : { ...reading, readFrom: observed.day.begunAt }),
+    holdsOwnSeat(observed, each, step, each === who ? reading : { ...reading, readFrom: observed.day.begunAt }),
   );
 
-function holdsOwnPlace(observed: Observed, who: string, step: number, reading: ReadPeriod): boolean {
+function holdsOwnSeat(observed: Observed, who: string, step: number, reading: ReadPeriod): boolean {
   const { asks } = observed.plan.steps[step] ?? {};
   // A restart of a direct request asks the people whom its requester has chosen since.
   const { day, plan } = observed;

@@ -7,11 +7,11 @@ import { answersTo, kindOfChoice } from '../slack-message';
 import { commandsOn, hasUndone } from './commands';
 import { amountsDuring, factsDuring, textsDuring } from './facts';
 import { type Change, decisionsOnlyIn, isClickOn, type Observed } from './observed';
-import { hasPlacesOfSpace } from './places';
+import { hasSeatsOfSpace } from './seats';
 
 /**
  * Checks that a final outcome never changes, and that a decision Baton has shown is retracted only by a person, an
- * edit, or a move out of the space that a place came from.
+ * edit, or a move out of the space that a seat came from.
  */
 export const final = (observed: Observed): string[] => [
   ...observed.changes.flatMap((change) => takenBack(observed, change)),
@@ -41,7 +41,7 @@ function mayAskAgain(observed: Observed, { before, after }: Change): boolean {
     commandsOn(observed).some(({ type, readFrom }) => type === 'resubmit' && readFrom <= after.at);
   return (
     isResubmitted ||
-    (hasMoved && hasPlacesOfSpace(observed)) ||
+    (hasMoved && hasSeatsOfSpace(observed)) ||
     (isEdited && observed.plan.terms.onChange === 'ask-again')
   );
 }

@@ -82,7 +82,7 @@ function askingPromises(line: SeenLine, { each: { plan }, poll, steps, day }: Fa
       mayStandIn(day, { plan, delegate: accountOf(handle), person: accountOf(person), at }),
     );
   const isAsked = waiting.includes(handle);
-  // An approver who becomes the assignee or the last editor keeps their place, but can't decide.
+  // An approver who becomes the assignee or the last editor keeps their seat, but can't decide.
   const now = { plan, person: accountOf(handle), from: day.stage.now(), to: day.stage.now() };
   const isExcluded = line.rows.every(
     ({ step }) => plan.steps[step] && wasExcluded(day, { ...now, step: plan.steps[step] }),

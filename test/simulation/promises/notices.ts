@@ -58,7 +58,7 @@ function askingPromises(each: Case, { day }: Evidence): string[] {
   // A person who has left keeps their last round when the step goes back to waiting.
   function wasAsked(step: number, id: string): boolean {
     const events = each.entries.map(({ event }) => event).filter((event) => event.step === step);
-    // The log names a listed approver only when they give up their place.
+    // The log names a listed approver only when they give up their seat.
     const hadOpened = (index: number) => events.slice(0, index).some(({ type }) => type === 'step.opened');
     return events.some(({ asked, who, to, from }, n) => [asked, who, to, hadOpened(n) && from].flat().includes(id));
   }

@@ -27,7 +27,7 @@ import type { ApprovalCommandTime } from '../transition';
 type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;
 type DecideCommand = CommandOf<'decide'>;
 
-/** Returns the place in which the decision would count. */
+/** Returns the seat in which the decision would count. */
 export function checkDecision(
   approval: PendingApproval,
   command: DecideCommand,

@@ -16,7 +16,7 @@ import {
 import { withOutdated } from '../content/outdated';
 import { noteUnchecked } from '../content/unchecked';
 import type { Approval, Step } from '../model';
-import { mustStartOver, restsOnForeignPlace, withOwnPeople } from '../steps/foreign-places';
+import { mustStartOver, restsOnForeignSeat, withOwnPeople } from '../steps/foreign-seats';
 import { isForFormerReporter, passedForOtherReporter } from '../steps/reporter';
 import { currentApprovers, endOfGroup, indexesOf, termsOf, toWaitingStep } from '../steps/steps';
 import { moderatorTurnsIn } from '../steps/vote';
@@ -84,11 +84,11 @@ function join(approval: Approval, needed: readonly number[], source: FieldSource
   return { next, events: met.length === 0 ? events : [joined, ...events] };
 }
 
-/** Restarts the steps that have places from one of the subject's former spaces, or for a former reporter. */
+/** Restarts the steps that have seats from one of the subject's former spaces, or for a former reporter. */
 function startOverElsewhere(approval: Approval, at: Instant): ApprovalTransition {
   const foreign = indexesOf(approval.steps, (step) => mustStartOver(approval, step));
-  const places = approval.steps.filter((_, index) => foreign.includes(index)).flatMap(currentApprovers);
-  return startOver(approval, { indexes: foreign, hasNewReporter: places.some(isForFormerReporter) }, at);
+  const seats = approval.steps.filter((_, index) => foreign.includes(index)).flatMap(currentApprovers);
+  return startOver(approval, { indexes: foreign, hasNewReporter: seats.some(isForFormerReporter) }, at);
 }
 
 export function startOver(
@@ -139,7 +139,7 @@ function noteMissing(approval: Approval, joined: readonly number[], at: Instant)
   const isMissing = (step: Step, index: number) =>
     joined.includes(index) ||
     passedForOtherReporter(approval, step) ||
-    restsOnForeignPlace(approval, step, approval.onlySpace);
+    restsOnForeignSeat(approval, step, approval.onlySpace);
   const needed = approval.steps.flatMap((step, index) => (isMissing(step, index) ? [index] : []));
   if (needed.join() === (approval.missingSteps ?? []).join()) return { next: approval, events: [] };
   return {

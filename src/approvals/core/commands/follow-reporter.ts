@@ -20,7 +20,7 @@ export function followReporter(
   const next =
     approval.status === 'pending' ? withReporter(withExclusions(approval, read), read) : withComparison(approval, read);
   if (next === approval) return err('unchanged');
-  // A step without approvers has no place to mark, so it starts over here.
+  // A step without approvers has no seat to mark, so it starts over here.
   const indexes = indexesOf(
     approval.steps,
     (step) => lacksManager(step) && isShownToCustomer(approval) && !isCurrent(reporterAskedFor(approval, step), read),
@@ -48,7 +48,7 @@ function withExclusions(approval: Approval, read: FollowCommand): Approval {
   return steps.every((step, index) => step === approval.steps[index]) ? approval : { ...approval, steps };
 }
 
-/** Marks the places that were given for another reporter. */
+/** Marks the seats that were given for another reporter. */
 function withReporter(approval: Approval, read: FollowCommand): Approval {
   const { reporter: noted } = approval;
   if (!isShownToCustomer(approval) || (noted !== undefined && isCurrent(noted, read))) return approval;
@@ -61,7 +61,7 @@ function withReporter(approval: Approval, read: FollowCommand): Approval {
   return { ...approval, reporter: read.involved.reporter ?? null, steps };
 }
 
-/** Whoever has handed their place on is marked too, because a step that starts over would give it back to them. */
+/** Whoever has handed their seat on is marked too, because a step that starts over would give it back to them. */
 function withMark(approver: Approver, former: AccountId | null, read: FollowCommand): Approver {
   const { left, formerReporter = former } = approver;
   if (left !== undefined && left.reason !== 'reassigned') return approver;

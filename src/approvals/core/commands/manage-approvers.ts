@@ -1,23 +1,23 @@
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { may, mayMakeOutsiders, type Role, roleForGivingPlace } from '../authority';
+import { may, mayMakeOutsiders, type Role, roleForGivingSeat } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { MAX_PEOPLE } from '../definition';
 import { type Approval, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
-import { hasPlaceHere } from '../steps/foreign-places';
-import { countPlaces, hasEmptyPlace } from '../steps/quorum';
+import { hasSeatHere } from '../steps/foreign-seats';
+import { countSeats, hasEmptySeat } from '../steps/quorum';
 import { exclusionRefusal } from '../steps/seat';
 import { countPeople, currentApprovers, deciderOf } from '../steps/steps';
 import { firstRoundOf, handOver, withApprover } from '../steps/succession';
-import { nextVacancyIn, placeOf } from '../steps/vacancies';
+import { heldOrVacatedSeat, nextVacancyIn } from '../steps/vacancies';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { checkReminder, findOpenStep } from './checks';
 import { withChosenStep } from './remove-approver';
 
 type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;
 
-/** The role that lets the caller give the place. An `approver` reassigns their own place, or adds another approver. */
+/** The role that lets the caller give the seat. An `approver` reassigns their own seat, or adds another approver. */
 export function giverRoleOf(
   approval: Approval,
   command: CommandOf<'reassign' | 'add-approver'>,
@@ -26,16 +26,16 @@ export function giverRoleOf(
   const [power, to] =
     command.type === 'reassign' ? (['reassign', command.to] as const) : (['add', command.who] as const);
   const step = approval.steps[command.step];
-  const isApprover = step !== undefined && hasPlaceHere(approval, step, by.id);
-  const usesPlace = isApprover && (command.type === 'add-approver' || command.from === by.id);
-  const role = roleForGivingPlace(approval, by, power, to, command.step);
-  if (!usesPlace) return role;
+  const isApprover = step !== undefined && hasSeatHere(approval, step, by.id);
+  const usesSeat = isApprover && (command.type === 'add-approver' || command.from === by.id);
+  const role = roleForGivingSeat(approval, by, power, to, command.step);
+  if (!usesSeat) return role;
   // Otherwise, an approver could add their own address and decide twice.
   if (isExternal(to)) return may(approval, by, power, command.step) ? role : err('address-needs-admin');
   return role.ok && power === 'add' ? role : ok('approver');
 }
 
-/** Anyone who may reassign other people's places can also fill a deactivated approver's empty place. */
+/** Anyone who may reassign other people's seats can also fill a deactivated approver's empty seat. */
 export function reassign(
   approval: PendingApproval,
   command: CommandOf<'reassign'>,
@@ -45,13 +45,13 @@ export function reassign(
   const found = findOpenStep(approval, index, at);
   if (!found.ok) return found;
   const step = found.value;
-  const place = may(approval, by, 'reassign', index)
-    ? placeOf(step, from)
+  const seat = may(approval, by, 'reassign', index)
+    ? heldOrVacatedSeat(step, from)
     : currentApprovers(step).find(({ id }) => id === from);
-  if (place === undefined) return err('not-an-approver');
+  if (seat === undefined) return err('not-an-approver');
   const giver = giverRoleOf(approval, command);
   if (!giver.ok) return err(refusalOfGiver(approval, step, giver.error, { who: to, active, reason }));
-  if (place.decision !== undefined) return err('already-decided');
+  if (seat.decision !== undefined) return err('already-decided');
   if (giver.value === 'direct-requester' && objectorsOf(approval).includes(from)) return err('has-objected');
   const refusal = refusalFor(approval, step, { who: to, active, reason });
   if (refusal !== undefined) return err(refusal);
@@ -64,7 +64,7 @@ export function reassign(
     space: spaceOf(approval, giver.value),
     byAdmin: (step.outsiders && mayMakeOutsiders(approval, by)) || undefined,
   };
-  const next = withPeople(approval, command, handOver(step, place, handover, at));
+  const next = withPeople(approval, command, handOver(step, seat, handover, at));
   const evaluated = reevaluateStep(next, index, { at, by: SYSTEM });
   return ok({
     next: evaluated.next,
@@ -72,7 +72,7 @@ export function reassign(
   });
 }
 
-/** A place given by a space admin counts only in that space. */
+/** A seat given by a space admin counts only in that space. */
 const spaceOf = ({ subject }: Approval, giver: Role | 'approver'): string | undefined =>
   giver === 'space-admin' || giver === 'run-admin' ? subject.containerId : undefined;
 
@@ -100,21 +100,21 @@ export function addApprover(
   const refusal = refusalFor(approval, step, { who, active, reason });
   if (refusal !== undefined) return err(refusal);
 
-  // An admin who is also an approver adds a person to the quorum only if the step has an empty place or is stuck.
+  // An admin who is also an approver adds a person to the quorum only if the step has an empty seat or is stuck.
   const isApprover = currentApprovers(step).some(({ id }) => id === by.id);
-  const takesPlace = giver.value !== 'approver' && (!isApprover || hasEmptyPlace(step) || step.deadlock !== undefined);
-  const onTop = takesPlace ? undefined : true;
+  const takesSeat = giver.value !== 'approver' && (!isApprover || hasEmptySeat(step) || step.deadlock !== undefined);
+  const onTop = takesSeat ? undefined : true;
   const how = {
     added: 'by-hand',
     onTop,
-    inPlaceOf: takesPlace ? nextVacancyIn(step) : undefined,
+    inPlaceOf: takesSeat ? nextVacancyIn(step) : undefined,
     space: spaceOf(approval, giver.value),
     byAdmin: (step.outsiders && mayMakeOutsiders(approval, by)) || undefined,
     called: { by: by.id, reason },
   } as const;
   const approvers = withApprover(step.approvers, who, how, firstRoundOf(step, who, at));
-  // Count the new place, so that the added person never fills the place of an approver who leaves later.
-  const next = withPeople(approval, command, { ...step, approvers, places: countPlaces({ ...step, approvers }) });
+  // Count the new seat, so that the added person never fills the seat of an approver who leaves later.
+  const next = withPeople(approval, command, { ...step, approvers, places: countSeats({ ...step, approvers }) });
   const evaluated = reevaluateStep(next, index, { at, by: SYSTEM });
   return ok({
     next: evaluated.next,

@@ -45,14 +45,14 @@ function mergeMissing(
   return exclude(approver, because, at);
 }
 
-/** An approver added by hand keeps their place, so that a required decision does not silently disappear. */
+/** An approver added by hand keeps their seat, so that a required decision does not silently disappear. */
 export function exclude(approver: Approver, because: ExcludedPerson['because'] | undefined, at: Instant): Approver {
   if (because !== undefined && approver.added === 'by-hand') return { ...approver, barred: because };
   return { ...approver, left: { reason: because === 'inactive' ? because : 'no-longer-named', at } };
 }
 
 /**
- * An excluded approver keeps a decision they already made, but loses their place when the step asks its approvers
+ * An excluded approver keeps a decision they already made, but loses their seat when the step asks its approvers
  * again.
  */
 export const withoutExcluded = (approval: Pick<Approval, 'requester'>, step: Step, at: Instant): readonly Approver[] =>

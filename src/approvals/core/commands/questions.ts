@@ -4,7 +4,7 @@ import { mayAnswer } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { isForCustomer } from '../customer';
 import { type Approval, MAX_COMMENT_CHARS } from '../model';
-import { hasOutsidePlace } from '../steps/outsiders';
+import { hasOutsideSeat } from '../steps/outsiders';
 import { seatOf } from '../steps/seat';
 import { actingRequester } from '../steps/stand-in';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
@@ -41,7 +41,7 @@ export function askQuestion(
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const seat = seatOf(approval, by, { at, only: step });
   if (!seat.ok) return seat;
-  if (!(isExternal(by) || hasOutsidePlace(approval, by, step)) || questionsLeft(approval, by) <= 0)
+  if (!(isExternal(by) || hasOutsideSeat(approval, by, step)) || questionsLeft(approval, by) <= 0)
     return err('not-allowed');
   const refusal = textRefusal(comment, MAX_QUESTION_CHARS);
   if (refusal !== undefined) return err(refusal);

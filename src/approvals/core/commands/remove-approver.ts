@@ -4,14 +4,14 @@ import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { type Approver, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
-import { countPlaces, staysReachable } from '../steps/quorum';
+import { countSeats, staysReachable } from '../steps/quorum';
 import { currentApprovers } from '../steps/steps';
-import { placeOf, vacatedIn } from '../steps/vacancies';
+import { heldOrVacatedSeat, vacatedIn } from '../steps/vacancies';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { findOpenStep } from './checks';
 
 /**
- * Removes a place, which may complete its step. The requester of a direct request changes whom it asks, so a restart
+ * Removes a seat, which may complete its step. The requester of a direct request changes whom it asks, so a restart
  * keeps that. A Jira admin's removal holds only for this approval.
  */
 export function removeApprover(
@@ -23,9 +23,9 @@ export function removeApprover(
   const found = findOpenStep(approval, index, at);
   if (!found.ok) return found;
   const step = found.value;
-  const place = placeOf(step, who);
-  if (place === undefined) return err('not-an-approver');
-  if (place.decision !== undefined) return err('already-decided');
+  const seat = heldOrVacatedSeat(step, who);
+  if (seat === undefined) return err('not-an-approver');
+  if (seat.decision !== undefined) return err('already-decided');
   if (objectorsOf(approval).includes(who)) return err('has-objected');
   const remains = ({ id, onTop, barred }: Approver) => id !== who && !onTop && barred === undefined;
   if (!currentApprovers(step).some(remains)) return err('last-approver');
@@ -33,9 +33,9 @@ export function removeApprover(
 
   const isOwnRequest = may(approval, { id: by.id }, 'remove');
   const gone: Approver = isOwnRequest
-    ? { ...place, left: { reason: 'no-longer-named', at } }
-    : { ...place, left: { reason: 'removed', at }, removal: { by: by.id, reason }, successor: undefined };
-  const smaller = withoutPlace(step, gone);
+    ? { ...seat, left: { reason: 'no-longer-named', at } }
+    : { ...seat, left: { reason: 'removed', at }, removal: { by: by.id, reason }, successor: undefined };
+  const smaller = withoutSeat(step, gone);
   if (!isOwnRequest && !staysReachable(step, smaller)) return err('needed-for-quorum');
 
   const next = (isOwnRequest ? withChosenStep : withStep)(approval, index, smaller);
@@ -46,7 +46,7 @@ export function removeApprover(
   });
 }
 
-function withoutPlace(step: OpenStep, gone: Approver): OpenStep {
+function withoutSeat(step: OpenStep, gone: Approver): OpenStep {
   const { approvers, excluded } = step;
   // A person who was already deactivated when the step opened has no entry yet.
   const listed = approvers.some(({ id }) => id === gone.id) ? approvers : [...approvers, gone];
@@ -54,7 +54,7 @@ function withoutPlace(step: OpenStep, gone: Approver): OpenStep {
     ...step,
     approvers: listed.map((each) => (each.id === gone.id ? gone : each)),
     excluded: excluded.filter(({ id }) => id !== gone.id),
-    places: countPlaces(step) - (gone.onTop || gone.added === 'escalation' ? 0 : 1),
+    places: countSeats(step) - (gone.onTop || gone.added === 'escalation' ? 0 : 1),
   };
 }
 

@@ -6,11 +6,11 @@ import type { ApprovalEvent } from '../event';
 import { type Approver, MAX_REASON_CHARS, type PendingApproval, type Step } from '../model';
 import {
   dependsOn,
-  isOwnPlace,
+  isOwnSeat,
   obstacleAt,
   obstacleIn,
-  type PlaceObstacle,
   type ReplaceableRole,
+  type RoleObstacle,
   replaceableIn,
   roleOf,
 } from '../steps/replaceable';
@@ -22,7 +22,7 @@ import { type ApprovalTransition, reevaluateSteps, SYSTEM, withStep } from '../t
 
 type ReplaceCommand = Extract<ApprovalCommand, { type: 'replace' }>;
 
-const REFUSED: Record<PlaceObstacle, ApprovalRefusal> = {
+const REFUSED: Record<RoleObstacle, ApprovalRefusal> = {
   requester: 'person-excluded',
   excluded: 'person-excluded',
   'has-place': 'already-asked',
@@ -30,7 +30,7 @@ const REFUSED: Record<PlaceObstacle, ApprovalRefusal> = {
 };
 
 /**
- * Gives all of a person's places to someone else, or none of them. Decisions stay, and their places pass on if their
+ * Gives all of a person's roles to someone else, or none of them. Decisions stay, and their seats pass on if their
  * step starts over. Allowed only for Jira admins.
  */
 export function replace(
@@ -42,8 +42,10 @@ export function replace(
   if (refusal !== undefined) return err(refusal);
 
   const { by, from, to, reason, involved } = command;
-  // At this point, only places that may never be needed again can still have an obstacle.
-  const places = replaceableIn(approval, from).filter((place) => !obstacleAt(approval, place, command, involved));
+  // At this point, only roles that may never be needed again can still have an obstacle.
+  const heldRoles = replaceableIn(approval, from).filter(
+    (heldRole) => !obstacleAt(approval, heldRole, command, involved),
+  );
   const asRequester = actingRequester(approval) === from || undefined;
   const owned = {
     ...approval,
@@ -51,12 +53,12 @@ export function replace(
   };
   const requesters = approval.requester === from ? { ...withRequester(approval, to), requesterSince: at } : {};
   const requested = asRequester ? { ...owned, ...requesters, requesterCheck: undefined } : owned;
-  const next = places.reduce((current, place) => replaceAt(current, place, command, at), requested);
+  const next = heldRoles.reduce((current, heldRole) => replaceAt(current, heldRole, command, at), requested);
 
   const isAskedNow = ({ role, when }: ReplaceableRole) => role === 'approver' && when === 'now';
   const about = { by: by.id, from, to, reason };
-  const others = places.filter((place) => !isAskedNow(place));
-  const events: ApprovalEvent[] = places
+  const others = heldRoles.filter((heldRole) => !isAskedNow(heldRole));
+  const events: ApprovalEvent[] = heldRoles
     .filter(isAskedNow)
     .map(({ step }) => ({ type: 'approver.reassigned', step, ...about }));
   if (others.length > 0 || roleOf(approval, from) !== undefined)
@@ -82,20 +84,20 @@ function refusalOf(approval: PendingApproval, command: ReplaceCommand, at: Insta
 
 function replaceAt(
   approval: PendingApproval,
-  place: ReplaceableRole,
+  heldRole: ReplaceableRole,
   command: ReplaceCommand,
   at: Instant,
 ): PendingApproval {
-  const step = approval.steps[place.step];
+  const step = approval.steps[heldRole.step];
   if (step === undefined) return approval;
-  if (place.role !== 'approver' || !isOnlyListedIn(step, command))
-    return withStep(approval, place.step, withLookupDue(replaceIn(step, place, command, at), place, command));
+  if (heldRole.role !== 'approver' || !isOnlyListedIn(step, command))
+    return withStep(approval, heldRole.step, withLookupDue(replaceIn(step, heldRole, command, at), heldRole, command));
 
   const approvers = step.approvers.map((each) => ({ ...each, id: substituteId(each.id, command) }));
   const chosen = approval.chosen?.map((each) =>
-    each.step === place.step ? { ...each, people: each.people.map((id) => substituteId(id, command)) } : each,
+    each.step === heldRole.step ? { ...each, people: each.people.map((id) => substituteId(id, command)) } : each,
   );
-  return withStep({ ...approval, chosen }, place.step, { ...withAsked(step, command), approvers });
+  return withStep({ ...approval, chosen }, heldRole.step, { ...withAsked(step, command), approvers });
 }
 
 /** If a step lists the person but hasn't asked anyone yet, it can simply list someone else. */
@@ -110,7 +112,7 @@ function replaceIn(step: Step, { role, when }: ReplaceableRole, command: Replace
   const successor = { to, by: command.by.id, reason, at };
   const withHeir = (isTheirs: (approver: Approver) => boolean) =>
     step.approvers.map((each) =>
-      isTheirs(each) ? { ...each, successor: isOwnPlace(each, command) ? undefined : successor } : each,
+      isTheirs(each) ? { ...each, successor: isOwnSeat(each, command) ? undefined : successor } : each,
     );
 
   switch (role) {
@@ -122,10 +124,10 @@ function replaceIn(step: Step, { role, when }: ReplaceableRole, command: Replace
       return { ...step, approvers: withHeir((each) => heirOf(each) === from) };
     case 'approver': {
       const known = step.approvers.find(({ id }) => id === from);
-      const place: Approver = { ...(known ?? { id: from, round: 0, delegates: [] }), successor };
-      if (when === 'now') return handOver(step, place, { ...successor, round: firstRoundOf(step, to, at) }, at);
-      if (when === 'ahead') return handOver(step, place, successor, at);
-      const absent: Approver = { ...place, left: { reason: 'inactive', at } };
+      const seat: Approver = { ...(known ?? { id: from, round: 0, delegates: [] }), successor };
+      if (when === 'now') return handOver(step, seat, { ...successor, round: firstRoundOf(step, to, at) }, at);
+      if (when === 'ahead') return handOver(step, seat, successor, at);
+      const absent: Approver = { ...seat, left: { reason: 'inactive', at } };
       return { ...step, approvers: known ? withHeir((each) => each === known) : [...step.approvers, absent] };
     }
   }

@@ -6,7 +6,7 @@ import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadline
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval, ResolvingStep, StepClock } from '../model';
 import { eligibleStaffing } from '../steps/eligibility';
-import { countPlaces, placesOnOpening } from '../steps/quorum';
+import { countSeats, seatsOnOpening } from '../steps/quorum';
 import { withRequestsSent } from '../steps/round';
 import { stepRefusal } from '../steps/seat';
 import { areHidden, currentApprovers, isUndecided, toOpenStep } from '../steps/steps';
@@ -71,7 +71,7 @@ function openStep(
 ): ApprovalTransition {
   const open = toOpenStep(step, at);
   const found = withStaffing(approval, open, command, at);
-  const staffed = { ...found, places: placesOnOpening(found) };
+  const staffed = { ...found, places: seatsOnOpening(found) };
   const events: ApprovalEvent[] = [
     { type: 'step.opened', step: command.step },
     staffedEvent(command.step, step, staffed),
@@ -112,12 +112,12 @@ function withStaffing(
     delegatingFrom: staffing.delegatingFrom,
     clock: step.nextRequest === undefined ? (step.clock ?? clock) : step.clock,
   };
-  // Anyone who can edit the subject can edit a field, so removing a person must not remove their place.
+  // Anyone who can edit the subject can edit a field, so removing a person must not remove their seat.
   if (step.asks.type !== 'field') return staffed;
-  return { ...staffed, places: countPlaces({ ...staffed, places: countPlaces(step) }) };
+  return { ...staffed, places: countSeats({ ...staffed, places: countSeats(step) }) };
 }
 
-/** Records the space on places that come from its roles or permissions. Older places still count everywhere. */
+/** Records the space on seats that come from its roles or permissions. Older seats still count everywhere. */
 function withSpace(step: OpenStep, approvers: readonly Approver[], space: string | undefined): readonly Approver[] {
   if (step.asks.type !== 'role' && step.asks.type !== 'space-permission') return approvers;
   const older = new Set(currentApprovers(step).flatMap((each) => (each.space === undefined ? [each.id] : [])));

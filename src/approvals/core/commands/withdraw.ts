@@ -57,7 +57,7 @@ function removeDecision(
   };
   const approvers = step.approvers.map((each) => (each === approver ? after : each));
   if (approval.status === 'pending' && step.status === 'open') {
-    // A replaced approver's place goes to their successor, and the lookup finds the successor's delegates.
+    // A replaced approver's seat goes to their successor, and the lookup finds the successor's delegates.
     const open = heirOf(after) ? withSuccessors({ ...step, approvers, staffedAt: 0 }, at) : { ...step, approvers };
     const evaluated = reevaluateStep(withStep(approval, index, open), index, { at, by });
     return { next: evaluated.next, events: [withdrawn, ...evaluated.events] };

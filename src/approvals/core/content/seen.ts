@@ -75,7 +75,7 @@ export function withEdit(before: Approval, after: Approval, events: readonly App
 /** Records the pre-edit content for everyone who had already been asked. */
 function withAskedContent(step: Step, before: Step | undefined, { from, to }: { from: string; to: string }): Step {
   if (before === undefined || !('openedAt' in before) || before.openedAt === undefined) return step;
-  // A person who has left may get a place again, and decide from their old message. An outsider must not learn more.
+  // A person who has left may get a seat again, and decide from their old message. An outsider must not learn more.
   const wasAsked = ({ id }: Approver) =>
     before.approvers.some((each) => each.id === id && (!each.left || !(each.outside || isExternal(id))));
   // Reverting to the original content is also a change for anyone who was asked again, and for delegates who joined in
@@ -159,8 +159,8 @@ export function changedSinceAsked(
   if (step?.status !== 'open' || !checksSeen(approval)) return undefined;
   const awaited = step.approvers.filter(isUndecided);
   const own = awaited.filter(({ id }) => id === (reader ?? id));
-  const places = own.length > 0 ? own : awaited.filter(({ delegates }) => delegates.some(({ id }) => id === reader));
-  const asked = places.flatMap(({ askedAbout }) => (askedAbout && askedAbout !== seenOf(approval) ? [askedAbout] : []));
+  const seats = own.length > 0 ? own : awaited.filter(({ delegates }) => delegates.some(({ id }) => id === reader));
+  const asked = seats.flatMap(({ askedAbout }) => (askedAbout && askedAbout !== seenOf(approval) ? [askedAbout] : []));
   const { edits = [] } = approval;
   const position = (seen: string) => edits.findLastIndex(({ from }) => from === seen);
   const [first] = asked.sort((one, other) => position(one) - position(other));

@@ -65,7 +65,7 @@ export function exhaustedEvents({ steps }: Approval, index: number, before: Open
 }
 
 /**
- * An approver who was already asked keeps their place. If they have already decided, they can withdraw the decision and
+ * An approver who was already asked keeps their seat. If they have already decided, they can withdraw the decision and
  * then decide alone.
  */
 function withEscalated(approvers: readonly Approver[], to: AccountId): readonly Approver[] {

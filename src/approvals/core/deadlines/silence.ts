@@ -110,13 +110,13 @@ export function noteObjection(approval: Approval, attempt: DecisionAttempt, rece
 function withObjection(step: Step, by: PersonId): Step {
   const isRunning = step.status === 'open' || step.status === 'returned';
   if (!isRunning || (step.clock ?? step.deadline)?.onExpiry !== 'approve') return step;
-  const places = placesOf(step, by).filter(({ objectedIn, round }) => objectedIn !== round);
-  const approvers = step.approvers.map((each) => (places.includes(each) ? { ...each, objectedIn: each.round } : each));
-  return places.length === 0 ? step : { ...step, approvers };
+  const seats = seatsSpokenFor(step, by).filter(({ objectedIn, round }) => objectedIn !== round);
+  const approvers = step.approvers.map((each) => (seats.includes(each) ? { ...each, objectedIn: each.round } : each));
+  return seats.length === 0 ? step : { ...step, approvers };
 }
 
 /** Includes delegations that have ended, which may be why the objection was refused. */
-function placesOf(step: Step, person: PersonId): readonly Approver[] {
+function seatsSpokenFor(step: Step, person: PersonId): readonly Approver[] {
   const all = currentApprovers(step);
   const own = all.filter(({ id }) => id === person);
   return own.length > 0 ? own : all.filter(({ delegates }) => delegates.some(({ id }) => id === person));

@@ -76,11 +76,11 @@ export function barredWithDeciders(
 }
 
 /**
- * If a space admin can't give a place to themselves or the requester, they can't get around that through delegation.
+ * If a space admin can't give a seat to themselves or the requester, they can't get around that through delegation.
  */
-function isBarredAsDelegate(approval: Approval, place: Approver | undefined, delegate: PersonId): boolean {
-  if (approval.definition.space !== undefined || place?.space === undefined || place.called === undefined) return false;
-  return [place.called.by, ...requestersOf(approval)].some((each) => each === delegate);
+function isBarredAsDelegate(approval: Approval, seat: Approver | undefined, delegate: PersonId): boolean {
+  if (approval.definition.space !== undefined || seat?.space === undefined || seat.called === undefined) return false;
+  return [seat.called.by, ...requestersOf(approval)].some((each) => each === delegate);
 }
 
 /** Filters a lookup result, removing the approvers and delegates who can't decide in this step. */
@@ -98,7 +98,7 @@ export function eligibleStaffing(approval: Approval, index: number, found: Staff
           (each) =>
             !isBarredAsDelegate(
               approval,
-              step?.approvers.find((place) => place.id === id),
+              step?.approvers.find((seat) => seat.id === id),
               each.id,
             ),
         ),

@@ -3,29 +3,29 @@ import { asciiAddress, asciiDomain } from '../../../site/people/core/addresses';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import type { Approval, Approver, OpenStep, Step } from '../model';
 import type { NamingProblem } from './naming-problems';
-import { hasEmptyPlace } from './quorum';
+import { hasEmptySeat } from './quorum';
 import { requestersOf } from './stand-in';
 
 /**
  * Whether the person is an outsider of this step if they can't open the work item. Without a step, any step counts. A
  * person who has left the step and is a delegate there now needs access like any delegate.
  */
-export const hasOutsidePlace = (
+export const hasOutsideSeat = (
   { steps }: Pick<Approval, 'steps'>,
   person: PersonId | undefined,
   index?: number,
 ): boolean =>
   steps.some(({ approvers, outsiders }, n) => {
-    const place = outsiders && n === (index ?? n) ? approvers.find(({ id }) => id === person) : undefined;
-    if (!place?.outside) return false;
-    return place.left === undefined || !approvers.some(({ delegates }) => delegates.some(({ id }) => id === person));
+    const seat = outsiders && n === (index ?? n) ? approvers.find(({ id }) => id === person) : undefined;
+    if (!seat?.outside) return false;
+    return seat.left === undefined || !approvers.some(({ delegates }) => delegates.some(({ id }) => id === person));
   });
 
 /**
- * Whether an address, or an account without access, has no place left that lets them read the approval. A decision
- * holds its place until it is outdated, even if the field has changed.
+ * Whether an address, or an account without access, has no seat left that lets them read the approval. A decision
+ * holds its seat until it is outdated, even if the field has changed.
  */
-export function hasLostPlace({ steps, outdatedAt }: Approval, person: PersonId): boolean {
+export function hasLostSeat({ steps, outdatedAt }: Approval, person: PersonId): boolean {
   const isHeld = ({ id, left, outside, isUnnamed, decision }: Approver): boolean =>
     id === person &&
     left === undefined &&
@@ -35,7 +35,7 @@ export function hasLostPlace({ steps, outdatedAt }: Approval, person: PersonId):
 }
 
 /** Marks the outsiders whom their step's field no longer names. `addressKeys` identify the address typed for each step. */
-export function withUnnamedPlaces(
+export function withUnnamedSeats(
   approval: Approval,
   { peopleFields }: SubjectState,
   addressKeys: readonly string[],
@@ -84,12 +84,12 @@ export function addressProblem({ sharing }: Approval, step: Step, person: Person
 }
 
 /**
- * The step as it would be if the address that is shut out had its place again. A security level or a move can be undone, so
+ * The step as it would be if the address that is shut out had its seat again. A security level or a move can be undone, so
  * neither may turn the rejections so far into a final outcome.
  */
 export function withShutOutAddress(approval: Approval, step: OpenStep): OpenStep | undefined {
   const id = step.named?.id;
-  if (id === undefined || addressProblem(approval, step, id) !== 'sharing-stopped' || !hasEmptyPlace(step))
+  if (id === undefined || addressProblem(approval, step, id) !== 'sharing-stopped' || !hasEmptySeat(step))
     return undefined;
   return { ...step, approvers: [...step.approvers, { id, round: 0, delegates: [] }] };
 }

@@ -30,28 +30,28 @@ export type StepRole =
   | 'owner'
   | 'requester';
 
-type StepPlace = { readonly step: number; readonly role: StepRole };
+type RoleInStep = { readonly step: number; readonly role: StepRole };
 
 type Holder = { readonly id: PersonId; readonly role: StepRole };
 
-export const placesIn = (approval: Approval, person: AccountId): readonly StepPlace[] =>
-  allPlacesIn(approval).flatMap(({ id, step, role }) => (id === person ? [{ step, role }] : []));
+export const heldRolesIn = (approval: Approval, person: AccountId): readonly RoleInStep[] =>
+  allRolesIn(approval).flatMap(({ id, step, role }) => (id === person ? [{ step, role }] : []));
 
 /** Where the approval may still need the person. Never empty if a replacement would change the approval. */
-export function openPlacesIn(approval: Approval, person: AccountId): readonly StepPlace[] {
+export function openRolesIn(approval: Approval, person: AccountId): readonly RoleInStep[] {
   const role = roleOf(approval, person);
   const own = role === undefined ? [] : [{ step: 0, role }];
-  const awaited = placesIn(approval, person).filter((each) => each.role !== 'decided');
+  const awaited = heldRolesIn(approval, person).filter((each) => each.role !== 'decided');
   if (awaited.length > 0) return role === 'requester' ? [...own, ...awaited] : awaited;
   const [first] = neededIn(approval, person);
   if (first !== undefined) return [{ step: first.step, role: first.when === 'again' ? 'again' : 'missed' }];
   return own;
 }
 
-/** Everyone who may have an open place. */
+/** Everyone who may have an open role. */
 export const peopleIn = (approval: Approval): readonly AccountId[] =>
   accountsAmong([
-    ...allPlacesIn(approval),
+    ...allRolesIn(approval),
     ...approval.steps.flatMap(everyoneIn),
     { id: approval.definition.owner },
     { id: actingRequester(approval) },
@@ -67,7 +67,7 @@ const accountsAmong = (holders: readonly { readonly id: PersonId }[]): readonly 
   ...new Set(holders.flatMap(({ id }) => (isExternal(id) ? [] : [id]))),
 ];
 
-const allPlacesIn = ({ status, steps }: Approval): readonly (Holder & StepPlace)[] =>
+const allRolesIn = ({ status, steps }: Approval): readonly (Holder & RoleInStep)[] =>
   status === 'pending' ? steps.flatMap((each, step) => holdersIn(each).map((holder) => ({ ...holder, step }))) : [];
 
 const toHolders = (role: StepRole, people: readonly PersonId[]): readonly Holder[] =>
@@ -148,14 +148,14 @@ function cannotPassWithout(step: QuorumInput & Pick<Step, 'vote'>, person: Perso
 /** `required` means that the quorum names the person. */
 type DefinedRole = 'approver' | 'required' | 'escalation' | 'moderator';
 
-type DefinitionPlace = { readonly role: 'owner' } | { readonly role: DefinedRole; readonly step: number };
+type RoleInDefinition = { readonly role: 'owner' } | { readonly role: DefinedRole; readonly step: number };
 
 const listedIn = ({ asks }: StepDefinition): readonly AccountId[] => (asks.type === 'user' ? asks.people : []);
 
-function definedPlacesIn({ owner, steps }: Definition): readonly { id: PersonId; place: DefinitionPlace }[] {
+function definedRolesIn({ owner, steps }: Definition): readonly { id: PersonId; heldRole: RoleInDefinition }[] {
   const inSteps = steps.flatMap((each, step) => {
     const named = (role: DefinedRole, people: readonly PersonId[]) =>
-      [...new Set(people)].map((id) => ({ id, place: { role, step } }));
+      [...new Set(people)].map((id) => ({ id, heldRole: { role, step } }));
     return [
       ...named('approver', listedIn(each)),
       ...named('required', requiredBy(each.quorum)),
@@ -163,14 +163,14 @@ function definedPlacesIn({ owner, steps }: Definition): readonly { id: PersonId;
       ...named('moderator', each.vote?.moderator ? [each.vote.moderator] : []),
     ];
   });
-  return [...inSteps, { id: owner, place: { role: 'owner' } }];
+  return [...inSteps, { id: owner, heldRole: { role: 'owner' } }];
 }
 
-export const placesInDefinition = (definition: Definition, person: AccountId): readonly DefinitionPlace[] =>
-  definedPlacesIn(definition).flatMap(({ id, place }) => (id === person ? [place] : []));
+export const rolesInDefinition = (definition: Definition, person: AccountId): readonly RoleInDefinition[] =>
+  definedRolesIn(definition).flatMap(({ id, heldRole }) => (id === person ? [heldRole] : []));
 
 export const peopleInDefinition = (definition: Definition): readonly AccountId[] =>
-  accountsAmong(definedPlacesIn(definition));
+  accountsAmong(definedRolesIn(definition));
 
 /** Whether a new approval of this definition can't pass the step without the person. */
 export function isNeededByDefinition(step: StepDefinition, role: DefinedRole, person: AccountId): boolean {

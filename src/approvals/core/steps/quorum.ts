@@ -43,7 +43,7 @@ export function tally(step: QuorumInput): QuorumTally {
 
 /** A step passes if its quorum is met and everyone added on top of the quorum agrees. */
 export function quorumResultOf(step: QuorumInput): QuorumResult {
-  const results = [resultOfPlaces(step), extraApproversResult(step)];
+  const results = [resultOfSeats(step), extraApproversResult(step)];
   return WORST_FIRST.find((each) => results.includes(each)) ?? 'approved';
 }
 
@@ -57,7 +57,7 @@ export function extraApproversResult(step: Pick<QuorumInput, 'approvers'>): Quor
   return answers.has('none') ? 'open' : 'approved';
 }
 
-function resultOfPlaces(step: QuorumInput): QuorumResult {
+function resultOfSeats(step: QuorumInput): QuorumResult {
   const { quorum } = step;
   const ballots = toBallots(step);
   if (quorum.fail !== undefined && countsOf(ballots).rejected >= quorum.fail) return 'rejected';
@@ -77,7 +77,7 @@ function resultOfRule(rule: QuorumRule, ballots: readonly Ballot[]): QuorumResul
   return isReachable(rule, ballots.map(withoutRejection)) ? 'rejected' : 'out-of-reach';
 }
 
-/** Whether the quorum can be met after a change. A step that was already stuck may rely on its empty places. */
+/** Whether the quorum can be met after a change. A step that was already stuck may rely on its empty seats. */
 export function staysReachable(before: QuorumInput, after: QuorumInput): boolean {
   const canPass = (ballots: readonly Ballot[]) => rulesOf(after.quorum).some((rule) => isReachable(rule, ballots));
   return canPass(canPass(toBallots(before)) ? toBallots(after) : toBallots(after).map(asFilled));
@@ -125,14 +125,14 @@ const rulesOf = (quorum: Quorum): readonly QuorumRule[] => (quorum.type === 'any
 export const countsEveryone = (quorum: Quorum): boolean =>
   rulesOf(quorum).some(({ type }) => type === 'all' || type === 'percent' || type === 'all-responded');
 
-/** When an approver leaves, their approval is still required: the place stays empty until someone fills it. */
+/** When an approver leaves, their approval is still required: the seat stays empty until someone fills it. */
 function toBallots(step: QuorumInput): readonly Ballot[] {
-  const present = placesIn(step.approvers).map(toBallot);
-  const empty = Math.max(0, (step.places ?? formerPlaces(step)) - present.length);
+  const present = seatsIn(step.approvers).map(toBallot);
+  const empty = Math.max(0, (step.places ?? formerSeatCount(step)) - present.length);
   return [...present, ...Array.from({ length: empty }, (): Ballot => ({ answer: 'missing' }))];
 }
 
-const placesIn = (approvers: readonly Approver[]): readonly Approver[] =>
+const seatsIn = (approvers: readonly Approver[]): readonly Approver[] =>
   approvers.filter(({ left, added, onTop }) => left === undefined && added !== 'escalation' && !onTop);
 
 export const extraApprovers = ({ approvers }: Pick<QuorumInput, 'approvers'>): readonly Approver[] =>
@@ -142,17 +142,17 @@ const extraBallots = (step: Pick<QuorumInput, 'approvers'>): readonly Ballot[] =
 
 const toBallot = (approver: Approver): Ballot => ({ id: approver.id, answer: answerOf(approver) });
 
-export const hasEmptyPlace = (step: QuorumInput): boolean => countPlaces(step) > placesIn(step.approvers).length;
+export const hasEmptySeat = (step: QuorumInput): boolean => countSeats(step) > seatsIn(step.approvers).length;
 
-/** Includes empty places. */
-export const countPlaces = (step: QuorumInput): number => toBallots(step).length;
+/** Includes empty seats. */
+export const countSeats = (step: QuorumInput): number => toBallots(step).length;
 
 /**
- * Counts the places in a step that is opening after an approver lookup. People who are named one by one count
- * even if their account is inactive, unless their place was handed on or removed; inactive group members do not.
+ * Counts the seats in a step that is opening after an approver lookup. People who are named one by one count
+ * even if their account is inactive, unless their seat was handed on or removed; inactive group members do not.
  */
-export function placesOnOpening({ asks, vote, approvers, excluded }: OpeningStep): number {
-  const present = placesIn(approvers);
+export function seatsOnOpening({ asks, vote, approvers, excluded }: OpeningStep): number {
+  const present = seatsIn(approvers);
   const handedOn = approvers.filter(({ left }) => left?.reason === 'reassigned' || left?.reason === 'removed');
   const filled = new Set([...handedOn.map(({ id }) => id), ...present.flatMap(({ id, inPlaceOf }) => [id, inPlaceOf])]);
   const inactive = excluded.filter(
@@ -166,14 +166,14 @@ export const namesEachPerson = ({ type }: StepTerms['asks']): boolean =>
 
 type OpeningStep = Pick<StepTerms, 'asks' | 'vote' | 'approvers' | 'excluded'>;
 
-/** The fallback for steps that opened before Baton stored the number of places. */
-function formerPlaces({ approvers, excluded, barred = [] }: QuorumInput): number {
+/** The fallback for steps that opened before Baton stored the number of seats. */
+function formerSeatCount({ approvers, excluded, barred = [] }: QuorumInput): number {
   const notAsked = new Set([...excluded, ...barred].flatMap(({ id, because }) => (because === 'inactive' ? [] : [id])));
   const gone = approvers.filter(
     ({ id, left, added }) =>
       left !== undefined && left.reason !== 'reassigned' && added !== 'escalation' && !notAsked.has(id),
   );
-  return placesIn(approvers).length + gone.length;
+  return seatsIn(approvers).length + gone.length;
 }
 
 function answerOf({ decision, barred }: Approver): Answer {

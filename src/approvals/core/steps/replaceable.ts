@@ -3,24 +3,24 @@ import type { InvolvedPeople } from '../../../site/subjects/core/model';
 import { isEscalationBlocked } from '../deadlines/escalate';
 import { MAX_PEOPLE } from '../definition';
 import type { Approval, Approver, Step } from '../model';
-import { hasEmptyPlace } from './quorum';
+import { hasEmptySeat } from './quorum';
 import { exclusionRefusal } from './seat';
 import { actingRequester, requestersOf } from './stand-in';
 import { countPeople, currentApprovers, deciderOf, isDelegate, isUndecided, listsPeople } from './steps';
-import { hasPlaceIn, heirOf } from './succession';
+import { hasSeatIn, heirOf } from './succession';
 import { requiredBy, vacatedIn } from './vacancies';
 
-/** Which of a person's places in an approval can pass to someone else, and who can't take them. */
+/** Which of a person's roles in an approval can pass to someone else, and who can't take them. */
 
 export type ReplaceableRole = {
   readonly step: number;
   /** An `heir` is the successor of an approver who was replaced earlier. */
   readonly role: 'approver' | 'escalation' | 'moderator' | 'heir';
-  /** `ahead`: the step or level isn't reached yet. `again`: the place matters only if its step starts over. */
+  /** `ahead`: the step or level isn't reached yet. `again`: the role matters only if its step starts over. */
   readonly when: 'now' | 'ahead' | 'again';
 };
 
-export type PlaceObstacle = 'requester' | 'has-place' | 'excluded' | 'full';
+export type RoleObstacle = 'requester' | 'has-place' | 'excluded' | 'full';
 export type Substitution = { readonly from: AccountId; readonly to: AccountId };
 
 function timeOf({ status }: Step): ReplaceableRole['when'] {
@@ -54,7 +54,7 @@ function approverTimeOf(step: Step, person: AccountId): ReplaceableRole['when'] 
   return own !== undefined || isMissedIn(step, person) ? when : undefined;
 }
 
-/** Whether the person is no longer asked, although the step still needs their place filled. */
+/** Whether the person is no longer asked, although the step still needs their seat filled. */
 function isMissedIn(step: Step, person: AccountId): boolean {
   const entry = step.approvers.find(({ id }) => id === person);
   if (entry?.left?.reason === 'reassigned' || entry?.left?.reason === 'removed') return false;
@@ -63,7 +63,7 @@ function isMissedIn(step: Step, person: AccountId): boolean {
   if (entry?.added === 'escalation')
     return step.clock?.escalations[step.clock.escalated - 1]?.to === person && isEscalationBlocked(step);
   // People who leave are often taken out of their groups, too.
-  if (entry !== undefined) return step.deadlock !== undefined && hasEmptyPlace(step);
+  if (entry !== undefined) return step.deadlock !== undefined && hasEmptySeat(step);
   const isInactive = step.excluded.some(({ id, because }) => id === person && because === 'inactive');
   return isInactive && person !== step.vote?.moderator && currentApprovers(step).length === 0;
 }
@@ -98,7 +98,7 @@ function mayStartOver({ steps, terms }: Approval, index: number): boolean {
   return onChange === 'ask-again' || (onChange === 'mark' ? steps.some(mayBeReturned) : mayBeReturned(steps[index]));
 }
 
-/** The places that make a replacement necessary in this approval. */
+/** The roles that make a replacement necessary in this approval. */
 export function neededIn(approval: Approval, person: AccountId): readonly ReplaceableRole[] {
   const all = replaceableIn(approval, person);
   const certain = all.filter(({ when }) => when !== 'again');
@@ -110,11 +110,7 @@ export const dependsOn = (approval: Approval, person: AccountId): boolean =>
   roleOf(approval, person) !== undefined || neededIn(approval, person).length > 0;
 
 /** Why `to` can't replace `from` in this approval. It checks neither their account nor their access. */
-export function obstacleIn(
-  approval: Approval,
-  swap: Substitution,
-  involved: InvolvedPeople,
-): PlaceObstacle | undefined {
+export function obstacleIn(approval: Approval, swap: Substitution, involved: InvolvedPeople): RoleObstacle | undefined {
   const { from, to } = swap;
   // The new requester would decide on their own request.
   const takesPart = () =>
@@ -122,7 +118,7 @@ export function obstacleIn(
     approval.steps.some((step) => hasSayIn(step, to) || isNamedIn(step, swap));
   if (approval.requester === from && takesPart()) return 'has-place';
   return neededIn(approval, from)
-    .map((place) => obstacleAt(approval, place, swap, involved))
+    .map((heldRole) => obstacleAt(approval, heldRole, swap, involved))
     .find((each) => each !== undefined);
 }
 
@@ -134,7 +130,7 @@ export const passesOnApprover = (approval: Approval, person: AccountId): boolean
 
 /** The steps that have yet to find their approvers in Jira or Confluence, where a replacement changes nothing. */
 export function lookupsAheadOf(approval: Approval, person: AccountId): readonly Step[] {
-  const own = neededIn(approval, person).flatMap((place) => (isApproving(place) ? [place.step] : []));
+  const own = neededIn(approval, person).flatMap((heldRole) => (isApproving(heldRole) ? [heldRole.step] : []));
   return approval.steps.filter((step, index) => timeOf(step) === 'ahead' && !listsPeople(step) && !own.includes(index));
 }
 
@@ -144,33 +140,34 @@ export function lookupsAheadOf(approval: Approval, person: AccountId): readonly 
  */
 export function mayShareSteps(approval: Approval, { from, to }: Substitution, lookups: readonly Step[]): boolean {
   const gained = neededIn(approval, from);
-  const places = [...gained, ...replaceableIn(approval, to).filter(({ when }) => when !== 'again')];
+  const heldRoles = [...gained, ...replaceableIn(approval, to).filter(({ when }) => when !== 'again')];
   const steps = approval.steps.filter(
-    (step, index) => places.some((place) => place.step === index) || hasSayIn(step, to) || lookups.includes(step),
+    (step, index) =>
+      heldRoles.some((heldRole) => heldRole.step === index) || hasSayIn(step, to) || lookups.includes(step),
   );
   return gained.length > 0 && steps.length > 1;
 }
 
-/** Whether `to` still holds this place, which an earlier replacement has promised to `from`. */
-export const isOwnPlace = (approver: Approver, { from, to }: Substitution): boolean =>
+/** Whether `to` still holds this seat, which an earlier replacement has promised to `from`. */
+export const isOwnSeat = (approver: Approver, { from, to }: Substitution): boolean =>
   approver.id === to && heirOf(approver) === from;
 
 export function obstacleAt(
   approval: Approval,
-  place: ReplaceableRole,
+  heldRole: ReplaceableRole,
   { from, to }: Substitution,
   involved: InvolvedPeople,
-): PlaceObstacle | undefined {
-  const { role } = place;
-  const step = approval.steps[place.step];
+): RoleObstacle | undefined {
+  const { role } = heldRole;
+  const step = approval.steps[heldRole.step];
   if (step === undefined) return undefined;
-  if (role === 'heir' && step.approvers.some((each) => isOwnPlace(each, { from, to }))) return undefined;
+  if (role === 'heir' && step.approvers.some((each) => isOwnSeat(each, { from, to }))) return undefined;
   if (requestersOf(approval).includes(to)) return 'requester';
-  const approves = isApproving(place);
-  const hasPlace = approves
+  const approves = isApproving(heldRole);
+  const isAlreadyInvolved = approves
     ? isNamedIn(step, { from, to }) || approval.steps.some((each) => hasSayIn(each, to))
     : role === 'escalation' && [...definedLevelsOf(step), ...currentApprovers(step).map(({ id }) => id)].includes(to);
-  if (hasPlace) return 'has-place';
+  if (isAlreadyInvolved) return 'has-place';
 
   const isInvolved = step.exclude.some(
     (each) => each !== 'requester' && each !== 'earlier-deciders' && involved[each] === to,
@@ -183,11 +180,11 @@ export function obstacleAt(
 function isNamedIn(step: Step, { from, to }: Substitution): boolean {
   const at = 'staffedAt' in step ? step.staffedAt : Number.POSITIVE_INFINITY;
   const standsIn = step.approvers.some((each) => each.id !== from && isUndecided(each) && isDelegate(each, to, at));
-  return standsIn || hasPlaceIn(step, to);
+  return standsIn || hasSeatIn(step, to);
 }
 
 /** Counts every step, because one person in two steps would turn two signatures into one. */
 export function hasSayIn(step: Step, person: PersonId): boolean {
   if (step.approvers.some((each) => deciderOf(each) === person || heirOf(each) === person)) return true;
-  return timeOf(step) !== 'again' && (hasPlaceIn(step, person) || requiredBy(step.quorum).includes(person));
+  return timeOf(step) !== 'again' && (hasSeatIn(step, person) || requiredBy(step.quorum).includes(person));
 }

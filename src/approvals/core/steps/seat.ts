@@ -6,7 +6,7 @@ import type { Approval, Approver, OpenStep, Step } from '../model';
 import { delegateRefusal, excludedDeciders } from './eligibility';
 import { currentApprovers, deciderOf, exclusionReason, isDelegate, isUndecided } from './steps';
 
-/** The place in which a person may decide, either as an approver or as an approver's delegate. */
+/** The seat in which a person may decide now, with its step: either as an approver or as an approver's delegate. */
 export type Seat = {
   readonly index: number;
   readonly step: OpenStep;
@@ -73,10 +73,10 @@ function seatIn(
   const excluded = exclusionRefusal(approval, step, by) ?? (own ? undefined : delegateRefusal(approval, index, by));
   if (excluded !== undefined) return err(excluded);
   const free = represented.filter(isUndecided);
-  const place = own ?? free.find(({ id }) => preferred?.includes(id)) ?? free[0];
-  if (place === undefined || place.decision !== undefined) return err('already-decided');
+  const approver = own ?? free.find(({ id }) => preferred?.includes(id)) ?? free[0];
+  if (approver === undefined || approver.decision !== undefined) return err('already-decided');
   const refusal = stepRefusal(step, receivedAt);
-  return refusal === undefined ? ok(place) : err(refusal);
+  return refusal === undefined ? ok(approver) : err(refusal);
 }
 
 function whyNotAsked(approval: Approval, { step, index }: Omit<Candidate, 'seat'>, by: PersonId): ApprovalRefusal {
@@ -100,11 +100,11 @@ export function principalOf(approval: Approval, index: number, reader: PersonId)
   const step = approval.steps[index];
   if (step === undefined) return undefined;
   const seat = seatOf(approval, reader, { only: index, at: step.status === 'open' ? step.staffedAt : undefined });
-  const place = seat.ok
+  const approver = seat.ok
     ? seat.value.approver
     : (step.approvers.find((each) => each.id === reader || deciderOf(each) === reader) ??
       step.approvers.find((each) => isDelegate(each, reader, ANY_TIME)));
-  return place?.id === reader ? undefined : place?.id;
+  return approver?.id === reader ? undefined : approver?.id;
 }
 
 /** The result of `principalOf`, and the other approvers for whom the reader could still decide instead. */
@@ -154,7 +154,7 @@ const BY_PRIORITY: readonly ApprovalRefusal[] = [
 const highestPriority = (refusals: readonly ApprovalRefusal[]): ApprovalRefusal =>
   BY_PRIORITY.find((each) => refusals.includes(each)) ?? 'not-an-approver';
 
-/** Finds the place in which a reader may decide, as of the last approver lookup. */
+/** Finds the seat in which a reader may decide, as of the last approver lookup. */
 export function readerSeat(approval: Approval, reader: PersonId, only: number): Result<Seat, ApprovalRefusal> {
   const step = approval.steps[only];
   return seatOf(approval, reader, { only, at: step?.status === 'open' ? step.staffedAt : undefined });

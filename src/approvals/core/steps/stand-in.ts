@@ -8,11 +8,11 @@ type ApprovalWithAbsences = Pick<Approval, 'definition'> & {
 };
 
 /** A step, or the result of its lookup. */
-type Places = { readonly approvers: readonly Pick<Approver, 'id' | 'delegates'>[]; readonly staffedAt?: Instant };
+type StepSeats = { readonly approvers: readonly Pick<Approver, 'id' | 'delegates'>[]; readonly staffedAt?: Instant };
 
 type Context = {
-  /** The step where the person has a place. They can have delegates only in that step. */
-  readonly step?: Places;
+  /** The step where the person has a seat. They can have delegates only in that step. */
+  readonly step?: StepSeats;
   /** The people who are known to be deactivated. */
   readonly gone?: readonly PersonId[];
   readonly contacts?: readonly AccountId[];
@@ -35,7 +35,7 @@ export function standInsFor(
 }
 
 /** When an absent person without a stand-in returns. `NEVER` if they gave no return date. */
-export const awayUntil = (approval: ApprovalWithAbsences, person: PersonId, step?: Places): Instant | undefined =>
+export const awayUntil = (approval: ApprovalWithAbsences, person: PersonId, step?: StepSeats): Instant | undefined =>
   standInsFor(approval, person, { step }).length > 0
     ? undefined
     : approval.away?.find(({ id }) => id === person)?.until;

@@ -14,7 +14,7 @@ import type {
   StepCloseReason,
   StepTerms,
 } from '../model';
-import { countPlaces } from './quorum';
+import { countSeats } from './quorum';
 import { requestersOf, unapprovedEditorsOf } from './stand-in';
 import { withSuccessors } from './succession';
 
@@ -170,7 +170,7 @@ export const toWaitingStep = (step: StepTerms): Step => ({
 /** Returns the step in its initial open state, before its next approver lookup. */
 export const toOpenStep = (step: StepTerms, at: Instant): OpenStep => ({
   ...termsOf(withSuccessors(step, at)),
-  places: countPlaces(step),
+  places: countSeats(step),
   reminders: step.reminders ?? 0,
   status: 'open',
   openedAt: at,

@@ -44,10 +44,10 @@ const isEscalatedTo = ({ deadline }: StepDefinition, person: AccountId): boolean
   deadline?.escalate.some(({ to }) => to === person) === true;
 
 /**
- * Whether `to` would hold two places. That includes two steps, which would turn two signatures into one. `groupsOfTo`
+ * Whether `to` would hold two seats. That includes two steps, which would turn two signatures into one. `groupsOfTo`
  * are the IDs of their groups.
  */
-export function wouldHoldTwoPlaces(
+export function wouldHoldTwoSeats(
   { steps }: Definition,
   { from, to }: Substitution,
   groupsOfTo: readonly string[],

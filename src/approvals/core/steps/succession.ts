@@ -2,36 +2,36 @@ import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import type { Quorum, QuorumRule } from '../definition';
 import type { Approver, StepTerms } from '../model';
 
-/** How a place in a step passes from one person to another. */
+/** How a seat in a step passes from one person to another. */
 
-type Places = Pick<StepTerms, 'approvers' | 'quorum'>;
+type StepSeats = Pick<StepTerms, 'approvers' | 'quorum'>;
 type Handover = {
   readonly to: PersonId;
   readonly by: AccountId;
   readonly reason: string;
   readonly round?: number;
-  /** Set if the admin of this space gives the place. */
+  /** Set if the admin of this space gives the seat. */
   readonly space?: string;
   readonly byAdmin?: true;
 };
 
-/** The place keeps its weight in the quorum, and its space. Its holder stays listed, so that no lookup brings them back. */
-export function handOver<S extends Places>(
+/** The seat keeps its weight in the quorum, and its space. Its holder stays listed, so that no lookup brings them back. */
+export function handOver<S extends StepSeats>(
   step: S,
-  place: Approver,
-  { to, by, reason, round, byAdmin, space = place.space }: Handover,
+  seat: Approver,
+  { to, by, reason, round, byAdmin, space = seat.space }: Handover,
   at: Instant,
 ): S {
-  const left: Approver = { ...place, left: { reason: 'reassigned', at, to } };
-  const isListed = step.approvers.some(({ id }) => id === place.id);
-  const listed = isListed ? step.approvers : [...step.approvers, place];
-  const { added, onTop, formerReporter, inPlaceOf = added ? undefined : place.id } = place;
+  const left: Approver = { ...seat, left: { reason: 'reassigned', at, to } };
+  const isListed = step.approvers.some(({ id }) => id === seat.id);
+  const listed = isListed ? step.approvers : [...step.approvers, seat];
+  const { added, onTop, formerReporter, inPlaceOf = added ? undefined : seat.id } = seat;
   const called = { by, reason };
   const how = { added: added ?? 'by-hand', onTop, inPlaceOf, space, formerReporter, byAdmin, called } as const;
   return {
     ...step,
-    approvers: withApprover(listed, to, how, round).map((each) => (each.id === place.id ? left : each)),
-    quorum: place.onTop ? step.quorum : replaceInQuorum(step.quorum, place.id, to),
+    approvers: withApprover(listed, to, how, round).map((each) => (each.id === seat.id ? left : each)),
+    quorum: seat.onTop ? step.quorum : replaceInQuorum(step.quorum, seat.id, to),
   };
 }
 
@@ -57,8 +57,8 @@ export function withApprover(
 }
 
 /**
- * Each person is listed only once. If they rejoin, the approver who gave them their earlier place is pointed at that
- * place's next holder.
+ * Each person is listed only once. If they rejoin, the approver who gave them their earlier seat is pointed at that
+ * seat's next holder.
  */
 function forwardReassignment({ id, left: gone }: Approver, other: Approver): Approver {
   const { left } = other;
@@ -74,7 +74,7 @@ function roundAsDelegate(approvers: readonly Approver[], who: PersonId): number 
  * The round in which a new approver starts. A delegate keeps a request that they can still answer, unless the content
  * has changed since. A former delegate gets a new one, because no one notices when an old message gets its buttons back.
  */
-export function firstRoundOf({ approvers }: Pick<Places, 'approvers'>, who: PersonId, at: Instant): number {
+export function firstRoundOf({ approvers }: Pick<StepSeats, 'approvers'>, who: PersonId, at: Instant): number {
   const round = roundAsDelegate(approvers, who);
   if (round === undefined) return 0;
   const canDecide = approvers.some(
@@ -93,32 +93,36 @@ export function replaceInQuorum(quorum: Quorum, from: PersonId, to: PersonId): Q
 }
 
 /** Whether the person is an approver in the step, or has decided there for one. */
-export const hasPlaceIn = ({ approvers }: Pick<Places, 'approvers'>, person: PersonId): boolean =>
+export const hasSeatIn = ({ approvers }: Pick<StepSeats, 'approvers'>, person: PersonId): boolean =>
   approvers.some(({ id, left, decision }) => left === undefined && (id === person || decision?.by === person));
 
-/** The person who will take this place when its step asks again. */
+/** The person who will take this seat when its step asks again. */
 export const heirOf = ({ successor, left }: Approver): AccountId | undefined =>
   left?.reason === 'reassigned' ? undefined : successor?.to;
 
 /**
- * Gives each place without a decision to its successor, when a step starts over. A successor who has gained a place of
+ * Gives each seat without a decision to its successor, when a step starts over. A successor who has gained a seat of
  * their own in the meantime doesn't get a second one.
  */
-export const withSuccessors = <S extends Places>(step: S, at?: Instant): S =>
-  step.approvers.reduce((current, place) => {
-    const { successor, decision } = place;
-    if (successor === undefined || heirOf(place) === undefined || decision !== undefined) return current;
-    return hasPlaceIn(current, successor.to) ? current : handOver(current, place, successor, at ?? successor.at);
+export const withSuccessors = <S extends StepSeats>(step: S, at?: Instant): S =>
+  step.approvers.reduce((current, seat) => {
+    const { successor, decision } = seat;
+    if (successor === undefined || heirOf(seat) === undefined || decision !== undefined) return current;
+    return hasSeatIn(current, successor.to) ? current : handOver(current, seat, successor, at ?? successor.at);
   }, step);
 
-/** Whether an admin has replaced this person for good. The step no longer asks them, or keeps a place for them. */
-export const isReplacedIn = ({ approvers }: Pick<Places, 'approvers'>, person: PersonId): boolean =>
+/** Whether an admin has replaced this person for good. The step no longer asks them, or keeps a seat for them. */
+export const isReplacedIn = ({ approvers }: Pick<StepSeats, 'approvers'>, person: PersonId): boolean =>
   approvers.some(
     ({ id, left, successor }) => id === person && left?.reason === 'reassigned' && successor !== undefined,
   );
 
 /** Follows the chain of replacements from a person named by the step to their current successor. */
-export function latestOf(step: Pick<Places, 'approvers'>, person: AccountId, hops = step.approvers.length): AccountId {
+export function latestOf(
+  step: Pick<StepSeats, 'approvers'>,
+  person: AccountId,
+  hops = step.approvers.length,
+): AccountId {
   const next = step.approvers.find(({ id }) => id === person)?.successor?.to;
   return next === undefined || hops === 0 ? person : latestOf(step, next, hops - 1);
 }

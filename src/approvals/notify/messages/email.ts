@@ -94,11 +94,11 @@ function decisionFacts({ approval, row, comments }: MessageSource): readonly Lab
       const made = decidedText(step.vote, decision).replace(/^./, (letter) => letter.toUpperCase());
       const former = formerHolderOf(step, id);
       const inPlaceOf = former === undefined ? [] : phrase` in place of ${nameFor(row.recipient, former)}`;
-      const place = decider === id ? inPlaceOf : phrase` for ${nameFor(row.recipient, id)}`;
+      const onBehalf = decider === id ? inPlaceOf : phrase` for ${nameFor(row.recipient, id)}`;
       const inStep = approval.steps.length > 1 ? ` (${step.name})` : '';
       return {
         label: nameFor(row.recipient, decider, 'You'),
-        value: phrase`${made}${place} on ${{ at: decision.at }}${inStep}`,
+        value: phrase`${made}${onBehalf} on ${{ at: decision.at }}${inStep}`,
         comment: comments?.get(decision.sequence),
       };
     },

@@ -3,11 +3,11 @@ import { isExternal } from '../../../base/shared/brand';
 import { awaitsRestore } from '../../core/approval';
 import type { Approval, Approver, Step } from '../../core/model';
 import { closingDecisionOf } from '../../core/steps/decisions';
-import { hasOutsidePlace } from '../../core/steps/outsiders';
+import { hasOutsideSeat } from '../../core/steps/outsiders';
 import { deciderOf } from '../../core/steps/steps';
 
-/** The places in which the person is or was an approver or a delegate. */
-export const placesOf = ({ approvers }: Step, person: PersonId): readonly Approver[] =>
+/** The seats in which the person is or was an approver or a delegate. */
+export const seatsInvolving = ({ approvers }: Step, person: PersonId): readonly Approver[] =>
   approvers.filter(
     (each) => each.id === person || deciderOf(each) === person || each.delegates.some(({ id }) => id === person),
   );
@@ -18,22 +18,22 @@ export const placesOf = ({ approvers }: Step, person: PersonId): readonly Approv
  */
 export function isOverFor(approval: Approval, person: PersonId): boolean {
   const isShutOut = approval.sharing?.isStopped || awaitsRestore(approval);
-  if (isShutOut && hasOutsidePlace(approval, person)) return false;
+  if (isShutOut && hasOutsideSeat(approval, person)) return false;
   if (approval.status !== 'pending' && approval.settled)
     return person !== approval.requester && !hasSeenTheEnd(approval, person);
   // An undo or a change of content reopens a step without a new request to those who hadn't decided.
   const { undoMinutes, changes } = approval.terms;
   const areDecisionsFinal = undoMinutes === 0 && changes.onChange !== 'ask-again';
-  const isReleased = (step: Step, place: Approver): boolean => {
-    if (place.left !== undefined) return true;
-    const isDone = step.status === 'approved' || (step.status === 'open' && place.decision !== undefined);
-    return areDecisionsFinal && isDone && deciderOf(place) !== person;
+  const isReleased = (step: Step, seat: Approver): boolean => {
+    if (seat.left !== undefined) return true;
+    const isDone = step.status === 'approved' || (step.status === 'open' && seat.decision !== undefined);
+    return areDecisionsFinal && isDone && deciderOf(seat) !== person;
   };
   return approval.steps.every(
-    (step) => step.status === 'left-out' || placesOf(step, person).every((place) => isReleased(step, place)),
+    (step) => step.status === 'left-out' || seatsInvolving(step, person).every((seat) => isReleased(step, seat)),
   );
 }
 
 /** A colleague whose decision ended the approval saw the outcome then. People from outside keep their email as a receipt. */
 const hasSeenTheEnd = (approval: Approval, person: PersonId): boolean =>
-  closingDecisionOf(approval)?.by === person && !isExternal(person) && !hasOutsidePlace(approval, person);
+  closingDecisionOf(approval)?.by === person && !isExternal(person) && !hasOutsideSeat(approval, person);

@@ -93,7 +93,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'approver.reassigned': {
     steps: ownStep,
     startsNewRound: isOwnStep,
-    notice: ({ step, from, by }) => placeTaken(step, from, by),
+    notice: ({ step, from, by }) => seatTaken(step, from, by),
   },
   'person.replaced': {
     steps: ({ steps }, approval) => steps.filter((index) => approval.steps[index]?.status === 'open'),
@@ -102,7 +102,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'approver.removed': {
     steps: ownStep,
     startsNewRound: isOwnStep,
-    notice: ({ step, who, by }) => placeTaken(step, who, by),
+    notice: ({ step, who, by }) => seatTaken(step, who, by),
   },
   'due-date.moved': { steps: allOpened },
   // Each reminder to the moderator is a separate notice.
@@ -211,7 +211,7 @@ export const openedSteps = ({ steps }: Approval): readonly number[] =>
 export const isOpened = (step: Step) => 'openedAt' in step && step.openedAt !== undefined;
 
 /** Updating a request notifies no one. External approvers find out from their closing email. */
-const placeTaken = (step: number, holder: PersonId, by: PersonId): Notice | undefined =>
+const seatTaken = (step: number, holder: PersonId, by: PersonId): Notice | undefined =>
   holder === by || isExternal(holder) ? undefined : { topic: 'place-taken', step, to: [holder] };
 
 /** The owner stands in only where someone has to act. */

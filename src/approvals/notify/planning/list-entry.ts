@@ -6,7 +6,7 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { approvedBaselineFor } from '../../core/content/baselines';
 import { isDirect } from '../../core/direct';
 import type { Approver, ClosedApproval, OpenStep, Step } from '../../core/model';
-import { hasOutsidePlace } from '../../core/steps/outsiders';
+import { hasOutsideSeat } from '../../core/steps/outsiders';
 import { readerSeat } from '../../core/steps/seat';
 import { isPortalRequest } from '../../core/steps/stand-in';
 import { stuckStepText } from '../../core/words';
@@ -23,7 +23,7 @@ import { namedEditorsOf } from '../words/sections';
 /** How a request, a reminder or a notice appears in a list. Undefined if it has to go alone, or its line has closed. */
 export function listEntryIn(approval: Approval, planned: PlannedNotification): ListEntry | undefined {
   const { kind, recipient: reader } = planned;
-  if (reader === undefined || isExternal(reader) || hasOutsidePlace(approval, reader, planned.step)) return undefined;
+  if (reader === undefined || isExternal(reader) || hasOutsideSeat(approval, reader, planned.step)) return undefined;
   if (kind === 'notice') return noticeEntryIn(approval, planned, reader);
 
   const step = approval.steps[planned.step];

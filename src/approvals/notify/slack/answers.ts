@@ -6,7 +6,7 @@ import type { RefusedClick } from '../../../messaging/bridge/engine';
 import type { Sentence } from '../../../messaging/core/inbox';
 import type { ApprovalRefusal } from '../../core/command';
 import type { Approval, ClosedApproval, ClosedStep, DecisionKind, Step } from '../../core/model';
-import { hasLostPlace, hasOutsidePlace } from '../../core/steps/outsiders';
+import { hasLostSeat, hasOutsideSeat } from '../../core/steps/outsiders';
 import { decisionOf } from '../../core/steps/seat';
 import { deciderOf, isUndecided } from '../../core/steps/steps';
 import { DECISION_LABEL } from '../../core/verdict/labels';
@@ -105,8 +105,8 @@ function refusalSentence(refusal: ClickRefusal, about?: ClickContext): Sentence 
   const said = about === undefined ? undefined : DETAILED_TEXTS[refusal]?.(about);
   if (about === undefined || said === undefined) return () => refusedText(refusal);
   const { approval, by } = about;
-  const isOutsider = hasOutsidePlace(approval, by);
-  if ((isOutsider || isExternal(by)) && hasLostPlace(approval, by)) return () => refusedText('no-longer-asked');
+  const isOutsider = hasOutsideSeat(approval, by);
+  if ((isOutsider || isExternal(by)) && hasLostSeat(approval, by)) return () => refusedText('no-longer-asked');
   if (!isOutsider) return said;
   if (approval.sharing?.isStopped || mayTellFormerMember(refusal, about)) return () => refusedText(refusal);
   return (nameOf, quote) => said((id) => (isExternal(id) ? 'an external approver' : nameOf(id)), quote);
@@ -129,7 +129,7 @@ const DETAILED_TEXTS: Partial<Record<ClickRefusal, (about: ClickContext) => Sent
   'no-longer-asked': (about) => inStep(about, (step) => leftText(step, about.by)),
   'not-an-approver': (about) => inStep(about, notApproverText),
   'no-access': ({ approval, by, step }) =>
-    hasOutsidePlace(approval, by, step)
+    hasOutsideSeat(approval, by, step)
       ? () => `You can’t open this work item in Jira, so nothing was changed. ${WHERE_OUTSIDERS_DECIDE}`
       : undefined,
   'access-unknown':

@@ -14,7 +14,7 @@ import { pageFactsOf } from '../card';
 import type { ApprovalMessage } from '../messages/message';
 import { approvalLink, checkAccessButton, reviewButton, undoButton } from './buttons';
 
-/** A line stands for its reader's place in the step, whichever round or reminder put it into the list. */
+/** A line stands for its reader's seat in the step, whichever round or reminder put it into the list. */
 export function asLatestRequest({ steps }: Approval, row: Notification): Notification {
   const step = steps[row.step];
   if (row.kind === 'notice' || step === undefined || row.recipient === undefined) return row;

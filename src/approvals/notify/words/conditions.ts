@@ -63,7 +63,7 @@ export function missingText(approval: Approval, steps = approval.missingSteps): 
 
 /**
  * A step that has passed can be missing only because of a move or a new reporter. The history also asks after that was
- * undone, so a step without places from a space counts as missing for its reporter.
+ * undone, so a step without seats from a space counts as missing for its reporter.
  */
 export function approvedForOther(
   { steps, hasOtherReporter }: Approval,
@@ -71,8 +71,8 @@ export function approvedForOther(
 ): 'space' | 'reporter' | undefined {
   const passed = steps.filter(({ status }, index) => status === 'approved' && missing.includes(index));
   if (passed.length < missing.length) return undefined;
-  const places = passed.flatMap(({ approvers }) => approvers);
-  const hasMoved = places.some(({ space }) => space !== undefined) && !hasOtherReporter;
+  const seats = passed.flatMap(({ approvers }) => approvers);
+  const hasMoved = seats.some(({ space }) => space !== undefined) && !hasOtherReporter;
   return hasMoved ? 'space' : 'reporter';
 }
 

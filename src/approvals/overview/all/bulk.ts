@@ -14,7 +14,7 @@ import type { Viewer } from '../../../site/subjects/viewer';
 import type { ApprovalRefusal } from '../../core/command';
 import type { Approval } from '../../core/model';
 import { exclusionReason } from '../../core/steps/steps';
-import { placeOf } from '../../core/steps/vacancies';
+import { heldOrVacatedSeat } from '../../core/steps/vacancies';
 import { stageOf } from '../../core/verdict/listing';
 import { roleFor } from '../../process/read-fresh';
 import type { Roles } from '../../process/roles';
@@ -42,7 +42,7 @@ type Action = {
   readonly type: 'remind' | 'reassign';
   /** Stays the same when a call is repeated, and differs between actions. */
   readonly name: string;
-  /** The person who gets a place. */
+  /** The person who gets a seat. */
   readonly to?: AccountId;
   readonly isBulk?: boolean;
   commandsOn(approval: Approval): readonly StepCommand[];
@@ -91,8 +91,8 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
     async function check(approval: Approval, command: StepCommand): Promise<ApprovalRefusal | undefined> {
       const role = await roleFor(roles, approval, { command: { ...command, by: { id } }, present: subject });
       const refusal = refusalOf(approval, { ...command, by: { id, role } }, clock.now());
-      // If the person may not fill an empty place, the rules report that there is no such approver.
-      if (refusal === 'not-an-approver' && isEmptyPlace(approval, command)) return 'not-allowed';
+      // If the person may not fill an empty seat, the rules report that there is no such approver.
+      if (refusal === 'not-an-approver' && isEmptySeat(approval, command)) return 'not-allowed';
       return refusal ?? ((await lacksAccess()) ? 'person-without-access' : undefined);
     }
 
@@ -145,9 +145,9 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
       runAll(ids.map((approvalId) => ({ approvalId, type: 'remind', name: 'remind', commandsOn: reminders }))),
 
     /** The successor must have an active account. */
-    reassign: (places: readonly { approvalId: ApprovalId; from: PersonId }[], successor: Successor) =>
+    reassign: (seats: readonly { approvalId: ApprovalId; from: PersonId }[], successor: Successor) =>
       runAll(
-        places.map(({ approvalId, from }) => ({
+        seats.map(({ approvalId, from }) => ({
           approvalId,
           type: 'reassign',
           name: `reassign:${hashOf(`${from} ${successor.to}`)}`,
@@ -158,8 +158,9 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
   };
 }
 
-const isEmptyPlace = ({ steps }: Approval, command: StepCommand): boolean =>
-  command.type === 'reassign' && steps.some((step, index) => index === command.step && placeOf(step, command.from));
+const isEmptySeat = ({ steps }: Approval, command: StepCommand): boolean =>
+  command.type === 'reassign' &&
+  steps.some((step, index) => index === command.step && heldOrVacatedSeat(step, command.from));
 
 /** Records store command IDs, so an ID must not contain an external approver's address. */
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 12);

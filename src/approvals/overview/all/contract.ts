@@ -18,7 +18,7 @@ export type RowSubject = { kind: 'work-item' | 'page'; id: string; key: string; 
 export type RowAction = { needsAdmin: boolean };
 
 export type OpenProgress = {
-  /** Includes deactivated people whose places are still empty. */
+  /** Includes deactivated people whose seats are still empty. */
   waitingFor: readonly string[];
   /** What those people are expected to do. Restarting and resubmitting are the requester's tasks. */
   task: 'decide' | 'close-vote' | 'restart' | 'resubmit';
@@ -56,7 +56,7 @@ export type ApprovalRow = {
   finalAt?: number;
   /** Omitted if there is no one to remind. */
   remind?: RowAction;
-  /** The places that can be given to someone else, including those that deactivated people have left. */
+  /** The seats that can be given to someone else, including those that deactivated people have left. */
   reassign: readonly (RowAction & { from: string })[];
 };
 
@@ -93,7 +93,7 @@ export type SkipReason =
   | 'reminded-recently'
   /** The approval isn't waiting for any approver, or isn't waiting for the approver being replaced. */
   | 'not-waiting'
-  /** The chosen person can't take the place. */
+  /** The chosen person can't take the seat. */
   | 'other-person'
   /** The chosen person would have a say in two steps, and the call asked to confirm that first. */
   | 'second-step';

@@ -66,7 +66,7 @@ export async function planFailureReports(
   };
 }
 
-/** The record may have come to depend on the reader, for example if a delegate has been given a place of their own. */
+/** The record may have come to depend on the reader, for example if a delegate has been given a seat of their own. */
 const mayMatterNow = (row: Notification): boolean => isMissedRequest(row) && row.reported?.concernsNoOne === true;
 
 type Notice = PlannedNotification & { readonly recipient: AccountId };

@@ -74,8 +74,8 @@ export function ApproverDialog({ type, approval, close }: DialogProps<'approver'
       />
       {type === 'add-approver' && steps.length === 1 ? null : (
         <SelectField
-          label={texts.approver.place[type]}
-          error={unlessGiven(seat, texts.approver.choosePlace)}
+          label={texts.approver.seat[type]}
+          error={unlessGiven(seat, texts.approver.chooseSeat)}
           options={seats.map((each, value) => ({ value, label: labelOf(each) }))}
           value={index}
           onChange={(chosen) => {

@@ -19,21 +19,21 @@ const MAX_REASON_CHARS = 500;
 
 export function RemoveApproverDialog({ approval, close }: DialogProps<'remove-approver'>): ReactElement {
   const { steps, isDirect, may } = approval;
-  const places = may.remove ?? [];
-  const { nameOf } = usePeople(places.map(({ from }) => from));
-  const [index, setIndex] = useState(places.length === 1 ? 0 : -1);
+  const seats = may.remove ?? [];
+  const { nameOf } = usePeople(seats.map(({ from }) => from));
+  const [index, setIndex] = useState(seats.length === 1 ? 0 : -1);
   const [reason, setReason] = useState('');
   const [wasSubmitted, setSubmitted] = useState(false);
   const mutation = useApprovalMutation(close);
-  const place = places[index];
+  const seat = seats[index];
   const lacksReason = may.removalNeedsReason === true && reason.trim() === '';
-  const labelOf = ({ step, from }: (typeof places)[number]): string =>
+  const labelOf = ({ step, from }: (typeof seats)[number]): string =>
     steps.length === 1 ? nameOf(from) : texts.approver.inStep(nameOf(from), steps[step]?.name ?? '');
 
   function send(): void {
     setSubmitted(true);
-    if (place === undefined || lacksReason) return;
-    const action = { type: 'remove-approver', step: place.step, who: place.from, reason } as const;
+    if (seat === undefined || lacksReason) return;
+    const action = { type: 'remove-approver', step: seat.step, who: seat.from, reason } as const;
     mutation.mutate({ call: 'approvals/act', approvalId: approval.id, action });
   }
 
@@ -48,8 +48,8 @@ export function RemoveApproverDialog({ approval, close }: DialogProps<'remove-ap
       <SelectField
         label={texts.removeApprover.person}
         hint={isDirect ? texts.removeApprover.effect : texts.removeApprover.effectInStep}
-        error={wasSubmitted && place === undefined ? texts.choosePerson : undefined}
-        options={places.map((each, value) => ({ value, label: labelOf(each) }))}
+        error={wasSubmitted && seat === undefined ? texts.choosePerson : undefined}
+        options={seats.map((each, value) => ({ value, label: labelOf(each) }))}
         value={index}
         onChange={setIndex}
       />

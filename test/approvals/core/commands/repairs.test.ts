@@ -207,7 +207,7 @@ describe('removing an approver', () => {
     expect(after.next.status).toBe('approved');
   });
 
-  it('removes the empty places of deactivated people one by one, for good', () => {
+  it('removes the empty seats of deactivated people one by one, for good', () => {
     const found = (index: number) => staffing([ADA], { step: index, excluded: [inactive(BEN), inactive(CLEO)] });
     const second = step({ asks: { type: 'user', people: THREE }, exclude: ['requester'] });
     const remove = (who: PersonId) => ({ ...removal(who), step: 1 });
@@ -231,7 +231,7 @@ describe('removing an approver', () => {
     expect(replay.events.filter(({ type }) => type === 'step.escalated')).toMatchObject([{ to: DEV }]);
   });
 
-  it('takes no place from the quorum if the person came with an escalation', () => {
+  it('takes no seat from the quorum if the person came with an escalation', () => {
     const clock = stepClock({ escalations: [{ to: DEV, at: START }] });
     const { next } = played(
       [groupStep()],
@@ -245,7 +245,7 @@ describe('removing an approver', () => {
     expect(next.status).toBe('pending');
   });
 
-  it('leaves no place for a replacement to hand on', () => {
+  it('leaves no seat for a replacement to hand on', () => {
     const { next } = played([groupStep()], staffing(THREE), removal(BEN), staffing([ADA, BEN]));
 
     expect(dependsOn(next, BEN)).toBe(false);

@@ -8,7 +8,7 @@ import { currentApprovers } from '../../../../src/approvals/core/steps/steps';
 import {
   mayBeInTwoSteps,
   substituteInDefinition,
-  wouldHoldTwoPlaces,
+  wouldHoldTwoSeats,
   wouldMissQuorum,
 } from '../../../../src/approvals/core/steps/substitute';
 import { type AccountId, toAccountId } from '../../../../src/base/shared/brand';
@@ -66,7 +66,7 @@ const askingAgain = (...steps: ReturnType<typeof step>[]) =>
   definition({ steps, terms: terms({ changes: changePolicy({ onChange: 'ask-again' }) }) });
 
 describe('replacing a person in an approval', () => {
-  it('fills the empty place of a deactivated approver, and needs as many approvals as before', () => {
+  it('fills the empty seat of a deactivated approver, and needs as many approvals as before', () => {
     const { next } = played([userStep([ADA, BEN])], adaLeft, replacement(), decision(BEN));
 
     expect(next.steps[0]).toMatchObject({ status: 'open', excluded: [] });
@@ -75,14 +75,14 @@ describe('replacing a person in an approval', () => {
     expect(dependsOn(next, ADA)).toBe(false);
   });
 
-  it('fills the place of someone who left the group, only if the step is stuck without them', () => {
+  it('fills the seat of someone who left the group, only if the step is stuck without them', () => {
     const leaves = [staffing([ADA, BEN]), staffing([BEN]), replacement()];
 
     expect(askedIn(played([groupStep()], ...leaves).next)).toEqual([[BEN, TOM]]);
     expect(lastAnswer([groupStep({ quorum: ANY })], ...leaves)).toBe('unchanged');
   });
 
-  it('replaces the person in a step that hasn’t been reached, without adding a place', () => {
+  it('replaces the person in a step that hasn’t been reached, without adding a seat', () => {
     const later = step({ quorum: named(ADA), deadline: deadline({ escalate: [{ afterMinutes: 60, to: CLEO }] }) });
     const { next, events } = played([userStep([DEV]), later], replacement(), decision(DEV));
 
@@ -97,7 +97,7 @@ describe('replacing a person in an approval', () => {
     expect(next.steps[1]?.quorum).toEqual(named(TOM));
   });
 
-  it('keeps the replaced person’s decision, and reassigns their place only when the step asks again', () => {
+  it('keeps the replaced person’s decision, and reassigns their seat only when the step asks again', () => {
     const before = played([userStep([ADA, BEN, CLEO])], decision(ADA), replacement());
     const after = replayed(before, [decision(BEN, 'request-changes'), resubmission(asker(RITA), fingerprint())]);
 
@@ -106,19 +106,19 @@ describe('replacing a person in an approval', () => {
     expect(after.next.steps.map(tally)).toMatchObject([{ approved: 0, needed: 3 }]);
   });
 
-  it('reassigns the place in a closed step when an edit starts the approval over', () => {
+  it('reassigns the seat in a closed step when an edit starts the approval over', () => {
     const { next } = played(askingAgain(userStep([ADA]), userStep([BEN])), decision(ADA), replacement(), edit);
 
     expect(askedIn(next)).toEqual([[TOM], [BEN]]);
   });
 
-  it('passes the place on again if the successor is also replaced', () => {
+  it('passes the seat on again if the successor is also replaced', () => {
     const commands = [decision(ADA), replacement(), replacement(DEV, { from: TOM }), edit];
 
     expect(askedIn(played(askingAgain(userStep([ADA]), userStep([BEN])), ...commands).next)).toEqual([[DEV], [BEN]]);
   });
 
-  it('gives the place back to an approver who has already decided if the replacement is reversed', () => {
+  it('gives the seat back to an approver who has already decided if the replacement is reversed', () => {
     const commands = [decision(ADA), replacement(), replacement(ADA, { from: TOM })];
     const reversed = played(askingAgain(userStep([ADA]), userStep([BEN])), ...commands);
 
@@ -129,19 +129,19 @@ describe('replacing a person in an approval', () => {
   it.each([
     ['is still open', [userStep([ADA, BEN])], [[BEN, TOM]]],
     ['has closed', [userStep([ADA]), userStep([BEN])], [[TOM], [BEN]]],
-  ])('passes the place on when the decision is undone in a step that %s', (_when, steps, asked) => {
+  ])('passes the seat on when the decision is undone in a step that %s', (_when, steps, asked) => {
     const undoable = { ...askingAgain(...steps), terms: { ...askingAgain().terms, undoMinutes: 10 } };
 
     expect(askedIn(played(undoable, decision(ADA), replacement(), withdrawal(ADA)).next)).toEqual(asked);
   });
 
-  it('gives no second place to a successor who has gained one in the meantime', () => {
+  it('gives no second seat to a successor who has gained one in the meantime', () => {
     const commands = [decision(ADA), replacement(), reassignment(BEN, TOM), edit];
 
     expect(askedIn(played(askingAgain(userStep([ADA, BEN])), ...commands).next)).toEqual([[ADA, TOM]]);
   });
 
-  it('leaves no empty place on a new lookup after a deactivated approver’s place was reassigned', () => {
+  it('leaves no empty seat on a new lookup after a deactivated approver’s seat was reassigned', () => {
     const lookedUp = (...people: AccountId[]) => staffing(people, { excluded: [inactive(ADA)], step: 1 });
     const reassigned = [decision(DEV), lookedUp(BEN), reassignment(ADA, TOM, ADMIN, 1)];
     const again = [edit, decision(DEV), lookedUp(TOM, BEN), decision(TOM), decision(BEN)];
@@ -234,8 +234,8 @@ describe('replacing a person in a definition', () => {
     ['is in the group of another step', [userStep([ADA]), groupStep()], true],
     ['would be escalated to from their own step', [{ ...userStep([TOM]), ...escalating(ADA) }], true],
     ['is only the escalation of the step', [{ ...userStep([ADA]), ...escalating(TOM) }], false],
-  ])('checks whether someone who %s would hold two places', (_where, steps, expected) => {
-    expect(wouldHoldTwoPlaces(definition({ steps }), swap, ['g-1'])).toBe(expected);
+  ])('checks whether someone who %s would hold two seats', (_where, steps, expected) => {
+    expect(wouldHoldTwoSeats(definition({ steps }), swap, ['g-1'])).toBe(expected);
   });
 
   const byField = step({ asks: { type: 'field', field: { id: 'reporter', name: 'Reporter' } } });

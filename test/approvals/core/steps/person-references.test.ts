@@ -77,7 +77,7 @@ describe('a person added by an approver', () => {
     expect(statusAfter(twoOfThree, ...swap, decision(BEN), decision(DEV), decision(ADA))).toBe('approved');
   });
 
-  it('fills a vacant place only if the approver who added them is an admin', () => {
+  it('fills a vacant seat only if the approver who added them is an admin', () => {
     const short = [staffing([ADA, BEN]), staffing([BEN]), decision(BEN)];
     const asAdmin = addition(DEV, { ...ADMIN, id: BEN });
 
@@ -139,7 +139,7 @@ describe('an approver field', () => {
     expect(lastAnswer(steps, ...edits, decision(BEN))).toBe('no-longer-asked');
   });
 
-  it('gives a vacant place to a newly listed person, and keeps the decision of a person who was removed', () => {
+  it('gives a vacant seat to a newly listed person, and keeps the decision of a person who was removed', () => {
     expect(statusAfter(steps, staffing([ADA, BEN]), decision(ADA), staffing([CLEO]), decision(CLEO))).toBe('approved');
   });
 });

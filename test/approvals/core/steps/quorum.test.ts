@@ -151,13 +151,13 @@ describe('approvers who left an open step', () => {
   });
 
   it.each(['inactive', 'no-longer-named'] as const)(
-    'still count toward the quorum size in records without a number of places: %s',
+    'still count toward the quorum size in records without a number of seats: %s',
     (reason) => {
       expect(resultFor(ALL, [...approvers('aa'), left(reason)])).toBe('out-of-reach');
     },
   );
 
-  it('do not count in records without a number of places if the definition excludes them', () => {
+  it('do not count in records without a number of seats if the definition excludes them', () => {
     const excluded = [{ id: personAt(7), because: 'assignee' }] as const;
     const people = [...approvers('aa'), left('no-longer-named')];
     expect(quorumResultOf({ quorum: ALL, approvers: people, excluded })).toBe('approved');

@@ -140,7 +140,7 @@ describe('an escalation', () => {
     expect(story.do(decision(CLEO)).approval().status).toBe('approved');
   });
 
-  it('doesn’t restore the place of an approver who had reassigned it', async () => {
+  it('doesn’t restore the seat of an approver who had reassigned it', async () => {
     const toAda = step({ deadline: deadline({ escalate: [{ afterMinutes: 60, to: ADA }] }) });
     const story = (await under('ask-again', toAda)).do(reassignment(ADA, DEV)).at(60).do(TICK).edit('Pay 50,000.');
 
@@ -182,7 +182,7 @@ describe('the changes since an approver was asked', () => {
     changedSinceAsked(story.approval(), 0, reader)?.changes.map(({ before, after }) => `${before} ${after}`);
 
   it.each(['before', 'after'])(
-    'are kept for a person who gives their place away %s an edit, and gets one again',
+    'are kept for a person who gives their seat away %s an edit, and gets one again',
     async (when) => {
       const story = await under('tell', step());
       if (when === 'before') story.do(reassignment(BEN, CLEO)).edit('First.');
@@ -219,7 +219,7 @@ describe('the changes since an approver was asked', () => {
     expect(changesFor(story.edit('Pay 5.').do(decision(CLEO)).do(withdrawal(CLEO)))).toEqual(['On Monday. Pay 5.']);
   });
 
-  it('are replaced by a new request when a delegate takes over the place', async () => {
+  it('are replaced by a new request when a delegate takes over the seat', async () => {
     const story = await (await under('tell', step())).lookUp([ADA, [BEN, { id: CLEO, until: minute(60) }]]);
 
     expect(rounds(story.edit('Pay 5.').do(reassignment(BEN, CLEO)))).toEqual([0, 0, 1]);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
-import { isNeededByDefinition, placesIn } from '../../../../src/approvals/core/steps/person-references';
+import { heldRolesIn, isNeededByDefinition } from '../../../../src/approvals/core/steps/person-references';
 import {
   ADA,
   ALL,
@@ -21,13 +21,13 @@ import { lastAnswer, played } from '../../../support/running-approvals';
 const adaLeft = staffing([BEN], { excluded: [inactive(ADA)] });
 const fieldStep = step({ asks: { type: 'field', field: { id: 'customfield_1', name: 'Approvers' } }, quorum: ALL });
 const rolesOfAda = (...story: Parameters<typeof played>) =>
-  placesIn(played(...story).next, ADA).map(({ role }) => role);
+  heldRolesIn(played(...story).next, ADA).map(({ role }) => role);
 
 describe.each<[string, StepDefinition]>([
   ['after the step opened', userStep([ADA, BEN])],
   ['whom the quorum names', userStep([ADA, BEN], { type: 'named', people: [ADA, BEN] })],
   ['before the step opened', fieldStep],
-])('the place of an approver who was deactivated %s', (_when, defined) => {
+])('the seat of an approver who was deactivated %s', (_when, defined) => {
   const reassigned = [adaLeft, reassignment(ADA, CLEO)];
 
   it('is theirs until an admin reassigns it', () => {
@@ -47,7 +47,7 @@ describe.each<[string, StepDefinition]>([
   });
 });
 
-it('reports no vacancy once an admin has added an approver, or for a group member who never had a place', () => {
+it('reports no vacancy once an admin has added an approver, or for a group member who never had a seat', () => {
   expect(rolesOfAda([userStep([ADA, BEN])], adaLeft, addition(CLEO))).toEqual([]);
   expect(rolesOfAda([groupStep()], adaLeft)).toEqual([]);
 });

@@ -62,7 +62,7 @@ it('has no row for a deleted approval', () => {
   expect(rowOf(closedApproval({ shelved: { as: 'deleted', at: START } }))).toBeUndefined();
 });
 
-it('lets the requester remind and an approver reassign their own place, and leaves the rest to admins', () => {
+it('lets the requester remind and an approver reassign their own seat, and leaves the rest to admins', () => {
   expect(rowOf(SECOND)).toMatchObject({ remind: { needsAdmin: false }, reassign: [{ from: BEN, needsAdmin: true }] });
   expect(rowOf(SECOND, BEN)).toMatchObject({
     remind: { needsAdmin: true },

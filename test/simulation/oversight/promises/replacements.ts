@@ -19,7 +19,7 @@ type Ended = Replacement & z.infer<typeof status> & { readonly endedAt: number }
 export async function replacementPromises(evidence: Evidence): Promise<string[]> {
   const broken = secondPlacesInSettings(evidence.day);
   for (const each of evidence.day.oversight.replacements) {
-    const texts = [...(await runPromises(each, evidence)), ...secondPlacesInApprovals(each, evidence)];
+    const texts = [...(await runPromises(each, evidence)), ...secondSeatsInApprovals(each, evidence)];
     broken.push(...texts.map((text) => `${each.from} with ${each.to}: ${text}`));
   }
   return broken.map((text) => `replacements: ${text}`);
@@ -117,15 +117,15 @@ function secondPlacesInSettings({ stage: { sandbox, plans }, definitionIds, over
 }
 
 /** Whether the person has decided in any step, or is an approver in one that has yet to close. */
-const hasPlace = ({ steps }: Poll, who: string): boolean =>
+const hasSeat = ({ steps }: Poll, who: string): boolean =>
   steps.some(({ state, approvers }) =>
     approvers.some(
       ({ id, decidedBy }) => decidedBy === who || (id === who && ['waiting', 'open', 'returned'].includes(state)),
     ),
   );
 
-/** The new person gets a place only in an approval in which they have none. */
-function secondPlacesInApprovals(replacement: Replacement, evidence: Evidence): string[] {
+/** The new person gets a seat only in an approval in which they have none. */
+function secondSeatsInApprovals(replacement: Replacement, evidence: Evidence): string[] {
   const { from, to } = replacement;
   const entries = entriesOf(replacement, evidence).filter(({ event }) => event.type === 'approver.reassigned');
   return observedOn(evidence.day).flatMap(({ id, plan, changes }) => {
@@ -134,6 +134,6 @@ function secondPlacesInApprovals(replacement: Replacement, evidence: Evidence): 
     const isIn = ({ steps }: Poll, who: string) =>
       steps[Number(entry.event.step)]?.approvers.some((each) => each.id === who) === true;
     const change = changes.find(({ after }) => after.at >= entry.at && isIn(after, to) && !isIn(after, from));
-    return change !== undefined && hasPlace(change.before, to) ? [`${plan.name} gives one person two places`] : [];
+    return change !== undefined && hasSeat(change.before, to) ? [`${plan.name} gives one person two seats`] : [];
   });
 }

@@ -35,7 +35,7 @@ export function BulkBar({ bulk, people, approver }: Props): ReactElement {
 function Actions({ bulk }: { bulk: Bulk }): ReactElement {
   const { selected, rights } = bulk;
   const mayRemind = selected.some(rights.mayRemind);
-  const mayReassign = selected.some((row) => rights.placesIn(row).length > 0);
+  const mayReassign = selected.some((row) => rights.seatsIn(row).length > 0);
   const lacksRight = {
     remind: !mayRemind && selected.some(({ remind }) => remind !== undefined),
     reassign: !mayReassign && selected.some(({ reassign }) => reassign.length > 0),

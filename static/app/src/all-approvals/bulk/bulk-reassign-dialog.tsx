@@ -22,9 +22,9 @@ const MAX_REASON_CHARS = 500;
 const EACH = '*';
 
 export function BulkReassignDialog({ rows, bulk, people, preferred }: Props): ReactElement {
-  const { placesIn } = bulk.rights;
-  const places = rows.flatMap(placesIn);
-  const holders = [...new Set(places)];
+  const { seatsIn } = bulk.rights;
+  const seats = rows.flatMap(seatsIn);
+  const holders = [...new Set(seats)];
   const [picked, setFrom] = useState(holders.find((id) => id === preferred));
   const [to, setTo] = useState<ShownPerson>();
   const [reason, setReason] = useState('');
@@ -35,15 +35,15 @@ export function BulkReassignDialog({ rows, bulk, people, preferred }: Props): Re
 
   const options = holders.map((id) => ({
     value: id,
-    label: texts.share(people.nameOf(id), places.filter((each) => each === id).length, rows.length),
+    label: texts.share(people.nameOf(id), seats.filter((each) => each === id).length, rows.length),
   }));
-  const hasOneEach = rows.every((row) => placesIn(row).length === 1);
+  const hasOneEach = rows.every((row) => seatsIn(row).length === 1);
   const isConfirming = bulk.doubled.length > 0;
 
   function send(): void {
     setSubmitted(true);
     if (from === undefined || to === undefined || reason.trim() === '') return;
-    const fromOf = (row: ApprovalRow) => (from === EACH ? (placesIn(row)[0] ?? from) : from);
+    const fromOf = (row: ApprovalRow) => (from === EACH ? (seatsIn(row)[0] ?? from) : from);
     const reassignment = { fromOf, to, reason: reason.trim() };
     void (isConfirming ? bulk.confirmDoubled(reassignment) : bulk.reassign(reassignment).then(setRefusal));
   }

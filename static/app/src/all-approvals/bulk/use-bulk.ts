@@ -8,7 +8,7 @@ import { recountSoon, showChanged } from '../list/use-list';
 import { type BulkJob, runInChunks } from './run';
 import { type BulkRights, useRights } from './use-rights';
 
-/** `fromOf` names the person who gives up their place in a row. */
+/** `fromOf` names the person who gives up their seat in a row. */
 export type Reassignment = { fromOf: (row: ApprovalRow) => string; to: ShownPerson; reason: string };
 
 export type BulkRun = { job: BulkJob; results: readonly BulkResult[]; isRunning: boolean };
@@ -31,7 +31,7 @@ export type Bulk = {
   doubled: readonly ApprovalRow[];
   /** Reassigns those rows too. */
   confirmDoubled: (reassignment: Reassignment) => Promise<void>;
-  /** If the person can't take any of the places, keeps the dialog open and returns the reason. */
+  /** If the person can't take any of the seats, keeps the dialog open and returns the reason. */
   reassign: (reassignment: Reassignment) => Promise<string | undefined>;
 };
 

@@ -6,8 +6,8 @@ export type BulkRights = {
   /** Asks whether the viewer administers the spaces of these rows, where that matters. False if there is no answer. */
   check: (rows: readonly ApprovalRow[]) => Promise<boolean>;
   mayRemind: (row: ApprovalRow) => boolean;
-  /** The people whose places the viewer may reassign. */
-  placesIn: (row: ApprovalRow) => readonly string[];
+  /** The people whose seats the viewer may reassign. */
+  seatsIn: (row: ApprovalRow) => readonly string[];
 };
 
 /** The maximum that the app checks per call. */
@@ -35,7 +35,7 @@ export function useRights(): BulkRights {
       return true;
     },
     mayRemind: (row) => row.remind !== undefined && allows(row, row.remind),
-    placesIn: (row) => [...new Set(row.reassign.filter((each) => allows(row, each)).map(({ from }) => from))],
+    seatsIn: (row) => [...new Set(row.reassign.filter((each) => allows(row, each)).map(({ from }) => from))],
   };
 }
 

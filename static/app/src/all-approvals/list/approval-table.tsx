@@ -168,7 +168,7 @@ function Actions({ row, bulk: { rights, remind, askToReassign } }: { row: Approv
       items={[
         { label: texts.open[row.subject.kind], choose: () => void openTab(row.subject.url) },
         rights.mayRemind(row) && { label: bulkTexts.remind, choose: () => remind([row]) },
-        rights.placesIn(row).length > 0 && { label: bulkTexts.reassign, choose: () => askToReassign([row]) },
+        rights.seatsIn(row).length > 0 && { label: bulkTexts.reassign, choose: () => askToReassign([row]) },
       ]}
     />
   );

@@ -6,32 +6,32 @@ import { currentApprovers, isConsent, isObjection, isRejectingOption } from './s
 import { replaceInQuorum } from './succession';
 
 /**
- * A place that came from a role, a space permission or a space admin counts only while the subject is in that space.
- * In the portal, a place in a manager's step counts only for the reporter for whom it was given.
+ * A seat that came from a role, a space permission or a space admin counts only while the subject is in that space.
+ * In the portal, a seat in a manager's step counts only for the reporter for whom it was given.
  */
 
-/** Older places have no space, and count everywhere. */
+/** Older seats have no space, and count everywhere. */
 const isFromOtherSpace = ({ subject: { containerId } }: Approval, { space }: Approver): boolean =>
   space !== undefined && containerId !== undefined && space !== containerId;
 
-const isForeign = (approval: Approval, place: Approver): boolean =>
-  isForFormerReporter(place) || isFromOtherSpace(approval, place);
+const isForeign = (approval: Approval, seat: Approver): boolean =>
+  isForFormerReporter(seat) || isFromOtherSpace(approval, seat);
 
-/** A person who objected in another space stays listed, but has no rights from that place. */
-export const hasPlaceHere = (approval: Approval, step: Step, person: PersonId): boolean =>
+/** A person who objected in another space stays listed, but has no rights from that seat. */
+export const hasSeatHere = (approval: Approval, step: Step, person: PersonId): boolean =>
   currentApprovers(step).some((each) => each.id === person && !isForeign(approval, each));
 
-/** The places that don't count here. An objection stands wherever it was made. */
-const foreignPlacesIn = (approval: Approval, step: Step): readonly Approver[] =>
+/** The seats that don't count here. An objection stands wherever it was made. */
+const foreignSeatsIn = (approval: Approval, step: Step): readonly Approver[] =>
   currentApprovers(step).filter((each) => isForeign(approval, each) && !hasOnlyObjected(step, each));
 
 const hasOnlyObjected = (step: Step, { decision }: Approver): boolean =>
   decision !== undefined && isObjection(step, decision) && !isConsent(step, decision);
 
-/** Whether the step passed with a decision or a silence that doesn't count here. Places from `except` count. */
-export const restsOnForeignPlace = (approval: Approval, step: Step, except?: string): boolean =>
+/** Whether the step passed with a decision or a silence that doesn't count here. Seats from `except` count. */
+export const restsOnForeignSeat = (approval: Approval, step: Step, except?: string): boolean =>
   step.status === 'approved' &&
-  foreignPlacesIn(approval, step).some(
+  foreignSeatsIn(approval, step).some(
     (each) =>
       (isForFormerReporter(each) || each.space !== except) &&
       (each.decision !== undefined || step.because === 'expiry'),
@@ -40,12 +40,12 @@ export const restsOnForeignPlace = (approval: Approval, step: Step, except?: str
 /** Whether a step of an open approval has to start over. A returned step starts over when it is resubmitted. */
 export const mustStartOver = (approval: Approval, step: Step): boolean =>
   step.status === 'approved'
-    ? restsOnForeignPlace(approval, step)
-    : step.status !== 'returned' && foreignPlacesIn(approval, step).length > 0;
+    ? restsOnForeignSeat(approval, step)
+    : step.status !== 'returned' && foreignSeatsIn(approval, step).length > 0;
 
 /** Resets the step to waiting, with the definition's own approvers. Rejections are kept. */
 export function withOwnPeople(approval: Approval, step: Step, at: Instant): Step {
-  const own = withoutForeignPlaces(approval, withoutForeignConsent(approval, step), at);
+  const own = withoutForeignSeats(approval, withoutForeignConsent(approval, step), at);
   const waiting = askLater(own, at);
   const rejectionOf = ({ id }: Approver) =>
     own.approvers.find((each) => each.id === id && each.decision && isObjection(step, each.decision));
@@ -63,26 +63,26 @@ function withoutForeignConsent(approval: Approval, step: Step): Step {
   return { ...step, approvers };
 }
 
-/** Moves each place back up its chain of reassignments, until it reaches someone who didn't get it from a space. */
-function withoutForeignPlaces(approval: Approval, step: Step, at: Instant): Step {
-  const [holder] = foreignPlacesIn(approval, step);
+/** Moves each seat back up its chain of reassignments, until it reaches someone who didn't get it from a space. */
+function withoutForeignSeats(approval: Approval, step: Step, at: Instant): Step {
+  const [holder] = foreignSeatsIn(approval, step);
   if (holder === undefined) return step;
   const giver = step.approvers
     .toSorted((one, other) => (one.left?.at ?? 0) - (other.left?.at ?? 0))
     .findLast(({ left }) => left?.reason === 'reassigned' && left.to === holder.id);
-  // The chain breaks if the giver has since held another place. The next lookup then asks the person named by the step.
+  // The chain breaks if the giver has since held another seat. The next lookup then asks the person named by the step.
   const named = step.approvers.find(({ id, left }) => id === holder.inPlaceOf && left?.reason === 'reassigned');
   const heir = giver ?? named;
   const approvers = step.approvers.map((each): Approver => {
     if (each === giver) return { ...each, left: undefined };
-    return each === holder || each === heir ? withoutPlace(each, at) : each;
+    return each === holder || each === heir ? withoutSeat(each, at) : each;
   });
   const quorum = heir === undefined || holder.onTop ? step.quorum : replaceInQuorum(step.quorum, holder.id, heir.id);
-  return withoutForeignPlaces(approval, { ...step, approvers, quorum }, at);
+  return withoutForeignSeats(approval, { ...step, approvers, quorum }, at);
 }
 
-/** A successor inherits only a place that didn't come from a space, and wasn't for a former reporter. */
-const withoutPlace = (
+/** A successor inherits only a seat that didn't come from a space, and wasn't for a former reporter. */
+const withoutSeat = (
   { id, round, delegates, hasObjected, askedAbout, successor, space, formerReporter }: Approver,
   at: Instant,
 ): Approver => ({

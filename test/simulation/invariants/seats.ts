@@ -20,7 +20,7 @@ export function countsHere(observed: Observed, passed: Passed, who: string, at: 
 const spacesDuring = (observed: Observed, period: ReadPeriod) =>
   factsDuring(observed, period).map(({ space }) => space);
 
-/** The spaces that the person's place in a step may have come from. Undefined stands for a place that counts everywhere. */
+/** The spaces that the person's seat in a step may have come from. Undefined stands for a seat that counts everywhere. */
 function originsOf(observed: Observed, index: number, who: string, period: ReadPeriod): (string | undefined)[] {
   const { asks, deadline } = observed.plan.steps[index] ?? {};
   const given = commandsOn(observed).filter(
@@ -41,7 +41,7 @@ function originsOf(observed: Observed, index: number, who: string, period: ReadP
   ];
 }
 
-export const hasPlacesOfSpace = (observed: Observed): boolean =>
+export const hasSeatsOfSpace = (observed: Observed): boolean =>
   observed.plan.steps.some(({ asks }) => isLookedUpInSpace(asks)) ||
   commandsOn(observed).some((each) => (each.to ?? each.who) && rolesOf(observed, each).includes('space-admin'));
 

@@ -74,7 +74,7 @@ it.each<[string, () => Story | Promise<Story>]>([
         .do(addition(DEV, SAM), decision(DEV)),
   ],
   [
-    'a role’s place that was handed on',
+    'a role’s seat that was handed on',
     async () =>
       (await inHome([ROLE]).read(OTHER).lookUp([DEV])).do(reassignment(DEV, CLEO, asker(DEV)), decision(CLEO)),
   ],
@@ -113,7 +113,7 @@ it('keeps an approval valid when its subject leaves the definition’s only spac
   expect([isOutdated(own.read(OTHER)), isOutdated(foreign.read(HOME))]).toEqual([false, true]);
 });
 
-it('returns a place to the definition’s own approver, and names them in the quorum again', async () => {
+it('returns a seat to the definition’s own approver, and names them in the quorum again', async () => {
   const named = userStep([ADA, BEN], { type: 'named', people: [ADA] });
   const story = inHome([named])
     .read(OTHER)
@@ -124,21 +124,21 @@ it('returns a place to the definition’s own approver, and names them in the qu
   expect(story.do(decision(ADA)).approval().status).toBe('approved');
 });
 
-it('returns a place to its original approver even if the same person has held it twice', () => {
+it('returns a seat to its original approver even if the same person has held it twice', () => {
   const story = inHome([userStep([ADA])]).read(OTHER);
   story.do(reassignment(ADA, DEV, asker(ADA)), reassignment(DEV, CLEO, SAM), reassignment(CLEO, DEV, SAM));
 
   expect(story.read(HOME).asked()).toEqual([ADA]);
 });
 
-it('returns a place to its original approver even if an interim holder has since been added to the step', () => {
+it('returns a seat to its original approver even if an interim holder has since been added to the step', () => {
   const story = inHome([userStep([ADA])]).read(OTHER);
   story.do(reassignment(ADA, DEV, SAM), reassignment(DEV, CLEO, SAM), addition(DEV));
 
   expect(story.read(HOME).asked()).toEqual([ADA, DEV]);
 });
 
-it('asks the definition’s own approver again, even if they have since held another place', async () => {
+it('asks the definition’s own approver again, even if they have since held another seat', async () => {
   const story = inHome([userStep([ADA])]).read(OTHER);
   story.do(reassignment(ADA, DEV, SAM), addition(ADA), reassignment(ADA, CLEO));
   await story.read(HOME).lookUp([ADA, CLEO]);
@@ -151,7 +151,7 @@ it.each([
   ['filled', [addition(CLEO)], 'approved'],
   ['filled and handed on', [addition(BEN), reassignment(BEN, CLEO)], 'approved'],
   ['filled by the space’s admin, beside an added person', [addition(BEN, SAM), addition(CLEO)], 'pending'],
-])('starts a step over if a deactivated approver’s place in it was %s', (_name, commands, status) => {
+])('starts a step over if a deactivated approver’s seat in it was %s', (_name, commands, status) => {
   const without = (...people: Parameters<typeof staffing>[0]) => staffing(people, { excluded: [inactive(ADA)] });
   const story = inHome([userStep([ADA])]).read(OTHER);
   story.do(without(), ...commands, reassignment(CLEO, DEV, SAM));
@@ -172,7 +172,7 @@ it('doesn’t let a person who rejected in another space add approvers', () => {
   ).toContain(CLEO);
 });
 
-it('returns a place to the approver it was last taken from, not to an approver whose place was removed', () => {
+it('returns a seat to the approver it was last taken from, not to an approver whose seat was removed', () => {
   const direct = inHome([userStep([ADA, BEN])], { id: DIRECT }).read(OTHER);
   direct.do(reassignment(BEN, DEV, asker(BEN)), { type: 'remove-approver', by: asker(RITA), step: 0, who: DEV });
   direct.at(1).do(reassignment(ADA, DEV, SAM));
@@ -251,14 +251,14 @@ it('still counts a rejection after the subject moves to another space', async ()
 it.each([
   ['Submit again', 'request-changes', (story: Story) => resubmission(asker(RITA), story.content())],
   ['an undo', 'approve', () => withdrawal(DEV)],
-] as const)('returns a foreign place to its original approver after %s', async (_name, kind, reopen) => {
+] as const)('returns a foreign seat to its original approver after %s', async (_name, kind, reopen) => {
   const story = inHome([userStep([ADA])], { terms: terms({ undoMinutes: 5 }) }).read(OTHER);
   story.do(reassignment(ADA, DEV, SAM), decision(DEV, kind, 'Hm.')).read(HOME);
 
   expect(story.do(reopen(story)).read().asked()).toEqual([ADA]);
 });
 
-it('doesn’t let an added person fill the place of an approver who leaves later', () => {
+it('doesn’t let an added person fill the seat of an approver who leaves later', () => {
   const story = inHome([step()]).do(addition(CLEO), decision(ADA), decision(CLEO));
   story.do(staffing([ADA, CLEO], { excluded: [inactive(BEN)] }));
 
