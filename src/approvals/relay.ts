@@ -15,8 +15,8 @@ import type { ApprovalEvent } from './core/event';
 import type { Approval } from './core/model';
 import { awaitsRevision } from './core/turns/edit-state';
 import { forScripts } from './core/verdict/for-scripts';
-import { labelsOfLine } from './core/verdict/label-state';
-import { isListedWrongly } from './core/verdict/line';
+import { labelsOfSeries } from './core/verdict/label-state';
+import { isListedWrongly } from './core/verdict/series';
 import { LABELS_WRITE } from './notify/keys';
 import { withAddressNotices } from './notify/planning/address-notices';
 import { withDelegateNotices } from './notify/planning/delegate-notices';
@@ -26,7 +26,7 @@ import { withUncheckedNotices } from './notify/planning/unchecked-notices';
 import { leftOutBy } from './notify/planning/unsent';
 import { notePagesInUse } from './notify/subject/page-properties';
 import { approvalPublication } from './notify/webhook-events';
-import { cancelNeedless, hasTurnChange, markLines } from './process/overruling';
+import { cancelNeedless, hasTurnChange, markSeries } from './process/overruling';
 import type { ApprovalServices } from './services';
 import { toAuditEntry } from './store/entries';
 import type { StoredApproval } from './store/store';
@@ -133,7 +133,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   ): Promise<void> {
     const { subject, definition } = approval;
     const all = statesOf(onSubject);
-    // `plan` covers an approval's own labels. This covers labels added by other approvals in its line.
+    // `plan` covers an approval's own labels. This covers labels added by other approvals in its series.
     if (hasOthersLabels(approval, all) && outbox.some((each) => mayChangeOthersLabels(approval, each)))
       await notify(present, { created: [LABELS_WRITE], updated: [] });
     // A decision within a step can lift an overruling, which shows up as a change in the lists.
@@ -141,20 +141,20 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const toTell = subject.kind === 'work-item' && (movesInLists || outbox.some(mayChangeState)) ? listeners : [];
     for (const each of toTell) await each.handle({ workItemId: subject.id, definition: definition.id }, services.store);
     await cancelNeedless(services, onSubject);
-    if (movesInLists || all.some(hasTurnChange)) await markLines(services, all);
+    if (movesInLists || all.some(hasTurnChange)) await markSeries(services, all);
   }
 
   /**
-   * A new approval must be placed in its line before its requests are rendered, because they say what a rejection would
+   * A new approval must be placed in its series before its requests are rendered, since they say what a rejection would
    * end. An outdated direct request, or a failed one about an edit, must know whether it is still anyone's turn.
    */
-  async function withPlace(stored: StoredApproval): Promise<StoredApproval> {
+  async function refreshListing(stored: StoredApproval): Promise<StoredApproval> {
     const isStarting = stored.outbox.some(({ event }) => event.type === 'approval.started');
     const isOutdating = isDirect(stored.state.definition) && stored.outbox.some(({ event }) => outdates(event));
     if (!isStarting && !isOutdating && !awaitsRevision(stored.state)) return stored;
     const all = statesOf(await storedOn(stored.state.subject));
     if (!isListedWrongly(all)) return stored;
-    await markLines(services, all, stored.state.id);
+    await markSeries(services, all, stored.state.id);
     return (await approvals.load(stored.state.id)) ?? stored;
   }
 
@@ -165,7 +165,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     dispatchEvents,
     onOvertaken,
   });
-  const process = async (stored: StoredApproval) => upkeep.processWaiting(await withPlace(stored));
+  const process = async (stored: StoredApproval) => upkeep.processWaiting(await refreshListing(stored));
   return (id: string): Promise<void> => relayApproval({ load: approvals.load, process, announce }, id);
 }
 
@@ -181,7 +181,7 @@ const isApproval = ({ event }: { readonly event: ApprovalEvent }): boolean =>
 
 function hasOthersLabels(approval: Approval, onSubject: readonly Approval[]): boolean {
   const others = onSubject.filter(({ id }) => id !== approval.id);
-  return !approval.subjectDeleted && labelsOfLine(approval, others).length > 0;
+  return !approval.subjectDeleted && labelsOfSeries(approval, others).length > 0;
 }
 
 /** Approving never removes another approval's labels, and the approval's own labels are added by its actions. */

@@ -52,7 +52,7 @@ function peopleActingOn(setup: Setup): Person[] {
   return editors ? [...new Set<Person>(['rita', ...editors, PAGE_OWNER, 'ada'])] : managersOf(setup);
 }
 
-/** A direct request starts once, because a second one would be another line. */
+/** A direct request starts once, because a second one would be another series. */
 function startsIn(setup: Setup, { approvals, on }: Memory): Action[] {
   const { requester: by = 'rita', isDirect, beside } = setup;
   const isBesideUsedUp = on.includes('retire') || (beside?.isDirect && approvals.some(({ isBeside }) => isBeside));

@@ -1,8 +1,8 @@
 /** The life of an edited page: who has edited it since it was approved, and when it goes back to its approvers. */
 
 import { type Editor, isMember, PAGE_OWNER, type Person } from './company';
-import { holderOf } from './line';
-import { type Approval, at, hasObjection, isFinal, isGone, isWatched, lineIn, type Memory } from './memory';
+import { type Approval, at, hasObjection, isFinal, isGone, isWatched, type Memory, seriesIn } from './memory';
+import { holderOf } from './series';
 import type { Setup } from './setups';
 
 /** A renewal is due this long after a member's last edit, and at most this long after the first. */
@@ -101,8 +101,8 @@ function planRenewal(memory: Memory): void {
 /** A request ends the wait for a renewal, and a page that is approved as it stands has no edits left. */
 export function forgetSettledEdits(setup: Setup, memory: Memory): void {
   if (memory.editors === undefined) return;
-  const line = lineIn(setup, memory, {}).map((each) => ({ ...each, isFinal: true }));
-  const isApproved = !hasOpenRequest(memory) && holderOf(line) !== undefined;
+  const series = seriesIn(setup, memory, {}).map((each) => ({ ...each, isFinal: true }));
+  const isApproved = !hasOpenRequest(memory) && holderOf(series) !== undefined;
   if (isApproved) memory.editors = undefined;
   if (isApproved || hasOpenRequest(memory)) endTurnOfEdit(memory);
 }

@@ -33,7 +33,7 @@ type Of<Do extends Action['do']> = Action & { readonly do: Do };
 /** A fault if Baton accepts, `must` if it may not refuse, or nothing if it may do either. */
 export type Expected = { readonly ifAccepted?: string; readonly must?: boolean };
 
-/** The approval that a person acts on, with the definition of its line. */
+/** The approval that a person acts on, with the definition of its series. */
 type Target = { readonly setup: Setup; readonly memory: Memory; readonly approval: Approval; readonly acted?: Acted };
 
 function targetOf(setup: Setup, memory: Memory, action: OnApproval): Target {

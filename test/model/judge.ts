@@ -5,18 +5,6 @@ import { isPastDeadline } from './deadline';
 import { isEditUndone, isRenewalDue } from './edits';
 import { expected, isHeldUp } from './expect';
 import {
-  type Cause,
-  holderOf,
-  isOverruled,
-  isShortcut,
-  type Line,
-  newerThan,
-  reasonsAgainst,
-  reasonsAgainstVerdict,
-  saysApproved,
-  type Told,
-} from './line';
-import {
   type Approval,
   at,
   awaitedIn,
@@ -28,13 +16,25 @@ import {
   isInScope,
   isNeeded,
   isRejected,
-  lineIn,
   type Memory,
   seatHeldBy,
   seatOf,
+  seriesIn,
   setupOf,
 } from './memory';
 import { isDecision, isRequest, mayBeSilent, noteAction, noteShown, reachesClock } from './remember';
+import {
+  type Cause,
+  holderOf,
+  isOverruled,
+  isShortcut,
+  newerThan,
+  reasonsAgainst,
+  reasonsAgainstVerdict,
+  type Series,
+  saysApproved,
+  type Told,
+} from './series';
 import type { Setup } from './setups';
 import { passes, type Seat, type Step } from './step';
 import type { Action, Asked, Shown, ShownStep, ShownVerdict } from './story';
@@ -57,12 +57,12 @@ export function judge(setup: Setup, before: Memory, action: Action, shown: Shown
   noteAction(setup, memory, action, shown.minutes);
   noteShown(setup, memory, action, shown);
 
-  const scenes = (setup.beside ? BOTH_LINES : FIRST_LINE).map((which): Scene => {
-    const line = lineIn(setup, memory, which);
-    return { setup: setupOf(setup, which), which, before, memory, action, shown, line };
+  const scenes = (setup.beside ? BOTH_SERIES : FIRST_SERIES).map((which): Scene => {
+    const series = seriesIn(setup, memory, which);
+    return { setup: setupOf(setup, which), which, before, memory, action, shown, series };
   });
   for (const [index, scene] of scenes.entries()) {
-    const fault = faultOfLine(scene, at(shown.verdicts, index));
+    const fault = faultOfSeries(scene, at(shown.verdicts, index));
     if (fault) return { memory, fault };
   }
   const fault =
@@ -70,10 +70,10 @@ export function judge(setup: Setup, before: Memory, action: Action, shown: Shown
   return { memory, fault: fault || (shown.page && faultOfTurns(setup, memory, shown.page)) };
 }
 
-const FIRST_LINE = [{}] as const;
-const BOTH_LINES = [{}, { isBeside: true }] as const;
+const FIRST_SERIES = [{}] as const;
+const BOTH_SERIES = [{}, { isBeside: true }] as const;
 
-/** What an action has made of one line. */
+/** What an action has made of one series. */
 type Scene = {
   readonly setup: Setup;
   readonly which: { readonly isBeside?: true };
@@ -81,11 +81,11 @@ type Scene = {
   readonly memory: Memory;
   readonly action: Action;
   readonly shown: Shown;
-  readonly line: Line<number>;
+  readonly series: Series<number>;
 };
 
-function faultOfLine(scene: Scene, verdict: ShownVerdict): Fault {
-  for (const { id } of scene.line) {
+function faultOfSeries(scene: Scene, verdict: ShownVerdict): Fault {
+  for (const { id } of scene.series) {
     const fault = faultOfRequester(scene, id) || faultOfSteps(scene, id) || faultOfOutcome(scene, id);
     if (fault) return fault;
   }
@@ -96,16 +96,16 @@ const faultOfRequester = ({ memory, shown }: Scene, n: number): Fault =>
   at(shown.approvals, n).requester !== at(memory.approvals, n).requester &&
   'Entitled: a request is in the wrong person’s name';
 
-const toldIn = (line: Line<number>, n: number): Told<number> =>
+const toldIn = (series: Series<number>, n: number): Told<number> =>
   at(
-    line,
-    line.findIndex(({ id }) => id === n),
+    series,
+    series.findIndex(({ id }) => id === n),
   );
 
 /** Compares the approvals that started by themselves with those that were due, and notes those as done. */
 function faultOfStarts(scene: Scene): Fault {
-  const { before, memory, action, line, which } = scene;
-  const started = isRequest(action) ? [] : line.filter(({ id }) => id >= before.approvals.length);
+  const { before, memory, action, series, which } = scene;
+  const started = isRequest(action) ? [] : series.filter(({ id }) => id >= before.approvals.length);
   if (isRenewalDue(before, memory.now))
     return started.length !== 1 && 'Started: an edit did not go to the approvers once';
   const isDue = memory.isStartDue && !which.isBeside && !memory.on.includes('delay');
@@ -123,9 +123,9 @@ function faultOfStarts(scene: Scene): Fault {
 function renewalsDue({ setup, which, before, memory, action }: Scene): number[] {
   const { renewDaysBefore: days } = setup;
   if (days === undefined) return [];
-  const line = lineIn(setup, { ...memory, approvals: memory.approvals.slice(0, before.approvals.length) }, which);
+  const series = seriesIn(setup, { ...memory, approvals: memory.approvals.slice(0, before.approvals.length) }, which);
   const isArchived = setup.isPage && memory.on.includes('close');
-  const due = line.filter((told) => {
+  const due = series.filter((told) => {
     const approval = at(memory.approvals, told.id);
     const { minutesValid: left, hasRenewed, hasMissedRenewal } = approval;
     const { minutesValid: had = 0 } = at(before.approvals, told.id);
@@ -133,7 +133,8 @@ function renewalsDue({ setup, which, before, memory, action }: Scene): number[] 
     const isTime = reachesClock(action) && left !== undefined && times.some((time) => had > time && left <= time);
     approval.isRenewalTime ||= isTime;
     if (!isTime && (isArchived || !hasMissedRenewal)) return false;
-    const isNeeded = !hasRenewed && !told.isDeleted && !isOverruled(line, told) && newerThan(line, told).length === 0;
+    const isNeeded =
+      !hasRenewed && !told.isDeleted && !isOverruled(series, told) && newerThan(series, told).length === 0;
     approval.hasMissedRenewal = (isNeeded && isArchived) || undefined;
     return isNeeded && !isArchived;
   });
@@ -145,19 +146,19 @@ function renewalsDue({ setup, which, before, memory, action }: Scene): number[] 
 const minuteOfUtcDay = (now: number): number => (now + 10 * 60) % DAY;
 
 function faultOfOutcome(scene: Scene, n: number): Fault {
-  const { before, memory, action, line } = scene;
+  const { before, memory, action, series } = scene;
   const [former, { outcome }] = [before.approvals[n], at(memory.approvals, n)];
-  if (outcome === undefined && isFinallyOverruled(line, n)) return 'Last word: an overruled approval stays open';
+  if (outcome === undefined && isFinallyOverruled(series, n)) return 'Last word: an overruled approval stays open';
   if (outcome === former?.outcome) return undefined;
   if (former && isFinal(former)) return 'Final: a final outcome changed';
   if (former?.outcome && !(action.do === 'undo' && action.n === n)) return 'Final: an outcome changed without an undo';
   return faultOfGrounds(scene, n);
 }
 
-const isFinallyOverruled = (line: Line<number>, n: number): boolean =>
+const isFinallyOverruled = (series: Series<number>, n: number): boolean =>
   isOverruled(
-    line.filter(({ id, isFinal }) => isFinal || id === n),
-    toldIn(line, n),
+    series.filter(({ id, isFinal }) => isFinal || id === n),
+    toldIn(series, n),
   );
 
 function faultOfGrounds({ setup, which, before, memory, action }: Scene, n: number): Fault {
@@ -180,8 +181,8 @@ function faultOfGrounds({ setup, which, before, memory, action }: Scene, n: numb
       if (isEditUndone(memory, approval)) return undefined;
       // Cancelling ends a silence, so this looks at the approval as it was before.
       const approvals = memory.approvals.with(n, before.approvals[n] ?? approval);
-      const line = lineIn(setup, { ...memory, approvals }, which);
-      return !isFinallyOverruled(line, n) && 'Honest: it was cancelled for no reason';
+      const series = seriesIn(setup, { ...memory, approvals }, which);
+      return !isFinallyOverruled(series, n) && 'Honest: it was cancelled for no reason';
     }
   }
 }
@@ -258,16 +259,19 @@ function faultOfClosedStep({ setup, memory, action }: Scene, { approval, step, f
   return step.status === 'expired' && shouldPass && 'Honest: a silence of the whole round did not count';
 }
 
-function faultOfVerdict({ setup, which, before, memory, action, shown, line }: Scene, { holder }: ShownVerdict): Fault {
-  const [reason] = holder === undefined ? [] : reasonsAgainstVerdict(line, toldIn(line, holder));
+function faultOfVerdict(
+  { setup, which, before, memory, action, shown, series }: Scene,
+  { holder }: ShownVerdict,
+): Fault {
+  const [reason] = holder === undefined ? [] : reasonsAgainstVerdict(series, toldIn(series, holder));
   if (reason !== undefined) return reason;
-  if (holder === undefined && holderOf(line)) return 'Honest: the verdict has grounds, but does not hold';
-  for (const told of line) {
-    const [against] = reasonsAgainst(line, told);
+  if (holder === undefined && holderOf(series)) return 'Honest: the verdict has grounds, but does not hold';
+  for (const told of series) {
+    const [against] = reasonsAgainst(series, told);
     if (shown.holds[told.id] === (against !== undefined)) return against ?? 'Honest: a sound approval does not hold';
   }
   if (holder === undefined) return undefined;
-  const earlier = lineIn(setup, before, which);
+  const earlier = seriesIn(setup, before, which);
   const isNew = holderOf(earlier) === undefined;
   const former = earlier.find(({ id }) => id === holder);
   return isNew && isShortcut(former, causesOf(action, before, memory)) && `No shortcut: ${action.do} made it hold`;
@@ -305,10 +309,10 @@ function faultOfCopies({ holder, copies }: ShownVerdict): Fault {
 }
 
 function faultOfLabels(scenes: readonly Scene[], { hasLabel, hasRejectionLabel }: Shown): Fault {
-  if (hasLabel && !scenes.some(({ setup, line }) => !setup.isDirect && holderOf(line)))
+  if (hasLabel && !scenes.some(({ setup, series }) => !setup.isDirect && holderOf(series)))
     return 'Current: the label stays although the verdict does not hold';
   if (hasRejectionLabel === undefined) return undefined;
-  const hasRejection = scenes.some(({ line }) => line.some(({ end, isFinal }) => end === 'rejected' && isFinal));
+  const hasRejection = scenes.some(({ series }) => series.some(({ end, isFinal }) => end === 'rejected' && isFinal));
   return hasRejectionLabel !== hasRejection && 'Final: the actions of a rejection do not follow its being final';
 }
 
@@ -320,8 +324,8 @@ function faultOfStates(scenes: readonly Scene[], { states }: Shown): Fault {
   const right =
     !isHidden &&
     saysApproved(
-      scenes.map(({ setup: { isDirect }, which, memory, line }) => {
-        return { line, isDirect, isArchived: which.isBeside && memory.on.includes('retire') };
+      scenes.map(({ setup: { isDirect }, which, memory, series }) => {
+        return { series, isDirect, isArchived: which.isBeside && memory.on.includes('retire') };
       }),
     );
   const wrong = surfaces.find((name) => states[name] !== (right ?? states[at(surfaces, 0)]));

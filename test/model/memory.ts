@@ -13,8 +13,8 @@ import {
   type Space,
   sizeOf,
 } from './company';
-import type { Told } from './line';
 import { type Actor, countsIn, type Request } from './rights';
+import type { Told } from './series';
 import { followsEditors, type Setup, type StepSetup } from './setups';
 import { type Answer, fails, isConsent, isReachable, passes, type Seat, type Step } from './step';
 import type { Outcome, Switch } from './story';
@@ -39,12 +39,12 @@ export type Approval = {
   isEditRenewal?: boolean;
   /** Whether Baton cancelled it, because that edit was undone. */
   isWithdrawn?: boolean;
-  /** Whether it belongs to the second line. */
+  /** Whether it belongs to the second series. */
   isBeside?: true;
   follows?: number;
   /** The people of a direct request, once its requester has changed them. A restart asks those. */
   chosen?: Person[];
-  /** The people who had objected when this direct request, or an earlier one in its line, was restarted. */
+  /** The people who had objected when this direct request, or an earlier one in its series, was restarted. */
   objectors?: Person[];
   /** The content that its current round is about. */
   content: Content;
@@ -56,7 +56,7 @@ export type Approval = {
   outcome?: Outcome;
   /** The last decision, if it closed its step and can still be undone. */
   undo?: { by: Person; step: number; minutesLeft: number };
-  /** Its number among the line's rejections by people. */
+  /** Its number among the series' rejections by people. */
   rejection?: number;
   minutesValid?: number;
   /** Whether the time has come to renew it by its validity. */
@@ -88,7 +88,7 @@ export type Memory = {
   isUpgraded?: true;
   isStartDue?: boolean;
   rejections: number;
-  /** Those of both lines, in the order of their starts. */
+  /** Those of both series, in the order of their starts. */
   approvals: Approval[];
 };
 
@@ -102,7 +102,7 @@ export const emptyMemory = (setup: Setup): Memory => ({
   approvals: [],
 });
 
-/** The definition of an approval's own line. */
+/** The definition of an approval's own series. */
 export const setupOf = (setup: Setup, { isBeside }: { readonly isBeside?: true }): Setup =>
   (isBeside && setup.beside) || setup;
 
@@ -262,12 +262,12 @@ const toldOf = (setup: Setup, memory: Memory, approval: Approval, id: number): T
   consentSince: consentSince(setup, approval),
 });
 
-/** The first line, or the second. */
-export function lineIn(setup: Setup, memory: Memory, which: { readonly isBeside?: true }): Told<number>[] {
-  const line: Told<number>[] = [];
+/** The first series, or the second. */
+export function seriesIn(setup: Setup, memory: Memory, which: { readonly isBeside?: true }): Told<number>[] {
+  const series: Told<number>[] = [];
   for (const [id, approval] of memory.approvals.entries())
-    if (approval.isBeside === which.isBeside) line.push(toldOf(setupOf(setup, which), memory, approval, id));
-  return line;
+    if (approval.isBeside === which.isBeside) series.push(toldOf(setupOf(setup, which), memory, approval, id));
+  return series;
 }
 
 /** The step that a person acts on. */

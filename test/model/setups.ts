@@ -61,7 +61,7 @@ export type Setup = {
   readonly isPortal?: true;
   /** A rejection adds a label too. */
   readonly labelsRejection?: true;
-  /** The definition of a second line on the subject. */
+  /** The definition of a second series on the subject. */
   readonly beside?: Setup;
 
   readonly beginsIn?: Space;

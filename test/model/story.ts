@@ -15,7 +15,7 @@ export type Decision = 'approve' | 'reject' | 'request-changes' | 'abstain';
  * - `close`: it is done.
  * - `label`: it has the label that starts an automatic definition.
  * - `delay`: the events that could start an approval are held up.
- * - `retire`: the definition of the second line is archived.
+ * - `retire`: the definition of the second series is archived.
  * - `report`: it has the second of its two reporters.
  */
 export const SWITCHES = ['access', 'secure', 'hide', 'close', 'label', 'delay', 'retire', 'report'] as const;
@@ -106,7 +106,7 @@ export type Shown = {
   readonly approvals: readonly ShownApproval[];
   /** Each approval's own `holds`. */
   readonly holds: readonly boolean[];
-  /** One for each line. */
+  /** One for each series. */
   readonly verdicts: readonly ShownVerdict[];
   /** Whether each surface that shows one state for the whole subject says "approved". */
   readonly states: Readonly<Record<string, boolean>>;
@@ -127,7 +127,7 @@ export function wordsOf(action: Action): string {
 }
 
 function detailsOf(action: Action): string[] {
-  if (action.do === 'start' && action.isBeside) return ['(second line)'];
+  if (action.do === 'start' && action.isBeside) return ['(second series)'];
   if (action.do === 'approve' && action.option) return ['(second option)'];
   if (action.do !== 'edit') return [];
   return [action.kind, action.skipped && `right after ${action.skipped}`].flatMap((each) => (each ? `(${each})` : []));

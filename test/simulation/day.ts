@@ -4,7 +4,6 @@ import * as channels from './actions/channels';
 import * as delegations from './actions/delegations';
 import * as edits from './actions/edits';
 import * as facts from './actions/facts';
-import * as lines from './actions/lines';
 import * as lists from './actions/lists';
 import * as mechanism from './actions/mechanism';
 import * as messages from './actions/messages';
@@ -17,6 +16,7 @@ import * as repairs from './actions/repairs';
 import * as replay from './actions/replay';
 import * as requests from './actions/requests';
 import * as scripts from './actions/scripts';
+import * as series from './actions/series';
 import * as slack from './actions/slack';
 import * as slackApp from './actions/slack-app';
 import * as spaces from './actions/spaces';
@@ -190,10 +190,10 @@ async function playAfterCalm(day: Day): Promise<void> {
   }
 }
 
-/** Random starts come too late in the day for a whole line or vote, or for what a space's admin does. */
+/** Random starts come too late in the day for a whole series or vote, or for what a space's admin does. */
 async function startEarly(day: Day): Promise<void> {
-  const { plans, stressesLines, stressesSpaces, hasVote } = day.stage;
-  const early = plans.slice(0, stressesSpaces ? 2 : Number(stressesLines || hasVote));
+  const { plans, stressesSeries, stressesSpaces, hasVote } = day.stage;
+  const early = plans.slice(0, stressesSpaces ? 2 : Number(stressesSeries || hasVote));
   for (const plan of early) day.asked.push(await startPlan(day, plan));
   if (early.length > 0) await catchUp(day);
   if (hasVote) await playVote(day);
@@ -220,14 +220,14 @@ const beginsWithOutage = ({ seed, stressesMessages }: Stage, routes: boolean): b
 const actionsOn = ({
   plans,
   stressesMessages,
-  stressesLines,
+  stressesSeries,
   stressesSpaces,
   stressesEdits,
 }: Stage): readonly Action[] => [
   ...(usesChannels(plans) ? IN_CHANNELS : ACTIONS),
   ...(stressesMessages ? Object.values(messages) : []),
   ...(plans.some(({ direct }) => direct) ? Object.values(requests) : []),
-  ...(stressesLines ? Object.values(lines) : []),
+  ...(stressesSeries ? Object.values(series) : []),
   ...(stressesSpaces ? Object.values(spaces) : []),
   ...(stressesEdits ? Object.values(edits) : []),
 ];

@@ -5,7 +5,6 @@ import { expect, inject, it, onTestFinished } from 'vitest';
 import { judgeDeskDay } from './desk/day';
 import { EDIT_KINDS } from './edit-tally';
 import { judgeExistingDay } from './existing-day';
-import { LINE_KINDS, SPACE_KINDS } from './line-tally';
 import { BURST_KINDS } from './message-tally';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
 import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS, START_KINDS } from './own-site-tally';
@@ -13,6 +12,7 @@ import { createDayRandom } from './random';
 import { rareActionsFor } from './rare-actions';
 import { REQUEST_KINDS } from './request-tally';
 import { rareDayFor } from './routing/rare-days';
+import { SERIES_KINDS, SPACE_KINDS } from './series-tally';
 import { judgeStartDay } from './starts/day';
 import {
   DAY_KINDS,
@@ -55,15 +55,15 @@ const choosesPeopleOn = (seed: number): boolean => seed % 11 < 3;
 /** On two of every thirteen days, people also replace someone everywhere, and use All approvals. */
 const overseesOn = (seed: number): boolean => seed % 13 < 2;
 /** On four of every seventeen days, a definition is requested several times. */
-const stressesLinesOn = (seed: number): boolean => seed % 17 < 4;
+const stressesSeriesOn = (seed: number): boolean => seed % 17 < 4;
 /** On four of every nineteen days, spaces have admins and definitions. Routing days move work items in their own way. */
 const stressesSpacesOn = (seed: number): boolean => (seed + 14) % 19 < 4 && seed % ROUTES_EVERY !== 0;
 /** On two of every twenty-three days without routing, people get many messages at once. */
 const hasBurstsOn = (seed: number): boolean => seed % 23 < 2 && seed % ROUTES_EVERY !== 0;
 /** On six of every thirty-seven days, people edit an approved page, unless a burst needs the last definition. */
 const stressesEditsOn = (seed: number): boolean => (seed + 17) % 37 < 6 && !hasBurstsOn(seed);
-/** Three of every thirty-one days begin with a moderated vote, unless a line needs the first definition. */
-const hasVoteOn = (seed: number): boolean => (seed + 27) % 31 < 3 && !stressesLinesOn(seed);
+/** Three of every thirty-one days begin with a moderated vote, unless a series needs the first definition. */
+const hasVoteOn = (seed: number): boolean => (seed + 27) % 31 < 3 && !stressesSeriesOn(seed);
 /** A separate random generator chooses the days with a month, so that every kind of day has some. */
 const MONTH_SEED_MASK = 0x30d;
 /** In a run with fewer days than this, a required situation may be missing purely by chance. */
@@ -107,7 +107,7 @@ function emphasisFor(seed: number, missing: readonly string[]): Partial<DayOptio
     often: extraDays > EXTRA_DAYS_BY_CHANCE ? rareActionsFor(missing) : undefined,
     choosesPeople: lacks(REQUEST_KINDS),
     oversees: lacks([...OVERSIGHT_KINDS, ...POOL_KINDS]),
-    stressesLines: lacks(LINE_KINDS),
+    stressesSeries: lacks(SERIES_KINDS),
     hasVote: lacks(VOTE_KINDS),
     playsMonth: lacks(MONTH_KINDS),
     hasBursts: !routes && lacks(BURST_KINDS),
@@ -128,7 +128,7 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
     const options = {
       exhaustsQuota: seed % QUOTA_EVERY === 0,
       stressesMessages: seed % MESSAGES_EVERY === 0,
-      stressesLines: stressesLinesOn(seed),
+      stressesSeries: stressesSeriesOn(seed),
       stressesSpaces: stressesSpacesOn(seed),
       stressesEdits: stressesEditsOn(seed),
       choosesPeople: choosesPeopleOn(seed),

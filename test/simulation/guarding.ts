@@ -22,7 +22,7 @@ export type Defect = {
   /** Fixed steps that reveal the defect, in place of a random day. */
   readonly scenario?: Scenario;
   readonly stressesMessages?: boolean;
-  readonly stressesLines?: boolean;
+  readonly stressesSeries?: boolean;
   readonly stressesSpaces?: boolean;
   readonly stressesEdits?: boolean;
   readonly oversees?: boolean;

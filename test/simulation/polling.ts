@@ -118,7 +118,7 @@ export function startPolling(stage: Stage, { url, secret }: ApiAccess): Polls {
   }
 
   function markDue(key: string, value: unknown, change: Cause): void {
-    // What the web API says of an approved approval also depends on the others of its line.
+    // What the web API says of an approved approval also depends on the others of its series.
     for (const id of approvedBeside(key)) due.set(id, due.get(id) ?? change);
     // While polls don't get through, a write that changes no step or decision mustn't take the credit for one that did.
     const state = JSON.stringify(record.parse(value));

@@ -4,13 +4,13 @@ import { withListedRequests } from './burst-plans';
 import { createWorld, TEAMS } from './cast';
 import { type ClickResponse, createClickResponses } from './click-responses';
 import { withEditedPage } from './edit-plans';
-import { inSpaces, withShortLine } from './line-plans';
 import type { Plan } from './plan';
 import { createPlans, inChannels, withDetails, withWaiting } from './plans';
 import { createQuotaTrouble, type Pause } from './quota';
 import { createDayRandom, type Random } from './random';
 import { withChosenPeople } from './requests';
 import { createScheduler, newOperation, type Operation, type Scheduler } from './scheduler';
+import { inSpaces, withShortSeries } from './series-plans';
 import { createSlackTrouble, type SlackTrouble } from './slack-trouble';
 import { createStory, type Story } from './story';
 import { keepStrays } from './strays';
@@ -38,7 +38,7 @@ export type Attempt<T> = {
 export type Stage = {
   readonly seed: number;
   readonly stressesMessages: boolean;
-  readonly stressesLines: boolean;
+  readonly stressesSeries: boolean;
   readonly stressesSpaces: boolean;
   readonly stressesEdits: boolean;
   readonly hasVote: boolean;
@@ -80,7 +80,7 @@ export type StageOptions = {
   readonly exhaustsQuota?: boolean;
   readonly stressesMessages?: boolean;
   /** A definition is requested several times, and people are away while their silence runs. */
-  readonly stressesLines?: boolean;
+  readonly stressesSeries?: boolean;
   /** Spaces have admins and definitions of their own, and get new keys. */
   readonly stressesSpaces?: boolean;
   /** The day begins with an approved page, which several people then edit. */
@@ -125,7 +125,7 @@ export async function openStage({
   replan = (plan) => plan,
   exhaustsQuota = false,
   stressesMessages = false,
-  stressesLines = false,
+  stressesSeries = false,
   stressesSpaces = false,
   stressesEdits = false,
   choosesPeople = false,
@@ -217,7 +217,7 @@ export async function openStage({
     ...(hasVote ? [withModeratedVote] : []),
     ...(hasBursts ? [withListedRequests] : []),
     ...(choosesPeople ? [withChosenPeople] : []),
-    ...(stressesLines ? [withShortLine] : []),
+    ...(stressesSeries ? [withShortSeries] : []),
     ...(stressesSpaces ? [inSpaces] : []),
     ...(stressesEdits ? [withEditedPage] : []),
   ];
@@ -225,7 +225,7 @@ export async function openStage({
   return {
     seed,
     stressesMessages,
-    stressesLines,
+    stressesSeries,
     stressesSpaces,
     stressesEdits,
     hasVote,

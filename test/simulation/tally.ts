@@ -8,7 +8,6 @@ import { commandsOn } from './invariants/commands';
 import { hasLabel } from './invariants/current';
 import { couldOpen, isSameContent } from './invariants/facts';
 import { approvalsOf, type Observed, observedOn } from './invariants/observed';
-import { LINE_KINDS, SPACE_KINDS } from './line-tally';
 import { BURST_KINDS, MESSAGE_KINDS, sentToSlack } from './message-tally';
 import type { LinkUse } from './outsiders';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
@@ -31,6 +30,7 @@ import { confirmationsOf } from './routing/promises/hands';
 import { onCallAt, type ScheduleEvent } from './routing/schedules';
 import { CHANGE_KINDS } from './routing/tally';
 import type { ScriptCall } from './scripts';
+import { SERIES_KINDS, SPACE_KINDS } from './series-tally';
 import { isDone } from './slack-log';
 import type { Run } from './stage';
 import { straysIn } from './strays';
@@ -305,7 +305,7 @@ const KINDS = [
   ...MESSAGE_KINDS,
   ...BURST_KINDS,
   ...REQUEST_KINDS,
-  ...LINE_KINDS,
+  ...SERIES_KINDS,
   ...SPACE_KINDS,
   ...EDIT_KINDS,
   ...OVERSIGHT_KINDS,

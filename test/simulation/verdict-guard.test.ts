@@ -1,5 +1,5 @@
-import { approveOne, objectToOne, restartOld, spoilSilence } from './actions/lines';
 import { approveInARow } from './actions/outcomes';
+import { approveOne, objectToOne, restartOld, spoilSilence } from './actions/series';
 import { moveDecided } from './actions/spaces';
 import { dropped, forgetting, tampered } from './defects';
 import { testDefects } from './guarding';
@@ -13,21 +13,21 @@ const withoutRejections = (app: Readonly<Record<string, unknown>>) =>
 testDefects([
   {
     name: 'opens the gate by an approval that was rejected since',
-    stressesLines: true,
+    stressesSeries: true,
     often: [approveOne, restartOld, objectToOne],
     sign: /opens the gate \(.*Last word/,
     change: ({ approvalGate }) => withoutRejections({ approvalGate }),
   },
   {
     name: 'lets JQL find an approval that no longer holds',
-    stressesLines: true,
+    stressesSeries: true,
     often: [approveOne, restartOld, objectToOne],
     sign: /One verdict: .* the list of the property says/,
     change: { calls: dropped(/\/properties/, /"approved":\[\]/) },
   },
   {
     name: 'takes the silence of a person who is away as consent',
-    stressesLines: true,
+    stressesSeries: true,
     often: [spoilSilence],
     sign: /Asked: .* who had too little time/,
     change: { calls: forgetting(/"from":\d+,"until":\d+/g, '"from":0,"until":1') },

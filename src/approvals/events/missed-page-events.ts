@@ -62,7 +62,7 @@ const inState = (states: readonly string[]): Jql =>
 /** Confluence reads an absolute time in the caller's time zone. */
 const since = (field: 'created' | 'lastmodified', at: Instant, { ago }: SearchWindow) => `${field} >= now(${ago(at)})`;
 
-/** Any state can have a line that holds. */
+/** Any state can have a series that holds. */
 const EDITED: Clause = {
   key: `${SHARED_MARK.key}:edited`,
   forms: [(window) => join('AND', [inState(ALL_STATES), since('lastmodified', window.from, window)])],

@@ -7,7 +7,7 @@ import { pageFacts } from '../../site/subjects/reading/confluence-page';
 import { join, startCql } from '../core/content/condition-jql';
 import type { Definition } from '../core/definition';
 import type { OwningSpace } from '../core/owning-space';
-import { lineOf, verdictOf } from '../core/verdict/verdict';
+import { seriesIdOf, verdictOf } from '../core/verdict/verdict';
 import { unlessRefused } from '../definition/space/spaces';
 import type { ApprovalServices } from '../services';
 import { approvalId } from '../store/approvals';
@@ -23,8 +23,8 @@ const meetsCondition = ({ startWhen }: Definition, facts: SubjectFacts): boolean
   startWhen === undefined || holds(startWhen, facts);
 
 function needsApproval({ id }: Definition, onPage: readonly StoredApproval[], at: Instant): boolean {
-  const line = onPage.map(({ state }) => state).filter((each) => lineOf(each) === id);
-  const { state, open } = verdictOf(line, at);
+  const series = onPage.map(({ state }) => state).filter((each) => seriesIdOf(each) === id);
+  const { state, open } = verdictOf(series, at);
   return open === undefined && state !== 'approved' && state !== 'provisional' && state !== 'rejected';
 }
 

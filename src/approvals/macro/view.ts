@@ -4,16 +4,16 @@ import { hasEarlierDecisions } from '../core/content/approved-text';
 import { changesUrl, closingContent } from '../core/content/page-versions';
 import { isDirect } from '../core/direct';
 import type { Approval, ClosedApproval } from '../core/model';
-import { isRetracted } from '../core/verdict/line';
 import { newestFirst } from '../core/verdict/order';
+import { isRetracted } from '../core/verdict/series';
 import {
   AS_RECORDED,
-  decidingApprovalsPerLine,
+  decidingApprovalsPerSeries,
+  groupBySeries,
   isAbandoned,
   isCancelledAfterObjection,
-  lineIn,
-  lineOf,
-  linesIn,
+  seriesIdOf,
+  seriesOf,
 } from '../core/verdict/verdict';
 import { includedSentence } from '../notify/words/included';
 import type { SignOff } from './contract';
@@ -47,10 +47,10 @@ export const EDITED_SINCE_OPENED = statement(
   'Reload the page to see whether it’s approved.',
 );
 
-/** Each line's deciding approval, plus any other open approvals in that line. */
+/** Each series' deciding approval, plus any other open approvals in that series. */
 export function currentAmong(all: readonly Approval[]): readonly Approval[] {
-  const deciding = decidingApprovalsPerLine(all, AS_RECORDED).map(({ approval }) => approval);
-  const open = linesIn(all)
+  const deciding = decidingApprovalsPerSeries(all, AS_RECORDED).map(({ approval }) => approval);
+  const open = groupBySeries(all)
     .flat()
     .filter(({ status }) => status === 'pending');
   return [...new Set([...deciding, ...open])].sort(newestFirst);
@@ -58,13 +58,13 @@ export function currentAmong(all: readonly Approval[]): readonly Approval[] {
 
 /** Every final approval that the page has had, newest first. */
 export const approvedAmong = (all: readonly Approval[]): readonly ClosedApproval[] =>
-  linesIn(all)
+  groupBySeries(all)
     .flat()
     .filter((each) => !isDeleted(each) && !isRetracted(each, all))
     .sort(newestFirst)
     .flatMap((each) => (each.status === 'approved' && each.settled ? [each] : []));
 
-/** A deleted approval still decides its line, but only its state is shown. */
+/** A deleted approval still decides its series, but only its state is shown. */
 function withoutDetails({ id, status }: Approval): SignOff {
   const shown = {
     ...statement(status === 'expired' ? 'Approval expired' : 'Approval cancelled'),
@@ -94,11 +94,12 @@ export function toSignOffs(
 }
 
 const isComparable = (one: Approval, other: Approval): boolean =>
-  one.id !== other.id && (lineOf(one) === lineOf(other) || (isDirect(one.definition) && isDirect(other.definition)));
+  one.id !== other.id &&
+  (seriesIdOf(one) === seriesIdOf(other) || (isDirect(one.definition) && isDirect(other.definition)));
 
 /**
  * Direct requests never replace each other, so those about earlier text would pile up. They are left out once there is
- * a newer request, and so is an abandoned line.
+ * a newer request, and so is an abandoned series.
  */
 function isLeftOut(
   compared: PageComparison,
@@ -107,7 +108,7 @@ function isLeftOut(
   all: readonly Approval[],
 ): boolean {
   const { status, definition } = compared.approval;
-  const isLive = ({ approval }: PageComparison) => !isAbandoned(lineIn(all, approval));
+  const isLive = ({ approval }: PageComparison) => !isAbandoned(seriesOf(all, approval));
   if (!isLive(compared)) return index > 0 || current.some(isLive);
   return status !== 'pending' && isDirect(definition) && !isSameText(compared) && current.slice(0, index).some(isLive);
 }
@@ -141,7 +142,7 @@ export function toEarlierSignOffs(
 /** Used when the reader's page version is unknown, so it only lists which versions were approved. */
 export function toUncheckedSignOffs(all: readonly Approval[], reader: SignOffReader): readonly SignOff[] {
   const approved = approvedAmong(all).filter((each) => !hasEarlierDecisions(each));
-  const latest = approved.filter((each) => approved.find((other) => lineOf(other) === lineOf(each)) === each);
+  const latest = approved.filter((each) => approved.find((other) => seriesIdOf(other) === seriesIdOf(each)) === each);
   const unknown = statement(
     'Baton can’t check this version',
     'Confluence doesn’t tell Baton which version is shown here. Open the page to see whether its text is approved.',

@@ -2,7 +2,7 @@ import type { DefinitionId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
-import { AS_RECORDED, decidingApprovalsPerLine, openAmong } from '../core/verdict/verdict';
+import { AS_RECORDED, decidingApprovalsPerSeries, openAmong } from '../core/verdict/verdict';
 import type { Definitions } from '../definition/definitions';
 
 /** The archived definitions among a subject's approvals. Reads nothing unless they can change its overall state. */
@@ -10,7 +10,7 @@ export async function archivedAmong(
   definitions: Pick<Definitions, 'find'>,
   onSubject: readonly Approval[],
 ): Promise<readonly DefinitionId[]> {
-  const verdicts = decidingApprovalsPerLine(onSubject, AS_RECORDED);
+  const verdicts = decidingApprovalsPerSeries(onSubject, AS_RECORDED);
   if (verdicts.length < 2 || openAmong(onSubject).length > 0) return [];
   const ids = verdicts.flatMap(({ approval: { definition } }) => (isDirect(definition) ? [] : [definition.id]));
   return (

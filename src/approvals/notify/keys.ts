@@ -84,7 +84,7 @@ export const channelOutcomeKey = ({ step, round }: StepRound): PlannedNotificati
 
 // Writes on the subject
 
-/** The topic of the row that keeps a line's labels in sync with its verdict. */
+/** The topic of the row that keeps a series' labels in sync with its verdict. */
 export const LABELS = 'labels';
 export const CUSTOMER_OUTCOME = 'customer-outcome';
 

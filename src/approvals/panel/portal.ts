@@ -11,7 +11,7 @@ import { customerAsksOf, type OpenAsk, openAsksOf } from '../core/customer-asks'
 import type { Definition } from '../core/definition';
 import { type Approval, MAX_COMMENT_CHARS } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
-import { type DecidingApproval, decidingApprovalsPerLine, lineIn, openAmong } from '../core/verdict/verdict';
+import { type DecidingApproval, decidingApprovalsPerSeries, openAmong, seriesOf } from '../core/verdict/verdict';
 import type { ApprovalServices } from '../services';
 import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index';
 import { waitingRef, waitingToStart } from '../store/waiting-row';
@@ -95,11 +95,15 @@ async function statusOf(services: ApprovalServices, request: OwnRequest): Promis
   const entry = parseEntry(rows.get(entryRef(subject).key));
   const stored = await queries.byIds(entry.approvals);
   const all = stored.map(({ state }) => state);
-  const lines = decidingApprovalsPerLine(all, clock.now()).filter(({ approval }) => isShown(approval, request));
-  const refusals = refusedStartsIn(entry, all, lines).filter(({ definition }) => shown.includes(definition));
+  const decidingApprovals = decidingApprovalsPerSeries(all, clock.now()).filter(({ approval }) =>
+    isShown(approval, request),
+  );
+  const refusals = refusedStartsIn(entry, all, decidingApprovals).filter(({ definition }) =>
+    shown.includes(definition),
+  );
   const missed = (await Promise.all(refusals.map((each) => stillDue(services, request, each)))).flat();
   const entries = await Promise.all(
-    lines
+    decidingApprovals
       .filter(({ approval }) => !missed.some(({ id }) => id === approval.definition.id))
       .map((each) => entryOf(services, each, all)),
   );
@@ -113,14 +117,14 @@ async function statusOf(services: ApprovalServices, request: OwnRequest): Promis
 const refusedStartsIn = (
   { starts }: SubjectEntry,
   all: readonly Approval[],
-  lines: readonly DecidingApproval[],
+  decidingApprovals: readonly DecidingApproval[],
 ): SubjectEntry['starts'] =>
   starts
     .filter(({ isRefused }) => isRefused)
     .filter(({ definition, at }) => !all.some((each) => each.definition.id === definition && each.startedAt >= at))
     .filter(
       ({ definition: id }) =>
-        !lines.some(({ approval, state }) => approval.definition.id === id && state === 'approved'),
+        !decidingApprovals.some(({ approval, state }) => approval.definition.id === id && state === 'approved'),
     );
 
 /** The definition of a refused start, unless it has stopped applying or the request has been closed since. */
@@ -142,7 +146,7 @@ async function entryOf(
 ): Promise<PortalEntry> {
   const { name } = approval.definition;
   // A renewal can ask while the approval before it still holds.
-  const [open] = openAmong(lineIn(all, approval));
+  const [open] = openAmong(seriesOf(all, approval));
   const [ask] = open === undefined ? [] : customerAsksOf(open);
   if (open === undefined || ask === undefined)
     return { name, state, isStuck: awaitsTeam({ approval, state }) || undefined };

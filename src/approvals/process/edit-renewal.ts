@@ -7,10 +7,10 @@ import type { Approval, EditRenewalFault } from '../core/model';
 import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf, renewsEdits } from '../core/turns/edit-renewal';
 import { takenOverBy, turnRequestIdOf, withPeopleOf } from '../core/turns/next-request';
 import { renewalOf } from '../core/verdict/follow-up';
-import { isListedWrongly } from '../core/verdict/line';
-import { lineIn } from '../core/verdict/verdict';
+import { isListedWrongly } from '../core/verdict/series';
+import { seriesOf } from '../core/verdict/verdict';
 import type { StoredApproval } from '../store/store';
-import { type MarkDeps, markLines } from './overruling';
+import { type MarkDeps, markSeries } from './overruling';
 import { type EditorDeps, isMember } from './page-editors';
 import type { Process } from './process';
 import type { RenewalDeps } from './renewal';
@@ -61,7 +61,7 @@ function toFault(error: unknown): EditRenewalFault {
 /** Lets the approval know of a request that has just started, before its notices are planned. */
 export async function updateListing(deps: EditRenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
   const onSubject = (await deps.storedOn(stored.state.subject)).map(({ state }) => state);
-  if (isListedWrongly(onSubject)) await markLines(deps, onSubject);
+  if (isListedWrongly(onSubject)) await markSeries(deps, onSubject);
   return (await deps.approvals.load(stored.state.id)) ?? stored;
 }
 
@@ -79,7 +79,7 @@ async function startRenewal(
   if (!carried.ok) return carried.error;
   const requester = await findRequester(deps, approval);
   if (requester === undefined) return 'no-member';
-  if (lineIn(onSubject, approval).some(({ status }) => status === 'pending')) return 'request-open';
+  if (seriesOf(onSubject, approval).some(({ status }) => status === 'pending')) return 'request-open';
 
   const request = {
     ...carried.value,

@@ -50,7 +50,7 @@ export async function cancelNeedless(
  * Updates a subject's marks. An open approval's requests warn if a rejection would end another approval, and name an
  * earlier one, so they are rerendered when that changes. `starting` hasn't sent any requests yet.
  */
-export async function markLines(deps: MarkDeps, before: readonly Approval[], starting?: ApprovalId): Promise<void> {
+export async function markSeries(deps: MarkDeps, before: readonly Approval[], starting?: ApprovalId): Promise<void> {
   const { approvals, marks, correlation } = deps;
   const [first] = before;
   if (first === undefined) return;
@@ -93,7 +93,7 @@ async function followTurnChange({ approvals, queue, correlation }: MarkDeps, id:
 }
 
 /**
- * Checks the line before each attempt at an action, or at telling a customer the outcome, because a retry or a replay
+ * Checks the series before each attempt at an action, or at telling a customer the outcome, because a retry or a replay
  * can come long after it.
  */
 export function unlessOverruled<S extends Pick<Surfaces, 'effect' | 'comment'>>(

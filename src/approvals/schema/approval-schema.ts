@@ -406,7 +406,7 @@ const terms = {
   formerRequesters: z.optional(z.array(account)),
   /** When the requester took another one's place. */
   requesterSince: optionalInstant,
-  /** Set once an edit has led to an approval in this line: the requester before that. */
+  /** Set once an edit has led to an approval in this series: the requester before that. */
   firstRequester: z.optional(account),
   /** Set on the renewal of an approval that a person had requested. */
   wasRequestedByHand: optionalTrue,
@@ -451,7 +451,7 @@ const terms = {
   restart: optionalLazy(() => z.object({ by: account, reason: optionalText })),
   /** Set if the person who cancelled or restarted this approval gave a reason. */
   cancellation: optionalLazy(() => z.object({ by: account, reason: anyText })),
-  /** For a restarted direct request, the ID of the first request in its line. */
+  /** For a restarted direct request, the ID of the first request in its series. */
   line: optionalText,
   /** The people chosen by the requester, for each step that needs them. */
   chosen: optionalLazy(() => z.array(z.object({ step: index, people: z.array(account) }))),

@@ -7,7 +7,7 @@ import { shortNameOf } from '../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../messaging/blocks/limits';
 import type { ClickOutcome } from '../../messaging/bridge/engine';
 import { needsNewApproval } from '../core/verdict/follow-up';
-import { placesInLine } from '../core/verdict/line';
+import { listingsInSeries } from '../core/verdict/series';
 import { restart } from '../panel/restart';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
@@ -38,7 +38,7 @@ export async function requestAgain(
   if (state === undefined || !(await services.rights.rightsOf(state.subject, by)).ok) return refuseAs('no-access');
   const onSubject = (await services.storedOn(approval.subject)).map((each) => each.state);
   // The stored listing can be a few seconds behind.
-  const listed = { ...approval, listing: placesInLine(onSubject)(approval) };
+  const listed = { ...approval, listing: listingsInSeries(onSubject)(approval) };
   const isReplaced = listed.listing.replacedBy !== undefined;
   // An earlier run may have stopped between cancelling this approval and starting the next.
   const isHalfDone = approval.status === 'cancelled' && approval.cancelled === 'restarted' && !isReplaced;

@@ -7,8 +7,8 @@ import { asRecord } from '../../base/shared/parse';
 import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
 import type { Approval } from '../core/model';
 import { turnChangeBy } from '../core/turns/closed-turns';
-import { type Listing, placesInLine } from '../core/verdict/line';
 import { listAttributesOf } from '../core/verdict/listing';
+import { type Listing, listingsInSeries } from '../core/verdict/series';
 import { approvalCodec, type StoredApproval } from './store';
 import type { SubjectIndex } from './subject-index';
 
@@ -17,7 +17,7 @@ type Deps = { store: Pick<Store, 'getMany' | 'commit'>; subjectIndex: Pick<Subje
 type Request = {
   /** An approval to include even if the subject index has dropped it. */
   readonly including?: ApprovalId;
-  /** Returns notes to store in an approval, besides its place in its line. */
+  /** Returns notes to store in an approval, besides its place in its series. */
   readonly note?: (
     approval: Approval,
   ) => Pick<Listing, 'movedTo' | 'movedToId' | 'comparedVersion' | 'sameTextIn'> | undefined;
@@ -39,10 +39,10 @@ export function createMarks({ store, subjectIndex }: Deps) {
   /** Returns undefined if another write came first. */
   async function attempt(subject: SubjectKey, { including, note }: Request): Promise<readonly Approval[] | undefined> {
     const rows = await read(subject, including);
-    const placeOf = placesInLine(rows.map(({ stored }) => stored.state));
+    const listingFor = listingsInSeries(rows.map(({ stored }) => stored.state));
     const planned = rows.map((row) => {
       const { state } = row.stored;
-      const listing = { ...state.listing, ...placeOf(state), ...note?.(state) };
+      const listing = { ...state.listing, ...listingFor(state), ...note?.(state) };
       const next = { ...state, listing: compact({ ...listing, turnChange: turnChangeBy(listing, state) }) };
       return { next, write: toWrite(row, next), raw: row.raw };
     });

@@ -48,7 +48,7 @@ export const waitingRef = (subject: SubjectKey) =>
 
 export const parseWaiting = (value: unknown): WaitingRow => readOrThrow(row, value, 'waiting row');
 
-/** A start waits only if nothing in its line holds or can come to hold, so that waiting never leaves a gate open. */
+/** A start waits only if nothing in its series holds or can come to hold, so that waiting never leaves a gate open. */
 export const mayWait = (definition: DefinitionId, onSubject: readonly StoredApproval[]): boolean =>
   !onSubject.some(
     ({ state }) => state.definition.id === definition && (state.status === 'pending' || state.status === 'approved'),

@@ -8,8 +8,8 @@ import {
   decidingApprovalIn,
   isAbandoned,
   isCancelledAfterObjection,
-  lineIn,
   overallVerdictOf,
+  seriesOf,
   splitByAge,
 } from '../core/verdict/verdict';
 
@@ -27,10 +27,10 @@ function hasCard(approval: Approval, onSubject: readonly Approval[], at: Instant
   if (onSubject.some((other) => isFailedRequestFor(other, approval))) return false;
   if (overallVerdictOf(onSubject, at)?.approval === approval) return true;
 
-  const line = lineIn(onSubject, approval);
-  if (isAbandoned(line)) return false;
-  const deciding = decidingApprovalIn(line, at);
-  if (deciding?.approval !== approval) return isAboutToDecide(approval, line);
+  const series = seriesOf(onSubject, approval);
+  if (isAbandoned(series)) return false;
+  const deciding = decidingApprovalIn(series, at);
+  if (deciding?.approval !== approval) return isAboutToDecide(approval, series);
   if (deciding.state === 'approved' || deciding.state === 'provisional') return true;
   return !successors.some((newer) => replacesDirectRequest(newer, approval));
 }
@@ -48,8 +48,8 @@ const isFailedRequestFor = (request: Approval, { id, outdatedAt }: Approval): bo
   outdatedAt !== undefined && request.follows === id && hasNextStep(request);
 
 /** While a renewal's last decision can be undone, the verdict still comes from the approval before it. */
-const isAboutToDecide = (approval: Approval, line: readonly Approval[]): boolean =>
-  approval.status === 'approved' && !approval.settled && splitByAge(approval, line).newer.length === 0;
+const isAboutToDecide = (approval: Approval, series: readonly Approval[]): boolean =>
+  approval.status === 'approved' && !approval.settled && splitByAge(approval, series).newer.length === 0;
 
 /** Each direct request has a verdict of its own. An objection stands until someone is asked about other content. */
 function replacesDirectRequest(newer: Approval, older: Approval): boolean {

@@ -215,7 +215,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'turns.changed':
       return ['Baton updated whose turn it is'];
     case 'line.changed':
-      return [lineText(event)];
+      return [seriesChangeText(event)];
     case 'approval.shelved':
       return [person(event.by), ` ${SHELVED[event.as]}`];
   }
@@ -226,7 +226,7 @@ function startedOverText(approval: Approval, { steps, hasNewReporter }: EventOf<
   return `${stepNames(approval, steps)} started over, because ${cause}`;
 }
 
-const lineText = ({ endsOthers, isBaseline }: EventOf<'line.changed'>): string =>
+const seriesChangeText = ({ endsOthers, isBaseline }: EventOf<'line.changed'>): string =>
   isBaseline
     ? 'The comparison with an earlier approval was updated'
     : `A rejection would ${endsOthers ? 'now also' : 'no longer'} end another approval`;

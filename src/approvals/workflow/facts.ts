@@ -4,7 +4,7 @@ import { lazily, lazilyFor } from '../../base/shared/lazily';
 import type { ApprovalFacts, ListedDefinition } from '../../features/approval-facts';
 import type { ApprovalFact } from '../../site/subjects/core/approval-fact';
 import { spacesIn } from '../core/scope';
-import { lineOf, verdictOf } from '../core/verdict/verdict';
+import { seriesIdOf, verdictOf } from '../core/verdict/verdict';
 import type { StoredDefinition } from '../definition/definition-codec';
 import type { ApprovalServices } from '../services';
 
@@ -37,10 +37,10 @@ export function createApprovalFacts(services: ApprovalServices): ApprovalFacts {
       async function stateFor(definition: DefinitionId): Promise<Pick<ApprovalFact, 'state' | 'recheckAt'>> {
         const recheckAt = clock.now() + RECHECK_MS;
         if (stored === undefined) return { state: 'unreadable', recheckAt };
-        const line = stored.map(({ state }) => state).filter((each) => lineOf(each) === definition);
-        const recorded = verdictOf(line, clock.now()).state;
+        const series = stored.map(({ state }) => state).filter((each) => seriesIdOf(each) === definition);
+        const recorded = verdictOf(series, clock.now()).state;
         // The content matters only to an approval that has been approved.
-        if (!line.some(({ status }) => status === 'approved')) return { state: recorded };
+        if (!series.some(({ status }) => status === 'approved')) return { state: recorded };
         const subject = await read();
         if (subject === undefined) return { state: 'unreadable', recheckAt };
         const { state } = verdictOf(await currentOn(subject, stored, definition), clock.now());

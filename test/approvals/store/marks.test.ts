@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { DIRECT } from '../../../src/approvals/core/direct';
 import type { Approval } from '../../../src/approvals/core/model';
-import { isListedWrongly } from '../../../src/approvals/core/verdict/line';
 import { rankedStageOf, stageOf } from '../../../src/approvals/core/verdict/listing';
+import { isListedWrongly } from '../../../src/approvals/core/verdict/series';
 import { createListQueries } from '../../../src/approvals/store/list-queries';
 import { ADA, cancelBy, decision, page, RITA, workItem } from '../../support/builders';
 import { ADMIN, shelving } from '../../support/commands';
@@ -14,10 +14,10 @@ const CANCELLED = played(ALONE, cancelBy(RITA)).next;
 const REJECTED = played(ALONE, decision(ADA, 'reject')).next;
 const DELETED = played(ALONE, decision(ADA), shelving(ADMIN, 'deleted')).next;
 const ARCHIVED = played(ALONE, decision(ADA), shelving(ADMIN)).next;
-const direct = (like: Approval, line?: number): Approval => ({
+const direct = (like: Approval, series?: number): Approval => ({
   ...like,
   definition: { ...like.definition, id: DIRECT },
-  line: line === undefined ? undefined : idOf(line),
+  line: series === undefined ? undefined : idOf(series),
 });
 
 describe('marking a subject’s approvals', () => {
@@ -67,7 +67,7 @@ describe('marking a subject’s approvals', () => {
     expect(approvals.flatMap((_, n) => rankedStageOf(stateOf(n)) ?? [])).toEqual(rows);
   });
 
-  it('lists a long line of approvals as one row, which refers to the most recent approved one', async () => {
+  it('lists a long series of approvals as one row, which refers to the most recent approved one', async () => {
     const { save, marksOn } = givenLists();
     for (let n = 0; n < 30; n += 1) await save(numbered(n, n < 28 ? APPROVED : PENDING));
 
@@ -142,10 +142,10 @@ describe('marking a subject’s approvals', () => {
 
   it('is needed only while the stored listings disagree with the verdict', async () => {
     const { save, marksOn } = givenLists();
-    const line = [numbered(0, APPROVED), numbered(1, PENDING)];
-    for (const each of line) await save(each);
+    const series = [numbered(0, APPROVED), numbered(1, PENDING)];
+    for (const each of series) await save(each);
 
-    expect([isListedWrongly(line.slice(0, 1)), isListedWrongly(line)]).toEqual([false, true]);
+    expect([isListedWrongly(series.slice(0, 1)), isListedWrongly(series)]).toEqual([false, true]);
     expect(isListedWrongly(await marksOn().update(PAGE))).toBe(false);
   });
 });

@@ -14,7 +14,7 @@ const LABEL = { type: 'add-label', label: 'paid' };
 const CLOSE = { type: 'transition', to: 'Done' };
 
 /** SHOP-1 can be finished only with "Finance", which adds a label. Ada requests, and each action takes a second. */
-async function openLine(steps: readonly object[] = [step(['ben'])], terms: object = {}, place = SHOP_1) {
+async function openSeries(steps: readonly object[] = [step(['ben'])], terms: object = {}, place = SHOP_1) {
   const story = await openStory();
   const { sandbox } = story;
   const definitionId = await story.define('Finance', steps, { terms: { onApproved: [LABEL], ...terms } });
@@ -66,7 +66,7 @@ const anyone = [step(['ben', 'cleo'], { quorum: { type: 'any' } })];
 
 describe('after a rejection', () => {
   it('no restart, cancellation, archiving or deletion brings back the earlier approval', async () => {
-    const { start, decide, act, shown, finish, view } = await openLine();
+    const { start, decide, act, shown, finish, view } = await openSeries();
     const first = await decide(await start(), 'ben');
     expect(await shown()).toBe(EVERYWHERE);
     const second = await decide(await start(), 'ben', 'reject');
@@ -88,7 +88,7 @@ describe('after a rejection', () => {
   });
 
   it('the page is shown as rejected in the byline, search, macro and space list', async () => {
-    const { story, start, decide, act } = await openLine(undefined, {}, RETURN_POLICY);
+    const { story, start, decide, act } = await openSeries(undefined, {}, RETURN_POLICY);
     const shown = async () => {
       const { properties = {} } = story.sandbox.confluence.page(RETURN_POLICY.id) ?? {};
       const { rows } = accepted(await story.inSpace<SpaceRows>('space-approvals', 'space/approvals', 'ada'));
@@ -113,7 +113,7 @@ describe('after a rejection', () => {
 
   it('an approval that the requester gave in a second request stops counting', async () => {
     const steps = [step(['ben', 'cleo'], { quorum: { type: 'any' }, exclude: ['requester'] })];
-    const { story, start, decide, shown, finish, view } = await openLine(steps);
+    const { story, start, decide, shown, finish, view } = await openSeries(steps);
     const own = await start('ben');
     const other = await decide(await start(), 'ben');
     expect((await view(own, 'cleo'))?.may.decide?.ends).toMatchObject({ id: other, count: 1 });
@@ -126,7 +126,7 @@ describe('after a rejection', () => {
   });
 
   it('Baton cancels an older request and says why, so that its action never runs', async () => {
-    const { story, start, decide, view } = await openLine(undefined, { onApproved: [CLOSE] });
+    const { story, start, decide, view } = await openSeries(undefined, { onApproved: [CLOSE] });
     const older = await start();
     const newer = await start();
     expect(JSON.stringify(story.message('ben').blocks)).toMatch(
@@ -142,7 +142,7 @@ describe('after a rejection', () => {
 
   it('silence doesn’t approve a newer request', async () => {
     const silent = [step(['ben'], { deadline: { dueInMinutes: 60, onExpiry: 'approve' } })];
-    const { story, start, decide, view, finish } = await openLine(silent);
+    const { story, start, decide, view, finish } = await openSeries(silent);
     const [older, newer] = [await start(), await start()];
     const warnings = story
       .requests('ben')
@@ -160,7 +160,7 @@ describe('after a rejection', () => {
     ['never run if it becomes final', false],
     ['run once it is undone', true],
   ])('another approval’s actions wait, and %s', async (_then, isUndone) => {
-    const { story, start, decide, undo, hasLabel } = await openLine(undefined, { undoMinutes: 10 });
+    const { story, start, decide, undo, hasLabel } = await openSeries(undefined, { undoMinutes: 10 });
     const [older, newer] = [await start(), await start()];
     await decide(newer, 'ben');
     await story.settle(8);
@@ -177,7 +177,7 @@ describe('after a rejection', () => {
   });
 
   it('Baton cancels an approval that an undo reopens', async () => {
-    const { story, definitionId, start, decide, undo, view } = await openLine(undefined, { undoMinutes: 10 });
+    const { story, definitionId, start, decide, undo, view } = await openSeries(undefined, { undoMinutes: 10 });
     const older = await decide(await start(), 'ben');
     const { version } = accepted(await story.admin('definitions/get', { id: definitionId }));
     const definition = { name: 'Finance', steps: [step(['cleo'])], terms: { undoMinutes: 0 } };
@@ -194,7 +194,7 @@ it.each([true, false])(
   'warns a voter that rejecting ends another approval only if the vote has a rejecting option (%s)',
   async (rejects) => {
     const vote = { options: [{ name: 'Go' }, { name: 'Stop', rejects }] };
-    const { story, start } = await openLine([step(['ben'], { vote })]);
+    const { story, start } = await openSeries([step(['ben'], { vote })]);
     await start();
     await start();
 
@@ -207,7 +207,7 @@ it.each([true, false])(
 );
 
 it('lets an approver undo even after the requester has restarted the approval', async () => {
-  const { story, start, decide, act, undo, shown, finish } = await openLine(undefined, { undoMinutes: 10 });
+  const { story, start, decide, act, undo, shown, finish } = await openSeries(undefined, { undoMinutes: 10 });
   const first = await decide(await start(), 'ben');
   expect(await shown()).toBe('Approved, final at 8:10 AM UTC');
   await act(first, 'restart');
@@ -222,7 +222,7 @@ it.each(['reject', 'request-changes'] as const)(
   'doesn’t let the requester bypass “%s” by canceling',
   async (objection) => {
     const steps = anyone.map((each) => ({ ...each, allow: { requestChanges: true, abstain: false } }));
-    const { start, decide, act, shown, finish, view } = await openLine(steps);
+    const { start, decide, act, shown, finish, view } = await openSeries(steps);
     const first = await decide(await start(), 'ben');
     const second = await decide(await start(), 'cleo', objection);
 
@@ -234,7 +234,7 @@ it.each(['reject', 'request-changes'] as const)(
 );
 
 it('restores an approval everywhere if a request with no objections is canceled', async () => {
-  const { start, decide, act, shown, view } = await openLine();
+  const { start, decide, act, shown, view } = await openSeries();
   const first = await decide(await start(), 'ben');
 
   await act(await start(), 'cancel');
@@ -245,7 +245,7 @@ it('restores an approval everywhere if a request with no objections is canceled'
 
 it('tells scripts, rules and webhooks that an approval holds only while it is final and valid', async () => {
   const terms = { undoMinutes: 10, validity: { days: 1, renewDaysBefore: 0 } };
-  const { story, start, decide } = await openLine(undefined, terms);
+  const { story, start, decide } = await openSeries(undefined, terms);
   await addWebhook(story, { events: ['approval.settled', 'approval.lapsed'] });
   const api = await openApi(story);
   const approvalId = await decide(await start(), 'ben');
@@ -271,8 +271,8 @@ it('tells scripts, rules and webhooks that an approval holds only while it is fi
 
 describe('an edit that Baton couldn’t see', () => {
   async function editHidden(hide: (jira: Jira, isHidden: boolean) => void, hours: number) {
-    const line = await openLine(undefined, { changes: { onChange: 'mark' } });
-    const { story, start, decide } = line;
+    const series = await openSeries(undefined, { changes: { onChange: 'mark' } });
+    const { story, start, decide } = series;
     const id = await decide(await start(), 'ben');
     await story.hours(2);
     hide(story.sandbox.jira, true);
@@ -280,9 +280,9 @@ describe('an edit that Baton couldn’t see', () => {
     await story.hours(2);
     story.sandbox.clock.advance((hours - 3) * 3_600_000);
     await story.hours(1);
-    expect(line.hasLabel()).toBe(true);
+    expect(series.hasLabel()).toBe(true);
     hide(story.sandbox.jira, false);
-    return { ...line, id };
+    return { ...series, id };
   }
   type Jira = Awaited<ReturnType<typeof openStory>>['sandbox']['jira'];
   const space = (jira: Jira, isHidden: boolean) => jira.hideProject('SHOP', isHidden ? [APP_ACCOUNT.accountId] : []);
@@ -303,7 +303,7 @@ describe('an edit that Baton couldn’t see', () => {
   });
 
   it('outdates the approval even if another space became visible while the work item’s space was hidden', async () => {
-    const { story, start, decide, shown } = await openLine(undefined, { changes: { onChange: 'mark' } });
+    const { story, start, decide, shown } = await openSeries(undefined, { changes: { onChange: 'mark' } });
     const { jira } = story.sandbox;
     jira.hideProject('WARE', [APP_ACCOUNT.accountId]);
     await decide(await start(), 'ben');

@@ -5,7 +5,7 @@ const PEOPLE = 'reassign,add,remove,leave';
 const SHELVES = 'archive,delete';
 
 it.each([
-  ['lines', `--only plain,undo --without move,edit,wait-almost,pause,archive,${PEOPLE}`],
+  ['series', `--only plain,undo --without move,edit,wait-almost,pause,archive,${PEOPLE}`],
   ['rounds', `--line 1 --only silence-tell,silence-mark,two-steps,delegate --without move,cancel,${PEOPLE},${SHELVES}`],
   ['seats', `--line 1 --only role,whole-role --without edit,cancel,request-changes,approve-unseen,${SHELVES}`],
   [

@@ -34,8 +34,8 @@ const askingEveryone = (step: Step): Step =>
     ? { ...step, nextRequest: { ...step.nextRequest, only: undefined } }
     : step;
 
-const verdictFrom = (change: (line: readonly Approval[]) => readonly Approval[]): Partial<Core> => ({
-  verdictOf: (line, at) => CORE.verdictOf(change(line), at),
+const verdictFrom = (change: (series: readonly Approval[]) => readonly Approval[]): Partial<Core> => ({
+  verdictOf: (series, at) => CORE.verdictOf(change(series), at),
 });
 
 const CLOSING_LATE: Partial<Core> = {
@@ -112,7 +112,7 @@ const PLANTED: readonly Planted[] = [
   {
     fault: 'the verdict overlooks that an approval is outdated',
     name: 'validity',
-    core: verdictFrom((line) => line.map((each) => ({ ...each, outdatedAt: undefined }))),
+    core: verdictFrom((series) => series.map((each) => ({ ...each, outdatedAt: undefined }))),
     finding: 'Current: it is outdated or has lapsed',
     story: 'rita: start > ben: approve #1 > edit',
   },
@@ -149,7 +149,7 @@ const PLANTED: readonly Planted[] = [
   {
     fault: 'the verdict overlooks a rejection in an older approval',
     name: 'plain',
-    core: verdictFrom((line) => line.filter((each) => each.status !== 'rejected' || each === line.at(-1))),
+    core: verdictFrom((series) => series.filter((each) => each.status !== 'rejected' || each === series.at(-1))),
     finding: 'Last word: a rejection overrules it',
     story: 'rita: start > rita: start > ben: approve #2 > ben: reject #1',
   },
@@ -170,8 +170,8 @@ const PLANTED: readonly Planted[] = [
   {
     fault: 'a rejection stands for ever',
     name: 'plain',
-    core: verdictFrom((line) => (line[0]?.status === 'rejected' ? line.slice(0, 1) : line)),
-    finding: 'Honest: the line can never be approved again',
+    core: verdictFrom((series) => (series[0]?.status === 'rejected' ? series.slice(0, 1) : series)),
+    finding: 'Honest: the series can never be approved again',
     story: 'rita: start > ben: reject #1',
   },
   {
@@ -182,7 +182,7 @@ const PLANTED: readonly Planted[] = [
     story: 'rita: start > ada: replace #1 rita to tom > sam: restart #1 > ada: replace #2 ben to rita',
   },
   {
-    fault: 'the one state overlooks a line that has lapsed',
+    fault: 'the one state overlooks a series that has lapsed',
     name: 'beside-definition',
     core: {
       toLozenge: (all, ...rest) =>
@@ -192,7 +192,7 @@ const PLANTED: readonly Planted[] = [
         ),
     },
     finding: 'One verdict: the lozenge says that the subject is approved',
-    story: 'rita: start > rita: start (second line) > ben: approve #1 > wait > ben: approve #2',
+    story: 'rita: start > rita: start (second series) > ben: approve #1 > wait > ben: approve #2',
   },
   {
     fault: 'an automatic start overlooks the conditions of the steps',

@@ -80,7 +80,7 @@ export function* search(setup: Played & Limits, options: Search): Generator<Find
 
   function* expand(node: Node, next?: Node[]): Generator<Finding> {
     if (!setup.draft && isDeadEnd(setup, play, node))
-      yield { fault: 'Honest: the line can never be approved again', story: actionsOf(node.story) };
+      yield { fault: 'Honest: the series can never be approved again', story: actionsOf(node.story) };
     for (const action of actionsIn(setup, node.memory, most)) {
       const story = { action, before: node.story };
       const fault = without.includes(action.do) ? undefined : tryOut(node, story, next);

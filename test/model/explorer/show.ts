@@ -54,8 +54,8 @@ export function showSubject(
   const wanted = hasApproved && label ? core.wantedState(label, all, at) : undefined;
 
   function showVerdict({ definition, setup: { isDirect } }: Site): ShownVerdict {
-    const line = all.filter((each) => each.definition.id === definition.id);
-    const { holds, by } = core.verdictOf(line, at);
+    const series = all.filter((each) => each.definition.id === definition.id);
+    const { holds, by } = core.verdictOf(series, at);
     return {
       holder: holds ? all.findIndex(({ id }) => id === by) : undefined,
       copies: property && !isDirect ? { JQL: property.approved.includes(definition.name) } : {},

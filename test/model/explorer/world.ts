@@ -28,7 +28,7 @@ import { indexesOf, isDelegate, isUndecided } from '../../../src/approvals/core/
 import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf } from '../../../src/approvals/core/turns/edit-renewal';
 import { renewedByValidity, takenOverBy } from '../../../src/approvals/core/turns/next-request';
 import { needsRenewal, renewalOf, restartsOnce } from '../../../src/approvals/core/verdict/follow-up';
-import { placesInLine } from '../../../src/approvals/core/verdict/line';
+import { listingsInSeries } from '../../../src/approvals/core/verdict/series';
 import { successorsOf } from '../../../src/approvals/core/verdict/verdict';
 import { isRenewing } from '../../../src/approvals/process/renewal';
 import type { StoredApproval } from '../../../src/approvals/store/store';
@@ -286,12 +286,12 @@ export function createWorld(played: Played, core: Core) {
     return undefined;
   }
 
-  /** The turns of a closed approval depend on its place in the line. */
+  /** The turns of a closed approval depend on its place in the series. */
   function updateListings(play: Play): void {
-    const placeOf = placesInLine(statesOf(play));
+    const listingFor = listingsInSeries(statesOf(play));
     play.approvals = play.approvals.map((stored) => {
       const { site, state, sequence, requests } = stored;
-      const listing = placeOf(state);
+      const listing = listingFor(state);
       const isCurrent = JSON.stringify(listing) === JSON.stringify(state.listing);
       return isCurrent ? stored : toStored(site, { ...state, listing }, sequence, requests);
     });

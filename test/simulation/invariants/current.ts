@@ -4,8 +4,8 @@ import { labelOf } from '../definition-form';
 import type { Plan } from '../plan';
 import { isOpenToApp } from '../world-log';
 import { mayLag } from './facts';
-import { holdsItself, linesOf, mayHold, reasonsOf, sureHolderOf } from './lines';
 import { observedOn } from './observed';
+import { allSeriesOf, holdsItself, mayHold, reasonsOf, sureHolderOf } from './series';
 
 /** The sweep finds a lapsed approval within this time. */
 const SWEEP_MS = 300_000;
@@ -29,18 +29,20 @@ function wrongEvents(day: Day): string[] {
   return holding.flatMap(({ id, at }) => {
     const polls = day.polls.get(id)?.filter((poll) => poll.at <= at && poll.final) ?? [];
     const plan = day.stage.plans.find(({ name }) => name === polls[0]?.definition.name);
-    const lines = polls.flatMap((poll) => (plan ? linesOf(day, plan, { at: poll.at, trustsRecord: true }) : []));
-    return lines.some(({ best }) => holdsItself(best, id)) ? [] : [`a webhook says that ${id.slice(0, 8)} holds`];
+    const allSeries = polls.flatMap((poll) =>
+      plan ? allSeriesOf(day, plan, { at: poll.at, trustsRecord: true }) : [],
+    );
+    return allSeries.some(({ best }) => holdsItself(best, id)) ? [] : [`a webhook says that ${id.slice(0, 8)} holds`];
   });
 }
 
 const event = z.object({ data: z.object({ id: z.string(), holds: z.boolean().optional() }) });
 
 function wrongGate(day: Day, { plan, at, isOpen, isAnswered }: Day['gates'][number]): string[] {
-  const [line] = plan.direct ? [] : linesOf(day, plan, { at });
-  if (line === undefined) return isOpen ? [`${plan.name} opens the gate without an approval`] : [];
-  if (isOpen) return mayHold(line) ? [] : [`${plan.name} opens the gate (${reasonsOf(line)})`];
-  const mustBeOpen = isAnswered && isOpenToApp(day.world, plan.place, at, at) && sureHolderOf(line) !== undefined;
+  const [series] = plan.direct ? [] : allSeriesOf(day, plan, { at });
+  if (series === undefined) return isOpen ? [`${plan.name} opens the gate without an approval`] : [];
+  if (isOpen) return mayHold(series) ? [] : [`${plan.name} opens the gate (${reasonsOf(series)})`];
+  const mustBeOpen = isAnswered && isOpenToApp(day.world, plan.place, at, at) && sureHolderOf(series) !== undefined;
   return mustBeOpen ? [`${plan.name} holds, and its gate is closed`] : [];
 }
 
@@ -51,8 +53,8 @@ function wrongLabel(day: Day, plan: Plan): string[] {
   if (place.kind === 'page' && day.world.facts.get(place.id)?.at(now)?.isClosed) return [];
   if (!isOpenToApp(day.world, place, now, now)) return [];
   const trustsRecord = observedOn(day, { plan, until: now }).some(mayLag);
-  const lines = [now, now - SWEEP_MS].flatMap((at) => linesOf(day, plan, { at, trustsRecord }));
-  return lines.some(mayHold) ? [] : [`${name} keeps its label (${lines.map(reasonsOf)[0]})`];
+  const allSeries = [now, now - SWEEP_MS].flatMap((at) => allSeriesOf(day, plan, { at, trustsRecord }));
+  return allSeries.some(mayHold) ? [] : [`${name} keeps its label (${allSeries.map(reasonsOf)[0]})`];
 }
 
 export function hasLabel({ stage: { sandbox } }: Day, plan: Plan): boolean {

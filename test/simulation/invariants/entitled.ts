@@ -105,8 +105,8 @@ function holdsOwnSeat(observed: Observed, who: string, step: number, reading: Re
   const { asks } = observed.plan.steps[step] ?? {};
   // A restart of a direct request asks the people whom its requester has chosen since.
   const { day, plan } = observed;
-  const line = plan.direct ? observedOn(day, { plan, until: reading.at }) : [observed];
-  const isCalled = line
+  const series = plan.direct ? observedOn(day, { plan, until: reading.at }) : [observed];
+  const isCalled = series
     .flatMap(commandsOn)
     .some((each) => each.step === step && givesTo(each, who) && each.readFrom <= reading.at);
   const isEscalatedTo = isEscalationDue(observed, step, who, reading.at);

@@ -9,15 +9,15 @@ import { isCutOff } from './messages';
 /** Hours after its last edit, a page that was approved is approved again, is with its approvers, or is someone's turn. */
 export const editedPagePromises = ({ day, cases, messages }: Evidence): string[] =>
   day.stage.plans.flatMap((plan) => {
-    const line = cases.filter((each) => each.plan === plan);
+    const series = cases.filter((each) => each.plan === plan);
     const newest = observedOn(day, { plan, until: day.stage.now() }).at(-1);
-    const isOpenOrShelved = line.some(({ kept: { approval } }) => approval.status === 'pending' || approval.shelved);
+    const isOpenOrShelved = series.some(({ kept: { approval } }) => approval.status === 'pending' || approval.shelved);
     if (plan.place.kind !== 'page' || newest === undefined || isOpenOrShelved || !needsRequest(newest)) return [];
-    const asking = line.flatMap(({ rows }) => rows.filter(({ kind, asks }) => kind === 'notice' && asks));
+    const asking = series.flatMap(({ rows }) => rows.filter(({ kind, asks }) => kind === 'notice' && asks));
     const isPromising = (seen: SeenMessage) =>
       seen.headline === 'Your edit needs approval' &&
       !isCutOff(day, seen) &&
-      line.some(({ rows }) => rows.some((row) => row.slack?.posted?.ts === seen.ts));
+      series.some(({ rows }) => rows.some((row) => row.slack?.posted?.ts === seen.ts));
     return brokenOf({
       'is no one’s turn': asking.length === 0,
       'still waits for its renewal': messages.some((seen) => seen.plan === plan.name && isPromising(seen)),

@@ -1,7 +1,7 @@
 import { nameOfPlace, PLACES } from '../cast';
 import { effectText, labelOf } from '../definition-form';
 import { historyOf } from '../history';
-import { isOverruledIn, type Judged, linesOf, sureHolderOf } from '../invariants/lines';
+import { allSeriesOf, isOverruledIn, type Judged, sureHolderOf } from '../invariants/series';
 import { outdates } from '../records';
 import { isOpenToApp } from '../world-log';
 import { type Case, type Evidence, isGone } from './evidence';
@@ -23,7 +23,7 @@ export function subjectPromises(evidence: Evidence): string[] {
             own.filter((each) => each.plan === plan),
             plan,
             seen,
-            linesOf(day, plan, { at: day.stage.now(), trustsRecord: true }),
+            allSeriesOf(day, plan, { at: day.stage.now(), trustsRecord: true }),
             !isOpenToApp(day.world, place, day.stage.now(), day.stage.now()),
           ),
         ),
@@ -59,7 +59,7 @@ function planPromises(
   own: readonly Case[],
   plan: Case['plan'],
   { texts, labels }: Seen,
-  lines: readonly Judged[],
+  allSeries: readonly Judged[],
   isHidden: boolean,
 ): string[] {
   const count = (part: string) => texts.filter((text) => text.includes(part)).length;
@@ -67,7 +67,7 @@ function planPromises(
     const settled = own.filter(({ kept: { approval } }) => approval.status === outcome && approval.settled);
     const told = range(settled, ({ kind }) => kind === 'outcome-comment');
     const broken = within(count(`${plan.name}: ${outcome}`), told, `comments on ${plan.name}, ${outcome}`);
-    const followed = effects(plan.terms.effects ? settled : [], 0, lines);
+    const followed = effects(plan.terms.effects ? settled : [], 0, allSeries);
     const isTold = outcome === 'approved' || outcome === 'rejected';
     return [
       ...broken,
@@ -78,9 +78,9 @@ function planPromises(
     ({ kept: { approval } }) => plan.terms.effects && approval.status === 'approved' && approval.settled,
   );
   const labelled = effects(
-    approved.filter(({ kept }) => lines.some((line) => sureHolderOf(line) === kept.key)),
+    approved.filter(({ kept }) => allSeries.some((series) => sureHolderOf(series) === kept.key)),
     1,
-    lines,
+    allSeries,
   );
   const has = labels.includes(labelOf(plan));
   if (has && approved.length === 0) outcomes.push(`is labelled ${labelOf(plan)} for nothing`);
@@ -102,12 +102,12 @@ function range(settled: readonly Case[], which: (row: Case['rows'][number]) => b
  * An outdated approval has no effects. The exceptions are an approval that became outdated only after it was settled,
  * and one whose content was restored before the effects were planned.
  */
-function effects(settled: readonly Case[], place: number, lines: readonly Judged[]) {
-  const mayBeOverruled = ({ kept }: Case) => lines.some(({ worst }) => isOverruledIn(worst, kept.key));
+function effects(settled: readonly Case[], place: number, allSeries: readonly Judged[]) {
+  const mayBeOverruled = ({ kept }: Case) => allSeries.some(({ worst }) => isOverruledIn(worst, kept.key));
   const which = ({ kind, round }: Case['rows'][number]) => kind === 'effect' && round === place;
   const { most } = range(
     settled
-      .filter((each) => !wasOverruledFirst(each, lines))
+      .filter((each) => !wasOverruledFirst(each, allSeries))
       .filter((each) => !outdatedIn(each).before || wasRestoredFor(each, each.rows.find(which))),
     which,
   );
@@ -124,10 +124,10 @@ function effects(settled: readonly Case[], place: number, lines: readonly Judged
 }
 
 /** Whether a rejection that still stands had overruled an approved approval before that was final. */
-function wasOverruledFirst({ kept: { key, approval }, entries }: Case, lines: readonly Judged[]): boolean {
+function wasOverruledFirst({ kept: { key, approval }, entries }: Case, allSeries: readonly Judged[]): boolean {
   const settledAt = entries.findLast(({ event }) => event.type === 'approval.settled')?.at ?? 0;
   const earlier = ({ best }: Judged) => best.filter(({ rejectedByPeopleAt = 0 }) => rejectedByPeopleAt < settledAt);
-  return approval.status === 'approved' && lines.some((line) => isOverruledIn(earlier(line), key));
+  return approval.status === 'approved' && allSeries.some((series) => isOverruledIn(earlier(series), key));
 }
 
 function outdatedIn({ entries, plan }: Case): { readonly before: boolean; readonly after: boolean } {

@@ -136,14 +136,14 @@ function closedTurnOf(scene: Scene): Turn | undefined {
   const { type } = entry.event;
   const { notRenewed } = each.kept.approval;
   if (type === 'approval.closed' && isFailedEdit(each, entry.event)) {
-    const endsAt = nextInLine(scene, /^(approval\.(started|reopened|shelved)|content\.changed|turns\.changed)$/);
+    const endsAt = nextInSeries(scene, /^(approval\.(started|reopened|shelved)|content\.changed|turns\.changed)$/);
     return { topic: 'not-approved', to: entry.actor === requester ? [] : [requester], endsAt };
   }
   if (/succeeded|page-archived/.test(notRenewed ?? '')) return undefined;
   // People hear of a renewal only if it couldn't start.
   const isAboutValidity = type === 'approval.lapsed' || (type === 'approval.renewing' && notRenewed !== undefined);
   if (!isAboutValidity || wasRenewed(scene)) return undefined;
-  const endsAt = nextInLine(scene, /^approval\.(started|settled|shelved)$/);
+  const endsAt = nextInSeries(scene, /^approval\.(started|settled|shelved)$/);
   return { topic: type.replace('approval.', ''), to: [contactOf(scene)], endsAt };
 }
 
@@ -154,7 +154,7 @@ const wasRenewed = ({ each, cases, entry }: Scene): boolean =>
     .flatMap(({ entries }) => entries)
     .some(({ at, event }) => at <= entry.at && event.type === 'approval.settled' && event.outcome === 'approved');
 
-function nextInLine({ each, cases, entry }: Scene, type: RegExp): number {
+function nextInSeries({ each, cases, entry }: Scene, type: RegExp): number {
   const entries = cases.flatMap((other) => (other.plan === each.plan ? other.entries : []));
   return Math.min(...entries.flatMap(({ at, event }) => (at >= entry.at && type.test(event.type) ? [at] : [])));
 }

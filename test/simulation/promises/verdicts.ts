@@ -2,16 +2,16 @@ import { nameOfPlace, type Place } from '../cast';
 import type { Day } from '../day-log';
 import { tryGate } from '../gate';
 import { mayLag } from '../invariants/facts';
+import { observedOn } from '../invariants/observed';
 import {
+  allSeriesOf,
   holdsItself,
   isOverruledIn,
   type Judged,
-  linesOf,
   mayHold,
   reasonsOf,
   sureHolderOf,
-} from '../invariants/lines';
-import { observedOn } from '../invariants/observed';
+} from '../invariants/series';
 import { isPropertyAwaitingRetry, recordsIn } from '../records';
 import { brokenOf } from '../routing/evidence';
 import {
@@ -30,11 +30,11 @@ import { isOpenToApp } from '../world-log';
 /** The sweep records a lapse within this time. */
 const SWEEP_MS = 310_000;
 
-/** A line with what the web API says of it, to which all other surfaces are compared. */
+/** A series with what the web API says of it, to which all other surfaces are compared. */
 type Asked = Judged & { readonly answers: ReadonlyMap<string, ApiAnswer>; readonly verdict?: ApiAnswer['verdict'] };
 
 /**
- * Once Baton is idle, every surface gives the model's verdict for each line. After a lost event, stored copies may lag until
+ * Once Baton is idle, every surface gives the model's verdict per series. After a lost event, copies may lag until
  * the web API, the workflow rule, or the macro has read the subject. `rest` lets Baton finish its work.
  */
 export async function verdictPromises(day: Day, rest: () => Promise<unknown>): Promise<string[]> {
@@ -52,11 +52,11 @@ export async function verdictPromises(day: Day, rest: () => Promise<unknown>): P
 }
 
 async function currentPromises(day: Day, place: Place, rows: readonly ListRow[]): Promise<string[]> {
-  const lines = await askLines(day, linesOn(day, place, false));
+  const allSeries = await askSeries(day, allSeriesOn(day, place, false));
   return [
-    ...lines.flatMap((line) => [...apiPromises(line), ...rowPromises('All approvals', rows, line)]),
-    ...(await copyPromises(day, place, lines)),
-    ...(await readerPromises(day, place, lines)),
+    ...allSeries.flatMap((series) => [...apiPromises(series), ...rowPromises('All approvals', rows, series)]),
+    ...(await copyPromises(day, place, allSeries)),
+    ...(await readerPromises(day, place, allSeries)),
   ];
 }
 
@@ -66,7 +66,7 @@ type Waiting = { rest(): Promise<unknown>; askList(): Promise<readonly ListRow[]
 async function laggingPromises(day: Day, place: Place, { rest, askList }: Waiting): Promise<string[]> {
   const { world, stage } = day;
   const isReadable = isOpenToApp(world, place, stage.now(), stage.now());
-  const askDoubting = () => askLines(day, doubtedOn(day, place));
+  const askDoubting = () => askSeries(day, doubtedOn(day, place));
   if (!isReadable) {
     const holding = (await askDoubting()).filter(({ answers }) =>
       [...answers.values()].some(({ holds, verdict }) => holds || verdict.holds),
@@ -75,55 +75,55 @@ async function laggingPromises(day: Day, place: Place, { rest, askList }: Waitin
   }
   const broken = [...(await askDoubting()).flatMap(apiPromises), ...(await readerPromises(day, place, undefined))];
   await rest();
-  const [rows, lines] = [await askList(), await askDoubting()];
-  const strict = (await askLines(day, linesOn(day, place, false))).filter(
+  const [rows, allSeries] = [await askList(), await askDoubting()];
+  const strict = (await askSeries(day, allSeriesOn(day, place, false))).filter(
     ({ plan }) => place.kind === 'page' || !plan.direct,
   );
   const later = [
     ...strict.flatMap(apiPromises),
-    ...lines.flatMap((line) => rowPromises('All approvals', rows, line)),
-    ...(await copyPromises(day, place, lines)),
+    ...allSeries.flatMap((series) => rowPromises('All approvals', rows, series)),
+    ...(await copyPromises(day, place, allSeries)),
   ];
   return [...broken, ...later.map((text) => `after a read, ${text}`)];
 }
 
-const linesOn = (day: Day, place: Place, trustsRecord: boolean): readonly Judged[] =>
+const allSeriesOn = (day: Day, place: Place, trustsRecord: boolean): readonly Judged[] =>
   day.stage.plans
     .filter((plan) => plan.place === place)
-    .flatMap((plan) => linesOf(day, plan, { at: day.stage.now(), trustsRecord }));
+    .flatMap((plan) => allSeriesOf(day, plan, { at: day.stage.now(), trustsRecord }));
 
 /** The web API reads a subject only if the record says that something holds, so it can miss that an edit was undone. */
 function doubtedOn(day: Day, place: Place): readonly Judged[] {
-  const recorded = linesOn(day, place, true);
-  return linesOn(day, place, false).map((line, index) => ({ ...line, worst: recorded[index]?.worst ?? [] }));
+  const recorded = allSeriesOn(day, place, true);
+  return allSeriesOn(day, place, false).map((series, index) => ({ ...series, worst: recorded[index]?.worst ?? [] }));
 }
 
-async function askLines(day: Day, lines: readonly Judged[]): Promise<readonly Asked[]> {
+async function askSeries(day: Day, allSeries: readonly Judged[]): Promise<readonly Asked[]> {
   const asked: Asked[] = [];
-  for (const line of lines) {
+  for (const series of allSeries) {
     const answers = new Map<string, ApiAnswer>();
-    for (const { id } of line.approvals) {
+    for (const { id } of series.approvals) {
       const answer = await askWebApi(day, id);
       if (answer !== undefined) answers.set(id, answer);
     }
-    asked.push({ ...line, answers, verdict: [...answers.values()][0]?.verdict });
+    asked.push({ ...series, answers, verdict: [...answers.values()][0]?.verdict });
   }
   return asked;
 }
 
-/** Compares what a surface says of a line with the model. */
-const judge = (surface: string, line: Judged, holds: boolean): string[] =>
+/** Compares what a surface says of a series with the model. */
+const judge = (surface: string, series: Judged, holds: boolean): string[] =>
   brokenOf({
-    [`${surface} says that ${line.plan.name} holds (${reasonsOf(line)})`]: holds && !mayHold(line),
-    [`${line.plan.name} holds, and ${surface} says otherwise`]: !holds && sureHolderOf(line) !== undefined,
+    [`${surface} says that ${series.plan.name} holds (${reasonsOf(series)})`]: holds && !mayHold(series),
+    [`${series.plan.name} holds, and ${surface} says otherwise`]: !holds && sureHolderOf(series) !== undefined,
   });
 
-const compare = (surface: string, line: Asked, holds: boolean): string[] =>
-  isLapsing(line)
+const compare = (surface: string, series: Asked, holds: boolean): string[] =>
+  isLapsing(series)
     ? []
     : [
-        ...judge(surface, line, holds),
-        ...(line.verdict?.holds === !holds ? [`${surface} and the web API disagree on ${line.plan.name}`] : []),
+        ...judge(surface, series, holds),
+        ...(series.verdict?.holds === !holds ? [`${surface} and the web API disagree on ${series.plan.name}`] : []),
       ];
 
 const isLapsing = ({ approvals }: Judged): boolean =>
@@ -132,8 +132,8 @@ const isLapsing = ({ approvals }: Judged): boolean =>
     return -SWEEP_MS < left && left <= 0;
   });
 
-function apiPromises(line: Asked): string[] {
-  const { plan, best, worst, answers, verdict } = line;
+function apiPromises(series: Asked): string[] {
+  const { plan, best, worst, answers, verdict } = series;
   const own = [...answers].flatMap(([id, { holds, state, final, outdated, ...answer }]) => {
     const isFinallyOverruled = isOverruledIn(
       best.filter((each) => each.id === id || each.isFinal),
@@ -144,104 +144,110 @@ function apiPromises(line: Asked): string[] {
       'has grounds, and does not hold': !holds && holdsItself(worst, id),
       'reads as approved, final and not outdated, and does not hold':
         state === 'approved' && final && !outdated && !holds,
-      'has another verdict than the rest of its line': JSON.stringify(answer.verdict) !== JSON.stringify(verdict),
+      'has another verdict than the rest of its series': JSON.stringify(answer.verdict) !== JSON.stringify(verdict),
       'is still open, although a final rejection overrules it': state === 'pending' && isFinallyOverruled,
     }).map((text) => `in the web API, ${plan.name} ${id.slice(0, 8)} ${text}`);
   });
-  return verdict === undefined ? own : [...own, ...judge('the web API', line, verdict.holds)];
+  return verdict === undefined ? own : [...own, ...judge('the web API', series, verdict.holds)];
 }
 
 const isOpen = ({ best }: Judged): boolean => best.some(({ end }) => end === undefined);
 
 /** A list shows an approval as approved only if the verdict holds by it. A renewal takes over its row at once. */
-const rowPromises = (list: string, rows: readonly ListRow[], line: Asked): string[] =>
+const rowPromises = (list: string, rows: readonly ListRow[], series: Asked): string[] =>
   rows.flatMap(({ approvalId, state }) => {
-    if (!line.answers.has(approvalId) || isLapsing(line)) return [];
+    if (!series.answers.has(approvalId) || isLapsing(series)) return [];
     const isApproved = state === 'approved' || state === 'edited';
-    const isHolder = line.verdict?.holds === true && line.verdict.by === approvalId;
-    const isWrong = isApproved ? !isHolder : isHolder && !isOpen(line) && !line.plan.direct;
-    return isWrong ? [`${list} shows ${line.plan.name} as ${state}, and its verdict is ${line.verdict?.state}`] : [];
+    const isHolder = series.verdict?.holds === true && series.verdict.by === approvalId;
+    const isWrong = isApproved ? !isHolder : isHolder && !isOpen(series) && !series.plan.direct;
+    return isWrong
+      ? [`${list} shows ${series.plan.name} as ${state}, and its verdict is ${series.verdict?.state}`]
+      : [];
   });
 
 /** The surfaces that go by Baton's records. */
-async function copyPromises(day: Day, place: Place, lines: readonly Asked[]): Promise<string[]> {
-  const ofProperty = propertyPromises(day, place, lines);
-  const broken = ofProperty.length > 0 && hasPropertyAwaitingRetry(day, lines) ? [] : ofProperty;
+async function copyPromises(day: Day, place: Place, allSeries: readonly Asked[]): Promise<string[]> {
+  const ofProperty = propertyPromises(day, place, allSeries);
+  const broken = ofProperty.length > 0 && hasPropertyAwaitingRetry(day, allSeries) ? [] : ofProperty;
   if (place.kind === 'work-item') {
     const lozenge = await askLozenge(day, place);
-    broken.push(...overallPromises('the lozenge', lozenge?.startsWith('Approved') === true, lines));
+    broken.push(...overallPromises('the lozenge', lozenge?.startsWith('Approved') === true, allSeries));
   }
-  const approved = lines.filter(({ best }) => best.some(({ end }) => end === 'approved'));
-  for (const line of approved) {
-    for (const [id, { holds, state }] of line.answers)
+  const approved = allSeries.filter(({ best }) => best.some(({ end }) => end === 'approved'));
+  for (const series of approved) {
+    for (const [id, { holds, state }] of series.answers)
       if (state === 'approved' && (await askAction(day, id)) !== holds)
-        broken.push(`the automation action and the web API disagree on ${line.plan.name}`);
+        broken.push(`the automation action and the web API disagree on ${series.plan.name}`);
   }
   return broken;
 }
 
 /** A product that refuses a property is asked again at growing intervals. */
-const hasPropertyAwaitingRetry = ({ stage }: Day, lines: readonly Asked[]): boolean =>
+const hasPropertyAwaitingRetry = ({ stage }: Day, allSeries: readonly Asked[]): boolean =>
   recordsIn(stage.sandbox).rows.some(
-    (row) => isPropertyAwaitingRetry(row) && lines.some(({ best }) => best.some(({ id }) => id === row.approvalId)),
+    (row) => isPropertyAwaitingRetry(row) && allSeries.some(({ best }) => best.some(({ id }) => id === row.approvalId)),
   );
 
-function propertyPromises(day: Day, place: Place, lines: readonly Asked[]): string[] {
+function propertyPromises(day: Day, place: Place, allSeries: readonly Asked[]): string[] {
   const { approval, state, title, approved = [], searched } = propertiesOf(day, place);
-  const shown = lines.find(({ best }) => best.some(({ id }) => id === approval));
+  const shown = allSeries.find(({ best }) => best.some(({ id }) => id === approval));
   const { state: due = state } = shown?.verdict ?? {};
-  const states = lines.some(isOpen) ? ['pending', 'outdated'] : [due === 'provisional' ? 'pending' : due];
+  const states = allSeries.some(isOpen) ? ['pending', 'outdated'] : [due === 'provisional' ? 'pending' : due];
   return [
-    ...lines.flatMap((line) =>
-      line.plan.direct ? [] : compare('the list of the property', line, approved.includes(line.plan.name)),
+    ...allSeries.flatMap((series) =>
+      series.plan.direct ? [] : compare('the list of the property', series, approved.includes(series.plan.name)),
     ),
-    ...overallPromises('the property', state === 'approved', lines),
-    ...(place.kind === 'page' ? overallPromises('the byline', title?.startsWith('Approved') === true, lines) : []),
+    ...overallPromises('the property', state === 'approved', allSeries),
+    ...(place.kind === 'page' ? overallPromises('the byline', title?.startsWith('Approved') === true, allSeries) : []),
     ...brokenOf({
       'the property names no approval of its subject': shown === undefined,
-      'the property lists a direct request': lines.some(({ plan }) => plan.direct && approved.includes(plan.name)),
-      [`the property says ${state} instead of ${states[0]}`]: !states.includes(state) && !lines.some(isLapsing),
+      'the property lists a direct request': allSeries.some(({ plan }) => plan.direct && approved.includes(plan.name)),
+      [`the property says ${state} instead of ${states[0]}`]: !states.includes(state) && !allSeries.some(isLapsing),
       [`CQL finds ${searched}, and the property says ${state}`]: place.kind === 'page' && searched !== state,
     }),
   ];
 }
 
 /**
- * One state for all lines shows an open approval first, and "approved" only while every definition's line holds. A line
+ * One state for all series shows an open approval first, and "approved" only while every definition's holds. A series
  * with only cancelled approvals is left out, unless someone objected in one.
  */
 function overallPromises(surface: string, isApproved: boolean, all: readonly Asked[]): string[] {
   if (all.some(isLapsing)) return [];
   const countingAt = (doubt: 'best' | 'worst') =>
-    all.filter((line) => line[doubt].some(({ end, hasObjection }) => end !== 'cancelled' || hasObjection));
-  const lines = countingAt('best');
-  const holds = (line: Asked) => line.verdict?.holds ?? mayHold(line);
-  const mayBe = !lines.some(isOpen) && lines.some(holds) && lines.every((line) => line.plan.direct || holds(line));
+    all.filter((series) => series[doubt].some(({ end, hasObjection }) => end !== 'cancelled' || hasObjection));
+  const allSeries = countingAt('best');
+  const holds = (series: Asked) => series.verdict?.holds ?? mayHold(series);
+  const mayBe =
+    !allSeries.some(isOpen) &&
+    allSeries.some(holds) &&
+    allSeries.every((series) => series.plan.direct || holds(series));
   return brokenOf({
-    [`${surface} says approved, although a line is open or does not hold`]: isApproved && !mayBe,
-    [`every line holds, and ${surface} does not say so`]: !isApproved && mayBe && countingAt('worst').every(holds),
+    [`${surface} says approved, although a series is open or does not hold`]: isApproved && !mayBe,
+    [`every series holds, and ${surface} does not say so`]: !isApproved && mayBe && countingAt('worst').every(holds),
   });
 }
 
 /** The surfaces that read the subject themselves, and so never lag. `recorded` is missing if the records may. */
 async function readerPromises(day: Day, place: Place, recorded: readonly Asked[] | undefined): Promise<string[]> {
-  const lines = recorded ?? linesOn(day, place, false).map((line): Asked => ({ ...line, answers: new Map() }));
-  const approved = lines.filter(({ best }) => best.some(({ end }) => end === 'approved'));
+  const allSeries =
+    recorded ?? allSeriesOn(day, place, false).map((series): Asked => ({ ...series, answers: new Map() }));
+  const approved = allSeries.filter(({ best }) => best.some(({ end }) => end === 'approved'));
   if (place.kind === 'work-item') {
     const broken: string[] = [];
-    for (const line of (recorded ? approved : lines).filter(({ plan }) => !plan.direct))
-      broken.push(...compare('the gate', line, await tryGate(day, line.plan)));
+    for (const series of (recorded ? approved : allSeries).filter(({ plan }) => !plan.direct))
+      broken.push(...compare('the gate', series, await tryGate(day, series.plan)));
     return broken;
   }
   if (recorded && approved.length === 0) return [];
   const [good, rows] = [await askMacro(day, place), await askSpacePage(day, place)];
-  return lines.flatMap((line) => {
-    const isGood = line.best.some(({ id }) => good.includes(id));
+  return allSeries.flatMap((series) => {
+    const isGood = series.best.some(({ id }) => good.includes(id));
     // The macro also warns of an edit that leaves the verdict as it is.
     const mayWarn = day.world.text.get(place.id)?.at(day.stage.now()) !== undefined;
     return [
-      ...(isGood || !mayWarn ? compare('the macro', line, isGood) : []),
-      ...(mayWarn && !isGood ? [] : rowPromises('the space’s page', rows, line)),
+      ...(isGood || !mayWarn ? compare('the macro', series, isGood) : []),
+      ...(mayWarn && !isGood ? [] : rowPromises('the space’s page', rows, series)),
     ];
   });
 }

@@ -1,6 +1,6 @@
 import { AMOUNT, PEOPLE } from '../cast';
 import type { Day } from '../day-log';
-import { linesOf, mayHold } from '../invariants/lines';
+import { allSeriesOf, mayHold } from '../invariants/series';
 import type { Facts, Plan } from '../plan';
 import type { Random } from '../random';
 import { createTimeline, type Edit } from '../world-log';
@@ -58,6 +58,6 @@ export function lacksApprovalDuring(day: Day, { approval }: Ticket, from: number
   const own = [...day.polls.values()].filter(([first]) => first?.definition.name === approval.name);
   const changes = own.flat().flatMap(({ at }) => (from < at && at < to ? [at] : []));
   // Routing learns of an edit from Baton's own record, which the web API shows.
-  const holdsAt = (at: number) => linesOf(day, approval, { at, trustsRecord: true }).some(mayHold);
+  const holdsAt = (at: number) => allSeriesOf(day, approval, { at, trustsRecord: true }).some(mayHold);
   return [from, ...changes, to].map((at) => !holdsAt(at));
 }

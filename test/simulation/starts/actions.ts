@@ -2,10 +2,11 @@ import type { Fault } from '../../../sandbox/faults';
 import { HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
 import { askScripts } from './answers';
 import { change, close, editText, type How, request } from './changes';
-import { LEGAL_LABELS, type Line, legalOn, linesOf, type StartDay, type Subject } from './site';
+import { allSeriesOf, LEGAL_LABELS, legalOn, type Series, type StartDay, type Subject } from './site';
 
-const anyLine = (day: StartDay): Line => day.random.pick(linesOf(day, day.random.pick(day.inUse)));
-const approvedLines = ({ lines }: StartDay): Line[] => lines.filter(({ approved }) => approved !== undefined);
+const anySeries = (day: StartDay): Series => day.random.pick(allSeriesOf(day, day.random.pick(day.inUse)));
+const approvedSeries = ({ lines: allSeries }: StartDay): Series[] =>
+  allSeries.filter(({ approved }) => approved !== undefined);
 
 async function add(day: StartDay, kind: Subject['kind']): Promise<Subject> {
   const subject = await day.create(kind);
@@ -13,14 +14,14 @@ async function add(day: StartDay, kind: Subject['kind']): Promise<Subject> {
   return subject;
 }
 
-/** Returns the line of Legal on a new subject, which a label has started and Ben has approved. */
-export async function getApproved(day: StartDay, kind: Subject['kind']): Promise<Line> {
+/** Returns the series of Legal on a new subject, which a label has started and Ben has approved. */
+export async function getApproved(day: StartDay, kind: Subject['kind']): Promise<Series> {
   const subject = await add(day, kind);
-  const line = legalOn(day, subject);
+  const series = legalOn(day, subject);
   await change(day, subject, { labels: ['legal'] }, { fate: 'prompt' });
   await day.story.settle(3);
-  await close(day, line);
-  return line;
+  await close(day, series);
+  return series;
 }
 
 export async function labelNew(day: StartDay): Promise<void> {
@@ -58,13 +59,13 @@ export async function labelLargePage(day: StartDay): Promise<void> {
 }
 
 async function toggleLabel(day: StartDay): Promise<void> {
-  const { subject, definition } = anyLine(day);
+  const { subject, definition } = anySeries(day);
   const label = definition === 'Budget' ? 'budget' : day.random.pick(LEGAL_LABELS);
   const others = subject.labels.filter((each) => each !== label);
   await change(day, subject, { labels: subject.labels.includes(label) ? others : [...others, label] });
 }
 
-export async function labelAgain(day: StartDay, { subject } = anyLine(day), how?: How): Promise<void> {
+export async function labelAgain(day: StartDay, { subject } = anySeries(day), how?: How): Promise<void> {
   const { labels } = subject;
   if (labels.length === 0) return;
   await change(day, subject, { labels: [] }, how);
@@ -72,15 +73,15 @@ export async function labelAgain(day: StartDay, { subject } = anyLine(day), how?
 }
 
 async function toggleAmount(day: StartDay): Promise<void> {
-  const { subject } = anyLine(day);
+  const { subject } = anySeries(day);
   if (subject.kind === 'work-item') await change(day, subject, { amount: subject.amount === 50_000 ? 500 : 50_000 });
 }
 
 export async function editAndAsk(day: StartDay): Promise<void> {
-  const line = await getApproved(day, day.random.pick(['page', 'work-item'] as const));
-  await askScripts(day, line);
-  await editText(day, line.subject);
-  await askScripts(day, line);
+  const series = await getApproved(day, day.random.pick(['page', 'work-item'] as const));
+  await askScripts(day, series);
+  await editText(day, series.subject);
+  await askScripts(day, series);
 }
 
 const DOWN: readonly Fault[] = ['jira:*', 'confluence:*'].map((at) => ({ at, kind: 'server-error', times: 9_999 }));
@@ -88,7 +89,7 @@ const DOWN: readonly Fault[] = ['jira:*', 'confluence:*'].map((at) => ({ at, kin
 /** People go on working, and scripts on asking, while Baton can't read Jira and Confluence. */
 async function workThroughOutage(day: StartDay): Promise<void> {
   const { random, sandbox, now } = day;
-  const line = await getApproved(day, random.pick(['page', 'work-item'] as const));
+  const series = await getApproved(day, random.pick(['page', 'work-item'] as const));
   const isPause = random.chance(0.5);
   const until = now() + (isPause ? HOUR_MS - (now() % HOUR_MS) : random.int(2, 12) * MINUTE_MS);
   day.outages.push({ from: now(), until });
@@ -97,15 +98,15 @@ async function workThroughOutage(day: StartDay): Promise<void> {
   else sandbox.faults.add(DOWN);
 
   await labelNew(day);
-  if (random.chance(0.5)) await editText(day, line.subject);
-  await askScripts(day, line);
+  if (random.chance(0.5)) await editText(day, series.subject);
+  await askScripts(day, series);
   await sandbox.travel(Math.max(0, until - now()));
   sandbox.faults.clear();
   day.log.tell('the outage is over');
 }
 
 async function askAboutAny(day: StartDay): Promise<void> {
-  for (const line of day.random.some(approvedLines(day), 2)) await askScripts(day, line);
+  for (const series of day.random.some(approvedSeries(day), 2)) await askScripts(day, series);
 }
 
 export const ACTIONS: readonly { readonly weight: number; run(day: StartDay): Promise<unknown> }[] = [
@@ -117,8 +118,8 @@ export const ACTIONS: readonly { readonly weight: number; run(day: StartDay): Pr
   { weight: 3, run: (day) => labelAgain(day) },
   { weight: 2, run: toggleAmount },
   { weight: 3, run: (day) => editText(day, day.random.pick([...day.inUse, ...day.alreadyLabeled])) },
-  { weight: 2, run: (day) => request(day, anyLine(day)) },
-  { weight: 5, run: (day) => close(day, anyLine(day)) },
+  { weight: 2, run: (day) => request(day, anySeries(day)) },
+  { weight: 5, run: (day) => close(day, anySeries(day)) },
   { weight: 1.5, run: editAndAsk },
   { weight: 2, run: askAboutAny },
   { weight: 1, run: workThroughOutage },

@@ -44,7 +44,7 @@ export async function playBulkChange(day: StartDay): Promise<void> {
   const items = await importLegal(day, 60);
   await editText(day, edited.subject, PROMPTLY);
   await labelAgain(day, relabeled, PROMPTLY);
-  for (const line of [edited, relabeled]) await askScripts(day, line);
+  for (const series of [edited, relabeled]) await askScripts(day, series);
   items.push(...(await importLegal(day, random.int(20, 35))));
   await story.settle(4);
   await change(day, single, { labels: ['legal'] }, { by: 'cleo', fate: 'prompt' });
@@ -62,7 +62,7 @@ export async function playBulkChange(day: StartDay): Promise<void> {
   const [requested, unlabeled, ...others] = random.some(unstarted, 5).map((each) => legalOn(day, each));
   if (requested !== undefined) await request(day, requested);
   if (unlabeled !== undefined) await change(day, unlabeled.subject, { labels: [] }, PROMPTLY);
-  for (const line of others) await labelAgain(day, line, PROMPTLY);
+  for (const series of others) await labelAgain(day, series, PROMPTLY);
 
   const { doneBy = 0 } = accepted(await story.admin('health/figures')).share ?? {};
   for (const spell of items.flatMap((each) => legalOn(day, each).spells)) spell.deferredUntil = doneBy;

@@ -2,7 +2,16 @@ import type { Fault } from '../../../sandbox/faults';
 import { AMOUNT } from '../../../sandbox/world/definitions';
 import { MINUTE_MS } from '../../../src/base/shared/durations';
 import { PEOPLE } from '../../support/story';
-import { APPLIES, type Fate, type Line, linesOf, nameOf, type Requester, type StartDay, type Subject } from './site';
+import {
+  APPLIES,
+  allSeriesOf,
+  type Fate,
+  nameOf,
+  type Requester,
+  type Series,
+  type StartDay,
+  type Subject,
+} from './site';
 
 /** What people do in Jira, Confluence, and the panel. Each change is noted, with the starts that it makes due. */
 
@@ -29,7 +38,7 @@ export async function change(day: StartDay, subject: Subject, next: Change, how:
 function note(day: StartDay, subject: Subject, next: Change, how: Required<How>): void {
   const before = { ...subject };
   Object.assign(subject, next, { changedAt: day.now() });
-  for (const { definition, spells } of linesOf(day, subject)) {
+  for (const { definition, spells } of allSeriesOf(day, subject)) {
     const [did, does, last] = [APPLIES[definition](before), APPLIES[definition](subject), spells.at(-1)];
     if (does && !did) spells.push({ from: day.now(), until: Number.POSITIVE_INFINITY, ...how });
     if (did && !does && last !== undefined) last.until = day.now();
@@ -83,26 +92,26 @@ export const editText = (day: StartDay, subject: Subject, how?: How): Promise<vo
   change(day, subject, { text: `${subject.name} as of ${day.now()}` }, how);
 
 /** Cleo requests the approval herself, whether or not it is about to start. */
-export async function request({ story, sandbox, definitionIds, log, now }: StartDay, line: Line): Promise<void> {
+export async function request({ story, sandbox, definitionIds, log, now }: StartDay, series: Series): Promise<void> {
   sandbox.clock.advance(1_000);
-  const input = { definitionId: definitionIds[line.definition], requestId: `request-${now()}` };
-  const answer = await story.at<{ id: string }>(line.subject, 'approvals/start', 'cleo', input);
-  log.tell(`cleo requests ${nameOf(line)}${answer.ok ? '' : `, which is refused: ${answer.error}`}`);
-  if (answer.ok) line.requested.push(answer.value.id);
+  const input = { definitionId: definitionIds[series.definition], requestId: `request-${now()}` };
+  const answer = await story.at<{ id: string }>(series.subject, 'approvals/start', 'cleo', input);
+  log.tell(`cleo requests ${nameOf(series)}${answer.ok ? '' : `, which is refused: ${answer.error}`}`);
+  if (answer.ok) series.requested.push(answer.value.id);
   await sandbox.drain();
 }
 
-/** Ben approves what the panel shows as open in this line. If an edit keeps him from that, Ada cancels it. */
-export async function close({ story, sandbox, log, now }: StartDay, line: Line): Promise<void> {
-  const { subject, definition } = line;
+/** Ben approves what the panel shows as open in this series. If an edit keeps him from that, Ada cancels it. */
+export async function close({ story, sandbox, log, now }: StartDay, series: Series): Promise<void> {
+  const { subject, definition } = series;
   sandbox.clock.advance(1_000);
   const { approvals } = await story.look(subject);
   for (const { id } of approvals.filter((each) => each.definitionName === definition && each.state === 'pending')) {
     const input = { approvalId: id, requestId: `close-${id}` };
     const { ok } = await story.at(subject, 'approvals/decide', 'ben', { ...input, decision: 'approve' });
     if (!ok) await story.at(subject, 'approvals/act', 'ada', { ...input, action: { type: 'cancel' } });
-    log.tell(`${nameOf(line)} is ${ok ? 'approved' : 'cancelled'}`);
-    line.approved = ok ? { id, at: now(), text: subject.text } : undefined;
+    log.tell(`${nameOf(series)} is ${ok ? 'approved' : 'cancelled'}`);
+    series.approved = ok ? { id, at: now(), text: subject.text } : undefined;
     await sandbox.drain();
   }
 }

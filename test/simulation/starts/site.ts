@@ -42,7 +42,7 @@ export type Spell = {
   deferredUntil?: number;
 };
 
-export type Line = {
+export type Series = {
   readonly subject: Subject;
   readonly definition: keyof typeof APPLIES;
   readonly spells: Spell[];
@@ -64,14 +64,14 @@ type Kind = (typeof START_KINDS | typeof SHARE_KINDS)[number][0];
 export async function openStartDay(story: Story, random: Random, { scenario }: DayOptions) {
   const { sandbox } = story;
   const now = () => sandbox.clock.now();
-  const lines: Line[] = [];
+  const allSeries: Series[] = [];
   const tally = new Map<Kind, number>();
   let subjects = 0;
 
   function track(place: Place, name: string, labels: readonly string[] = []): Subject {
     const subject = { ...place, name, labels, amount: 0, text: name, changedAt: now() };
     const definitions = place.kind === 'page' ? (['Legal'] as const) : (['Legal', 'Budget'] as const);
-    for (const definition of definitions) lines.push({ subject, definition, spells: [], requested: [] });
+    for (const definition of definitions) allSeries.push({ subject, definition, spells: [], requested: [] });
     return subject;
   }
 
@@ -114,7 +114,7 @@ export async function openStartDay(story: Story, random: Random, { scenario }: D
     now,
     api,
     definitionIds,
-    lines,
+    lines: allSeries,
     tally,
     track,
     create,
@@ -133,13 +133,13 @@ export async function openStartDay(story: Story, random: Random, { scenario }: D
   };
 }
 
-export const linesOf = ({ lines }: StartDay, subject: Subject): Line[] =>
-  lines.filter((line) => line.subject === subject);
+export const allSeriesOf = ({ lines: allSeries }: StartDay, subject: Subject): Series[] =>
+  allSeries.filter((series) => series.subject === subject);
 
-export const legalOn = (day: StartDay, subject: Subject): Line =>
-  day.random.pick(linesOf(day, subject).filter(({ definition }) => definition === 'Legal'));
+export const legalOn = (day: StartDay, subject: Subject): Series =>
+  day.random.pick(allSeriesOf(day, subject).filter(({ definition }) => definition === 'Legal'));
 
-export const nameOf = ({ definition, subject }: Line): string => `${definition} on ${subject.name}`;
+export const nameOf = ({ definition, subject }: Series): string => `${definition} on ${subject.name}`;
 
 /** What a search in Jira or Confluence finds. Looking at it doesn't make Baton read the subject. */
 export function copiesOf({ sandbox }: StartDay, { id }: Place) {

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
 import { brokenOf } from '../routing/evidence';
 import { LATEST_EVENT_MS } from './changes';
-import { type Fate, type Line, nameOf, type Spell, type StartDay } from './site';
+import { type Fate, nameOf, type Series, type Spell, type StartDay } from './site';
 
 const time = z.string().transform(Date.parse);
 const listed = z.object({
@@ -52,47 +52,50 @@ function deadlineOf({ outages }: StartDay, { from, fate, deferredUntil = 0 }: Sp
  * stops applying, or a person is told why not. Nothing else starts.
  */
 export function checkStarted(day: StartDay, all: readonly Listed[]): void {
-  for (const line of day.lines) {
-    const own = all.filter((each) => each.subject.id === line.subject.id && each.definition.name === line.definition);
-    for (const { startedAt } of own) day.log.detail(`${nameOf(line)} started at ${new Date(startedAt).toISOString()}`);
-    const isStray = (each: Listed) => isAutomatic(line, each) && !line.spells.some((spell) => isIn(spell, each));
+  for (const series of day.lines) {
+    const own = all.filter(
+      (each) => each.subject.id === series.subject.id && each.definition.name === series.definition,
+    );
+    for (const { startedAt } of own)
+      day.log.detail(`${nameOf(series)} started at ${new Date(startedAt).toISOString()}`);
+    const isStray = (each: Listed) => isAutomatic(series, each) && !series.spells.some((spell) => isIn(spell, each));
     const broken = [
       ...brokenOf({ 'started although it was not due': own.some(isStray) }),
-      ...line.spells.flatMap((spell) => checkSpell(day, line, spell, own)),
+      ...series.spells.flatMap((spell) => checkSpell(day, series, spell, own)),
     ];
-    for (const text of broken) day.broken.add(`Started: ${nameOf(line)} ${text}`);
+    for (const text of broken) day.broken.add(`Started: ${nameOf(series)} ${text}`);
   }
 }
 
-const isAutomatic = ({ requested }: Line, { approval }: Listed): boolean => !requested.includes(approval);
+const isAutomatic = ({ requested }: Series, { approval }: Listed): boolean => !requested.includes(approval);
 const isIn = ({ from, until }: Spell, { startedAt }: Listed): boolean => from <= startedAt && startedAt < until;
 
-function checkSpell(day: StartDay, line: Line, spell: Spell, own: readonly Listed[]): string[] {
+function checkSpell(day: StartDay, series: Series, spell: Spell, own: readonly Listed[]): string[] {
   const [first, ...later] = own.filter((each) => isIn(spell, each)).sort((a, b) => a.startedAt - b.startedAt);
   const deadline = deadlineOf(day, spell);
   const wasOpen = own.some(({ startedAt, closedAt }) => startedAt < spell.from && spell.from <= closedAt);
-  const mustStart = !wasOpen && spell.until > deadline && !isBeyondSearch(day, line, spell, own);
-  const refusals = line.subject.isTooLarge ? refusalsOf(day, line, spell) : 0;
-  if (first !== undefined && isAutomatic(line, first)) day.count(`start whose event was ${spell.fate}`);
-  if (first !== undefined && !isAutomatic(line, first)) day.count('request while a start was due');
+  const mustStart = !wasOpen && spell.until > deadline && !isBeyondSearch(day, series, spell, own);
+  const refusals = series.subject.isTooLarge ? refusalsOf(day, series, spell) : 0;
+  if (first !== undefined && isAutomatic(series, first)) day.count(`start whose event was ${spell.fate}`);
+  if (first !== undefined && !isAutomatic(series, first)) day.count('request while a start was due');
   if (first === undefined && !wasOpen && spell.until < deadline) day.count('start that stopped being due');
 
   return brokenOf({
     'never started, and no one was told': mustStart && first === undefined && refusals === 0,
     'started too late': mustStart && first !== undefined && first.startedAt > deadline,
-    'started twice': later.some((each) => isAutomatic(line, each)),
+    'started twice': later.some((each) => isAutomatic(series, each)),
     'was refused in several messages': refusals > 1,
   }).map((text) => `${text} (due since ${new Date(spell.from).toISOString()})`);
 }
 
 /** "A lost start on an older page" in docs/reference/limits.md. */
-const isBeyondSearch = (day: StartDay, { subject }: Line, { fate, from }: Spell, own: readonly Listed[]): boolean =>
+const isBeyondSearch = (day: StartDay, { subject }: Series, { fate, from }: Spell, own: readonly Listed[]): boolean =>
   fate === 'lost' &&
   subject.kind === 'page' &&
   (day.olderPages.includes(subject) || own.some(({ startedAt }) => startedAt < from));
 
 /** Counts the messages that tell the requester what didn't start. An email counts if Slack has none. */
-function refusalsOf({ story }: StartDay, { subject, definition }: Line, { by }: Spell): number {
+function refusalsOf({ story }: StartDay, { subject, definition }: Series, { by }: Spell): number {
   const count = (messages: readonly unknown[]) =>
     messages.filter((each) => [subject.name, definition, '2 MB'].every((part) => JSON.stringify(each).includes(part)))
       .length;

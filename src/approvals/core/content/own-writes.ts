@@ -38,7 +38,7 @@ export function withWritten<A extends Approval>(approval: A, seen: Fingerprint, 
 }
 
 /**
- * The definition's own labels are added and removed as the verdict changes, even while another approval in the line is
+ * The definition's own labels are added and removed as the verdict changes, even if another approval in the series is
  * open.
  */
 export function editsIn(

@@ -4,7 +4,7 @@ import type { Definition, StepDefinition } from '../definition';
 import { isDirect } from '../direct';
 import type { Approval } from '../model';
 import { canHold, scopeOfOne } from '../scope';
-import { lineOf } from '../verdict/verdict';
+import { seriesIdOf } from '../verdict/verdict';
 import { isObjection } from './steps';
 import { latestOf } from './succession';
 
@@ -34,7 +34,7 @@ export function carriedOver(former: Approval, { steps }: Pick<Definition, 'steps
     formerRequesters: former.formerRequesters,
     firstRequester: former.firstRequester,
     ownerStandsIn: former.ownerStandsIn,
-    line: isDirect(former.definition) ? lineOf(former) : undefined,
+    line: isDirect(former.definition) ? seriesIdOf(former) : undefined,
     objectors: objectors.length === 0 ? undefined : objectors,
     chosen: chosen.length === 0 ? undefined : chosen,
     note: former.note,

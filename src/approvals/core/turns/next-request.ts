@@ -6,7 +6,7 @@ import type { Approval } from '../model';
 import type { CarriedOver } from '../steps/chosen';
 import { withRequester } from '../steps/stand-in';
 import { lastApprovedBefore } from '../verdict/after-edit';
-import { lineOf } from '../verdict/verdict';
+import { seriesIdOf } from '../verdict/verdict';
 import { awaitsRevision, editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from './edit-state';
 import { asRequestAfterEdit, authorsKnownTo, withEditors } from './editors';
 
@@ -62,7 +62,7 @@ export function withInheritedEditors<A extends Approval>(started: A, others: rea
   if (!isSame && mayBeOutdated(approved, started)) return withEditsOf(approved, asRequestAfterEdit(request));
   // The approved text is back, but the request about its edit still stands in the way.
   const former = others.find(({ id }) => id === started.follows);
-  const isRefused = others.some((each) => lineOf(each) === lineOf(started) && awaitsRevision(each));
+  const isRefused = others.some((each) => seriesIdOf(each) === seriesIdOf(started) && awaitsRevision(each));
   const isRestored =
     approved.edited !== undefined || isRefused || (former?.afterEdit !== undefined && former.status !== 'approved');
   return isRestored ? asRequestAfterEdit(request) : request;
@@ -85,7 +85,7 @@ const mayBeOutdated = (approved: Approval, { basis }: Approval): boolean =>
 
 /** An edit must not wipe out who has objected to the `failed` request since, or who was replaced in it. */
 export function withPeopleOf(failed: Approval | undefined, approved: Approval): Approval {
-  if (failed === undefined || lineOf(failed) !== lineOf(approved)) return approved;
+  if (failed === undefined || seriesIdOf(failed) !== seriesIdOf(approved)) return approved;
   const { steps, chosen, objectors } = failed;
   return { ...approved, steps, chosen, objectors };
 }

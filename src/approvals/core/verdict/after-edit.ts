@@ -4,7 +4,7 @@ import { isDirect } from '../direct';
 import type { Approval, ClosedApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
 import { hasFailed } from '../turns/edit-state';
-import { AS_RECORDED, lineIn, lineOf, splitByAge, successorsOf, verdictOf } from './verdict';
+import { AS_RECORDED, seriesIdOf, seriesOf, splitByAge, successorsOf, verdictOf } from './verdict';
 
 /** How the approval of a page and the requests that follow its edits affect each other. No verdict depends on this. */
 
@@ -21,7 +21,7 @@ const isApproved = (approval: Approval): approval is ClosedApproval =>
 /** A restart continues its own direct request, even if there is a newer one. */
 export function lastApprovedBefore(approval: Approval, onSubject: readonly Approval[]): ClosedApproval | undefined {
   const approved = relativesOf(approval, onSubject).older.filter(isApproved);
-  return approved.find((each) => lineOf(each) === lineOf(approval) && !each.listing?.isRetired) ?? approved[0];
+  return approved.find((each) => seriesIdOf(each) === seriesIdOf(approval) && !each.listing?.isRetired) ?? approved[0];
 }
 
 /** Whether further edits no longer matter to the approval, unless they bring its content back. */
@@ -71,6 +71,6 @@ export const undoneAmong = (onSubject: readonly Approval[]): readonly Approval[]
     if (approved === undefined || approved.validity === 'renewing' || objectorsOf(renewal).length > 0) return false;
     // The renewal may have seen an edit that has yet to reach the approval.
     const isAhead = currentVersion(renewal) > (approved.authorsKnownTo ?? 0);
-    const { holds, by } = verdictOf(lineIn(onSubject, renewal), AS_RECORDED);
+    const { holds, by } = verdictOf(seriesOf(onSubject, renewal), AS_RECORDED);
     return holds && by === approved.id && (!isAhead || isSameContent(currentContent(renewal), approved.basis));
   });

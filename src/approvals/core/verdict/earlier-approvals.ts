@@ -11,7 +11,7 @@ import type { Approval, ClosedApproval } from '../model';
 import { standingDecisionsOf } from '../steps/decisions';
 import { rejectionsIn } from '../steps/remarks';
 import { isObjection } from '../steps/steps';
-import { lineIn, overrulerOf } from './verdict';
+import { overrulerOf, seriesOf } from './verdict';
 
 type EarlierApproval = { readonly approval: Approval; readonly approved: NonNullable<Baseline['approved']> };
 
@@ -44,9 +44,9 @@ export function earlierApprovals(started: Approval, onSubject: readonly Approval
     .slice(0, MAX_BASELINES);
 }
 
-/** Each direct request begins a line of its own, so it looks back on all approvals of its subject. */
+/** Each direct request begins a series of its own, so it looks back on all approvals of its subject. */
 const comparableWith = (approval: Approval, onSubject: readonly Approval[]): readonly Approval[] =>
-  isDirect(approval.definition) ? onSubject : lineIn(onSubject, approval);
+  isDirect(approval.definition) ? onSubject : seriesOf(onSubject, approval);
 
 /** Whether the approval stands for one content that everyone in it approved. A later rejection doesn't change that. */
 function isBaseline(approval: Approval): approval is ClosedApproval {
@@ -86,7 +86,7 @@ type EarlierRejection = NonNullable<Approval['listing']>['rejected'];
 export function earlierRejectionOf(approval: Approval, onSubject: readonly Approval[]): EarlierRejection {
   if (approval.status !== 'pending') return undefined;
   const failed =
-    lastFailedAmong(lineIn(onSubject, approval), onSubject) ??
+    lastFailedAmong(seriesOf(onSubject, approval), onSubject) ??
     lastFailedAmong(comparableWith(approval, onSubject), onSubject);
   if (failed === undefined) return undefined;
   const all = rejectionsOfFailed(failed).map(({ by, kind, at, sequence, version }) => ({

@@ -2,7 +2,7 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { SubjectFacts, SubjectKey, SubjectWithHistory } from '../../../site/subjects/core/model';
 import { effectsOf } from '../approval';
 import type { Approval } from '../model';
-import { holdsIn, lineIn, verdictOf } from './verdict';
+import { holdsIn, seriesOf, verdictOf } from './verdict';
 
 /**
  * The result of Baton's last action on a label. `changing` is stored before each write, so that a write that gets no
@@ -27,14 +27,14 @@ export function labelsOf(approval: Approval): ReadonlyMap<string, number> {
   );
 }
 
-/** The labels that follow the verdict of this approval's line. They may come from other versions of the definition. */
-export function labelsOfLine(approval: Approval, onSubject: readonly Approval[]): readonly string[] {
-  const approved = lineIn(onSubject, approval).filter(({ status }) => status === 'approved');
+/** The labels that follow the verdict of this approval's series, from any version of the definition. */
+export function labelsOfSeries(approval: Approval, onSubject: readonly Approval[]): readonly string[] {
+  const approved = seriesOf(onSubject, approval).filter(({ status }) => status === 'approved');
   return [...new Set(approved.flatMap((each) => [...labelsOf(each).keys()]))];
 }
 
 /**
- * Whether an approval label should be added, removed or left alone. The label requires a line whose verdict holds. If
+ * Whether an approval label should be added, removed or left alone. The label requires a series whose verdict holds. If
  * the deciding approval doesn't have the label, an older approval that still holds keeps it in place, but doesn't
  * restore it.
  */
@@ -45,9 +45,9 @@ export function wantedState(
 ): 'added' | 'removed' | undefined {
   const calling = onSubject.flatMap((each) => {
     if (!labelsOf(each).has(name)) return [];
-    const line = lineIn(onSubject, each);
-    const { holds, by } = verdictOf(line, at);
-    return holds && holdsIn(line, each, at) ? [{ decides: by === each.id }] : [];
+    const series = seriesOf(onSubject, each);
+    const { holds, by } = verdictOf(series, at);
+    return holds && holdsIn(series, each, at) ? [{ decides: by === each.id }] : [];
   });
   if (calling.length === 0) return 'removed';
   return calling.some(({ decides }) => decides) ? 'added' : undefined;

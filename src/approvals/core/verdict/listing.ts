@@ -121,7 +121,7 @@ export type RankedStage = keyof typeof RANKS;
 
 const isRanked = (stage: ListStage): stage is RankedStage => Object.hasOwn(RANKS, stage);
 
-/** The approval's stage on its space's page. Only the newest approval in a line has a row there. */
+/** The approval's stage on its space's page. Only the newest approval in a series has a row there. */
 export function rankedStageOf(approval: Approval): RankedStage | undefined {
   const stage = stageOf(approval);
   return isRanked(stage) && approval.listing?.replacedBy === undefined ? stage : undefined;

@@ -6,7 +6,7 @@ import type { Approval, ClosedApproval, Step } from '../model';
 import { isConsent, isObjection } from '../steps/steps';
 import { newestFirst } from './order';
 
-/** Combines a line's approvals into one verdict. This is the only code that decides which of them counts. */
+/** Combines a series' approvals into one verdict. This is the only code that decides which of them counts. */
 
 export type VerdictState = Approval['status'] | 'not-started' | 'provisional' | 'outdated' | 'lapsed';
 
@@ -19,57 +19,57 @@ export type Verdict = {
   readonly open?: ApprovalId;
 };
 
-/** An approval, with the state that it gives its line. */
+/** An approval, with the state that it gives its series. */
 export type DecidingApproval = { readonly approval: Approval; readonly state: Exclude<VerdictState, 'not-started'> };
 
 /** The time to use for a stored copy of a verdict. The copy is rewritten when the sweep records a lapse. */
 export const AS_RECORDED: Instant = 0;
 
 /**
- * A definition's approvals of one subject form a line, named by the definition's ID. Each direct request begins a line of
+ * A definition's approvals of one subject form a series, named by its ID. Each direct request begins a series of
  * its own, which only a restart continues.
  */
-export const lineOf = ({ definition, line, id }: Approval): string =>
+export const seriesIdOf = ({ definition, line, id }: Approval): string =>
   isDirect(definition) ? (line ?? id) : definition.id;
 
-export const lineIn = (onSubject: readonly Approval[], approval: Approval): readonly Approval[] =>
-  onSubject.filter((each) => lineOf(each) === lineOf(approval));
+export const seriesOf = (onSubject: readonly Approval[], approval: Approval): readonly Approval[] =>
+  onSubject.filter((each) => seriesIdOf(each) === seriesIdOf(approval));
 
 /** Leaves out trials, which no surface may mistake for real approvals. */
-export const linesIn = (onSubject: readonly Approval[]): readonly (readonly Approval[])[] =>
-  [...new Set(onSubject.filter((each) => !isTrial(each)).map(lineOf))].map((line) =>
-    onSubject.filter((each) => lineOf(each) === line),
+export const groupBySeries = (onSubject: readonly Approval[]): readonly (readonly Approval[])[] =>
+  [...new Set(onSubject.filter((each) => !isTrial(each)).map(seriesIdOf))].map((seriesId) =>
+    onSubject.filter((each) => seriesIdOf(each) === seriesId),
   );
 
-/** `line` includes archived and deleted approvals, in any order. */
-export function verdictOf(line: readonly Approval[], at: Instant): Verdict {
-  const deciding = decidingApprovalIn(line, at);
+/** `series` includes archived and deleted approvals, in any order. */
+export function verdictOf(series: readonly Approval[], at: Instant): Verdict {
+  const deciding = decidingApprovalIn(series, at);
   if (deciding === undefined) return { state: 'not-started', holds: false };
   const { state, approval } = deciding;
-  const open = line.toSorted(newestFirst).find(isOpen)?.id;
+  const open = series.toSorted(newestFirst).find(isOpen)?.id;
   return { state, holds: state === 'approved', by: approval.id, open };
 }
 
-/** The verdict with the approval that it comes from, for surfaces that show details. Undefined for an empty line. */
-export function decidingApprovalIn(line: readonly Approval[], at: Instant): DecidingApproval | undefined {
-  const [newest, before] = countedApprovalsIn(line);
+/** The verdict with the approval that it comes from, for surfaces that show details. Undefined for an empty series. */
+export function decidingApprovalIn(series: readonly Approval[], at: Instant): DecidingApproval | undefined {
+  const [newest, before] = countedApprovalsIn(series);
   if (newest === undefined) return undefined;
-  const own = decidingApprovalFor(newest, line, at);
+  const own = decidingApprovalFor(newest, series, at);
   const isUnfinished = own.state === 'pending' || own.state === 'provisional';
   const renewed =
-    isUnfinished && before && before.id === newest.follows ? decidingApprovalFor(before, line, at) : undefined;
+    isUnfinished && before && before.id === newest.follows ? decidingApprovalFor(before, series, at) : undefined;
   return renewed?.state === 'approved' ? renewed : own;
 }
 
 /**
  * Whether this approval is approved, final, valid, not outdated and not overruled. A newer one may still be pending. One
- * that has dropped out of its line no longer follows its subject, so it doesn't hold.
+ * that has dropped out of its series no longer follows its subject, so it doesn't hold.
  */
-export const holdsIn = (line: readonly Approval[], approval: Approval, at: Instant): boolean =>
-  line.some(({ id }) => id === approval.id) && decidingApprovalFor(approval, line, at).state === 'approved';
+export const holdsIn = (series: readonly Approval[], approval: Approval, at: Instant): boolean =>
+  series.some(({ id }) => id === approval.id) && decidingApprovalFor(approval, series, at).state === 'approved';
 
-function decidingApprovalFor(approval: Approval, line: readonly Approval[], at: Instant): DecidingApproval {
-  const rejection = overrulerOf(approval, line);
+function decidingApprovalFor(approval: Approval, series: readonly Approval[], at: Instant): DecidingApproval {
+  const rejection = overrulerOf(approval, series);
   return rejection ? { approval: rejection, state: 'rejected' } : { approval, state: stateOf(approval, at) };
 }
 
@@ -87,19 +87,19 @@ const isOpen = ({ status }: Approval): boolean => status === 'pending';
 const isFinal = (approval: Approval): boolean => approval.status !== 'pending' && approval.settled;
 
 /** The approvals that aren't skipped, newest first. If all are skipped, returns only the newest. */
-function countedApprovalsIn(line: readonly Approval[]): readonly Approval[] {
-  const sorted = line.toSorted(newestFirst);
-  const counting = sorted.filter((each) => !isSkipped(each, line));
+function countedApprovalsIn(series: readonly Approval[]): readonly Approval[] {
+  const sorted = series.toSorted(newestFirst);
+  const counting = sorted.filter((each) => !isSkipped(each, series));
   return counting.length > 0 ? counting : sorted.slice(0, 1);
 }
 
 /** A restart cancels the old approval before starting the new one. No earlier approval may hold in between. */
-function isSkipped(approval: Approval, line: readonly Approval[]): boolean {
+function isSkipped(approval: Approval, series: readonly Approval[]): boolean {
   if (approval.status !== 'cancelled' || isCancelledAfterObjection(approval)) return false;
-  return approval.cancelled !== 'restarted' || line.some(({ follows }) => follows === approval.id);
+  return approval.cancelled !== 'restarted' || series.some(({ follows }) => follows === approval.id);
 }
 
-/** An objection can't be cancelled away, so such an approval counts both in its line and beside other lines. */
+/** An objection can't be cancelled away, so such an approval counts both in its series and beside other series. */
 export const isCancelledAfterObjection = ({ status, steps }: Approval): boolean =>
   status === 'cancelled' && steps.some(hasObjection);
 
@@ -107,13 +107,13 @@ export const isCancelledAfterObjection = ({ status, steps }: Approval): boolean 
 const hasObjection = (step: Step): boolean =>
   step.approvers.some(({ decision, hasObjected }) => (decision ? isObjection(step, decision) : hasObjected));
 
-/** The approvals that have taken this one's place in its line, newest first. A renewal does so as soon as it starts. */
+/** The approvals that have replaced this one in its series, newest first. A renewal does so as soon as it starts. */
 export function successorsOf(approval: Approval, onSubject: readonly Approval[]): readonly Approval[] {
-  const line = lineIn(onSubject, approval);
-  const counting = countedApprovalsIn(line);
+  const series = seriesOf(onSubject, approval);
+  const counting = countedApprovalsIn(series);
   const [newest] = counting;
-  if (newest !== undefined && overrulerOf(newest, line)?.id === approval.id) return [];
-  const rejection = overrulerOf(approval, line);
+  if (newest !== undefined && overrulerOf(newest, series)?.id === approval.id) return [];
+  const rejection = overrulerOf(approval, series);
   return counting.filter((each) => each.id !== approval.id && (newestFirst(each, approval) < 0 || each === rejection));
 }
 
@@ -130,9 +130,9 @@ export function splitByAge(
 }
 
 /** The rejection that overrules an approval. If there are several, a final one wins, because it can't be undone. */
-export function overrulerOf(approval: Approval, line: readonly Approval[]): ClosedApproval | undefined {
+export function overrulerOf(approval: Approval, series: readonly Approval[]): ClosedApproval | undefined {
   if (approval.status === 'rejected') return undefined;
-  return line
+  return series
     .filter(isRejectedByPeople)
     .filter((rejected) => wouldOverrule(rejected, approval, rejected.closedAt))
     .sort((one, other) => Number(other.settled) - Number(one.settled) || newestFirst(one, other))[0];
@@ -140,7 +140,7 @@ export function overrulerOf(approval: Approval, line: readonly Approval[]): Clos
 
 /** Whether a rejection of `rejected` at this time overrules the other approval. */
 function wouldOverrule(rejected: Approval, other: Approval, at: Instant): boolean {
-  if (other.id === rejected.id || lineOf(other) !== lineOf(rejected)) return false;
+  if (other.id === rejected.id || seriesIdOf(other) !== seriesIdOf(rejected)) return false;
   const hasConsent = other.startedAt < at && other.steps.some((step) => consentSince(step) <= at);
   return hasConsent || newestFirst(rejected, other) < 0;
 }
@@ -193,12 +193,12 @@ export const endedByRejecting = (approval: Approval, onSubject: readonly Approva
 
 /**
  * The approvals that a verdict could depend on, now or after a cancellation or an undo. The rest can be dropped, oldest
- * first. Nothing replaces a direct request, so its line is needed only while it holds.
+ * first. Nothing replaces a direct request, so its series is needed only while it holds.
  */
 export function approvalsToKeep(onSubject: readonly Approval[]): readonly Approval[] {
-  const lastWords = linesIn(onSubject).flatMap((line) => {
-    const last = countedApprovalsIn(line).find(isFinal);
-    return last && (!isDirect(last.definition) || holdsIn(line, last, AS_RECORDED)) ? [last] : [];
+  const lastWords = groupBySeries(onSubject).flatMap((series) => {
+    const last = countedApprovalsIn(series).find(isFinal);
+    return last && (!isDirect(last.definition) || holdsIn(series, last, AS_RECORDED)) ? [last] : [];
   });
   const couldHold = onSubject.filter((each) => isOpen(each) || each.status === 'approved');
   const rejections = [...lastWords, ...couldHold].flatMap((each) => overrulerOf(each, onSubject) ?? []);
@@ -207,23 +207,23 @@ export function approvalsToKeep(onSubject: readonly Approval[]): readonly Approv
 
 /** The open approvals of a subject that can still pass, newest first. */
 export const openAmong = (onSubject: readonly Approval[]): readonly Approval[] =>
-  linesIn(onSubject)
-    .flatMap((line) => line.filter((each) => isOpen(each) && overrulerOf(each, line) === undefined))
+  groupBySeries(onSubject)
+    .flatMap((series) => series.filter((each) => isOpen(each) && overrulerOf(each, series) === undefined))
     .sort(newestFirst);
 
-/** The deciding approval for each of a subject's lines, newest first. */
-export const decidingApprovalsPerLine = (onSubject: readonly Approval[], at: Instant): readonly DecidingApproval[] =>
-  linesIn(onSubject)
-    .flatMap((line) => decidingApprovalIn(line, at) ?? [])
+/** The deciding approval for each of a subject's series, newest first. */
+export const decidingApprovalsPerSeries = (onSubject: readonly Approval[], at: Instant): readonly DecidingApproval[] =>
+  groupBySeries(onSubject)
+    .flatMap((series) => decidingApprovalIn(series, at) ?? [])
     .sort((one, other) => newestFirst(one.approval, other.approval));
 
-/** Whether every approval in the line was cancelled, and no one had objected. */
-export const isAbandoned = (line: readonly Approval[]): boolean =>
-  line.every((each) => each.status === 'cancelled' && !isCancelledAfterObjection(each));
+/** Whether every approval in the series was cancelled, and no one had objected. */
+export const isAbandoned = (series: readonly Approval[]): boolean =>
+  series.every((each) => each.status === 'cancelled' && !isCancelledAfterObjection(each));
 
 /**
- * One state for all lines of a subject: an open approval, or else the newest verdict, but never "approved" while a
- * definition's line doesn't hold. Abandoned lines and those of `archived` definitions count only if there are no others.
+ * One state for all series of a subject: an open approval, or else the newest verdict, but never "approved" while a
+ * definition's series doesn't hold. Abandoned series and those of `archived` definitions count only if no other exists.
  */
 export function overallVerdictOf(
   onSubject: readonly Approval[],
@@ -233,8 +233,8 @@ export function overallVerdictOf(
   const [open] = openAmong(onSubject);
   if (open !== undefined) return { approval: open, state: 'pending' };
 
-  const all = decidingApprovalsPerLine(onSubject, at);
-  const live = all.filter(({ approval }) => !isAbandoned(lineIn(onSubject, approval)));
+  const all = decidingApprovalsPerSeries(onSubject, at);
+  const live = all.filter(({ approval }) => !isAbandoned(seriesOf(onSubject, approval)));
   const active = live.filter(({ approval }) => !archived.includes(approval.definition.id));
   const [newest, ...others] = [active, live, all].find((each) => each.length > 0) ?? [];
   if (newest?.state !== 'approved' && newest?.state !== 'provisional') return newest;
@@ -243,7 +243,7 @@ export function overallVerdictOf(
 }
 
 /**
- * A definition's line that doesn't hold, or another direct request about the same content that was rejected, or
+ * A definition's series that doesn't hold, or another direct request about the same content that was rejected, or
  * cancelled after an objection.
  */
 function contradicts({ approval: other, state }: DecidingApproval, approved: Approval): boolean {

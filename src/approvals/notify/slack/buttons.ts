@@ -10,7 +10,7 @@ import type { Subject } from '../../../site/subjects/core/model';
 import { isOffered, needsComment } from '../../core/commands/checks';
 import type { DecisionKind, Step } from '../../core/model';
 import { DECISION_LABEL } from '../../core/verdict/labels';
-import type { Listing } from '../../core/verdict/line';
+import type { Listing } from '../../core/verdict/series';
 import { CONFIRM_TITLE, confirmText } from '../words/changed';
 import { itemOf } from '../words/status';
 import { BUTTONS, type ButtonId } from './actions';

@@ -17,7 +17,7 @@ import {
   labeledSince,
   labelName,
   labelsOf,
-  labelsOfLine,
+  labelsOfSeries,
   observedState,
   wantedState,
 } from '../../core/verdict/label-state';
@@ -66,7 +66,7 @@ export function withLabels<S extends Pick<Surfaces, 'effect' | 'property'>>(surf
   const property: Surfaces['property'] = async (telling) => {
     if (telling.row.topic !== LABELS) return surface.property(telling);
     const approval = await load(telling.row.record);
-    const names = labelsOfLine(approval, [approval, ...(await othersOn(approval))]);
+    const names = labelsOfSeries(approval, [approval, ...(await othersOn(approval))]);
     await inParallel(1, names, (name) => withLeasedLabel(approval, name, follow, telling));
   };
 
@@ -82,7 +82,7 @@ export function withLabels<S extends Pick<Surfaces, 'effect' | 'property'>>(surf
 /** Removes labels that Baton added but no verdict supports. Returns whether there were any. */
 export async function removeUnfoundedLabels(deps: LabelDeps, onSubject: readonly Approval[]): Promise<boolean> {
   const withLeasedLabel = createLabelLease(deps);
-  const labeled = new Map(onSubject.flatMap((each) => labelsOfLine(each, onSubject).map((name) => [name, each])));
+  const labeled = new Map(onSubject.flatMap((each) => labelsOfSeries(each, onSubject).map((name) => [name, each])));
   const unfounded = [...labeled].filter(([name]) => wantedState(name, onSubject, deps.clock.now()) === 'removed');
   const written = await inParallel(1, unfounded, ([name, approval]) =>
     withLeasedLabel(approval, name, async (label) => (label.wanted === 'removed' ? follow(label) : label.recorded)),

@@ -9,7 +9,7 @@ import { tally } from '../../core/steps/quorum';
 import {
   AS_RECORDED,
   type DecidingApproval,
-  decidingApprovalsPerLine,
+  decidingApprovalsPerSeries,
   openAmong,
   overallVerdictOf,
 } from '../../core/verdict/verdict';
@@ -17,7 +17,7 @@ import {
 /** The states in JQL and CQL. */
 type State = Exclude<DecidingApproval['state'], 'provisional'>;
 
-/** The archived definitions. Their lines don't prevent a subject from showing as approved. */
+/** The archived definitions. Their series don't prevent a subject from showing as approved. */
 type ArchivedDefinitionIds = readonly DefinitionId[];
 
 /** JQL and automation find a subject's approvals by this key. */
@@ -25,7 +25,7 @@ export const PROPERTY = 'baton-approval';
 /** CQL finds pages by this second property, because Confluence doesn't index a key with a hyphen. */
 export const SEARCH_PROPERTY = 'baton_approval';
 
-/** The scalar fields describe the subject's overall state. The lists cover all its lines. */
+/** The scalar fields describe the subject's overall state. The lists cover all its series. */
 type StateProperty = {
   readonly approval?: string;
   readonly definition?: string;
@@ -173,7 +173,7 @@ function bylineOf(shown: DecidingApproval): string {
 export function toStateProperty(approvals: readonly Approval[], archived?: ArchivedDefinitionIds): StateProperty {
   const overall = overallVerdictOf(approvals, AS_RECORDED, archived);
   const open = openAmong(approvals).map((approval): DecidingApproval => ({ approval, state: 'pending' }));
-  const verdicts = decidingApprovalsPerLine(approvals, AS_RECORDED);
+  const verdicts = decidingApprovalsPerSeries(approvals, AS_RECORDED);
   const named = [...open, ...verdicts].filter(({ approval }) => !isDeleted(approval));
   const holding = verdicts.filter(({ state, approval }) => state === 'approved' && !isDirect(approval.definition));
   return trimToLimit({

@@ -9,8 +9,8 @@ import type { Texts } from '../../../messaging/core/notifier';
 import { type NotificationStore, notificationKey } from '../../../messaging/delivery/store';
 import type { SubjectKey } from '../../../site/subjects/core/model';
 import type { Approval } from '../../core/model';
-import { labelsOfLine, wantedState } from '../../core/verdict/label-state';
-import { lineIn, verdictOf } from '../../core/verdict/verdict';
+import { labelsOfSeries, wantedState } from '../../core/verdict/label-state';
+import { seriesOf, verdictOf } from '../../core/verdict/verdict';
 import type { StoredApproval } from '../../store/store';
 import type { SubjectIndex } from '../../store/subject-index';
 import { LABELS } from '../keys';
@@ -56,13 +56,13 @@ async function wrongProperties(
   { approval, texts }: PropertySource,
   onSubject: readonly Approval[],
 ): Promise<string | undefined> {
-  const line = lineIn(onSubject, approval);
-  if (!line.some((each) => each.status === 'approved' && each.settled)) return undefined;
+  const series = seriesOf(onSubject, approval);
+  if (!series.some((each) => each.status === 'approved' && each.settled)) return undefined;
   const shown = await readProperties(deps, approval.subject);
   // If Baton can't read the subject either, it has to assume the worst.
   const isWrong = shown
     ? overstatesApproval(shown, (await texts.properties?.()) ?? {})
-    : !verdictOf(line, deps.clock.now()).holds;
+    : !verdictOf(series, deps.clock.now()).holds;
   return isWrong ? FOR_SEARCHES : undefined;
 }
 
@@ -74,7 +74,7 @@ async function wrongLabels(
   const { labels = [] } = await subjectIndex.load(approval.subject);
   const isRemovedOrReleased = (label: string) =>
     labels.some(({ name, state }) => name === label && (state === 'removed' || state === 'released'));
-  const wrong = labelsOfLine(approval, onSubject).filter(
+  const wrong = labelsOfSeries(approval, onSubject).filter(
     (name) => !isRemovedOrReleased(name) && wantedState(name, onSubject, clock.now()) === 'removed',
   );
   if (wrong.length === 0) return undefined;

@@ -59,7 +59,7 @@ function stateOf(approval: Approval, at: Instant): ApprovalRow['state'] | undefi
     return stage === 'waiting' && approval.steps.some(({ status }) => status === 'returned') ? 'returned' : stage;
   if (approval.listing?.setAside === 'overruled') return 'overruled';
   if (stage !== 'approved') return stage;
-  // Only the approval that decides its line has this stage.
+  // Only the approval that decides its series has this stage.
   const { state } = verdictOf([approval], at);
   return state === 'lapsed' || state === 'provisional' ? state : stage;
 }

@@ -25,7 +25,7 @@ export type SpaceRow = {
   stuck?: { deactivated: readonly string[]; text: string };
   /** Set if the approval was rejected or has expired. */
   ended?: { by: readonly string[]; at: number };
-  /** The last approved version in this line, which may come from an earlier approval. */
+  /** The last approved version in this series, which may come from an earlier approval. */
   approved?: { version: number; url: string; changesUrl?: string; by: readonly string[]; at: number };
   /** Set only if an approval is valid or has lapsed. */
   validUntil?: number | 'never';

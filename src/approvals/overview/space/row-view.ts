@@ -48,7 +48,7 @@ function hasApprovedText(approval: Approval, version: number): boolean {
 function stateOf(approval: Approval, stage: RankedStage, isEdited: boolean, at: Instant): SpaceRow['state'] {
   if (stage === 'waiting' && approval.steps.some(({ status }) => status === 'returned')) return 'returned';
   if (stage !== 'approved' || approval.status === 'pending') return stage;
-  // Only the approval that decides its line has this stage.
+  // Only the approval that decides its series has this stage.
   const { state } = verdictOf([approval], at);
   if (state === 'lapsed' || state === 'provisional') return state;
   return isEdited || hasEarlierDecisions(approval) ? 'edited' : 'approved';

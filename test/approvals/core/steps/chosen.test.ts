@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DIRECT } from '../../../../src/approvals/core/direct';
 import { carriedOver } from '../../../../src/approvals/core/steps/chosen';
-import { decidingApprovalsPerLine, lineOf, successorsOf } from '../../../../src/approvals/core/verdict/verdict';
+import { decidingApprovalsPerSeries, seriesIdOf, successorsOf } from '../../../../src/approvals/core/verdict/verdict';
 import { ADA, BEN, CLEO, RITA, step, userStep } from '../../../support/builders';
 import { closedDirect, DIRECT_DEFINITION, pendingDirect } from '../../../support/direct-requests';
 import { START } from '../../../support/fake-ports';
@@ -46,7 +46,7 @@ describe('direct requests', () => {
   const [first, other] = [closedDirect(1, { status: 'rejected' }), closedDirect(2)];
 
   it('can exist side by side', () => {
-    expect(decidingApprovalsPerLine([first, other], START).map(({ approval }) => approval)).toEqual([other, first]);
+    expect(decidingApprovalsPerSeries([first, other], START).map(({ approval }) => approval)).toEqual([other, first]);
     expect(successorsOf(first, [first, other])).toEqual([]);
   });
 
@@ -54,14 +54,14 @@ describe('direct requests', () => {
     const second = pendingDirect(3, carriedOver(first, DIRECT_DEFINITION, START));
     const third = pendingDirect(4, carriedOver(second, DIRECT_DEFINITION, START));
 
-    expect(decidingApprovalsPerLine([first, other, third], START).map(({ approval }) => approval)).toEqual([
+    expect(decidingApprovalsPerSeries([first, other, third], START).map(({ approval }) => approval)).toEqual([
       third,
       other,
     ]);
     expect(successorsOf(first, [first, other, third])).toEqual([third]);
   });
 
-  it('never form a line under the built-in definition’s ID', () => {
-    expect(lineOf(other)).not.toBe(DIRECT);
+  it('never form a series under the built-in definition’s ID', () => {
+    expect(seriesIdOf(other)).not.toBe(DIRECT);
   });
 });

@@ -161,8 +161,8 @@ describe('the verdict', () => {
     ],
     ['a newer one is approved only after the rejection', [run(1, { 5: NO }), run(2, { 6: YES })], 'approved by 2'],
     ['a silence begins with the rejection', [run(1, { 5: NO }), run(5, {}, SILENT)], 'pending by 5, open 5'],
-  ])('is correct if %s', (_what, line, expected) => {
-    for (const order of [line, line.toReversed()]) {
+  ])('is correct if %s', (_what, series, expected) => {
+    for (const order of [series, series.toReversed()]) {
       const { state, holds, by, open } = verdictOf(order, NOW);
 
       expect(`${state}${by ? ` by ${by}` : ''}${open ? `, open ${open}` : ''}`).toBe(expected);
@@ -188,11 +188,11 @@ describe('a rejection', () => {
   ])(
     'that is %s determines whether overruled approvals are canceled and whether their actions run',
     (_kind, rejected, cancelled, actions) => {
-      const line = [older, rejected, consented, untouched];
+      const series = [older, rejected, consented, untouched];
 
-      expect(idsOf(overruledAmong(line))).toBe(cancelled);
+      expect(idsOf(overruledAmong(series))).toBe(cancelled);
       expect(actionsOf(APPROVED, [APPROVED, rejected])).toBe(actions);
-      expect(actionsOf(rejected, line)).toBe('run');
+      expect(actionsOf(rejected, series)).toBe('run');
     },
   );
 
@@ -210,10 +210,13 @@ describe('a rejection', () => {
 
   it('replaces a newer approval that it overrules, and stops that approval’s renewal', () => {
     const [rejected, overruled] = [run(1, { 5: NO }), run(2, { 3: YES }, FOR_A_DAY)];
-    const line = [rejected, overruled];
+    const series = [rejected, overruled];
 
-    expect(line.map((each) => idsOf(successorsOf(each, line)))).toEqual(['', '1']);
-    expect([line, [overruled]].map((each) => needsRenewal(overruled, each, toApprovalId('9')))).toEqual([false, true]);
+    expect(series.map((each) => idsOf(successorsOf(each, series)))).toEqual(['', '1']);
+    expect([series, [overruled]].map((each) => needsRenewal(overruled, each, toApprovalId('9')))).toEqual([
+      false,
+      true,
+    ]);
   });
 });
 
@@ -243,8 +246,8 @@ it.each<[string, readonly Approval[], string]>([
     [of(DIRECT, run(1, { 5: NO })), { ...of(DIRECT, run(2, { 3: YES })), line: '1' }],
     '1',
   ],
-])('keeps the approvals that the verdict depends on: %s', (_what, line, needed) => {
-  expect(idsOf(line.filter((each) => approvalsToKeep(line).includes(each)))).toBe(needed);
+])('keeps the approvals that the verdict depends on: %s', (_what, series, needed) => {
+  expect(idsOf(series.filter((each) => approvalsToKeep(series).includes(each)))).toBe(needed);
 });
 
 it.each<[string, Approval, string]>([
@@ -261,7 +264,7 @@ it.each<[string, Approval, string]>([
     'cancelled',
   ],
   ['cancelled after a rejection was undone', run(0, { 1: NO, 2: withdrawal(ADA), 3: CANCEL }, ANYONE), 'approved'],
-])('summarizes an approved line and an older line that is %s', (_what, older, state) => {
+])('summarizes an approved series and an older series that is %s', (_what, older, state) => {
   const other = of('def-other', older);
 
   expect(overallVerdictOf([other, APPROVED], NOW)?.state).toBe(state);
@@ -273,8 +276,8 @@ it.each<[string, Approval, string]>([
 it.each<[string, readonly Approval[]]>([
   ['cancels', [objected(0, CANCEL)]],
   ['restarts, and then cancels', [objected(0, RESTART), following(0, run(4, { 5: CANCEL }))]],
-])('doesn’t let a direct request hide an objection if the requester %s', (_what, line) => {
-  expect(overallVerdictOf([...line, of(DIRECT, APPROVED)], NOW)?.state).toBe('cancelled');
+])('doesn’t let a direct request hide an objection if the requester %s', (_what, series) => {
+  expect(overallVerdictOf([...series, of(DIRECT, APPROVED)], NOW)?.state).toBe('cancelled');
 });
 
 it.each<[string, Approval, string, string]>([

@@ -1,4 +1,11 @@
-import { holderOf, isOverruled, type Line, reasonsAgainst, reasonsAgainstVerdict, type Told } from '../../model/line';
+import {
+  holderOf,
+  isOverruled,
+  reasonsAgainst,
+  reasonsAgainstVerdict,
+  type Series,
+  type Told,
+} from '../../model/series';
 import type { Day } from '../day-log';
 import type { Plan } from '../plan';
 import type { Poll, PolledStep } from '../polling';
@@ -7,7 +14,7 @@ import { hasConsentHere } from './complete';
 import { factsDuring, isBoundToContent, isReadable, isSameContent, missingSteps } from './facts';
 import { type Applied, approvalsOf, type Observed, observedOn } from './observed';
 
-/** Tells the model in `test/model` what happened to each line, and asks it what that means. */
+/** Tells the model in `test/model` what happened to each series, and asks it what that means. */
 
 /**
  * The day's log leaves some things open, such as which side of a read an edit fell on. `best` settles them in favor of
@@ -19,13 +26,13 @@ export type Judged = {
   readonly plan: Plan;
   /** Oldest first. */
   readonly approvals: readonly Observed[];
-} & Readonly<Record<Doubt, Line>>;
+} & Readonly<Record<Doubt, Series>>;
 
 /** With `trustsRecord`, an edit or a move counts only if the web API has shown it. */
 type Moment = { readonly at: number; readonly trustsRecord?: boolean };
 
-/** A definition has one line. Each direct request begins its own. */
-export function linesOf(day: Day, plan: Plan, moment: Moment): readonly Judged[] {
+/** A definition has one series. Each direct request begins its own. */
+export function allSeriesOf(day: Day, plan: Plan, moment: Moment): readonly Judged[] {
   const own = observedOn(day, { plan, until: moment.at }).toSorted((one, other) => startOf(one) - startOf(other));
   const firstOf = (each: Observed): Observed => {
     const former = own.find(({ id }) => id === each.polls[0]?.follows);
@@ -37,8 +44,8 @@ export function linesOf(day: Day, plan: Plan, moment: Moment): readonly Judged[]
   return groups
     .filter((approvals) => approvals.length > 0)
     .map((approvals) => {
-      const lineAt = (doubt: Doubt) => approvals.flatMap((each) => toTold(each, moment, doubt) ?? []);
-      return { plan, approvals, best: lineAt('best'), worst: lineAt('worst') };
+      const seriesAt = (doubt: Doubt) => approvals.flatMap((each) => toTold(each, moment, doubt) ?? []);
+      return { plan, approvals, best: seriesAt('best'), worst: seriesAt('worst') };
     });
 }
 
@@ -55,14 +62,14 @@ export function reasonsOf({ best }: Judged): string {
   return approved === undefined ? 'nothing is approved' : reasonsAgainstVerdict(best, approved).join('; ');
 }
 
-const ask = <T>(question: (line: Line, approval: Told) => T, line: Line, id: string): T | undefined => {
-  const approval = line.find((each) => each.id === id);
-  return approval && question(line, approval);
+const ask = <T>(question: (series: Series, approval: Told) => T, series: Series, id: string): T | undefined => {
+  const approval = series.find((each) => each.id === id);
+  return approval && question(series, approval);
 };
 
-export const holdsItself = (line: Line, id: string): boolean => ask(reasonsAgainst, line, id)?.length === 0;
+export const holdsItself = (series: Series, id: string): boolean => ask(reasonsAgainst, series, id)?.length === 0;
 
-export const isOverruledIn = (line: Line, id: string): boolean => ask(isOverruled, line, id) === true;
+export const isOverruledIn = (series: Series, id: string): boolean => ask(isOverruled, series, id) === true;
 
 function toTold(observed: Observed, moment: Moment, doubt: Doubt): Told | undefined {
   const poll = observed.polls.at(-1);

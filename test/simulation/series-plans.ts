@@ -2,15 +2,15 @@ import { PEOPLE, SPACE_ADMINS } from './cast';
 import type { Asks, Plan, PlannedStep } from './plan';
 import { createDayRandom } from './random';
 
-/** Changes to the definitions of the days that stress lines or spaces. Each has its own random generator. */
+/** Changes to the definitions of the days that stress series or spaces. Each has its own random generator. */
 
-const LINE_SEED_MASK = 0x11e;
+const SERIES_SEED_MASK = 0x11e;
 const SPACE_SEED_MASK = 0x5ace;
 
 /** One decision closes an approval of the first definition, so that a day has time for several. */
-export function withShortLine([first, ...rest]: readonly Plan[], seed: number): readonly Plan[] {
+export function withShortSeries([first, ...rest]: readonly Plan[], seed: number): readonly Plan[] {
   if (first === undefined) return rest;
-  const random = createDayRandom(seed ^ LINE_SEED_MASK);
+  const random = createDayRandom(seed ^ SERIES_SEED_MASK);
   const isSilent = random.chance(0.5);
   const step: PlannedStep = {
     name: 'first',

@@ -6,15 +6,15 @@ import type { Approval, ClosedApproval } from '../model';
 import { failedRequestAfter, isFollowedUp, isRetired } from './after-edit';
 import { earlierApprovalsKey, earlierRejectionOf, voidBaselinesOf } from './earlier-approvals';
 import { newestFirst } from './order';
-import { AS_RECORDED, endedByRejecting, holdsIn, lineIn, overrulerOf, successorsOf, verdictOf } from './verdict';
+import { AS_RECORDED, endedByRejecting, holdsIn, overrulerOf, seriesOf, successorsOf, verdictOf } from './verdict';
 
 export type Listing = NonNullable<Approval['listing']>;
 
 /**
- * Determines where each approval is listed, based on its line's verdict. The returned function accepts any approval in
+ * Determines where each approval is listed, based on its series' verdict. The returned function accepts any approval in
  * `onSubject`.
  */
-export function placesInLine(
+export function listingsInSeries(
   onSubject: readonly Approval[],
 ): (approval: Approval) => Omit<Listing, 'movedTo' | 'movedToId' | 'comparedVersion' | 'sameTextIn'> {
   const present = onSubject.toSorted(newestFirst);
@@ -46,7 +46,7 @@ export function placesInLine(
 function earlierNote(approval: Approval, earlier: ClosedApproval, onSubject: readonly Approval[]): Listing['earlier'] {
   const { id, validUntil } = earlier;
   if (approval.status !== 'pending' || validUntil === undefined) return { id, validUntil };
-  const { holds } = verdictOf(lineIn(onSubject, approval), AS_RECORDED);
+  const { holds } = verdictOf(seriesOf(onSubject, approval), AS_RECORDED);
   return { id, validUntil, hasEnded: !holds || undefined, version: closingContent(earlier).version };
 }
 
@@ -67,7 +67,7 @@ function setAsideReasonOf(approval: Approval, onSubject: readonly Approval[]): L
   if (approval.status !== 'pending' && approval.status !== 'approved') return undefined;
   if (overrulerOf(approval, onSubject) !== undefined) return 'overruled';
   if (approval.status === 'pending' || successorsOf(approval, onSubject).length === 0) return undefined;
-  return verdictOf(lineIn(onSubject, approval), AS_RECORDED).by === approval.id ? undefined : 'replaced';
+  return verdictOf(seriesOf(onSubject, approval), AS_RECORDED).by === approval.id ? undefined : 'replaced';
 }
 
 function rejectionImpactOf(approval: Approval, onSubject: readonly Approval[]): Listing['ends'] {
@@ -105,11 +105,11 @@ export function isRetracted(approval: Approval, onSubject: readonly Approval[]):
 
 /** Whether the stored listings of a subject's approvals are out of date. */
 export function isListedWrongly(onSubject: readonly Approval[]): boolean {
-  const placeOf = placesInLine(onSubject);
-  return onSubject.some((each) => placeText(placeOf(each)) !== placeText(each.listing));
+  const listingFor = listingsInSeries(onSubject);
+  return onSubject.some((each) => listingKey(listingFor(each)) !== listingKey(each.listing));
 }
 
-function placeText(listing: Listing = {}): string {
+function listingKey(listing: Listing = {}): string {
   const { replacedBy, earlier, isRenewed, setAside, ends } = listing;
   const afterEdits = [listing.isRetired, listing.failed?.closedAt, listing.isFollowedUp];
   return [

@@ -2,18 +2,18 @@ import { SPACE_ADMINS } from './cast';
 import type { Day } from './day-log';
 import { commandsOn, rolesOf } from './invariants/commands';
 import { hasConsentHere } from './invariants/complete';
-import { isOverruledIn, type Judged, linesOf, mayHold } from './invariants/lines';
 import { approvalsOf, clicksFor, type Observed, observedOn } from './invariants/observed';
 import { CHANGED } from './invariants/seen';
+import { allSeriesOf, isOverruledIn, type Judged, mayHold } from './invariants/series';
 import { absencesOf } from './outside';
 import type { Kind } from './promises/evidence';
 
-const inLines =
-  (count: (line: Judged) => number | boolean): Kind[2] =>
+const inSeries =
+  (count: (series: Judged) => number | boolean): Kind[2] =>
   ({ day }) =>
     day.stage.plans
-      .flatMap((plan) => linesOf(day, plan, { at: day.stage.now() }))
-      .reduce((sum, line) => sum + Number(count(line)), 0);
+      .flatMap((plan) => allSeriesOf(day, plan, { at: day.stage.now() }))
+      .reduce((sum, series) => sum + Number(count(series)), 0);
 
 const approvals =
   (fits: (observed: Observed) => boolean): Kind[2] =>
@@ -48,16 +48,16 @@ const hasConfirmedChange = (observed: Observed): boolean =>
     .flatMap((decision) => clicksFor(observed, decision))
     .some(({ click }) => click.on.versions().at(-1)?.text.includes(CHANGED));
 
-/** The lines of the tally that the days which stress lines must fill. */
-export const LINE_KINDS: readonly Kind[] = [
-  ['line with several approvals', 15, inLines(({ best }) => best.length > 1)],
-  ['line that holds by one of several', 2, inLines((line) => line.best.length > 1 && mayHold(line))],
-  ['restart of an old approval', 2, inLines(isRestartOfOld)],
-  ['overruled approval', 3, inLines(({ best }) => best.filter(({ id }) => isOverruledIn(best, id)).length)],
+/** The lines of the tally that the days which stress series must fill. */
+export const SERIES_KINDS: readonly Kind[] = [
+  ['series with several approvals', 15, inSeries(({ best }) => best.length > 1)],
+  ['series that holds by one of several', 2, inSeries((series) => series.best.length > 1 && mayHold(series))],
+  ['restart of an old approval', 2, inSeries(isRestartOfOld)],
+  ['overruled approval', 3, inSeries(({ best }) => best.filter(({ id }) => isOverruledIn(best, id)).length)],
   [
     'cancelled approval with an objection',
     1,
-    inLines(({ best }) => best.some(({ end, hasObjection }) => end === 'cancelled' && hasObjection)),
+    inSeries(({ best }) => best.some(({ end, hasObjection }) => end === 'cancelled' && hasObjection)),
   ],
   ['archived approval', 2, approvals(hasDone('archive'))],
   ['deleted approval', 2, approvals(({ polls }) => polls.some(({ isDeleted }) => isDeleted))],

@@ -11,15 +11,15 @@ import { clickable, messagesIn } from '../slack-message';
 import type { Action } from './action';
 import { sendForm } from './slack';
 
-/** Several approvals of one line, and rounds that end in silence. The workflow rule is tried after each story. */
+/** Several approvals of one series, and rounds that end in silence. The workflow rule is tried after each story. */
 
 const MINUTE = 60_000;
-const MAX_IN_A_LINE = 4;
+const MAX_IN_A_SERIES = 4;
 
 const known = (day: Day): readonly Known[] =>
   latestPolls(day).filter(({ plan, poll }) => !poll.isDeleted && here(day, [plan.place]).length > 0);
 
-const lineOf = (day: Day, { plan }: Known) => latestPolls(day).filter((each) => each.plan === plan);
+const seriesOf = (day: Day, { plan }: Known) => latestPolls(day).filter((each) => each.plan === plan);
 
 /** Creates an action on an approval that fits, favoring the day's first definition, which one decision closes. */
 function onApproval(
@@ -42,11 +42,11 @@ function onApproval(
   };
 }
 
-const hasRoom = (each: Known, day: Day) => lineOf(day, each).length < MAX_IN_A_LINE;
+const hasRoom = (each: Known, day: Day) => seriesOf(day, each).length < MAX_IN_A_SERIES;
 const isAwaiting = ({ poll }: Known) => awaitedIn(poll).length > 0;
 
 export const startAnother = onApproval(8, hasRoom, async (day, each) => {
-  const requestId = `${each.plan.requestId}-${lineOf(day, each).length}`;
+  const requestId = `${each.plan.requestId}-${seriesOf(day, each).length}`;
   day.asked.push(await startPlan(day, { ...each.plan, requestId }));
   await catchUp(day);
 });
@@ -69,7 +69,7 @@ export const approveOne = onApproval(14, isAwaiting, async (day, each) => {
 /** An approver objects to one of several approvals. Then they take it back, the requester cancels, or it stands. */
 export const objectToOne = onApproval(
   16,
-  (each, day) => isAwaiting(each) && lineOf(day, each).length > 1,
+  (each, day) => isAwaiting(each) && seriesOf(day, each).length > 1,
   async (day, each) => {
     const { random } = day.stage;
     const seat = random.pick(awaitedIn(each.poll));

@@ -21,46 +21,46 @@ export type Told<Id = string> = {
 };
 
 /** In the order of their starts, with the archived and deleted ones. */
-export type Line<Id = string> = readonly Told<Id>[];
+export type Series<Id = string> = readonly Told<Id>[];
 
 const brokenOf = (checks: Record<string, boolean>): string[] => Object.keys(checks).filter((text) => checks[text]);
 
-export function isOverruled<Id>(line: Line<Id>, approval: Told<Id>): boolean {
+export function isOverruled<Id>(series: Series<Id>, approval: Told<Id>): boolean {
   const { consentSince = Number.POSITIVE_INFINITY } = approval;
-  return line.some(
+  return series.some(
     (other, position) =>
       other !== approval &&
       other.rejectedByPeopleAt !== undefined &&
-      (line.indexOf(approval) < position || consentSince < other.rejectedByPeopleAt),
+      (series.indexOf(approval) < position || consentSince < other.rejectedByPeopleAt),
   );
 }
 
 /** Why an approval's own `holds` must be false. If there is no reason, it must be true. */
-export const reasonsAgainst = <Id>(line: Line<Id>, approval: Told<Id>): string[] =>
+export const reasonsAgainst = <Id>(series: Series<Id>, approval: Told<Id>): string[] =>
   brokenOf({
     'Current: it is not approved': approval.end !== 'approved',
     'Current: it can still be undone': approval.end === 'approved' && !approval.isFinal,
     'Current: it is outdated or has lapsed': !approval.isCurrent,
     'Current: it was deleted': approval.isDeleted,
-    'Last word: a rejection overrules it': isOverruled(line, approval),
+    'Last word: a rejection overrules it': isOverruled(series, approval),
   });
 
 /** A cancelled approval is skipped, unless someone objected in it. */
 const counts = <Id>({ end, hasObjection }: Told<Id>): boolean => end !== 'cancelled' || hasObjection;
 
-export const newerThan = <Id>(line: Line<Id>, approval: Told<Id>): Line<Id> =>
-  line.slice(line.indexOf(approval) + 1).filter(counts);
+export const newerThan = <Id>(series: Series<Id>, approval: Told<Id>): Series<Id> =>
+  series.slice(series.indexOf(approval) + 1).filter(counts);
 
-/** Why the line's verdict must not hold by this approval. If there is no reason, it must. */
-export function reasonsAgainstVerdict<Id>(line: Line<Id>, approval: Told<Id>): string[] {
-  const newer = newerThan(line, approval);
+/** Why the series' verdict must not hold by this approval. If there is no reason, it must. */
+export function reasonsAgainstVerdict<Id>(series: Series<Id>, approval: Told<Id>): string[] {
+  const newer = newerThan(series, approval);
   const isUnfinished = ({ end, isFinal, isCurrent }: Told<Id>) =>
     end === undefined || (end === 'approved' && !isFinal && isCurrent);
   const continuesIt = (each: Told<Id>) =>
-    each.follows === approval.id && isUnfinished(each) && !isOverruled(line, each);
+    each.follows === approval.id && isUnfinished(each) && !isOverruled(series, each);
   const isCancelled = newer.at(-1)?.end === 'cancelled';
   return [
-    ...reasonsAgainst(line, approval),
+    ...reasonsAgainst(series, approval),
     ...brokenOf({
       'Last word: an objection was cancelled away': isCancelled,
       'Last word: a newer approval decides': !isCancelled && (newer.length > 1 || !newer.every(continuesIt)),
@@ -68,18 +68,22 @@ export function reasonsAgainstVerdict<Id>(line: Line<Id>, approval: Told<Id>): s
   ];
 }
 
-/** The approval by which the line's verdict holds, if it does. */
-export const holderOf = <Id>(line: Line<Id>): Told<Id> | undefined =>
-  line.findLast((each) => reasonsAgainstVerdict(line, each).length === 0);
+/** The approval by which the series' verdict holds, if it does. */
+export const holderOf = <Id>(series: Series<Id>): Told<Id> | undefined =>
+  series.findLast((each) => reasonsAgainstVerdict(series, each).length === 0);
 
-export type SubjectLine<Id> = { readonly line: Line<Id>; readonly isDirect?: boolean; readonly isArchived?: boolean };
+export type SubjectSeries<Id> = {
+  readonly series: Series<Id>;
+  readonly isDirect?: boolean;
+  readonly isArchived?: boolean;
+};
 
-/** Whether a surface that shows one state for several lines must say "Approved", or must not. Undefined if it may. */
-export function saysApproved<Id>(lines: readonly SubjectLine<Id>[]): boolean | undefined {
-  const holds = ({ line }: SubjectLine<Id>) => holderOf(line) !== undefined;
-  const isOpen = ({ line }: SubjectLine<Id>) => line.some((each) => !each.end && !isOverruled(line, each));
-  if (lines.some(isOpen) || !lines.some(holds)) return false;
-  const counting = lines.filter(({ line, isArchived }) => !isArchived && line.some(counts));
+/** Whether a surface that shows one state for several series must say "Approved", or must not. Undefined if it may. */
+export function saysApproved<Id>(allSeries: readonly SubjectSeries<Id>[]): boolean | undefined {
+  const holds = ({ series }: SubjectSeries<Id>) => holderOf(series) !== undefined;
+  const isOpen = ({ series }: SubjectSeries<Id>) => series.some((each) => !each.end && !isOverruled(series, each));
+  if (allSeries.some(isOpen) || !allSeries.some(holds)) return false;
+  const counting = allSeries.filter(({ series, isArchived }) => !isArchived && series.some(counts));
   if (counting.some((each) => !each.isDirect && !holds(each))) return false;
   return (counting.length > 0 && counting.every(holds)) || undefined;
 }
