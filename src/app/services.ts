@@ -31,8 +31,8 @@ export function createServices(host: Ports, { engines, ...given }: Deps): Servic
   LAZY_SERVICES satisfies LoadersFor<Services>;
 
   const { jira, confluence, quota } = createProductClients(ports, { ...given, ...lazy });
-  const rows = createNotificationStore(ports.store);
-  const people = createPeople(ports, { ...given, jira, rows });
+  const notifications = createNotificationStore(ports.store);
+  const people = createPeople(ports, { ...given, jira, notifications });
   const { profiles, directory } = people;
   const created = new Map<unknown, unknown>();
 
@@ -46,7 +46,7 @@ export function createServices(host: Ports, { engines, ...given }: Deps): Servic
     jira,
     confluence,
     quota,
-    rows,
+    notifications,
     people,
     profiles,
     directory,

@@ -144,7 +144,7 @@ export type Services = Host &
     >;
     readonly approvalFacts: ApprovalFacts;
     readonly ownSettings: OwnSettings;
-    readonly rows: NotificationStore;
+    readonly notifications: NotificationStore;
     readonly bridge: Pick<Bridge, 'runTask' | 'answers'>;
     readonly workspaceMaintenance: WorkspaceMaintenance;
     /** Tells the open pages that this invocation's writes concern. Never throws. */

@@ -145,7 +145,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       rights: createRights({ access: { accessOf }, profiles }),
       answers,
       // Treats every request as delivered.
-      rows: { loadAll: async (keys) => delivered.filter(({ key }) => keys.includes(key)) },
+      notifications: { loadAll: async (keys) => delivered.filter(({ key }) => keys.includes(key)) },
       storedOn,
       subjects: { read: readSubject, areEditsMinor: async ({ content }) => content.minor === true },
       ...more,

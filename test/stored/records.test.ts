@@ -68,8 +68,8 @@ const rewrites: Partial<Record<EntityName, Rewrite>> = {
     if (present !== undefined) await preferences.replace(toAccountId(key), present);
   },
   async notification(store, key, value) {
-    const rows = createNotificationStore(store);
-    await rows.replace(rows.parse(key, value));
+    const notifications = createNotificationStore(store);
+    await notifications.replace(notifications.parse(key, value));
   },
   async delegation(store, key) {
     const [rules = []] = (

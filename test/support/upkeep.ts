@@ -45,7 +45,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
       lists: { membersOf: async () => [ADA, BEN], actorsOf: noOne, allowedIn: noOne },
       delegations: { rulesOf: async () => new Map() },
     }),
-    rows: { loadAll: async () => [] },
+    notifications: { loadAll: async () => [] },
     delegations: { rulesOf: async () => new Map() },
     queue: { push: async () => {}, pushAll: async () => {} },
     storedOn: async () => [],

@@ -9,7 +9,10 @@ import { holdsIn, successorsOf } from '../core/verdict/verdict';
 import { actionKey } from '../notify/keys';
 import type { ApprovalServices } from '../services';
 
-export type RetryDeps = Pick<ApprovalServices, 'clock' | 'correlation' | 'queue' | 'rows' | 'access' | 'storedOn'>;
+export type RetryDeps = Pick<
+  ApprovalServices,
+  'clock' | 'correlation' | 'queue' | 'notifications' | 'access' | 'storedOn'
+>;
 
 /** `index` is the action's position in the outcome's list of actions. */
 type Retry = { readonly by: AccountId; readonly index: number };
@@ -29,9 +32,9 @@ export async function retryFailedAction(
   approval: Approval,
   { by, index }: Retry,
 ): Promise<RetryOutcome> {
-  const { clock, correlation, queue, rows, access, storedOn } = deps;
+  const { clock, correlation, queue, notifications, access, storedOn } = deps;
   const { id: record, subject } = approval;
-  const row = await rows.load(notificationKey(record, actionKey(index)));
+  const row = await notifications.load(notificationKey(record, actionKey(index)));
   if (row?.progress.status === 'sent') return ok('done');
   if (row?.progress.status === 'pending') return ok('running');
 
@@ -42,7 +45,7 @@ export async function retryFailedAction(
   if ((await access.accessOf(subject, by)) !== 'yes') return NO_ACCESS;
 
   const at = clock.now();
-  const stored = await rows.replace(markReplayed(row, by, at), [
+  const stored = await notifications.replace(markReplayed(row, by, at), [
     toReplayWrite(row, subject, { at, actor: by, correlation }),
   ]);
   if (stored === undefined) return retryFailedAction(deps, approval, { by, index });

@@ -15,14 +15,16 @@ export const mayRetry = ({ requester, definition }: Approval, viewer: AccountId)
 
 /** Reads nothing unless the outcome has actions, and is still the current one. */
 export async function failedActionsOf(
-  rows: Pick<NotificationStore, 'loadAll'>,
+  notifications: Pick<NotificationStore, 'loadAll'>,
   approval: Approval,
   viewer: AccountId,
 ): Promise<ApprovalView['failedActions']> {
   const effects = effectsOf(approval);
   if (effects.length === 0 || approval.outdatedAt !== undefined || approval.listing?.replacedBy) return undefined;
   const keys = effects.map((_, index) => notificationKey(approval.id, actionKey(index)));
-  const failed = (await rows.loadAll(keys)).filter((row) => row.progress.status === 'dead' && !row.isDismissed);
+  const failed = (await notifications.loadAll(keys)).filter(
+    (row) => row.progress.status === 'dead' && !row.isDismissed,
+  );
   if (failed.length === 0) return undefined;
   return failed.map(detailsOf).map((failure) => ({
     index: actionIndex(failure),

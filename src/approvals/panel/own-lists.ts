@@ -23,7 +23,7 @@ import { toRowSubject } from './viewer';
 
 type Deps = {
   queries: Pick<ApprovalQueries, 'openOf' | 'byIds'>;
-  rows: Pick<NotificationStore, 'listDoneRecords'>;
+  notifications: Pick<NotificationStore, 'listDoneRecords'>;
   names: Pick<ViewerNames, 'of'>;
   accessToUnread: MissingSubjectAccessCheck;
 };
@@ -36,7 +36,7 @@ const MAX_QUERIES = 8;
 const pageInput = z.object({ cursor: z.optional(z.string().check(z.maxLength(8_000))) });
 
 /** The calls for listing approvals that involve the viewer but need no action from them. */
-export function createOwnListCalls({ queries, rows, names, accessToUnread }: Deps) {
+export function createOwnListCalls({ queries, notifications, names, accessToUnread }: Deps) {
   /** Checks access again, because the viewer may no longer be able to open the subject. */
   async function present(approvals: readonly Approval[], viewer: Viewer): Promise<readonly ListedApproval[]> {
     const visible = await names.of(approvals.map(({ subject }) => subject));
@@ -73,7 +73,7 @@ export function createOwnListCalls({ queries, rows, names, accessToUnread }: Dep
         let { cursor } = input;
         const done = new Map<string, Approval>();
         for (let asked = 0; asked < MAX_QUERIES && done.size < PAGE_SIZE; asked += 1) {
-          const page = await rows.listDoneRecords(viewer.accountId, PAGE_SIZE, cursor);
+          const page = await notifications.listDoneRecords(viewer.accountId, PAGE_SIZE, cursor);
           const stored = await queries.byIds([...new Set(page.records)].map(toApprovalId));
           const own = stored.filter(({ state }) => isDoneFor(state, viewer.accountId));
           for (const { state } of own) done.set(state.id, state);

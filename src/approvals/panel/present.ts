@@ -23,10 +23,10 @@ const MAX_CONCURRENT = 4;
 function createPresentation({
   clock,
   roles,
-  rows,
+  notifications,
   audit,
   words,
-}: Pick<PanelDeps, 'clock' | 'roles' | 'rows' | 'audit' | 'words'>) {
+}: Pick<PanelDeps, 'clock' | 'roles' | 'notifications' | 'audit' | 'words'>) {
   const present = (stored: readonly StoredApproval[], viewer: AccountId) => toViews(stored, viewer, true);
 
   /** Makes no call to Jira or Confluence, and so offers only the actions that need no admin rights. */
@@ -41,13 +41,13 @@ function createPresentation({
     return inParallel(MAX_CONCURRENT, stored, async (each) => {
       const { plain, dependsOnRole } = allowedActionsWithoutRole(each.state, viewer, at);
       const [noticeOf, comments, role, failedActions] = await Promise.all([
-        rows.requestsOf(
+        notifications.requestsOf(
           each.state.id,
           each.state.steps.map((step) => ({ readers: readersOf(step) })),
         ),
         readComments(each, audit.read),
         checksRights && dependsOnRole ? roles.shownRoleOf(each.state, each.state.subject) : undefined,
-        failedActionsOf(rows, each.state, viewer),
+        failedActionsOf(notifications, each.state, viewer),
       ]);
       const may = role === undefined ? plain : allowedActionsOf(each.state, { id: viewer, role }, at);
       const view = toApprovalView(each.state, {

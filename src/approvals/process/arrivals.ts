@@ -10,7 +10,7 @@ import { isUndecided, readersOf, roundOf } from '../core/steps/steps';
 
 /** When this round's request first reached each of a step's readers. Omits readers who haven't received it. */
 export async function arrivalsIn(
-  rows: Pick<NotificationStore, 'loadAll'>,
+  notifications: Pick<NotificationStore, 'loadAll'>,
   approval: Approval,
   index: number,
 ): Promise<ReadonlyMap<PersonId, Instant>> {
@@ -25,7 +25,7 @@ export async function arrivalsIn(
     ...range(0, roundOf(step)).map((round) => channelRequestKey({ step: index, round })),
     ...readers.flatMap((reader) => messagesTo(reader, index, step.reminders)),
   ];
-  const found = await rows.loadAll(planned.map((each) => notificationKey(approval.id, each)));
+  const found = await notifications.loadAll(planned.map((each) => notificationKey(approval.id, each)));
 
   const posts = found.filter(({ kind }) => kind === 'channel-request');
   const mentionsOf = (row: Notification) =>

@@ -14,13 +14,13 @@ const PAUSE_SECONDS = 5;
 
 type Deps = {
   clock: Clock;
-  rows: Pick<NotificationStore, 'inboxOf'>;
+  notifications: Pick<NotificationStore, 'inboxOf'>;
   queue: TaskQueue;
   upkeep: Pick<ApprovalUpkeep, 'refreshApprovers'>;
 };
 
 /** After a person's delegations change, refreshes the approvers of every approval that asks that person. */
-export function createDelegationChange({ clock, rows, queue, upkeep }: Deps) {
+export function createDelegationChange({ clock, notifications, queue, upkeep }: Deps) {
   const queueAll = (ids: readonly ApprovalId[]): Promise<void> =>
     queue.pushAll(
       'commands',
@@ -46,7 +46,7 @@ export function createDelegationChange({ clock, rows, queue, upkeep }: Deps) {
 
   return async (whose: PersonId): Promise<void> => {
     const until = clock.now() + INLINE.ms;
-    const ids = [...new Set((await rows.inboxOf(whose)).map(({ record }) => toApprovalId(record)))];
+    const ids = [...new Set((await notifications.inboxOf(whose)).map(({ record }) => toApprovalId(record)))];
     await queueAll(ids.slice(INLINE.approvals));
     const first = ids.slice(0, INLINE.approvals);
     for (const [index, id] of first.entries()) {

@@ -10,7 +10,7 @@ import type { BatchDeps } from './export/batch';
 import { readMessages } from './messages/read';
 import { type AuditReader, inTimeOrder, refsOf, toAuditSubject } from './reader';
 
-type Deps = Pick<BatchDeps, 'store' | 'rows' | 'messageRecordsOn'> & {
+type Deps = Pick<BatchDeps, 'store' | 'notifications' | 'messageRecordsOn'> & {
   audit: Pick<Audit, 'page'>;
   clock: Clock;
   names: Pick<ViewerNames, 'find'>;

@@ -20,7 +20,7 @@ import type { Subject } from '../../site/subjects/core/model';
 import { toWorkItemState } from '../../site/subjects/reading/work-item';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
-  rows: Pick<NotificationStore, 'parse' | 'loadAll' | 'replace'>;
+  notifications: Pick<NotificationStore, 'parse' | 'loadAll' | 'replace'>;
   access: Pick<SubjectAccess, 'accessOf'>;
   jira: Pick<Jira, 'notify' | 'searchWorkItems'>;
   loadSnapshot: Notifier['snapshot'];
@@ -75,13 +75,13 @@ const lastSummary = defineDocument({
 });
 
 /** Finds failures in the stored notifications, so that an outage doesn't make every delivery write to one row. */
-export function createFailures({ store, clock, log, rows, access, jira, loadSnapshot }: Deps): Failures {
+export function createFailures({ store, clock, log, notifications, access, jira, loadSnapshot }: Deps): Failures {
   async function withStatus(status: 'dead' | 'pending', from: Instant, maxPages: number) {
     const range = { from, to: clock.now() };
     const query = { entity: 'notification', index: 'by-status', partition: [status], range, descending: true } as const;
     const found: Notification[][] = [];
     for await (const page of pagesOf(store, query)) {
-      if (found.push(page.map(({ key, value }) => rows.parse(key, value))) >= maxPages) break;
+      if (found.push(page.map(({ key, value }) => notifications.parse(key, value))) >= maxPages) break;
     }
     return found.flat();
   }
@@ -154,7 +154,7 @@ export function createFailures({ store, clock, log, rows, access, jira, loadSnap
 
   async function sendBundle(reader: AccountId, listed: readonly Notification[], send: SendAlert): Promise<void> {
     // The index can lag, so load the rows to check whether the reader is still waiting.
-    const loaded = await rows.loadAll(listed.map(({ key }) => key));
+    const loaded = await notifications.loadAll(listed.map(({ key }) => key));
     const held = loaded.filter(({ reported }) => reported?.held?.includes(reader));
     if (held.length === 0) return;
     const records = [...new Set(held.map(({ record }) => record))];
@@ -165,7 +165,7 @@ export function createFailures({ store, clock, log, rows, access, jira, loadSnap
     const alert = { key: 'failure-bundle', subject: 'Baton: more didn’t go through', text, why: WHY_BUNDLED };
     if (!(await tell(reader, alert, send, () => withAffectedItem(reader, alert, held)))) return;
     for (const { reported, ...row } of held) {
-      await rows.replace({
+      await notifications.replace({
         ...row,
         reported: reported && { ...reported, held: reported.held?.filter((each) => each !== reader) },
       });

@@ -30,7 +30,7 @@ import { CHOICES, canDismiss, type UnconfirmedResolver } from './unconfirmed';
 import { type ReasonTexts, toNotificationView, withExplanation } from './view';
 
 type Deps = {
-  rows: Pick<NotificationStore, 'list'>;
+  notifications: Pick<NotificationStore, 'list'>;
   search: (search: NotificationSearch) => Promise<SearchResult>;
   replay: Replay;
   resolve: UnconfirmedResolver;
@@ -233,7 +233,7 @@ export function createHistoryCalls(deps: Deps) {
         cursor,
         withoutTitles,
       }): Promise<Answer<{ rows: readonly ListedNotification[]; cursor?: string }>> {
-        const page = await deps.rows.list({ limit: PAGE_SIZE, status, cursor });
+        const page = await deps.notifications.list({ limit: PAGE_SIZE, status, cursor });
         const about = await withoutHiddenTitles(engine.describe, withoutTitles ? NO_NAMES : names)(page.rows);
         return answered({
           rows: page.rows.map((row) => ({

@@ -25,7 +25,7 @@ import { webhooksTask } from '../webhooks/tasks';
 import { toReplayWrite } from './replay-log';
 
 type Deps = Pick<Ports, 'clock' | 'queue' | 'log' | 'correlation'> & {
-  rows: Pick<NotificationStore, 'loadAll' | 'replace'>;
+  notifications: Pick<NotificationStore, 'loadAll' | 'replace'>;
   loadSnapshot: Notifier['snapshot'];
   people: { directory: Pick<Directory, 'find'> };
 };
@@ -56,10 +56,10 @@ const MAX_CONCURRENT = 8;
 /**
  * Hands failed rows back to delivery. If two replays race, only one can write a row. The sweep recovers a lost task.
  */
-export function createReplay({ clock, queue, log, correlation, rows, loadSnapshot, people }: Deps): Replay {
+export function createReplay({ clock, queue, log, correlation, notifications, loadSnapshot, people }: Deps): Replay {
   async function check(keys: readonly string[]): Promise<readonly ReplayCheck[]> {
     const snapshotOf = lazilyFor(loadSnapshot);
-    return inParallel(MAX_CONCURRENT, await rows.loadAll([...new Set(keys)]), async (row) => {
+    return inParallel(MAX_CONCURRENT, await notifications.loadAll([...new Set(keys)]), async (row) => {
       const snapshot =
         row.progress.status === 'dead' || isMissingInSlack(row) ? await snapshotOf(row.record) : undefined;
       const missingPost = missingPostOf(row, snapshot);
@@ -97,7 +97,7 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
       const at = clock.now();
       const isOneOfMany = missed.filter((each) => each.row.recipient === row.recipient).length > MAX_SINGLE_MESSAGES;
       const marked = { ...mark(row, by, at), isOneOfMany: isOneOfMany || undefined };
-      return rows.replace(marked, [toReplayWrite(marked, on, { at, actor: by, correlation })]);
+      return notifications.replace(marked, [toReplayWrite(marked, on, { at, actor: by, correlation })]);
     });
     const replayed = written.filter((row) => row !== undefined);
     log.info('notifications-replayed', { notifications: replayed.map(({ key }) => key) });

@@ -47,12 +47,12 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
   const { loadSnapshot } = services.delivery;
   const replay = createReplay({ ...services, loadSnapshot });
   return createHistoryCalls({
-    rows: services.rows,
+    notifications: services.notifications,
     search: (search) => searchRows(services, search),
     replay,
     resolve: createUnconfirmedResolver({ ...services, loadSnapshot, replay }),
     async retryAction(key, by) {
-      const row = await services.rows.load(key);
+      const row = await services.notifications.load(key);
       if (row?.kind === 'state-property') return ok((await replay.rewrite(key, by)) > 0 ? 'queued' : 'running');
       if (row?.kind !== 'effect') return undefined;
       return (await byPrefix(services.recordTypes, row.record)?.history(services))?.retryAction?.(row, by);

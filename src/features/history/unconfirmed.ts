@@ -9,7 +9,7 @@ import type { Replay } from './replay';
 import { toReplayWrite } from './replay-log';
 
 type Deps = Pick<Ports, 'clock' | 'queue' | 'correlation'> & {
-  rows: Pick<NotificationStore, 'load' | 'replace'>;
+  notifications: Pick<NotificationStore, 'load' | 'replace'>;
   loadSnapshot: Notifier['snapshot'];
   replay: Pick<Replay, 'sendToSlack'>;
 };
@@ -38,7 +38,7 @@ export function createUnconfirmedResolver({
   clock,
   queue,
   correlation,
-  rows,
+  notifications,
   loadSnapshot,
   replay,
 }: Deps): UnconfirmedResolver {
@@ -50,16 +50,16 @@ export function createUnconfirmedResolver({
     }
     const at = clock.now();
     const entry = toReplayWrite(row, snapshot.subject, { at, actor: by, correlation });
-    if ((await rows.replace(markReplayed(row, by, at), [entry])) === undefined) return CHANGED;
+    if ((await notifications.replace(markReplayed(row, by, at), [entry])) === undefined) return CHANGED;
     await queue.push('delivery', { record: row.record, rows: [row.key] });
     return undefined;
   }
 
   return async function resolve(key, choice, by) {
-    const row = await rows.load(key);
+    const row = await notifications.load(key);
     if (row === undefined) return CHANGED;
     if (choice === 'send') return send(row, by);
     if (!mayHaveArrived(row) && !isFailedChange(row)) return CHANGED;
-    return (await rows.replace({ ...row, isDismissed: true })) === undefined ? CHANGED : undefined;
+    return (await notifications.replace({ ...row, isDismissed: true })) === undefined ? CHANGED : undefined;
   };
 }

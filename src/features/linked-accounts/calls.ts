@@ -26,7 +26,7 @@ type Deps = SlackViewDeps & {
     actTrust: Pick<ActTrustStore, 'actTrust' | 'setActTrust'>;
     mapping: Mapping;
   };
-  rows: Pick<NotificationStore, 'list'>;
+  notifications: Pick<NotificationStore, 'list'>;
 };
 
 /** Keeps the payload under the 500 KB limit. */
@@ -60,15 +60,15 @@ const linkInput = z.extend(removeInput, {
     ),
 });
 
-export const createLinkedAccountCalls = ({ people, rows }: Services) => ({
-  people: createPeopleCalls({ people, rows, words: REASONS }),
+export const createLinkedAccountCalls = ({ people, notifications }: Services) => ({
+  people: createPeopleCalls({ people, notifications, words: REASONS }),
   ownLink: createOwnLinkCalls({ people }),
 });
 
 /**
  * Creates the calls that manage links between accounts and Slack users, and the trust level required to act from Slack.
  */
-export function createPeopleCalls({ people, rows, words }: Deps) {
+export function createPeopleCalls({ people, notifications, words }: Deps) {
   const { links, actTrust, mapping } = people;
   const slackViews = createSlackViews({ people, words });
 
@@ -81,7 +81,7 @@ export function createPeopleCalls({ people, rows, words }: Deps) {
   }
 
   async function recipientPage(cursor: string | undefined): Promise<Page<AccountId>> {
-    const page = await rows.list({ limit: RECIPIENTS_PAGE, cursor });
+    const page = await notifications.list({ limit: RECIPIENTS_PAGE, cursor });
     const items = page.rows.flatMap(({ recipient }) =>
       recipient === undefined || isExternal(recipient) ? [] : [recipient],
     );

@@ -22,7 +22,7 @@ import {
 } from './core/roster';
 import type { Mentions } from './engine';
 
-type Deps = Pick<Services, 'clock' | 'profiles' | 'rows' | 'people' | 'jira'> & {
+type Deps = Pick<Services, 'clock' | 'profiles' | 'notifications' | 'people' | 'jira'> & {
   everyone: () => Promise<Mentions>;
   slackViews: SlackViews;
 };
@@ -43,7 +43,7 @@ const recipientsOf = (rows: readonly Notification[]): readonly AccountId[] =>
   rows.flatMap(({ recipient }) => (recipient === undefined || isExternal(recipient) ? [] : [recipient]));
 
 /** Lists the people whom Baton knows. Jira's search leaves out deactivated accounts, so this starts from the records. */
-export function createRoster({ clock, profiles, rows, people, jira, everyone, slackViews }: Deps) {
+export function createRoster({ clock, profiles, notifications, people, jira, everyone, slackViews }: Deps) {
   async function lookUp(ids: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlyMap<AccountId, Profile>> {
     try {
       return await profiles.load(ids, maxAgeMs);
@@ -78,7 +78,7 @@ export function createRoster({ clock, profiles, rows, people, jira, everyone, sl
 
   /** People who were recently emailed because Baton couldn't find their Slack user. */
   async function emailed(): Promise<readonly AccountId[]> {
-    const page = await rows.list({ status: 'fallen-back', limit: RECENT_MESSAGES });
+    const page = await notifications.list({ status: 'fallen-back', limit: RECENT_MESSAGES });
     const isMiss = ({ progress }: Notification): boolean =>
       progress.status === 'fallen-back' && MISSES.some((each) => each === progress.reason && each !== 'not-connected');
     return recipientsOf(page.rows.filter((row) => isMiss(row) && clock.now() - row.createdAt < RECENT_MS));
@@ -90,7 +90,7 @@ export function createRoster({ clock, profiles, rows, people, jira, everyone, sl
     const [known, links, recent, missed] = await Promise.all([
       everyone(),
       linked(),
-      rows.list({ limit: RECENT_MESSAGES }),
+      notifications.list({ limit: RECENT_MESSAGES }),
       emailed(),
     ]);
     const mentions = byPerson(known.mentions);

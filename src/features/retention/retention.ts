@@ -38,7 +38,7 @@ export function createRetention(
   closedAt: CloseTimeLookup,
 ): Retention {
   const { store, clock, log } = ports;
-  const rows = createNotificationStore(store);
+  const notifications = createNotificationStore(store);
 
   async function* createdBetween(from: Instant, to: Instant): AsyncGenerator<{ key: string; value: unknown }> {
     for await (const page of pagesOf(store, { entity: 'notification', index: 'by-time', range: { from, to } }))
@@ -51,7 +51,7 @@ export function createRetention(
    */
   async function finishedAt(key: string, value: unknown, closedAtOf: CloseTimeLookup): Promise<Instant> {
     try {
-      const row = rows.parse(key, value);
+      const row = notifications.parse(key, value);
       // Some lines of a list never close, so its rows decide how long it is kept.
       const asks = row.asks && row.kind !== 'list';
       const isInUse = asks || isInOutbox(row) || (nextDueAt(row) ?? NEVER) < WHEN_CONNECTED;
@@ -97,8 +97,8 @@ export function createRetention(
   /** Keeps the evidence of a message in the audit log, and only then deletes its row. */
   async function remove(key: string, listed: unknown): Promise<void> {
     // The index lags. Its copy may be out of date, or name a person who has just been erased.
-    const row = await rows.load(key);
-    if (row?.version !== rows.parse(key, listed).version) return;
+    const row = await notifications.load(key);
+    if (row?.version !== notifications.parse(key, listed).version) return;
     const write = toEvidenceWrite(row);
     if (write === undefined || (await store.commit([write])) === 'committed')
       await store.deleteEntity('notification', key);

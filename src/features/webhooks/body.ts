@@ -37,7 +37,7 @@ export function createBodyBuilder(store: Store, { access, profiles }: Parts): Bo
   /** Returns the events with the same record and webhook as the given event. */
   async function relatedEvents({ record, topic }: Notification): Promise<readonly Notification[]> {
     const search: NotificationSearch = { records: [record], narrow: (each) => each.topic === topic };
-    return (await searchRows({ store, rows: createNotificationStore(store) }, search)).rows;
+    return (await searchRows({ store, notifications: createNotificationStore(store) }, search)).rows;
   }
 
   return async (row, owner) => {

@@ -40,7 +40,7 @@ const MAX_CONCURRENT = 4;
  */
 export function createSender(ports: Host, parts: Parts): WebhookSender {
   const { store, clock, log } = ports;
-  const rows = createNotificationStore(store);
+  const notifications = createNotificationStore(store);
   const hold = createLease(ports);
   const bodyOf = createBodyBuilder(store, parts);
 
@@ -54,7 +54,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
 
   async function discard(id: string): Promise<void> {
     const outbox = await outboxOf(store, id);
-    await inParallel(MAX_CONCURRENT, outbox.rows, (row) => rows.replace(suppress(row, 'webhook-deleted')));
+    await inParallel(MAX_CONCURRENT, outbox.rows, (row) => notifications.replace(suppress(row, 'webhook-deleted')));
     if (outbox.isCut) await ports.queue.push('commands', webhooksTask.of({ type: 'webhooks', ids: [id] }), 10);
   }
 
@@ -75,7 +75,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
     if (clock.now() < pausedUntil) return pausedUntil;
     const outbox = await outboxOf(store, webhook.id);
     const overdue = outbox.rows.filter((row) => isOverdue(row, clock.now()));
-    await inParallel(MAX_CONCURRENT, overdue, (row) => rows.replace(markFailed(row, 'webhook-gave-up')));
+    await inParallel(MAX_CONCURRENT, overdue, (row) => notifications.replace(markFailed(row, 'webhook-gave-up')));
 
     const isHeld = webhook.isPaused || webhook.stoppedAt !== undefined;
     const waiting = isHeld ? [] : outbox.rows.filter((row) => !overdue.includes(row));
@@ -87,7 +87,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
   async function sendAll(webhook: Webhook, listed: readonly Notification[], nextAt: Instant): Promise<Instant> {
     const startDeadline = clock.now() + START_WINDOW_MS;
     const [url, secrets] = await Promise.all([fullUrlOf(ports, webhook), secretsOf(ports, webhook.id)]);
-    const exact = await rows.loadAll(listed.map(({ key }) => key));
+    const exact = await notifications.loadAll(listed.map(({ key }) => key));
     const due = exact.filter(({ progress, retryAt }) => progress.status === 'pending' && retryAt <= clock.now());
     let receiver = await loadReceiver(store, webhook.id);
     const mustStop = (): boolean => clock.now() > startDeadline || clock.now() < receiver.pausedUntil;
@@ -95,7 +95,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
     for (const row of due) {
       if (mustStop()) break;
       const after = await attempt(webhook, { url, secrets }, { row, receiver });
-      await rows.replace(after.row);
+      await notifications.replace(after.row);
       receiver = after.receiver;
     }
     await saveReceiver(store, webhook.id, receiver);

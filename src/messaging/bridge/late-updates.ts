@@ -11,7 +11,7 @@ import type { ConnectionEvent } from '../workspaces/events';
 import { slackTask } from './requests/tasks';
 
 export type LateUpdateDeps = Pick<Ports, 'clock' | 'queue' | 'store'> & {
-  rows: Pick<NotificationStore, 'parse' | 'load' | 'replace'>;
+  notifications: Pick<NotificationStore, 'parse' | 'load' | 'replace'>;
   noteStale: (row: Notification) => Promise<void>;
 };
 
@@ -40,7 +40,7 @@ export const searchLateUpdates = (deps: LateUpdateDeps, search: Search): Promise
   });
 
 async function findPortion(
-  { store, rows }: LateUpdateDeps,
+  { store, notifications }: LateUpdateDeps,
   { team, from }: Search,
 ): Promise<{ keys: readonly string[]; next?: Instant }> {
   const failed = {
@@ -52,7 +52,7 @@ async function findPortion(
   const keys: string[] = [];
   let seen = 0;
   for await (const page of pagesOf(store, failed)) {
-    for (const row of page.map(({ key, value }) => rows.parse(key, value))) {
+    for (const row of page.map(({ key, value }) => notifications.parse(key, value))) {
       const isFull = seen >= STEP.rows || keys.length >= STEP.late;
       if (isFull && row.createdAt > from) return { keys, next: row.createdAt };
       seen += 1;
@@ -63,15 +63,15 @@ async function findPortion(
 }
 
 export async function resumeUpdates(
-  { clock, queue, rows, noteStale }: LateUpdateDeps,
+  { clock, queue, notifications, noteStale }: LateUpdateDeps,
   team: SlackTeamId,
   keys: readonly string[],
 ): Promise<void> {
   const resumed = await inParallel(MAX_CONCURRENT, keys, async (key) => {
-    const row = await rows.load(key);
+    const row = await notifications.load(key);
     if (row === undefined || !isLateIn(team, row)) return [];
     await noteStale(row);
-    const due = await rows.replace({ ...row, retryAt: clock.now() });
+    const due = await notifications.replace({ ...row, retryAt: clock.now() });
     return due === undefined ? [] : [due];
   });
   await queue.pushAll(

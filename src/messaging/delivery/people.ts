@@ -12,15 +12,15 @@ import { createActTrustStore, createEmailMatcher, createSlackIdentity } from '..
 import type { SlackLookupDeps } from './slack-lookups';
 import type { NotificationStore } from './store';
 
-type Deps = SlackLookupDeps & { jira: Jira; rows: NotificationStore };
+type Deps = SlackLookupDeps & { jira: Jira; notifications: NotificationStore };
 
 /** Accounts, their Slack users, and the links between them. */
 export function createPeople(ports: Ports, deps: Deps) {
-  const { jira, connections, rows } = deps;
+  const { jira, connections, notifications } = deps;
   const { workspaces, workspacesAtClick, memberOf, nameInSlack, confirmedUserWith } = onDemand(async () =>
     (await import('./slack-lookups')).createSlackLookups(ports, deps),
   );
-  const pendingRecipients = () => pendingRecipientsIn(rows);
+  const pendingRecipients = () => pendingRecipientsIn(notifications);
   const cache = createPersonCache(ports);
   const profiles = onDemand(async () =>
     (await import('../../site/people/profiles')).createProfiles({ ...ports, jira }),
@@ -121,11 +121,11 @@ const MAX_PENDING_PAGES = 10;
 const isAccount = (id: PersonId | undefined): id is AccountId => id !== undefined && !isExternal(id);
 
 /** People with pending notifications. If there are many, the directory reads Slack's whole member list at once. */
-async function pendingRecipientsIn(rows: NotificationStore): Promise<readonly AccountId[]> {
+async function pendingRecipientsIn(notifications: NotificationStore): Promise<readonly AccountId[]> {
   const recipients: AccountId[] = [];
   let cursor: string | undefined;
   for (let page = 1; page <= MAX_PENDING_PAGES; page += 1) {
-    const read = await rows.list({ status: 'pending', limit: 100, cursor });
+    const read = await notifications.list({ status: 'pending', limit: 100, cursor });
     recipients.push(...read.rows.flatMap(({ recipient }) => (isAccount(recipient) ? [recipient] : [])));
     cursor = read.cursor;
     if (cursor === undefined) break;

@@ -38,7 +38,7 @@ type Deps = Host &
   Pick<SubjectServices, 'subjects' | 'access' | 'homes'> & {
     jira: Jira;
     mail: MailApi;
-    rows: NotificationStore;
+    notifications: NotificationStore;
     directory: Directory;
     quota: Pick<Quota, 'pausedUntil'>;
   };

@@ -25,7 +25,7 @@ import { listOpening } from './list-message';
 
 export type ListDrawingDeps = {
   clock: Clock;
-  rows: NotificationStore;
+  notifications: NotificationStore;
   access: SubjectAccess;
   directory: Pick<Directory, 'find'>;
   loadSnapshot: Notifier['snapshot'];
@@ -42,7 +42,7 @@ export async function loadLines(
 ): Promise<readonly CheckedLine[]> {
   const all = linesOf(members);
   const firstShown = new Set(all.slice(0, MAX_LINES).map(([key]) => key));
-  const rows = await deps.rows.loadAll(shownLines(all).map(([key]) => key));
+  const rows = await deps.notifications.loadAll(shownLines(all).map(([key]) => key));
   const lines = await inParallel(ROWS_AT_ONCE, rows, async (row) => {
     const snapshot = await deps.loadSnapshot(row.record);
     const isNew = list.claim?.doing !== 'update' || !firstShown.has(row.key);

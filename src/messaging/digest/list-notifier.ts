@@ -38,7 +38,7 @@ export function createListNotifier(deps: ListDrawingDeps): Notifier {
 
   return {
     async snapshot(record) {
-      const row = await deps.rows.load(listKeyOf(record));
+      const row = await deps.notifications.load(listKeyOf(record));
       return row?.lines && snapshotOf(row, row.lines);
     },
     relayFor: async () => async () => {},
@@ -46,9 +46,12 @@ export function createListNotifier(deps: ListDrawingDeps): Notifier {
 }
 
 /** A list is kept for as long as one of its rows is. */
-export async function listClosedAt({ rows }: Pick<ListDrawingDeps, 'rows'>, record: string): Promise<Instant> {
-  const members = (await rows.load(listKeyOf(record)))?.lines?.members ?? [];
-  return (await rows.loadAll(members.map(([key]) => key))).length > 0 ? NEVER : 0;
+export async function listClosedAt(
+  { notifications }: Pick<ListDrawingDeps, 'notifications'>,
+  record: string,
+): Promise<Instant> {
+  const members = (await notifications.load(listKeyOf(record)))?.lines?.members ?? [];
+  return (await notifications.loadAll(members.map(([key]) => key))).length > 0 ? NEVER : 0;
 }
 
 export const describeLists = (rows: readonly DescribedRow[]): ReadonlyMap<string, NotificationDetails> =>

@@ -15,7 +15,7 @@ type World = { readonly approval: Approval; readonly rows?: readonly Partial<Not
 const given = (account: AccountId, { approval, rows = [{}] }: World) =>
   createInbox({
     clock: fakeClock(START + HOUR_MS),
-    rows: {
+    notifications: {
       inboxOf: async () => rows.map((each) => notification({ record: approval.id, recipient: account, ...each })),
     },
     queries: {

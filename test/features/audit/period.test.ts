@@ -41,15 +41,15 @@ const JOB: ExportJob = {
 async function given(events: readonly number[], messages: readonly number[]) {
   const clock = fakeClock();
   const store = createMemoryStore({ clock });
-  const rows = createNotificationStore(store);
+  const notifications = createNotificationStore(store);
   for (const [sequence, at] of events.entries())
     await store.commit([
       toAuditWrite({ record: 'apr-1', sequence, at, actor: 'ada', correlation: 'c', event: { type: 'x' } }),
     ]);
   for (const [nth, createdAt] of messages.entries())
-    await rows.create({ ...SENT, key: `apr-1:${nth}`, recipient: toPersonId(`person-${nth}`), createdAt });
+    await notifications.create({ ...SENT, key: `apr-1:${nth}`, recipient: toPersonId(`person-${nth}`), createdAt });
   clock.advance(60_000);
-  return { clock, store, rows };
+  return { clock, store, notifications };
 }
 
 it('merges events and messages in time order, each once, however many share an instant', async () => {
@@ -75,7 +75,7 @@ it('merges events and messages in time order, each once, however many share an i
 
 it('lists a message once if its deletion was interrupted', async () => {
   const deps = await given([], [1]);
-  await deps.store.commit((await deps.rows.loadAll(['apr-1:0'])).flatMap((row) => toEvidenceWrite(row) ?? []));
+  await deps.store.commit((await deps.notifications.loadAll(['apr-1:0'])).flatMap((row) => toEvidenceWrite(row) ?? []));
   deps.clock.advance(60_000);
 
   expect((await readPeriod(deps, JOB)).read).toHaveLength(1);

@@ -12,12 +12,14 @@ describe('searchRows', () => {
   /** Row n is created at time n. Only the oldest row belongs to Ben. */
   async function givenRows(count: number): Promise<(search: NotificationSearch) => Promise<SearchResult>> {
     const store = createMemoryStore({ clock: fakeClock() });
-    const rows = createNotificationStore(store);
+    const notifications = createNotificationStore(store);
     for (let n = 0; n < count; n += 1) {
       const record = n % 2 === 0 ? 'apr-1' : 'apr-10';
-      await rows.create(notification({ key: `${record}:${n}`, record, createdAt: n, recipient: n === 0 ? BEN : ADA }));
+      await notifications.create(
+        notification({ key: `${record}:${n}`, record, createdAt: n, recipient: n === 0 ? BEN : ADA }),
+      );
     }
-    return (search) => searchRows({ store, rows }, search);
+    return (search) => searchRows({ store, notifications }, search);
   }
 
   it('stops after ten pages, reports how far it got, and continues from there', async () => {
@@ -42,17 +44,20 @@ describe('searchRows', () => {
 
   it.each([true, false])('merges two statuses in order, without gaps (oldest first: %s)', async (isOldestFirst) => {
     const store = createMemoryStore({ clock: fakeClock() });
-    const rows = createNotificationStore(store);
+    const notifications = createNotificationStore(store);
     const times = Array.from({ length: 500 }, (_, n) => Math.floor(n / 7));
     for (const [n, createdAt] of times.entries()) {
       const progress = { status: n % 4 === 0 ? 'dead' : 'fallen-back', reason: 'no-email' } as const;
-      await rows.create(notification({ key: `apr-1:${n}`, createdAt, progress }));
+      await notifications.create(notification({ key: `apr-1:${n}`, createdAt, progress }));
     }
 
     const found: Notification[] = [];
     let cursor: string | undefined;
     do {
-      const page = await searchRows({ store, rows }, { statuses: ['dead', 'fallen-back'], isOldestFirst, cursor });
+      const page = await searchRows(
+        { store, notifications },
+        { statuses: ['dead', 'fallen-back'], isOldestFirst, cursor },
+      );
       found.push(...page.rows);
       cursor = page.cursor;
     } while (cursor !== undefined);

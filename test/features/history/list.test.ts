@@ -17,7 +17,7 @@ function given(
   const queries: unknown[] = [];
   const calls = createHistoryCalls({
     resolve: async () => undefined,
-    rows: {
+    notifications: {
       async list(query) {
         queries.push(query);
         return { rows: [...rows], cursor };

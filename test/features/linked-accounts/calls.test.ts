@@ -69,7 +69,7 @@ function given({ links = [], recipients = [], people = [], judged = ok([]) }: Op
       },
       mapping: { check: run('judge'), apply: run('apply'), exportAll: async () => 'accountId\r\n' },
     },
-    rows: {
+    notifications: {
       async list({ cursor }) {
         const page = pageOf(recipients, cursor);
         return { rows: page.items.map((recipient) => notification({ recipient })), cursor: page.cursor };

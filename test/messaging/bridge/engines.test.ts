@@ -24,9 +24,9 @@ async function given(setting: Setting = {}) {
   const store = createMemoryStore({ clock });
   const errands = createErrands({ store, clock, queue: fakeQueue() });
   await errands.ask(ERRAND, { name: 'Water the plants', subject: page(), requester: RITA, runner: BEN });
-  const rows = createNotificationStore(store);
+  const notifications = createNotificationStore(store);
   const row = (key: string, more: Partial<Notification>) =>
-    rows.create(notification({ key, progress: { status: 'sent' }, recipient: BEN, slack: posted, ...more }));
+    notifications.create(notification({ key, progress: { status: 'sent' }, recipient: BEN, slack: posted, ...more }));
   await row(ASKS_BEN, {});
   const channel = { id: MESSAGE.channel, name: 'office' };
   await row(ASKS_CHANNEL, { kind: 'channel-request', recipient: undefined, slack: { team, channel, posted: MESSAGE } });

@@ -222,7 +222,7 @@ export function givenBridge(setting: Setting = {}) {
   const value = { ...approvalCodec.write(stored), version: stored.version };
   const inboxOf = createInbox({
     clock,
-    rows: { inboxOf: async () => setting.inbox ?? [row] },
+    notifications: { inboxOf: async () => setting.inbox ?? [row] },
     queries: {
       byIds: async (ids) =>
         [present.state, ...(setting.others ?? [])]
@@ -270,7 +270,7 @@ export function givenBridge(setting: Setting = {}) {
     inboxItems(await inboxOf(account), account, { accessOf: async () => 'no' });
   const approvals = { ...approvalButtons, ...clicks, entity: approvalCodec.entity, inbox };
   const engines = [approvals, ...(setting.engines ?? [])];
-  const rows: TargetDeps['rows'] = {
+  const notifications: TargetDeps['notifications'] = {
     ref: realRows.ref,
     load: realRows.load,
     parse: (key, stored) => (key === TOKEN ? row : realRows.parse(key, stored)),
@@ -402,7 +402,7 @@ export function givenBridge(setting: Setting = {}) {
     log,
     store: deps.store,
     engines,
-    rows,
+    notifications,
     async refreshRow() {
       did.push('refresh');
     },

@@ -81,7 +81,7 @@ export function givenMessenger({
   const queue = fakeQueue();
   const memory = createMemoryStore({ clock });
   const store = memory.through(around);
-  const rows = createNotificationStore(memory);
+  const notifications = createNotificationStore(memory);
   const calls: string[] = [];
   const asked = new Set<AccountId>();
   let present: Snapshot | undefined = snapshot;
@@ -100,7 +100,7 @@ export function givenMessenger({
     log,
     queue,
     store,
-    rows: createNotificationStore(store),
+    notifications: createNotificationStore(store),
     preferences: createPreferences({ store }),
     pauses,
     wait,
@@ -139,13 +139,14 @@ export function givenMessenger({
     clock,
     log,
     queue,
-    rows,
+    notifications,
     calls,
     /** The accounts that were looked up. */
     asked,
     keyFor,
-    rowOf: (recipient: PersonId, more: Partial<PlannedNotification> = {}) => rows.load(keyFor(recipient, more)),
-    all: () => [...memory.all('notification')].map(([key, value]) => rows.parse(key, value)),
+    rowOf: (recipient: PersonId, more: Partial<PlannedNotification> = {}) =>
+      notifications.load(keyFor(recipient, more)),
+    all: () => [...memory.all('notification')].map(([key, value]) => notifications.parse(key, value)),
     setSite(next: Site) {
       set = next;
     },

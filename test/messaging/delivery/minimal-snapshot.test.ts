@@ -35,13 +35,13 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
     },
     joinChannel: () => Promise.reject(new Error('no channel is joined')),
   };
-  const rows = createNotificationStore(store);
+  const notifications = createNotificationStore(store);
   const delivery = createDelivery({
     mail: { isConfigured: async () => true },
     linkTo: async ({ key }) => `https://slack.example/${key}`,
     clock,
     store,
-    rows,
+    notifications,
     log: fakeLog(),
     queue: fakeQueue(),
     wait: noWait,

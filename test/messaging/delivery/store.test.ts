@@ -35,7 +35,7 @@ const inChannel = { team: toSlackTeamId('T1'), channel: { id: 'C1', name: 'relea
 
 function given() {
   const store = createMemoryStore({ clock: fakeClock() });
-  return { store, rows: createNotificationStore(store) };
+  return { store, notifications: createNotificationStore(store) };
 }
 
 describe('the key of a notification', () => {
@@ -109,12 +109,12 @@ describe('a stored notification', () => {
     ['delivered directly instead of in a channel', { directly: 'not_in_channel' }],
     ['failed', { progress: { status: 'dead', reason: 'no-email' } }],
   ])('is read back unchanged: %s', async (_name, more) => {
-    const { rows } = given();
+    const { notifications } = given();
     const row = notification(more);
 
-    expect(await rows.create(row)).toBe('created');
+    expect(await notifications.create(row)).toBe('created');
 
-    expect(await rows.load(row.key)).toEqual(row);
+    expect(await notifications.load(row.key)).toEqual(row);
   });
 
   it.each<[string, Partial<Notification>]>([
@@ -129,49 +129,49 @@ describe('a stored notification', () => {
       { kind: 'channel-request', claim: takeClaim('direct', START) },
     ],
   ])('is read back unchanged: %s', async (_name, more) => {
-    const { rows } = given();
+    const { notifications } = given();
     const { recipient: _, ...row } = notification(more);
-    await rows.create(row);
+    await notifications.create(row);
 
-    expect(await rows.load(row.key)).toEqual(row);
+    expect(await notifications.load(row.key)).toEqual(row);
   });
 
   it('from a version without channels can be read', async () => {
-    const { store, rows } = given();
+    const { store, notifications } = given();
     const row = notification({ slack: slackMessage() });
-    await rows.create(row);
+    await notifications.create(row);
     const value = store.all('notification').get(row.key) as { data: object };
     const slack = { team: 'T1', user: 'U-ada', posted: { channel: 'D1', ts: '1.1' } };
 
-    expect(rows.parse(row.key, { ...value, data: { ...value.data, slack } })).toEqual(row);
+    expect(notifications.parse(row.key, { ...value, data: { ...value.data, slack } })).toEqual(row);
   });
 
   it('without a recipient is read without one', async () => {
-    const { rows } = given();
+    const { notifications } = given();
     const { recipient: _, ...row } = notification({ kind: 'state-property' });
-    await rows.create(row);
+    await notifications.create(row);
 
-    expect(await rows.load(row.key)).toEqual(row);
+    expect(await notifications.load(row.key)).toEqual(row);
   });
 
   it('is created once', async () => {
-    const { rows } = given();
-    await rows.create(notification());
+    const { notifications } = given();
+    await notifications.create(notification());
 
-    expect(await rows.create(notification({ attempts: 9 }))).toBe('exists');
+    expect(await notifications.create(notification({ attempts: 9 }))).toBe('exists');
   });
 
   it('is replaced only if its version is unchanged', async () => {
-    const { rows } = given();
+    const { notifications } = given();
     const row = notification();
-    await rows.create(row);
+    await notifications.create(row);
 
-    const moved = await rows.replace({ ...row, attempts: 1 });
-    const late = await rows.replace({ ...row, attempts: 2 });
+    const moved = await notifications.replace({ ...row, attempts: 1 });
+    const late = await notifications.replace({ ...row, attempts: 2 });
 
     expect(moved).toMatchObject({ version: 2, attempts: 1 });
     expect(late).toBeUndefined();
-    expect(await rows.load(row.key)).toEqual(moved);
+    expect(await notifications.load(row.key)).toEqual(moved);
   });
 
   it.each([
@@ -180,12 +180,12 @@ describe('a stored notification', () => {
     ['no round', { round: undefined }, 'data.round'],
     ['an unknown status', { progress: { status: 'lost' } }, 'data.progress.status'],
   ])('with %s is refused with an error that names the field', async (_name, mangled, field) => {
-    const { store, rows } = given();
+    const { store, notifications } = given();
     const row = notification();
-    await rows.create(row);
+    await notifications.create(row);
     const value = store.all('notification').get(row.key) as { data: object };
 
-    const read = () => rows.parse(row.key, { ...value, data: { ...value.data, ...mangled } });
+    const read = () => notifications.parse(row.key, { ...value, data: { ...value.data, ...mangled } });
 
     expect(read).toThrow(UnreadableError);
     expect(read).toThrow(field);
@@ -194,21 +194,26 @@ describe('a stored notification', () => {
 
 describe('the lists of notifications', () => {
   async function givenRows(...more: readonly Partial<Notification>[]) {
-    const { rows } = given();
-    for (const [n, each] of more.entries()) await rows.create(notification({ key: `row-${n}`, ...each }));
-    return rows;
+    const { notifications } = given();
+    for (const [n, each] of more.entries()) await notifications.create(notification({ key: `row-${n}`, ...each }));
+    return notifications;
   }
 
   it('are sorted newest first and filtered by status', async () => {
-    const rows = await givenRows({ createdAt: 1 }, { createdAt: 3, progress: { status: 'sent' } }, { createdAt: 2 });
-    const keys = async (asked: Parameters<typeof rows.list>[0]) => (await rows.list(asked)).rows.map(({ key }) => key);
+    const notifications = await givenRows(
+      { createdAt: 1 },
+      { createdAt: 3, progress: { status: 'sent' } },
+      { createdAt: 2 },
+    );
+    const keys = async (asked: Parameters<typeof notifications.list>[0]) =>
+      (await notifications.list(asked)).rows.map(({ key }) => key);
 
     expect(await keys({ limit: 10 })).toEqual(['row-1', 'row-2', 'row-0']);
     expect(await keys({ limit: 10, status: 'pending' })).toEqual(['row-2', 'row-0']);
   });
 
   it('contain a person’s open requests, newest first', async () => {
-    const rows = await givenRows(
+    const notifications = await givenRows(
       { createdAt: 1 },
       { createdAt: 2, asks: false },
       { createdAt: 3, recipient: BEN },
@@ -216,17 +221,17 @@ describe('the lists of notifications', () => {
       { createdAt: 5 },
     );
 
-    expect((await rows.inboxOf(ADA)).map(({ key }) => key)).toEqual(['row-4', 'row-3', 'row-0']);
+    expect((await notifications.inboxOf(ADA)).map(({ key }) => key)).toEqual(['row-4', 'row-3', 'row-0']);
   });
 
   it('contain all open requests, however many there are', async () => {
-    const rows = await givenRows(...Array.from({ length: 250 }, (_, createdAt) => ({ createdAt })));
+    const notifications = await givenRows(...Array.from({ length: 250 }, (_, createdAt) => ({ createdAt })));
 
-    expect(await rows.inboxOf(ADA)).toHaveLength(250);
+    expect(await notifications.inboxOf(ADA)).toHaveLength(250);
   });
 
   it('contain each recipient’s request for the current round', async () => {
-    const { rows } = given();
+    const { notifications } = given();
     const { next } = played(
       [userStep([ADA, BEN])],
       decision(ADA, 'request-changes'),
@@ -234,10 +239,10 @@ describe('the lists of notifications', () => {
     );
     for (const round of [0, 1]) {
       const key = notificationKey(next.id, { ...toAda, round });
-      await rows.create(notification({ key, round }));
+      await notifications.create(notification({ key, round }));
     }
 
-    const requestOf = await rows.requestsOf(
+    const requestOf = await notifications.requestsOf(
       next.id,
       next.steps.map((each) => ({ readers: readersOf(each) })),
     );
@@ -248,7 +253,7 @@ describe('the lists of notifications', () => {
 
   it('contain due attempts, expired claims and unreported failures', async () => {
     const keyOf = (n: number) => `apr-1:${String(n).repeat(24)}`;
-    const { store, rows } = given();
+    const { store, notifications } = given();
     const all: Partial<Notification>[] = [
       { key: keyOf(0), retryAt: START },
       { key: keyOf(1), retryAt: START + 1 },
@@ -258,7 +263,7 @@ describe('the lists of notifications', () => {
       { key: keyOf(5), progress: { status: 'dead', reason: 'no-email' }, reported: { at: START, asks: true } },
       { key: keyOf(6), progress: { status: 'dead', reason: 'no-email' }, retryAt: 0 },
     ];
-    for (const each of all) await rows.create(notification(each));
+    for (const each of all) await notifications.create(notification(each));
 
     const due = await dueRows(store, START);
 
@@ -270,9 +275,9 @@ describe('the lists of notifications', () => {
   });
 
   it('contain a due row even if its data is unreadable', async () => {
-    const { store, rows } = given();
+    const { store, notifications } = given();
     const key = `apr-1:${'a'.repeat(24)}`;
-    await rows.create(notification({ key, retryAt: START }));
+    await notifications.create(notification({ key, retryAt: START }));
     const value = store.all('notification').get(key) as { version: number; data: object };
     await store.commit([
       { entity: 'notification', key, value: { ...value, data: { v: 99 } }, ifVersion: value.version },
@@ -285,10 +290,12 @@ describe('the lists of notifications', () => {
 });
 
 it('leaves digests out of a person’s done records, so that they don’t crowd out the others', async () => {
-  const rows = createNotificationStore(createMemoryStore({ clock: fakeClock() }));
+  const notifications = createNotificationStore(createMemoryStore({ clock: fakeClock() }));
   const done = { recipient: ADA, asks: false, progress: { status: 'sent' } } as const;
-  await rows.create(notification({ ...done, key: 'one', record: APPROVAL, createdAt: START }));
-  await rows.create(notification({ ...done, key: 'two', record: 'digest', kind: 'digest', createdAt: START + 1 }));
+  await notifications.create(notification({ ...done, key: 'one', record: APPROVAL, createdAt: START }));
+  await notifications.create(
+    notification({ ...done, key: 'two', record: 'digest', kind: 'digest', createdAt: START + 1 }),
+  );
 
-  expect((await rows.listDoneRecords(ADA, 1)).records).toEqual([APPROVAL]);
+  expect((await notifications.listDoneRecords(ADA, 1)).records).toEqual([APPROVAL]);
 });

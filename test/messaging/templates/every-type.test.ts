@@ -91,7 +91,7 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
     mail: { isConfigured: async () => true },
     linkTo: async ({ key }) => `https://slack.example/${key}`,
     ...ports,
-    rows: createNotificationStore(ports.store),
+    notifications: createNotificationStore(ports.store),
     access: EVERYONE_SEES,
     preferences: createPreferences(ports),
     pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },

@@ -26,7 +26,7 @@ import { createSubjectIndex } from '../../store/subject-index';
 import { actionKey, LABELS, OUTCOME_COMMENT } from '../keys';
 
 export type LabelDeps = Pick<Ports, 'store' | 'clock' | 'log' | 'wait'> & {
-  rows: Pick<NotificationStore, 'loadAll'>;
+  notifications: Pick<NotificationStore, 'loadAll'>;
   subjects: Pick<Subjects, 'readWithHistory' | 'setLabel'>;
   ownAccount: () => Promise<AccountId>;
 };
@@ -179,10 +179,17 @@ async function inferRecord(deps: LabelDeps, stored: readonly StoredApproval[], n
     : { name, state: 'released', at: deps.clock.now() };
 }
 
-async function hasRun({ rows }: LabelDeps, { id, state, outbox }: StoredApproval, name: string): Promise<boolean> {
+async function hasRun(
+  { notifications }: LabelDeps,
+  { id, state, outbox }: StoredApproval,
+  name: string,
+): Promise<boolean> {
   const index = labelsOf(state).get(name);
   if (index === undefined || state.status === 'pending') return false;
-  const found = await rows.loadAll([notificationKey(id, actionKey(index)), notificationKey(id, OUTCOME_COMMENT)]);
+  const found = await notifications.loadAll([
+    notificationKey(id, actionKey(index)),
+    notificationKey(id, OUTCOME_COMMENT),
+  ]);
   if (found.length > 0) return found.some(({ kind, progress }) => kind === 'effect' && progress.status === 'sent');
   // The rows are not written yet or were deleted by retention, so infer the answer from the approval.
   const wasSkipped = state.outdatedAt !== undefined && state.outdatedAt <= state.finalAt;

@@ -19,7 +19,7 @@ import { PROPERTY, SEARCH_PROPERTY } from './state-property';
 type Deps = Pick<Ports, 'clock'> & {
   jira: Pick<Jira, 'workItems'>;
   confluence: Pick<Confluence, 'pageProperty'>;
-  rows: Pick<NotificationStore, 'loadAll'>;
+  notifications: Pick<NotificationStore, 'loadAll'>;
   subjectIndex: Pick<SubjectIndex, 'load'>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
 };
@@ -45,7 +45,7 @@ export async function wrongMarkOf(
   const mark = await (failed.topic === LABELS ? wrongLabels : wrongProperties)(deps, written, onSubject);
   const others = onSubject.filter(({ id }) => id !== approval.id).map(({ id }) => notificationKey(id, failed));
   if (mark === undefined || others.length === 0) return mark;
-  const rows = await deps.rows.loadAll(others);
+  const rows = await deps.notifications.loadAll(others);
   return rows.some(({ progress, reported }) => progress.status === 'dead' && reported?.mark === mark)
     ? undefined
     : mark;

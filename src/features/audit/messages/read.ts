@@ -4,7 +4,7 @@ import type { EntityQuery, Store } from '../../../base/ports';
 import { evidencePrefix, toEvidenceEntry } from '../../../messaging/delivery/history/evidence';
 import type { NotificationStore } from '../../../messaging/delivery/store';
 
-export type MessageDeps = { store: Pick<Store, 'query'>; rows: Pick<NotificationStore, 'parse'> };
+export type MessageDeps = { store: Pick<Store, 'query'>; notifications: Pick<NotificationStore, 'parse'> };
 
 /** A message is a `notification` row until that row is deleted, and an `audit` entry after that. */
 const ENTITIES = ['notification', 'audit'] as const;
@@ -28,14 +28,14 @@ const MAX_PAGES = 40;
 const MAX_ENTRIES = 1_000;
 
 /** Reads one page of either entity as audit entries. For rows that aren't messages, only the time is returned. */
-export async function readPage({ store, rows }: MessageDeps, query: Omit<EntityQuery, 'limit'>) {
+export async function readPage({ store, notifications }: MessageDeps, query: Omit<EntityQuery, 'limit'>) {
   const page = await store.query({ ...query, limit: PAGE_SIZE });
   const items = page.rows.map(({ key, value }): { key: string; at: number; entry?: AuditEntry } => {
     if (query.entity === 'audit') {
       const entry = parseEntry(value);
       return { key, at: entry.at, entry };
     }
-    const row = rows.parse(key, value);
+    const row = notifications.parse(key, value);
     return { key, at: row.createdAt, entry: toEvidenceEntry(row) };
   });
   return { items, chars: JSON.stringify(page.rows).length, cursor: page.cursor };

@@ -11,7 +11,7 @@ export type TargetDeps = {
   log: Log;
   store: Pick<Store, 'getMany'>;
   engines: readonly SlackEngine[];
-  rows: Pick<NotificationStore, 'ref' | 'parse' | 'replace' | 'load'>;
+  notifications: Pick<NotificationStore, 'ref' | 'parse' | 'replace' | 'load'>;
   /** Updates the message of a row. */
   refreshRow: (row: Notification) => Promise<void>;
 };
@@ -34,7 +34,7 @@ export type ClickTarget = {
   refresh(refused: Pick<RefusedClick, 'forEveryone'>): Promise<void>;
 };
 
-export function createTargets({ log, store, engines, rows, refreshRow }: TargetDeps) {
+export function createTargets({ log, store, engines, notifications, refreshRow }: TargetDeps) {
   /** Keyed by record. An entry is undefined if the record is missing, unreadable, or has no extra fields. */
   const logFields = new Map<string, LogFields | undefined>();
 
@@ -63,12 +63,12 @@ export function createTargets({ log, store, engines, rows, refreshRow }: TargetD
     if (engine === undefined) return undefined;
 
     const rowKeys = part === undefined ? [token, listOfBlock(block) ?? []].flat() : [];
-    const refs = [{ entity: engine.entity, key }, ...rowKeys.map(rows.ref)];
+    const refs = [{ entity: engine.entity, key }, ...rowKeys.map(notifications.ref)];
     const stored = await store.getMany(refs);
     if (stored.size < refs.length) return undefined;
     const record = await engine.parse(stored.get(key));
     logFields.set(key, record.logFields);
-    const [message, list] = rowKeys.map((each) => rows.parse(each, stored.get(each)));
+    const [message, list] = rowKeys.map((each) => notifications.parse(each, stored.get(each)));
     return message === undefined
       ? part && { record, step: part.step, ...WITHOUT_MESSAGE }
       : inMessage(record, message, list);
@@ -77,7 +77,7 @@ export function createTargets({ log, store, engines, rows, refreshRow }: TargetD
   function inMessage(record: SlackRecord, message: Notification, list?: Notification): ClickTarget | undefined {
     const { key, step, listedIn } = message;
     async function loadRest(): Promise<RestOfList | undefined> {
-      const found = list ?? (listedIn === undefined ? undefined : await rows.load(listedIn));
+      const found = list ?? (listedIn === undefined ? undefined : await notifications.load(listedIn));
       return found && restOfList(found, key);
     }
     const target = { record, message, row: canBeRedrawn(message) ? key : undefined, step, loadRest };
@@ -99,11 +99,11 @@ export function createTargets({ log, store, engines, rows, refreshRow }: TargetD
   const repairs = (row: Notification): Pick<ClickTarget, 'repair' | 'refresh'> => ({
     async refresh({ forEveryone }) {
       if (row.kind === 'channel-request' && !forEveryone) return;
-      await rows.replace(markOutOfDate(row));
+      await notifications.replace(markOutOfDate(row));
       await refreshRow(row);
     },
     async repair(message) {
-      const stored = await rows.replace(withClickedMessage(row, message));
+      const stored = await notifications.replace(withClickedMessage(row, message));
       log.info('notification-healed', {
         notification: row.key,
         ...logFields.get(row.record),

@@ -8,7 +8,7 @@ import { awaitsReport, type Notification, type PlannedNotification } from '../..
 import type { Snapshot } from '../../core/notifier';
 import { type NotificationStore, notificationKey } from '../store';
 
-type Deps = { clock: Clock; store: Pick<Store, 'getMany' | 'setMany'>; rows: NotificationStore };
+type Deps = { clock: Clock; store: Pick<Store, 'getMany' | 'setMany'>; notifications: NotificationStore };
 
 type Reports = {
   readonly notices: readonly PlannedNotification[];
@@ -27,7 +27,7 @@ export async function planFailureReports(
   delivered: readonly (Notification | undefined)[],
   unconfirmed: ReadonlySet<string>,
 ): Promise<Reports> {
-  const { clock, rows } = deps;
+  const { clock, notifications } = deps;
   const failed = delivered.flatMap((row) =>
     row !== undefined && (awaitsReport(row) || mayMatterNow(row)) ? [row] : [],
   );
@@ -51,7 +51,7 @@ export async function planFailureReports(
       for (const { row, mark, notices } of reports) {
         const held = flooded.filter((reader) => notices.some(({ recipient }) => recipient === reader));
         // If this write loses a race, the row stays due and the sweep marks it.
-        await rows.replace({
+        await notifications.replace({
           ...row,
           reported: {
             at: clock.now(),
@@ -86,7 +86,7 @@ async function noticesFor(row: Notification, snapshot: Snapshot, mark?: string):
  * notice through.
  */
 async function floodedReaders(
-  { clock, store, rows }: Deps,
+  { clock, store, notifications }: Deps,
   record: string,
   notices: readonly Notice[],
 ): Promise<readonly AccountId[]> {
@@ -95,7 +95,7 @@ async function floodedReaders(
   const keyOf = (reader: AccountId): string => `failure-notices:${hour}:${keyPart(reader)}`;
   const readers = [...new Set(notices.map(({ recipient }) => recipient))];
   const values = await store.getMany([
-    ...rows.refsTo(record, notices),
+    ...notifications.refsTo(record, notices),
     ...readers.map((each) => ({ key: keyOf(each) })),
   ]);
   const recordsOf = (reader: AccountId): readonly string[] => toldAbout.safeParse(values.get(keyOf(reader))).data ?? [];

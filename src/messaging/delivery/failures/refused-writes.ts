@@ -37,9 +37,9 @@ export async function refusedWritesIn(store: Pick<Store, 'listPlain'>): Promise<
 
 /** Takes a record's failed property writes off Health, once the comparison with Jira has written the property. */
 export async function endPropertyFailures({ store }: Pick<Ports, 'store'>, record: string): Promise<void> {
-  const rows = createNotificationStore(store);
+  const notifications = createNotificationStore(store);
   for await (const page of pagesOf(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
-    const failed = page.map(({ key, value }) => rows.parse(key, value)).filter(isPropertyLate);
-    for (const row of failed) await rows.replace(markDelivered(row, { shown: row.wanted, asks: false }));
+    const failed = page.map(({ key, value }) => notifications.parse(key, value)).filter(isPropertyLate);
+    for (const row of failed) await notifications.replace(markDelivered(row, { shown: row.wanted, asks: false }));
   }
 }

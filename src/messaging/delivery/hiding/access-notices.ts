@@ -9,14 +9,14 @@ import { needsCopy } from '../sending/email-copies';
 import { type NotificationStore, notificationKey } from '../store';
 import { noteHiddenRequests } from './hidden-requests';
 
-type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; rows: NotificationStore; access: SubjectAccess };
+type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; notifications: NotificationStore; access: SubjectAccess };
 
 /**
  * Records which requests went to readers who cannot open the subject, and returns the missing-access notices that still
  * have to be sent. `unconfirmed` are the requests whose readers may have access after all.
  */
 export async function missingAccessNotices(
-  { store, rows, access }: Deps,
+  { store, notifications, access }: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],
 ): Promise<{ readonly notices: readonly PlannedNotification[]; readonly unconfirmed: ReadonlySet<string> }> {
@@ -34,7 +34,7 @@ export async function missingAccessNotices(
   );
 
   const written = await store.getMany(
-    rows.refsTo(
+    notifications.refsTo(
       snapshot.record,
       wanted.map(({ notice }) => notice),
     ),
@@ -50,14 +50,14 @@ export async function missingAccessNotices(
       unconfirmed.add(row.key);
       return false;
     }
-    if (stored !== undefined) await rows.replace(revive(stored));
+    if (stored !== undefined) await notifications.replace(revive(stored));
     return true;
   };
   const missing = new Map<string, PlannedNotification>();
   for (const each of wanted) {
     const { notice } = each;
     const key = notificationKey(snapshot.record, notice);
-    const stored = written.has(key) ? rows.parse(key, written.get(key)) : undefined;
+    const stored = written.has(key) ? notifications.parse(key, written.get(key)) : undefined;
     if (!missing.has(key) && (await needsDelivery(stored, each))) missing.set(key, notice);
   }
   return { notices: [...missing.values()], unconfirmed };

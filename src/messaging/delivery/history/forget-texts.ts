@@ -5,18 +5,18 @@ import { inParallel } from '../../../base/shared/parallel';
 import type { Transcript } from '../../core/model';
 import type { NotificationStore } from '../store';
 
-type Deps = { store: Store; rows: NotificationStore };
+type Deps = { store: Store; notifications: NotificationStore };
 
 const MAX_CONCURRENT = 4;
 
 /** Cuts History's copies of a record's messages after their headlines, because they may quote words that were deleted. */
-export async function forgetMessageTexts({ store, rows }: Deps, record: string): Promise<void> {
+export async function forgetMessageTexts({ store, notifications }: Deps, record: string): Promise<void> {
   for await (const page of pagesOf(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
-    await inParallel(MAX_CONCURRENT, await rows.loadAll(page.map(({ key }) => key)), async (row) => {
+    await inParallel(MAX_CONCURRENT, await notifications.loadAll(page.map(({ key }) => key)), async (row) => {
       // Channels and comments get no quotes.
       const text = row.recipient && row.sent && firstLineOf(row.sent.text);
       if (!row.sent || !text) return;
-      const stored = await rows.replace({ ...row, sent: { ...row.sent, text, isCut: true } });
+      const stored = await notifications.replace({ ...row, sent: { ...row.sent, text, isCut: true } });
       if (stored === undefined) throw new ConflictError(`notification ${row.key} changed`);
     });
   }

@@ -10,7 +10,7 @@ import { type NotificationStore, notificationKey } from '../store';
 
 export type SkippedRecipient = { readonly step: number; readonly recipient: PersonId; readonly reason: Reason };
 
-type Deps = { clock: Clock; rows: Pick<NotificationStore, 'ensure'> };
+type Deps = { clock: Clock; notifications: Pick<NotificationStore, 'ensure'> };
 
 const MAX_CONCURRENT = 4;
 
@@ -18,7 +18,7 @@ const MAX_CONCURRENT = 4;
  * Stores a suppressed row for each person excluded by a rule, so that searching the history for them shows the reason.
  */
 export async function noteLeftOut(
-  { clock, rows }: Deps,
+  { clock, notifications }: Deps,
   snapshot: Snapshot,
   all: readonly SkippedRecipient[],
 ): Promise<void> {
@@ -26,6 +26,6 @@ export async function noteLeftOut(
   await inParallel(MAX_CONCURRENT, people, ({ step, recipient, reason }) => {
     const planned = notAskedKey(step, recipient);
     const key = notificationKey(snapshot.record, planned);
-    return rows.ensure(suppress(newNotification(planned, { key, snapshot, at: clock.now() }), reason));
+    return notifications.ensure(suppress(newNotification(planned, { key, snapshot, at: clock.now() }), reason));
   });
 }

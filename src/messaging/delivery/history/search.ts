@@ -31,7 +31,7 @@ export type SearchResult = {
   readonly searchedTo?: Instant;
 };
 
-type Deps = { store: Pick<Store, 'query'>; rows: Pick<NotificationStore, 'parse'> };
+type Deps = { store: Pick<Store, 'query'>; notifications: Pick<NotificationStore, 'parse'> };
 
 const MAX_STORE_PAGES = 10;
 const ENOUGH_ROWS = 50;
@@ -138,9 +138,9 @@ async function searchByRecords(
   return { rows, cursor: left.length === 0 ? undefined : `${left[0]} ${cursor ?? ''}` };
 }
 
-async function read({ store, rows }: Deps, query: EntityQuery): Promise<SearchResult> {
+async function read({ store, notifications }: Deps, query: EntityQuery): Promise<SearchResult> {
   const page = await store.query(query);
-  return { rows: page.rows.map(({ key, value }) => rows.parse(key, value)), cursor: page.cursor };
+  return { rows: page.rows.map(({ key, value }) => notifications.parse(key, value)), cursor: page.cursor };
 }
 
 const matches = (

@@ -18,7 +18,7 @@ import { awaitsList, holdForRest, listEntryOf, releaseFromList } from './rows';
 export type CollectorDeps = {
   clock: Clock;
   queue: TaskQueue;
-  rows: NotificationStore;
+  notifications: NotificationStore;
   access: SubjectAccess;
   loadSnapshot: Notifier['snapshot'];
 };
@@ -32,14 +32,14 @@ const CHECKED = { rows: 300, ms: 20_000 };
 const ROWS_WORTH_SENDING = 40;
 
 /** Finds the rows that wait for a reader's list, and hands those that can't be in it back to delivery. */
-export function createCollector({ clock, queue, rows, access, loadSnapshot }: CollectorDeps) {
+export function createCollector({ clock, queue, notifications, access, loadSnapshot }: CollectorDeps) {
   async function collect(
     list: ListRef,
     { oldest, quietUntil }: { oldest: Instant; quietUntil: Instant | undefined },
   ): Promise<{ members: readonly ListMember[]; hasMore: boolean }> {
     const at = clock.now();
     // Quiet hours hold a row for less than a day.
-    const unsent = await rows.unsentTo(list, Math.min(oldest, at) - DAY_MS);
+    const unsent = await notifications.unsentTo(list, Math.min(oldest, at) - DAY_MS);
     const waiting = await holdEarlyRows(unsent.filter((row) => awaitsList(row, at)));
     if (waiting.length <= MAX_SINGLE_MESSAGES) {
       await sendSingly(waiting);
@@ -103,9 +103,9 @@ export function createCollector({ clock, queue, rows, access, loadSnapshot }: Co
     const { stored } = await retryOnConflict<{ stored?: Notification }>(`notification ${row.key}`, async () => {
       const next = present && awaitsList(present, clock.now()) ? change(present) : undefined;
       if (next === undefined) return {};
-      const written = await rows.replace(next);
+      const written = await notifications.replace(next);
       if (written !== undefined) return { stored: written };
-      present = await rows.load(row.key);
+      present = await notifications.load(row.key);
       return undefined;
     });
     return stored;

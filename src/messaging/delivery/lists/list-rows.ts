@@ -8,7 +8,7 @@ import type { ListLines, Notification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { type NotificationStore, notificationKey } from '../store';
 
-type Deps = { clock: Clock; queue: Pick<TaskQueue, 'push'>; rows: NotificationStore };
+type Deps = { clock: Clock; queue: Pick<TaskQueue, 'push'>; notifications: NotificationStore };
 
 /** All rows of a list may report to it at the same time, and only one succeeds in each attempt. */
 const ATTEMPTS = 25;
@@ -19,12 +19,12 @@ export const isOpenLine = (row: Notification, snapshot: Snapshot): boolean =>
   !row.isResolved && snapshot.listEntryOf?.(row) !== undefined;
 
 /** A posted list has a row of its own, which delivery updates like any other message. */
-export function createListRows({ clock, queue, rows }: Deps) {
+export function createListRows({ clock, queue, notifications }: Deps) {
   async function change(key: string, to: (list: Notification) => Notification): Promise<Notification | undefined> {
     const attempt = async (): Promise<{ before?: Notification } | undefined> => {
-      const before = await rows.load(key);
+      const before = await notifications.load(key);
       const next = before && to(before);
-      return next === before || (next && (await rows.replace(next))) ? { before } : undefined;
+      return next === before || (next && (await notifications.replace(next))) ? { before } : undefined;
     };
     return (await retryOnConflict(`notification ${key}`, attempt, { attempts: ATTEMPTS })).before;
   }
@@ -52,7 +52,7 @@ export function createListRows({ clock, queue, rows }: Deps) {
         slack,
         lines,
       };
-      await rows.ensure(row);
+      await notifications.ensure(row);
       return row;
     },
 

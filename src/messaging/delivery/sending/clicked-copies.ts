@@ -12,7 +12,7 @@ import { accessOfReaders } from '../hiding/hide-subject';
 import type { BatchDeliveryDeps } from './deliver-batch';
 import type { SlackSurface } from './surfaces';
 
-type Deps = Pick<BatchDeliveryDeps, 'log' | 'store' | 'rows' | 'access' | 'people' | 'loadSnapshot'> &
+type Deps = Pick<BatchDeliveryDeps, 'log' | 'store' | 'notifications' | 'access' | 'people' | 'loadSnapshot'> &
   Pick<SlackSurface, 'render'>;
 
 /** `undecided`: Slack has neither accepted nor refused the update yet. Undefined if the copy needs nothing. */
@@ -21,9 +21,9 @@ export type CopyContent = Message | 'undecided' | undefined;
 const OUT_OF_DATE = 'This message can’t be updated anymore. Anyone who still has to act gets a new one.';
 
 /** Finds what a clicked message must show if delivery doesn't update it: a stray copy, or one that Baton has lost. */
-export function createCopyContent({ log, store, rows, access, people, loadSnapshot, render }: Deps) {
+export function createCopyContent({ log, store, notifications, access, people, loadSnapshot, render }: Deps) {
   return async function contentOf(copy: ClickedCopy): Promise<CopyContent> {
-    const row = await rows.load(copy.row);
+    const row = await notifications.load(copy.row);
     if (row === undefined) return undefined;
     if (row.slack?.posted?.ts !== copy.ts || row.progress.status === 'dead') return replacementOf(row, copy);
     return isBehind(row) ? 'undecided' : undefined;

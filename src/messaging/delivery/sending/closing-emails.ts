@@ -8,7 +8,7 @@ import type { Snapshot } from '../../core/notifier';
 import type { NotificationStore } from '../store';
 import { needsCopy } from './email-copies';
 
-type Deps = { store: Pick<Store, 'getMany'>; rows: NotificationStore; mail: Pick<MailApi, 'isConfigured'> };
+type Deps = { store: Pick<Store, 'getMany'>; notifications: NotificationStore; mail: Pick<MailApi, 'isConfigured'> };
 
 /** When each person's latest emailed request was created. */
 type RequestTimes = ReadonlyMap<PersonId, Instant>;
@@ -40,13 +40,16 @@ export async function missingClosingEmails(
 
 /** A notice that asks for something stands alone, so each one gets its own closing email. */
 async function forNotices(
-  { store, rows }: Deps,
+  { store, notifications }: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],
 ): Promise<readonly PlannedNotification[]> {
   const planned = delivered.flatMap((row) => (row && isEmailed(row) ? (snapshot.closingEmailFor?.(row) ?? []) : []));
   if (planned.length === 0) return [];
-  const existing = rows.existing(snapshot.record, await store.getMany(rows.refsTo(snapshot.record, planned)));
+  const existing = notifications.existing(
+    snapshot.record,
+    await store.getMany(notifications.refsTo(snapshot.record, planned)),
+  );
   return planned.filter((each) => existing(each) === undefined);
 }
 
@@ -63,10 +66,10 @@ async function planMissingEmails(
   number: number,
 ): Promise<readonly PlannedNotification[]> {
   if (askedAt.size === 0) return [];
-  const { store, rows } = deps;
+  const { store, notifications } = deps;
   const closingTo = (recipient: PersonId) => closingEmailKey(recipient, number);
   const planned = [...askedAt.keys()].map(closingTo);
-  const existing = rows.existing(record, await store.getMany(rows.refsTo(record, planned)));
+  const existing = notifications.existing(record, await store.getMany(notifications.refsTo(record, planned)));
   const askedSince = [...askedAt].filter(([person, at]) => {
     const closing = existing(closingTo(person));
     return closing !== undefined && (closing.createdAt < at || wasCalledOff(closing));

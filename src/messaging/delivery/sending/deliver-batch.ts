@@ -108,7 +108,7 @@ const NO_PEOPLE: People = new Map();
 
 /** Brings a record's rows up to date, loading everything they need in a single read. */
 export function createBatchDelivery(deps: BatchDeliveryDeps) {
-  const { clock, log, store, queue, rows, people, preferences, pauses, site, membersIn } = deps;
+  const { clock, log, store, queue, notifications, people, preferences, pauses, site, membersIn } = deps;
   const deliverRow = createRowDelivery(deps);
 
   return deliverBatch;
@@ -124,7 +124,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const startDeadline = clock.now() + START_WINDOW_MS;
     const present = await site();
     const { values, peopleFor } = await read(snapshot, all, present);
-    const stored = rows.existing(record, values);
+    const stored = notifications.existing(record, values);
     const isDeliverable = (each: PlannedNotification) => mayCreate || stored(each) !== undefined;
 
     const requests = openChannelRequests(snapshot, all, { site: present, existing: stored }).filter(isDeliverable);
@@ -150,7 +150,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     try {
       await inParallel(MAX_CONCURRENT, requests, async (each) => {
         const key = notificationKey(record, each);
-        const row = (await deliverOne(each, { ...batch, existing: stored })) ?? (await rows.load(key));
+        const row = (await deliverOne(each, { ...batch, existing: stored })) ?? (await notifications.load(key));
         if (row !== undefined) delivered.set(key, row);
       });
       const existing = (each: PlannedNotification) => delivered.get(notificationKey(record, each)) ?? stored(each);
@@ -204,7 +204,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     }));
     const values = await store.getMany(
       distinctRefs([
-        ...rows.refsTo(record, [...all, ...channelRequestsFor(snapshot, all), ...parentRequestsOf(all)]),
+        ...notifications.refsTo(record, [...all, ...channelRequestsFor(snapshot, all), ...parentRequestsOf(all)]),
         ...reach.flatMap(({ ids, prefer }) => people.refs(ids, prefer)),
         ...preferences.refs(accountsIn(all.map(({ recipient }) => recipient))),
         ...pauses.refs(teams),
@@ -213,7 +213,8 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       ]),
     );
     pauses.learn(teams, values);
-    const correlation = snapshot.cause?.correlation ?? latestCorrelation(all.map(rows.existing(record, values))[0]);
+    const correlation =
+      snapshot.cause?.correlation ?? latestCorrelation(all.map(notifications.existing(record, values))[0]);
     const known = new Map<SlackTeamId | undefined, People>();
     for (const { ids, prefer } of reach)
       known.set(prefer, await causedBy(correlation, () => people.complete(ids, values, prefer)));

@@ -91,7 +91,7 @@ export type RowDeliveryDeps = {
   clock: Clock;
   wait: Wait;
   log: Log;
-  rows: NotificationStore;
+  notifications: NotificationStore;
   surfaces: Surfaces;
   access: SubjectAccess;
   bursts: Pick<Bursts, 'admit'>;
@@ -114,14 +114,14 @@ export function createRowDelivery({
   clock,
   wait,
   log,
-  rows,
+  notifications,
   surfaces,
   access,
   bursts,
   sendDirectly,
   loadSnapshot,
 }: RowDeliveryDeps) {
-  const storeOutcome = createOutcomeStorage({ clock, wait, rows, log });
+  const storeOutcome = createOutcomeStorage({ clock, wait, notifications, log });
 
   /** Returns undefined if another invocation has taken over the row. */
   async function deliverRow({
@@ -152,7 +152,7 @@ export function createRowDelivery({
     to: { key: string; present: Snapshot; people: People; reader: Reader },
   ): Promise<Notification | undefined> {
     if (claim.type === 'claimed') return perform(claim.row, to.present, to);
-    const stored = await rows.load(to.key);
+    const stored = await notifications.load(to.key);
     // The store reported a conflict but can't find the row, so throw to have the task retried.
     if (stored === undefined) throw new ConflictError(`notification ${to.key} exists and cannot be read`);
     return stored;
@@ -178,7 +178,7 @@ export function createRowDelivery({
     const at = clock.now();
     const fresh = reader.address(newNotification(planned, { key, snapshot, at }), at);
     const { row, isClaimed } = await claimOrHold(deferForQuietHours(fresh, reader.quietUntil), snapshot, reader);
-    if ((await rows.create(row)) === 'exists') return { type: 'lost' };
+    if ((await notifications.create(row)) === 'exists') return { type: 'lost' };
     return { type: isClaimed ? 'claimed' : 'done', row };
   }
 
@@ -192,7 +192,7 @@ export function createRowDelivery({
       hasWaited,
     );
     if (next === row) return { type: 'done', row };
-    const stored = await rows.replace(next);
+    const stored = await notifications.replace(next);
     if (stored === undefined) return { type: 'lost' };
     return { type: isClaimed ? 'claimed' : 'done', row: stored };
   }

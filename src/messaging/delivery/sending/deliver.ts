@@ -36,7 +36,7 @@ const MAX_INLINE_ROWS = 12;
 const MAX_CONCURRENT = 4;
 
 export function createDelivery(deps: Deps) {
-  const { clock, log, store, queue, rows, loadSnapshot } = deps;
+  const { clock, log, store, queue, notifications, loadSnapshot } = deps;
   const deliverBatch = createBatchDelivery({ ...deps, ...createDirectFallback(deps), bursts: createBursts(deps) });
 
   async function notify(snapshot: Snapshot, { created, updated, mayEndNotices }: NotificationPlan): Promise<void> {
@@ -66,7 +66,7 @@ export function createDelivery(deps: Deps) {
     all: readonly PlannedNotification[],
   ): Promise<readonly PlannedNotification[]> {
     if (all.length === 0) return [];
-    const existing = rows.existing(record, await store.getMany(rows.refsTo(record, all)));
+    const existing = notifications.existing(record, await store.getMany(notifications.refsTo(record, all)));
     return all.filter((each) => {
       const row = existing(each);
       if (each.isOnlyForList && row?.listedIn === undefined) return false;
@@ -81,9 +81,9 @@ export function createDelivery(deps: Deps) {
     site: Site,
   ): Promise<readonly PlannedNotification[]> {
     const { record } = snapshot;
-    const existing = rows.existing(
+    const existing = notifications.existing(
       record,
-      await store.getMany(rows.refsTo(record, [...all, ...parentRequestsOf(all)])),
+      await store.getMany(notifications.refsTo(record, [...all, ...parentRequestsOf(all)])),
     );
     const requests = openChannelRequests(snapshot, all, { site, existing });
     const others = [
@@ -96,7 +96,7 @@ export function createDelivery(deps: Deps) {
       await inParallel(MAX_CONCURRENT, missing, (each) => {
         const at = clock.now();
         const fresh = newNotification(each, { key: notificationKey(record, each), snapshot, at });
-        return rows.ensure(
+        return notifications.ensure(
           each.kind === 'channel-request' ? withChannel(fresh, destinationOf(snapshot, each, site), at) : fresh,
         );
       });
@@ -106,12 +106,12 @@ export function createDelivery(deps: Deps) {
 
   async function runTask(body: unknown): Promise<void> {
     const { record, planned, rows: listed, clicked } = parseOrThrow(deliveryTask, body, 'delivery task');
-    if (clicked !== undefined) await requestRedraw(rows, rowOf(clicked));
+    if (clicked !== undefined) await requestRedraw(notifications, rowOf(clicked));
     const keys = clicked === undefined ? listed : [...listed, rowOf(clicked)];
     const snapshot = await loadSnapshot(record);
     if (snapshot === undefined) return log.error('delivery-without-record', { record });
 
-    const existing = keys.length === 0 ? [] : await rows.loadAll(keys);
+    const existing = keys.length === 0 ? [] : await notifications.loadAll(keys);
     await deliverBatch(snapshot, distinctPlanned([...planned, ...existing]), { mayCreate: false });
     if (clicked !== undefined) await deps.afterRedraw?.(clicked);
   }

@@ -12,7 +12,7 @@ import { toDeliveryTasks } from '../due';
 import { type NotificationStore, notificationKey } from '../store';
 import type { DeliveryContext } from './surfaces';
 
-type Deps = { clock: Clock; store: Pick<Store, 'getMany'>; queue: TaskQueue; rows: NotificationStore };
+type Deps = { clock: Clock; store: Pick<Store, 'getMany'>; queue: TaskQueue; notifications: NotificationStore };
 
 const MAX_CONCURRENT = 4;
 
@@ -20,22 +20,24 @@ const MAX_CONCURRENT = 4;
  * Sends direct messages to people whom a channel request didn't reach. Marks each person's row, so that an invocation
  * with stale channel data can't treat them as already notified.
  */
-export function createDirectFallback({ clock, store, queue, rows }: Deps) {
+export function createDirectFallback({ clock, store, queue, notifications }: Deps) {
   /** Replaces a failed channel request or list. Throws if any person's row doesn't exist yet. */
   async function sendDirectly({ snapshot, row }: DeliveryContext): Promise<void> {
     if (row.kind === 'list') return sendOpenLines(row);
     const keys = keysOf(snapshot, row, () => true);
     if (keys.length === 0) return;
-    const stored = await store.getMany(keys.map(rows.ref));
+    const stored = await store.getMany(keys.map(notifications.ref));
     if (keys.some((key) => !stored.has(key))) throw new TransientError('rows-not-written');
     await markAndQueue(
-      keys.map((key) => rows.parse(key, stored.get(key))),
+      keys.map((key) => notifications.parse(key, stored.get(key))),
       reasonOf(row),
     );
   }
 
   async function sendOpenLines(list: Notification): Promise<void> {
-    const open = await rows.loadAll((list.lines?.members ?? []).flatMap(([key, isOpen]) => (isOpen ? [key] : [])));
+    const open = await notifications.loadAll(
+      (list.lines?.members ?? []).flatMap(([key, isOpen]) => (isOpen ? [key] : [])),
+    );
     const released = await inParallel(MAX_CONCURRENT, open, async (row) => {
       // The outcome of a running update would mark the row as sent.
       if (isHeld(row.claim, clock.now())) throw new TransientError('row-held');
@@ -49,7 +51,7 @@ export function createDirectFallback({ clock, store, queue, rows }: Deps) {
     const members = new Set<PersonId>(unmentionedMembers(request));
     const keys = keysOf(snapshot, request, (reader) => members.has(reader));
     if (keys.length === 0) return;
-    const unasked = (await rows.loadAll(keys)).filter(({ asks, directly }) => asks && directly === undefined);
+    const unasked = (await notifications.loadAll(keys)).filter(({ asks, directly }) => asks && directly === undefined);
     await markAndQueue(unasked, NOT_MENTIONED);
   }
 
@@ -70,7 +72,7 @@ export function createDirectFallback({ clock, store, queue, rows }: Deps) {
 
   async function replace(row: Notification, next: Notification): Promise<Notification> {
     if (next === row) return row;
-    const stored = await rows.replace(next);
+    const stored = await notifications.replace(next);
     if (stored === undefined) throw new TransientError('row-changed');
     return stored;
   }

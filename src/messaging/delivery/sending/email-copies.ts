@@ -4,7 +4,7 @@ import { type Notification, type PlannedNotification, SLACK_COPY } from '../../c
 import { startsWithEmail } from '../../core/next-action';
 import type { NotificationStore } from '../store';
 
-type Deps = { store: Pick<Store, 'getMany'>; rows: NotificationStore };
+type Deps = { store: Pick<Store, 'getMany'>; notifications: NotificationStore };
 
 /**
  * The email copies still to be sent to readers who get both Slack and email. A copy waits for the Slack message: if
@@ -12,13 +12,13 @@ type Deps = { store: Pick<Store, 'getMany'>; rows: NotificationStore };
  * service doesn't delay updates.
  */
 export async function missingEmailCopies(
-  { store, rows }: Deps,
+  { store, notifications }: Deps,
   record: string,
   delivered: readonly (Notification | undefined)[],
 ): Promise<readonly PlannedNotification[]> {
   const wanted = delivered.flatMap((row) => (row !== undefined && needsCopy(row) ? [emailCopyKey(row)] : []));
   if (wanted.length === 0) return [];
-  const existing = rows.existing(record, await store.getMany(rows.refsTo(record, wanted)));
+  const existing = notifications.existing(record, await store.getMany(notifications.refsTo(record, wanted)));
   return wanted.filter((each) => existing(each) === undefined);
 }
 

@@ -11,7 +11,7 @@ import type { NotificationStore } from '../store';
 type Deps = {
   clock: Clock;
   queue: TaskQueue;
-  rows: Pick<NotificationStore, 'inboxOf' | 'loadAll' | 'replace'>;
+  notifications: Pick<NotificationStore, 'inboxOf' | 'loadAll' | 'replace'>;
   /** Whether the Slack user may still act for the account. */
   isTheirs: (account: AccountId, team: SlackTeamId, user: SlackUserId) => Promise<boolean>;
 };
@@ -19,12 +19,15 @@ type Deps = {
 const MAX_CONCURRENT = 4;
 
 /** Moves open requests to the right Slack user after an account was relinked. */
-export function createRedirect({ clock, queue, rows, isTheirs }: Deps) {
+export function createRedirect({ clock, queue, notifications, isTheirs }: Deps) {
   return async function redirect(accounts: readonly AccountId[]): Promise<void> {
     await inParallel(MAX_CONCURRENT, accounts, async (account) => {
-      const asked = await misdeliveredTo(account, await rows.inboxOf(account));
+      const asked = await misdeliveredTo(account, await notifications.inboxOf(account));
       // Lists come first, because their rows forget them.
-      const wrong = [...(await rows.loadAll([...new Set(asked.flatMap(({ listedIn }) => listedIn ?? []))])), ...asked];
+      const wrong = [
+        ...(await notifications.loadAll([...new Set(asked.flatMap(({ listedIn }) => listedIn ?? []))])),
+        ...asked,
+      ];
       const marked = await inParallel(MAX_CONCURRENT, wrong, mark);
       await queue.pushAll(
         'delivery',
@@ -51,7 +54,7 @@ export function createRedirect({ clock, queue, rows, isTheirs }: Deps) {
     if (isHeld(row.claim, clock.now())) throw new TransientError('row-held');
     const next = markMisdelivered(row, clock.now());
     if (next === row) return row;
-    const stored = await rows.replace(next);
+    const stored = await notifications.replace(next);
     if (stored === undefined) throw new TransientError('row-changed');
     return stored;
   }

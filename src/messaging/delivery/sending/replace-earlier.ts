@@ -9,7 +9,7 @@ import type { NotificationStore } from '../store';
 type Deps = {
   log: Log;
   store: Pick<Store, 'getMany'>;
-  rows: NotificationStore;
+  notifications: NotificationStore;
   linkTo: (row: Notification) => Promise<string>;
 };
 
@@ -18,7 +18,7 @@ type Deps = {
  * so the reader is never left without buttons: if marking fails, both messages keep their buttons.
  */
 export async function replaceEarlier(
-  { log, store, rows, linkTo }: Deps,
+  { log, store, notifications, linkTo }: Deps,
   { logFields }: Pick<Snapshot, 'logFields'>,
   reminder: Notification,
 ): Promise<readonly Notification[]> {
@@ -26,13 +26,15 @@ export async function replaceEarlier(
   const before = messagesBefore(reminder);
   if (before.length === 0) return [];
   try {
-    const existing = rows.existing(record, await store.getMany(rows.refsTo(record, before)));
+    const existing = notifications.existing(record, await store.getMany(notifications.refsTo(record, before)));
     const earlier = before.flatMap((each) => existing(each) ?? []).filter((row) => isReplaceableBy(row, reminder));
     if (earlier.length === 0) return [];
     const by = await linkTo(reminder);
     const marked: Notification[] = [];
     for (const row of earlier) {
-      const stored = await rows.replace(markOutOfDate({ ...row, replaced: { ts: row.slack?.posted?.ts ?? '', by } }));
+      const stored = await notifications.replace(
+        markOutOfDate({ ...row, replaced: { ts: row.slack?.posted?.ts ?? '', by } }),
+      );
       if (stored !== undefined) marked.push(stored);
     }
     return marked;

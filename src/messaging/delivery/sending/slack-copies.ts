@@ -10,7 +10,7 @@ import { newNotification } from '../../core/obsolete';
 import { type NotificationStore, notificationKey } from '../store';
 
 type Deps = Pick<Ports, 'clock' | 'log' | 'store'> & {
-  rows: NotificationStore;
+  notifications: NotificationStore;
   slackUserWith: (email: string, isMemberNeeded: boolean) => Promise<SlackPair | undefined>;
 };
 
@@ -19,7 +19,7 @@ const MAX_CONCURRENT = 4;
 const LOOKUP_MS = 5_000;
 
 /** People without an account are asked by email. Those who are in a connected workspace get the request there too. */
-export function withSlackCopies(notify: Notify, { clock, log, store, rows, slackUserWith }: Deps): Notify {
+export function withSlackCopies(notify: Notify, { clock, log, store, notifications, slackUserWith }: Deps): Notify {
   return async (snapshot, plan) => {
     const copies = await copiesOf(snapshot, plan.created);
     await notify(snapshot, { ...plan, created: [...plan.created, ...copies] });
@@ -38,11 +38,11 @@ export function withSlackCopies(notify: Notify, { clock, log, store, rows, slack
     });
     if (wanted.length === 0) return [];
 
-    const refs = rows.refsTo(
+    const refs = notifications.refsTo(
       record,
       wanted.flatMap(({ mailed, copy }) => [mailed, copy]),
     );
-    const existing = rows.existing(record, await store.getMany(refs));
+    const existing = notifications.existing(record, await store.getMany(refs));
     const until = clock.now() + LOOKUP_MS;
     const copies = await inParallel(MAX_CONCURRENT, wanted, async ({ mailed, copy, email }) => {
       if (existing(copy) !== undefined) return [copy];
@@ -52,7 +52,7 @@ export function withSlackCopies(notify: Notify, { clock, log, store, rows, slack
           : undefined;
       if (slack === undefined) return [];
       const row = newNotification(copy, { key: notificationKey(record, copy), snapshot, at: clock.now() });
-      await rows.ensure({ ...row, slack });
+      await notifications.ensure({ ...row, slack });
       return [copy];
     });
     return copies.flat();

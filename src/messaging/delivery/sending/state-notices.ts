@@ -5,7 +5,7 @@ import { isShownInSlack, type Notification, type PlannedNotification } from '../
 import type { Snapshot } from '../../core/notifier';
 import { type NotificationStore, notificationKey } from '../store';
 
-type Deps = { store: Pick<Store, 'setMany'>; rows: NotificationStore };
+type Deps = { store: Pick<Store, 'setMany'>; notifications: NotificationStore };
 
 /** A record doesn't know its notices, and queries lag, so the keys of its latest notices about a state are listed. */
 const listKey = (record: string): string => `state-notices:${record}`;
@@ -26,7 +26,7 @@ type StateNotices = {
 
 /** Lists the batch's notices about a state, and marks the listed ones whose state has ended or come back. */
 export async function followStateNotices(
-  { store, rows }: Deps,
+  { store, notifications }: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],
   values: ReadonlyMap<string, unknown>,
@@ -40,14 +40,17 @@ export async function followStateNotices(
   if (keys.length === 0) return { changed: [], unsure: [] };
   if (added.length > 0) await store.setMany([{ key: listKey(record), value: keys }], TTL_SECONDS);
 
-  const load = (all: readonly PlannedNotification[]) => rows.loadAll(all.map((each) => notificationKey(record, each)));
+  const load = (all: readonly PlannedNotification[]) =>
+    notifications.loadAll(all.map((each) => notificationKey(record, each)));
   const changed: Notification[] = [];
   const unsure = [...added];
   // A snapshot that is older than a notice can't tell whether its state has ended.
-  for (const row of (await rows.loadAll(keys)).filter(({ wanted }) => wanted <= snapshot.sequence)) {
+  for (const row of (await notifications.loadAll(keys)).filter(({ wanted }) => wanted <= snapshot.sequence)) {
     const isResolved = (await endCheckOf?.(row)?.(row, load)) || undefined;
     if (isResolved === row.isResolved) continue;
-    const stored = row.claim ? undefined : await rows.replace(markOutOfDate({ ...row, isResolved, isKept: true }));
+    const stored = row.claim
+      ? undefined
+      : await notifications.replace(markOutOfDate({ ...row, isResolved, isKept: true }));
     if (stored === undefined) unsure.push(row.key);
     else changed.push(stored);
   }

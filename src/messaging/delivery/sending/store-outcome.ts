@@ -12,7 +12,12 @@ type WriteResult =
   | { readonly type: 'again'; readonly row: Notification }
   | { readonly type: 'refused' };
 
-type Deps = { readonly clock: Clock; readonly wait: Wait; readonly rows: NotificationStore; readonly log: Log };
+type Deps = {
+  readonly clock: Clock;
+  readonly wait: Wait;
+  readonly notifications: NotificationStore;
+  readonly log: Log;
+};
 type ClaimedRow = {
   readonly row: Notification;
   readonly snapshot: Pick<Snapshot, 'logFields'>;
@@ -30,7 +35,7 @@ const TIME_LIMIT_MS = 30_000;
  * Stores the outcome of a claimed attempt. If the row changed meanwhile, the transition is applied to the newer version.
  * Retries store failures, so that a delivered post does not end as `unknown`.
  */
-export function createOutcomeStorage({ clock, wait, rows, log }: Deps) {
+export function createOutcomeStorage({ clock, wait, notifications, log }: Deps) {
   return async function storeOutcome(claimed: ClaimedRow, transition: Transition): Promise<Notification | undefined> {
     const { row } = claimed;
     const isOutOfTime = () => clock.now() >= (row.claim?.until ?? 0) - CLAIM_MS + TIME_LIMIT_MS;
@@ -51,10 +56,10 @@ export function createOutcomeStorage({ clock, wait, rows, log }: Deps) {
     isLast: boolean,
   ): Promise<WriteResult> {
     try {
-      const stored = await rows.replace(transition(present), along);
+      const stored = await notifications.replace(transition(present), along);
       if (stored !== undefined) return { type: 'over', row: stored };
 
-      const reloaded = await rows.load(row.key);
+      const reloaded = await notifications.load(row.key);
       const ours = reloaded?.claim !== undefined && reloaded.claim.until === row.claim?.until;
       return ours ? { type: 'again', row: reloaded } : { type: 'over', row: reloaded };
     } catch (error) {

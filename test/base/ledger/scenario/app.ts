@@ -50,7 +50,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     log,
     subjectIndex,
   });
-  const rows = createNotificationStore(store);
+  const notifications = createNotificationStore(store);
   const delivery = createDelivery({
     mail: { isConfigured: async () => true },
     linkTo: async ({ key }) => `https://slack.example/${key}`,
@@ -58,7 +58,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     log,
     store,
     queue,
-    rows,
+    notifications,
     surfaces,
     preferences: createPreferences({ store }),
     pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },
@@ -88,7 +88,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     delegations: { rulesOf: async () => delegations(DELEGATIONS) },
   });
   const subjects = { read: () => ask(subject), areEditsMinor: async () => false };
-  const upkeep = upkeepWith({ clock, log, approvals, approverLookup, subjects, rows });
+  const upkeep = upkeepWith({ clock, log, approvals, approverLookup, subjects, notifications });
   const { announce } = createRelay({
     records: approvals.records,
     explain: toAuditEntry,
@@ -100,7 +100,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
   const sweepUp = createSweep({ store, clock, log, queue });
   const sweep = () => sweepUp(SWEEP_SOURCES);
 
-  return { approvals, delivery, queue, relay, rows, sweep, upkeep };
+  return { approvals, delivery, queue, relay, notifications, sweep, upkeep };
 }
 
 export type Parts = ReturnType<typeof createParts>;

@@ -190,14 +190,14 @@ export async function runScenario({ definition, asks, outsider, failures, seed }
   }
 
   /** Clicks a message if its row has not recorded where it was posted. */
-  async function click({ rows }: Parts, { row: key, at }: SentMessage) {
-    const row = await rows.load(key);
+  async function click({ notifications }: Parts, { row: key, at }: SentMessage) {
+    const row = await notifications.load(key);
     if (row === undefined || row.slack?.posted !== undefined) return;
     // The bridge refuses clicks on a message that Slack no longer lets Baton change.
     if (row.lost?.some(({ ts }) => ts === at.posted?.ts)) return;
     // The click erases the reason for the additional email from the row, so the checks need it recorded here.
     if ('fallback' in row.progress || 'reason' in row.progress) outside.unseen.add(key);
-    await rows.replace(withClickedMessage(row, at));
+    await notifications.replace(withClickedMessage(row, at));
   }
 
   const once = (run: Work['run']) => begin({ dueAt: 0, lasting: false, run });

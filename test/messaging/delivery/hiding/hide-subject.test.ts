@@ -85,7 +85,7 @@ it('asks each person directly instead of naming a restricted subject in a channe
   }
 
   const key = notificationKey(snapshot.approval.id, { kind: 'channel-request', step: 0, round: 0 });
-  expect(await messenger.rows.load(key)).toMatchObject({ progress: { reason: 'subject-restricted' } });
+  expect(await messenger.notifications.load(key)).toMatchObject({ progress: { reason: 'subject-restricted' } });
   expect(messenger.calls.filter((call) => call.startsWith('post'))).toEqual(['post ada 2', 'post ben 2']);
 });
 

@@ -38,10 +38,10 @@ function given({ snapshot = first, site = TOGETHER, ...more }: Setting = {}) {
     notificationKey(snapshot.approval.id, { kind, step: index, round });
   return {
     ...messenger,
-    request: (index = 0, round = 0) => messenger.rows.load(key('channel-request', index, round)),
-    outcome: (index = 0, round = 0) => messenger.rows.load(key('channel-outcome', index, round)),
+    request: (index = 0, round = 0) => messenger.notifications.load(key('channel-request', index, round)),
+    outcome: (index = 0, round = 0) => messenger.notifications.load(key('channel-outcome', index, round)),
     lastReply: (step = 0) =>
-      messenger.rows.load(
+      messenger.notifications.load(
         notificationKey(snapshot.approval.id, { kind: 'channel-outcome', step, round: 0, topic: `decided-${START}` }),
       ),
     wakeChannel: (round = 0) =>
@@ -59,7 +59,7 @@ const elsewhere = (id: AccountId) => {
 
 describe('a request in a channel', () => {
   it('replaces direct messages but still appears in each inbox', async () => {
-    const { notify, calls, request, rowOf, rows } = given();
+    const { notify, calls, request, rowOf, notifications } = given();
 
     await notify(first, [MADE]);
 
@@ -74,7 +74,7 @@ describe('a request in a channel', () => {
       slack: { team: 'T1', user: 'U-ada' },
       asks: true,
     });
-    expect(await rows.inboxOf(ADA)).toHaveLength(1);
+    expect(await notifications.inboxOf(ADA)).toHaveLength(1);
   });
 
   it.each([

@@ -405,7 +405,7 @@ describe('a reminder', () => {
 
     const key = messenger.keyFor(ADA, { kind: 'reminder', round: 1 });
     expect(messenger.calls.filter((each) => each.startsWith('update'))).toEqual(['update ada 5', 'update ben 5']);
-    expect(await messenger.rows.load(key)).toMatchObject({ progress: { status: 'updated' } });
+    expect(await messenger.notifications.load(key)).toMatchObject({ progress: { status: 'updated' } });
   });
 
   it('is not created by a cancellation', async () => {
@@ -413,6 +413,6 @@ describe('a reminder', () => {
 
     await messenger.notify(over, [CANCELLED]);
 
-    expect(await messenger.rows.load(messenger.keyFor(ADA, { kind: 'reminder', round: 1 }))).toBeUndefined();
+    expect(await messenger.notifications.load(messenger.keyFor(ADA, { kind: 'reminder', round: 1 }))).toBeUndefined();
   });
 });

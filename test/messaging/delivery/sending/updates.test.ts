@@ -111,7 +111,7 @@ describe('the inbox of a person', () => {
     ['who could not be notified', { answers: { post: refused('x'), email: refused('y') } }],
   ])('%s contains only requests that they can still answer', async (_how, way) => {
     const messenger = givenMessenger({ snapshot: first, ...way });
-    const inbox = async () => (await messenger.rows.inboxOf(ADA)).length;
+    const inbox = async () => (await messenger.notifications.inboxOf(ADA)).length;
 
     await messenger.notify(first, [MADE]);
     expect(await inbox()).toBe(1);
@@ -337,7 +337,7 @@ describe('an unreliable store', () => {
     });
     const lose = async <T>(effect: () => T): Promise<T> => {
       const row = await messenger.rowOf(ADA);
-      if (row !== undefined) await messenger.rows.replace(row);
+      if (row !== undefined) await messenger.notifications.replace(row);
       return effect();
     };
     const { claim: _, ...row } = {
@@ -346,7 +346,7 @@ describe('an unreliable store', () => {
       slack: slackMessage(),
       shown: 1,
     };
-    await messenger.rows.create(row);
+    await messenger.notifications.create(row);
 
     await expect(messenger.wake(ADA)).rejects.toBeInstanceOf(ConflictError);
 
