@@ -90,7 +90,7 @@ export function createDeliveryServices(
   const { notify, runTask } = createDelivery({
     ...deps,
     site,
-    people: deps.directory,
+    directory: deps.directory,
     preferences: createPreferences(deps),
     pauses: pausesOf(pacing, outages),
     loadSnapshot,
@@ -125,7 +125,7 @@ export function createDeliveryServices(
     async redraw(record: string, clicked: ClickedRow): Promise<void> {
       await (updated.has(rowOf(clicked)) ? afterRedraw(clicked) : runTask({ record, clicked }));
     },
-    copyContent: createCopyContent({ ...deps, people: deps.directory, loadSnapshot, render: slack.render }),
+    copyContent: createCopyContent({ ...deps, directory: deps.directory, loadSnapshot, render: slack.render }),
     loadSnapshot,
     notifierOf,
   };

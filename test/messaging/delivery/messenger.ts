@@ -108,7 +108,7 @@ export function givenMessenger({
     loadSnapshot: async () => present && inDelivery(present),
     site: async () => set,
     membersIn: async (place, users) => new Set(await membersIn(users, place)),
-    people: {
+    directory: {
       refs: () => [],
       async complete(ids) {
         for (const id of ids) asked.add(id);

@@ -50,7 +50,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
     pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },
     site: async () => ({ mode: 'direct', workspaces: [] }),
     membersIn: async () => new Set(),
-    people: { refs: () => [], complete: async (ids) => new Map(ids.map((id) => [id, personOf(id)])) },
+    directory: { refs: () => [], complete: async (ids) => new Map(ids.map((id) => [id, personOf(id)])) },
     loadSnapshot,
     surfaces: {
       ...createSlackSurface({

@@ -98,7 +98,7 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
     site: async () => ({ mode: 'direct', workspaces: [] }),
     membersIn: unused,
     loadSnapshot: unused,
-    people: {
+    directory: {
       refs: () => [],
       complete: async () =>
         new Map([

@@ -12,7 +12,7 @@ import { accessOfReaders } from '../hiding/hide-subject';
 import type { BatchDeliveryDeps } from './deliver-batch';
 import type { SlackSurface } from './surfaces';
 
-type Deps = Pick<BatchDeliveryDeps, 'log' | 'store' | 'notifications' | 'access' | 'people' | 'loadSnapshot'> &
+type Deps = Pick<BatchDeliveryDeps, 'log' | 'store' | 'notifications' | 'access' | 'directory' | 'loadSnapshot'> &
   Pick<SlackSurface, 'render'>;
 
 /** `undecided`: Slack has neither accepted nor refused the update yet. Undefined if the copy needs nothing. */
@@ -21,7 +21,7 @@ export type CopyContent = Message | 'undecided' | undefined;
 const OUT_OF_DATE = 'This message can’t be updated anymore. Anyone who still has to act gets a new one.';
 
 /** Finds what a clicked message must show if delivery doesn't update it: a stray copy, or one that Baton has lost. */
-export function createCopyContent({ log, store, notifications, access, people, loadSnapshot, render }: Deps) {
+export function createCopyContent({ log, store, notifications, access, directory, loadSnapshot, render }: Deps) {
   return async function contentOf(copy: ClickedCopy): Promise<CopyContent> {
     const row = await notifications.load(copy.row);
     if (row === undefined) return undefined;
@@ -43,9 +43,9 @@ export function createCopyContent({ log, store, notifications, access, people, l
   async function present(row: Notification, snapshot: Snapshot): Promise<Message> {
     const ids = snapshot.accountsIn([row]);
     const team = row.slack?.team;
-    const values = await store.getMany([...people.refs(ids, team), WORDING]);
+    const values = await store.getMany([...directory.refs(ids, team), WORDING]);
     const seen = await (snapshot.outsiderCheckOf?.(row)?.() ?? accessOfReaders(access, row, snapshot));
-    const known = await people.complete(ids, values, team);
+    const known = await directory.complete(ids, values, team);
     return render(
       { row: { ...row, ...toStoredAccess(seen) }, snapshot, people: known, wording: wordingIn(values, log) },
       team,

@@ -69,7 +69,7 @@ export type BatchDeliveryDeps = RowDeliveryDeps & {
   linkTo: (row: Notification) => Promise<string>;
   /** Returns the users that Slack lists as members of the channel. */
   membersIn: (place: ChannelMessage, users: readonly SlackUserId[]) => Promise<ReadonlySet<SlackUserId>>;
-  people: {
+  directory: {
     /** `prefer` is the preferred workspace for reaching these people. */
     refs(ids: readonly AccountId[], prefer?: SlackTeamId): readonly StoreRef[];
     complete(ids: readonly AccountId[], cached: ReadonlyMap<string, unknown>, prefer?: SlackTeamId): Promise<People>;
@@ -108,7 +108,7 @@ const NO_PEOPLE: People = new Map();
 
 /** Brings a record's rows up to date, loading everything they need in a single read. */
 export function createBatchDelivery(deps: BatchDeliveryDeps) {
-  const { clock, log, store, queue, notifications, people, preferences, pauses, site, membersIn } = deps;
+  const { clock, log, store, queue, notifications, directory, preferences, pauses, site, membersIn } = deps;
   const deliverRow = createRowDelivery(deps);
 
   return deliverBatch;
@@ -205,7 +205,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const values = await store.getMany(
       distinctRefs([
         ...notifications.refsTo(record, [...all, ...channelRequestsFor(snapshot, all), ...parentRequestsOf(all)]),
-        ...reach.flatMap(({ ids, prefer }) => people.refs(ids, prefer)),
+        ...reach.flatMap(({ ids, prefer }) => directory.refs(ids, prefer)),
         ...preferences.refs(accountsIn(all.map(({ recipient }) => recipient))),
         ...pauses.refs(teams),
         ...stateNoticeRefs(snapshot),
@@ -217,7 +217,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       snapshot.cause?.correlation ?? latestCorrelation(all.map(notifications.existing(record, values))[0]);
     const known = new Map<SlackTeamId | undefined, People>();
     for (const { ids, prefer } of reach)
-      known.set(prefer, await causedBy(correlation, () => people.complete(ids, values, prefer)));
+      known.set(prefer, await causedBy(correlation, () => directory.complete(ids, values, prefer)));
     const isLookupWaiting = [...known.values()].some((some) =>
       [...some.values()].some(({ slack }) => slack.type === 'unresolved'),
     );

@@ -66,7 +66,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     access: EVERYONE_SEES,
     site: async () => ({ mode: 'direct', workspaces: [] }),
     membersIn: async (_place, users) => new Set(users),
-    people: { refs: () => [], complete: async (ids) => new Map(ids.map((id) => [id, personOf(id)])) },
+    directory: { refs: () => [], complete: async (ids) => new Map(ids.map((id) => [id, personOf(id)])) },
     async loadSnapshot(record) {
       const stored = await approvals.load(toApprovalId(record));
       return stored && inDelivery({ approval: stored.state, sequence: stored.sequence });
