@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { runEach } from '../base/ledger/run-each';
-import { clickedRow, rowOf } from '../base/ledger/submission';
+import { clickedRow, clickedRowKey } from '../base/ledger/submission';
 import type { CommandTask } from '../base/ports';
 import { MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { lazily } from '../base/shared/lazily';
@@ -64,7 +64,7 @@ export function createDispatch(services: Services) {
     async runRelay(task: unknown): Promise<void> {
       const { id, clicked } = parseOrThrow(relayTask, task, 'relay task');
       const { notifierOf, redraw } = services.delivery;
-      if (clicked !== undefined) await services.bridge.answers.expectRedraw(rowOf(clicked));
+      if (clicked !== undefined) await services.bridge.answers.expectRedraw(clickedRowKey(clicked));
       const relays = recordTypes.map(({ prefix }) => {
         const records = [id].flat().filter((record) => record.startsWith(prefix));
         return { prefix, load: lazily(async () => (await notifierOf(prefix))?.relayFor(records)) };

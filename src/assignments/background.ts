@@ -1,4 +1,4 @@
-import { rowOf } from '../base/ledger/submission';
+import { clickedRowKey } from '../base/ledger/submission';
 import type { BulkKind, TaskHandler } from '../base/ledger/task';
 import { toAccountId } from '../base/shared/brand';
 import type { ProductListener } from '../features/module';
@@ -40,7 +40,7 @@ export const handleTasks = ({
   routingTask.handledBy(async (task) => {
     if (task.type === 'refresh-schedules') return changes.refreshAll(task.pools);
     if (task.type === 'reconcile') await workspaceMaintenance.repairMessages();
-    if (task.type === 'route' && task.clicked !== undefined) await answers.expectRedraw(rowOf(task.clicked));
+    if (task.type === 'route' && task.clicked !== undefined) await answers.expectRedraw(clickedRowKey(task.clicked));
     await upkeep.run(task);
     if (task.type !== 'review-routing' || task.scope.person === undefined) return;
     await changes.refreshFor(task.scope.person);

@@ -1,5 +1,5 @@
 import { Filter, FilterConditions, ForgeKvsAPIError, kvs, Sort, WhereConditions } from '@forge/kvs';
-import { withStandIns } from '../base/ledger/document';
+import { withIndexDefaults } from '../base/ledger/document';
 import {
   ENTITY_TTL_SECONDS,
   type EntityName,
@@ -41,7 +41,7 @@ export function createForgeStore(wait: Wait, onRateLimit?: () => Promise<void>):
     setMany: (entries, ttlSeconds) => setMany(guarded, entries, ttlSeconds),
 
     async createEntity(entity, key, value) {
-      const row = withStandIns(entity, value);
+      const row = withIndexDefaults(entity, value);
       try {
         await guarded(() => kvs.entity(entity).set(key, row, { keyPolicy: 'FAIL_IF_EXISTS', ...expiryOf(entity) }));
         return 'created';
@@ -101,7 +101,7 @@ async function commit(guarded: Guard, writes: readonly EntityWrite[]): Promise<'
   const transaction = kvs.transact();
   for (const { entity, key, value, ifVersion } of writes) {
     const conditions = ifVersion === undefined ? undefined : hasVersion(ifVersion);
-    transaction.set(key, withStandIns(entity, value), { entityName: entity, conditions }, expiryOf(entity));
+    transaction.set(key, withIndexDefaults(entity, value), { entityName: entity, conditions }, expiryOf(entity));
   }
   return execute(guarded, transaction);
 }

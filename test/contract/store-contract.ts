@@ -234,12 +234,16 @@ export function storeContract(implementation: string, given: Given) {
         await store.createEntity('definition', `def-${name}`, definitionRow(name));
       }
 
-      expect(await pagesOf(store, false)).toEqual([
+      expect(await queryPages(store, false)).toEqual([
         ['def-ash', 'def-birch'],
         ['def-cedar', 'def-dogwood'],
         ['def-elm'],
       ]);
-      expect(await pagesOf(store, true)).toEqual([['def-elm', 'def-dogwood'], ['def-cedar', 'def-birch'], ['def-ash']]);
+      expect(await queryPages(store, true)).toEqual([
+        ['def-elm', 'def-dogwood'],
+        ['def-cedar', 'def-birch'],
+        ['def-ash'],
+      ]);
     });
 
     it('returns nothing for another partition', async () => {
@@ -287,7 +291,7 @@ export function storeContract(implementation: string, given: Given) {
   });
 }
 
-async function pagesOf(store: Store, descending: boolean): Promise<readonly (readonly string[])[]> {
+async function queryPages(store: Store, descending: boolean): Promise<readonly (readonly string[])[]> {
   const pages: string[][] = [];
   for (let cursor: string | undefined, more = true; more; more = cursor !== undefined) {
     const page = await store.query({

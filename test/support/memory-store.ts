@@ -9,7 +9,7 @@ import {
   checkValue,
   MAX_VALUE_BYTES,
 } from '../../sandbox/forge/kvs/values';
-import { withStandIns } from '../../src/base/ledger/document';
+import { withIndexDefaults } from '../../src/base/ledger/document';
 import type { Clock, EntityName, EntityQuery, EntityValue, EntityWrite, Store, StoreRef } from '../../src/base/ports';
 import { PermanentError } from '../../src/base/shared/errors';
 
@@ -62,9 +62,9 @@ export function createMemoryStore({ clock, lagMs = 0 }: { clock: Clock; lagMs?: 
   }
 
   function createEntity(entity: EntityName, key: string, value: EntityValue): 'created' | 'exists' {
-    validateEntity(entity, key, withStandIns(entity, value));
+    validateEntity(entity, key, withIndexDefaults(entity, value));
     if (present(entity, key) !== undefined) return 'exists';
-    put(entity, key, withStandIns(entity, value));
+    put(entity, key, withIndexDefaults(entity, value));
     return 'created';
   }
 
@@ -73,10 +73,10 @@ export function createMemoryStore({ clock, lagMs = 0 }: { clock: Clock; lagMs?: 
     if (new Set(writes.map(({ key }) => key)).size < writes.length) {
       throw new PermanentError('store: KEY_DUPLICATION_ERROR');
     }
-    for (const { entity, key, value } of writes) validateEntity(entity, key, withStandIns(entity, value));
+    for (const { entity, key, value } of writes) validateEntity(entity, key, withIndexDefaults(entity, value));
     if (!writes.every((write) => holds(write, present(write.entity, write.key)))) return 'conflict';
 
-    for (const { entity, key, value } of writes) put(entity, key, withStandIns(entity, value));
+    for (const { entity, key, value } of writes) put(entity, key, withIndexDefaults(entity, value));
     return 'committed';
   }
 

@@ -1,5 +1,5 @@
 import type * as z from 'zod/mini';
-import { pagesOf, runChainStep } from '../../base/ledger/paging';
+import { queryPages, runChainStep } from '../../base/ledger/paging';
 import type { Ports, Store } from '../../base/ports';
 import { inParallel } from '../../base/shared/parallel';
 import { isInSpace } from '../../site/subjects/core/spaces';
@@ -59,7 +59,7 @@ async function findPortion(store: Store, progress: Progress): Promise<Portion> {
 async function* pendingFrom(store: Store, progress: Progress): AsyncGenerator<{ list: number; approval: Approval }> {
   for (const [list, name] of [...PENDING_LISTS.entries()].slice(progress.list)) {
     const range = { from: list === progress.list ? progress.from : 0, to: progress.deletedAt };
-    for await (const rows of pagesOf(store, { entity: 'approval', index: 'by-state', partition: [name], range }))
+    for await (const rows of queryPages(store, { entity: 'approval', index: 'by-state', partition: [name], range }))
       yield* rows.map(({ value }) => ({ list, approval: approvalCodec.parse(value).state }));
   }
 }

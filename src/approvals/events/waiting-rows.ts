@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { isSet, retryOnConflict, writeNext } from '../../base/ledger/document';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
@@ -95,7 +95,7 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
 
   async function loadFirst(most: number): Promise<{ rows: readonly WaitingRow[]; isCut: boolean }> {
     const rows: WaitingRow[] = [];
-    for await (const page of pagesOf(store, ALL)) {
+    for await (const page of queryPages(store, ALL)) {
       rows.push(...page.map(({ value }) => parseWaiting(value)));
       if (rows.length >= most) return { rows, isCut: true };
     }
@@ -116,7 +116,7 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
 
   async function countStarts(most: number): Promise<number> {
     let count = 0;
-    for await (const rows of pagesOf(store, ALL)) {
+    for await (const rows of queryPages(store, ALL)) {
       const all = rows.map(({ value }) => parseWaiting(value).data);
       count += all.filter(({ starts, restsUntil }) => starts.length > 0 && restsUntil === undefined).length;
       if (count >= most) break;

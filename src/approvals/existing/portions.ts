@@ -1,5 +1,5 @@
 import type { Versioned } from '../../base/ledger/define-document';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { hourOf } from '../../base/shared/durations';
@@ -89,7 +89,7 @@ export async function queueDueRuns(
 /** Sorted by space ID. */
 async function dueRuns(store: Store, at: Instant): Promise<readonly { spaceId: string; run: ExistingRun }[]> {
   const found = new Map<string, unknown>();
-  for await (const rows of pagesOf(store, { entity: 'definition', index: 'by-state', partition: [RUN_STATE] }))
+  for await (const rows of queryPages(store, { entity: 'definition', index: 'by-state', partition: [RUN_STATE] }))
     for (const { key, value } of rows) found.set(key, value);
   return [...found.values()].flatMap((value) => {
     const spaceId = String(asRecord(value).name);

@@ -45,7 +45,7 @@ export async function workdaysOf(approval: Approval, at: Instant): Promise<Reado
   if (due.length === 0) return new Map();
   const time = await loadWorkingTime();
   const workdayIn = (hours: Calendar): Workday => ({
-    startsAt: time.dayAround(hours, at).start,
+    startsAt: time.dayContaining(hours, at).start,
     workFrom: time.after(hours, at, 0),
     nextDayFrom: time.nextDay(hours, at),
   });

@@ -106,7 +106,7 @@ export function createApprovalUpkeep(deps: Deps) {
   }
 
   const followUndoTime = (stored: StoredApproval): Promise<StoredApproval> =>
-    approvals.records.untilSaved(stored, async (current) => {
+    approvals.records.retryUntilSaved(stored, async (current) => {
       const ended = endUndoTime(current.state, clock.now());
       if (ended === undefined) return current;
       return approvals.records.save(current, [{ ...ended, cause: { correlation: deps.correlation } }], clock.now());
@@ -143,7 +143,7 @@ export function createApprovalUpkeep(deps: Deps) {
     const reads = followsEdits(stored.state) && stored.outbox.some(({ event }) => event.type === 'approval.started');
     const advanced = await planQuestionPrompts(await planPrompts(await advance(stored, { reads })));
     // A request must show its due date. If this write fails, the events stay in the outbox, and no request goes out.
-    const current = await approvals.records.untilSaved(await followUndoTime(advanced), (each) =>
+    const current = await approvals.records.retryUntilSaved(await followUndoTime(advanced), (each) =>
       startClocks(deps, each),
     );
     await queueNextRequest(current);
@@ -199,7 +199,7 @@ export function createApprovalUpkeep(deps: Deps) {
 
   /** Moves the time limits for a pause that Baton knows of. It calls no product. */
   const followPause = (stored: StoredApproval): Promise<StoredApproval> =>
-    approvals.records.untilSaved(stored, (current) => extendForPause(deps, current));
+    approvals.records.retryUntilSaved(stored, (current) => extendForPause(deps, current));
 
   async function afterFailure(before: StoredApproval, error: unknown): Promise<StoredApproval> {
     log.warn('upkeep-failed', { record: before.id, ...describeError(error) });

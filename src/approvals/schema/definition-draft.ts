@@ -3,7 +3,7 @@ import { toDefinitionId } from '../../base/shared/brand';
 import type { DefinitionFault } from '../../base/shared/faults';
 import { asRecord, type DeepReadonly, MAX_ISSUES, toIssues } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
-import { parseJson } from '../../base/shared/size';
+import { parseBoundedJson } from '../../base/shared/size';
 import { withoutIds } from '../../site/subjects/core/naming';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { definedStep, definitionParts, MAX_STEPS, type StepDefinition, text } from './definition-contract';
@@ -47,7 +47,7 @@ export function parseDraft(written: unknown): Result<DefinitionDraft, Definition
 
 /** Parses a draft from a file's text. */
 export function parseDraftFile(text: string): Result<DefinitionDraft, DefinitionFault[]> {
-  const json = parseJson(text, { limits: { steps: MAX_STEPS } });
+  const json = parseBoundedJson(text, { limits: { steps: MAX_STEPS } });
   const parsed = json.ok ? parseDraft(json.value) : err([{ field: '', problem: `The file ${json.error}` }]);
   return parsed.ok ? ok(withoutIds(parsed.value, mapDefinitionIds)) : parsed;
 }

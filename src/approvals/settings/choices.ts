@@ -99,7 +99,7 @@ export function createChoiceCalls({ store, clock, jira, fieldList, confluence, m
       async run({ query }, { accountId }): Promise<Answer<readonly NamedChoice[]>> {
         const wanted = nameKey(query);
         const fits = (words: string) => nameKey(words).includes(wanted);
-        const { choices } = await cache.through(`space-choices:${accountId}`, readSpaces);
+        const { choices } = await cache.getOrLoad(`space-choices:${accountId}`, readSpaces);
         const listed = choices.filter(({ id, name }) => fits(id) || fits(name));
         const byKey = SPACE_KEY.test(query) ? (await confluence.spaces({ keys: query })).map(toChoiceByKey) : [];
         const others = listed.filter(({ id }) => !byKey.some((each) => each.id === id));

@@ -1,7 +1,7 @@
 import { type InputIssue, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
 import { asRecord, cutIssues } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
-import { parseJson } from '../../base/shared/size';
+import { parseBoundedJson } from '../../base/shared/size';
 import { loadWorkingTime } from '../../base/time/calendar';
 import { withoutIds } from '../../site/subjects/core/naming';
 import type { DefinitionDraft } from '../core/definition';
@@ -24,7 +24,7 @@ export async function readDraft(
   space: OwningSpace | undefined,
   inspect: (draft: Omit<DefinitionDraft, 'id'>) => Promise<CheckedDraft> = async (draft) => ok(draft),
 ): Promise<CheckedDraft> {
-  const json = typeof written === 'string' ? parseJson(written, { limits }) : ok(written);
+  const json = typeof written === 'string' ? parseBoundedJson(written, { limits }) : ok(written);
   if (!json.ok) return err([{ field: 'definition', problem: json.error }]);
   const value = space === undefined ? json.value : { ...asRecord(json.value), scope: scopeOf(space) };
   const zones = await loadWorkingTime();

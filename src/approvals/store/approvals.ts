@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { type CommandId, correlationAfter, createRecords } from '../../base/ledger/record';
 import { storeClick } from '../../base/ledger/stored-clicks';
 import type { ClickedRow } from '../../base/ledger/submission';
-import { bodyOf } from '../../base/ledger/task';
+import { taskBody } from '../../base/ledger/task';
 import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
 import { type AccountId, type ApprovalId, type Instant, toApprovalId } from '../../base/shared/brand';
@@ -146,7 +146,7 @@ export function createApprovals(deps: Deps) {
    */
   async function noteRefused(stored: StoredApproval, attempt: DecisionAttempt, receivedAt: Instant): Promise<void> {
     const { noteObjection } = await import('../core/deadlines/silence');
-    await records.untilSaved(stored, async (current) => {
+    await records.retryUntilSaved(stored, async (current) => {
       const state = noteObjection(current.state, attempt, receivedAt);
       return state === current.state ? current : records.save({ ...current, state }, [], clock.now());
     });
@@ -166,7 +166,7 @@ export function createApprovals(deps: Deps) {
   async function queueRead(ids: readonly ApprovalId[]): Promise<void> {
     if (ids.length === 0) return;
     try {
-      await queue.push('commands', bodyOf<typeof readTask>({ type: 'read-subject', approvals: [...ids] }));
+      await queue.push('commands', taskBody<typeof readTask>({ type: 'read-subject', approvals: [...ids] }));
     } catch (error) {
       log.warn('upkeep-failed', { record: ids[0], ...describeError(error) });
     }

@@ -1,4 +1,4 @@
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { DelayedWork } from '../../features/health/engine';
 import { approvalCodec } from './store';
@@ -8,7 +8,7 @@ export async function* delayedDecisions({
   store,
   clock,
 }: Pick<Ports, 'store' | 'clock'>): AsyncGenerator<readonly DelayedWork[]> {
-  for await (const rows of pagesOf(store, {
+  for await (const rows of queryPages(store, {
     entity: 'approval',
     index: 'by-owed',
     range: { from: 1, to: clock.now() },

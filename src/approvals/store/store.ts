@@ -1,4 +1,4 @@
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import { type Codec, oldestPendingAt } from '../../base/ledger/record';
 import type { EntityPage, Store } from '../../base/ports';
 import { type AccountId, type ApprovalId, toApprovalId } from '../../base/shared/brand';
@@ -81,7 +81,7 @@ export function createApprovalQueries(store: Store) {
       partition: [requester, list],
       descending: true,
     } as const;
-    for await (const rows of pagesOf(store, newest)) {
+    for await (const rows of queryPages(store, newest)) {
       found.push(...(await exactly(rows)).map(({ state }) => state).filter(({ status }) => status === 'pending'));
       if (found.length >= MAX_LISTED) break;
     }
@@ -112,7 +112,7 @@ export function createApprovalQueries(store: Store) {
     /** All pending approvals, page by page. */
     async *pending(): AsyncGenerator<readonly Approval[]> {
       for (const list of PENDING_LISTS) {
-        for await (const rows of pagesOf(store, { entity: 'approval', index: 'by-state', partition: [list] })) {
+        for await (const rows of queryPages(store, { entity: 'approval', index: 'by-state', partition: [list] })) {
           yield (await exactly(rows)).map(({ state }) => state);
         }
       }

@@ -1,5 +1,5 @@
 import { LOST_RELAY_MS, type SweepSource, searchIndex } from '../../base/ledger/sweep';
-import { bodyOf } from '../../base/ledger/task';
+import { taskBody } from '../../base/ledger/task';
 import type { upkeepTask } from './tasks';
 
 export const approvalSweep: readonly SweepSource[] = [
@@ -13,7 +13,7 @@ export const approvalSweep: readonly SweepSource[] = [
     name: 'due-approvals',
     queue: 'commands',
     find: searchIndex({ entity: 'approval', index: 'by-due' }, (upkeep) =>
-      bodyOf<typeof upkeepTask>({ type: 'upkeep', upkeep }),
+      taskBody<typeof upkeepTask>({ type: 'upkeep', upkeep }),
     ),
   },
 ];

@@ -48,7 +48,7 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
 
   async function movedFrom(person: AccountId): Promise<AssignedWorkView['moved']> {
     const latest = { index: 'by-person', partition: [person], descending: true, limit: LATEST_ENTRIES } as const;
-    const taken = (await createAudit(services).page(latest)).entries.filter(
+    const taken = (await createAudit(services).loadPage(latest)).entries.filter(
       ({ event }) => event.type === 'assignment.rejected' && event.because === 'inactive',
     );
     const [last] = taken;

@@ -1,7 +1,7 @@
 import { createAlarm, LOOK_AHEAD_MS } from '../../base/ledger/alarm';
 import { createLease, LEASE_MS, ROUTER_LEASE } from '../../base/ledger/lease';
 import { observe } from '../../base/ledger/observations';
-import { type ClickedRow, rowOf } from '../../base/ledger/submission';
+import { type ClickedRow, clickedRowKey } from '../../base/ledger/submission';
 import { causedBy } from '../../base/ledger/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../base/shared/errors';
@@ -211,7 +211,7 @@ function peopleIn({ transition: { next }, roster }: StoredJob): readonly Account
 
 /** Relays bundles and on-call work first. A bundle is urgent because it notifies a person of many work items. */
 async function relay(deps: RouterDeps, steps: readonly StoredStep[], clicked: ClickedRow | undefined): Promise<void> {
-  const own = clicked && recordOfToken(rowOf(clicked));
+  const own = clicked && recordOfToken(clickedRowKey(clicked));
   if (own !== undefined) await deps.queue.push('relay', { id: own, clicked });
   const unrelayed = steps.filter(({ stored, transition }) => stored.outbox.length + transition.events.length > 0);
   // A write that is queued behind others is relayed once, when it is done.

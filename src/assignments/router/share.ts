@@ -1,4 +1,4 @@
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { hourOf } from '../../base/shared/durations';
@@ -31,7 +31,7 @@ export async function stillWaiting(
 /** Counts up to `most` work items that wait for the site's share. */
 export async function countWaiting({ store, clock }: Pick<Ports, 'store' | 'clock'>, most: number): Promise<number> {
   const dueAt = (from: Instant) =>
-    pagesOf(store, { entity: 'assignment', index: 'by-due', range: { from, to: from + MAX_URGENCY } });
+    queryPages(store, { entity: 'assignment', index: 'by-due', range: { from, to: from + MAX_URGENCY } });
   let count = 0;
   for (const hour of [hourOf(clock.now()), nextHour(clock.now())]) {
     for await (const rows of dueAt(hour)) {

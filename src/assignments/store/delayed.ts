@@ -1,4 +1,4 @@
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import { HOUR_MS } from '../../base/shared/durations';
 import type { DelayedWork } from '../../features/health/engine';
@@ -11,7 +11,7 @@ export async function* delayedRouting({
   clock,
 }: Pick<Ports, 'store' | 'clock'>): AsyncGenerator<readonly DelayedWork[]> {
   const range = { from: 1, to: clock.now() + HOUR_MS };
-  for await (const rows of pagesOf(store, { entity: 'assignment', index: 'by-due', range })) {
+  for await (const rows of queryPages(store, { entity: 'assignment', index: 'by-due', range })) {
     yield rows.flatMap(({ key, value }) =>
       key.startsWith(ASSIGNMENT_PREFIX) ? delayedIn(assignmentCodec.parse(value)) : [],
     );

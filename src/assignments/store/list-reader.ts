@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { EntityQuery, Store } from '../../base/ports';
 import { StaleCursorError } from '../../base/shared/errors';
 import { asRecord } from '../../base/shared/parse';
@@ -81,7 +81,7 @@ async function readPast(
   sortKey: number,
 ): Promise<Portion> {
   const keys: string[] = [];
-  for await (const rows of pagesOf(store, query)) {
+  for await (const rows of queryPages(store, query)) {
     for (const { key, value } of rows) {
       if (sortKeyIn(value) > sortKey) return { keys, position: { from: sortKeyIn(value), reached: sortKeyIn(value) } };
       keys.push(key);

@@ -1,4 +1,4 @@
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Codec, StoredRecord } from '../../base/ledger/record';
 import type { EntityPage, EntityQuery, Store } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
@@ -118,7 +118,7 @@ export function createAssignmentQueries(store: Store) {
   /** An index returns whole records, so every list has a limit. `list-reader.ts` reads lists of any length. */
   async function rowsOf(query: Omit<EntityQuery, 'limit'>, most: number): Promise<EntityPage['rows']> {
     const found = new Map<string, EntityPage['rows'][number]>();
-    for await (const rows of pagesOf(store, query, most)) {
+    for await (const rows of queryPages(store, query, most)) {
       for (const row of rows) found.set(row.key, row);
       if (found.size >= most) break;
     }
@@ -145,7 +145,7 @@ export function createAssignmentQueries(store: Store) {
   /** Returns the assignments that are due at `at`, and the next due time if it is before `to`. */
   async function due(at: Instant, to: Instant, most: number): Promise<{ ids: readonly string[]; nextAt?: Instant }> {
     const ids: string[] = [];
-    for await (const rows of pagesOf(store, { entity: 'assignment', index: 'by-due', range: { from: 1, to } })) {
+    for await (const rows of queryPages(store, { entity: 'assignment', index: 'by-due', range: { from: 1, to } })) {
       for (const { key, value } of rows.filter((row) => row.key.startsWith(ASSIGNMENT_PREFIX))) {
         const nextAt = Number(asRecord(value).dueAt);
         if (nextAt > at || ids.length === most) return { ids, nextAt };

@@ -1,5 +1,5 @@
 import { LOST_RELAY_MS, type SweepSource, searchIndex } from '../../base/ledger/sweep';
-import { bodyOf } from '../../base/ledger/task';
+import { taskBody } from '../../base/ledger/task';
 import type { routingTask } from './tasks';
 
 const SWEEP_INTERVAL_MS = 5 * 60_000;
@@ -25,7 +25,7 @@ export const assignmentSweep: readonly SweepSource[] = [
         cursor,
       });
       if (page.rows.length === 0) return { tasks: [], cursor: page.cursor };
-      return { tasks: [bodyOf<typeof routingTask>({ type: 'route' })] };
+      return { tasks: [taskBody<typeof routingTask>({ type: 'route' })] };
     },
   },
 ];

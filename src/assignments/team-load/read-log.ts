@@ -1,5 +1,5 @@
 import { type AuditEntry, auditKey, parseEntry } from '../../base/ledger/audit';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { asRecord } from '../../base/shared/parse';
@@ -24,7 +24,7 @@ const LONGEST_WAIT_MS = 86_400_000;
 /** Returns the instant up to which the audit log is complete. An event is logged only when it is relayed. */
 export async function completeUntil(store: Store, now: Instant): Promise<Instant> {
   const range = { from: now - LONGEST_WAIT_MS, to: now - SETTLING_MS };
-  for await (const [oldest] of pagesOf(store, { entity: 'assignment', index: 'by-owed', range })) {
+  for await (const [oldest] of queryPages(store, { entity: 'assignment', index: 'by-owed', range })) {
     if (oldest !== undefined) return Number(asRecord(oldest.value).owedSince);
   }
   return range.to;
@@ -78,7 +78,7 @@ async function readEntries(
   const entries: AuditEntry[] = [];
   if (until <= from) return { entries, until };
   const range = { from, to: until - 1 };
-  for await (const rows of pagesOf(store, { entity: 'audit', index: 'by-list', partition: [list], range })) {
+  for await (const rows of queryPages(store, { entity: 'audit', index: 'by-list', partition: [list], range })) {
     entries.push(...rows.map(({ value }) => parseEntry(value)));
     const reached = entries.at(-1)?.at ?? from;
     if (entries.length >= maxEntries && reached !== entries[0]?.at)

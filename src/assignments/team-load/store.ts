@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { defineDocument } from '../../base/ledger/define-document';
 import { retryOnConflict, writeNext } from '../../base/ledger/document';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
@@ -63,7 +63,12 @@ export async function changeDay(store: Store, owner: string, date: string, chang
 export async function loadDays(store: Store, owner: string, { first, last }: Dates): Promise<readonly Day[]> {
   const range = { from: Date.parse(first), to: Date.parse(last) };
   const days: Day[] = [];
-  for await (const rows of pagesOf(store, { entity: 'metric', index: 'by-list', partition: [listOf(owner)], range })) {
+  for await (const rows of queryPages(store, {
+    entity: 'metric',
+    index: 'by-list',
+    partition: [listOf(owner)],
+    range,
+  })) {
     days.push(...rows.map(({ value }) => readOrThrow(dayRow, value, 'metric').data.day));
   }
   return days;

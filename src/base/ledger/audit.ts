@@ -89,15 +89,15 @@ export function createAudit({ store }: { store: Store }) {
   }
 
   /** Queries an index, so the newest entries may be missing. */
-  async function page(query: AuditQuery): Promise<AuditPage> {
+  async function loadPage(query: AuditQuery): Promise<AuditPage> {
     const { rows, cursor } = await store.query({ ...query, entity: 'audit' });
     return { entries: rows.map(({ value }) => parseEntry(value)), cursor };
   }
 
-  const latest = (list: AuditList, limit: number, cursor?: string): Promise<AuditPage> =>
-    page({ index: 'by-list', partition: [list], descending: true, limit, cursor });
+  const loadLatest = (list: AuditList, limit: number, cursor?: string): Promise<AuditPage> =>
+    loadPage({ index: 'by-list', partition: [list], descending: true, limit, cursor });
 
-  return { read, page, latest };
+  return { read, loadPage, loadLatest };
 }
 
 export type Audit = ReturnType<typeof createAudit>;

@@ -35,7 +35,7 @@ export function createCache<T extends object>({ store, clock }: Deps, schema: z.
   }
 
   /** Returns the cached value, or reads and caches a new one. */
-  async function through(key: string, read: () => Promise<T>, maxAgeMs?: number): Promise<T> {
+  async function getOrLoad(key: string, read: () => Promise<T>, maxAgeMs?: number): Promise<T> {
     const [cached] = await get([key], maxAgeMs);
     if (cached !== undefined) return cached;
     const value = await read();
@@ -43,5 +43,5 @@ export function createCache<T extends object>({ store, clock }: Deps, schema: z.
     return value;
   }
 
-  return { through, get, put, valueIn };
+  return { getOrLoad, get, put, valueIn };
 }

@@ -45,11 +45,11 @@ export async function writeNext(
   return (await store.commit([{ entity, key, value: next, ifVersion: version }, ...along])) === 'committed';
 }
 
-/** The stand-in for an indexed text that a row has no value for. No query asks for it. */
+/** The default for an indexed text that a row has no value for. No query asks for it. */
 const UNSET = 'unset';
 
 /** The indexed attributes that some kinds of rows have no use for, or that rows of earlier versions lack. */
-const STAND_INS: Partial<Record<EntityName, Readonly<Record<string, string | number>>>> = {
+const INDEX_DEFAULTS: Partial<Record<EntityName, Readonly<Record<string, string | number>>>> = {
   approval: { space: UNSET, stage: UNSET, position: UNSET, rank: UNSET },
   audit: { correlation: UNSET, person: UNSET },
   definition: { trigger: UNSET },
@@ -58,8 +58,8 @@ const STAND_INS: Partial<Record<EntityName, Readonly<Record<string, string | num
 };
 
 /** The store applies this to every write, because Forge doesn't promise to accept a row without an indexed attribute. */
-export function withStandIns(entity: EntityName, value: EntityValue): EntityValue {
-  const missing = Object.entries(STAND_INS[entity] ?? {}).filter(([name]) => value[name] === undefined);
+export function withIndexDefaults(entity: EntityName, value: EntityValue): EntityValue {
+  const missing = Object.entries(INDEX_DEFAULTS[entity] ?? {}).filter(([name]) => value[name] === undefined);
   return { ...value, ...Object.fromEntries(missing) };
 }
 

@@ -5,7 +5,7 @@ import { DAY_MS, MAX_DELAY_SECONDS } from '../shared/durations';
 const PAGE_SIZE = 100;
 
 /** Yields all results of a query, page by page. A page can be empty even though more follow. */
-export async function* pagesOf(
+export async function* queryPages(
   store: Pick<Store, 'query'>,
   query: Omit<EntityQuery, 'limit' | 'cursor'>,
   pageSize = PAGE_SIZE,

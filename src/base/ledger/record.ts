@@ -171,7 +171,7 @@ export function createRecords<S, E, C = never>({
    * Retries `attempt` on the latest record until it returns a value. `attempt` returns undefined if another write came
    * first.
    */
-  function untilSaved<T>(
+  function retryUntilSaved<T>(
     loaded: StoredRecord<S, E, C>,
     attempt: (stored: StoredRecord<S, E, C>) => Promise<T | undefined>,
     attempts?: number,
@@ -209,7 +209,7 @@ export function createRecords<S, E, C = never>({
     ...codec.logFieldsOf?.(state),
   });
 
-  return { load, create, change, save, untilSaved, stage, markRelayed, logFieldsOf, parse: codec.parse };
+  return { load, create, change, save, retryUntilSaved, stage, markRelayed, logFieldsOf, parse: codec.parse };
 }
 
 /** Work caused by an event reuses that event's correlation id, so that one id traces the whole chain. */

@@ -50,7 +50,7 @@ export const saveHealthSample = (deps: SampleDeps, value: HealthSample): Promise
   saveSample(deps, value, HEALTH);
 
 /** Returns the hour's samples that match the schema. Without a `kind`, it reads all kinds. */
-export async function samplesIn<T>(store: Store, hour: Instant, schema: z.ZodMiniType<T>, kind = ''): Promise<T[]> {
+export async function loadSamples<T>(store: Store, hour: Instant, schema: z.ZodMiniType<T>, kind = ''): Promise<T[]> {
   const found: T[] = [];
   for (let cursor: string | undefined, more = true; more; more = cursor !== undefined) {
     const page = await store.listPlain(`${prefixOf(hour)}${kind}`, cursor);
@@ -60,5 +60,5 @@ export async function samplesIn<T>(store: Store, hour: Instant, schema: z.ZodMin
   return found;
 }
 
-export const healthSamplesIn = (store: Store, hour: Instant): Promise<readonly HealthSample[]> =>
-  samplesIn(store, hour, healthSample, HEALTH);
+export const loadHealthSamples = (store: Store, hour: Instant): Promise<readonly HealthSample[]> =>
+  loadSamples(store, hour, healthSample, HEALTH);

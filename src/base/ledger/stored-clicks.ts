@@ -37,7 +37,7 @@ export const storeClick = <S, E, C, A extends ClickAdmission<S, E, C>, R>(
   loaded: StoredRecord<S, E, C>,
   { click, admit, attempts }: NewClick<S, C, A, R>,
 ): Promise<StoreResult<S, A, R>> =>
-  records.untilSaved(
+  records.retryUntilSaved(
     loaded,
     async (stored): Promise<StoreResult<S, A, R> | undefined> => {
       const { state, submitted: waiting = [], commands } = stored;

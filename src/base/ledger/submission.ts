@@ -73,9 +73,9 @@ export type { ClickedCopy, ClickedRow };
 export const clickedCopy = z.object({ row: z.string(), ts: z.string(), responseUrl: z.string() });
 export const clickedRow = z.union([z.string(), z.object({ row: z.string(), copy: clickedCopy })]);
 
-export const rowOf = (clicked: ClickedRow): string => (typeof clicked === 'string' ? clicked : clicked.row);
+export const clickedRowKey = (clicked: ClickedRow): string => (typeof clicked === 'string' ? clicked : clicked.row);
 
-export const copyOf = (clicked: ClickedRow): ClickedCopy | undefined =>
+export const clickedCopyOf = (clicked: ClickedRow): ClickedCopy | undefined =>
   typeof clicked === 'string' ? undefined : clicked.copy;
 
 export type ClickedPlace = Pick<ReplyTarget, 'row' | 'shownIn' | 'responseUrl'>;

@@ -27,7 +27,7 @@ export type Task<S extends Schema> = {
  */
 export const defineTask = <S extends Schema>(schema: S): Task<S> => ({
   schema,
-  of: (body) => bodyOf<Task<Schema>>(body as Body<Schema>),
+  of: (body) => taskBody<Task<Schema>>(body as Body<Schema>),
   handledBy: (run, bulkOf) => (body) => {
     const parsed = schema.safeParse(body);
     return parsed.success ? { run: () => run(parsed.data), bulk: bulkOf?.(parsed.data) } : undefined;
@@ -35,9 +35,9 @@ export const defineTask = <S extends Schema>(schema: S): Task<S> => ({
 });
 
 /**
- * Equivalent to `task.of(body)`. Write `bodyOf<typeof task>(body)` in code that must start without loading the schema.
+ * Equivalent to `task.of(body)`. Write `taskBody<typeof task>(body)` in code that must start without loading the schema.
  */
-export function bodyOf<T extends { readonly of: (body: never) => CommandTask } = never>(
+export function taskBody<T extends { readonly of: (body: never) => CommandTask } = never>(
   body: Parameters<T['of']>[0],
 ): CommandTask {
   return body as CommandTask;

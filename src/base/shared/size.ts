@@ -73,7 +73,7 @@ export function throwIfOversized(value: unknown, what: string, options?: SizeOpt
  * Parses JSON from files and scripts, and checks its size. The error completes a sentence about the input, as in
  * "… must be JSON".
  */
-export function parseJson(text: string, options?: SizeOptions): Result<unknown, string> {
+export function parseBoundedJson(text: string, options?: SizeOptions): Result<unknown, string> {
   if (text.includes('\uFFFD')) {
     return err('must be UTF-8, but characters were lost. Save or send it again with the encoding UTF-8');
   }

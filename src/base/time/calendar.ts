@@ -30,7 +30,7 @@ export type WorkingTime = {
   /** When work begins on the next working day. If work never stops, that is 24 hours later. */
   nextDay(calendar: Calendar | undefined, from: Instant): Instant;
   /** The day that `at` belongs to. Days change at midnight, or at the end of a shift that runs past it. */
-  dayAround(calendar: Calendar, at: Instant): Span;
+  dayContaining(calendar: Calendar, at: Instant): Span;
   isTimeZone(name: string): boolean;
 };
 
@@ -63,10 +63,10 @@ export async function loadWorkingTime(): Promise<WorkingTime> {
       if (calendar === undefined || !hasHours(calendar)) return from + DAY_MS;
       const today = startOf(calendar, from);
       // A night shift that is entered as two parts also belongs to the day on which it began.
-      const dayEnd = Math.max(dayAround(calendar, today).end, Math.min(endOfWork(calendar, today), from + DAY_MS));
+      const dayEnd = Math.max(dayContaining(calendar, today).end, Math.min(endOfWork(calendar, today), from + DAY_MS));
       return addWorkingMinutes(calendar, startOf(calendar, dayEnd), 1) - MINUTE_MS;
     },
-    dayAround: (calendar, at) => dayAround(calendar, startOf(calendar, at)),
+    dayContaining: (calendar, at) => dayContaining(calendar, startOf(calendar, at)),
     isTimeZone: (name) => isTimeZone(Temporal, name),
   };
 }
@@ -112,7 +112,7 @@ function workingMsUntil(calendar: Calendar, { from, day }: Start, until: Instant
 
 const hasHours = ({ hours }: Calendar) => hours.length > 0;
 
-function dayAround(calendar: Calendar, { from, day }: Start): Span {
+function dayContaining(calendar: Calendar, { from, day }: Start): Span {
   function startAfter(days: number): Instant {
     const date = day.add({ days });
     return endAt(date, nightEndsOn(calendar, date).sort().at(-1) ?? '00:00', calendar.timeZone);

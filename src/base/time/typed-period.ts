@@ -58,7 +58,7 @@ export function readTypedPeriod(typed: string, timeZone: string, at: Instant): P
 }
 
 /** Returns what a person may have meant by a period that was refused, in words that can be read in only one way. */
-export function clearPeriodsFor(typed: string, timeZone: string, at: Instant): readonly string[] {
+export function suggestPeriods(typed: string, timeZone: string, at: Instant): readonly string[] {
   const today = zoned(at, timeZone).toPlainDate();
   const period = readTypedPeriod(typed, timeZone, at);
   const hasPassed = !period.ok && period.error === 'day-passed';

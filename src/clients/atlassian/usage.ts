@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { type JiraWrite, type SampleDeps, samplesIn, saveHealthSample, saveSample } from '../../base/ledger/samples';
+import { type JiraWrite, loadSamples, type SampleDeps, saveHealthSample, saveSample } from '../../base/ledger/samples';
 import type { Host, ProductApi, ProductRequest, ProductResponse } from '../../base/ports';
 import { hourOf } from '../../base/shared/durations';
 import { isTransient } from './calls';
@@ -132,6 +132,6 @@ function setbackOf(response: ProductResponse | undefined): JiraWrite['setback'] 
 export async function readUsage({ clock, store }: Pick<Host, 'clock' | 'store'>) {
   const since = hourOf(clock.now());
   const causes: Record<UsageCause, number> = { panels: 0, approvals: 0, routing: 0, background: 0 };
-  for (const { cause, points } of await samplesIn(store, since, sample)) causes[cause] += points;
+  for (const { cause, points } of await loadSamples(store, since, sample)) causes[cause] += points;
   return { since, causes, points: Object.values(causes).reduce((all, points) => all + points) };
 }

@@ -21,7 +21,7 @@ import { messageWords } from './messages/words';
 import { createReader } from './reader';
 import { trace, traceInput } from './trace';
 
-type ChangeDeps = { audit: Pick<Audit, 'latest'>; changeWords: readonly ChangeDescriber[] };
+type ChangeDeps = { audit: Pick<Audit, 'loadLatest'>; changeWords: readonly ChangeDescriber[] };
 
 const CHANGES_PER_PAGE = 50;
 
@@ -99,7 +99,7 @@ export async function createAuditCalls(
 /** Creates the calls that list changes to settings. */
 export function createChangeCalls({ audit, changeWords }: ChangeDeps) {
   async function changesPage(cursor?: string): Promise<{ rows: readonly SettingChangeView[]; cursor?: string }> {
-    const page = await audit.latest('settings', CHANGES_PER_PAGE, cursor);
+    const page = await audit.loadLatest('settings', CHANGES_PER_PAGE, cursor);
     return { rows: page.entries.flatMap((each) => toChangeViews(each, changeWords)), cursor: page.cursor };
   }
 

@@ -11,7 +11,7 @@ import { readMessages } from './messages/read';
 import { type AuditReader, inTimeOrder, refsOf, toAuditSubject } from './reader';
 
 type Deps = Pick<BatchDeps, 'store' | 'notifications' | 'messageRecordsOn'> & {
-  audit: Pick<Audit, 'page'>;
+  audit: Pick<Audit, 'loadPage'>;
   clock: Clock;
   names: Pick<ViewerNames, 'find'>;
   reader: AuditReader;
@@ -113,4 +113,4 @@ const newestEntries = (
   index: AuditQuery['index'],
   value: string,
   cursor?: string,
-): Promise<AuditPage> => audit.page({ index, partition: [value], descending: true, limit: PAGE_SIZE, cursor });
+): Promise<AuditPage> => audit.loadPage({ index, partition: [value], descending: true, limit: PAGE_SIZE, cursor });

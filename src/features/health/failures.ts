@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { defineDocument } from '../../base/ledger/define-document';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
@@ -80,7 +80,7 @@ export function createFailures({ store, clock, log, notifications, access, jira,
     const range = { from, to: clock.now() };
     const query = { entity: 'notification', index: 'by-status', partition: [status], range, descending: true } as const;
     const found: Notification[][] = [];
-    for await (const page of pagesOf(store, query)) {
+    for await (const page of queryPages(store, query)) {
       if (found.push(page.map(({ key, value }) => notifications.parse(key, value))) >= maxPages) break;
     }
     return found.flat();

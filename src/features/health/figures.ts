@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { defineDocument } from '../../base/ledger/define-document';
-import { pagesOf, runChainStep } from '../../base/ledger/paging';
-import { healthSamplesIn, SAMPLED_HOURS } from '../../base/ledger/samples';
+import { queryPages, runChainStep } from '../../base/ledger/paging';
+import { loadHealthSamples, SAMPLED_HOURS } from '../../base/ledger/samples';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { HOUR_MS, hourOf } from '../../base/shared/durations';
@@ -55,7 +55,7 @@ export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue'>): 
   async function count(storedUntil: Instant, to: Instant, maxRows: number): Promise<Counted> {
     const range = { from: Math.min(to, Math.max(oldestHour(), hourOf(storedUntil) - SETTLING_MS)), to };
     const rows: Notification[] = [];
-    for await (const page of pagesOf(store, { entity: 'notification', index: 'by-time', range, descending: true })) {
+    for await (const page of queryPages(store, { entity: 'notification', index: 'by-time', range, descending: true })) {
       for (const row of page.map(({ key, value }) => parse(key, value))) {
         if (rows.length >= maxRows && row.createdAt !== rows.at(-1)?.createdAt)
           return { hours: toHours(rows), next: row.createdAt };
@@ -68,7 +68,7 @@ export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue'>): 
   /** Hours without samples are left out. */
   async function recentCalls(): Promise<readonly CallHour[]> {
     const starts = Array.from({ length: SAMPLED_HOURS }, (_, ago) => hourOf(clock.now()) - ago * HOUR_MS);
-    const found = await Promise.all(starts.map(async (at) => ({ at, samples: await healthSamplesIn(store, at) })));
+    const found = await Promise.all(starts.map(async (at) => ({ at, samples: await loadHealthSamples(store, at) })));
     return found.flatMap(({ at, samples }) => (samples.length === 0 ? [] : [toCallHour(at, samples)]));
   }
 

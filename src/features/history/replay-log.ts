@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { type AuditEntry, parseEntry, toAuditWrite } from '../../base/ledger/audit';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { EntityWrite, Store } from '../../base/ports';
 import type { Notification } from '../../messaging/core/model';
 import { SUBJECT_KINDS, type SubjectKey } from '../../site/subjects/core/model';
@@ -40,7 +40,7 @@ export function toReplayWrite(
 
 export async function replaysOn(store: Pick<Store, 'query'>, subject: SubjectKey): Promise<readonly AuditEntry[]> {
   const entries: AuditEntry[] = [];
-  for await (const page of pagesOf(store, { entity: 'audit', index: 'by-key', prefix: prefixOf(subject) })) {
+  for await (const page of queryPages(store, { entity: 'audit', index: 'by-key', prefix: prefixOf(subject) })) {
     entries.push(...page.map(({ value }) => parseEntry(value)));
   }
   return entries;

@@ -73,7 +73,7 @@ async function knownAccountsAt({ jira, roster }: Deps, address: string): Promise
 async function hasHistory({ store }: Deps, person: PersonId): Promise<boolean> {
   const [hasRows, { entries }] = await Promise.all([
     hasRowsFor({ store }, person),
-    createAudit({ store }).page({ index: 'by-person', partition: [person], limit: 1 }),
+    createAudit({ store }).loadPage({ index: 'by-person', partition: [person], limit: 1 }),
   ]);
   return hasRows || entries.length > 0;
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { pagesOf, pauseMsAfter } from '../../base/ledger/paging';
+import { pauseMsAfter, queryPages } from '../../base/ledger/paging';
 import type { EntityName, Store } from '../../base/ports';
 import type { ExternalId } from '../../base/shared/brand';
 import type { AddressUses } from './contract';
@@ -23,7 +23,7 @@ export async function usesOf(store: Store, person: ExternalId, after?: string): 
   const uses = { definitions: namesOf(definitions.filter(asks(codes))), open: 0, closed: 0, stays };
   let read = 0;
   let chars = 0;
-  for await (const rows of pagesOf(store, { entity: 'approval', index: 'by-key', after })) {
+  for await (const rows of queryPages(store, { entity: 'approval', index: 'by-key', after })) {
     const found = rows.map(({ value }) => value).filter((value) => mentionsClosedAccount(value, codes));
     uses.open += found.filter(isOpen).filter(asks(codes)).length;
     uses.closed += found.filter((row) => !isOpen(row) && differs(erasedRow('approval', row, codes), row)).length;
@@ -47,7 +47,8 @@ async function spacesWith(store: Store, codes: Codes): Promise<readonly string[]
 
 async function valuesOf(store: Store, entity: EntityName): Promise<readonly unknown[]> {
   const values: unknown[] = [];
-  for await (const rows of pagesOf(store, { entity, index: 'by-key' })) values.push(...rows.map(({ value }) => value));
+  for await (const rows of queryPages(store, { entity, index: 'by-key' }))
+    values.push(...rows.map(({ value }) => value));
   return values;
 }
 

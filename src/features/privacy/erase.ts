@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { retryOnConflict } from '../../base/ledger/document';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { EntityName, EntityWrite, Store } from '../../base/ports';
 import { UnreadableError } from '../../base/shared/errors';
 import { parseJson } from '../../base/shared/http-answer';
@@ -116,7 +116,7 @@ async function eraseInAll(
   { entity, prefix, after = '' }: { entity: EntityName; prefix: string; after?: string },
   erase: Eraser,
 ): Promise<void> {
-  for await (const rows of pagesOf(store, { entity, index: 'by-key', prefix })) {
+  for await (const rows of queryPages(store, { entity, index: 'by-key', prefix })) {
     for (const { key, value } of rows)
       if (key > after && isChangedBy(erase, value)) await eraseIn(store, entity, key, erase);
   }

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import { ENTITIES, type EntityName, type Store } from '../../base/ports';
 
 /** The last row that was handled. Used instead of a cursor, because Forge's cursors must not be stored. */
@@ -18,7 +18,7 @@ export async function* rowsAfter(
 ): AsyncGenerator<WalkedRow> {
   for (const entity of ORDER.slice(from === undefined ? 0 : ORDER.indexOf(from.entity))) {
     const after = entity === from?.entity ? from.key : undefined;
-    for await (const rows of pagesOf(store, { entity, index: 'by-key', after })) {
+    for await (const rows of queryPages(store, { entity, index: 'by-key', after })) {
       yield* rows.map((row) => ({ entity, ...row }));
     }
   }

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { defineDocument } from '../../base/ledger/define-document';
 import { keyPart } from '../../base/ledger/document';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import type { DeepReadonly } from '../../base/shared/parse';
@@ -51,7 +51,7 @@ export const documentOf = (person: AccountId) =>
 
 /** The index lags, so a listed replacement may be out of date. */
 export async function* listedRuns(store: Pick<Store, 'query'>): AsyncGenerator<ReplacementRun> {
-  for await (const rows of pagesOf(store, { entity: 'lease', index: 'by-key', prefix: PREFIX })) {
+  for await (const rows of queryPages(store, { entity: 'lease', index: 'by-key', prefix: PREFIX })) {
     yield* rows.flatMap(({ value }) => schema.safeParse(Object(value).data).data?.run ?? []);
   }
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { pagesOf, runChainStep } from '../../base/ledger/paging';
+import { queryPages, runChainStep } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
@@ -41,7 +41,7 @@ export function createRetention(
   const notifications = createNotificationStore(store);
 
   async function* createdBetween(from: Instant, to: Instant): AsyncGenerator<{ key: string; value: unknown }> {
-    for await (const page of pagesOf(store, { entity: 'notification', index: 'by-time', range: { from, to } }))
+    for await (const page of queryPages(store, { entity: 'notification', index: 'by-time', range: { from, to } }))
       yield* page;
   }
 

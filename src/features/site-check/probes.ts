@@ -101,6 +101,6 @@ const RECENT_ENTRIES = 25;
 export async function lastSlackClick({ store, clock }: ProbeDeps): Promise<AuditEntry | undefined> {
   const range = { from: clock.now() - 7 * DAY_MS, to: clock.now() };
   const query = { index: 'by-time', range, descending: true, limit: RECENT_ENTRIES } as const;
-  const { entries } = await createAudit({ store }).page(query);
+  const { entries } = await createAudit({ store }).loadPage(query);
   return entries.find(({ event, context }) => (event.via ?? asRecord(context).via) === 'slack');
 }

@@ -3,7 +3,7 @@ import { toSentences } from '../../base/shared/answer';
 import { nameKey } from '../../base/shared/names';
 import { toIssues } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
-import { parseJson } from '../../base/shared/size';
+import { parseBoundedJson } from '../../base/shared/size';
 
 export const FILE_MARK = { baton: 'site', format: 1 } as const;
 export const MAX_ITEMS = 2_000;
@@ -34,7 +34,7 @@ const complete = z.object({ items: z.array(item) });
 /** Parses a site file. On failure, the error is a message to show to the admin. */
 export function parseSiteFile(text: string): Result<readonly SiteItem[], string> {
   // Each item's size is checked again when it is sent.
-  const json = parseJson(text, { limits: { items: MAX_ITEMS }, maxValues: MAX_FILE_BYTES });
+  const json = parseBoundedJson(text, { limits: { items: MAX_ITEMS }, maxValues: MAX_FILE_BYTES });
   if (!json.ok) return err(`The file ${json.error}.`);
   const { data: file } = marked.safeParse(json.value);
   if (file === undefined)

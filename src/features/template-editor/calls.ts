@@ -4,7 +4,7 @@ import type { Clock } from '../../base/ports';
 import { type Answer, answered, refused, refusedFor, toSentences } from '../../base/shared/answer';
 import type { AccountId, Administrator, Instant } from '../../base/shared/brand';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
-import { parseJson } from '../../base/shared/size';
+import { parseBoundedJson } from '../../base/shared/size';
 import { clip } from '../../messaging/blocks/limits';
 import { type CustomText, confluenceIdOf, type Wording } from '../../messaging/core/wording';
 import type { OneOffSenders } from '../../messaging/delivery/failures/alerts';
@@ -199,7 +199,7 @@ const toEdit = (
 });
 
 function editsIn(json: string, find: (id: string) => Slot | undefined): Answer<readonly TemplateEdit[]> {
-  const parsed = parseJson(json);
+  const parsed = parseBoundedJson(json);
   if (!parsed.ok) return refused(`The file ${parsed.error}.`);
   const { data } = file.safeParse(parsed.value);
   if (data === undefined)

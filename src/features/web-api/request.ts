@@ -1,5 +1,5 @@
 import { ok } from '../../base/shared/result';
-import { parseJson } from '../../base/shared/size';
+import { parseBoundedJson } from '../../base/shared/size';
 import { type ApiOutcome, fail, type Json } from './outcome';
 
 /** Header names are lowercase. `path` is the part of the URL after the base URL. */
@@ -15,7 +15,7 @@ const MAX_BODY_CHARS = 64 * 1_024;
 
 export function readBody(body: string): ApiOutcome<Json> {
   if (body.length > MAX_BODY_CHARS) return fail(413, 'too-large', 'Send at most 64 KiB.');
-  const json = parseJson(body);
+  const json = parseBoundedJson(body);
   if (!json.ok) return fail(400, 'no-json', `The body ${json.error}.`);
   const { value } = json;
   const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);

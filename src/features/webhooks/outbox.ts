@@ -1,4 +1,4 @@
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
 import type { Notification } from '../../messaging/core/model';
 import { createNotificationStore, OUTBOXES } from '../../messaging/delivery/store';
@@ -15,7 +15,7 @@ export async function outboxOf(store: Store, id: string): Promise<Outbox> {
   const { parse } = createNotificationStore(store);
   async function oldestIn(list: string): Promise<readonly Notification[]> {
     const found: Notification[] = [];
-    for await (const page of pagesOf(store, { entity: 'notification', index: 'by-inbox', partition: [id, list] })) {
+    for await (const page of queryPages(store, { entity: 'notification', index: 'by-inbox', partition: [id, list] })) {
       found.push(...page.map(({ key, value }) => parse(key, value)));
       if (found.length >= PAGE_SIZE) break;
     }

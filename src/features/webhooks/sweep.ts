@@ -1,5 +1,5 @@
 import type { SweepSource } from '../../base/ledger/sweep';
-import { bodyOf } from '../../base/ledger/task';
+import { taskBody } from '../../base/ledger/task';
 import { IN_OUTBOX } from '../../messaging/delivery/due';
 import type { webhooksTask } from './tasks';
 
@@ -12,6 +12,6 @@ export const webhookSweep: SweepSource = {
     const page = await store.query({ entity: 'notification', index: 'by-due', range, limit: 1, cursor });
     const ids = page.rows.map(({ value }) => String(Object(value).recipient));
     if (ids.length === 0) return { tasks: [], cursor: page.cursor };
-    return { tasks: [bodyOf<typeof webhooksTask>({ type: 'webhooks', ids })] };
+    return { tasks: [taskBody<typeof webhooksTask>({ type: 'webhooks', ids })] };
   },
 };

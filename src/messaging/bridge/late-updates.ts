@@ -1,4 +1,4 @@
-import { pagesOf, runChainStep } from '../../base/ledger/paging';
+import { queryPages, runChainStep } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { Instant, SlackTeamId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
@@ -51,7 +51,7 @@ async function findPortion(
   } as const;
   const keys: string[] = [];
   let seen = 0;
-  for await (const page of pagesOf(store, failed)) {
+  for await (const page of queryPages(store, failed)) {
     for (const row of page.map(({ key, value }) => notifications.parse(key, value))) {
       const isFull = seen >= STEP.rows || keys.length >= STEP.late;
       if (isFull && row.createdAt > from) return { keys, next: row.createdAt };

@@ -1,4 +1,4 @@
-import { type ClickedCopy, type ClickedRow, copyOf, rowOf } from '../../base/ledger/submission';
+import { type ClickedCopy, type ClickedRow, clickedCopyOf, clickedRowKey } from '../../base/ledger/submission';
 import type { Host } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
 import { isExternal } from '../../base/shared/brand';
@@ -114,7 +114,7 @@ export function createDeliveryServices(
   });
 
   async function afterRedraw(clicked: ClickedRow): Promise<void> {
-    const copy = copyOf(clicked);
+    const copy = clickedCopyOf(clicked);
     if (copy !== undefined && updated.get(copy.row) !== copy.ts) await followCopy(copy);
   }
 
@@ -123,7 +123,7 @@ export function createDeliveryServices(
     runTask,
     /** Redraws a clicked message, unless this invocation has already updated it. */
     async redraw(record: string, clicked: ClickedRow): Promise<void> {
-      await (updated.has(rowOf(clicked)) ? afterRedraw(clicked) : runTask({ record, clicked }));
+      await (updated.has(clickedRowKey(clicked)) ? afterRedraw(clicked) : runTask({ record, clicked }));
     },
     copyContent: createCopyContent({ ...deps, directory: deps.directory, loadSnapshot, render: slack.render }),
     loadSnapshot,

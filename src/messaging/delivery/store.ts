@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { pagesOf } from '../../base/ledger/paging';
+import { queryPages } from '../../base/ledger/paging';
 import {
   anyNumber,
   anyText,
@@ -228,7 +228,7 @@ export function createNotificationStore(store: Store) {
       const keys = new Set<string>();
       for (const inbox of [OPEN, DONE]) {
         const query = { entity: 'notification', index: 'by-inbox', partition: [list.reader, inbox] } as const;
-        for await (const page of pagesOf(store, { ...query, range: { from, to: NEVER } })) {
+        for await (const page of queryPages(store, { ...query, range: { from, to: NEVER } })) {
           const found = page.map(({ key, value }) => parseRow(key, value));
           for (const { key } of found.filter((each) => isOfList(each, list) && isUnsent(each))) keys.add(key);
         }
@@ -239,7 +239,7 @@ export function createNotificationStore(store: Store) {
     /** A record's notices. The index can lag, so each is read again, along with the `expected` ones. */
     async noticesOf(record: string, expected: readonly PlannedNotification[]): Promise<readonly Notification[]> {
       const keys = new Set(expected.map((each) => notificationKey(record, each)));
-      for await (const page of pagesOf(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` }))
+      for await (const page of queryPages(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` }))
         for (const { key, value } of page) if (parseRow(key, value).kind === 'notice') keys.add(key);
       return loadAll([...keys]);
     },
@@ -273,7 +273,7 @@ export function createNotificationStore(store: Store) {
         partition: [recipient, OPEN],
         descending: true,
       } as const;
-      for await (const page of pagesOf(store, newest)) {
+      for await (const page of queryPages(store, newest)) {
         asked.push(...page.map(({ key, value }) => parseRow(key, value)));
         if (asked.length >= MAX_INBOX_ROWS) break;
       }

@@ -1,11 +1,11 @@
 import { type SweepSource, searchIndex } from '../../base/ledger/sweep';
-import { bodyOf } from '../../base/ledger/task';
+import { taskBody } from '../../base/ledger/task';
 import type { digestsTask } from './tasks';
 
 export const digestSweep: SweepSource = {
   name: 'due-digests',
   queue: 'commands',
   find: searchIndex({ entity: 'preference', index: 'by-digest', from: 0 }, (digests) =>
-    bodyOf<typeof digestsTask>({ type: 'digests', digests }),
+    taskBody<typeof digestsTask>({ type: 'digests', digests }),
   ),
 };

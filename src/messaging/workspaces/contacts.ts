@@ -10,7 +10,7 @@ export type Contacts = { readonly accounts: readonly AccountId[]; readonly isCho
 
 type Deps = {
   connections: Pick<Connections, 'all'>;
-  audit: Pick<Audit, 'latest'>;
+  audit: Pick<Audit, 'loadLatest'>;
   profiles: Pick<Profiles, 'activeOf'>;
   /** The administrators who saved the engines' settings. */
   owners: () => Promise<readonly AccountId[]>;
@@ -34,7 +34,7 @@ export async function findContacts({ connections, audit, profiles, owners }: Dep
   const chosen = await activeAmong(contacts);
   if (chosen.length > 0) return { accounts: chosen, isChosen: true };
 
-  const { entries } = await audit.latest('settings', RECENT_CHANGES);
+  const { entries } = await audit.loadLatest('settings', RECENT_CHANGES);
   const savers = entries.filter(({ actor, event }) => actor !== 'system' && ADMIN_CHANGES.includes(event.type));
   const installers = all.flatMap(({ installedBy }) => installedBy ?? []);
   const known = [...installers, ...savers.map(({ actor }) => toAccountId(actor)), ...(await owners())];

@@ -7,5 +7,5 @@ export const createDailyCache =
   (deps: Parameters<typeof createCache>[0]) =>
   async <T>(key: string, schema: z.ZodMiniType<T>, read: () => Promise<T>): Promise<T> => {
     const cache = createCache(deps, z.object({ list: schema }) as z.ZodMiniType<{ list: T }>, DAY_MS);
-    return (await cache.through(key, async () => ({ list: await read() }))).list;
+    return (await cache.getOrLoad(key, async () => ({ list: await read() }))).list;
   };

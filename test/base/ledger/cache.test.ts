@@ -10,7 +10,7 @@ function givenCache() {
   const store = createMemoryStore({ clock });
   const cache = createCache({ store, clock }, z.object({ name: z.string() }), HOUR_MS);
   const nameOr = async (name: string, maxAgeMs?: number) =>
-    (await cache.through('key', async () => ({ name }), maxAgeMs)).name;
+    (await cache.getOrLoad('key', async () => ({ name }), maxAgeMs)).name;
   return { clock, store, nameOr };
 }
 

@@ -27,7 +27,7 @@ it.each([
 it.each(['01T22:00', '02T00:00', '02T01:00'])('treats March %s as Monday’s working day', (at) => {
   expect(time.stopsAt(NIGHTS, march(at))).toBe(march('02T02:00'));
   expect(time.nextDay(NIGHTS, march(at))).toBe(march('02T21:00'));
-  expect(time.dayAround(NIGHTS, march(at))).toEqual({ start: march('01T00:00'), end: march('02T02:00') });
+  expect(time.dayContaining(NIGHTS, march(at))).toEqual({ start: march('01T00:00'), end: march('02T02:00') });
 });
 
 it.each([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { clearPeriodsFor, readTypedPeriod } from '../../../src/base/time/typed-period';
+import { readTypedPeriod, suggestPeriods } from '../../../src/base/time/typed-period';
 
 /** Wednesday, October 21, in Berlin. The clocks go back on the 25th. */
 const NOW = Date.parse('2026-10-21T10:00+02:00');
@@ -139,7 +139,7 @@ it.each([
   ['2026-12-16', 'until next week', 'unclear-day', []],
 ])('on %s, refuses “%s” as %s, and proposes %j', (today, text, error, proposed) => {
   expect(readTypedPeriod(text, 'UTC', noonOn(today))).toEqual({ ok: false, error });
-  expect(clearPeriodsFor(text, 'UTC', noonOn(today))).toEqual(proposed);
+  expect(suggestPeriods(text, 'UTC', noonOn(today))).toEqual(proposed);
 });
 
 const readOnNewYearsEve = (text: string) => readTypedPeriod(text, 'UTC', Date.parse('2026-12-31T10:00Z'));

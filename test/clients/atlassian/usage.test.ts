@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { healthSamplesIn } from '../../../src/base/ledger/samples';
+import { loadHealthSamples } from '../../../src/base/ledger/samples';
 import type { ProductRequest, ProductResponse, Store } from '../../../src/base/ports';
 import { HOUR_MS } from '../../../src/base/shared/durations';
 import { getJira } from '../../../src/clients/atlassian/calls';
@@ -99,7 +99,7 @@ function openWrites() {
       for (let n = 0; n < count; n += 1) await jira.asApp(request);
     });
   }
-  return { write, usage, samples: async () => healthSamplesIn(ports.store, (await usage()).since) };
+  return { write, usage, samples: async () => loadHealthSamples(ports.store, (await usage()).since) };
 }
 
 it('records Jira write durations in the point samples, weighted against failed writes', async () => {

@@ -6,7 +6,7 @@ import { ADMIN } from '../../support/callers';
 it('lists changes to settings page by page', async () => {
   const calls = createChangeCalls({
     audit: {
-      async latest(_list, _limit, after) {
+      async loadLatest(_list, _limit, after) {
         const event = { type: 'act-trust.changed', before: 'admin', after: 'verified' };
         const entry = { record: 'people', sequence: 1, at: 7, actor: 'ada', correlation: 'c-1', event };
         return { entries: [entry], cursor: after === undefined ? 'next' : undefined };

@@ -10,13 +10,13 @@ beforeEach(async () => {
 });
 afterEach(() => company.sandbox.close());
 
-async function pagesOf(
+async function queryPages(
   by: string,
   list: 'requested' | 'done',
   cursor?: string,
 ): Promise<(readonly ListedApproval[])[]> {
   const page = accepted(await company.call(by, `approvals/${list}`, { cursor }));
-  return [page.rows, ...(page.cursor === undefined ? [] : await pagesOf(by, list, page.cursor))];
+  return [page.rows, ...(page.cursor === undefined ? [] : await queryPages(by, list, page.cursor))];
 }
 
 it('moves a request to Done for its requester and for the approver who decided', async () => {
@@ -24,10 +24,10 @@ it('moves a request to Done for its requester and for the approver who decided',
   await company.decide('ben', 'reject', 'Too early');
   await company.settle();
 
-  expect(await pagesOf('ada', 'requested')).toEqual([[]]);
-  expect(await pagesOf('ada', 'done')).toMatchObject([[{ progress: { state: 'rejected' } }]]);
-  expect(await pagesOf('ben', 'done')).toMatchObject([[{ decision: { kind: 'reject' } }]]);
-  expect(await pagesOf('cleo', 'done')).toEqual([[]]);
+  expect(await queryPages('ada', 'requested')).toEqual([[]]);
+  expect(await queryPages('ada', 'done')).toMatchObject([[{ progress: { state: 'rejected' } }]]);
+  expect(await queryPages('ben', 'done')).toMatchObject([[{ decision: { kind: 'reject' } }]]);
+  expect(await queryPages('cleo', 'done')).toEqual([[]]);
 });
 
 it('paginates the Requested and Done lists without losing an approval', async () => {
@@ -39,7 +39,7 @@ it('paginates the Requested and Done lists without losing an approval', async ()
   }
   await company.settle(5);
 
-  for (const pages of [await pagesOf('ada', 'requested'), await pagesOf('ben', 'done')]) {
+  for (const pages of [await queryPages('ada', 'requested'), await queryPages('ben', 'done')]) {
     expect(pages.length).toBe(2);
     expect(new Set(pages.flat().map(({ approvalId }) => approvalId)).size).toBe(27);
   }
@@ -52,7 +52,7 @@ it.each([SHOP_1, RETURN_POLICY])('hides a $kind’s title, progress and text aft
   const { accountId: admin } = PEOPLE.ada;
   company.sandbox[place.kind === 'page' ? 'confluence' : 'jira'].restrict(place.id, { users: [admin] }, admin);
 
-  const listed = [...(await pagesOf('dev', 'requested')), ...(await pagesOf('ben', 'done'))].flat();
+  const listed = [...(await queryPages('dev', 'requested')), ...(await queryPages('ben', 'done'))].flat();
 
   const hidden = [expect.stringContaining('you can’t open'), undefined];
   expect(listed.map(({ subject, progress }) => [subject.title, progress])).toEqual([hidden, hidden]);

@@ -69,18 +69,20 @@ it('reports new secrets without their values', () => {
 it('records who changed what, and retries an audit entry that failed to save', async () => {
   const { store, open, clock } = givenConnections();
   const fails = { ...store, commit: () => Promise.reject(new TypeError('the store is down')) };
-  const { latest } = createAudit({ store });
+  const { loadLatest } = createAudit({ store });
   await open().change((secrets) => connectWorkspace(secrets, installed()), AMY);
   clock.advance(1_000);
   const during = givenConnections({ clock, store: { ...fails, commit: once(fails.commit, store.commit) } });
 
   await during.open().change((secrets) => changeWorkspace(secrets, team('T1'), { name: 'Main' }), AMY);
-  const lost = (await latest('settings', 10)).entries.length;
+  const lost = (await loadLatest('settings', 10)).entries.length;
   clock.advance(30_000);
   await open().change((secrets, at) => ok(replaceSigningSecret(secrets, SIGNING, at)), AMY);
 
   expect(lost).toBe(1);
-  expect((await latest('settings', 10)).entries.map(({ actor, event }) => [actor, event.what, event.after])).toEqual([
+  expect(
+    (await loadLatest('settings', 10)).entries.map(({ actor, event }) => [actor, event.what, event.after]),
+  ).toEqual([
     [AMY, 'signing-secret', undefined],
     [AMY, 'name', 'Main'],
     [AMY, 'workspace', 'Lighthouse'],

@@ -1,4 +1,4 @@
-import { pagesOf } from '../../../base/ledger/paging';
+import { queryPages } from '../../../base/ledger/paging';
 import type { Ports } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
@@ -46,7 +46,7 @@ async function findLast(
 ): Promise<Instant | undefined> {
   for (const index of ['by-due', 'by-owed']) {
     let searched = 0;
-    for await (const rows of pagesOf(store, {
+    for await (const rows of queryPages(store, {
       entity: 'approval',
       index,
       range: { from: 1, to: limit },

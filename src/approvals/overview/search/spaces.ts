@@ -117,7 +117,7 @@ export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps
     unchecked: (): readonly Product[] => [...unchecked].sort(),
 
     /** Sorted by name. Each space costs a REST point, so the list is cached for an hour. */
-    list: (): Promise<Spaces> => cache.through(key, readAll),
+    list: (): Promise<Spaces> => cache.getOrLoad(key, readAll),
 
     /** The first few spaces of each product that match the text. */
     async search(text: string): Promise<readonly ListedSpace[]> {

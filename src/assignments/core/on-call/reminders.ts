@@ -103,7 +103,7 @@ function outlookOf(person: AccountId, { time, of }: WorkingHours, absences: read
     // An absence can be endless.
     if (contains(absence, next)) next = workFrom(Math.min(absence.until, daysFrom(at, LOOKAHEAD_DAYS).until));
   }
-  return { isAtWork: worksAt === at, worksAt, dueBefore: time.dayAround(calendar, next).end };
+  return { isAtWork: worksAt === at, worksAt, dueBefore: time.dayContaining(calendar, next).end };
 }
 
 /** Keeps each reminder true until its last shift ends. One that has no shift left is withdrawn. */

@@ -31,7 +31,7 @@ export function createReconciliationCalls(deps: Deps) {
     const repairs: AuditEntry[] = [];
     let cursor: string | undefined;
     for (let pages = 0; pages < MAX_PAGES; pages += 1) {
-      const page = await audit.latest('repair', 100, cursor);
+      const page = await audit.loadLatest('repair', 100, cursor);
       repairs.push(...page.entries.filter(({ at }) => at >= from));
       if (page.cursor === undefined || page.entries.some(({ at }) => at < from)) return { repairs, countedFrom: from };
       cursor = page.cursor;

@@ -105,7 +105,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
       if (outcome.ok) await outcome.value.queueCheck?.(clickedIn(click.answerTo));
       else await answers.refuse(click, outcome.error);
       if (outcome.ok && outcome.value.replaced) await answers.refuse(outcome.value.replaced, { text: () => REPLACED });
-      await records.untilSaved(bundle, (current) => {
+      await records.retryUntilSaved(bundle, (current) => {
         const submitted = current.submitted?.filter(({ id }) => id !== click.id);
         return records.save({ ...current, submitted }, [], clock.now());
       });

@@ -193,9 +193,9 @@ const dayText = (date: string): string =>
 
 /** The start times of the most recent working days, latest first. */
 async function recentWorkdayStarts(hours: Calendar, now: Instant): Promise<readonly Instant[]> {
-  const { after, dayAround } = await loadWorkingTime();
+  const { after, dayContaining } = await loadWorkingTime();
   // Add a minute and subtract it again. Adding zero would treat a shift that ends at midnight as the next day's.
-  const nextMorning = (at: Instant): Instant => after(hours, dayAround(hours, at).end, 1) - 60_000;
+  const nextMorning = (at: Instant): Instant => after(hours, dayContaining(hours, at).end, 1) - 60_000;
   const found: Instant[] = [];
   for (let at = nextMorning(now - LOOK_BACK_MS); at <= now; at = nextMorning(at)) found.unshift(at);
   return found;

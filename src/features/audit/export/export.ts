@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { pagesOf, pauseMsAfter } from '../../../base/ledger/paging';
+import { pauseMsAfter, queryPages } from '../../../base/ledger/paging';
 import type { EntityName, Ports, Store } from '../../../base/ports';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import type { Administrator, Instant } from '../../../base/shared/brand';
@@ -159,7 +159,7 @@ async function unloggedFrom(
   { subject, from = 0, to }: ExportScope,
 ): Promise<Instant | undefined> {
   async function oldestIn(entity: EntityName): Promise<readonly Instant[]> {
-    for await (const [oldest] of pagesOf(store, {
+    for await (const [oldest] of queryPages(store, {
       entity,
       index: 'by-owed',
       range: { from: 1, to: Math.max(1, to) },

@@ -50,12 +50,12 @@ export async function writeReceipt(
 }
 
 export async function listReceipts(
-  { audit, names }: { audit: Pick<Audit, 'page' | 'latest'>; names: Pick<ViewerNames, 'of'> },
+  { audit, names }: { audit: Pick<Audit, 'loadPage' | 'loadLatest'>; names: Pick<ViewerNames, 'of'> },
   { sha256, cursor }: z.output<typeof receiptsInput>,
 ): Promise<{ rows: readonly ExportView[]; cursor?: string }> {
   const page = await (sha256 === undefined
-    ? audit.latest('export', PAGE_SIZE, cursor)
-    : audit.page({ index: 'by-key', prefix: prefixOf(sha256), limit: PAGE_SIZE, cursor }));
+    ? audit.loadLatest('export', PAGE_SIZE, cursor)
+    : audit.loadPage({ index: 'by-key', prefix: prefixOf(sha256), limit: PAGE_SIZE, cursor }));
   const visible = await names.of(page.entries.flatMap((entry) => receiptIn(entry).scope.subject ?? []));
   const rows = page.entries.map((entry) => {
     const { subject, pool } = receiptIn(entry).scope;

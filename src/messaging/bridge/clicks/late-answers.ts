@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { writeNext } from '../../../base/ledger/document';
 import type { ReplyTarget, Submission } from '../../../base/ledger/submission';
-import { clickedIn, rowOf } from '../../../base/ledger/submission';
+import { clickedIn, clickedRowKey } from '../../../base/ledger/submission';
 import type { Clock, Log, Store } from '../../../base/ports';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
@@ -66,7 +66,7 @@ export function createLateAnswers(deps: Deps) {
   async function redraw(to: ReplyTarget): Promise<void> {
     const clicked = clickedIn(to);
     if (clicked === undefined) await progress.follow(to);
-    else if (!expected.has(rowOf(clicked))) await progress.redraw(clicked);
+    else if (!expected.has(clickedRowKey(clicked))) await progress.redraw(clicked);
   }
 
   /** Never throws. */

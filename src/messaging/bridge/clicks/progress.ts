@@ -3,8 +3,8 @@ import {
   type ClickedPlace,
   type ClickedRow,
   clickedIn,
+  clickedRowKey,
   copyIn,
-  rowOf,
 } from '../../../base/ledger/submission';
 import type { Log, TaskQueue } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
@@ -100,7 +100,7 @@ export function createClickProgress({
 
   const redraw = (clicked: ClickedRow, delaySeconds?: number): Promise<void> =>
     orLeaveToSweep(
-      queue.push('delivery', { record: recordOfToken(rowOf(clicked)) ?? '', clicked }, delaySeconds),
+      queue.push('delivery', { record: recordOfToken(clickedRowKey(clicked)) ?? '', clicked }, delaySeconds),
       clicked,
     );
 
@@ -122,7 +122,7 @@ export function createClickProgress({
 
   /** The sweep finds a stored click by itself, but a message only if its row is due. */
   async function orLeaveToSweep(push: Promise<void> | undefined, clicked: ClickedRow | undefined): Promise<void> {
-    const row = clicked && rowOf(clicked);
+    const row = clicked && clickedRowKey(clicked);
     const warn = (error: unknown): void => log.warn('relay-not-queued', { notification: row, ...describeError(error) });
     try {
       await push;

@@ -80,14 +80,14 @@ export function createAwayCommands(deps: Deps): AwayCommands {
 
   return {
     async during(sender, typed, connection) {
-      const [account, timeZone, { readTypedPeriod, clearPeriodsFor }] = await Promise.all([
+      const [account, timeZone, { readTypedPeriod, suggestPeriods }] = await Promise.all([
         accountOf(sender),
         ownForms.timeZoneOf(sender, connection),
         import('../../../base/time/typed-period'),
       ]);
       if (!account.ok) return delegationRefused(account.error);
       const period = readTypedPeriod(typed, timeZone, clock.now());
-      if (!period.ok) return questionFor(period.error, clearPeriodsFor(typed, timeZone, clock.now()));
+      if (!period.ok) return questionFor(period.error, suggestPeriods(typed, timeZone, clock.now()));
       const saved = await saveAbsence(deps, sender.team, account.value, period.value);
       if (saved.ok) return saved.value;
       return saved.error.type === 'faults' && saved.error.faults[0]?.field === 'rules' ? TOO_MANY : OUT_OF_RANGE;

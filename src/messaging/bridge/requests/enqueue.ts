@@ -1,5 +1,5 @@
 import type { ClickedCopy } from '../../../base/ledger/submission';
-import { bodyOf } from '../../../base/ledger/task';
+import { taskBody } from '../../../base/ledger/task';
 import type { Log, TaskQueue } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
 import type { SlackTask, slackTask } from './tasks';
@@ -9,7 +9,7 @@ export type Enqueue = (task: SlackTask, delaySeconds?: number) => Promise<void>;
 export const createEnqueue =
   (queue: TaskQueue): Enqueue =>
   (each, delaySeconds) =>
-    queue.push('commands', bodyOf<typeof slackTask>({ type: 'slack', slack: each }), delaySeconds);
+    queue.push('commands', taskBody<typeof slackTask>({ type: 'slack', slack: each }), delaySeconds);
 
 /** The first look comes after any progress has been shown. A response URL works for 30 minutes. */
 export const LOOK_SECONDS = [2, 30, 120, 600];

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { pagesOf } from '../../../base/ledger/paging';
+import { queryPages } from '../../../base/ledger/paging';
 import type { Ports, Store } from '../../../base/ports';
 import { DAY_MS } from '../../../base/shared/durations';
 import { isPropertyLate } from '../../core/next-action';
@@ -38,7 +38,7 @@ export async function refusedWritesIn(store: Pick<Store, 'listPlain'>): Promise<
 /** Takes a record's failed property writes off Health, once the comparison with Jira has written the property. */
 export async function endPropertyFailures({ store }: Pick<Ports, 'store'>, record: string): Promise<void> {
   const notifications = createNotificationStore(store);
-  for await (const page of pagesOf(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
+  for await (const page of queryPages(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
     const failed = page.map(({ key, value }) => notifications.parse(key, value)).filter(isPropertyLate);
     for (const row of failed) await notifications.replace(markDelivered(row, { shown: row.wanted, asks: false }));
   }

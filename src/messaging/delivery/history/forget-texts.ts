@@ -1,4 +1,4 @@
-import { pagesOf } from '../../../base/ledger/paging';
+import { queryPages } from '../../../base/ledger/paging';
 import type { Store } from '../../../base/ports';
 import { ConflictError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
@@ -11,7 +11,7 @@ const MAX_CONCURRENT = 4;
 
 /** Cuts History's copies of a record's messages after their headlines, because they may quote words that were deleted. */
 export async function forgetMessageTexts({ store, notifications }: Deps, record: string): Promise<void> {
-  for await (const page of pagesOf(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
+  for await (const page of queryPages(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
     await inParallel(MAX_CONCURRENT, await notifications.loadAll(page.map(({ key }) => key)), async (row) => {
       // Channels and comments get no quotes.
       const text = row.recipient && row.sent && firstLineOf(row.sent.text);

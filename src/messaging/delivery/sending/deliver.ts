@@ -1,5 +1,5 @@
 import type { DocumentStore } from '../../../base/ledger/document';
-import { type ClickedRow, rowOf } from '../../../base/ledger/submission';
+import { type ClickedRow, clickedRowKey } from '../../../base/ledger/submission';
 import { isFormer } from '../../../base/shared/brand';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { parseOrThrow } from '../../../base/shared/parse';
@@ -106,8 +106,8 @@ export function createDelivery(deps: Deps) {
 
   async function runTask(body: unknown): Promise<void> {
     const { record, planned, rows: listed, clicked } = parseOrThrow(deliveryTask, body, 'delivery task');
-    if (clicked !== undefined) await requestRedraw(notifications, rowOf(clicked));
-    const keys = clicked === undefined ? listed : [...listed, rowOf(clicked)];
+    if (clicked !== undefined) await requestRedraw(notifications, clickedRowKey(clicked));
+    const keys = clicked === undefined ? listed : [...listed, clickedRowKey(clicked)];
     const snapshot = await loadSnapshot(record);
     if (snapshot === undefined) return log.error('delivery-without-record', { record });
 

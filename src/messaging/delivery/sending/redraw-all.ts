@@ -1,4 +1,4 @@
-import { pagesOf } from '../../../base/ledger/paging';
+import { queryPages } from '../../../base/ledger/paging';
 import type { Store, TaskQueue } from '../../../base/ports';
 import { ConflictError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
@@ -13,7 +13,7 @@ const MAX_CONCURRENT = 4;
 
 /** Redraws the Slack messages of a record that no plan covers, such as its notices. Leaves out replies in threads. */
 export async function redrawAll({ store, notifications, queue }: Deps, { record, sequence }: Snapshot): Promise<void> {
-  for await (const page of pagesOf(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
+  for await (const page of queryPages(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
     const behind = (await notifications.loadAll(page.map(({ key }) => key))).filter(
       (row) => row.kind !== 'channel-outcome' && isShownInSlack(row) && row.shown < sequence,
     );
