@@ -31,7 +31,7 @@ const readGroups =
   (count: number, limit: number): Read =>
   ({ jira }) =>
     withGroupMembers({ users: [], groups: times(count, (n) => `group-${n}-`) }, limit, (id) =>
-      jira.membersOf(id, limit),
+      jira.fetchGroupMembers(id, limit),
     );
 
 /** Runs a search for lost events, and then each task that it queues. */
@@ -66,7 +66,7 @@ const AT_ATLASSIAN: readonly (readonly [what: string, lengths: ListLengths, read
   ['a step asks 20 groups of 250', { member: 250 }, readGroups(20, MAX_FOUND), 2_525],
   ['a pool has a group of 200', { member: 200 }, readGroups(1, MAX_MEMBERS), 404],
   ['a pool has a group of 5,000', { member: PEOPLE }, readGroups(1, MAX_MEMBERS), 101],
-  ['100 resolutions', { search: 100 }, ({ jira }) => jira.valuesOf('resolution', 'en-US'), 2],
+  ['100 resolutions', { search: 100 }, ({ jira }) => jira.fetchFieldValues('resolution', 'en-US'), 2],
   ['the search for lost events finds 5,000 work items', { jql: 5_000 }, searchFor('work-item'), 5_050],
   ['the same finds 5,000 pages', { search: 5_000 }, searchFor('page'), 5_100],
   ['a page has 10 ancestors', { ancestors: 10 }, ({ confluence }) => confluence.viewRestrictions('1'), 22],

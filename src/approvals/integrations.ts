@@ -21,7 +21,7 @@ export function createIntegrations(services: ApprovalServices) {
 
   /** Bypasses the cache, because the account may have changed. */
   const isActive = async (id: AccountId): Promise<boolean> =>
-    (await jira.profiles([id])).some(({ accountId, active }) => accountId === id && active);
+    (await jira.fetchProfiles([id])).some(({ accountId, active }) => accountId === id && active);
   const namesOf = async (ids: readonly AccountId[]) =>
     new Map([...(await profiles.load(ids))].map(([id, { name }]) => [id, name]));
 
@@ -54,7 +54,7 @@ export function createIntegrations(services: ApprovalServices) {
       reading: services.reading,
       shown: services.shown,
       names: namesOf,
-      siteTitle: jira.siteTitle,
+      fetchSiteTitle: jira.fetchSiteTitle,
       mayOpen: async ({ subject }, person) => (await rights.rightsOf(subject, person)).ok,
       async isWithheld(approval, outsider) {
         if (outsider !== undefined)

@@ -38,7 +38,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
   const textDeps = {
     loadFieldNames: lazily(() => readableFields(services)),
     directory,
-    siteTitle: lazily(() => jira.siteTitle()),
+    fetchSiteTitle: lazily(() => jira.fetchSiteTitle()),
     commentsOf: remarks.commentsIn,
     portalReplyAt: remarks.portalReplyAt,
     linkFor: createLinks({ key: linkKey.load, pageUrl: () => services.webTriggerUrl('external-approval') }),
@@ -106,7 +106,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
       return relay;
     },
     surfaces: unlessOverruled(
-      withLabels(createSubjectSurface(subjects), { ...services, ownAccount: jira.ownAccount }),
+      withLabels(createSubjectSurface(subjects), { ...services, fetchOwnAccount: jira.fetchOwnAccount }),
       services,
     ),
   };

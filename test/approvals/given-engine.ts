@@ -124,7 +124,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   });
   const upkeep = (more: Partial<Parameters<typeof upkeepWith>[0]> = {}) => {
     const approverLookup = createApproverLookup({
-      jira: { emails: async () => undefined },
+      jira: { fetchEmails: async () => undefined },
       clock,
       profiles,
       lists: {
@@ -168,7 +168,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       queue,
       clock,
       profiles: { activeOf: async (ids) => new Map(ids.map((id) => [id, id !== BATON && !world.gone.includes(id)])) },
-      jira: { ownAccount: async () => BATON },
+      jira: { fetchOwnAccount: async () => BATON },
       putProperty: () => Promise.reject(new Error('no work item is copied')),
       markMissing: async (state) => state,
       refusedStarts: { report: async () => {} },

@@ -39,7 +39,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     rights: createRights({ access: { accessOf: async () => 'yes' }, profiles }),
     roles: { roleOf: async (_approval, { token }) => token && { type: 'token' } },
     approverLookup: createApproverLookup({
-      jira: { emails: async () => undefined },
+      jira: { fetchEmails: async () => undefined },
       clock: given.clock,
       profiles,
       lists: { membersOf: async () => [ADA, BEN], actorsOf: noOne, allowedIn: noOne },

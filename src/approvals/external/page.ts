@@ -231,12 +231,12 @@ export type FormResult = {
 export type RendererDeps = {
   reading: Pick<ReadingService, 'read'>;
   shown: ShownContent;
-  siteTitle: () => Promise<string | undefined>;
+  fetchSiteTitle: () => Promise<string | undefined>;
   commentsOf: (stored: StoredApproval) => Promise<ReadonlyMap<number, string>>;
   names: (ids: readonly AccountId[]) => Promise<ReadonlyMap<AccountId, string>>;
 };
 
-export function createRenderer({ reading, shown, names, siteTitle, commentsOf }: RendererDeps) {
+export function createRenderer({ reading, shown, names, fetchSiteTitle, commentsOf }: RendererDeps) {
   /** `state` is the subject, if it could be read. */
   async function show(visit: ExternalVisit, result: FormResult, state?: SubjectState): Promise<PageAnswer> {
     const { stored, linkState } = visit;
@@ -244,7 +244,7 @@ export function createRenderer({ reading, shown, names, siteTitle, commentsOf }:
       toNoticePage(
         notice,
         html`${renderSummary(stored.state)}${renderTypedText(result.sent)}`,
-        companyFromUrl(stored.state.subject.url, await siteTitle()),
+        companyFromUrl(stored.state.subject.url, await fetchSiteTitle()),
       );
     switch (linkState.type) {
       case 'open':
@@ -284,7 +284,7 @@ export function createRenderer({ reading, shown, names, siteTitle, commentsOf }:
 
   async function contextOf(stored: StoredApproval, read?: Reading): Promise<ExternalPageContext> {
     const { state, sequence } = stored;
-    const [title, comments] = await Promise.all([siteTitle(), commentsOf(stored)]);
+    const [title, comments] = await Promise.all([fetchSiteTitle(), commentsOf(stored)]);
     const mentioned = [...new Set(read && mentionedIn(read))].slice(0, MAX_MENTIONED);
     const known = await names([...new Set([...accountsIn(state), ...mentioned])]);
     const nameOf = (id: PersonId) => (isExternal(id) ? emailOf(id) : (known.get(id) ?? 'a colleague'));

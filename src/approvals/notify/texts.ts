@@ -51,7 +51,7 @@ type ExternalMailOptions = { readonly link?: PersonalLink; readonly company?: st
 export type Quote = { readonly text: string; remember(): Promise<void> };
 
 type Deps = {
-  siteTitle: () => Promise<string | undefined>;
+  fetchSiteTitle: () => Promise<string | undefined>;
   loadFieldNames: () => Promise<FieldNames>;
   directory: Pick<Directory, 'find'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
@@ -76,7 +76,7 @@ export const createTexts =
     linkFor,
     definitions,
     approvalsOf,
-    siteTitle,
+    fetchSiteTitle,
     quoteOf,
     isTrusted,
     portalReplyAt,
@@ -119,7 +119,7 @@ export const createTexts =
       const { recipient, topic } = row;
       if (recipient === undefined || !readsFromOutside(row)) return {};
       const link = topic === CLOSING_EMAIL ? undefined : await linkFor({ approval, row }, recipient);
-      return { link, company: companyFromUrl(subject.url, await siteTitle()).name };
+      return { link, company: companyFromUrl(subject.url, await fetchSiteTitle()).name };
     }
 
     async function quoteFor({ row, afterArrival }: RenderContext): Promise<string | undefined> {

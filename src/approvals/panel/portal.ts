@@ -83,7 +83,7 @@ async function ownRequest(
 ): Promise<OwnRequest | undefined> {
   const shown = (await portalSection.shownDefinitions()) ?? [];
   if (shown.length === 0) return undefined;
-  const item = await jira.workItemAsApp(key);
+  const item = await jira.fetchWorkItemAsApp(key);
   if (item === undefined || asRecord(item.fields.reporter).accountId !== viewer) return undefined;
   return { subject: { kind: 'work-item', id: item.id }, item, shown };
 }

@@ -31,7 +31,7 @@ import { addressIn } from './typed-address';
 type Deps = {
   clock: Clock;
   store: OwnerStore;
-  jira: Pick<Jira, 'emails'>;
+  jira: Pick<Jira, 'fetchEmails'>;
   profiles: Pick<Profiles, 'activeOf'>;
   people: { resolvePerson: ResolvePerson };
   access: Pick<SubjectAccess, 'accessOf'>;

@@ -16,11 +16,11 @@ const NO_ROOM = `must have at most ${MAX_PARTS} parts, including each field with
 
 /** Checks the fields that steps take their approvers from, and watches those that hold an address. */
 export async function readApproverFields(
-  jira: Pick<Jira, 'fields'>,
+  jira: Pick<Jira, 'fetchFields'>,
   draft: Draft,
 ): Promise<{ readonly draft: Draft; readonly faults: DefinitionFaults }> {
   const ids = draft.steps.map(({ asks }) => (asks.type === 'field' ? asks.field.id : undefined));
-  const all = ids.some((id) => id !== undefined && !SYSTEM_FIELDS.includes(id)) ? await jira.fields() : [];
+  const all = ids.some((id) => id !== undefined && !SYSTEM_FIELDS.includes(id)) ? await jira.fetchFields() : [];
   const fields = ids.map((id) => all.find((each) => each.id === id));
   const faults = checkEach('steps', fields, (path, field) =>
     faultIf(

@@ -18,7 +18,7 @@ import { PEOPLE_FIELD_TYPES } from './approver-fields';
 export type EditorChoiceDeps = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
-  jira: Pick<Jira, 'findGroups' | 'projectRoles' | 'findProjects'>;
+  jira: Pick<Jira, 'findGroups' | 'fetchProjectRoles' | 'findProjects'>;
   fieldList: FieldList;
   confluence: Pick<Confluence, 'spaces'>;
   managers: Pick<Managers, 'fields'>;
@@ -57,7 +57,8 @@ export function createChoiceCalls({ store, clock, jira, fieldList, confluence, m
     'choices/roles': call({
       access: 'admin',
       input: rolesInput,
-      run: async ({ project }): Promise<Answer<readonly NamedChoice[]>> => answered(await jira.projectRoles(project)),
+      run: async ({ project }): Promise<Answer<readonly NamedChoice[]>> =>
+        answered(await jira.fetchProjectRoles(project)),
     }),
 
     /** The fields that work items in `projects` can have. `withOthers` adds the rest, so that saved ones have a name. */

@@ -8,7 +8,7 @@ import type { Spaces } from '../definition/space/spaces';
 import type { Author } from './editing';
 
 export type SpaceAdminDeps = {
-  jira: Pick<Jira, 'permissionsIn'>;
+  jira: Pick<Jira, 'fetchProjectPermissions'>;
   confluence: Pick<Confluence, 'administers'>;
   spaces: Pick<Spaces, 'byId'>;
 };
@@ -26,7 +26,7 @@ export function createSpaceAdminGuard({ jira, confluence, spaces }: SpaceAdminDe
   async function verify({ product = 'jira', space, projectId }: Viewer): Promise<Result<SpaceAdmin, RefusedAnswer>> {
     const id = product === 'jira' ? projectId : space?.id;
     if (id === undefined) return err(NOT_ADMIN);
-    const permissions = product === 'jira' ? await jira.permissionsIn(id) : undefined;
+    const permissions = product === 'jira' ? await jira.fetchProjectPermissions(id) : undefined;
     const isAdmin = permissions?.some((each) => each.startsWith('ADMINISTER')) ?? (await confluence.administers(id));
     if (!isAdmin) return err(NOT_ADMIN);
     const found = await spaces.byId({ product, id });

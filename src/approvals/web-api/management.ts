@@ -30,7 +30,7 @@ type Deps = RestartDeps & {
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   isActive: (accountId: AccountId) => Promise<boolean>;
   findPerson: FindPerson;
-  jira: Pick<Jira, 'emails'>;
+  jira: Pick<Jira, 'fetchEmails'>;
   people: { resolvePerson: ResolvePerson };
   outsiders: Pick<Outsiders, 'among' | 'accessOf'>;
 };
@@ -143,7 +143,7 @@ export function createManagement(deps: Deps) {
   }
 
   async function isCreatorsAddress(person: PersonId, { caller: { accountId } }: Write): Promise<boolean> {
-    const own = isExternal(person) ? (await jira.emails([accountId]))?.get(accountId) : undefined;
+    const own = isExternal(person) ? (await jira.fetchEmails([accountId]))?.get(accountId) : undefined;
     return own !== undefined && withoutPlusTag(toExternalId(own)) === withoutPlusTag(person);
   }
 

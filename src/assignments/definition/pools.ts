@@ -73,7 +73,7 @@ export type Pools = {
   refresh(id: string): Promise<boolean>;
 };
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & { jira: Pick<Jira, 'membersOf'> };
+type Deps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & { jira: Pick<Jira, 'fetchGroupMembers'> };
 type Change = 'pool.created' | 'pool.changed' | 'pool.archived';
 
 export function createPools({ store, clock, ids, correlation, jira }: Deps): Pools {
@@ -89,7 +89,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
   function lookUpMembers({ people, groups }: PoolDraft): Promise<readonly AccountId[] | undefined> {
     const users = people.filter(({ viaGroup }) => !viaGroup).map(({ id }) => id);
     const named = { users, groups: groups.map(({ id }) => id) };
-    return withGroupMembers(named, MAX_MEMBERS, (group) => jira.membersOf(group, MAX_MEMBERS));
+    return withGroupMembers(named, MAX_MEMBERS, (group) => jira.fetchGroupMembers(group, MAX_MEMBERS));
   }
 
   async function saveOnce(id: string, save: SaveRequest): Promise<Result<StoredPool, PoolRefusal> | undefined> {

@@ -28,7 +28,7 @@ const MAX_CONCURRENT = 4;
 
 /** Calls Jira as the current user, so it works only in a resolver. */
 export function createRights(
-  jira: Pick<Jira, 'isAdmin' | 'isProjectAdmin' | 'administeredAmong'>,
+  jira: Pick<Jira, 'isAdmin' | 'isProjectAdmin' | 'fetchAdministeredProjects'>,
   pools: Pick<Pools, 'listed'>,
 ): RoutingRights {
   const isAdmin = lazily(jira.isAdmin);
@@ -43,7 +43,7 @@ export function createRights(
     return new Set(listed.filter(({ spaces }) => spaces.some((id) => own.includes(id))).map(({ id }) => id));
   });
   const ownSpacesWithPools = lazily(async () =>
-    jira.administeredAmong([...new Set((await pools.listed()).flatMap(({ space }) => space ?? []))]),
+    jira.fetchAdministeredProjects([...new Set((await pools.listed()).flatMap(({ space }) => space ?? []))]),
   );
 
   async function mayEditPool(caller: AccountId, { lead, isLeadSelfNamed, space }: Pool): Promise<boolean> {

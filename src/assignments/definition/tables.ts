@@ -79,7 +79,7 @@ export type Tables = {
 };
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
-  jira: Pick<Jira, 'project' | 'statusesOf' | 'priorities' | 'routingFields' | 'siteUrl'>;
+  jira: Pick<Jira, 'fetchProject' | 'fetchStatuses' | 'fetchPriorities' | 'fetchRoutingFields' | 'fetchSiteUrl'>;
   vocabulary: Pick<Vocabulary, 'resolve' | 'refreshSpaces'>;
 };
 
@@ -102,12 +102,12 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
       readOrThrow(versionRow, await read(versionRef(projectId, number)), 'routing table').data,
   );
 
-  const ofSite = lazilyFor(() => Promise.all([jira.siteUrl(), jira.priorities(), jira.routingFields()]));
+  const ofSite = lazilyFor(() => Promise.all([jira.fetchSiteUrl(), jira.fetchPriorities(), jira.fetchRoutingFields()]));
 
   async function lookUp(project: Project): Promise<SpaceFacts> {
     const { id, key } = project;
     const [statuses, [siteUrl, priorities, { flagField, slaFields }]] = await Promise.all([
-      jira.statusesOf(id),
+      jira.fetchStatuses(id),
       ofSite(),
     ]);
     const doneStatuses = statuses.filter(({ category }) => category === 'done').map((each) => each.id);
@@ -175,7 +175,7 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
   }
 
   async function refresh(projectId: string): Promise<void> {
-    const project = await jira.project(projectId);
+    const project = await jira.fetchProject(projectId);
     if (project === undefined) return;
     const facts = await lookUp(project);
     await retryOnConflict(`space ${projectId}`, async () => {

@@ -31,7 +31,10 @@ import { canRetryWrite, toOffer, toView, untrackedAssignment } from './view';
 
 type Deps = ReaderZoneDeps &
   Pick<Ports, 'store' | 'clock' | 'correlation' | 'queue'> & {
-    jira: Pick<Jira, 'workItemAsUser' | 'workItemsAsUser' | 'rightsOn' | 'isAssignable' | 'mayView'>;
+    jira: Pick<
+      Jira,
+      'fetchWorkItemAsUser' | 'fetchWorkItemsAsUser' | 'fetchWorkItemRights' | 'isAssignable' | 'mayView'
+    >;
     profiles: Pick<Profiles, 'load'>;
 
     assignments: Assignments;
@@ -86,9 +89,16 @@ export function createPanelCalls(deps: Deps) {
     const id = place.kind === 'work-item' ? place.id : named;
     // Sites without pools pay no REST points for the panel.
     if (id === undefined || (await pools.listed()).length === 0) return undefined;
-    const [workItem, stored] = await Promise.all([jira.workItemAsUser(id), assignments.load(assignmentId(id))]);
+    const [workItem, stored] = await Promise.all([jira.fetchWorkItemAsUser(id), assignments.load(assignmentId(id))]);
     const untracked = workItem && (await assignmentFromJira(workItem));
-    return untracked && { state: stored?.state ?? untracked, stored, via, actor: { by, ...(await jira.rightsOn(id)) } };
+    return (
+      untracked && {
+        state: stored?.state ?? untracked,
+        stored,
+        via,
+        actor: { by, ...(await jira.fetchWorkItemRights(id)) },
+      }
+    );
   }
 
   async function assignmentFromJira(workItem: WorkItem): Promise<Assignment | undefined> {
@@ -147,7 +157,7 @@ export function createPanelCalls(deps: Deps) {
   }
 
   async function visibleAmong<T extends { workItemId: string }>(items: readonly T[]): Promise<readonly T[]> {
-    const visible = await jira.workItemsAsUser(
+    const visible = await jira.fetchWorkItemsAsUser(
       items.map(({ workItemId }) => workItemId),
       ['summary'],
     );

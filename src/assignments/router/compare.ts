@@ -20,7 +20,10 @@ import { hasProperty, propertyOf } from '../notify/state-property';
 import type { AssignedItem } from '../schema/assignment-schema';
 import type { RoutedSpace } from '../schema/table-schema';
 
-type History = { ownAccount: () => Promise<AccountId>; jira: Pick<Jira, 'workItemWithHistory' | 'statusesOf'> };
+type History = {
+  fetchOwnAccount: () => Promise<AccountId>;
+  jira: Pick<Jira, 'fetchWorkItemWithHistory' | 'fetchStatuses'>;
+};
 type Repairs = Pick<Ports, 'store' | 'clock' | 'log'> & { jira: Pick<Jira, 'setProperty'>; isLate: () => boolean };
 
 /** What the changelog adds to a read of the work item. */
@@ -42,7 +45,7 @@ export async function explain(
   const transitions = implicitAcceptsIn(changelog, t.next, item);
   // The changelog doesn't give the category of a status that the work item has left again.
   const statuses = transitions.some(({ status }) => status !== item.status)
-    ? await run.jira.statusesOf(item.space)
+    ? await run.jira.fetchStatuses(item.space)
     : [];
   const progressOf = (status: string) =>
     status === item.status
@@ -68,13 +71,14 @@ export async function compareItem(
 
 /** The edits up to the read of `item`. `known` is the work item as Baton had seen it before. */
 async function changelogOf(run: History, known: AssignedItem, item: AssignedItem): Promise<Changelog> {
-  const found = await run.jira.workItemWithHistory(item.id);
+  const found = await run.jira.fetchWorkItemWithHistory(item.id);
   if (found === undefined) return [];
   // Creation has no entry, so one that follows it closely is another edit.
   const earlier = [known.updatedAt, item.updatedAt].filter((at) => at !== item.createdAt);
   const latest = Date.parse(String(found.fields.updated));
   const changes = datedByUpdates(found.history.changes, { earlier, latest }).filter(({ at }) => at <= item.updatedAt);
-  const own = changes.some(({ items }) => items.some(({ field }) => field === 'assignee')) && (await run.ownAccount());
+  const own =
+    changes.some(({ items }) => items.some(({ field }) => field === 'assignee')) && (await run.fetchOwnAccount());
   return changes.map(({ at, by, items }) => {
     const changeOf = (...names: readonly string[]) => items.find(({ field }) => names.includes(field));
     const assignee = changeOf('assignee');

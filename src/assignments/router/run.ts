@@ -28,11 +28,11 @@ export type RouterDeps = FreshFactsDeps &
   Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation' | 'isLicensed'> & {
     jira: Pick<
       Jira,
-      | 'workItems'
+      | 'fetchWorkItems'
       | 'countMatches'
       | 'searchWorkItems'
-      | 'workItemWithHistory'
-      | 'ownAccount'
+      | 'fetchWorkItemWithHistory'
+      | 'fetchOwnAccount'
       | 'assign'
       | 'setProperty'
       | 'mayBrowse'
@@ -64,7 +64,7 @@ export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()
     isLate: (): boolean => clock.now() > at + WORK_MS,
     ...openRules(deps),
     isLicensed: lazily(deps.isLicensed),
-    ownAccount: lazily(deps.jira.ownAccount),
+    fetchOwnAccount: lazily(deps.jira.fetchOwnAccount),
 
     team: once(async (poolId: string, spaceKey: string) => {
       const team = (await teams.load(poolId, spaceKey))?.(at);

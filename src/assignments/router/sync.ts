@@ -149,7 +149,7 @@ export function createSync(run: RouterRun): Sync {
     const tables = await inParallel(MAX_CONCURRENT, all, ({ state }) => run.tableIn(state.item.space));
     const fields = [...new Set([...new Set(tables)].flatMap((table) => table.fields))];
     const fetched = jira
-      .workItems(
+      .fetchWorkItems(
         all.map(({ state }) => state.item.id),
         fields,
         [PROPERTY_KEY],

@@ -27,7 +27,7 @@ type Deps = SpaceSearchDeps &
     tables: Pick<Tables, 'space' | 'spaces' | 'version' | 'refresh'>;
     queries: Pick<AssignmentQueries, 'idsIn' | 'restingIn' | 'heldBy'>;
     router: Router;
-    jira: Pick<Jira, 'project'>;
+    jira: Pick<Jira, 'fetchProject'>;
   };
 type TaskOf<Type extends RoutingTask['type']> = Extract<RoutingTask, { type: Type }>;
 
@@ -168,7 +168,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
 
   /** Jira refuses every search in a deleted space, but no one loses anything by that. */
   async function isGone(space: string): Promise<boolean> {
-    const [lookup] = await Promise.allSettled([deps.jira.project(space)]);
+    const [lookup] = await Promise.allSettled([deps.jira.fetchProject(space)]);
     return lookup.status === 'fulfilled' && lookup.value === undefined;
   }
 

@@ -25,14 +25,14 @@ export type SettingsCaller = { readonly accountId: AccountId };
 export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
   jira: Pick<
     Jira,
-    | 'project'
-    | 'statusesOf'
-    | 'fields'
+    | 'fetchProject'
+    | 'fetchStatuses'
+    | 'fetchFields'
     | 'searchWorkItems'
     | 'mayBrowse'
     | 'isBrowsedAsWhole'
-    | 'permissionsIn'
-    | 'priorities'
+    | 'fetchProjectPermissions'
+    | 'fetchPriorities'
   >;
   approvalFacts: ApprovalFacts;
   profiles: Profiles;

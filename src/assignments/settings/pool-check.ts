@@ -92,7 +92,7 @@ async function checkAdditions(
       faultIf(added.includes(id) && !allowed.has(id), field, `must be someone who can be assigned in ${space.key}`),
     ),
     ...faultIf(
-      addsGroup && !(await jira.permissionsIn(space.id)).includes('USER_PICKER'),
+      addsGroup && !(await jira.fetchProjectPermissions(space.id)).includes('USER_PICKER'),
       'groups',
       'can be added only with the permission “Browse users and groups”. Add people by name',
     ),

@@ -66,14 +66,14 @@ export function createPoolCalls(deps: SettingsDeps) {
     const present = stored?.value.pool;
     const owner = (present ?? input).space;
     if (owner === undefined) return ok({ present });
-    const space = await jira.project(owner);
+    const space = await jira.fetchProject(owner);
     return space === undefined ? err(HIDDEN) : ok({ present, space });
   }
 
   /** Undefined unless the caller administers the space. */
   async function idOfOwnSpace(space: string | undefined): Promise<string | undefined> {
     if (space === undefined || !(await routingRights.mayEditTable(space))) return undefined;
-    return ((await jira.project(space)) ?? (await tables.spaces()).find(({ key }) => key === space))?.id ?? space;
+    return ((await jira.fetchProject(space)) ?? (await tables.spaces()).find(({ key }) => key === space))?.id ?? space;
   }
 
   async function view(caller: SettingsCaller, id: string): Promise<Answer<PoolView>> {

@@ -72,7 +72,7 @@ export const poolSection = (
 
   async items() {
     const positions = new Map((await pools.listed()).map(({ id, position }) => [id, position]));
-    const keyOf = async (id: string) => ((await jira.project(id)) ?? (await tables.space(id)))?.key ?? id;
+    const keyOf = async (id: string) => ((await jira.fetchProject(id)) ?? (await tables.space(id)))?.key ?? id;
     return inParallel(MAX_CONCURRENT, await pools.all(), async (pool) => ({
       name: pool.name,
       value: {
@@ -116,7 +116,7 @@ async function findInSpace(
   { name, space }: { name: string; space?: string },
   references: References,
 ): Promise<Answer<{ id?: string; position?: SwitchPosition }>> {
-  const owner = space === undefined ? undefined : await jira.project(space);
+  const owner = space === undefined ? undefined : await jira.fetchProject(space);
   if (space !== undefined && owner === undefined) {
     references.missing.push({ kind: 'space', name: space });
     return HIDDEN;

@@ -64,7 +64,7 @@ export function createTableAccess(deps: SettingsDeps) {
       run: (space: Space, input: Input, caller: SettingsCaller) => Promise<Answer<T>>,
     ) =>
     async (input: Input, caller: SettingsCaller): Promise<Answer<T>> => {
-      const space = (await jira.project(input.space)) ?? (await hiddenSpace(input.space));
+      const space = (await jira.fetchProject(input.space)) ?? (await hiddenSpace(input.space));
       if (!(await routingRights.mayEditTable(space?.id ?? input.space))) return NOT_ADMIN;
       return space === undefined ? HIDDEN : run(space, input, caller);
     };
@@ -103,7 +103,7 @@ export function createTableAccess(deps: SettingsDeps) {
 
   async function view(project: Space, wanted?: number): Promise<Answer<TableView>> {
     const { id, key, name } = project;
-    const [stored, statuses] = await Promise.all([tables.space(id), jira.statusesOf(id)]);
+    const [stored, statuses] = await Promise.all([tables.space(id), jira.fetchStatuses(id)]);
     const space = {
       id,
       key,
@@ -195,7 +195,7 @@ export function createTableCalls(deps: SettingsDeps) {
           // Call Jira before saving, so that a Jira failure cannot make a successful save look like a failed one.
           const [found, statuses] = await Promise.all([
             warnings.ofTable(project, table.value, 'save', by),
-            jira.statusesOf(project.id),
+            jira.fetchStatuses(project.id),
           ]);
           const former = await tables.space(project.id);
           const stored = await tables.save({

@@ -17,7 +17,7 @@ import type { LoadView, PeriodFigures, WaitingItem } from './contract';
 import type { Metrics } from './metrics';
 
 type Deps = SettingsDeps & {
-  jira: Pick<Jira, 'workItemsAsUser'>;
+  jira: Pick<Jira, 'fetchWorkItemsAsUser'>;
   queries: Pick<AssignmentQueries, 'byIds' | 'idsIn' | 'notYetIn'>;
   metrics: Metrics;
 };
@@ -73,7 +73,7 @@ export function createTeamLoadCalls(deps: Deps) {
       (['waiting', 'offered'] as const).map((list) => queries.idsIn(list, { pool }, MAX_LISTED + 1)),
     );
     const found = await queries.byIds([...new Set(lists.flatMap((ids) => ids.slice(0, MAX_LISTED)))]);
-    const visible = await jira.workItemsAsUser(
+    const visible = await jira.fetchWorkItemsAsUser(
       found.map(({ state }) => state.item.id),
       ['summary'],
     );

@@ -48,7 +48,7 @@ const documentOf = (space: string) =>
   });
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
-  jira: Pick<Jira, 'workItems'>;
+  jira: Pick<Jira, 'fetchWorkItems'>;
   quota: Pick<Quota, 'admitBulk' | 'bulkWaitsUntil'>;
   tables: Pick<Tables, 'space' | 'spaces'>;
   assignments: Pick<Assignments, 'records' | 'wakeRouter'>;
@@ -111,7 +111,7 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
   }
 
   async function routePage(space: RoutedSpace, running: Batch): Promise<Batch> {
-    const workItems = await jira.workItems(running.left.slice(0, PAGE), fieldsFor(space, []));
+    const workItems = await jira.fetchWorkItems(running.left.slice(0, PAGE), fieldsFor(space, []));
     const results = await inParallel(MAX_CONCURRENT, workItems, async (each) =>
       (await route(each, space, running)) ? [assignmentId(each.id)] : [],
     );

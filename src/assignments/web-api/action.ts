@@ -21,7 +21,7 @@ export const createRouteAction =
     if (accountId === undefined) return errors('Choose a connection for this action: it acts as a person.');
     const key = inputs.safeParse(payload).data?.workItemKey;
     if (key === undefined) return errors('Enter the key of one work item, such as SHOP-1 or {{issue.key}}.');
-    const workItem = await services.jira.workItemAsUser(key);
+    const workItem = await services.jira.fetchWorkItemAsUser(key);
     if (workItem === undefined) return errors(`${key} doesn’t exist, or the owner of the connection can’t open it.`);
 
     const answer = await createPanelCalls(services)['assignments/act'](

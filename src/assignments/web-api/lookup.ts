@@ -11,7 +11,7 @@ import type { StoredAssignment } from '../store/store';
 import { FAILURES } from './failures';
 
 export type LookupDeps = {
-  jira: Pick<Jira, 'workItemAsApp'>;
+  jira: Pick<Jira, 'fetchWorkItemAsApp'>;
   assignments: Assignments;
   pools: Pick<Pools, 'listed'>;
   findPerson: FindPerson;
@@ -23,7 +23,7 @@ export async function findAssignment(
   name: string,
 ): Promise<StoredAssignment | undefined> {
   if (name.startsWith(ASSIGNMENT_PREFIX)) return assignments.load(name);
-  const workItem = await jira.workItemAsApp(name.toUpperCase(), ['summary']);
+  const workItem = await jira.fetchWorkItemAsApp(name.toUpperCase(), ['summary']);
   return workItem && assignments.load(assignmentId(workItem.id));
 }
 

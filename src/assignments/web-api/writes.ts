@@ -111,7 +111,7 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
 
   return [
     route(endpoints.requestAssignment, async ({ workItem: key, again }, call) => {
-      const workItem = await jira.workItemAsApp(key.toUpperCase());
+      const workItem = await jira.fetchWorkItemAsApp(key.toUpperCase());
       const creator = workItem && (await rights.rightsOf(toWorkItemState(workItem, '').subject, call.token.createdBy));
       if (workItem === undefined || !creator?.ok) return FAILURES['no-subject'];
       const stored = await findOrCreate(workItem, call);

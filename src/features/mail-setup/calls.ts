@@ -40,7 +40,7 @@ export function createMailCalls({ mail, needingMail, logChange }: Deps) {
 }
 
 export function openMailCalls(services: Services, needingMail: Deps['needingMail']) {
-  const addressOf = async (id: AccountId) => (await services.jira.emails([id]))?.get(id);
+  const addressOf = async (id: AccountId) => (await services.jira.fetchEmails([id]))?.get(id);
   return createMailCalls({
     mail: createMailAdmin({ ...services, settings: services.mailSettings, addressOf }),
     logChange: (by, lines) => logChange(services, by, lines),

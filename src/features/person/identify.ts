@@ -48,7 +48,7 @@ async function peopleNamed({ roster }: Deps, text: string): Promise<PeopleMatche
 async function accountsAt(deps: Deps, address: string): Promise<readonly Account[]> {
   const { jira, people, profiles } = deps;
   const search = {
-    emails: jira.emails,
+    fetchEmails: jira.fetchEmails,
     searchAccounts: (text: string) => jira.searchAccounts(text, 'asUser', WITH_CUSTOMERS),
   };
   const ids = await findAccountsByEmail(search, address, () => people.nameInSlack(address));
@@ -62,7 +62,7 @@ async function knownAccountsAt({ jira, roster }: Deps, address: string): Promise
   const { accounts, missed } = await roster.search('', false);
   const likely = accounts.filter((each) => isInactive(each) || missed.includes(each.accountId));
   for (const some of inChunks(ADDRESSES_AT_ONCE, [...new Set([...likely, ...accounts])].slice(0, MAX_COMPARED))) {
-    const addresses = await jira.emails(some.map(({ accountId }) => accountId));
+    const addresses = await jira.fetchEmails(some.map(({ accountId }) => accountId));
     const owners = some.filter(({ accountId }) => normalizeEmail(addresses?.get(accountId) ?? '') === address);
     if (owners.length > 0 || addresses === undefined) return owners;
   }

@@ -15,12 +15,12 @@ export type ProbeDeps = Pick<Services, 'jira' | 'confluence' | 'store' | 'clock'
 export async function probePeople({ jira, clock }: ProbeDeps, admin: AccountId | undefined): Promise<CheckResult> {
   const fail = (fault: SiteFault): CheckResult => failed(fault, clock.now());
   if (!(await jira.mayBrowseUsers())) return fail('users-hidden');
-  const account = admin ?? (await jira.ownAccount());
+  const account = admin ?? (await jira.fetchOwnAccount());
   const [profiles, groups, roles, emails] = await Promise.all([
-    jira.profiles([account]),
+    jira.fetchProfiles([account]),
     jira.mayReadGroups(),
     jira.mayReadRoles(),
-    jira.emails([account]),
+    jira.fetchEmails([account]),
   ]);
   if (profiles.length === 0) return fail('users-hidden');
   if (groups === false) return fail('groups-hidden');
@@ -38,7 +38,7 @@ export async function probeNames({ jira, clock }: ProbeDeps): Promise<CheckResul
   // Jira refuses a search without a condition.
   const search = { jql: 'created >= -10000d ORDER BY updated DESC', fields: NAMED_FIELDS, limit: 1 };
   const [own] = (await jira.searchWorkItems(search)).items;
-  const [theirs] = own === undefined ? [] : await jira.workItemsAsUser([own.id], NAMED_FIELDS);
+  const [theirs] = own === undefined ? [] : await jira.fetchWorkItemsAsUser([own.id], NAMED_FIELDS);
   const matches = NAMED_FIELDS.flatMap((field) => {
     const [a, b] = [own, theirs].map((item) => named.safeParse(item?.fields[field]).data);
     return a !== undefined && a.id === b?.id ? [a.name === b.name] : [];

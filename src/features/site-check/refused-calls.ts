@@ -9,7 +9,7 @@ type Deps = SiteFactsDeps & Pick<Services, 'log' | 'jira' | 'realtime'>;
 /** A harmless way to repeat each call that no schedule repeats. */
 const RETRIES: Partial<Record<OptionalCall, (deps: Deps, admin: AccountId) => Promise<unknown>>> = {
   realtime: ({ realtime }) => realtime.signal('site-check'),
-  'field-names': ({ jira }) => jira.fieldsAsApp(),
+  'field-names': ({ jira }) => jira.fetchFieldsAsApp(),
   'owner-check': ({ jira }, admin) => jira.isOtherAdmin(admin),
 };
 

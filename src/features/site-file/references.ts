@@ -20,7 +20,7 @@ import type { MissingReference } from './contract';
 import type { SiteItem } from './file-schema';
 
 export type ReferenceDeps = Pick<Ports, 'store' | 'clock'> & {
-  jira: Pick<Jira, 'fields' | 'findGroups' | 'findProjects' | 'projectRoles' | 'project'>;
+  jira: Pick<Jira, 'fetchFields' | 'findGroups' | 'findProjects' | 'fetchProjectRoles' | 'fetchProject'>;
   fieldList: FieldList;
   confluence: Pick<Confluence, 'spaces'>;
   profiles: Pick<Profiles, 'load' | 'activeOf'>;
@@ -71,7 +71,7 @@ export async function withNames(
   { jira, profiles }: ReferenceDeps,
   items: readonly SiteItem[],
 ): Promise<readonly SiteItem[]> {
-  const [people, fields] = await Promise.all([profiles.load(peopleIn(items)), jira.fields()]);
+  const [people, fields] = await Promise.all([profiles.load(peopleIn(items)), jira.fetchFields()]);
   const known = new Map<string, { name: string }>([...people, ...fields.map((each) => [each.id, each] as const)]);
   return items.map((item) => {
     const ids = [...peopleIn(item.value), ...matchesIn(item.value, CUSTOM_FIELD)];
@@ -152,10 +152,10 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
       inParallel(MAX_CONCURRENT, groups, async (each) => match('group', each, await jira.findGroups(each.name))),
     async role(role, project) {
       const key = project ?? (await jira.findProjects(''))[0]?.key;
-      return match('role', role, key === undefined ? [] : await jira.projectRoles(key));
+      return match('role', role, key === undefined ? [] : await jira.fetchProjectRoles(key));
     },
     async absentSpaces(projects, spaces) {
-      const inJira = await inParallel(MAX_CONCURRENT, projects, (key) => jira.project(key));
+      const inJira = await inParallel(MAX_CONCURRENT, projects, (key) => jira.fetchProject(key));
       const inConfluence = spaces.length === 0 ? [] : await localSpaces(spaces);
       return [
         ...projects.filter((_, index) => inJira[index] === undefined),

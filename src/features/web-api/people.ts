@@ -22,7 +22,7 @@ type AllowedPeople = {
 export type FindPerson = (given: string, circle: AllowedPeople) => Promise<ApiOutcome<AccountId>>;
 
 type Deps = {
-  jira: Pick<Jira, 'emails' | 'searchAccounts'>;
+  jira: Pick<Jira, 'fetchEmails' | 'searchAccounts'>;
   people: Pick<PeopleServices, 'trust' | 'workspaceNames' | 'nameInSlack'>;
 };
 
@@ -32,10 +32,13 @@ const SLACK_ID = /^(?:(?<team>T[A-Z0-9]{8,30}):)?(?<user>[UW][A-Z0-9]{8,30})$/;
 export function createPersonFinder({ jira, people }: Deps): FindPerson {
   async function withEmail(address: string, known: readonly AccountId[] | undefined): Promise<readonly AccountId[]> {
     if (known !== undefined) {
-      const addresses = await jira.emails(known);
+      const addresses = await jira.fetchEmails(known);
       return known.filter((id) => normalizeEmail(addresses?.get(id) ?? '') === address);
     }
-    const search = { emails: jira.emails, searchAccounts: (text: string) => jira.searchAccounts(text, 'asApp') };
+    const search = {
+      fetchEmails: jira.fetchEmails,
+      searchAccounts: (text: string) => jira.searchAccounts(text, 'asApp'),
+    };
     return findAccountsByEmail(search, address, () => people.nameInSlack(address));
   }
 

@@ -66,7 +66,7 @@ export function createPeople(ports: Ports, deps: Deps) {
   const mapping = onDemand(async () => {
     const { createMapping } = await import('../../site/people/mapping');
     return createMapping({
-      jira: { emails: jira.emails, searchAccounts: (text) => jira.searchAccounts(text) },
+      jira: { fetchEmails: jira.fetchEmails, searchAccounts: (text) => jira.searchAccounts(text) },
       profiles,
       links,
       scheduleRelink,
@@ -86,7 +86,7 @@ export function createPeople(ports: Ports, deps: Deps) {
   const actTrust = createActTrustStore(ports);
   /** Searches as the app, because the acting user may not be allowed to see other people. */
   const searchedByApp: AccountSearch = {
-    emails: jira.emails,
+    fetchEmails: jira.fetchEmails,
     searchAccounts: (text, kinds) => jira.searchAccounts(text, 'asApp', kinds),
   };
   const { resolvePerson } = onDemand(async () => {

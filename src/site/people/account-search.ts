@@ -6,7 +6,7 @@ import { withoutPlusTag } from './core/addresses';
 import { normalizeEmail } from './core/identity';
 import type { Profiles } from './profiles';
 
-export type AccountSearch = Pick<Jira, 'emails'> & {
+export type AccountSearch = Pick<Jira, 'fetchEmails'> & {
   /** Accounts whose name or email resembles the text. */
   searchAccounts(text: string, kinds?: AccountKinds): Promise<readonly AccountId[]>;
 };
@@ -30,7 +30,7 @@ export async function findAccountsByEmail(
     const text = await textOf();
     const candidates = text === undefined || text === '' ? [] : await jira.searchAccounts(text, kinds);
     if (candidates.length === 0) continue;
-    const addresses = await jira.emails(candidates);
+    const addresses = await jira.fetchEmails(candidates);
     const found = candidates.filter((id) => normalizeEmail(addresses?.get(id) ?? '') === address);
     if (found.length > 0) return found;
   }

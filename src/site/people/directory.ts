@@ -16,7 +16,7 @@ type Deps = {
   store: Pick<Store, 'getMany' | 'setMany' | 'getEntity' | 'createEntity' | 'commit'>;
   clock: Clock;
   log: Log;
-  jira: Pick<Jira, 'emails'>;
+  jira: Pick<Jira, 'fetchEmails'>;
   profiles: Pick<Profiles, 'load'>;
   links: Pick<Links, 'ofAccounts' | 'ofUsers'>;
   /** Connected workspaces, the default first. */
@@ -202,7 +202,7 @@ export function createDirectory(deps: Deps) {
   async function loadEmails(ids: readonly AccountId[]): Promise<readonly AccountWithEmail[] | undefined> {
     const unknown = ids.filter((id) => !emails.has(id));
     for (const chunk of inChunks(BATCH_SIZE, unknown)) {
-      const told = await jira.emails(chunk);
+      const told = await jira.fetchEmails(chunk);
       if (told === undefined) return undefined;
       for (const id of chunk) {
         const email = told.get(id)?.trim();

@@ -30,7 +30,15 @@ const MAX_CONCURRENT = 2;
 const keyOf = (id: AccountId) => `profile:${id}`;
 
 /** Names and account status from Jira, fetched in bulk and cached for a day. */
-export function createProfiles({ store, clock, jira }: { store: Store; clock: Clock; jira: Pick<Jira, 'profiles'> }) {
+export function createProfiles({
+  store,
+  clock,
+  jira,
+}: {
+  store: Store;
+  clock: Clock;
+  jira: Pick<Jira, 'fetchProfiles'>;
+}) {
   const cache = createCache<Profile>({ store, clock }, profile, DAY_MS);
 
   /** Omits unknown accounts. Throws if Jira does not respond. `maxAgeMs` limits the age of cached profiles. */
@@ -49,7 +57,7 @@ export function createProfiles({ store, clock, jira }: { store: Store; clock: Cl
 
   async function fetchProfiles(ids: readonly AccountId[]): Promise<readonly Profile[]> {
     if (ids.length === 0) return [];
-    const profiles = (await inParallel(MAX_CONCURRENT, inChunks(BATCH_SIZE, ids), jira.profiles)).flat();
+    const profiles = (await inParallel(MAX_CONCURRENT, inChunks(BATCH_SIZE, ids), jira.fetchProfiles)).flat();
     await cache.put(profiles.map((each) => [keyOf(each.accountId), each]));
     return profiles;
   }

@@ -210,7 +210,7 @@ export function createEmailMatcher({ jira, workspaces }: EmailMatcherDeps) {
   }
 
   async function matches(account: AccountId, pair: SlackPair): Promise<boolean> {
-    const [inSlack, told] = await Promise.all([identityOf(pair), jira.emails([account])]);
+    const [inSlack, told] = await Promise.all([identityOf(pair), jira.fetchEmails([account])]);
     const inJira = told?.get(account);
     return inSlack !== undefined && inJira !== undefined && normalizeEmail(inJira) === inSlack.email;
   }

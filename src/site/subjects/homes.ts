@@ -9,14 +9,14 @@ import type { Subject } from './core/model';
 export type ProductHome = { readonly product: Product; readonly url: string };
 
 type Deps = Pick<Ports, 'globalPagePath'> & {
-  jira: Pick<Jira, 'siteUrl' | 'hasLicense'>;
+  jira: Pick<Jira, 'fetchSiteUrl' | 'hasLicense'>;
   confluence: Pick<Confluence, 'licenseOf' | 'isConnected'>;
 };
 
 /** Chooses the product for every link to Baton's own page. Jira is the default, because every site has it. */
 export function createHomes({ globalPagePath, jira, confluence }: Deps) {
   async function homeIn(product: Product): Promise<ProductHome> {
-    return { product, url: new URL(await globalPagePath(product), await jira.siteUrl()).href };
+    return { product, url: new URL(await globalPagePath(product), await jira.fetchSiteUrl()).href };
   }
 
   /** `canOpen` is a kind of subject that the person is known to have access to. Passing it saves the lookup. */

@@ -53,7 +53,7 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
     isWithheld: async () => false,
     key: async () => KEY,
     approvals,
-    siteTitle: async () => 'Bridge & Sons',
+    fetchSiteTitle: async () => 'Bridge & Sons',
     commentsOf: async () => new Map(),
     upkeep: upkeepWith({
       clock,

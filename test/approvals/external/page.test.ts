@@ -424,7 +424,7 @@ describe('the decision page', () => {
       reading: { read: broken },
       shown: { remember: broken, wasShown: broken },
       names: broken,
-      siteTitle: broken,
+      fetchSiteTitle: broken,
       commentsOf: broken,
       now: () => START,
       correlation: 'c-9',

@@ -30,16 +30,16 @@ async function given(size: number, more: Partial<StepDefinition> = {}, rules: De
     clock,
     store: createMemoryStore({ clock }).through(async (_call, effect) => effect()),
     jira: {
-      membersOf: () => called('members', [...members]),
-      groupsOf: (id) => called(`groups of ${id}`, members.has(id) ? ['g-1'] : []),
-      actorsOf: () => called('role', holders),
+      fetchGroupMembers: () => called('members', [...members]),
+      fetchUserGroups: (id) => called(`groups of ${id}`, members.has(id) ? ['g-1'] : []),
+      fetchRoleActors: () => called('role', holders),
     },
     confluence: { holdersIn: () => called('space', { 'delete-page': holders }) },
   });
   const lookup = createApproverLookup({
     clock,
     lists,
-    jira: { emails: async () => undefined },
+    jira: { fetchEmails: async () => undefined },
     profiles: { customersAmong: async () => [], activeOf: async (ids) => new Map(ids.map((id) => [id, true])) },
     delegations: { rulesOf: async () => delegations(rules) },
   });

@@ -91,8 +91,8 @@ export function givenAdmin(scenario: Scenario = {}) {
     },
     jira: {
       findGroups: async (text) => [{ id: 'g-1', name: `like ${text}` }],
-      projectRoles: async (project) => [{ id: '7', name: `Leads of ${project}` }],
-      fields: async () => FIELDS,
+      fetchProjectRoles: async (project) => [{ id: '7', name: `Leads of ${project}` }],
+      fetchFields: async () => FIELDS,
       findProjects: async () => [{ id: '10000', key: 'SHOP', name: 'Shop' }],
     },
     confluence: {

@@ -21,12 +21,12 @@ async function givenPool() {
   const clock = fakeClock();
   const site = { group: [ADA], key: 'SHOP', asked: [] as AccountId[], throttled: '' };
   const jira = {
-    membersOf: async () => site.group,
-    project: async () => ({ ...FIRST_SAVE.project, key: site.key }),
-    statusesOf: async () => [],
-    priorities: async () => [],
-    routingFields: async () => ({ slaFields: [] }),
-    siteUrl: async () => 'https://shop.example',
+    fetchGroupMembers: async () => site.group,
+    fetchProject: async () => ({ ...FIRST_SAVE.project, key: site.key }),
+    fetchStatuses: async () => [],
+    fetchPriorities: async () => [],
+    fetchRoutingFields: async () => ({ slaFields: [] }),
+    fetchSiteUrl: async () => 'https://shop.example',
     async isAssignable(_: string, id: AccountId) {
       if (id === site.throttled) throw new TransientError('429');
       site.asked.push(id);

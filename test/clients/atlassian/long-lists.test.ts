@@ -7,7 +7,7 @@ describe.each<[string, string, number, Read]>([
   ['the people in a restriction', 'restriction', 500, ({ confluence }) => confluence.viewRestrictions('1')],
   ['the ancestors of a page', 'ancestors', 50, ({ confluence }) => confluence.viewRestrictions('1')],
   ['the labels of a page', 'labels', 5_000, ({ confluence }) => confluence.pageAsApp('1')],
-  ['resolutions', 'search', 1_000, ({ jira }) => jira.valuesOf('resolution', 'en-US')],
+  ['resolutions', 'search', 1_000, ({ jira }) => jira.fetchFieldValues('resolution', 'en-US')],
 ])('%s', (_what, list, limit, read) => {
   it('are read up to the limit', async () => {
     await expect(read(withLongLists({ [list]: limit }))).resolves.toBeDefined();

@@ -13,9 +13,9 @@ const SITES = readRecordings<unknown[]>('jira-fields').map(({ body }) => body);
 function choicesOn(site: number, spaces?: string[]) {
   const spaceOf = (id: string) => ({ id, key: id, name: id });
   const jira = {
-    fields: createJira(replaying('jira-fields', { field: SITES[site] })).fields,
-    project: async (id: string) => spaceOf(id),
-    projectsById: async (ids: readonly string[]) => ids.map(spaceOf),
+    fetchFields: createJira(replaying('jira-fields', { field: SITES[site] })).fetchFields,
+    fetchProject: async (id: string) => spaceOf(id),
+    fetchProjectsById: async (ids: readonly string[]) => ids.map(spaceOf),
   };
   const store = { getMany: async () => new Map(), setMany: async () => undefined };
   return fieldChoices(createFieldList({ jira, store, clock: fakeClock() }), spaces);
@@ -61,7 +61,7 @@ describe.skipIf(lacksRecordings)('a recorded list of fields', () => {
   });
 
   it('says how an action sets a field', async () => {
-    const editable = await createJira(replaying('jira-other')).editableFields('1');
+    const editable = await createJira(replaying('jira-other')).fetchEditableFields('1');
     const written = (id: string, text: string) => editable[id] && toFieldValue(editable[id], text);
 
     expect(written('customfield_10043', '12')).toEqual({ ok: true, value: 12 });

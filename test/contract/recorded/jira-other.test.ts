@@ -10,9 +10,9 @@ const PERSON = toAccountId('712020:another-user');
 
 describe.skipIf(lacksRecordings)('Jira’s recorded answers', () => {
   it('give the site’s address, title, and language', async () => {
-    expect(await jira().siteUrl()).toBe('https://site-1.example');
-    expect(await jira().siteTitle()).toBe('Jira');
-    expect([await jira().siteLanguage(), await jira().ownLanguage('asApp')]).toEqual(['en-US', 'en-US']);
+    expect(await jira().fetchSiteUrl()).toBe('https://site-1.example');
+    expect(await jira().fetchSiteTitle()).toBe('Jira');
+    expect([await jira().fetchSiteLanguage(), await jira().fetchOwnLanguage('asApp')]).toEqual(['en-US', 'en-US']);
   });
 
   it.each([
@@ -21,7 +21,7 @@ describe.skipIf(lacksRecordings)('Jira’s recorded answers', () => {
   ])('describe an active person with a license in %s', async (path, timeZone) => {
     const client = jira({ user: bodyOf(path), 'user/bulk': { values: [bodyOf(path)] } });
 
-    expect(await client.profiles([PERSON])).toMatchObject([{ active: true, timeZone }]);
+    expect(await client.fetchProfiles([PERSON])).toMatchObject([{ active: true, timeZone }]);
     expect(await client.hasLicense(PERSON)).toBe(true);
   });
 
@@ -38,7 +38,7 @@ describe.skipIf(lacksRecordings)('Jira’s recorded answers', () => {
   it('describe a team-managed space, which can hide single work items', async () => {
     const space = { id: '10000', key: 'BTS' };
 
-    expect(await jira().project('BTS')).toMatchObject({ ...space, projectTypeKey: 'software' });
+    expect(await jira().fetchProject('BTS')).toMatchObject({ ...space, projectTypeKey: 'software' });
     expect(await jira().listProjects('asApp', { limit: 9 })).toMatchObject({ projects: [space], isCut: false });
     expect(await jira().isBrowsedAsWhole('BTS')).toBe(false);
   });
@@ -56,10 +56,10 @@ describe.skipIf(lacksRecordings)('Jira’s recorded answers', () => {
   });
 
   it('list priorities by urgency, translated types, and statuses that share a name', async () => {
-    const statuses = await jira({ 'project/A/statuses': [{ statuses: bodyOf('status') }] }).statusesOf('A');
+    const statuses = await jira({ 'project/A/statuses': [{ statuses: bodyOf('status') }] }).fetchStatuses('A');
 
-    expect(await jira().priorities()).toEqual(['Highest', 'High', 'Medium', 'Low', 'Lowest']);
-    expect(await jira().valuesOf('issuetype', 'zh-CN')).toContainEqual({ id: '10004', name: '缺陷' });
+    expect(await jira().fetchPriorities()).toEqual(['Highest', 'High', 'Medium', 'Low', 'Lowest']);
+    expect(await jira().fetchFieldValues('issuetype', 'zh-CN')).toContainEqual({ id: '10004', name: '缺陷' });
     expect(statuses.filter(({ name }) => name === 'Done')).toMatchObject(Array(6).fill({ category: 'done' }));
   });
 

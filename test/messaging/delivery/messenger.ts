@@ -167,7 +167,7 @@ export const inDelivery = ({ approval, sequence }: Snapshot) => toSnapshot(appro
 /** Builds a snapshot with the approval's real texts and no comments. */
 export const snapshotWithTexts = (approval: Approval) => toSnapshot(approval, 2, textsOf(approval, 2));
 const textsOf = createTexts({
-  siteTitle: async () => undefined,
+  fetchSiteTitle: async () => undefined,
   loadFieldNames: async () => ({}),
   directory: { find: async () => new Map() },
   definitions: { find: async () => undefined },

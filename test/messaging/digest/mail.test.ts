@@ -67,7 +67,7 @@ describe('a digest email', () => {
     const send = createDigestMail(
       createEmailSender({
         jira: {
-          emails: async () => new Map(addresses.map((address) => [BEN, address])),
+          fetchEmails: async () => new Map(addresses.map((address) => [BEN, address])),
           async notify(id, to) {
             notified.push({ id, to });
           },

@@ -118,7 +118,7 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
       email: createEmailSurface({
         jira: {
           notify: (_item, _to, mail) => email(mail),
-          emails: async () => new Map([[BEN, 'ben@lighthouse.example']]),
+          fetchEmails: async () => new Map([[BEN, 'ben@lighthouse.example']]),
         },
         mail: { isConfigured: async () => true, send: email },
         subjects: { mention: unused },

@@ -8,7 +8,7 @@ const resolvePerson = createPersonResolver({
   store: createMemoryStore({ clock: { now: () => 0 } }),
   jira: {
     searchAccounts: async (text) => (text === 'ada stone' || text === 'Ada Stone' ? [gone, ada] : []),
-    emails: async () =>
+    fetchEmails: async () =>
       new Map([
         ['ada', 'Ada.Stone@lighthouse.example'],
         ['gone', 'office7@lighthouse.example'],
@@ -43,7 +43,7 @@ it('gives an address to the account that Jira now finds, and keeps it there', as
     store: createMemoryStore({ clock: { now: () => 0 } }),
     jira: {
       searchAccounts: async () => found,
-      emails: async (ids) => new Map(ids.map((id) => [id, 'boss@a.example'])),
+      fetchEmails: async (ids) => new Map(ids.map((id) => [id, 'boss@a.example'])),
     },
     nameInSlack: async () => undefined,
     profiles: { activeOf: async (ids) => new Map(ids.map((id) => [id, id === ada])) },

@@ -119,7 +119,7 @@ export function givenDirectory(first: Setting = {}) {
       clock,
       log,
       jira: {
-        async emails(ids) {
+        async fetchEmails(ids) {
           asked.emails.push(ids.length);
           if (setting.jira !== undefined) throw setting.jira;
           if (setting.emailsRefused) return undefined;

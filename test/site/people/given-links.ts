@@ -45,7 +45,7 @@ export function givenLinks({ find }: { find?: Directory['find'] } = {}) {
   const searched: string[] = [];
   const emailMatcher = createEmailMatcher({
     jira: {
-      emails: async (ids) => new Map([...addresses.ofAccount].filter(([id]) => ids.includes(id))),
+      fetchEmails: async (ids) => new Map([...addresses.ofAccount].filter(([id]) => ids.includes(id))),
       async searchAccounts(text) {
         searched.push(text);
         return [...addresses.ofAccount].flatMap(([id, email]) => (email === text ? [id] : []));

@@ -33,7 +33,7 @@ function given({ places = [LIGHTHOUSE], emails = {} }: Given = {}) {
         searched.push(text);
         return ACCOUNTS.filter((id) => text.startsWith(id.slice(0, 2)) && !text.includes('@'));
       },
-      emails: async (ids) => new Map(ids.map((id) => [id, emails[id] ?? emailOf(id)])),
+      fetchEmails: async (ids) => new Map(ids.map((id) => [id, emails[id] ?? emailOf(id)])),
     },
     profiles: {
       load: async (ids) =>

@@ -12,13 +12,13 @@ type Setting = {
   fails?: (ids: readonly AccountId[]) => boolean;
 };
 
-/** Each call to `profiles` represents one invocation. All invocations share Jira and the store. */
+/** Each call to `fetchProfiles` represents one invocation. All invocations share Jira and the store. */
 function given(setting: Setting = {}) {
   const clock = fakeClock();
   const store = createMemoryStore({ clock });
   const asked: (readonly AccountId[])[] = [];
   const jira = {
-    async profiles(ids: readonly AccountId[]): Promise<Profile[]> {
+    async fetchProfiles(ids: readonly AccountId[]): Promise<Profile[]> {
       asked.push(ids);
       if (setting.fails?.(ids)) throw new TransientError('jira-503');
       return ids

@@ -10,7 +10,7 @@ import { allowsExternal } from './policy';
 
 export type SpaceRuleDeps = {
   store: Pick<Store, 'getEntity'>;
-  jira: Pick<Jira, 'fields'>;
+  jira: Pick<Jira, 'fetchFields'>;
   deliveryTargets: Pick<DeliveryTargets, 'confirmed'>;
 };
 
@@ -32,7 +32,7 @@ export async function checkInSpace(
   const choosesChannel = admin !== undefined && deliveriesOf(draft).some(({ mode }) => mode !== 'direct');
   const [isExternalAllowed, fields, workspaces] = await Promise.all([
     allowsExternal(store),
-    space.product === 'jira' ? jira.fields() : undefined,
+    space.product === 'jira' ? jira.fetchFields() : undefined,
     choosesChannel ? deliveryTargets.confirmed() : undefined,
   ]);
   return checkSpaceRights(draft, {

@@ -7,7 +7,7 @@ import { findSpace } from '../../../site/subjects/reading/find-space';
 import { type OwningSpace, subjectKindOf } from '../../core/owning-space';
 
 type Deps = {
-  jira: Pick<Jira, 'project' | 'workItemAsApp'>;
+  jira: Pick<Jira, 'fetchProject' | 'fetchWorkItemAsApp'>;
   confluence: Pick<Confluence, 'findSpace' | 'spaceIdOf'>;
 };
 
@@ -23,7 +23,7 @@ export function createSpaces({ jira, confluence }: Deps) {
   }
 
   async function projectIdOf(workItem: string): Promise<string | undefined> {
-    const { id } = asRecord((await jira.workItemAsApp(workItem, ['project']))?.fields.project);
+    const { id } = asRecord((await jira.fetchWorkItemAsApp(workItem, ['project']))?.fields.project);
     return id === undefined ? undefined : String(id);
   }
 

@@ -50,11 +50,11 @@ export async function followVerdicts(services: Deps, approval: Approval): Promis
   const found = asRecord(
     subject.kind === 'page'
       ? await confluence.pageProperty(subject.id, PROPERTY)
-      : await jira.property(subject.id, PROPERTY),
+      : await jira.fetchProperty(subject.id, PROPERTY),
   );
   const next = asRecord(JSON.parse(JSON.stringify((await wanted())[PROPERTY])));
   if (!isDeepStrictEqual(found, next)) await writeProperties(subjects, subject, wanted);
   const readsDifferently = found.state !== next.state || !isDeepStrictEqual(found.approved, next.approved);
-  const hasLostLabel = await removeUnfoundedLabels({ ...services, ownAccount: jira.ownAccount }, all);
+  const hasLostLabel = await removeUnfoundedLabels({ ...services, fetchOwnAccount: jira.fetchOwnAccount }, all);
   return hasMoved || readsDifferently || hasLostLabel ? 'changed' : undefined;
 }

@@ -11,9 +11,9 @@ import { createSubjectIndex } from '../../store/subject-index';
 import { type LabelDeps, removeInheritedLabels } from './labels';
 import { toSubjectProperties } from './state-property';
 
-export type CopyDeps = Omit<LabelDeps, 'ownAccount'> &
+export type CopyDeps = Omit<LabelDeps, 'fetchOwnAccount'> &
   Pick<Ports, 'clock' | 'log'> & {
-    jira: Pick<Jira, 'ownAccount'>;
+    jira: Pick<Jira, 'fetchOwnAccount'>;
     subjects: Pick<Subjects, 'putProperty'>;
   };
 
@@ -29,7 +29,7 @@ export async function correctCopy(deps: CopyDeps, copy: SubjectKey, { approval, 
   // The labels come first, because the property is how a later attempt finds the copy and its original.
   try {
     if (subjectRef(original) !== subjectRef(copy))
-      await removeInheritedLabels({ ...deps, ownAccount: jira.ownAccount }, copy, original);
+      await removeInheritedLabels({ ...deps, fetchOwnAccount: jira.fetchOwnAccount }, copy, original);
   } catch (error) {
     if (!(error instanceof PermanentError)) throw error;
     log.warn('copy-not-corrected', { subject: subjectRef(copy), ...describeError(error) });

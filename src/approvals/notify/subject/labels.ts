@@ -28,7 +28,7 @@ import { actionKey, LABELS, OUTCOME_COMMENT } from '../keys';
 export type LabelDeps = Pick<Ports, 'store' | 'clock' | 'log' | 'wait'> & {
   notifications: Pick<NotificationStore, 'loadAll'>;
   subjects: Pick<Subjects, 'readWithHistory' | 'setLabel'>;
-  ownAccount: () => Promise<AccountId>;
+  fetchOwnAccount: () => Promise<AccountId>;
 };
 
 /** Access to a single label on a subject, under a lease that locks out other invocations. */
@@ -95,7 +95,7 @@ export async function removeUnfoundedLabels(deps: LabelDeps, onSubject: readonly
  * a person can add it again.
  */
 export async function removeInheritedLabels(deps: LabelDeps, copy: SubjectKey, original: SubjectKey): Promise<void> {
-  const { store, clock, subjects, ownAccount } = deps;
+  const { store, clock, subjects, fetchOwnAccount } = deps;
   const subjectIndex = createSubjectIndex(deps);
   const [entry, { labels: handled = [] }] = await Promise.all([subjectIndex.load(original), subjectIndex.load(copy)]);
   const stored = await createApprovalQueries(store).byIds(entry.approvals);
@@ -107,7 +107,7 @@ export async function removeInheritedLabels(deps: LabelDeps, copy: SubjectKey, o
 
   const [ofCopy, ofOriginal] = await Promise.all([copy, original].map((each) => subjects.readWithHistory(each)));
   if (ofCopy === undefined) return;
-  const baton = await ownAccount();
+  const baton = await fetchOwnAccount();
   for (const name of unhandled) {
     const record = entry.labels?.find((each) => each.name === name) ?? (await inferRecord(deps, stored, name));
     if (isInherited(record, { ofCopy, ofOriginal }, baton)) await subjects.setLabel(ofCopy.state.subject, name, false);
@@ -116,7 +116,7 @@ export async function removeInheritedLabels(deps: LabelDeps, copy: SubjectKey, o
 }
 
 function createLabelLease(deps: LabelDeps) {
-  const { store, clock, subjects, ownAccount } = deps;
+  const { store, clock, subjects, fetchOwnAccount } = deps;
   const { byIds } = createApprovalQueries(store);
   const subjectIndex = createSubjectIndex(deps);
   const hold = createLease(deps);
@@ -162,7 +162,7 @@ function createLabelLease(deps: LabelDeps) {
   async function read(subject: Subject, record: LabelRecord): ReturnType<LeasedLabel['read']> {
     const story = await subjects.readWithHistory(subject);
     if (story === undefined) throw new PermanentError('subject-gone');
-    const state = record.state === 'released' ? record.state : observedState(record, story, await ownAccount());
+    const state = record.state === 'released' ? record.state : observedState(record, story, await fetchOwnAccount());
     return { state, isPresent: hasLabel(story.state.facts, record.name) };
   }
 

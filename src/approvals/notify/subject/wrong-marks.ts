@@ -17,7 +17,7 @@ import { LABELS } from '../keys';
 import { PROPERTY, SEARCH_PROPERTY } from './state-property';
 
 type Deps = Pick<Ports, 'clock'> & {
-  jira: Pick<Jira, 'workItems'>;
+  jira: Pick<Jira, 'fetchWorkItems'>;
   confluence: Pick<Confluence, 'pageProperty'>;
   notifications: Pick<NotificationStore, 'loadAll'>;
   subjectIndex: Pick<SubjectIndex, 'load'>;
@@ -85,7 +85,7 @@ async function wrongLabels(
 async function readProperties({ jira, confluence }: Deps, { kind, id }: SubjectKey): Promise<Properties | undefined> {
   try {
     if (kind === 'work-item') {
-      const [item] = await jira.workItems([id], ['summary'], [PROPERTY]);
+      const [item] = await jira.fetchWorkItems([id], ['summary'], [PROPERTY]);
       return item && (item.properties ?? {});
     }
     const [byline, search] = await Promise.all(

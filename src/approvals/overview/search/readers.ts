@@ -14,7 +14,7 @@ import type { KnownSpace, SpaceDeps, ViewerSpaces } from './spaces';
 
 export type ReaderDeps = SpaceDeps &
   Parameters<typeof createPolledAccess>[0] & {
-    jira: Pick<Jira, 'workItemsAsUser' | 'workItems' | 'mayView' | 'countWorkItems' | 'isBrowsedAsWhole'>;
+    jira: Pick<Jira, 'fetchWorkItemsAsUser' | 'fetchWorkItems' | 'mayView' | 'countWorkItems' | 'isBrowsedAsWhole'>;
     confluence: Pick<Confluence, 'pagesAsUser' | 'countPagesAsUser'>;
   };
 
@@ -82,7 +82,7 @@ export function createReaders(
     maxPerCount: MAX_IN_JQL,
     maxPointsPerRead: 1,
     read: async (subjects) =>
-      withLive(subjects, await ask('jira', jira.workItemsAsUser(idsOf(subjects), FIELDS))).map(toWorkItem),
+      withLive(subjects, await ask('jira', jira.fetchWorkItemsAsUser(idsOf(subjects), FIELDS))).map(toWorkItem),
     count: (subjects) =>
       ask('jira', jira.countWorkItems({ as: 'asUser', ids: idsOf(subjects), projectKeys: space && [space.key] })),
   };
@@ -129,7 +129,7 @@ export function createReaders(
     maxPointsPerRead: 4,
     async read(subjects) {
       const ids = idsOf(await inSpaces(mayBrowse, subjects));
-      const found = withLive(subjects, await ask('jira', jira.workItems(ids, FIELDS)));
+      const found = withLive(subjects, await ask('jira', jira.fetchWorkItems(ids, FIELDS)));
       const items = found.map((each) => ({ subject: toWorkItem(each), level: each.live.fields.security }));
       // Only null means that there is no level. Jira leaves out a field that is hidden.
       const unsecured = items.filter(({ level }) => level === null).map(({ subject }) => subject);

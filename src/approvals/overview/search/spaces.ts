@@ -16,7 +16,7 @@ import type { ListedSpace } from '../all/contract';
 export type SpaceDeps = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
-  jira: Pick<Jira, 'project' | 'listProjects' | 'mayBrowse' | 'mayBrowseUsers'>;
+  jira: Pick<Jira, 'fetchProject' | 'listProjects' | 'mayBrowse' | 'mayBrowseUsers'>;
   confluence: Pick<Confluence, 'spacesAsUser' | 'findSpacesAsUser' | 'findSpace'>;
 };
 

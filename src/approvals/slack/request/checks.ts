@@ -50,7 +50,7 @@ export async function admit(
   const active = await rights.accountRightsOf(requester);
   if (!active.ok && active.error === 'inactive') return err(INACTIVE);
 
-  const url = await jira.siteUrl();
+  const url = await jira.fetchSiteUrl();
   const { host } = new URL(url);
   if ((reference.host ?? host) !== host) return err(`This link leads to another site. Baton works with ${host} here.`);
   const state = await subjects.read({ kind: reference.kind, id: reference.id, url });

@@ -24,7 +24,7 @@ import { endlessWaits, unknownNames, unreachableRules } from './conditions';
 
 type Deps = ReaderZoneDeps &
   Pick<Ports, 'clock' | 'log' | 'store'> & {
-    jira: Pick<Jira, 'missingPermissions' | 'statusesOf' | 'fields'>;
+    jira: Pick<Jira, 'fetchMissingPermissions' | 'fetchStatuses' | 'fetchFields'>;
     vocabulary: Pick<Vocabulary, 'draftDictionary'>;
     profiles: Pick<Profiles, 'load'>;
     directory: Pick<Directory, 'find'>;
@@ -120,10 +120,10 @@ export function createWarnings(deps: Deps): RoutingWarnings {
 
   async function spaceWarnings(space: Space, { rules, statusMap }: TableDraft): Promise<WarningList> {
     const [missing, statuses, dictionary, fields] = await Promise.all([
-      jira.missingPermissions(space.id),
-      jira.statusesOf(space.id),
+      jira.fetchMissingPermissions(space.id),
+      jira.fetchStatuses(space.id),
       deps.vocabulary.draftDictionary(fieldsIn(rules, mapRuleIds)),
-      jira.fields(),
+      jira.fetchFields(),
     ]);
     const permissions = `${plural(missing.length, 'permission', 'permissions')} ${list(missing.map((each) => PERMISSIONS[each]))}`;
     const hasLostStatus = Object.keys(statusMap).some((id) => !statuses.some((each) => each.id === id));

@@ -13,7 +13,7 @@ import { createProgress } from './progress';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
   tables: Pick<Tables, 'spaces'>;
-  jira: Pick<Jira, 'workItemsAsUser'>;
+  jira: Pick<Jira, 'fetchWorkItemsAsUser'>;
   quota: Pick<Quota, 'bulkWaitsUntil'>;
 };
 
@@ -47,7 +47,7 @@ export function createReconciliationCalls(deps: Deps) {
         .map(({ record }) => record.slice(ASSIGNMENT_PREFIX.length));
       return ids.length === 0 ? [] : [{ cause, count: ids.length, ids: [...new Set(ids)].slice(0, named) }];
     });
-    const visible = await jira.workItemsAsUser([...new Set(found.flatMap(({ ids }) => ids))], ['summary']);
+    const visible = await jira.fetchWorkItemsAsUser([...new Set(found.flatMap(({ ids }) => ids))], ['summary']);
     const keys = new Map(visible.map(({ id, key }) => [id, key]));
     return found.map(({ ids, ...drift }) => ({ ...drift, keys: ids.flatMap((id) => keys.get(id) ?? []) }));
   }

@@ -16,7 +16,7 @@ import type { LeaveDuties, LeaveHandOver } from './going-away';
 import { handedOverText } from './message';
 
 type Deps = Pick<Ports, 'clock' | 'ids' | 'correlation'> & {
-  jira: Pick<Jira, 'workItemsAsUser'>;
+  jira: Pick<Jira, 'fetchWorkItemsAsUser'>;
   changes: Pick<ScheduleChanges, 'load'>;
   goingAway: LeaveHandOver;
 };
@@ -32,7 +32,7 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
     const { pool, leave, work, shifts } = duties;
     const subjects = work.slice(0, LISTED).map(subjectOf);
     const [visible, colleagues, { swaps }] = await Promise.all([
-      jira.workItemsAsUser(
+      jira.fetchWorkItemsAsUser(
         subjects.map(({ id }) => id),
         ['summary'],
       ),

@@ -13,7 +13,7 @@ import { checkMember, checkTimeZone, throwIfAny } from './checks';
 import type { CalendarPreview } from './contract';
 
 type Request<Input> = { input: Input; schedule: Schedule; crew: Crew; at: Instant };
-export type ImportDeps = { jira: Pick<Jira, 'emails'>; profiles: Pick<Profiles, 'load'> };
+export type ImportDeps = { jira: Pick<Jira, 'fetchEmails'>; profiles: Pick<Profiles, 'load'> };
 
 type CalendarFile = { text: string; timeZone?: string };
 type MappedFile = CalendarFile & { names: readonly { name: string; person?: AccountId }[] };
@@ -35,7 +35,7 @@ async function readFile(
 export async function previewImport(deps: ImportDeps, request: Request<CalendarFile>): Promise<CalendarPreview> {
   const { shifts, skipped, past, months, members: named } = await readFile(deps, request);
   const hasAddresses = shifts.some(({ name }) => name.includes('@'));
-  const emails = hasAddresses ? await deps.jira.emails([...request.crew.members]) : undefined;
+  const emails = hasAddresses ? await deps.jira.fetchEmails([...request.crew.members]) : undefined;
   const members = named.map((member) => ({ ...member, email: emails?.get(member.id) }));
   const firsts = shifts.filter((shift) => shifts.find(({ name }) => name === shift.name) === shift);
   const overlaps = overlapsIn(shifts);

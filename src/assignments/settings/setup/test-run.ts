@@ -60,7 +60,7 @@ const firstShifts = (rota: Rota, now: Instant): SetupTestView['shifts'] =>
 async function readSample(deps: SettingsDeps, space: Project, rules: readonly RoutingRule[]): Promise<WorkSample> {
   const [found = [], priorities] = await Promise.all([
     latestItems(deps, space, rules, MAX_SAMPLED),
-    deps.jira.priorities(),
+    deps.jira.fetchPriorities(),
   ]);
   return { fields: fieldsFor(undefined, rules), priorities, items: found.map((item) => asCreated(item, space)) };
 }

@@ -26,16 +26,16 @@ const isWithheld = ({ status }: ProductResponse): boolean => status === 403 || s
 
 /** Reads languages and translated names. A language is undefined if Jira doesn't reveal it. */
 export const jiraNames = (calls: ProductCalls) => ({
-  ownLanguage: async (as: 'asApp' | 'asUser') => languageIn(await calls[as](getJira(['myself']))),
+  fetchOwnLanguage: async (as: 'asApp' | 'asUser') => languageIn(await calls[as](getJira(['myself']))),
 
-  siteLanguage: async () =>
+  fetchSiteLanguage: async () =>
     languageIn(server.safeParse(await calls.asApp(getJira(['serverInfo']))).data?.defaultLocale),
 
-  languageOf: async (accountId: AccountId) =>
+  fetchUserLanguage: async (accountId: AccountId) =>
     isFormer(accountId) ? undefined : languageIn(await calls.asAppUnless(isWithheld, getJira(['user'], { accountId }))),
 
   /** Returns the site's types, statuses, priorities or resolutions that Baton may see. */
-  async valuesOf(field: string, language: string): Promise<Values> {
+  async fetchFieldValues(field: string, language: string): Promise<Values> {
     if (field === 'priority') return await readPriorities(calls, language);
     if (field === 'resolution') return await readResolutions(calls, language);
     const body = await calls.asAppUnless(isWithheld, { ...getJira([field]), language });
@@ -43,9 +43,9 @@ export const jiraNames = (calls: ProductCalls) => ({
   },
 
   /** Returns priority names, most urgent first. */
-  priorities: async (): Promise<readonly string[]> => (await readPriorities(calls)).map(({ name }) => name),
+  fetchPriorities: async (): Promise<readonly string[]> => (await readPriorities(calls)).map(({ name }) => name),
 
-  highestPriority: async (): Promise<Values[number] | undefined> => (await readPriorities(calls))[0],
+  fetchHighestPriority: async (): Promise<Values[number] | undefined> => (await readPriorities(calls))[0],
 });
 
 async function readResolutions(calls: ProductCalls, language: string): Promise<Values> {

@@ -118,7 +118,7 @@ export function jiraPeople(calls: ProductCalls) {
      * Returns emails regardless of profile visibility, or undefined if Jira refuses to give this app any. Accounts
      * without an email are omitted. Never store or log the result.
      */
-    async emails(ids: readonly AccountId[]): Promise<ReadonlyMap<string, string> | undefined> {
+    async fetchEmails(ids: readonly AccountId[]): Promise<ReadonlyMap<string, string> | undefined> {
       if (ids.every(isFormer)) return new Map();
       const body = await calls.asAppUnless(refusesEmails, bulk(['user', 'email', 'bulk'], ids));
       if (body === undefined) return undefined;
@@ -127,12 +127,12 @@ export function jiraPeople(calls: ProductCalls) {
     },
 
     /** The account that Baton itself acts as. */
-    async ownAccount(): Promise<AccountId> {
+    async fetchOwnAccount(): Promise<AccountId> {
       return readOrThrow(myself, await calls.asApp(getJira(['myself'])), 'jira account of this app').accountId;
     },
 
     /** Accepts at most 50 ids. Omits unknown accounts, and reports apps and customers as inactive. */
-    async profiles(ids: readonly AccountId[]) {
+    async fetchProfiles(ids: readonly AccountId[]) {
       const former = ids.filter(isFormer).map((accountId) => ({ accountId, name: 'Former user', active: false }));
       if (former.length === ids.length) return former;
       const body = await calls.asApp(bulk(['user', 'bulk'], ids));
@@ -181,7 +181,7 @@ export function jiraPeople(calls: ProductCalls) {
      * Returns the current person's permissions on a work item. `isAdmin` is true for Jira admins and for admins of its
      * project.
      */
-    async rightsOn(issueId: string): Promise<{ isAdmin: boolean; mayAssign: boolean }> {
+    async fetchWorkItemRights(issueId: string): Promise<{ isAdmin: boolean; mayAssign: boolean }> {
       const permissions = 'ADMINISTER,ADMINISTER_PROJECTS,ASSIGN_ISSUES';
       const granted = grantedIn(await calls.asUserIfVisible(getJira(['mypermissions'], { permissions, issueId })));
       return {
@@ -202,14 +202,14 @@ export function jiraPeople(calls: ProductCalls) {
     },
 
     /** The current person's permissions in a project. Empty if they can't see it. */
-    async permissionsIn(projectId: string): Promise<readonly ProjectPermission[]> {
+    async fetchProjectPermissions(projectId: string): Promise<readonly ProjectPermission[]> {
       const request = getJira(['mypermissions'], { permissions: SPACE_PERMISSIONS.join(','), projectId });
       const granted = grantedIn(await calls.asUserIfVisible(request));
       return SPACE_PERMISSIONS.filter((each) => granted.includes(each));
     },
 
     /** The projects that the current person administers, among at most 1,000 IDs. */
-    async administeredAmong(ids: readonly string[]): Promise<readonly string[]> {
+    async fetchAdministeredProjects(ids: readonly string[]): Promise<readonly string[]> {
       const projectPermissions = [{ permissions: ['ADMINISTER_PROJECTS'], projects: ids.map(Number) }];
       const body = await calls.asUser(postJira(['permissions', 'check'], { projectPermissions }));
       const granted = readOrThrow(projectGrants, body, 'jira permissions').projectPermissions;
@@ -243,7 +243,7 @@ const role = z.object({
 const PAGE_SIZE = 50;
 
 export function jiraGroups(calls: ProductCalls) {
-  async function memberPageOf(groupId: string, startAt: number) {
+  async function fetchMemberPage(groupId: string, startAt: number) {
     const body = await calls.asAppIfFound(
       getJira(['group', 'member'], { groupId, includeInactiveUsers: 'true', startAt, maxResults: PAGE_SIZE }),
     );
@@ -252,10 +252,10 @@ export function jiraGroups(calls: ProductCalls) {
 
   return {
     /** Includes deactivated members. Undefined if there are more than `limit`. A missing group has no members. */
-    async membersOf(groupId: string, limit: number): Promise<readonly AccountId[] | undefined> {
+    async fetchGroupMembers(groupId: string, limit: number): Promise<readonly AccountId[] | undefined> {
       const members: AccountId[] = [];
       for (;;) {
-        const { values, total, isLast } = await memberPageOf(groupId, members.length);
+        const { values, total, isLast } = await fetchMemberPage(groupId, members.length);
         members.push(...values.map(({ accountId }) => toAccountId(accountId)));
         if (Math.max(total, members.length) > limit) return undefined;
         if (isLast || values.length === 0) return members;
@@ -263,7 +263,7 @@ export function jiraGroups(calls: ProductCalls) {
     },
 
     /** Returns the ids of a person's groups. Confluence uses the same ids. */
-    async groupsOf(accountId: AccountId): Promise<readonly string[]> {
+    async fetchUserGroups(accountId: AccountId): Promise<readonly string[]> {
       if (isFormer(accountId)) return [];
       const body = await calls.asApp(getJira(['user', 'groups'], { accountId }));
       return readOrThrow(z.array(z.object({ groupId: z.string() })), body, 'jira groups of a user').map(
@@ -272,7 +272,7 @@ export function jiraGroups(calls: ProductCalls) {
     },
 
     /** Throws on a 404, which Jira returns both for a missing role and for one that Baton may not see. */
-    async actorsOf(
+    async fetchRoleActors(
       project: string,
       roleId: string,
     ): Promise<{ readonly users: readonly AccountId[]; readonly groups: readonly string[] }> {

@@ -66,7 +66,7 @@ export function jiraPickers(calls: ProductCalls) {
      * Only available to project administrators. The id is parsed from each role's URL, because Jira doesn't return it
      * separately.
      */
-    async projectRoles(projectKey: string): Promise<readonly Choice[]> {
+    async fetchProjectRoles(projectKey: string): Promise<readonly Choice[]> {
       const body = await calls.asUser(getJira(['project', projectKey, 'role']));
       const found = Object.entries(readOrThrow(roles, body, 'jira roles'));
       return found.flatMap(([name, url]) => {
@@ -76,15 +76,15 @@ export function jiraPickers(calls: ProductCalls) {
     },
 
     /** Reads as the app, and leaves out the spaces that are hidden from it. */
-    async projectsById(ids: readonly string[]): Promise<readonly (Choice & { readonly key: string })[]> {
+    async fetchProjectsById(ids: readonly string[]): Promise<readonly (Choice & { readonly key: string })[]> {
       const pages = await inParallel(MAX_CONCURRENT, inChunks(MAX_RESULTS, ids), (some) =>
         calls.asApp({ ...getJira(['project', 'search']), query: some.map((id) => ['id', id] as const) }),
       );
       return pages.flatMap((body) => readOrThrow(projects, body, 'jira projects').values);
     },
 
-    fields: async (): Promise<readonly Field[]> => toFields(await calls.asUser(getJira(['field']))),
+    fetchFields: async (): Promise<readonly Field[]> => toFields(await calls.asUser(getJira(['field']))),
 
-    fieldsAsApp: async (): Promise<readonly Field[]> => toFields(await calls.asApp(getJira(['field']))),
+    fetchFieldsAsApp: async (): Promise<readonly Field[]> => toFields(await calls.asApp(getJira(['field']))),
   };
 }

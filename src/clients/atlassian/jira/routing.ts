@@ -110,7 +110,7 @@ export function jiraRouting(calls: ProductCalls) {
 
   return {
     /** Returns work items in no particular order, omitting any that are deleted or hidden from Baton. */
-    async workItems(
+    async fetchWorkItems(
       ids: readonly string[],
       fields: readonly string[],
       properties?: readonly string[],
@@ -122,7 +122,7 @@ export function jiraRouting(calls: ProductCalls) {
     },
 
     /** Takes at most 100 ids. Omits work items that the current person may not see. */
-    workItemsAsUser: async (ids: readonly string[], fields: readonly string[]): Promise<readonly WorkItem[]> =>
+    fetchWorkItemsAsUser: async (ids: readonly string[], fields: readonly string[]): Promise<readonly WorkItem[]> =>
       ids.length === 0 ? [] : fetchChunk({ issueIdsOrKeys: ids, fields }, calls.asUser),
 
     /** Reads as many pages as needed to reach `limit`. Jira's search index can lag behind recent changes. */
@@ -158,7 +158,7 @@ export function jiraRouting(calls: ProductCalls) {
     },
 
     /** Reports every routing permission as missing if the project is deleted or hidden from Baton. */
-    async missingPermissions(idOrKey: string): Promise<readonly RoutingPermission[]> {
+    async fetchMissingPermissions(idOrKey: string): Promise<readonly RoutingPermission[]> {
       const where = inProject(idOrKey);
       const permissions = ROUTING_PERMISSIONS.join(',');
       const granted = grantedIn(await calls.asAppIfFound(getJira(['mypermissions'], { permissions, ...where })));
@@ -166,13 +166,13 @@ export function jiraRouting(calls: ProductCalls) {
     },
 
     /** Returns undefined if the project is deleted or hidden from Baton. */
-    async project(idOrKey: string): Promise<Project | undefined> {
+    async fetchProject(idOrKey: string): Promise<Project | undefined> {
       const body = await calls.asAppIfFound(getJira(['project', idOrKey]));
       return body === undefined ? undefined : readOrThrow(project, body, 'jira project');
     },
 
     /** Returns the ids of the "Flagged" field, which sites without boards don't have, and of the SLA fields. */
-    async routingFields(): Promise<{ readonly flagField?: string; readonly slaFields: readonly string[] }> {
+    async fetchRoutingFields(): Promise<{ readonly flagField?: string; readonly slaFields: readonly string[] }> {
       const all = readOrThrow(siteFields, await calls.asApp(getJira(['field'])), 'jira fields');
       return {
         flagField: all.find(({ name, untranslatedName = name }) => untranslatedName === 'Flagged')?.id,
@@ -181,7 +181,7 @@ export function jiraRouting(calls: ProductCalls) {
     },
 
     /** Returns the distinct statuses across all work types. Empty if the project is deleted or hidden from Baton. */
-    async statusesOf(idOrKey: string): Promise<readonly ProjectStatus[]> {
+    async fetchStatuses(idOrKey: string): Promise<readonly ProjectStatus[]> {
       const body = (await calls.asAppIfFound(getJira(['project', idOrKey, 'statuses']))) ?? [];
       const all = readOrThrow(statusesByType, body, 'jira statuses').flatMap(({ statuses }) => statuses);
       return [...new Map(all.map((each) => [each.id, toStatus(each)])).values()];

@@ -35,7 +35,7 @@ export function jiraWorkItemEdits(calls: ProductCalls) {
 
   return {
     /** The transitions available to the app, each with its target status. */
-    async transitions(id: string): Promise<z.infer<typeof transitions>['transitions']> {
+    async fetchTransitions(id: string): Promise<z.infer<typeof transitions>['transitions']> {
       const body = await calls.asApp(getJira(['issue', id, 'transitions']));
       return readOrThrow(transitions, body, 'jira transitions').transitions;
     },
@@ -45,7 +45,7 @@ export function jiraWorkItemEdits(calls: ProductCalls) {
       await calls.asApp({ method: 'POST', path: pathTo(id, 'transitions'), body });
     },
 
-    async editableFields(id: string): Promise<Readonly<Record<string, EditableField>>> {
+    async fetchEditableFields(id: string): Promise<Readonly<Record<string, EditableField>>> {
       const body = await calls.asApp(getJira(['issue', id, 'editmeta']));
       const { fields } = readOrThrow(editable, body, 'jira editable fields');
       return Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, toEditable(field)]));
@@ -65,7 +65,7 @@ export function jiraWorkItemEdits(calls: ProductCalls) {
     },
 
     /** Undefined if the property isn't set, or Baton can't see the work item. */
-    property: async (id: string, key: string): Promise<unknown> =>
+    fetchProperty: async (id: string, key: string): Promise<unknown> =>
       asRecord(await calls.asAppIfFound({ method: 'GET', path: pathTo(id, 'properties', key) })).value,
 
     async setProperty(id: string, key: string, value: unknown): Promise<void> {

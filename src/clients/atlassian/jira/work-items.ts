@@ -59,15 +59,17 @@ export type ChangedField = {
 export function jiraWorkItems(calls: ProductCalls) {
   return {
     /** Reads as the current person; undefined if they can't see the work item. */
-    workItemAsUser: async (id: string): Promise<WorkItem | undefined> =>
+    fetchWorkItemAsUser: async (id: string): Promise<WorkItem | undefined> =>
       parseWorkItem(await calls.asUserIfVisible(requestOf(id, DEFAULT_FIELDS))),
 
     /** Returns undefined if the work item does not exist. */
-    workItemAsApp: async (id: string, fields: readonly string[] = DEFAULT_FIELDS): Promise<WorkItem | undefined> =>
+    fetchWorkItemAsApp: async (id: string, fields: readonly string[] = DEFAULT_FIELDS): Promise<WorkItem | undefined> =>
       parseWorkItem(await calls.asAppIfFound(requestOf(id, fields))),
 
     /** Returns undefined if the work item does not exist. */
-    async workItemWithHistory(id: string): Promise<(WorkItem & { readonly history: WorkItemHistory }) | undefined> {
+    async fetchWorkItemWithHistory(
+      id: string,
+    ): Promise<(WorkItem & { readonly history: WorkItemHistory }) | undefined> {
       const body = await calls.asAppIfFound(requestOf(id, DEFAULT_FIELDS, 'names,schema,changelog'));
       if (body === undefined) return undefined;
       const found = readOrThrow(z.extend(workItem, { changelog }), body, 'jira work item with its history');
@@ -82,7 +84,7 @@ export function jiraWorkItems(calls: ProductCalls) {
     },
 
     /** Returns undefined while Jira is busy, because a missing title should not fail the caller. */
-    async siteTitle(): Promise<string | undefined> {
+    async fetchSiteTitle(): Promise<string | undefined> {
       try {
         return readOrThrow(server, await calls.asApp(getJira(['serverInfo'])), 'jira server').serverTitle;
       } catch (error) {
@@ -91,7 +93,7 @@ export function jiraWorkItems(calls: ProductCalls) {
       }
     },
 
-    async siteUrl(): Promise<string> {
+    async fetchSiteUrl(): Promise<string> {
       const body = await calls.asApp(getJira(['serverInfo']));
       return readOrThrow(server, body, 'jira server').baseUrl;
     },

@@ -47,7 +47,7 @@ export function createSlackSender({ connections, clientOf, outages }: SlackSende
 export type SlackSender = ReturnType<typeof createSlackSender>;
 
 /** `mail` records its own outages: see `watched-mail.ts`. */
-export type EmailSenderDeps = { jira: Pick<Jira, 'notify' | 'emails'>; mail: MailApi };
+export type EmailSenderDeps = { jira: Pick<Jira, 'notify' | 'fetchEmails'>; mail: MailApi };
 
 /** Sends a message whose recipient is already known to be reachable. */
 export type Send = () => Promise<void>;
@@ -57,7 +57,7 @@ type EmailOptions = { readonly key: string; readonly workItem?: string };
 
 /** Sends notifications, digests and alerts by email. */
 export function createEmailSender({ jira, mail }: EmailSenderDeps) {
-  const addressOf = async (to: PersonId) => (isExternal(to) ? emailOf(to) : (await jira.emails([to]))?.get(to));
+  const addressOf = async (to: PersonId) => (isExternal(to) ? emailOf(to) : (await jira.fetchEmails([to]))?.get(to));
 
   /** Jira only sends email about a work item, and only to an account that can see it. */
   const sendThroughJira = (to: AccountId, email: Mail, workItem: string) => jira.notify(workItem, to, email);

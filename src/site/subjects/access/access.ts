@@ -8,7 +8,7 @@ import type { Subject } from '../core/model';
 import { accessByLists, type PageReaderDeps } from './page-readers';
 
 type Deps = PageReaderDeps & {
-  jira: Pick<Jira, 'mayView' | 'mayBrowseUsers' | 'profiles' | 'workItemAsApp'>;
+  jira: Pick<Jira, 'mayView' | 'mayBrowseUsers' | 'fetchProfiles' | 'fetchWorkItemAsApp'>;
   confluence: Pick<Confluence, 'mayRead'>;
 };
 
@@ -28,7 +28,7 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
   const { jira, confluence } = deps;
 
   const isActive = async (account: AccountId): Promise<boolean> =>
-    (await jira.profiles([account])).some(({ accountId, active }) => accountId === account && active);
+    (await jira.fetchProfiles([account])).some(({ accountId, active }) => accountId === account && active);
 
   /**
    * Jira's search takes a key, not an ID. An old key normally still finds the work item; if it doesn't, this retries
@@ -37,7 +37,7 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
   async function isListed({ id, key }: Subject, account: AccountId): Promise<boolean | undefined> {
     const answer = await jira.mayView(key, account);
     if (answer !== undefined) return answer;
-    const present = await jira.workItemAsApp(id, ['security']);
+    const present = await jira.fetchWorkItemAsApp(id, ['security']);
     return present && jira.mayView(present.key, account);
   }
 
@@ -59,7 +59,7 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
 
   async function isUnrestricted({ kind, id }: Subject): Promise<boolean> {
     if (kind === 'page') return (await confluence.viewRestrictions(id)).length === 0;
-    const found = await jira.workItemAsApp(id, ['security']);
+    const found = await jira.fetchWorkItemAsApp(id, ['security']);
     return found !== undefined && (found.fields.security ?? null) === null;
   }
 

@@ -23,7 +23,10 @@ export const withoutUser = (api: ProductApi): ProductApi => ({
 /**
  * Instead of reading as the viewer, reads work items as the app and keeps the ones that Jira says the viewer can open.
  */
-export function createViewerReads(viewer: AccountId, jira: Jira): Pick<Jira, 'workItemAsUser' | 'workItemsAsUser'> {
+export function createViewerReads(
+  viewer: AccountId,
+  jira: Jira,
+): Pick<Jira, 'fetchWorkItemAsUser' | 'fetchWorkItemsAsUser'> {
   async function ifVisible(item: WorkItem | undefined): Promise<WorkItem | undefined> {
     try {
       return item !== undefined && (await jira.mayView(item.key, viewer)) ? item : undefined;
@@ -34,9 +37,9 @@ export function createViewerReads(viewer: AccountId, jira: Jira): Pick<Jira, 'wo
   }
 
   return {
-    workItemAsUser: async (id) => ifVisible(await jira.workItemAsApp(id)),
-    async workItemsAsUser(ids, fields) {
-      const checked = await inParallel(MAX_CONCURRENT, await jira.workItems(ids, fields), ifVisible);
+    fetchWorkItemAsUser: async (id) => ifVisible(await jira.fetchWorkItemAsApp(id)),
+    async fetchWorkItemsAsUser(ids, fields) {
+      const checked = await inParallel(MAX_CONCURRENT, await jira.fetchWorkItems(ids, fields), ifVisible);
       return checked.filter((each) => each !== undefined);
     },
   };

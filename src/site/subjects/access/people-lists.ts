@@ -14,7 +14,7 @@ import { ERASED, erasedIn } from '../../people/erased';
 type Deps = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
-  jira: Pick<Jira, 'membersOf' | 'groupsOf' | 'actorsOf'>;
+  jira: Pick<Jira, 'fetchGroupMembers' | 'fetchUserGroups' | 'fetchRoleActors'>;
   confluence: Pick<Confluence, 'holdersIn'>;
 };
 
@@ -97,7 +97,7 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
   }
 
   async function groupsOf(account: AccountId, maxAgeMs = GROUPS_OF_PERSON_MS): Promise<readonly string[]> {
-    const read = async () => ({ users: [], groups: await jira.groupsOf(account) });
+    const read = async () => ({ users: [], groups: await jira.fetchUserGroups(account) });
     return (await listOf(['groups', account], read, maxAgeMs)).groups;
   }
 
@@ -112,7 +112,7 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
     only?: readonly PersonId[],
   ): Promise<readonly AccountId[] | undefined> {
     async function read(): Promise<Principals> {
-      const users = await jira.membersOf(group, limit);
+      const users = await jira.fetchGroupMembers(group, limit);
       return { users: users ?? [], groups: [], isCut: users === undefined };
     }
     async function areStillMembers({ users }: Principals): Promise<boolean> {
@@ -128,7 +128,7 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
     membersOf,
     groupsOf,
     actorsOf: (project: string, role: string, maxAgeMs?: number) =>
-      listOf(['role', project, role], () => jira.actorsOf(project, role), maxAgeMs),
+      listOf(['role', project, role], () => jira.fetchRoleActors(project, role), maxAgeMs),
     allowedIn,
   };
 }

@@ -4,7 +4,10 @@ import type { Confluence } from '../../../clients/atlassian/confluence/confluenc
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { type SubjectKey, type SubjectName, subjectRef } from '../core/model';
 
-type Deps = { jira: Pick<Jira, 'workItemsAsUser'>; confluence: Pick<Confluence, 'pageTitleAsUser' | 'isConnected'> };
+type Deps = {
+  jira: Pick<Jira, 'fetchWorkItemsAsUser'>;
+  confluence: Pick<Confluence, 'pageTitleAsUser' | 'isConnected'>;
+};
 
 export type NamedSubject = SubjectKey & SubjectName;
 
@@ -30,7 +33,7 @@ const PER_FETCH = 100;
 export function createViewerNames({ jira, confluence }: Deps): ViewerNames {
   async function workItems(ids: readonly string[]): Promise<readonly NamedSubject[]> {
     const found = await inParallel(MAX_CONCURRENT, inChunks(PER_FETCH, ids), (some) =>
-      jira.workItemsAsUser(some, ['summary']),
+      jira.fetchWorkItemsAsUser(some, ['summary']),
     );
     return found.flat().map(({ id, key, fields }) => ({ kind: 'work-item', id, key, title: String(fields.summary) }));
   }

@@ -26,7 +26,10 @@ import type { PinnedJira } from '../reading/language';
 type Deps = SpaceClients & {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
-  jira: Pick<PinnedJira, 'pinnedLanguage' | 'ownLanguage' | 'siteLanguage' | 'languageOf' | 'valuesOf'>;
+  jira: Pick<
+    PinnedJira,
+    'pinnedLanguage' | 'fetchOwnLanguage' | 'fetchSiteLanguage' | 'fetchUserLanguage' | 'fetchFieldValues'
+  >;
 };
 
 /**
@@ -65,14 +68,14 @@ export function createVocabulary({ store, clock, jira, confluence }: Deps): Voca
     cached(`vocabulary:${createHash('sha256').update(about).digest('hex')}`, schema, read);
 
   const siteLanguages = lazily(() =>
-    Promise.all([jira.pinnedLanguage(), jira.ownLanguage('asApp'), jira.siteLanguage()]),
+    Promise.all([jira.pinnedLanguage(), jira.fetchOwnLanguage('asApp'), jira.fetchSiteLanguage()]),
   );
-  const editorLanguage = lazily(() => jira.ownLanguage('asUser'));
+  const editorLanguage = lazily(() => jira.fetchOwnLanguage('asUser'));
   const languagesFor = lazilyFor(async (owner: AccountId | undefined) =>
-    distinct([ENGLISH, ...(await siteLanguages()), owner && (await jira.languageOf(owner))]),
+    distinct([ENGLISH, ...(await siteLanguages()), owner && (await jira.fetchUserLanguage(owner))]),
   );
   const presentList: ValueListReader = lazilyFor(async (field, language) =>
-    (await jira.valuesOf(field, language)).map(({ id, name }): [string, string] => [id, nameKey(name)]),
+    (await jira.fetchFieldValues(field, language)).map(({ id, name }): [string, string] => [id, nameKey(name)]),
   );
 
   const cachedLanguages = lazilyFor((owner: AccountId) =>

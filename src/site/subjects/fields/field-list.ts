@@ -8,7 +8,9 @@ import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Field } from '../../../clients/atlassian/jira/pickers';
 import type { FoundSpace } from '../core/spaces';
 
-type Deps = Parameters<typeof createCache>[0] & { jira: Pick<Jira, 'fields' | 'project' | 'projectsById'> };
+type Deps = Parameters<typeof createCache>[0] & {
+  jira: Pick<Jira, 'fetchFields' | 'fetchProject' | 'fetchProjectsById'>;
+};
 
 /** A draft or an imported file has only the key. */
 export type SpaceName = { readonly key: string; readonly id?: string };
@@ -32,10 +34,10 @@ const spaceKeys = z.object({ keys: z.record(z.string(), z.string()) });
 
 export function createFieldList({ jira, ...ports }: Deps): FieldList {
   const cache = createCache(ports, spaceKeys, DAY_MS);
-  const findSpace = lazilyFor((key: string) => jira.project(key));
+  const findSpace = lazilyFor((key: string) => jira.fetchProject(key));
   return {
     byId: lazily(async () => {
-      const fields = await jira.fields();
+      const fields = await jira.fetchFields();
       const owners = new Map(fields.map(({ name }): [string, string[]] => [nameKey(name), []]));
       for (const { name, space } of fields) if (space !== undefined) owners.get(nameKey(name))?.push(space);
       return new Map(fields.map((each) => [each.id, { ...each, ownIn: owners.get(nameKey(each.name)) ?? [] }]));
@@ -48,7 +50,7 @@ export function createFieldList({ jira, ...ports }: Deps): FieldList {
       const keys = { ...(await cache.get([KEYS]))[0]?.keys };
       const missing = [...new Set(ids)].filter((id) => keys[id] === undefined);
       for (const id of missing) keys[id] = '';
-      for (const { id, key } of await jira.projectsById(missing)) keys[id] = key;
+      for (const { id, key } of await jira.fetchProjectsById(missing)) keys[id] = key;
       if (missing.length > 0) await cache.put([[KEYS, { keys }]]);
       return new Map(Object.entries(keys).filter(([, key]) => key !== ''));
     },

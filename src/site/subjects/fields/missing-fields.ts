@@ -11,7 +11,7 @@ import { fieldsReadBy } from '../core/edit';
 import { missingFact } from '../core/fact-fields';
 import type { SubjectState } from '../core/model';
 
-type Deps = Parameters<typeof createCache>[0] & { jira: Pick<Jira, 'fieldsAsApp'> };
+type Deps = Parameters<typeof createCache>[0] & { jira: Pick<Jira, 'fetchFieldsAsApp'> };
 
 /** Marks the fields that the steps test and that the work item can't have, so that they don't count as empty. */
 export type MarkMissing = (
@@ -26,7 +26,7 @@ type Listed = z.output<typeof listed> & { readonly id: string };
 export function createMarkMissing({ jira, ...ports }: Deps): MarkMissing {
   // One entry for each field, because a site's whole list can exceed the size of a stored value.
   const cache = createCache(ports, listed, DAY_MS);
-  const readAll = lazily(async () => new Map((await jira.fieldsAsApp()).map((each) => [each.id, each])));
+  const readAll = lazily(async () => new Map((await jira.fetchFieldsAsApp()).map((each) => [each.id, each])));
 
   async function lookUp(ids: readonly string[]): Promise<readonly Listed[]> {
     const cached = await cache.get(ids.map((id) => `field:${id}`));

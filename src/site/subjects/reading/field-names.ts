@@ -17,9 +17,11 @@ function isReadable({ id, schema }: Field): boolean {
  * Returns the fields whose values a message can quote. Returns none if Jira doesn't answer, so that the message is
  * still sent.
  */
-export async function readableFields(deps: RefusedCallDeps & { jira: Pick<Jira, 'fieldsAsApp'> }): Promise<FieldNames> {
+export async function readableFields(
+  deps: RefusedCallDeps & { jira: Pick<Jira, 'fetchFieldsAsApp'> },
+): Promise<FieldNames> {
   try {
-    const readable = (await deps.jira.fieldsAsApp()).filter(isReadable);
+    const readable = (await deps.jira.fetchFieldsAsApp()).filter(isReadable);
     return Object.fromEntries(readable.map(({ id, name }) => [id, name]));
   } catch (error) {
     deps.log.warn('field-names-unknown', describeError(error));

@@ -5,7 +5,7 @@ import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Subject } from '../core/model';
 import type { FoundSpace } from '../core/spaces';
 
-export type SpaceClients = { jira: Pick<Jira, 'project'>; confluence: Pick<Confluence, 'findSpace'> };
+export type SpaceClients = { jira: Pick<Jira, 'fetchProject'>; confluence: Pick<Confluence, 'findSpace'> };
 
 /**
  * Looks a space up as the app. Both products also find it by a former key. Undefined if it doesn't exist, or if Baton
@@ -18,7 +18,7 @@ export async function findSpace(
   value: string,
 ): Promise<(FoundSpace & { readonly name: string }) | undefined> {
   const ask = (wanted: string) =>
-    (kind === 'page' ? confluence.findSpace(by, wanted) : jira.project(wanted)).catch((error: unknown) => {
+    (kind === 'page' ? confluence.findSpace(by, wanted) : jira.fetchProject(wanted)).catch((error: unknown) => {
       if (error instanceof PermanentError) return undefined;
       throw error;
     });

@@ -11,7 +11,7 @@ export const languageDocument = definePinnedDocument({
   key: 'jira-language',
   schema: z.object({ v: z.literal(1), language: z.optional(z.string()) }),
   initial: async ({ jira }: Pick<Ports, 'store'> & { jira: Jira }) =>
-    ({ v: 1, language: await jira.ownLanguage('asApp') }) as const,
+    ({ v: 1, language: await jira.fetchOwnLanguage('asApp') }) as const,
 });
 
 const SITE_URL = { key: 'site:url' };
@@ -52,8 +52,8 @@ export function createPinnedJira(
   return {
     ...jira,
     pinnedLanguage,
-    fields: lazily(jira.fields),
-    siteUrl: lazily(() => cached(SITE_URL.key, z.string(), jira.siteUrl)),
-    ownAccount: lazily(async () => toAccountId(await cached(OWN_ACCOUNT.key, z.string(), jira.ownAccount))),
+    fetchFields: lazily(jira.fetchFields),
+    fetchSiteUrl: lazily(() => cached(SITE_URL.key, z.string(), jira.fetchSiteUrl)),
+    fetchOwnAccount: lazily(async () => toAccountId(await cached(OWN_ACCOUNT.key, z.string(), jira.fetchOwnAccount))),
   };
 }

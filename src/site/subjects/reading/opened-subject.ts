@@ -18,7 +18,7 @@ export type OpenedSubject = {
   readonly versionAt?: Instant;
 };
 
-type Deps = { jira: Pick<Jira, 'workItemAsUser'>; confluence: Pick<Confluence, 'pageLocationAsUser'> };
+type Deps = { jira: Pick<Jira, 'fetchWorkItemAsUser'>; confluence: Pick<Confluence, 'pageLocationAsUser'> };
 
 /** Reads the subject that the viewer is looking at, in one request. Undefined if there is none that they can open. */
 export async function openSubject({ jira, confluence }: Deps, viewer: Viewer): Promise<OpenedSubject | undefined> {
@@ -35,7 +35,7 @@ export async function openSubject({ jira, confluence }: Deps, viewer: Viewer): P
       versionAt: page.versionAt,
     };
   }
-  const workItem = await jira.workItemAsUser(place.id);
+  const workItem = await jira.fetchWorkItemAsUser(place.id);
   if (workItem === undefined) return undefined;
   const container = workItem.key.slice(0, workItem.key.lastIndexOf('-'));
   const name = { key: workItem.key, title: String(workItem.fields.summary ?? '') };

@@ -20,12 +20,12 @@ import { workItemHistory } from './work-item-history';
 export function createWorkItems(jira: Jira): SubjectAdapter {
   return {
     async load(id, siteUrl) {
-      const item = await jira.workItemAsUser(id);
-      return item && toWorkItemState(item, urlOf(item.key, siteUrl ?? (await jira.siteUrl())));
+      const item = await jira.fetchWorkItemAsUser(id);
+      return item && toWorkItemState(item, urlOf(item.key, siteUrl ?? (await jira.fetchSiteUrl())));
     },
 
     async read({ id, url, edits = {} }) {
-      const stored = await jira.workItemAsApp(id);
+      const stored = await jira.fetchWorkItemAsApp(id);
       if (stored === undefined) return undefined;
       // Compare translated fields by ID: edits use their author's language, so an unchanged value can arrive under a
       // different name.
@@ -34,13 +34,13 @@ export function createWorkItems(jira: Jira): SubjectAdapter {
       );
       const uploads = 'attachment' in edits && { attachment: withUploads(stored.fields.attachment, edits.attachment) };
       const item = { ...stored, fields: { ...stored.fields, ...Object.fromEntries(changed), ...uploads } };
-      return toWorkItemState(item, urlOf(item.key, url ?? (await jira.siteUrl())));
+      return toWorkItemState(item, urlOf(item.key, url ?? (await jira.fetchSiteUrl())));
     },
 
     async readWithHistory(id) {
-      const item = await jira.workItemWithHistory(id);
+      const item = await jira.fetchWorkItemWithHistory(id);
       if (item === undefined) return undefined;
-      const state = toWorkItemState(item, urlOf(item.key, await jira.siteUrl()));
+      const state = toWorkItemState(item, urlOf(item.key, await jira.fetchSiteUrl()));
       const { reporter } = state.involved;
       return { state, past: workItemHistory(item, state.facts), owners: reporter === undefined ? [] : [reporter] };
     },
@@ -51,20 +51,20 @@ export function createWorkItems(jira: Jira): SubjectAdapter {
 
     /** Does nothing if an earlier attempt has already moved the work item. */
     async transition({ id }, { to: status, ids = [] }, start) {
-      const item = await jira.workItemAsApp(id, ['status', 'statuscategorychangedate']);
+      const item = await jira.fetchWorkItemAsApp(id, ['status', 'statuscategorychangedate']);
       if (item === undefined) throw new PermanentError('subject-gone');
       const isWanted = (value: unknown) =>
         ids.includes(idOf(value) ?? '') || textsOf(value).some((name) => isSameName(name, status));
       if (isWanted(item.fields.status)) return;
       if (start !== undefined && isClosedAfter(start, closureOf(item.fields))) throw new PermanentError(CLOSED_SINCE);
 
-      const found = (await jira.transitions(id)).find(({ to }) => isWanted(to));
+      const found = (await jira.fetchTransitions(id)).find(({ to }) => isWanted(to));
       if (found === undefined) throw new PermanentError('no-such-transition');
       await jira.transition(id, found.id);
     },
 
     async setField({ id }, field, value, ids = []) {
-      const editable = await jira.editableFields(id);
+      const editable = await jira.fetchEditableFields(id);
       const found = Object.hasOwn(editable, field) ? editable[field] : undefined;
       if (found === undefined) throw new PermanentError('field-not-editable');
 

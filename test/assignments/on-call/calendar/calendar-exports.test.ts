@@ -15,7 +15,7 @@ const members = new Set([...NAMES.keys()].map(toAccountId));
 const crew = { lead: LEAD, members, absences: new Map() };
 const byMember = <T>(toValue: (id: AccountId) => T) => new Map([...members].map((id) => [id, toValue(id)]));
 const deps = {
-  jira: { emails: async () => byMember((id) => `${id}@case.example`) },
+  jira: { fetchEmails: async () => byMember((id) => `${id}@case.example`) },
   profiles: { load: async () => byMember((id) => ({ name: NAMES.get(id), active: true })) },
 } as unknown as ImportDeps;
 

@@ -77,7 +77,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     activeOf: async (ids: readonly AccountId[]) => ask(new Map(ids.map((id) => [id, true]))),
   };
   const approverLookup = createApproverLookup({
-    jira: { emails: async () => undefined },
+    jira: { fetchEmails: async () => undefined },
     clock,
     profiles,
     lists: {

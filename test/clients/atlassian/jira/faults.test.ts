@@ -12,14 +12,14 @@ const REPEATABLE: readonly [name: string, ask: (jira: Jira) => Promise<unknown>]
   ['addComment', (jira) => jira.addComment('10001', document(), 'marker-1')],
   ['hasComment', (jira) => jira.hasComment('10001', 'marker-1')],
   ['setProperty', (jira) => jira.setProperty('10001', 'baton-approval', {})],
-  ['profiles', (jira) => jira.profiles([BEN])],
-  ['siteUrl', (jira) => jira.siteUrl()],
-  ['transitions', (jira) => jira.transitions('10001')],
+  ['profiles', (jira) => jira.fetchProfiles([BEN])],
+  ['siteUrl', (jira) => jira.fetchSiteUrl()],
+  ['transitions', (jira) => jira.fetchTransitions('10001')],
   ['transition', (jira) => jira.transition('10001', '21')],
-  ['editableFields', (jira) => jira.editableFields('10001')],
+  ['fetchEditableFields', (jira) => jira.fetchEditableFields('10001')],
   ['setField', (jira) => jira.setField('10001', 'summary', 'New')],
   ['addLabel', (jira) => jira.addLabel('10001', 'approved')],
-  ['fields', (jira) => jira.fields()],
+  ['fields', (jira) => jira.fetchFields()],
   ['findGroups', (jira) => jira.findGroups('')],
 ];
 
@@ -46,11 +46,11 @@ describe('a failed request', () => {
   ])('in emails() returns undefined if Jira denies access to the email API with status %s', async (status, message) => {
     const { jira } = jiraAnswering({ status, body: { errorMessages: [message] } });
 
-    expect(await jira.emails([BEN])).toBeUndefined();
+    expect(await jira.fetchEmails([BEN])).toBeUndefined();
   });
 
   it.each([429, 500, 503])('in emails() throws a transient error for status %s', async (status) => {
-    await expect(jiraAnswering({ status, body: '' }).jira.emails([BEN])).rejects.toThrow(TransientError);
+    await expect(jiraAnswering({ status, body: '' }).jira.fetchEmails([BEN])).rejects.toThrow(TransientError);
   });
 
   it.each([
@@ -64,15 +64,18 @@ describe('a failed request', () => {
     await expect(jira.notify('10001', BEN, MAIL)).rejects.toThrow(kind);
   });
 
-  it.each(['workItemAsApp', 'membersOf'] as const)('in %s() returns nothing for a missing resource', async (name) => {
-    const { jira } = jiraAnswering({ status: 404, body: {} });
-    const asked = {
-      workItemAsApp: () => jira.workItemAsApp('1'),
-      membersOf: () => jira.membersOf('g', 10),
-    };
+  it.each(['fetchWorkItemAsApp', 'fetchGroupMembers'] as const)(
+    'in %s() returns nothing for a missing resource',
+    async (name) => {
+      const { jira } = jiraAnswering({ status: 404, body: {} });
+      const asked = {
+        fetchWorkItemAsApp: () => jira.fetchWorkItemAsApp('1'),
+        fetchGroupMembers: () => jira.fetchGroupMembers('g', 10),
+      };
 
-    expect(await asked[name]()).toEqual({ workItemAsApp: undefined, membersOf: [] }[name]);
-  });
+      expect(await asked[name]()).toEqual({ fetchWorkItemAsApp: undefined, membersOf: [] }[name]);
+    },
+  );
 
   it.each([
     ['the time that Jira requests', 7, 7_000],
@@ -81,6 +84,6 @@ describe('a failed request', () => {
     const asked = retryAfterSeconds === undefined ? {} : { retryAfterSeconds };
     const { jira } = jiraAnswering({ status: 429, body: {}, ...asked });
 
-    await expect(jira.profiles([BEN])).rejects.toMatchObject({ retryAfterMs });
+    await expect(jira.fetchProfiles([BEN])).rejects.toMatchObject({ retryAfterMs });
   });
 });

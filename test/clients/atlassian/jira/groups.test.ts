@@ -26,7 +26,7 @@ describe('group members', () => {
   ])('are read by fetching %s', async (_what, size, limit, pages) => {
     const { jira, asked } = jiraWithGroup(crowd(size));
 
-    expect(await jira.membersOf('g-1', limit)).toEqual(crowd(size));
+    expect(await jira.fetchGroupMembers('g-1', limit)).toEqual(crowd(size));
     expect(asked).toEqual(pages);
   });
 
@@ -36,14 +36,14 @@ describe('group members', () => {
   ])('are found to be too many %s', async (_what, total, pages) => {
     const { jira, asked } = jiraWithGroup(crowd(5_000), total);
 
-    expect(await jira.membersOf('g-1', 60)).toBeUndefined();
+    expect(await jira.fetchGroupMembers('g-1', 60)).toBeUndefined();
     expect(asked).toEqual(pages);
   });
 
   it('are requested by group id, including deactivated people', async () => {
     const { jira, calls } = jiraOverTwin();
 
-    await jira.membersOf('3a5e0a52-6f35-4b2e-9d0c-1c6f9f2d7a01', 10);
+    await jira.fetchGroupMembers('3a5e0a52-6f35-4b2e-9d0c-1c6f9f2d7a01', 10);
 
     expect(calls[0]?.request.query).toContainEqual(['groupId', '3a5e0a52-6f35-4b2e-9d0c-1c6f9f2d7a01']);
     expect(calls[0]?.request.query).toContainEqual(['includeInactiveUsers', 'true']);
@@ -54,7 +54,7 @@ describe('project role actors', () => {
   it('include people and groups', async () => {
     const { jira } = jiraOverTwin();
 
-    expect(await jira.actorsOf('SHOP', '10101')).toEqual({
+    expect(await jira.fetchRoleActors('SHOP', '10101')).toEqual({
       users: [expect.stringContaining('dev-')],
       groups: ['3a5e0a52-6f35-4b2e-9d0c-1c6f9f2d7a01'],
     });
@@ -64,7 +64,7 @@ describe('project role actors', () => {
     ['SHOP', '999'],
     ['NONE', '10101'],
   ])('cannot be read if the project (%s) or the role (%s) does not exist', async (project, role) => {
-    await expect(jiraOverTwin().jira.actorsOf(project, role)).rejects.toMatchObject({ code: 'jira-404' });
+    await expect(jiraOverTwin().jira.fetchRoleActors(project, role)).rejects.toMatchObject({ code: 'jira-404' });
   });
 });
 
@@ -79,11 +79,11 @@ describe('pickers', () => {
   });
 
   it('return project roles with their ids', async () => {
-    expect(await jiraOverTwin().jira.projectRoles('SHOP')).toContainEqual({ id: '10101', name: 'Approvers' });
+    expect(await jiraOverTwin().jira.fetchProjectRoles('SHOP')).toContainEqual({ id: '10101', name: 'Approvers' });
   });
 
   it('return fields with their types', async () => {
-    const fields = await jiraOverTwin().jira.fields();
+    const fields = await jiraOverTwin().jira.fetchFields();
 
     expect(fields).toContainEqual(
       expect.objectContaining({ id: 'customfield_10101', name: 'Approvers', type: 'user[]' }),

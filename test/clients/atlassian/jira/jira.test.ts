@@ -20,7 +20,12 @@ const MAIL = { subject: 'Approval requested', text: 'Please decide.', html: '<p>
 
 type Ask = (jira: Jira) => Promise<unknown>;
 const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: Ask][] = [
-  ['workItemAsUser', 'GET /rest/api/3/issue/{issueIdOrKey}', 'person', (jira) => jira.workItemAsUser('10001')],
+  [
+    'fetchWorkItemAsUser',
+    'GET /rest/api/3/issue/{issueIdOrKey}',
+    'person',
+    (jira) => jira.fetchWorkItemAsUser('10001'),
+  ],
   ['isAdmin', 'GET /rest/api/3/mypermissions', 'person', (jira) => jira.isAdmin()],
   [
     'addComment',
@@ -37,49 +42,79 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
     (jira) => jira.setProperty('10001', 'baton-approval', { state: 'pending' }),
   ],
   [
-    'property',
+    'fetchProperty',
     'GET /rest/api/3/issue/{issueIdOrKey}/properties/{propertyKey}',
     'app',
-    (jira) => jira.property('10001', 'baton-approval'),
+    (jira) => jira.fetchProperty('10001', 'baton-approval'),
   ],
   ['notify', 'POST /rest/api/3/issue/{issueIdOrKey}/notify', 'app', (jira) => jira.notify('10001', ben, MAIL)],
-  ['emails', 'GET /rest/api/3/user/email/bulk', 'app', (jira) => jira.emails([ada, ben])],
-  ['profiles', 'GET /rest/api/3/user/bulk', 'app', (jira) => jira.profiles([ada, ben])],
-  ['workItemAsApp', 'GET /rest/api/3/issue/{issueIdOrKey}', 'app', (jira) => jira.workItemAsApp('10001')],
-  ['workItemWithHistory', 'GET /rest/api/3/issue/{issueIdOrKey}', 'app', (jira) => jira.workItemWithHistory('10001')],
-  ['ownAccount', 'GET /rest/api/3/myself', 'app', (jira) => jira.ownAccount()],
+  ['fetchEmails', 'GET /rest/api/3/user/email/bulk', 'app', (jira) => jira.fetchEmails([ada, ben])],
+  ['fetchProfiles', 'GET /rest/api/3/user/bulk', 'app', (jira) => jira.fetchProfiles([ada, ben])],
+  ['fetchWorkItemAsApp', 'GET /rest/api/3/issue/{issueIdOrKey}', 'app', (jira) => jira.fetchWorkItemAsApp('10001')],
+  [
+    'fetchWorkItemWithHistory',
+    'GET /rest/api/3/issue/{issueIdOrKey}',
+    'app',
+    (jira) => jira.fetchWorkItemWithHistory('10001'),
+  ],
+  ['fetchOwnAccount', 'GET /rest/api/3/myself', 'app', (jira) => jira.fetchOwnAccount()],
   ['isOtherAdmin', 'POST /rest/api/3/permissions/check', 'person', (jira) => jira.isOtherAdmin(toAccountId(BEN))],
-  ['fieldsAsApp', 'GET /rest/api/3/field', 'app', (jira) => jira.fieldsAsApp()],
-  ['siteTitle', 'GET /rest/api/3/serverInfo', 'app', (jira) => jira.siteTitle()],
-  ['siteUrl', 'GET /rest/api/3/serverInfo', 'app', (jira) => jira.siteUrl()],
-  ['transitions', 'GET /rest/api/3/issue/{issueIdOrKey}/transitions', 'app', (jira) => jira.transitions('10001')],
+  ['fetchFieldsAsApp', 'GET /rest/api/3/field', 'app', (jira) => jira.fetchFieldsAsApp()],
+  ['fetchSiteTitle', 'GET /rest/api/3/serverInfo', 'app', (jira) => jira.fetchSiteTitle()],
+  ['fetchSiteUrl', 'GET /rest/api/3/serverInfo', 'app', (jira) => jira.fetchSiteUrl()],
+  [
+    'fetchTransitions',
+    'GET /rest/api/3/issue/{issueIdOrKey}/transitions',
+    'app',
+    (jira) => jira.fetchTransitions('10001'),
+  ],
   ['transition', 'POST /rest/api/3/issue/{issueIdOrKey}/transitions', 'app', (jira) => jira.transition('10001', '21')],
-  ['editableFields', 'GET /rest/api/3/issue/{issueIdOrKey}/editmeta', 'app', (jira) => jira.editableFields('10001')],
+  [
+    'fetchEditableFields',
+    'GET /rest/api/3/issue/{issueIdOrKey}/editmeta',
+    'app',
+    (jira) => jira.fetchEditableFields('10001'),
+  ],
   ['setField', 'PUT /rest/api/3/issue/{issueIdOrKey}', 'app', (jira) => jira.setField('10001', 'customfield_10103', 7)],
   ['addLabel', 'PUT /rest/api/3/issue/{issueIdOrKey}', 'app', (jira) => jira.addLabel('10001', 'approved')],
   ['removeLabel', 'PUT /rest/api/3/issue/{issueIdOrKey}', 'app', (jira) => jira.removeLabel('10001', 'approved')],
-  ['membersOf', 'GET /rest/api/3/group/member', 'app', (jira) => jira.membersOf(RELEASE_MANAGERS, 10)],
+  ['fetchGroupMembers', 'GET /rest/api/3/group/member', 'app', (jira) => jira.fetchGroupMembers(RELEASE_MANAGERS, 10)],
   [
-    'actorsOf',
+    'fetchRoleActors',
     'GET /rest/api/3/project/{projectIdOrKey}/role/{id}',
     'app',
-    (jira) => jira.actorsOf('SHOP', APPROVERS_ROLE),
+    (jira) => jira.fetchRoleActors('SHOP', APPROVERS_ROLE),
   ],
-  ['permissionsIn', 'GET /rest/api/3/mypermissions', 'person', (jira) => jira.permissionsIn('10000')],
+  [
+    'fetchProjectPermissions',
+    'GET /rest/api/3/mypermissions',
+    'person',
+    (jira) => jira.fetchProjectPermissions('10000'),
+  ],
   ['isProjectAdmin', 'GET /rest/api/3/mypermissions', 'person', (jira) => jira.isProjectAdmin('SHOP')],
-  ['administeredAmong', 'POST /rest/api/3/permissions/check', 'person', (jira) => jira.administeredAmong(['10000'])],
+  [
+    'fetchAdministeredProjects',
+    'POST /rest/api/3/permissions/check',
+    'person',
+    (jira) => jira.fetchAdministeredProjects(['10000']),
+  ],
   ['searchAccounts', 'GET /rest/api/3/user/search', 'person', (jira) => jira.searchAccounts('ada')],
   ['mayBrowseUsers', 'GET /rest/api/3/mypermissions', 'app', (jira) => jira.mayBrowseUsers()],
   ['mayView', 'GET /rest/api/3/user/viewissue/search', 'app', (jira) => jira.mayView('SHOP-1', ben)],
   ['hasLicense', 'GET /rest/api/3/user', 'app', (jira) => jira.hasLicense(ben)],
-  ['groupsOf', 'GET /rest/api/3/user/groups', 'app', (jira) => jira.groupsOf(ben)],
+  ['fetchUserGroups', 'GET /rest/api/3/user/groups', 'app', (jira) => jira.fetchUserGroups(ben)],
   ['findPeople', 'GET /rest/api/3/user/search', 'person', (jira) => jira.findPeople('ada')],
   ['findGroups', 'GET /rest/api/3/groups/picker', 'person', (jira) => jira.findGroups('release')],
-  ['projectsById', 'GET /rest/api/3/project/search', 'app', (jira) => jira.projectsById(['10000'])],
+  ['fetchProjectsById', 'GET /rest/api/3/project/search', 'app', (jira) => jira.fetchProjectsById(['10000'])],
   ['findProjects', 'GET /rest/api/3/project/search', 'person', (jira) => jira.findProjects('shop')],
-  ['projectRoles', 'GET /rest/api/3/project/{projectIdOrKey}/role', 'person', (jira) => jira.projectRoles('SHOP')],
-  ['fields', 'GET /rest/api/3/field', 'person', (jira) => jira.fields()],
-  ['workItems', 'POST /rest/api/3/issue/bulkfetch', 'app', (jira) => jira.workItems(['10001'], ['summary'])],
+  [
+    'fetchProjectRoles',
+    'GET /rest/api/3/project/{projectIdOrKey}/role',
+    'person',
+    (jira) => jira.fetchProjectRoles('SHOP'),
+  ],
+  ['fetchFields', 'GET /rest/api/3/field', 'person', (jira) => jira.fetchFields()],
+  ['fetchWorkItems', 'POST /rest/api/3/issue/bulkfetch', 'app', (jira) => jira.fetchWorkItems(['10001'], ['summary'])],
   [
     'searchWorkItems',
     'POST /rest/api/3/search/jql',
@@ -88,16 +123,16 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
   ],
   ['isAssignable', 'GET /rest/api/3/user/assignable/search', 'app', (jira) => jira.isAssignable('SHOP', ben)],
   ['assign', 'PUT /rest/api/3/issue/{issueIdOrKey}/assignee', 'app', (jira) => jira.assign('10001', ben)],
-  ['missingPermissions', 'GET /rest/api/3/mypermissions', 'app', (jira) => jira.missingPermissions('SHOP')],
-  ['project', 'GET /rest/api/3/project/{projectIdOrKey}', 'app', (jira) => jira.project('SHOP')],
-  ['statusesOf', 'GET /rest/api/3/project/{projectIdOrKey}/statuses', 'app', (jira) => jira.statusesOf('SHOP')],
-  ['priorities', 'GET /rest/api/3/priority', 'app', (jira) => jira.priorities()],
-  ['highestPriority', 'GET /rest/api/3/priority', 'app', (jira) => jira.highestPriority()],
-  ['ownLanguage', 'GET /rest/api/3/myself', 'person', (jira) => jira.ownLanguage('asUser')],
-  ['siteLanguage', 'GET /rest/api/3/serverInfo', 'app', (jira) => jira.siteLanguage()],
-  ['languageOf', 'GET /rest/api/3/user', 'app', (jira) => jira.languageOf(ben)],
-  ['valuesOf', 'GET /rest/api/3/status', 'app', (jira) => jira.valuesOf('status', 'de-DE')],
-  ['routingFields', 'GET /rest/api/3/field', 'app', (jira) => jira.routingFields()],
+  ['fetchMissingPermissions', 'GET /rest/api/3/mypermissions', 'app', (jira) => jira.fetchMissingPermissions('SHOP')],
+  ['fetchProject', 'GET /rest/api/3/project/{projectIdOrKey}', 'app', (jira) => jira.fetchProject('SHOP')],
+  ['fetchStatuses', 'GET /rest/api/3/project/{projectIdOrKey}/statuses', 'app', (jira) => jira.fetchStatuses('SHOP')],
+  ['fetchPriorities', 'GET /rest/api/3/priority', 'app', (jira) => jira.fetchPriorities()],
+  ['fetchHighestPriority', 'GET /rest/api/3/priority', 'app', (jira) => jira.fetchHighestPriority()],
+  ['fetchOwnLanguage', 'GET /rest/api/3/myself', 'person', (jira) => jira.fetchOwnLanguage('asUser')],
+  ['fetchSiteLanguage', 'GET /rest/api/3/serverInfo', 'app', (jira) => jira.fetchSiteLanguage()],
+  ['fetchUserLanguage', 'GET /rest/api/3/user', 'app', (jira) => jira.fetchUserLanguage(ben)],
+  ['fetchFieldValues', 'GET /rest/api/3/status', 'app', (jira) => jira.fetchFieldValues('status', 'de-DE')],
+  ['fetchRoutingFields', 'GET /rest/api/3/field', 'app', (jira) => jira.fetchRoutingFields()],
   ['mayBrowse', 'GET /rest/api/3/user/viewissue/search', 'app', (jira) => jira.mayBrowse('SHOP', ben)],
   ['countProjects', 'GET /rest/api/3/project/search', 'app', (jira) => jira.countProjects()],
   ['listProjects', 'GET /rest/api/3/project/search', 'person', (jira) => jira.listProjects('asUser', { limit: 10 })],
@@ -108,12 +143,12 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
     'app',
     (jira) => jira.countWorkItems({ as: 'asApp', ids: ['10001'], projectKeys: ['SHOP'], isUnrestricted: true }),
   ],
-  ['rightsOn', 'GET /rest/api/3/mypermissions', 'person', (jira) => jira.rightsOn('10001')],
+  ['fetchWorkItemRights', 'GET /rest/api/3/mypermissions', 'person', (jira) => jira.fetchWorkItemRights('10001')],
   [
-    'workItemsAsUser',
+    'fetchWorkItemsAsUser',
     'POST /rest/api/3/issue/bulkfetch',
     'person',
-    (jira) => jira.workItemsAsUser(['10001'], ['summary']),
+    (jira) => jira.fetchWorkItemsAsUser(['10001'], ['summary']),
   ],
 ];
 
@@ -295,11 +330,11 @@ describe('a bulk lookup', () => {
   it('returns emails and names by account', async () => {
     const { jira } = jiraOverTwin();
 
-    expect([...((await jira.emails([ada, ben])) ?? [])]).toEqual([
+    expect([...((await jira.fetchEmails([ada, ben])) ?? [])]).toEqual([
       [ADA, 'ada@lighthouse.example'],
       [BEN, 'ben@lighthouse.example'],
     ]);
-    expect(await jira.profiles([ada, ben])).toEqual([
+    expect(await jira.fetchProfiles([ada, ben])).toEqual([
       { accountId: ADA, name: 'Ada Brook', active: true, timeZone: 'Etc/UTC' },
       { accountId: BEN, name: 'Ben Castle', active: true, timeZone: 'Etc/UTC' },
     ]);
@@ -308,7 +343,7 @@ describe('a bulk lookup', () => {
   it('omits unknown accounts and flags deactivated ones', async () => {
     const { jira } = jiraOverTwin();
 
-    const profiles = await jira.profiles([ada, toAccountId('712020:unknown'), toAccountId(GONE)]);
+    const profiles = await jira.fetchProfiles([ada, toAccountId('712020:unknown'), toAccountId(GONE)]);
 
     expect(profiles.map(({ accountId, active }) => [accountId, active])).toEqual([
       [ADA, true],
@@ -330,7 +365,7 @@ describe('a bulk lookup', () => {
     const values = [{ accountId: 'id-1', displayName: 'Someone', active: true, accountType }];
     const { jira } = jiraAnswering({ status: 200, body: { values } });
 
-    expect(await jira.profiles([toAccountId('id-1')])).toMatchObject([{ active: false }]);
+    expect(await jira.fetchProfiles([toAccountId('id-1')])).toMatchObject([{ active: false }]);
   });
 
   it.each([
@@ -339,13 +374,13 @@ describe('a bulk lookup', () => {
   ])('reads emails from %s and skips accounts without one', async (_what, body) => {
     const { jira } = jiraAnswering({ status: 200, body });
 
-    expect(await jira.emails([ben])).toEqual(new Map([[BEN, 'ben@x.example']]));
+    expect(await jira.fetchEmails([ben])).toEqual(new Map([[BEN, 'ben@x.example']]));
   });
 
   it('requests as many results as accounts, because Jira defaults to ten', async () => {
     const { jira, requests } = jiraAnswering({ status: 200, body: { values: [] } });
 
-    await jira.profiles(crowd(50));
+    await jira.fetchProfiles(crowd(50));
 
     expect(requests[0]?.query?.filter(([name]) => name === 'accountId')).toHaveLength(50);
     expect(requests[0]?.query).toContainEqual(['maxResults', '50']);
@@ -354,7 +389,7 @@ describe('a bulk lookup', () => {
   it('rejects more accounts than fit into one request', async () => {
     const { jira, requests } = jiraAnswering({ status: 200, body: [] });
 
-    await expect(jira.emails(crowd(51))).rejects.toThrow(RangeError);
+    await expect(jira.fetchEmails(crowd(51))).rejects.toThrow(RangeError);
     expect(requests).toEqual([]);
   });
 });

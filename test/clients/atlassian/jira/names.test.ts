@@ -24,15 +24,15 @@ it.each([404, 410])(
     await jira.setField('10001', 'priority', { name: 'Lowest' });
     await jira.setField('10002', 'priority', { name: 'Highest' });
 
-    const names = await jira.priorities();
+    const names = await jira.fetchPriorities();
 
     expect([names[0], names.at(-1)]).toEqual(['Highest', 'Lowest']);
-    expect((await jira.valuesOf('priority', 'en-US')).map(({ name }) => name)).toEqual(names);
+    expect((await jira.fetchFieldValues('priority', 'en-US')).map(({ name }) => name)).toEqual(names);
   },
 );
 
 it('reads every page of resolutions without the deprecated list', async () => {
-  const resolutions = await givenJira(410).valuesOf('resolution', 'en-US');
+  const resolutions = await givenJira(410).fetchFieldValues('resolution', 'en-US');
 
   expect(resolutions.map(({ name }) => name)).toEqual(['Done', "Won't Do", 'Duplicate']);
 });

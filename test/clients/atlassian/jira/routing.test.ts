@@ -43,7 +43,7 @@ describe('reading many work items', () => {
     const { jira, twin, calls, ids } = await givenBugs(101);
     twin.restrict('10001', { users: [ADA] }, ADA);
 
-    const items = await jira.workItems(['10001', '404', ...ids], ['summary']);
+    const items = await jira.fetchWorkItems(['10001', '404', ...ids], ['summary']);
 
     expect(items.map(({ id }) => id)).toEqual(ids);
     expect(calls).toHaveLength(2);
@@ -52,7 +52,7 @@ describe('reading many work items', () => {
   it('throws if Jira fails to load one, so that it is not mistaken for deleted', async () => {
     const { jira } = jiraAnswering({ status: 200, body: { issues: [], issueErrors: [{ id: '1' }] } });
 
-    await expect(jira.workItems(['1'], ['summary'])).rejects.toThrow(TransientError);
+    await expect(jira.fetchWorkItems(['1'], ['summary'])).rejects.toThrow(TransientError);
   });
 
   it('searches across pages up to the limit and continues at the cursor', async () => {
@@ -107,8 +107,8 @@ describe('assigning', () => {
     twin.deny('SHOP', 'ASSIGN_ISSUES', [APP_ID]);
 
     expect((await jira.assign('10001', ben)).outcome).toBe('forbidden');
-    expect(await jira.missingPermissions('10000')).toEqual(['ASSIGN_ISSUES']);
-    expect(await jira.missingPermissions('WARE')).toEqual([]);
+    expect(await jira.fetchMissingPermissions('10000')).toEqual(['ASSIGN_ISSUES']);
+    expect(await jira.fetchMissingPermissions('WARE')).toEqual([]);
   });
 
   it.each([429, 503])('throws a transient error for status %i', async (status) => {
@@ -120,13 +120,13 @@ it('treats a project that is hidden from Baton as missing', async () => {
   const { jira, twin } = jiraOverTwin();
   twin.hideProject('SHOP', [APP_ID]);
 
-  expect(await jira.project('SHOP')).toBeUndefined();
+  expect(await jira.fetchProject('SHOP')).toBeUndefined();
   expect((await jira.assign('10001', ben)).outcome).toBe('not-found');
-  expect(await jira.missingPermissions('SHOP')).toEqual(['BROWSE_PROJECTS', 'ASSIGN_ISSUES', 'EDIT_ISSUES']);
+  expect(await jira.fetchMissingPermissions('SHOP')).toEqual(['BROWSE_PROJECTS', 'ASSIGN_ISSUES', 'EDIT_ISSUES']);
 });
 
 it('lists each status of a project once, with its category', async () => {
-  const statuses = await jiraOverTwin().jira.statusesOf('SHOP');
+  const statuses = await jiraOverTwin().jira.fetchStatuses('SHOP');
 
   expect(statuses.map(({ category }) => category)).toEqual(['new', 'indeterminate', 'done', 'done']);
 });

@@ -26,7 +26,7 @@ async function sendAlert({ failing = [], down }: Given) {
     connections: { byTeam: async () => workspace },
     clientOf: () => ({ post: () => call('slack') }),
     outages: { watch: (send) => send(), watchRefusals: (_sent, send) => send() },
-    jira: { emails: async () => new Map([[ADA, 'ada@lighthouse.example']]) },
+    jira: { fetchEmails: async () => new Map([[ADA, 'ada@lighthouse.example']]) },
     mail: { isConfigured: async () => true, send: () => call('mail') },
   });
   const hasArrived = await (await prepare(ADA, ALERT, down))?.();

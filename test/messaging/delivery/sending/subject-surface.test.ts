@@ -15,7 +15,7 @@ function given(...states: readonly (readonly Approval[])[]) {
   const surface = createSubjectSurface({ comment: write, putProperty: write, apply: write });
   let reads = 0;
   const textsOf = createTexts({
-    siteTitle: async () => undefined,
+    fetchSiteTitle: async () => undefined,
     loadFieldNames: async () => ({}),
     directory: { find: async () => new Map() },
     definitions: { find: async () => undefined },

@@ -15,12 +15,12 @@ function given() {
     return { users: [ADA], groups: ['g-2'] };
   };
   const jira = {
-    async membersOf(group: string, limit: number) {
+    async fetchGroupMembers(group: string, limit: number) {
       calls.push(`group ${group}`);
       return members.slice(0, limit);
     },
-    groupsOf: async () => groups.slice(),
-    actorsOf: list('role'),
+    fetchUserGroups: async () => groups.slice(),
+    fetchRoleActors: list('role'),
   };
   async function holdersIn() {
     const all = await list('space')();
