@@ -17,7 +17,7 @@ const state = { subject: { kind: 'page' }, content: pageContent(await load('afte
 if (state.content.isTooLarge) throw new Error('the page is over the limit');
 const content = fingerprintOf(state.content, changes);
 const approval = { subject: state.subject, basis: content, terms: { changes, onApproved: [] } } as unknown as Approval;
-const baselines = createBaselines({ confluence: { shownPage: () => load('before') } } as never);
+const baselines = createBaselines({ confluence: { fetchPageAtVersion: () => load('before') } } as never);
 
 const TASKS = {
   /** Reads a second version, as the macro can. */

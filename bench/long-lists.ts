@@ -69,11 +69,26 @@ const AT_ATLASSIAN: readonly (readonly [what: string, lengths: ListLengths, read
   ['100 resolutions', { search: 100 }, ({ jira }) => jira.fetchFieldValues('resolution', 'en-US'), 2],
   ['the search for lost events finds 5,000 work items', { jql: 5_000 }, searchFor('work-item'), 5_050],
   ['the same finds 5,000 pages', { search: 5_000 }, searchFor('page'), 5_100],
-  ['a page has 10 ancestors', { ancestors: 10 }, ({ confluence }) => confluence.viewRestrictions('1'), 22],
-  ['a restriction names 50 people', { restriction: 50 }, ({ confluence }) => confluence.viewRestrictions('1'), 102],
-  ['a restriction names 5,000', { restriction: PEOPLE }, ({ confluence }) => confluence.viewRestrictions('1'), 1_207],
-  ['a page has 300 attachments', { attachments: 300 }, ({ confluence }) => confluence.pageAttachments('app', '1'), 302],
-  ['a page has 60 labels', { labels: 60 }, ({ confluence }) => confluence.pageAsApp('1'), 5],
+  ['a page has 10 ancestors', { ancestors: 10 }, ({ confluence }) => confluence.fetchViewRestrictions('1'), 22],
+  [
+    'a restriction names 50 people',
+    { restriction: 50 },
+    ({ confluence }) => confluence.fetchViewRestrictions('1'),
+    102,
+  ],
+  [
+    'a restriction names 5,000',
+    { restriction: PEOPLE },
+    ({ confluence }) => confluence.fetchViewRestrictions('1'),
+    1_207,
+  ],
+  [
+    'a page has 300 attachments',
+    { attachments: 300 },
+    ({ confluence }) => confluence.fetchPageAttachments('app', '1'),
+    302,
+  ],
+  ['a page has 60 labels', { labels: 60 }, ({ confluence }) => confluence.fetchPageAsApp('1'), 5],
 ];
 
 async function countAtlassian(): Promise<readonly Line[]> {

@@ -31,7 +31,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     baselines: NO_BASELINES,
     markMissing: async (state) => state,
     store: { getMany: async () => new Map() },
-    confluence: { pageVersions: async () => [], licenseOf: async () => 'member' },
+    confluence: { fetchPageVersions: async () => [], fetchLicense: async () => 'member' },
     marks: { update: async () => [] },
     correlation: 'c-1',
     definitions: { load: async () => undefined },

@@ -27,7 +27,7 @@ import type { EventBacklog } from './event-backlog';
 import { type Clause, createClauseSearch, type SearchDeps, type SearchTask } from './search-clauses';
 
 type Deps = SearchDeps & {
-  confluence: Pick<Confluence, 'searchPages' | 'pageAttachments'>;
+  confluence: Pick<Confluence, 'searchPages' | 'fetchPageAttachments'>;
   definitions: Pick<Definitions, 'automaticFor'>;
   queries: Pick<ApprovalQueries, 'byIds'>;
   pageProperties: Pick<PageProperties, 'correctIfCopy'>;
@@ -171,7 +171,7 @@ export function createMissedPageSearch(deps: Deps) {
       .map(({ basis, changed }) => changed?.content ?? basis)
       .filter(({ files }) => files !== undefined);
     if (embedding.length === 0) return false;
-    const attachments = await confluence.pageAttachments('app', id).catch((error: unknown) => {
+    const attachments = await confluence.fetchPageAttachments('app', id).catch((error: unknown) => {
       // The page may have been trashed or hidden since it was indexed.
       if (!(error instanceof PermanentError)) throw error;
     });

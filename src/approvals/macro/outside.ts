@@ -45,7 +45,7 @@ export function createOutsideSignOffs(services: ApprovalServices) {
 
   /** An export's context doesn't always say that its reader is a guest. */
   async function isMember(accountId: AccountId | undefined): Promise<boolean> {
-    const license = accountId === undefined ? 'none' : await confluence.licenseOf(accountId);
+    const license = accountId === undefined ? 'none' : await confluence.fetchLicense(accountId);
     return license !== 'guest' && license !== 'none';
   }
 

@@ -56,7 +56,7 @@ export function createReadSignOffs(deps: SignOffDeps) {
   const { clock, log, confluence, subjects, upkeep, storedOn } = deps;
 
   const readPage = ({ page, reader, version, space }: SignOffRequest): Promise<ConfluencePage | undefined> =>
-    confluence.shownPage(reader, page.id, { version, space });
+    confluence.fetchPageAtVersion(reader, page.id, { version, space });
 
   /** Lets the byline, labels, and searches catch up too. Returns false if no record was behind. */
   async function catchUp(page: SubjectKey, current: readonly StoredApproval[], shown: SubjectState): Promise<boolean> {

@@ -19,7 +19,7 @@ import type { ApproverLookup } from './approver-lookup';
 
 export type EditorDeps = {
   store: Pick<Store, 'getMany'>;
-  confluence: Pick<Confluence, 'pageVersions' | 'licenseOf'>;
+  confluence: Pick<Confluence, 'fetchPageVersions' | 'fetchLicense'>;
   definitions: Pick<Definitions, 'load'>;
   approverLookup: Pick<ApproverLookup, 'isGone'>;
 };
@@ -105,7 +105,7 @@ async function readSkippedVersions(
   const count = Math.min(latest - known - 1, MAX_EDITORS);
   if (count <= 0) return [];
   // The answer starts with the latest version, or with one that has come since.
-  const versions = (await confluence.pageVersions(pageId, count + 2).catch(ignoreRefusal)) ?? [];
+  const versions = (await confluence.fetchPageVersions(pageId, count + 2).catch(ignoreRefusal)) ?? [];
   return versions
     .filter(({ number }) => number > known && number < latest)
     .slice(0, count)
@@ -120,7 +120,7 @@ export const isMember = async (
 ): Promise<boolean> =>
   !isFormer(id) &&
   !(await approverLookup.isGone(id, maxAgeMs)) &&
-  (await confluence.licenseOf(id).catch(ignoreRefusal)) === 'member';
+  (await confluence.fetchLicense(id).catch(ignoreRefusal)) === 'member';
 
 export function ignoreRefusal(error: unknown): undefined {
   if (!(error instanceof PermanentError)) throw error;

@@ -19,7 +19,7 @@ import type { StoredApproval } from '../store/store';
 import { ignoreRefusal } from './page-editors';
 
 export type VersionCheckDeps = Pick<Ports, 'clock' | 'log' | 'correlation'> & {
-  confluence: Pick<Confluence, 'pageVersions' | 'pageVersionTime'>;
+  confluence: Pick<Confluence, 'fetchPageVersions' | 'fetchPageVersionTime'>;
   approvals: Pick<Approvals, 'records' | 'queueRelay'>;
   storedOn(subject: SubjectKey): Promise<readonly StoredApproval[]>;
 };
@@ -82,7 +82,7 @@ async function isAnyDeleted(
 ): Promise<boolean | undefined> {
   if (known.number === 0 || isStillLatest(known, latest)) return false;
   // Ask even if the number has dropped, because the read may be older than the record.
-  const createdAt = await confluence.pageVersionTime(pageId, known.number);
+  const createdAt = await confluence.fetchPageVersionTime(pageId, known.number);
   if (createdAt !== undefined) return createdAt > known.at;
   return latest.number > known.number ? undefined : true;
 }
@@ -92,7 +92,7 @@ async function readDeletion(
   pageId: string,
   { known, latest }: Pick<VersionDeletion, 'known' | 'latest'>,
 ): Promise<VersionDeletion> {
-  const listed = (await confluence.pageVersions(pageId, MAX_EDITORS).catch(ignoreRefusal)) ?? [];
+  const listed = (await confluence.fetchPageVersions(pageId, MAX_EDITORS).catch(ignoreRefusal)) ?? [];
   const remaining = [latest, ...listed.map((each) => ({ number: each.number, at: Date.parse(each.createdAt) }))];
   const lastKept =
     remaining.find(({ at }) => at <= known.at)?.number ?? Math.min(...remaining.map(({ number }) => number)) - 1;

@@ -20,7 +20,7 @@ export type EditorChoiceDeps = {
   clock: Clock;
   jira: Pick<Jira, 'findGroups' | 'fetchProjectRoles' | 'findProjects'>;
   fieldList: FieldList;
-  confluence: Pick<Confluence, 'spaces'>;
+  confluence: Pick<Confluence, 'listSpaces'>;
   managers: Pick<Managers, 'fields'>;
 };
 
@@ -43,7 +43,7 @@ export function createChoiceCalls({ store, clock, jira, fieldList, confluence, m
   const cache = createCache({ store, clock }, cachedSpaces, SPACES_KEPT_MS);
 
   async function readSpaces(): Promise<z.output<typeof cachedSpaces>> {
-    const lists = await Promise.all(SPACE_TYPES.map((type) => confluence.spaces({ type })));
+    const lists = await Promise.all(SPACE_TYPES.map((type) => confluence.listSpaces({ type })));
     return { choices: lists.flat().map(toChoiceByKey) };
   }
 
@@ -102,7 +102,7 @@ export function createChoiceCalls({ store, clock, jira, fieldList, confluence, m
         const fits = (words: string) => nameKey(words).includes(wanted);
         const { choices } = await cache.getOrLoad(`space-choices:${accountId}`, readSpaces);
         const listed = choices.filter(({ id, name }) => fits(id) || fits(name));
-        const byKey = SPACE_KEY.test(query) ? (await confluence.spaces({ keys: query })).map(toChoiceByKey) : [];
+        const byKey = SPACE_KEY.test(query) ? (await confluence.listSpaces({ keys: query })).map(toChoiceByKey) : [];
         const others = listed.filter(({ id }) => !byKey.some((each) => each.id === id));
         return answered([...byKey, ...others].slice(0, MAX_SHOWN));
       },

@@ -57,7 +57,7 @@ export async function probePageAccess(
 ): Promise<CheckResult> {
   async function firstOpen(candidates: readonly RecentPage[]): Promise<string | undefined> {
     for (const { id } of candidates.slice(0, MAX_PAGES_TRIED)) {
-      if ((await confluence.pageTitleAsUser(id)) !== undefined) return id;
+      if ((await confluence.fetchPageTitleAsUser(id)) !== undefined) return id;
     }
     return undefined;
   }
@@ -70,7 +70,7 @@ export async function probePageAccess(
   const answers = await Promise.all(ids.map((id) => confluence.mayRead(id, admin)));
   if (answers[0] === undefined) return failed('checks-refused', clock.now());
   if (answers.includes(false)) return failed('checks-wrong', clock.now());
-  const restrictions = inFolder === undefined ? [] : await confluence.viewRestrictions(inFolder).catch(ifRefused);
+  const restrictions = inFolder === undefined ? [] : await confluence.fetchViewRestrictions(inFolder).catch(ifRefused);
   if (answers.includes(undefined) || restrictions === undefined) return failed('folders-hidden', clock.now());
   return { status: 'works', at: clock.now(), isBelowFolder: inFolder !== undefined };
 }

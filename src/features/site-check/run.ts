@@ -35,7 +35,7 @@ export async function runSiteCheck(deps: RunDeps, admin?: AccountId): Promise<vo
   const startedAt = clock.now();
   const { attempt, errors, gapOf } = createAttempts(deps);
 
-  const listing = confluence.recentPages(RECENT_PAGES);
+  const listing = confluence.fetchRecentPages(RECENT_PAGES);
   const [people, names, pageAccess, index, jiraChanges, listed, click, taskQueuedAt] = await Promise.all([
     attempt('people', () => probePeople(deps, admin)),
     admin && attempt('names', () => probeNames(deps)),

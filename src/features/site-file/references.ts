@@ -22,7 +22,7 @@ import type { SiteItem } from './file-schema';
 export type ReferenceDeps = Pick<Ports, 'store' | 'clock'> & {
   jira: Pick<Jira, 'fetchFields' | 'findGroups' | 'findProjects' | 'fetchProjectRoles' | 'fetchProject'>;
   fieldList: FieldList;
-  confluence: Pick<Confluence, 'spaces'>;
+  confluence: Pick<Confluence, 'listSpaces'>;
   profiles: Pick<Profiles, 'load' | 'activeOf'>;
   connections: Pick<Connections, 'all'>;
   plainClientOf: SlackClients['plainClientOf'];
@@ -36,7 +36,7 @@ type NamedRef = { readonly id: string; readonly name: string };
 export type References = {
   readonly missing: MissingReference[];
   readonly notes: string[];
-  /** Checks every person in the value, and replaces custom field IDs with this site's, preferring the fields of `spaces`. */
+  /** Checks every person in the value, and replaces custom field IDs with this site's, preferring the fields of `listSpaces`. */
   peopleAndFields<T>(value: T, spaces?: readonly SpaceName[]): Promise<T>;
   /** Leaves out people who have no account on this site, and adds a note about them. */
   members<T extends { id: AccountId }>(people: readonly T[]): Promise<readonly T[]>;
@@ -119,9 +119,9 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   }
 
   /** Returns no spaces if Confluence refuses to list them. */
-  const localSpaces = (keys: readonly string[]): ReturnType<Confluence['spaces']> =>
+  const localSpaces = (keys: readonly string[]): ReturnType<Confluence['listSpaces']> =>
     confluence
-      .spaces({ keys: [...new Set(keys.flatMap((key) => [key, key.toUpperCase()]))].join(',') })
+      .listSpaces({ keys: [...new Set(keys.flatMap((key) => [key, key.toUpperCase()]))].join(',') })
       .catch((error: unknown) => {
         if (error instanceof NotConnectedError) notes.push(CONNECT_CONFLUENCE);
         if (error instanceof PermanentError) return [];

@@ -10,7 +10,7 @@ export type ProductHome = { readonly product: Product; readonly url: string };
 
 type Deps = Pick<Ports, 'globalPagePath'> & {
   jira: Pick<Jira, 'fetchSiteUrl' | 'hasLicense'>;
-  confluence: Pick<Confluence, 'licenseOf' | 'isConnected'>;
+  confluence: Pick<Confluence, 'fetchLicense' | 'isConnected'>;
 };
 
 /** Chooses the product for every link to Baton's own page. Jira is the default, because every site has it. */
@@ -23,7 +23,7 @@ export function createHomes({ globalPagePath, jira, confluence }: Deps) {
   async function productOf(account: AccountId, canOpen?: Subject['kind']): Promise<Product> {
     if (canOpen !== undefined) return canOpen === 'page' ? 'confluence' : 'jira';
     if ((await jira.hasLicense(account)) !== false) return 'jira';
-    const license = await confluence.licenseOf(account);
+    const license = await confluence.fetchLicense(account);
     return license === 'member' ? 'confluence' : 'jira';
   }
 

@@ -126,7 +126,7 @@ export function createSubjects({ store, jira, confluence }: Deps) {
     if (count === 1) return true;
     // A version missing from the list may have been a major edit, so all of them must be found. Request one extra in
     // case the page was edited after it was read.
-    const latest = await confluence.pageVersions(subject.id, count + 1);
+    const latest = await confluence.fetchPageVersions(subject.id, count + 1);
     return latest.filter((each) => each.minor && each.number > sinceVersion && each.number <= version).length === count;
   }
 

@@ -34,7 +34,7 @@ async function given(size: number, more: Partial<StepDefinition> = {}, rules: De
       fetchUserGroups: (id) => called(`groups of ${id}`, members.has(id) ? ['g-1'] : []),
       fetchRoleActors: () => called('role', holders),
     },
-    confluence: { holdersIn: () => called('space', { 'delete-page': holders }) },
+    confluence: { fetchPermissionHolders: () => called('space', { 'delete-page': holders }) },
   });
   const lookup = createApproverLookup({
     clock,

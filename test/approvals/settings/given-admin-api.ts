@@ -97,7 +97,7 @@ export function givenAdmin(scenario: Scenario = {}) {
     },
     confluence: {
       isConnected: async () => true,
-      spaces: async (filter) =>
+      listSpaces: async (filter) =>
         'type' in filter && filter.type === 'global'
           ? [
               { id: '1', key: 'HR', name: 'People' },

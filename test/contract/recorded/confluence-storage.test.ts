@@ -19,7 +19,7 @@ async function served(recorded: RecordedPage) {
   const edit = { id: PAGE_ID, status: 'current', title: recorded.title ?? 'Untitled', body, version: { number: 2 } };
   await ask(`PUT /wiki/api/v2/pages/${PAGE_ID}`, edit, person(ADA));
   for (const name of fileNamesIn(recorded)) twin.attach(PAGE_ID, name, ADA);
-  const page = await confluence.pageAsApp(PAGE_ID);
+  const page = await confluence.fetchPageAsApp(PAGE_ID);
   if (page?.body !== recorded.storage) throw new Error('the sandbox doesn’t serve the page');
   return pageContent({ ...page, spaceKey: recorded.spaceKey ?? page.spaceKey });
 }

@@ -14,7 +14,7 @@ describe.skipIf(lacksRecordings)('Confluence’s recorded answers', () => {
   ])('give the address, version, owner, and last editor of page %s', async (id, title, version, owner) => {
     // The recorded requests asked for neither labels nor this format.
     const whole = { ...answerTo('confluence', id).body, body: { storage: { value: '' } }, labels: { results: [] } };
-    const page = await confluence({ [`pages/${id}`]: whole, 'spaces/539099246': { key: 'QM' } }).pageAsApp(id);
+    const page = await confluence({ [`pages/${id}`]: whole, 'spaces/539099246': { key: 'QM' } }).fetchPageAsApp(id);
 
     expect(page && (await toPageState(page))).toMatchObject({
       subject: { id, title, url: expect.stringContaining(`.example/wiki/spaces/QM/pages/${id}`) },
@@ -26,7 +26,7 @@ describe.skipIf(lacksRecordings)('Confluence’s recorded answers', () => {
   });
 
   it('say who holds each permission, even if a user and a group share an ID', async () => {
-    expect(await confluence({ 'space-role-mode': {} }).holdersIn('1')).toMatchObject({
+    expect(await confluence({ 'space-role-mode': {} }).fetchPermissionHolders('1')).toMatchObject({
       'read-space': { users: ['123'], groups: [] },
       'administer-space': { users: ['123'], groups: ['456'] },
       'create-page': { users: ['123'], groups: ['678'] },
@@ -45,7 +45,7 @@ describe.skipIf(lacksRecordings)('Confluence’s recorded answers', () => {
 
   it('tell people with a license from those without', async () => {
     const { results } = answerTo<{ results: { user: object }[] }>('confluence', 'search/user').body;
-    const licenseOf = (nth: number) => confluence({ user: results[nth]?.user }).licenseOf(toAccountId('1'));
+    const licenseOf = (nth: number) => confluence({ user: results[nth]?.user }).fetchLicense(toAccountId('1'));
 
     expect([await licenseOf(0), await licenseOf(2)]).toEqual(['member', 'none']);
   });

@@ -8,7 +8,7 @@ import { type OwningSpace, subjectKindOf } from '../../core/owning-space';
 
 type Deps = {
   jira: Pick<Jira, 'fetchProject' | 'fetchWorkItemAsApp'>;
-  confluence: Pick<Confluence, 'findSpace' | 'spaceIdOf'>;
+  confluence: Pick<Confluence, 'findSpace' | 'fetchSpaceId'>;
 };
 
 type SpaceSelector<K extends 'id' | 'key'> = Pick<OwningSpace, 'product' | K>;
@@ -32,7 +32,7 @@ export function createSpaces({ jira, confluence }: Deps) {
     byKey: ({ product, key }: SpaceSelector<'key'>): Promise<OwningSpace | undefined> => find(product, 'key', key),
     /** The ID of the space that the subject is in now. */
     idAround: ({ kind, id }: SubjectKey): Promise<string | undefined> =>
-      unlessRefused(kind === 'page' ? confluence.spaceIdOf(id) : projectIdOf(id)),
+      unlessRefused(kind === 'page' ? confluence.fetchSpaceId(id) : projectIdOf(id)),
   };
 }
 

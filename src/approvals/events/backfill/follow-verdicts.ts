@@ -49,7 +49,7 @@ export async function followVerdicts(services: Deps, approval: Approval): Promis
   }
   const found = asRecord(
     subject.kind === 'page'
-      ? await confluence.pageProperty(subject.id, PROPERTY)
+      ? await confluence.fetchPageProperty(subject.id, PROPERTY)
       : await jira.fetchProperty(subject.id, PROPERTY),
   );
   const next = asRecord(JSON.parse(JSON.stringify((await wanted())[PROPERTY])));

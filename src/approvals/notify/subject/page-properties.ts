@@ -12,7 +12,7 @@ import { type CopyDeps, correctCopy } from './copies';
 import { PROPERTY, SEARCH_PROPERTY, toSearchProperty } from './state-property';
 
 type Deps = CopyDeps & {
-  confluence: Pick<Confluence, 'pageProperty'>;
+  confluence: Pick<Confluence, 'fetchPageProperty'>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
 };
 
@@ -49,7 +49,7 @@ export function createPageProperties(deps: Deps) {
      */
     async correctIfCopy(page: SubjectKey): Promise<boolean> {
       try {
-        const { approval } = asRecord(await confluence.pageProperty(page.id, PROPERTY));
+        const { approval } = asRecord(await confluence.fetchPageProperty(page.id, PROPERTY));
         if ((await approvalsOn(page)).some(({ id }) => id === approval)) return false;
         await correctCopy(deps, page, { approval });
         return true;

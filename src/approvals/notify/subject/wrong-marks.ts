@@ -18,7 +18,7 @@ import { PROPERTY, SEARCH_PROPERTY } from './state-property';
 
 type Deps = Pick<Ports, 'clock'> & {
   jira: Pick<Jira, 'fetchWorkItems'>;
-  confluence: Pick<Confluence, 'pageProperty'>;
+  confluence: Pick<Confluence, 'fetchPageProperty'>;
   notifications: Pick<NotificationStore, 'loadAll'>;
   subjectIndex: Pick<SubjectIndex, 'load'>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
@@ -89,7 +89,7 @@ async function readProperties({ jira, confluence }: Deps, { kind, id }: SubjectK
       return item && (item.properties ?? {});
     }
     const [byline, search] = await Promise.all(
-      [PROPERTY, SEARCH_PROPERTY].map((key) => confluence.pageProperty(id, key)),
+      [PROPERTY, SEARCH_PROPERTY].map((key) => confluence.fetchPageProperty(id, key)),
     );
     return byline === undefined ? undefined : { [PROPERTY]: byline, [SEARCH_PROPERTY]: search };
   } catch (error) {

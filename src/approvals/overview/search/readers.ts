@@ -15,7 +15,7 @@ import type { KnownSpace, SpaceDeps, ViewerSpaces } from './spaces';
 export type ReaderDeps = SpaceDeps &
   Parameters<typeof createPolledAccess>[0] & {
     jira: Pick<Jira, 'fetchWorkItemsAsUser' | 'fetchWorkItems' | 'mayView' | 'countWorkItems' | 'isBrowsedAsWhole'>;
-    confluence: Pick<Confluence, 'pagesAsUser' | 'countPagesAsUser'>;
+    confluence: Pick<Confluence, 'fetchPagesAsUser' | 'countPagesAsUser'>;
   };
 
 /** A subject as the viewer reads it now. `isElsewhere` means that it has left the space that the list is about. */
@@ -155,16 +155,18 @@ export function createReaders(
     maxPerCount: MAX_IN_CQL,
     maxPointsPerRead: 1,
     read: async (subjects) =>
-      withLive(subjects, await ask('confluence', confluence.pagesAsUser(idsOf(subjects)))).map(({ stored, live }) => ({
-        ...stored,
-        title: live.title,
-        url: new URL(live.url, stored.url).href,
-        version: live.version,
-        page: live,
-        container: space?.product === 'confluence' && space.id === live.spaceId ? space.key : stored.container,
-        containerId: live.spaceId,
-        isElsewhere: space !== undefined && (space.product !== 'confluence' || space.id !== live.spaceId),
-      })),
+      withLive(subjects, await ask('confluence', confluence.fetchPagesAsUser(idsOf(subjects)))).map(
+        ({ stored, live }) => ({
+          ...stored,
+          title: live.title,
+          url: new URL(live.url, stored.url).href,
+          version: live.version,
+          page: live,
+          container: space?.product === 'confluence' && space.id === live.spaceId ? space.key : stored.container,
+          containerId: live.spaceId,
+          isElsewhere: space !== undefined && (space.product !== 'confluence' || space.id !== live.spaceId),
+        }),
+      ),
     async count(subjects) {
       const count = await ask('confluence', confluence.countPagesAsUser(space?.key, idsOf(subjects)));
       return { count: count ?? 0, missing: [] };

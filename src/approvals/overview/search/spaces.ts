@@ -17,7 +17,7 @@ export type SpaceDeps = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
   jira: Pick<Jira, 'fetchProject' | 'listProjects' | 'mayBrowse' | 'mayBrowseUsers'>;
-  confluence: Pick<Confluence, 'spacesAsUser' | 'findSpacesAsUser' | 'findSpace'>;
+  confluence: Pick<Confluence, 'fetchSpacesAsUser' | 'findSpacesAsUser' | 'findSpace'>;
 };
 
 const space = z.object({
@@ -93,8 +93,8 @@ export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps
     return { spaces: spaces.flat(), isCut: found.isCut && spaces.flat().length > 0 };
   }
 
-  async function inConfluence(wanted: Parameters<Confluence['spacesAsUser']>[0]): Promise<Spaces> {
-    const { spaces = [], isCut = false } = (await ask('confluence', confluence.spacesAsUser(wanted))) ?? {};
+  async function inConfluence(wanted: Parameters<Confluence['fetchSpacesAsUser']>[0]): Promise<Spaces> {
+    const { spaces = [], isCut = false } = (await ask('confluence', confluence.fetchSpacesAsUser(wanted))) ?? {};
     return { spaces: spaces.map((each) => ({ ...each, product: 'confluence' })), isCut };
   }
 

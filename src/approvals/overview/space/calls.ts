@@ -69,7 +69,7 @@ export function createSpaceCalls(services: ApprovalServices) {
 
   async function spaceOf({ space }: Viewer): Promise<Result<ConfluenceSpace, RefusedAnswer>> {
     if (space === undefined) return err(refused(NO_SPACE));
-    const found = await confluence.spaceAsUser(space.id);
+    const found = await confluence.fetchSpaceAsUser(space.id);
     return found === undefined ? err(refused(HIDDEN_SPACE)) : ok(found);
   }
 

@@ -12,7 +12,7 @@ import type { OtherPages } from './contract';
 export type OtherPageDeps = {
   store: Pick<Store, 'getMany'>;
   queries: Pick<ApprovalQueries, 'byIds'>;
-  confluence: Pick<Confluence, 'spacePagesAsUser' | 'findPagesAsUser'>;
+  confluence: Pick<Confluence, 'fetchSpacePagesAsUser' | 'findPagesAsUser'>;
   catchUp: CatchUp;
 };
 
@@ -56,7 +56,7 @@ export function createOtherPages({ store, queries, confluence, catchUp }: OtherP
     do {
       const paging = { limit: PER_REQUEST, cursor };
       const found = await (search.trim() === ''
-        ? confluence.spacePagesAsUser(space.id, paging)
+        ? confluence.fetchSpacePagesAsUser(space.id, paging)
         : confluence.findPagesAsUser(space.key, search, paging));
       pages.push(...(await withoutRow(found.pages)));
       [cursor, asked] = [found.cursor, asked + 1];

@@ -59,13 +59,13 @@ export function confluenceLists(calls: ProductCalls) {
 
   return {
     /** Undefined if the person can't open the space. */
-    async spaceAsUser(id: string): Promise<ConfluenceSpace | undefined> {
+    async fetchSpaceAsUser(id: string): Promise<ConfluenceSpace | undefined> {
       const body = await calls.asUserIfVisible(getConfluence(['spaces', id]));
       return body === undefined ? undefined : readOrThrow(space, body, 'confluence space');
     },
 
     /** At most 250 spaces that the person can open, at a REST point each. */
-    async spacesAsUser(
+    async fetchSpacesAsUser(
       wanted: { readonly keys: string } | { readonly type: SpaceType; readonly status: 'current' },
     ): Promise<{ spaces: readonly ConfluenceSpace[]; isCut: boolean }> {
       const body = await calls.asUser(getConfluence(['spaces'], { ...wanted, limit: 250 }));
@@ -84,11 +84,11 @@ export function confluenceLists(calls: ProductCalls) {
     },
 
     /** Takes up to 250 IDs and returns the pages that the person can open. Each costs a REST point. */
-    pagesAsUser: async (ids: readonly string[]): Promise<readonly ListedPage[]> =>
+    fetchPagesAsUser: async (ids: readonly string[]): Promise<readonly ListedPage[]> =>
       ids.length === 0 ? [] : (await list(['pages'], { id: ids, limit: ids.length })).pages,
 
     /** Sorted by title. Each page costs a REST point. */
-    spacePagesAsUser: (spaceId: string, paging: Paging): Promise<PageLinks> =>
+    fetchSpacePagesAsUser: (spaceId: string, paging: Paging): Promise<PageLinks> =>
       list(['spaces', spaceId, 'pages'], { sort: 'title', ...paging }),
 
     /** Searches titles, matching each word of the text as a word prefix. */

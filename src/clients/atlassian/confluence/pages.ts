@@ -137,7 +137,7 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
     if (DELETED_STATUSES.includes(status)) return undefined;
 
     const { key: spaceKey, name: spaceName } =
-      (await spaceOfPage(reader, { spaceId, path: _links.webui }, known)) ?? {};
+      (await fetchSpaceOfPage(reader, { spaceId, path: _links.webui }, known)) ?? {};
     if (spaceKey === undefined) return undefined;
     return {
       id: found.id,
@@ -152,32 +152,32 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
       owner: found.ownerId ?? undefined,
       version: found.version,
       body: found.body.storage.value,
-      labels: (labels.meta.hasMore ? await allLabels(ask, id) : labels.results).map(({ name }) => name),
+      labels: (labels.meta.hasMore ? await fetchAllLabels(ask, id) : labels.results).map(({ name }) => name),
       attachments: [],
     };
   }
 
   /** Only the app's reads use the cache, because only Confluence can say whether a person may see the space. */
-  function spaceOfPage(reader: PageReader, about: Parameters<KnownSpaces>[0], known?: KnownSpace) {
-    const readSpace = () => spaceOf(askAs(reader), about.spaceId, known);
+  function fetchSpaceOfPage(reader: PageReader, about: Parameters<KnownSpaces>[0], known?: KnownSpace) {
+    const readSpace = () => fetchSpace(askAs(reader), about.spaceId, known);
     const isCached = knownSpaces !== undefined && reader === 'app' && known?.id !== about.spaceId;
     return isCached ? knownSpaces(about, readSpace) : readSpace();
   }
 
-  async function spaceOf(ask: SendRequest, id: string, known?: KnownSpace): Promise<SpaceNames | undefined> {
+  async function fetchSpace(ask: SendRequest, id: string, known?: KnownSpace): Promise<SpaceNames | undefined> {
     const body = known?.id === id ? known : await ask(getConfluence(['spaces', id]));
     return body === undefined ? undefined : readOrThrow(spaceNames, body, 'confluence space');
   }
 
   /** Newest first, so that an upload also changes a list that is cut. */
-  const allAttachments = (id: string, ask: SendRequest = calls.asApp) =>
+  const fetchAllAttachments = (id: string, ask: SendRequest = calls.asApp) =>
     readAllPages(ask, getConfluence(['pages', id, 'attachments'], { sort: '-modified-date' }), {
       item: attachment,
       what: 'confluence attachments',
     });
 
   /** Fetches the labels separately, because a page response includes only the first 50. */
-  const allLabels = (ask: SendRequest, id: string) =>
+  const fetchAllLabels = (ask: SendRequest, id: string) =>
     readAllPages(
       ask,
       { path: ['wiki', 'api', 'v2', 'pages', id, 'labels'] },
@@ -186,17 +186,17 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
 
   return {
     /** Reads as the current person; undefined if they can't see the page. */
-    pageAsUser: (id: string, known?: KnownSpace): Promise<ConfluencePage | undefined> =>
+    fetchPageAsUser: (id: string, known?: KnownSpace): Promise<ConfluencePage | undefined> =>
       read('viewer', id, undefined, known),
 
-    /** Like `pageAsUser`, but returns only the title, which takes a single small request. */
-    async pageTitleAsUser(id: string): Promise<string | undefined> {
+    /** Like `fetchPageAsUser`, but returns only the title, which takes a single small request. */
+    async fetchPageTitleAsUser(id: string): Promise<string | undefined> {
       const body = await calls.asUserIfVisible(getConfluence(['pages', id], { status: EXISTING_STATUSES }));
       return body === undefined ? undefined : readOrThrow(z.pick(page, { title: true }), body, 'confluence page').title;
     },
 
-    /** Like `pageAsUser`, but without the content. If the page is in the `known` space, this takes a single request. */
-    async pageLocationAsUser(
+    /** Like `fetchPageAsUser`, but without the content. If the page is in the `known` space, this takes a single request. */
+    async fetchPageLocationAsUser(
       id: string,
       known?: KnownSpace,
     ): Promise<
@@ -214,7 +214,7 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
         'confluence page',
       );
       if (DELETED_STATUSES.includes(found.status)) return undefined;
-      const spaceKey = (await spaceOf(calls.asUserIfVisible, found.spaceId, known))?.key;
+      const spaceKey = (await fetchSpace(calls.asUserIfVisible, found.spaceId, known))?.key;
       return spaceKey === undefined
         ? undefined
         : {
@@ -227,31 +227,31 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
     },
 
     /** The current version, or the given one. Undefined if the page is missing or in the trash. */
-    async pageAsApp(id: string, number?: number): Promise<ConfluencePage | undefined> {
+    async fetchPageAsApp(id: string, number?: number): Promise<ConfluencePage | undefined> {
       const found = await read('app', id, number);
-      return found?.body.includes('<ri:attachment') ? { ...found, attachments: await allAttachments(id) } : found;
+      return found?.body.includes('<ri:attachment') ? { ...found, attachments: await fetchAllAttachments(id) } : found;
     },
 
     /** A version of a page, without its attachments. If the page is in the known space, this takes a single request. */
-    shownPage: (
+    fetchPageAtVersion: (
       reader: PageReader,
       id: string,
       shown: { version?: number; space?: KnownSpace },
     ): Promise<ConfluencePage | undefined> => read(reader, id, shown.version, shown.space),
 
     /** Each attachment costs a REST point. */
-    pageAttachments: (reader: PageReader, id: string): Promise<readonly Attachment[]> =>
-      allAttachments(id, reader === 'app' ? calls.asApp : calls.asUser),
+    fetchPageAttachments: (reader: PageReader, id: string): Promise<readonly Attachment[]> =>
+      fetchAllAttachments(id, reader === 'app' ? calls.asApp : calls.asUser),
 
     /** Returns the latest versions, newest first. Each costs a REST point. */
-    async pageVersions(id: string, count = PAGE_SIZE): Promise<readonly PageVersion[]> {
+    async fetchPageVersions(id: string, count = PAGE_SIZE): Promise<readonly PageVersion[]> {
       const query = { sort: '-modified-date', limit: Math.min(count, PAGE_SIZE) };
       const body = await calls.asAppIfFound(getConfluence(['pages', id, 'versions'], query));
       return body === undefined ? [] : readOrThrow(versions, body, 'confluence versions').results;
     },
 
     /** When the version that now has this number was created. Undefined if there is none, or Baton can't see it. */
-    async pageVersionTime(id: string, number: number): Promise<Instant | undefined> {
+    async fetchPageVersionTime(id: string, number: number): Promise<Instant | undefined> {
       const body = await calls.asAppIfFound(getConfluence(['pages', id, 'versions', String(number)]));
       return body === undefined ? undefined : Date.parse(readOrThrow(version, body, 'confluence version').createdAt);
     },
@@ -293,7 +293,7 @@ export function confluenceProperties(calls: ProductCalls, { asApp }: Pick<Produc
   }
 
   /** Undefined if the property has this value already. */
-  async function writeRequest(pageId: string, key: string, value: unknown): Promise<ProductRequest | undefined> {
+  async function prepareWrite(pageId: string, key: string, value: unknown): Promise<ProductRequest | undefined> {
     const found = await find(pageId, key);
     if (found !== undefined && JSON.stringify(found.value) === JSON.stringify(value)) return undefined;
     if (found === undefined) return { method: 'POST', path: pathTo(pageId), body: { key, value } };
@@ -302,14 +302,14 @@ export function confluenceProperties(calls: ProductCalls, { asApp }: Pick<Produc
   }
 
   return {
-    async pageProperty(pageId: string, key: string): Promise<unknown> {
+    async fetchPageProperty(pageId: string, key: string): Promise<unknown> {
       return (await find(pageId, key))?.value;
     },
 
     /** Overwrites any concurrent write, so the caller must be sure that its value is the newest. */
     async setPageProperty(pageId: string, key: string, value: unknown): Promise<void> {
       for (let round = 1; round <= MAX_ATTEMPTS; round += 1) {
-        const request = await writeRequest(pageId, key, value);
+        const request = await prepareWrite(pageId, key, value);
         if (request === undefined) return;
         const response = await asApp(request);
         if (CONFLICT_STATUSES.includes(response.status) && round < MAX_ATTEMPTS) continue;

@@ -45,7 +45,7 @@ type Grant = { readonly type: string; readonly id: string; readonly operations: 
 
 export function confluencePermissions(calls: ProductCalls) {
   /** Undefined unless roles explain all access to the space. */
-  async function byRoles(spaceId: string): Promise<SpaceHolders | undefined> {
+  async function fetchByRoles(spaceId: string): Promise<SpaceHolders | undefined> {
     const mode = await calls.asAppUnless(
       ({ status }) => status >= 400 && status <= 404,
       getConfluence(['space-role-mode']),
@@ -74,7 +74,7 @@ export function confluencePermissions(calls: ProductCalls) {
     return grants.length < assignments.length ? undefined : toHolders(grants, MAX_ROLE_ASSIGNMENTS, known);
   }
 
-  async function byPermissions(spaceId: string): Promise<SpaceHolders> {
+  async function fetchByPermissions(spaceId: string): Promise<SpaceHolders> {
     const rows = await readAllPages(
       calls.asApp,
       getConfluence(['spaces', spaceId, 'permissions']),
@@ -90,9 +90,12 @@ export function confluencePermissions(calls: ProductCalls) {
 
   return {
     /** The result always includes `wanted`. Without roles, even a small space costs about 1,000 REST points. */
-    async holdersIn(spaceId: string, wanted: keyof SpaceHolders = 'administer-space'): Promise<SpaceHolders> {
-      const holders = await byRoles(spaceId);
-      return holders?.[wanted] ? holders : { ...(await byPermissions(spaceId)), ...holders };
+    async fetchPermissionHolders(
+      spaceId: string,
+      wanted: keyof SpaceHolders = 'administer-space',
+    ): Promise<SpaceHolders> {
+      const holders = await fetchByRoles(spaceId);
+      return holders?.[wanted] ? holders : { ...(await fetchByPermissions(spaceId)), ...holders };
     },
   };
 }

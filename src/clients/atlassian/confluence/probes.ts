@@ -25,7 +25,7 @@ export const confluenceProbes = (calls: ProductCalls) => ({
   /**
    * The most recently edited pages that Baton can see, at a REST point each. Undefined if Confluence isn't connected.
    */
-  async recentPages(limit: number): Promise<readonly RecentPage[] | undefined> {
+  async fetchRecentPages(limit: number): Promise<readonly RecentPage[] | undefined> {
     const body = await calls.asAppIfFound(
       getConfluence(['pages'], { status: 'current', sort: '-modified-date', limit }),
     );

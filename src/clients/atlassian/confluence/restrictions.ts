@@ -45,7 +45,7 @@ const allowsOnSite = (operations: z.output<typeof user>['operations'], wanted: s
 
 /** Calls that find out who may see a page. */
 export function confluenceRestrictions(calls: ProductCalls) {
-  async function restrictionOf(id: string, start = 0): Promise<ViewRestriction> {
+  async function fetchRestriction(id: string, start = 0): Promise<ViewRestriction> {
     const path = ['wiki', 'rest', 'api', 'content', id, 'restriction'];
     const query = Object.entries({ start: String(start), limit: String(PAGE_SIZE) });
     const { results } = readOrThrow(
@@ -58,7 +58,7 @@ export function confluenceRestrictions(calls: ProductCalls) {
     if (start + Math.max(read.user.results.length, read.group.results.length) > MAX_NAMED)
       throw new PermanentError('list-too-long');
     const full = [read.user, read.group].find((each) => each.results.length >= Math.max(each.limit, 1));
-    const rest = full && (await restrictionOf(id, start + full.results.length));
+    const rest = full && (await fetchRestriction(id, start + full.results.length));
     return {
       users: [...read.user.results.map(({ accountId }) => accountId), ...(rest?.users ?? [])],
       groups: [...read.group.results.map((group) => group.id), ...(rest?.groups ?? [])],
@@ -78,7 +78,7 @@ export function confluenceRestrictions(calls: ProductCalls) {
       return body === undefined ? undefined : readOrThrow(permission, body, 'confluence permission').hasPermission;
     },
 
-    async spaceIdOf(pageId: string): Promise<string> {
+    async fetchSpaceId(pageId: string): Promise<string> {
       const body = await calls.asApp(getConfluence(['pages', pageId], { status: EXISTING_STATUSES }));
       return readOrThrow(location, body, 'confluence page').spaceId;
     },
@@ -94,7 +94,7 @@ export function confluenceRestrictions(calls: ProductCalls) {
     },
 
     /** Returns undefined if Confluence doesn't reveal the license. */
-    async licenseOf(accountId: AccountId): Promise<License | undefined> {
+    async fetchLicense(accountId: AccountId): Promise<License | undefined> {
       const body = await calls.asAppUnless(({ status }) => CHECK_REFUSED.includes(status), {
         method: 'GET',
         path: ['wiki', 'rest', 'api', 'user'],
@@ -110,7 +110,7 @@ export function confluenceRestrictions(calls: ProductCalls) {
      * A person must satisfy every restriction. The list is empty if the page is open to everyone who can see its space.
      * Throws if there is too much to read, because a part of it proves nothing.
      */
-    async viewRestrictions(pageId: string): Promise<readonly ViewRestriction[]> {
+    async fetchViewRestrictions(pageId: string): Promise<readonly ViewRestriction[]> {
       const { path } = getConfluence(['pages', pageId, 'ancestors']);
       const parents = await readAllPages(
         calls.asApp,
@@ -118,7 +118,7 @@ export function confluenceRestrictions(calls: ProductCalls) {
         { item: ancestor, what: 'confluence ancestors', mustBeWhole: true },
       );
       if (parents.length > MAX_ANCESTORS) throw new PermanentError('list-too-long');
-      const all = await Promise.all([pageId, ...parents.map(({ id }) => id)].map((id) => restrictionOf(id)));
+      const all = await Promise.all([pageId, ...parents.map(({ id }) => id)].map((id) => fetchRestriction(id)));
       return all.filter(({ users, groups }) => users.length + groups.length > 0);
     },
   };

@@ -51,7 +51,7 @@ export function confluenceSpaces(calls: ProductCalls) {
     },
 
     /** Up to 1,000 spaces that the current person can see, at a REST point each. */
-    spaces: (filter: SpaceFilter): Promise<readonly Space[]> =>
+    listSpaces: (filter: SpaceFilter): Promise<readonly Space[]> =>
       readAllPages(
         calls.asUser,
         getConfluence(['spaces'], { ...filter, status: 'current' }),

@@ -58,7 +58,7 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
   }
 
   async function isUnrestricted({ kind, id }: Subject): Promise<boolean> {
-    if (kind === 'page') return (await confluence.viewRestrictions(id)).length === 0;
+    if (kind === 'page') return (await confluence.fetchViewRestrictions(id)).length === 0;
     const found = await jira.fetchWorkItemAsApp(id, ['security']);
     return found !== undefined && (found.fields.security ?? null) === null;
   }

@@ -6,7 +6,7 @@ import type { AccessFinding } from '../core/access';
 import type { PeopleLists } from './people-lists';
 
 export type PageReaderDeps = {
-  confluence: Pick<Confluence, 'viewRestrictions' | 'spaceIdOf' | 'licenseOf'>;
+  confluence: Pick<Confluence, 'fetchViewRestrictions' | 'fetchSpaceId' | 'fetchLicense'>;
   lists: Pick<PeopleLists, 'allowedIn' | 'groupsOf'>;
 };
 
@@ -25,9 +25,9 @@ export async function accessByLists(
   account: AccountId,
 ): Promise<AccessFinding> {
   const [spaceId, restrictions, license] = await Promise.all([
-    confluence.spaceIdOf(pageId),
-    confluence.viewRestrictions(pageId),
-    confluence.licenseOf(account),
+    confluence.fetchSpaceId(pageId),
+    confluence.fetchViewRestrictions(pageId),
+    confluence.fetchLicense(account),
   ]);
   if (license === 'none') return 'no';
 

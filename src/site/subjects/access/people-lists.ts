@@ -15,7 +15,7 @@ type Deps = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
   jira: Pick<Jira, 'fetchGroupMembers' | 'fetchUserGroups' | 'fetchRoleActors'>;
-  confluence: Pick<Confluence, 'holdersIn'>;
+  confluence: Pick<Confluence, 'fetchPermissionHolders'>;
 };
 
 const cached = z.object({
@@ -74,7 +74,7 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
     wanted: keyof SpaceHolders,
     stored: Parameters<typeof erasedIn>[1],
   ): Promise<SpaceHolders> {
-    const found = await confluence.holdersIn(spaceId, wanted);
+    const found = await confluence.fetchPermissionHolders(spaceId, wanted);
     const holders = withoutErased(found, erasedIn(found, stored));
     await cache.put(
       Object.entries(holders).map(([permission, list]) => [keyOf(['holders', spaceId, permission]), { list }]),

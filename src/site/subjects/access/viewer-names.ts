@@ -6,7 +6,7 @@ import { type SubjectKey, type SubjectName, subjectRef } from '../core/model';
 
 type Deps = {
   jira: Pick<Jira, 'fetchWorkItemsAsUser'>;
-  confluence: Pick<Confluence, 'pageTitleAsUser' | 'isConnected'>;
+  confluence: Pick<Confluence, 'fetchPageTitleAsUser' | 'isConnected'>;
 };
 
 export type NamedSubject = SubjectKey & SubjectName;
@@ -39,7 +39,7 @@ export function createViewerNames({ jira, confluence }: Deps): ViewerNames {
   }
 
   async function page(id: string): Promise<NamedSubject | undefined> {
-    const title = await confluence.pageTitleAsUser(id);
+    const title = await confluence.fetchPageTitleAsUser(id);
     return title === undefined ? undefined : { kind: 'page', id, key: '', title };
   }
 

@@ -17,7 +17,7 @@ import { isRichText, loadCopies, shownTreeOf } from './copies';
 export type EarlierDeps = {
   store: Pick<Store, 'getMany'>;
   log: Log;
-  confluence: Pick<Confluence, 'shownPage' | 'pageAttachments'>;
+  confluence: Pick<Confluence, 'fetchPageAtVersion' | 'fetchPageAttachments'>;
 };
 
 /** `policy` is the one that `from` was taken with. */

@@ -15,19 +15,22 @@ const isTooLarge = (body: unknown): boolean =>
  * renumbers the later ones, and a live doc changes within a version.
  */
 export async function readVersion(
-  confluence: Pick<Confluence, 'shownPage' | 'pageAttachments'>,
+  confluence: Pick<Confluence, 'fetchPageAtVersion' | 'fetchPageAttachments'>,
   { subject, content: current }: SubjectState,
   { from, policy }: { from: Fingerprint; policy: ContentPolicy },
 ): Promise<SubjectContent | undefined> {
   if (isTooLarge(current.sources?.body)) return undefined;
   const { id, container: key, containerId = '' } = subject;
-  const page = await confluence.shownPage('app', id, { version: from.version, space: { id: containerId, key } });
+  const page = await confluence.fetchPageAtVersion('app', id, {
+    version: from.version,
+    space: { id: containerId, key },
+  });
   if (page === undefined || isTooLarge(page.body)) return undefined;
 
   // Without a `bodyHash`, only the digest can verify the version, and it includes the files' current versions.
   const needsFiles = from.bodyHash === undefined && page.body.includes('<ri:attachment');
   const content = needsFiles
-    ? pageContent({ ...page, attachments: await confluence.pageAttachments('app', id) })
+    ? pageContent({ ...page, attachments: await confluence.fetchPageAttachments('app', id) })
     : pageContent(page, earlierFiles(from, current));
   const { digest, bodyHash } = fingerprintWithSameScheme(from, content, policy);
   return digest === from.digest || (bodyHash !== undefined && bodyHash === from.bodyHash) ? content : undefined;

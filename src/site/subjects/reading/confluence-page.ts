@@ -8,17 +8,17 @@ import type { SubjectAdapter } from './subject-adapter';
 export function createPages(confluence: Confluence): SubjectAdapter {
   return {
     async load(id, _siteUrl, space) {
-      const page = await confluence.pageAsUser(id, space);
+      const page = await confluence.fetchPageAsUser(id, space);
       return page === undefined ? undefined : toPageState(page);
     },
 
     async read({ id, version }) {
-      const page = await confluence.pageAsApp(id, version);
+      const page = await confluence.fetchPageAsApp(id, version);
       return page === undefined ? undefined : toPageState(page);
     },
 
     async readWithHistory(id, told) {
-      const page = await confluence.pageAsApp(id);
+      const page = await confluence.fetchPageAsApp(id);
       if (page === undefined) return undefined;
       const state = await toPageState(page);
       const owners = [page.owner, page.author].flatMap((each) => each ?? []);
@@ -115,10 +115,13 @@ function undoChange(facts: SubjectFacts, added: SubjectFacts, removed: SubjectFa
 
 /** Loads everything else needed to fingerprint a page, as this reader sees it. */
 export async function shownStateOf(
-  confluence: Pick<Confluence, 'pageAttachments'>,
+  confluence: Pick<Confluence, 'fetchPageAttachments'>,
   page: ConfluencePage,
   reader: PageReader,
 ): Promise<SubjectState> {
   const embedsFiles = page.body.includes('<ri:attachment');
-  return toPageState({ ...page, attachments: embedsFiles ? await confluence.pageAttachments(reader, page.id) : [] });
+  return toPageState({
+    ...page,
+    attachments: embedsFiles ? await confluence.fetchPageAttachments(reader, page.id) : [],
+  });
 }

@@ -18,14 +18,14 @@ export type OpenedSubject = {
   readonly versionAt?: Instant;
 };
 
-type Deps = { jira: Pick<Jira, 'fetchWorkItemAsUser'>; confluence: Pick<Confluence, 'pageLocationAsUser'> };
+type Deps = { jira: Pick<Jira, 'fetchWorkItemAsUser'>; confluence: Pick<Confluence, 'fetchPageLocationAsUser'> };
 
 /** Reads the subject that the viewer is looking at, in one request. Undefined if there is none that they can open. */
 export async function openSubject({ jira, confluence }: Deps, viewer: Viewer): Promise<OpenedSubject | undefined> {
   const { place, space } = viewer;
   if (!('id' in place)) return undefined;
   if (place.kind === 'page') {
-    const page = await confluence.pageLocationAsUser(place.id, space);
+    const page = await confluence.fetchPageLocationAsUser(place.id, space);
     if (page === undefined) return undefined;
     const name = { key: '', title: page.title };
     return {

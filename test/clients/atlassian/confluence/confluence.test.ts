@@ -13,10 +13,20 @@ const PAGE = { id: '50001', url: `https://lighthouse.atlassian.net/wiki/spaces/$
 
 type Ask = (confluence: Confluence) => Promise<unknown>;
 const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly string[], ask: Ask][] = [
-  ['pageAsUser', 'person', ['GET /pages/{id}', 'GET /spaces/{id}'], (confluence) => confluence.pageAsUser('50001')],
-  ['pageAsApp', 'app', ['GET /pages/{id}', 'GET /spaces/{id}'], (confluence) => confluence.pageAsApp('50001', 1)],
-  ['pageTitleAsUser', 'person', ['GET /pages/{id}'], (confluence) => confluence.pageTitleAsUser('50001')],
-  ['pageVersions', 'app', ['GET /pages/{id}/versions'], (confluence) => confluence.pageVersions('50001')],
+  [
+    'fetchPageAsUser',
+    'person',
+    ['GET /pages/{id}', 'GET /spaces/{id}'],
+    (confluence) => confluence.fetchPageAsUser('50001'),
+  ],
+  [
+    'fetchPageAsApp',
+    'app',
+    ['GET /pages/{id}', 'GET /spaces/{id}'],
+    (confluence) => confluence.fetchPageAsApp('50001', 1),
+  ],
+  ['fetchPageTitleAsUser', 'person', ['GET /pages/{id}'], (confluence) => confluence.fetchPageTitleAsUser('50001')],
+  ['fetchPageVersions', 'app', ['GET /pages/{id}/versions'], (confluence) => confluence.fetchPageVersions('50001')],
   ['addPageLabel', 'app', ['POST v1'], (confluence) => confluence.addPageLabel('50001', 'approved')],
   ['removePageLabel', 'app', ['DELETE v1'], (confluence) => confluence.removePageLabel('50001', 'policy')],
   ['addPageComment', 'app', ['POST /footer-comments'], (confluence) => confluence.addPageComment(PAGE, APPROVED, 'm')],
@@ -42,7 +52,12 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
       return comment && confluence.editPageComment(comment, APPROVED.content);
     },
   ],
-  ['pageProperty', 'app', ['GET /pages/{page-id}/properties'], (confluence) => confluence.pageProperty('50001', 'k')],
+  [
+    'fetchPageProperty',
+    'app',
+    ['GET /pages/{page-id}/properties'],
+    (confluence) => confluence.fetchPageProperty('50001', 'k'),
+  ],
   [
     'setPageProperty',
     'app',
@@ -50,44 +65,44 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
     (confluence) => confluence.setPageProperty('50001', 'k', {}),
   ],
   [
-    'viewRestrictions',
+    'fetchViewRestrictions',
     'app',
     ['GET /pages/{id}/ancestors', 'GET v1'],
-    (confluence) => confluence.viewRestrictions('50001'),
+    (confluence) => confluence.fetchViewRestrictions('50001'),
   ],
-  ['spaces', 'person', ['GET /spaces'], (confluence) => confluence.spaces({ type: 'global' })],
+  ['listSpaces', 'person', ['GET /spaces'], (confluence) => confluence.listSpaces({ type: 'global' })],
   ['mayRead', 'app', ['POST v1'], (confluence) => confluence.mayRead('50001', toAccountId(ADA))],
   ['isAdmin', 'person', ['GET v1'], (confluence) => confluence.isAdmin()],
-  ['licenseOf', 'app', ['GET v1'], (confluence) => confluence.licenseOf(toAccountId(ADA))],
+  ['fetchLicense', 'app', ['GET v1'], (confluence) => confluence.fetchLicense(toAccountId(ADA))],
   ['findPeople', 'person', ['GET v1'], (confluence) => confluence.findPeople('Ben')],
   ['administers', 'person', ['GET /spaces/{id}/operations'], (confluence) => confluence.administers(SPACE.id)],
   ['findSpace', 'app', ['GET /spaces'], (confluence) => confluence.findSpace('id', SPACE.id)],
   ['isConnected', 'app', ['GET /spaces'], (confluence) => confluence.isConnected()],
   [
-    'pageLocationAsUser',
+    'fetchPageLocationAsUser',
     'person',
     ['GET /pages/{id}', 'GET /spaces/{id}'],
-    (confluence) => confluence.pageLocationAsUser('50001'),
+    (confluence) => confluence.fetchPageLocationAsUser('50001'),
   ],
   [
-    'pageVersionTime',
+    'fetchPageVersionTime',
     'app',
     ['GET /pages/{page-id}/versions/{version-number}'],
-    (confluence) => confluence.pageVersionTime('50001', 1),
+    (confluence) => confluence.fetchPageVersionTime('50001', 1),
   ],
   [
-    'shownPage',
+    'fetchPageAtVersion',
     'person',
     ['GET /pages/{id}'],
-    (confluence) => confluence.shownPage('viewer', '50001', { space: SPACE }),
+    (confluence) => confluence.fetchPageAtVersion('viewer', '50001', { space: SPACE }),
   ],
   [
-    'pageAttachments',
+    'fetchPageAttachments',
     'app',
     ['GET /pages/{id}/attachments'],
-    (confluence) => confluence.pageAttachments('app', '50001'),
+    (confluence) => confluence.fetchPageAttachments('app', '50001'),
   ],
-  ['recentPages', 'app', ['GET /pages'], (confluence) => confluence.recentPages(10)],
+  ['fetchRecentPages', 'app', ['GET /pages'], (confluence) => confluence.fetchRecentPages(10)],
   ['searchPages', 'app', ['GET v1'], (confluence) => confluence.searchPages({ cql: 'label in ("policy")', limit: 1 })],
   [
     'searchPagesAsUser',
@@ -95,15 +110,15 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
     ['GET v1'],
     (confluence) => confluence.searchPagesAsUser({ cql: 'label in ("policy")', limit: 1 }),
   ],
-  ['spaceAsUser', 'person', ['GET /spaces/{id}'], (confluence) => confluence.spaceAsUser(SPACE.id)],
-  ['spacesAsUser', 'person', ['GET /spaces'], (confluence) => confluence.spacesAsUser({ keys: SPACE.key })],
+  ['fetchSpaceAsUser', 'person', ['GET /spaces/{id}'], (confluence) => confluence.fetchSpaceAsUser(SPACE.id)],
+  ['fetchSpacesAsUser', 'person', ['GET /spaces'], (confluence) => confluence.fetchSpacesAsUser({ keys: SPACE.key })],
   ['findSpacesAsUser', 'person', ['GET v1'], (confluence) => confluence.findSpacesAsUser('', 5)],
-  ['pagesAsUser', 'person', ['GET /pages'], (confluence) => confluence.pagesAsUser(['50001'])],
+  ['fetchPagesAsUser', 'person', ['GET /pages'], (confluence) => confluence.fetchPagesAsUser(['50001'])],
   [
-    'spacePagesAsUser',
+    'fetchSpacePagesAsUser',
     'person',
     ['GET /spaces/{id}/pages'],
-    (confluence) => confluence.spacePagesAsUser(SPACE.id, { limit: 5 }),
+    (confluence) => confluence.fetchSpacePagesAsUser(SPACE.id, { limit: 5 }),
   ],
   [
     'findPagesAsUser',
@@ -113,12 +128,12 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
   ],
   ['findPagesOnSiteAsUser', 'person', ['GET v1'], (confluence) => confluence.findPagesOnSiteAsUser('Return', 5)],
   ['countPagesAsUser', 'person', ['GET v1'], (confluence) => confluence.countPagesAsUser(SPACE.key, ['50001'])],
-  ['spaceIdOf', 'app', ['GET /pages/{id}'], (confluence) => confluence.spaceIdOf('50001')],
+  ['fetchSpaceId', 'app', ['GET /pages/{id}'], (confluence) => confluence.fetchSpaceId('50001')],
   [
-    'holdersIn',
+    'fetchPermissionHolders',
     'app',
     ['GET /space-role-mode', 'GET /spaces/{id}/permissions', 'GET /spaces/{id}/permissions'],
-    (confluence) => confluence.holdersIn(SPACE.id),
+    (confluence) => confluence.fetchPermissionHolders(SPACE.id),
   ],
 ];
 
@@ -165,7 +180,7 @@ describe('a page', () => {
     const { confluence } = emulatedConfluence();
     await confluence.addPageLabel('50001', 'policy');
 
-    expect(await confluence.pageAsApp('50001')).toEqual({
+    expect(await confluence.fetchPageAsApp('50001')).toEqual({
       id: '50001',
       title: 'Return policy',
       isArchived: false,
@@ -189,18 +204,18 @@ describe('a page', () => {
     const version = { number: 2, minorEdit: true };
     await ask('PUT /wiki/api/v2/pages/50001', { id: '50001', status: 'current', title: 'Returns', body, version });
 
-    expect(await confluence.pageAsApp('50001')).toMatchObject({
+    expect(await confluence.fetchPageAsApp('50001')).toMatchObject({
       title: 'Returns',
       version: { number: 2, minor: true },
     });
-    expect(await confluence.pageAsApp('50001', 1)).toMatchObject({ title: 'Return policy' });
-    expect((await confluence.pageVersions('50001')).map(({ number }) => number)).toEqual([2, 1]);
+    expect(await confluence.fetchPageAsApp('50001', 1)).toMatchObject({ title: 'Return policy' });
+    expect((await confluence.fetchPageVersions('50001')).map(({ number }) => number)).toEqual([2, 1]);
   });
 
   it('is read with its attachments only by the app, and only if its body embeds one', async () => {
     const { confluence, twin, ask, calls } = emulatedConfluence();
     for (let n = 0; n <= 251; n += 1) twin.attach('50001', `${Math.min(n, 250)}.png`, ADA);
-    await confluence.pageAsApp('50001');
+    await confluence.fetchPageAsApp('50001');
     const body = { representation: 'storage', value: '<ac:image><ri:attachment ri:filename="250.png" /></ac:image>' };
     await ask('PUT /wiki/api/v2/pages/50001', {
       id: '50001',
@@ -209,10 +224,10 @@ describe('a page', () => {
       body,
       version: { number: 2 },
     });
-    await confluence.pageAsUser('50001');
+    await confluence.fetchPageAsUser('50001');
     expect(calls.flatMap(({ request }) => request.path)).not.toContain('attachments');
 
-    const attachments = (await confluence.pageAsApp('50001'))?.attachments;
+    const attachments = (await confluence.fetchPageAsApp('50001'))?.attachments;
     expect(attachments).toHaveLength(251);
     expect(attachments?.[0]).toMatchObject({ name: '250.png', version: 2 });
   });
@@ -224,24 +239,24 @@ describe('a page', () => {
       return { status: 200, body: path.includes('spaces') ? { key: 'OPS' } : first };
     });
 
-    expect((await confluence.pageAsApp('50001'))?.labels).toEqual(['one', 'two']);
+    expect((await confluence.fetchPageAsApp('50001'))?.labels).toEqual(['one', 'two']);
   });
 
   it.each(['trashed', 'deleted'])('is undefined if it is %s', async (status) => {
     const { confluence } = confluenceReturning(() => ({ status: 200, body: { ...page(), status } }));
 
-    expect(await confluence.pageAsApp('50001')).toBeUndefined();
+    expect(await confluence.fetchPageAsApp('50001')).toBeUndefined();
   });
 
   it('is undefined if it is trashed, hidden or missing', async () => {
     const { confluence, twin } = emulatedConfluence(BEN);
-    expect(await confluence.pageAsUser('50001')).toBeDefined();
+    expect(await confluence.fetchPageAsUser('50001')).toBeDefined();
     twin.restrict('50001', { users: [ADA] }, ADA);
-    expect(await confluence.pageAsUser('50001')).toBeUndefined();
+    expect(await confluence.fetchPageAsUser('50001')).toBeUndefined();
     twin.trash('50001', ADA);
 
-    expect(await confluence.pageAsApp('50001')).toBeUndefined();
-    expect(await confluence.pageAsApp('99999')).toBeUndefined();
+    expect(await confluence.fetchPageAsApp('50001')).toBeUndefined();
+    expect(await confluence.fetchPageAsApp('99999')).toBeUndefined();
   });
 
   it.each([
@@ -251,7 +266,7 @@ describe('a page', () => {
   ])('causes an error that names Confluence if reading it fails with status %s', async (status, kind) => {
     const { confluence } = confluenceReturning(() => ({ status, body: {} }));
 
-    const error = await confluence.pageAsApp('50001').catch((thrown: unknown) => thrown);
+    const error = await confluence.fetchPageAsApp('50001').catch((thrown: unknown) => thrown);
 
     expect(error).toBeInstanceOf(kind);
     expect(String(error)).toContain('confluence');
@@ -289,7 +304,7 @@ describe('a page property', () => {
 
     expect(twin.page('50001')?.properties).toEqual({ 'baton-approval': { state: 'approved' } });
     expect(calls.map(({ request }) => request.method)).toEqual(['GET', 'POST', 'GET', 'PUT']);
-    expect(await confluence.pageProperty('50001', 'baton-approval')).toEqual({ state: 'approved' });
+    expect(await confluence.fetchPageProperty('50001', 'baton-approval')).toEqual({ state: 'approved' });
   });
 
   it('is not written again if it has the value already', async () => {

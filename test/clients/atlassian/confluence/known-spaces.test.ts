@@ -31,9 +31,9 @@ function given(around: StoreInterceptor = async (_, effect) => effect()) {
 
 it('reads a page’s space only once as the app', async () => {
   const { confluence, asked } = given();
-  await confluence.pageAsApp('5');
+  await confluence.fetchPageAsApp('5');
 
-  expect(await confluence.pageAsApp('5')).toMatchObject({ spaceKey: 'POL', spaceName: 'Policies' });
+  expect(await confluence.fetchPageAsApp('5')).toMatchObject({ spaceKey: 'POL', spaceName: 'Policies' });
   expect(asked).toEqual(['POL']);
 });
 
@@ -42,22 +42,22 @@ it.each([
   ['the page moves to a space that took over the key', { id: '2', key: 'POL', name: 'Politics' }],
 ])('reads the space again if %s', async (_, change) => {
   const { confluence, space } = given();
-  await confluence.pageAsApp('5');
+  await confluence.fetchPageAsApp('5');
 
   Object.assign(space, change);
 
-  expect(await confluence.pageAsApp('5')).toMatchObject({ spaceKey: change.key, spaceName: change.name });
+  expect(await confluence.fetchPageAsApp('5')).toMatchObject({ spaceKey: change.key, spaceName: change.name });
 });
 
 it('doesn’t show a cached space to a person who can’t see it', async () => {
   const { confluence } = given();
-  await confluence.pageAsApp('5');
+  await confluence.fetchPageAsApp('5');
 
-  expect(await confluence.pageAsUser('5')).toBeUndefined();
+  expect(await confluence.fetchPageAsUser('5')).toBeUndefined();
 });
 
 it('reads a page while the cache is down', async () => {
   const { confluence } = given(() => Promise.reject(new TransientError('store')));
 
-  expect(await confluence.pageAsApp('5')).toMatchObject({ spaceKey: 'POL' });
+  expect(await confluence.fetchPageAsApp('5')).toMatchObject({ spaceKey: 'POL' });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ADA, BEN } from '../../../support/atlassian-twins';
 import { confluenceReturning, emulatedConfluence, SPACE } from './given-confluence';
 
-describe('holdersIn()', () => {
+describe('fetchPermissionHolders()', () => {
   const row = (type: string, id: string, key = 'administer', targetType = 'space') => ({
     principal: { type, id },
     operation: { key, targetType },
@@ -11,10 +11,10 @@ describe('holdersIn()', () => {
     confluenceReturning(({ path }) => {
       const body = bodies[path.at(-1) ?? ''];
       return { status: body === undefined ? 404 : 200, body };
-    }).confluence.holdersIn(SPACE.id);
+    }).confluence.fetchPermissionHolders(SPACE.id);
 
   it('returns the people with each permission, from all pages of the list', async () => {
-    const holders = await emulatedConfluence().confluence.holdersIn(SPACE.id);
+    const holders = await emulatedConfluence().confluence.fetchPermissionHolders(SPACE.id);
 
     expect(holders['administer-space']).toEqual({ users: [ADA], groups: [], others: [] });
     expect(holders['create-page'].users).toContain(BEN);
@@ -54,7 +54,7 @@ describe('holdersIn()', () => {
 });
 
 it('lists the spaces that the current person can see', async () => {
-  expect(await emulatedConfluence().confluence.spaces({ type: 'global' })).toContainEqual(SPACE);
+  expect(await emulatedConfluence().confluence.listSpaces({ type: 'global' })).toContainEqual(SPACE);
 });
 
 describe('isSpaceAdmin()', () => {

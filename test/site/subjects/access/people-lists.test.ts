@@ -22,11 +22,11 @@ function given() {
     fetchUserGroups: async () => groups.slice(),
     fetchRoleActors: list('role'),
   };
-  async function holdersIn() {
+  async function fetchPermissionHolders() {
     const all = await list('space')();
     return { 'read-space': all, 'administer-space': all, 'create-page': all, 'delete-page': all };
   }
-  const invocation = () => createPeopleLists({ store, clock, jira, confluence: { holdersIn } });
+  const invocation = () => createPeopleLists({ store, clock, jira, confluence: { fetchPermissionHolders } });
   return { clock, calls, members, groups, invocation };
 }
 

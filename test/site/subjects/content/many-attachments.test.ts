@@ -4,7 +4,7 @@ import { withLongLists } from '../../../support/long-lists';
 import { digestOf, pageWith } from './given-content';
 
 const BODY = '<ac:image><ri:attachment ri:filename="0" /></ac:image>';
-const listOf = (attachments: number) => withLongLists({ attachments }).confluence.pageAttachments('app', '1');
+const listOf = (attachments: number) => withLongLists({ attachments }).confluence.fetchPageAttachments('app', '1');
 
 it.each([
   [MAX_ATTACHMENTS, false],

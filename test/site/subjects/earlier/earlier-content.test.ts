@@ -20,7 +20,7 @@ async function compared(deps, kind, from, content) {
 }
 
 function comparePage(before, after, { was = [], now = was, scheme = 'tree-2', served = () => rawPage(before) } = {}) {
-  const confluence = { shownPage: async () => served(), pageAttachments: async () => now };
+  const confluence = { fetchPageAtVersion: async () => served(), fetchPageAttachments: async () => now };
   const from = fingerprintWithSameScheme({ scheme }, pageWith(before, was), policy);
   return compared({ confluence }, 'page', from, pageWith(after, now));
 }
