@@ -154,7 +154,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   const changes = () =>
     createSubjectChanges({
       baselines: NO_BASELINES,
-      quota: { roomFor: async () => ({ free: 1, shared: 0 }), spend: async () => {} },
+      quota: { loadRoom: async () => ({ free: 1, shared: 0 }), spend: async () => {} },
       waitingStarts: { add: async () => {}, has: async () => false },
       store,
       log,

@@ -51,7 +51,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     storedOn: async () => [],
     people: { trust: { accountOf: async () => err('not-linked') } },
     answers: { applied: async () => {}, delayed: async () => {} },
-    quota: { lowUntil: async () => undefined, lastPause: async () => undefined },
+    quota: { lowUntil: async () => undefined, loadLastPause: async () => undefined },
     ...given,
   });
 

@@ -15,7 +15,7 @@ import { type EditorDeps, isMember } from './page-editors';
 import type { Process } from './process';
 import type { RenewalDeps } from './renewal';
 
-export type EditRenewalDeps = RenewalDeps & EditorDeps & MarkDeps & { quota: Pick<Quota, 'roomFor' | 'spend'> };
+export type EditRenewalDeps = RenewalDeps & EditorDeps & MarkDeps & { quota: Pick<Quota, 'loadRoom' | 'spend'> };
 
 /** What an edited page costs in REST points until its approvers have been asked. */
 const POINTS_PER_PAGE = 45;
@@ -35,7 +35,7 @@ export async function renewAfterEdit(
   const listed = await updateListing(deps, loaded);
   if (!awaitsEditRenewal(listed.state)) return end(listed);
 
-  const { free, shared } = await quota.roomFor('starts');
+  const { free, shared } = await quota.loadRoom('starts');
   if (free + shared === 0) {
     const state = { ...listed.state, routineAfter: nextHour(clock.now()) };
     return (await approvals.records.save({ ...listed, state }, [], clock.now())) ?? listed;

@@ -36,7 +36,7 @@ export type ProcessDeps = FreshDeps & {
   correlation: string;
   approvals: Pick<Approvals, 'records'>;
   answers: Pick<ClickAnswers, 'applied'>;
-  quota: Pick<Quota, 'lastPause'>;
+  quota: Pick<Quota, 'loadLastPause'>;
 };
 
 /** What to process for an approval, in addition to its waiting clicks and any work that is due. */
@@ -65,7 +65,7 @@ const CALL_ATTEMPTS = 15;
 /** Makes no product calls, so it also works during the pause. Returns undefined if another write got there first. */
 export async function extendForPause(deps: ProcessDeps, stored: StoredApproval): Promise<StoredApproval | undefined> {
   const { clock, quota } = deps;
-  const pause = mayBeExtended(stored.state, clock.now()) ? await quota.lastPause() : undefined;
+  const pause = mayBeExtended(stored.state, clock.now()) ? await quota.loadLastPause() : undefined;
   const run = pause && extendDeadlines(startRun(stored, clock.now()), pause);
   return run === undefined ? stored : saveRun(deps, stored, run);
 }

@@ -50,7 +50,7 @@ async function factsOf(run: RouterRun, { transition: t, workItem }: SyncedAssign
     rules: await (await run.tableIn(item.space)).inForce(),
     isLicensed: await run.isLicensed(),
     item: workItem && withAppliedRule(toItemFacts(workItem), t.next),
-    pause: isDue ? await run.quota.lastPause() : undefined,
+    pause: isDue ? await run.quota.loadLastPause() : undefined,
   };
 }
 

@@ -37,7 +37,7 @@ export type RouterDeps = FreshFactsDeps &
       | 'setProperty'
       | 'mayBrowse'
     >;
-    quota: Pick<Quota, 'lastPause' | 'roomFor' | 'spend'>;
+    quota: Pick<Quota, 'loadLastPause' | 'loadRoom' | 'spend'>;
     access: AccessDiagnosis;
     approvalFacts: Pick<ApprovalFacts, 'on'>;
     assignments: Pick<Assignments, 'records'>;

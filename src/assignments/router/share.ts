@@ -25,7 +25,7 @@ export async function stillWaiting(
   const due = all.filter(({ state }) => waitsForShare(state) && (state.postponed?.until ?? at) <= at);
   if (due.length === 0) return [];
   const placeOf = ({ state }: StoredAssignment): number => placeInLine(state.item, state.search?.demand);
-  return due.toSorted((a, b) => placeOf(a) - placeOf(b)).slice((await quota.roomFor('routing')).shared);
+  return due.toSorted((a, b) => placeOf(a) - placeOf(b)).slice((await quota.loadRoom('routing')).shared);
 }
 
 /** Counts up to `most` work items that wait for the site's share. */

@@ -13,7 +13,7 @@ const NEW_WORK: readonly HolderSearch['cause'][] = ['created', 'moved', 'reopene
 export async function withinShare({ quota }: RouterRun, jobs: readonly StoredJob[]): Promise<readonly StoredJob[]> {
   const wanted = jobs.filter(needsShare).toSorted(compareJobs);
   if (wanted.length === 0) return jobs;
-  const room = await quota.roomFor('routing');
+  const room = await quota.loadRoom('routing');
   const free = wanted.filter((job) => !hasWaited(job)).slice(0, room.free);
   const waiting = new Set(wanted.filter((job) => !free.includes(job)).slice(room.shared));
   const shared = wanted.length - free.length - waiting.size;

@@ -35,12 +35,12 @@ export type Quota = {
    */
   admitBulk(step?: BulkStep): Promise<BulkWait | undefined>;
   /** The same limits for automatic starts and new routing. The caller reports what it begins with `spend`. */
-  roomFor(kind: NewWork): Promise<ShareRoom>;
+  loadRoom(kind: NewWork): Promise<ShareRoom>;
   spend(use: ShareUse): Promise<void>;
   /** Estimates when this much waiting work will be done. */
-  doneBy(waiting: Readonly<Record<NewWork, number>>): Promise<Instant>;
+  estimateDoneAt(waiting: Readonly<Record<NewWork, number>>): Promise<Instant>;
   /** The current or latest pause. `since` is when Baton learned of it. */
-  lastPause(): Promise<{ readonly since: Instant; readonly until: Instant } | undefined>;
+  loadLastPause(): Promise<{ readonly since: Instant; readonly until: Instant } | undefined>;
   /** The end of the pause, if it blocked any call in this invocation, even if the error was caught. */
   stoppedUntil(): Promise<Instant | undefined>;
 };
@@ -88,13 +88,13 @@ export function createQuota(
   config: Pick<Config, 'sitePoints'>,
 ) {
   const { store, clock, log, correlation } = deps;
-  const share = createShare(deps, config, async () => (await levels()).site?.points ?? 0);
+  const share = createShare(deps, config, async () => (await loadLevels()).site?.points ?? 0);
   let learned: Levels | undefined;
   let stoppedUntil: Instant | undefined;
   /** Every blocked call awaits this, because Forge freezes a function when it returns, leaving the write unfinished. */
   let storing: Promise<unknown> | undefined;
 
-  async function levels(): Promise<Levels> {
+  async function loadLevels(): Promise<Levels> {
     const rows = await readRows();
     return learned ?? quotaDocument.from(rows).data;
   }
@@ -117,7 +117,7 @@ export function createQuota(
 
   /** If the write fails, the next invocation gets the same signal from the product and tries again. */
   async function remember(signal: QuotaSignal): Promise<void> {
-    const known = await levels();
+    const known = await loadLevels();
     if (covers(learned ?? known, signal)) return;
     learned = applySignal(learned ?? known, signal, clock.now());
     storing = retryOnConflict('quota', async () => {
@@ -134,7 +134,7 @@ export function createQuota(
 
   /** If the write fails or loses a race, the next invocation tries again. */
   async function rememberSiteQuota(points: number): Promise<void> {
-    const known = await levels();
+    const known = await loadLevels();
     if (!changesSiteQuota(learned ?? known, points, clock.now())) return;
     const site = { points, hour: hourOf(clock.now()) };
     learned = { ...(learned ?? known), site };
@@ -148,7 +148,7 @@ export function createQuota(
   }
 
   async function send(call: () => Promise<ProductResponse>): Promise<ProductResponse> {
-    const { emptyUntil } = await levels().catch((cause: unknown) => {
+    const { emptyUntil } = await loadLevels().catch((cause: unknown) => {
       if (!(cause instanceof TransientError)) throw cause;
       throw new NotSentError(cause.message, { cause, retryAfterMs: cause.retryAfterMs });
     });
@@ -162,19 +162,19 @@ export function createQuota(
   }
 
   async function bulkWaitsUntil({ needed, isWatched }: BulkStep = {}): Promise<Instant> {
-    const { lowUntil, emptyUntil } = await levels();
+    const { lowUntil, emptyUntil } = await loadLevels();
     // Work that a pause held up goes first, or a comparison with Jira would mistake it for lost work.
     return Math.max(lowUntil, emptyUntil + (isWatched ? 0 : CATCH_UP_MS), await share.usedUpUntil(needed));
   }
 
   const quota: Quota = {
-    pausedUntil: async () => ifAhead((await levels()).emptyUntil),
-    lowUntil: async () => ifAhead((await levels()).lowUntil),
+    pausedUntil: async () => ifAhead((await loadLevels()).emptyUntil),
+    lowUntil: async () => ifAhead((await loadLevels()).lowUntil),
     bulkWaitsUntil,
     spend: share.spend,
-    doneBy: share.doneBy,
-    async roomFor(kind) {
-      const room = await share.roomFor(kind);
+    estimateDoneAt: share.estimateDoneAt,
+    async loadRoom(kind) {
+      const room = await share.loadRoom(kind);
       return (await quota.lowUntil()) === undefined ? room : { ...room, shared: 0 };
     },
     async admitBulk(step) {
@@ -184,8 +184,8 @@ export function createQuota(
       const retryAfterMs = delayAfter(until, BACKGROUND_RESUME_MS);
       return Object.assign(new TransientError('quota-low', { retryAfterMs }), { until });
     },
-    async lastPause() {
-      const { emptySince: since, emptyUntil: until } = await levels();
+    async loadLastPause() {
+      const { emptySince: since, emptyUntil: until } = await loadLevels();
       return since === 0 ? undefined : { since, until };
     },
     stoppedUntil: async () => stoppedUntil,

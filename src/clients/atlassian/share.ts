@@ -95,7 +95,7 @@ export function createShare(
       await lastWrite;
     },
 
-    async roomFor(kind: NewWork): Promise<ShareRoom> {
+    async loadRoom(kind: NewWork): Promise<ShareRoom> {
       const { data } = await load();
       const left = (await limit()) * STOPS_AT.newWork - data.points;
       return {
@@ -107,7 +107,7 @@ export function createShare(
     /** The end of the latest hour in which jobs had no room for `needed` points. This can be in the past. */
     usedUpUntil: async (needed?: number): Promise<Instant> => usedUpUntil((await load()).data, needed),
 
-    async doneBy(waiting: Readonly<Record<NewWork, number>>): Promise<Instant> {
+    async estimateDoneAt(waiting: Readonly<Record<NewWork, number>>): Promise<Instant> {
       const perHour = (await limit()) * STOPS_AT.newWork;
       const needed = waiting.starts * NEW_WORK_POINTS.starts + waiting.routing * NEW_WORK_POINTS.routing;
       return nextHour(clock.now()) + Math.ceil(needed / perHour) * HOUR_MS;

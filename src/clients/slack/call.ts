@@ -44,13 +44,13 @@ export function createCall(web: SlackWeb, caller: Caller, team?: SlackTeamId): S
 function paced(send: SlackApiCall, pacing: Pacing, team: SlackTeamId): SlackApiCall {
   return async (method, args, effect, timeoutMs) => {
     const call = { method, team, channel: typeof args.channel === 'string' ? args.channel : undefined };
-    const verdict = pacing.before(call);
+    const verdict = pacing.admit(call);
     if (verdict !== 'go') throw new PacedError('ratelimited', { retryAfterMs: verdict.waitMs });
     try {
       return await send(method, args, effect, timeoutMs);
     } catch (error) {
       const retryAfterMs = error instanceof TransientError ? error.retryAfterMs : undefined;
-      if (retryAfterMs !== undefined) await pacing.refused(call, retryAfterMs);
+      if (retryAfterMs !== undefined) await pacing.notePause(call, retryAfterMs);
       throw error;
     }
   };

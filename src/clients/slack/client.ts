@@ -45,7 +45,7 @@ export function createSlackClient(
   };
   const read = (method: string, args: Readonly<Record<string, unknown>> = {}) => call(method, args, 'repeatable');
 
-  async function personByEmail(email: string): Promise<shapes.SlackPerson | undefined> {
+  async function fetchUserByEmail(email: string): Promise<shapes.SlackPerson | undefined> {
     const lowerCase = email.toLowerCase();
     const found = await lookUp(lowerCase);
     // Retry in lowercase, because Slack does not document whether the lookup is case-sensitive.
@@ -58,18 +58,18 @@ export function createSlackClient(
   }
 
   return {
-    ...messagesOf(call),
-    ...viewsOf(call),
-    personByEmail,
+    ...messageMethods(call),
+    ...viewMethods(call),
+    fetchUserByEmail,
 
     /** When called before a request is acknowledged, `timeoutMs` must leave time for the acknowledgment. */
-    async userById(user: SlackUserId, timeoutMs?: number): Promise<shapes.SlackPerson | undefined> {
+    async fetchUser(user: SlackUserId, timeoutMs?: number): Promise<shapes.SlackPerson | undefined> {
       const answer = await ignoringCodes('user_not_found', call('users.info', { user }, 'repeatable', timeoutMs));
       return answer === undefined ? undefined : readOrThrow(shapes.oneUser, answer, 'users.info');
     },
 
     /** The workspace's profile fields that hold a person. */
-    async personFields(): Promise<readonly shapes.SlackProfileField[]> {
+    async fetchPersonFields(): Promise<readonly shapes.SlackProfileField[]> {
       const { fields } = readOrThrow(shapes.teamProfile, await read('team.profile.get'), 'team.profile.get').profile;
       return fields
         .filter(({ type }) => type === 'user')
@@ -80,12 +80,12 @@ export function createSlackClient(
         }));
     },
 
-    async profileValues(user: SlackUserId): Promise<Readonly<Record<string, { value: string }>>> {
+    async fetchProfileValues(user: SlackUserId): Promise<Readonly<Record<string, { value: string }>>> {
       return readOrThrow(shapes.userProfile, await read('users.profile.get', { user }), 'users.profile.get').profile
         .fields;
     },
 
-    async permalink({ channel, ts }: SlackMessageRef): Promise<string> {
+    async fetchPermalink({ channel, ts }: SlackMessageRef): Promise<string> {
       const answer = await read('chat.getPermalink', { channel, message_ts: ts });
       return readOrThrow(shapes.messageLink, answer, 'chat.getPermalink').permalink;
     },
@@ -98,7 +98,7 @@ export function createSlackClient(
      * Returns undefined if the channel doesn't exist, or is private and Baton isn't a member. Slack reports both the
      * same way.
      */
-    async channelInfo(channel: string): Promise<shapes.SlackChannel | undefined> {
+    async fetchChannel(channel: string): Promise<shapes.SlackChannel | undefined> {
       const answer = await ignoringCodes('channel_not_found', read('conversations.info', { channel }));
       return answer === undefined ? undefined : readOrThrow(shapes.oneChannel, answer, 'conversations.info');
     },
@@ -113,7 +113,7 @@ export function createSlackClient(
       return readOrThrow(shapes.channels, await read('conversations.list', args), 'conversations.list');
     },
 
-    async membersOf(channel: string, cursor?: string): Promise<shapes.SlackListPage<SlackUserId>> {
+    async listChannelMembers(channel: string, cursor?: string): Promise<shapes.SlackListPage<SlackUserId>> {
       const answer = await read('conversations.members', { channel, limit: PAGE_SIZE, cursor });
       return readOrThrow(shapes.channelMembers, answer, 'conversations.members');
     },
@@ -157,7 +157,7 @@ export function createSlackClient(
   };
 }
 
-function messagesOf(call: SlackApiCall) {
+function messageMethods(call: SlackApiCall) {
   return {
     /**
      * `to` is a user or a channel. The result names the channel that Slack posted to; for a user, that is the direct
@@ -185,7 +185,7 @@ function messagesOf(call: SlackApiCall) {
 }
 
 /** Calls for views have a shorter time limit, because a person is waiting. A trigger can be used only once. */
-function viewsOf(call: SlackApiCall) {
+function viewMethods(call: SlackApiCall) {
   const show = async (
     method: string,
     args: Readonly<Record<string, unknown>>,

@@ -80,7 +80,7 @@ export function createPacing({ clock, store, log }: Deps) {
   const pauses = new Map<string, Instant>();
 
   /** Returning `go` counts the call against the limit. Does not use the store, so that clicks stay fast. */
-  function before(call: PacedCall): 'go' | { readonly waitMs: number } {
+  function admit(call: PacedCall): 'go' | { readonly waitMs: number } {
     const now = clock.now();
     const heldMs = remainingWaitMs(call, now);
     if (heldMs > 0) return { waitMs: heldMs };
@@ -110,7 +110,7 @@ export function createPacing({ clock, store, log }: Deps) {
    * Stores and shares a pause. Slack limits posts both per channel and per workspace without saying which limit was
    * hit, so a long pause is applied to all channels.
    */
-  async function refused(call: PacedCall, retryAfterMs: number): Promise<void> {
+  async function notePause(call: PacedCall, retryAfterMs: number): Promise<void> {
     const now = clock.now();
     const key = retryAfterMs > CHANNEL_PAUSE_MS ? methodKey(call) : keyOf(call);
     const until = now + retryAfterMs;
@@ -148,7 +148,7 @@ export function createPacing({ clock, store, log }: Deps) {
 
   const remember = (key: string, until: Instant) => pauses.set(key, Math.max(pauses.get(key) ?? 0, until));
 
-  return { before, waitMs, refused, refs, learn, pausedUntil };
+  return { admit, waitMs, notePause, refs, learn, pausedUntil };
 }
 
 function limitsOf(call: PacedCall): readonly { readonly key: string; readonly limit: RateLimit }[] {

@@ -14,7 +14,7 @@ export async function viewShare(
   const { starts = 0, routing = 0 } = counts.reduce((all, each) => Object.assign(all, each), {});
   const until = await quota.bulkWaitsUntil();
   const jobsWaitUntil = until > clock.now() ? until : undefined;
-  const doneBy = starts + routing > 0 ? await quota.doneBy({ starts, routing }) : undefined;
+  const doneBy = starts + routing > 0 ? await quota.estimateDoneAt({ starts, routing }) : undefined;
   if ((doneBy ?? jobsWaitUntil) === undefined) return undefined;
   return { starts, routing, isCut: Math.max(starts, routing) >= MAX_COUNTED, doneBy, jobsWaitUntil };
 }

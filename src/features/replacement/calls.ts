@@ -98,7 +98,7 @@ export function createReplacementCalls(
       replaced: results.filter((each) => each === 'replaced').length,
       waitsUntil: state === 'running' && nextAt > clock.now() + NOTICEABLE_MS ? nextAt : undefined,
       // Replacing an approver costs about as much as a start.
-      doneBy: isHeld ? await quota.doneBy({ starts: places.length - results.length, routing: 0 }) : undefined,
+      doneBy: isHeld ? await quota.estimateDoneAt({ starts: places.length - results.length, routing: 0 }) : undefined,
       endedAt,
       // The real reason would reveal the requester or an approver of a hidden approval.
       left: listed.map((place) => ({ ...place, ...(names.get(keyOf(place)) ?? { because: 'hidden' }) })),

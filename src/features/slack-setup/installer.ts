@@ -6,7 +6,7 @@ import type { SlackClient } from '../../clients/slack/client';
 import type { InstallationDetails } from '../../messaging/workspaces/model';
 import { mismatchOf, normalizeEmail } from '../../site/people/core/identity';
 
-type Deps = { log: Log; jira: Pick<Jira, 'fetchEmails'>; client: (token: string) => Pick<SlackClient, 'userById'> };
+type Deps = { log: Log; jira: Pick<Jira, 'fetchEmails'>; client: (token: string) => Pick<SlackClient, 'fetchUser'> };
 
 /**
  * Returns what is known about the Slack user who approved the installation, or undefined if they have the admin's email
@@ -23,7 +23,7 @@ export const createInstallerCheck =
   async ({ botToken, team, authorizedBy }, admin) => {
     if (authorizedBy === undefined) return {};
     try {
-      const [member, emails] = await Promise.all([client(botToken).userById(authorizedBy), jira.fetchEmails([admin])]);
+      const [member, emails] = await Promise.all([client(botToken).fetchUser(authorizedBy), jira.fetchEmails([admin])]);
       if (member === undefined) return {};
       const email = emails?.get(admin);
       const isSame = email && member.email && normalizeEmail(email) === normalizeEmail(member.email);

@@ -19,7 +19,7 @@ import { missingScopes } from './app-manifest';
 import type { SlackCheckLine, SlackCheckView } from './contract';
 import { describeRefusal } from './settings-view';
 
-type Client = Pick<SlackClient, 'whoAmI' | 'channelInfo' | 'joinChannel' | 'post' | 'update'>;
+type Client = Pick<SlackClient, 'whoAmI' | 'fetchChannel' | 'joinChannel' | 'post' | 'update'>;
 type Deps = {
   clientOf: (connection: Connection) => Client;
   find: Directory['find'];

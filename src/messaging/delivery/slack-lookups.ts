@@ -31,11 +31,11 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
     const usable = all.filter(isUsable).sort((one, other) => Number(other.isDefault) - Number(one.isDefault));
     return usable.map((each) => ({
       listUsers: clientOf(each).listUsers,
-      userById: clientOf(each).userById,
+      fetchUser: clientOf(each).fetchUser,
       // Baton never posts to a person it can't look up, so a failed lookup may be the only sign of an outage.
-      personByEmail: (email: string) =>
+      fetchUserByEmail: (email: string) =>
         clientOf(each)
-          .personByEmail(email)
+          .fetchUserByEmail(email)
           .catch(async (error: unknown) => {
             await outages.noteFailure(error, each.team);
             await outages.noteRefusal({ team: each.team, surface: 'direct' }, error);
@@ -49,18 +49,18 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
   /** Asks once in an invocation, with the short timeout of a modal, because a person is waiting for the answer. */
   const memberOf = lazilyFor(
     async ({ team, user }: SlackPair) =>
-      (await workspaces()).find((each) => each.team === team)?.userById(user, TIMEOUT_MS.modal),
+      (await workspaces()).find((each) => each.team === team)?.fetchUser(user, TIMEOUT_MS.modal),
     slackUserKey,
   );
 
   const workspacesAtClick = async () =>
-    (await workspaces()).map(({ team }) => ({ team, userById: (user: SlackUserId) => memberOf({ team, user }) }));
+    (await workspaces()).map(({ team }) => ({ team, fetchUser: (user: SlackUserId) => memberOf({ team, user }) }));
 
   /** Returns undefined if Slack doesn't answer, because the person can still be asked by email. */
   async function nameInSlack(email: string): Promise<string | undefined> {
-    const askIn = async ({ team, personByEmail }: Pick<SearchedWorkspace, 'team' | 'personByEmail'>) => {
+    const askIn = async ({ team, fetchUserByEmail }: Pick<SearchedWorkspace, 'team' | 'fetchUserByEmail'>) => {
       try {
-        return (await personByEmail(email))?.fullName;
+        return (await fetchUserByEmail(email))?.fullName;
       } catch (error) {
         if (!(error instanceof TransientError || error instanceof PermanentError)) throw error;
         ports.log.warn('slack-name-not-found', { team, ...describeError(error) });
@@ -72,8 +72,8 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
 
   /** The member or guest who has confirmed this address. */
   async function confirmedUserWith(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined> {
-    for (const { team, personByEmail } of await workspaces()) {
-      const member = await personByEmail(email);
+    for (const { team, fetchUserByEmail } of await workspaces()) {
+      const member = await fetchUserByEmail(email);
       if (member?.emailConfirmed && (isMemberNeeded ? mismatchOf : linkMismatchOf)(member, team) === undefined)
         return { team, user: member.id };
     }

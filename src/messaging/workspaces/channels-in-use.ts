@@ -16,7 +16,7 @@ export type ChannelUse = Channel & { readonly usedBy: string; readonly isByLead?
 type Deps = {
   log: Log;
   connections: Pick<Connections, 'byTeam' | 'change'>;
-  clientOf: (connection: Connection) => Pick<SlackClient, 'channelInfo' | 'joinChannel'>;
+  clientOf: (connection: Connection) => Pick<SlackClient, 'fetchChannel' | 'joinChannel'>;
   channelsOf: (connection: Connection) => Promise<readonly Omit<ChannelUse, 'usedBy'>[]>;
 };
 

@@ -24,11 +24,11 @@ export type ChannelVerdict =
   | { readonly ok: true; readonly channel: FoundChannel; readonly joins: boolean }
   | { readonly ok: false; readonly problem: string; readonly remedy: string };
 
-type Client = Pick<SlackClient, 'channelInfo' | 'joinChannel'>;
+type Client = Pick<SlackClient, 'fetchChannel' | 'joinChannel'>;
 
 /** Checks whether Baton can post in a channel. */
 export async function checkChannel(client: Client, id: string): Promise<ChannelVerdict> {
-  const found = await client.channelInfo(id);
+  const found = await client.fetchChannel(id);
   if (found === undefined) return unusable('The channel does not exist, or it is private.', 'channel_not_found');
   if (found.archived) return unusable('The channel is archived.', 'is_archived');
   const [named] = toFoundChannel(found);
@@ -80,7 +80,7 @@ type Page = { readonly channels: readonly FoundChannel[]; readonly isLast: boole
 type Workspace = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
-  client: Pick<SlackClient, 'channelInfo' | 'listChannels'>;
+  client: Pick<SlackClient, 'fetchChannel' | 'listChannels'>;
   team: SlackTeamId;
 };
 
@@ -93,7 +93,7 @@ export async function searchChannels(
   text: string,
 ): Promise<{ readonly channels: readonly FoundChannel[]; readonly complete: boolean }> {
   const id = ID.exec(text.trim())?.[1];
-  const byId = id === undefined ? undefined : await workspace.client.channelInfo(id);
+  const byId = id === undefined ? undefined : await workspace.client.fetchChannel(id);
   if (byId !== undefined) return { channels: toFoundChannel(byId), complete: true };
   const pages = (await readCached(workspace)) ?? (await readFresh(workspace));
   const wanted = nameKey(text).replace(/^#/, '');

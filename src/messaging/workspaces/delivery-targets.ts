@@ -11,7 +11,7 @@ import { isOff, mayReadTitles } from './confirmed-channels';
 import type { Connections } from './connections';
 import { type Channel, type Connection, defaultOf, isUsable } from './model';
 
-type Client = Pick<SlackClient, 'channelInfo' | 'joinChannel'>;
+type Client = Pick<SlackClient, 'fetchChannel' | 'joinChannel'>;
 type ChannelCheck = typeof checkChannel;
 type Deps = {
   connections: Pick<Connections, 'all' | 'change'>;

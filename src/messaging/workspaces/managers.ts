@@ -15,7 +15,7 @@ import { type Connection, isUsable } from './model';
 
 type Deps = {
   connections: Pick<Connections, 'all'>;
-  clientOf: (connection: Connection) => Pick<SlackClient, 'personFields' | 'profileValues' | 'userById'>;
+  clientOf: (connection: Connection) => Pick<SlackClient, 'fetchPersonFields' | 'fetchProfileValues' | 'fetchUser'>;
   directory: Pick<Directory, 'find'>;
   people: { links: Pick<Links, 'ofUsers'> };
 };
@@ -46,11 +46,11 @@ export function createManagers({ connections, clientOf, directory, people }: Dep
     const connection = (await usable()).find(({ team }) => team === slack.team);
     if (connection === undefined) return err('manager-unknown');
     const client = clientOf(connection);
-    const field = (await client.personFields()).find(({ name }) => isSameName(name, label));
+    const field = (await client.fetchPersonFields()).find(({ name }) => isSameName(name, label));
     if (field === undefined) return err('no-manager');
     if (!field.isLocked) return err('manager-editable');
-    const user = (await client.profileValues(slack.user))[field.id]?.value ?? '';
-    return identify(ONE_USER.test(user) ? await client.userById(toSlackUserId(user)) : undefined, slack.team);
+    const user = (await client.fetchProfileValues(slack.user))[field.id]?.value ?? '';
+    return identify(ONE_USER.test(user) ? await client.fetchUser(toSlackUserId(user)) : undefined, slack.team);
   }
 
   async function identify(member: SlackPerson | undefined, team: SlackTeamId): Promise<Found> {
@@ -65,7 +65,9 @@ export function createManagers({ connections, clientOf, directory, people }: Dep
 
     /** The profile fields that hold a person, in the workspaces that answer. */
     async fields(): Promise<readonly SlackProfileField[]> {
-      const lists = await inParallel(1, await usable(), (each) => clientOf(each).personFields().catch(ignoreFailure));
+      const lists = await inParallel(1, await usable(), (each) =>
+        clientOf(each).fetchPersonFields().catch(ignoreFailure),
+      );
       return lists.flatMap((each) => each ?? []);
     },
   };

@@ -12,7 +12,7 @@ const MAX_PAGES = 5;
  */
 export function createMembership(deps: {
   connections: Pick<Connections, 'byTeam'>;
-  clientOf: (connection: Connection) => Pick<SlackClient, 'membersOf'>;
+  clientOf: (connection: Connection) => Pick<SlackClient, 'listChannelMembers'>;
 }) {
   const clientFor = createClientFor(deps);
 
@@ -24,7 +24,7 @@ export function createMembership(deps: {
     const seen = new Set<SlackUserId>();
     let cursor: string | undefined;
     for (let page = 1; page <= MAX_PAGES; page += 1) {
-      const { items, cursor: next } = await client.membersOf(channel.id, cursor);
+      const { items, cursor: next } = await client.listChannelMembers(channel.id, cursor);
       for (const each of items) seen.add(each);
       if (next === undefined || users.every((each) => seen.has(each))) break;
       cursor = next;

@@ -147,8 +147,8 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
     workspace: SearchedWorkspace,
     { slackUserId, slackEmail }: MappingRow,
   ): Promise<SlackMember | undefined> {
-    if (slackUserId !== undefined) return workspace.userById(toUserId(slackUserId));
-    return slackEmail === undefined ? undefined : workspace.personByEmail(slackEmail);
+    if (slackUserId !== undefined) return workspace.fetchUser(toUserId(slackUserId));
+    return slackEmail === undefined ? undefined : workspace.fetchUserByEmail(slackEmail);
   }
 
   /** All links, in the format that `apply` reads. */

@@ -9,8 +9,8 @@ export type SearchedWorkspace = {
   readonly team: SlackTeamId;
   /** Returns how much longer lookups by email are rate limited, or 0 if they are allowed now. */
   waitMs(): Promise<number>;
-  personByEmail(email: string): Promise<SlackMember | undefined>;
-  userById(user: SlackUserId, timeoutMs?: number): Promise<SlackMember | undefined>;
+  fetchUserByEmail(email: string): Promise<SlackMember | undefined>;
+  fetchUser(user: SlackUserId, timeoutMs?: number): Promise<SlackMember | undefined>;
   listUsers(cursor?: string): Promise<Page>;
 };
 

@@ -41,7 +41,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
     if (users.length > LOOKUPS_AT_ONCE) return;
     await inParallel(LOOKUPS_AT_ONCE, users, async (pair) => {
       try {
-        const member = await all.find(({ team }) => team === pair.team)?.userById(pair.user, TIMEOUT_MS.modal);
+        const member = await all.find(({ team }) => team === pair.team)?.fetchUser(pair.user, TIMEOUT_MS.modal);
         zones.set(slackUserKey(pair), member?.timeZone);
       } catch (error) {
         log.info('slack-time-zone-unknown', describeError(error));
@@ -105,7 +105,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
   async function lookUpEach(workspace: SearchedWorkspace, wanted: readonly Lookup[]): Promise<SlackLookups> {
     const found = await inParallel(LOOKUPS_AT_ONCE, wanted, async ({ accountId, email }) => {
       try {
-        return [accountId, toLookup(await workspace.personByEmail(email), workspace)] as const;
+        return [accountId, toLookup(await workspace.fetchUserByEmail(email), workspace)] as const;
       } catch (error) {
         log.warn('slack-user-lookup-failed', { account: accountId, ...describeError(error) });
         return [accountId, toFailedLookup(error)] as const;

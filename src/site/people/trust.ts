@@ -192,7 +192,7 @@ export type ActTrustStore = ReturnType<typeof createActTrustStore>;
 type EmailMatcherDeps = {
   /** Searches as the app, because people who click in Slack are not signed in to Jira. */
   jira: AccountSearch;
-  workspaces: () => Promise<readonly Pick<SearchedWorkspace, 'team' | 'userById'>[]>;
+  workspaces: () => Promise<readonly Pick<SearchedWorkspace, 'team' | 'fetchUser'>[]>;
 };
 
 /** Matches accounts and Slack users by their current email, ignoring all caches. */
@@ -203,7 +203,7 @@ export function createEmailMatcher({ jira, workspaces }: EmailMatcherDeps) {
     user,
   }: SlackPair): Promise<{ email: string; name: string | undefined } | undefined> {
     const workspace = (await workspaces()).find((each) => each.team === team);
-    const member = await workspace?.userById(user);
+    const member = await workspace?.fetchUser(user);
     const isPerson = member !== undefined && mismatchOf(member, team) === undefined;
     if (!isPerson || member.email === undefined) return undefined;
     return { email: normalizeEmail(member.email), name: member.fullName };

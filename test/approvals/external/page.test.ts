@@ -60,7 +60,7 @@ describe('opening the page', () => {
     await upkeepWith({ clock, log, approvals }).run(id);
     const token = await tokenFor();
     clock.advance(HOUR_MS);
-    const quota = { lowUntil: async () => undefined, lastPause: async () => pause };
+    const quota = { lowUntil: async () => undefined, loadLastPause: async () => pause };
     await upkeepWith({ clock, log, approvals, quota }).run(id);
 
     expect((await stored())?.state.steps[0]).toMatchObject({ clock: { extendedFor: pause.until } });

@@ -18,7 +18,7 @@ async function givenSite({ sitePoints, isLicensed = true }: { sitePoints?: numbe
     await invoke().guard({ asApp: answer, asUser: answer }).asApp(SEARCH);
   }
   /** New work stops at 80% of the share, and routing a work item takes 8 points. */
-  const share = async () => (await invoke().quota.roomFor('routing')).shared * 10;
+  const share = async () => (await invoke().quota.loadRoom('routing')).shared * 10;
   return { services, clock, invoke, hear, share };
 }
 
@@ -29,7 +29,7 @@ it.each([
 ])('with licensing %s and the variable %s, has room to route %i more work items', async (isOn, sitePoints, shared) => {
   const { quota } = (await givenSite({ sitePoints, isLicensed: isOn })).invoke();
 
-  expect(await quota.roomFor('routing')).toEqual({ free: 50, shared });
+  expect(await quota.loadRoom('routing')).toEqual({ free: 50, shared });
 });
 
 describe('a quota per site', () => {
@@ -88,7 +88,7 @@ it('counts concurrent starts, and charges only for those after the first 50', as
 
   await Promise.all(Array.from({ length: 52 }, () => quota.spend({ starts: 1 })));
 
-  expect(await quota.roomFor('starts')).toEqual({ free: 0, shared: 3 });
+  expect(await quota.loadRoom('starts')).toEqual({ free: 0, shared: 3 });
 });
 
 it('holds bulk work for 15 minutes after a pause, unless a person is watching it', async () => {
@@ -116,7 +116,7 @@ describe('a job that asks to be admitted before each step', () => {
         }
         atEnd();
       });
-    return { store: services.store, search, run, room: async () => (await quota.roomFor('routing')).shared };
+    return { store: services.store, search, run, room: async () => (await quota.loadRoom('routing')).shared };
   }
 
   it('counts each step once', async () => {

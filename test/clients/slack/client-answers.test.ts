@@ -223,8 +223,8 @@ describe('the deadline', () => {
     await client.openView('1.2.3', { ...view, blocks: [] });
     await client.updateView({ id: 'V1' }, { ...view, blocks: [] });
 
-    await client.userById(toSlackUserId('U0BEN0001'));
-    await client.userById(toSlackUserId('U0BEN0001'), 2_500);
+    await client.fetchUser(toSlackUserId('U0BEN0001'));
+    await client.fetchUser(toSlackUserId('U0BEN0001'), 2_500);
 
     expect(asked).toEqual([10_000, 2_500, 2_500, 10_000, 2_500]);
   });

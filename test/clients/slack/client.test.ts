@@ -157,21 +157,21 @@ describe('a person', () => {
   it('is looked up by email address in lower case', async () => {
     const { client, calls } = given(json({ ok: true, user: { id: BEN } }));
 
-    expect(await client.personByEmail('Ben.Castle@Lighthouse.Example')).toMatchObject({ id: BEN });
+    expect(await client.fetchUserByEmail('Ben.Castle@Lighthouse.Example')).toMatchObject({ id: BEN });
     expect(calls.map(formOf)).toEqual([{ email: 'ben.castle@lighthouse.example' }]);
   });
 
   it('is looked up by the original email address if the lowercase address is not found', async () => {
     const { client, calls } = given([refusing('users_not_found'), json({ ok: true, user })]);
 
-    expect(await client.personByEmail('Ben@Lighthouse.example')).toEqual(ben);
+    expect(await client.fetchUserByEmail('Ben@Lighthouse.example')).toEqual(ben);
     expect(calls.map(formOf)).toEqual([{ email: 'ben@lighthouse.example' }, { email: 'Ben@Lighthouse.example' }]);
   });
 
   it('is undefined for an unknown email address', async () => {
     const { client, calls } = given(refusing('users_not_found'));
 
-    expect(await client.personByEmail('unknown@lighthouse.example')).toBeUndefined();
+    expect(await client.fetchUserByEmail('unknown@lighthouse.example')).toBeUndefined();
     expect(calls).toHaveLength(1);
   });
 
@@ -181,8 +181,8 @@ describe('a person', () => {
   ])('is not reported as missing because of %s', async (_what, answer, kind) => {
     const { client } = given(answer);
 
-    expect(await thrownBy(client.personByEmail('ben@lighthouse.example'))).toBeInstanceOf(kind);
-    expect(await thrownBy(client.userById(BEN))).toBeInstanceOf(kind);
+    expect(await thrownBy(client.fetchUserByEmail('ben@lighthouse.example'))).toBeInstanceOf(kind);
+    expect(await thrownBy(client.fetchUser(BEN))).toBeInstanceOf(kind);
   });
 
   it.each<[string, object, object]>([
@@ -208,12 +208,12 @@ describe('a person', () => {
   ])('is parsed from the response for %s', async (_what, changes, expected) => {
     const { client, calls } = given(json({ ok: true, user: { ...user, ...changes } }));
 
-    expect(await client.userById(BEN)).toEqual({ ...ben, ...expected });
+    expect(await client.fetchUser(BEN)).toEqual({ ...ben, ...expected });
     expect(calls.map(formOf)).toEqual([{ user: BEN }]);
   });
 
   it('is undefined for an unknown id', async () => {
-    expect(await given(refusing('user_not_found')).client.userById(BEN)).toBeUndefined();
+    expect(await given(refusing('user_not_found')).client.fetchUser(BEN)).toBeUndefined();
   });
 
   it('is listed page by page', async () => {
@@ -248,12 +248,12 @@ describe('a channel', () => {
   ])('is parsed correctly if it is %s', async (_what, changes, expected) => {
     const { client, calls } = given(json({ ok: true, channel: { ...channel, ...changes } }));
 
-    expect(await client.channelInfo('C1')).toEqual({ ...releases, ...expected });
+    expect(await client.fetchChannel('C1')).toEqual({ ...releases, ...expected });
     expect(calls.map(formOf)).toEqual([{ channel: 'C1' }]);
   });
 
   it('is undefined if Slack does not find it', async () => {
-    expect(await given(refusing('channel_not_found')).client.channelInfo('C1')).toBeUndefined();
+    expect(await given(refusing('channel_not_found')).client.fetchChannel('C1')).toBeUndefined();
   });
 
   it('is joined even if Baton is a member already', async () => {
@@ -266,7 +266,7 @@ describe('a channel', () => {
   it('has its members listed page by page', async () => {
     const { client, calls } = given(json({ ok: true, members: ['U1', 'U2'], response_metadata: { next_cursor: '' } }));
 
-    expect(await client.membersOf('C1', 'a')).toEqual({ items: ['U1', 'U2'], cursor: undefined });
+    expect(await client.listChannelMembers('C1', 'a')).toEqual({ items: ['U1', 'U2'], cursor: undefined });
     expect(calls.map((each) => [methodOf(each), formOf(each)])).toEqual([
       ['conversations.members', { channel: 'C1', limit: '200', cursor: 'a' }],
     ]);

@@ -32,8 +32,8 @@ function given(values = new Map<string, unknown>()) {
   return { clock, log, reads, writes, values, pacing: createPacing({ clock, store, log }) };
 }
 
-const times = (count: number, { before }: { before: (call: PacedCall) => unknown }, call: PacedCall) =>
-  Array.from({ length: count }, () => before(call));
+const times = (count: number, { admit }: { admit: (call: PacedCall) => unknown }, call: PacedCall) =>
+  Array.from({ length: count }, () => admit(call));
 
 const allowed = ({ method, team, channel }: PacedCall) =>
   method === 'chat.postMessage'
@@ -59,10 +59,10 @@ describe.skipIf(contract === undefined)('the rate limit', () => {
 describe('pacing within one invocation', () => {
   it('never waits longer than the window after the clock was set back', () => {
     const { pacing, clock } = given();
-    pacing.before(POST);
+    pacing.admit(POST);
     clock.advance(-90_000);
 
-    expect(pacing.before(POST)).toEqual({ waitMs: 1_000 });
+    expect(pacing.admit(POST)).toEqual({ waitMs: 1_000 });
   });
 
   it('allows as many lookups per minute as Slack does', () => {
@@ -70,19 +70,19 @@ describe('pacing within one invocation', () => {
 
     expect(new Set(times(50, pacing, LOOKUP))).toEqual(new Set(['go']));
     clock.advance(20_000);
-    expect(pacing.before(LOOKUP)).toEqual({ waitMs: 40_000 });
+    expect(pacing.admit(LOOKUP)).toEqual({ waitMs: 40_000 });
     clock.advance(40_000);
-    expect(pacing.before(LOOKUP)).toBe('go');
+    expect(pacing.admit(LOOKUP)).toBe('go');
   });
 
   it('allows one message per second in each channel', () => {
     const { pacing, clock } = given();
 
-    expect([pacing.before(POST), pacing.before(ELSEWHERE)]).toEqual(['go', 'go']);
+    expect([pacing.admit(POST), pacing.admit(ELSEWHERE)]).toEqual(['go', 'go']);
     clock.advance(300);
-    expect(pacing.before(POST)).toEqual({ waitMs: 700 });
+    expect(pacing.admit(POST)).toEqual({ waitMs: 700 });
     clock.advance(700);
-    expect(pacing.before(POST)).toBe('go');
+    expect(pacing.admit(POST)).toBe('go');
   });
 
   it('does not delay a method without a limit', () => {
@@ -120,7 +120,7 @@ describe('pacing within one invocation', () => {
           const past = gone.get(key) ?? [];
           const inWindow = past.filter((at) => at > clock.now() - windowMs).length;
 
-          const went = pacing.before(call) === 'go';
+          const went = pacing.admit(call) === 'go';
 
           expect(went).toBe(inWindow < count);
           gone.set(key, went ? [...past, clock.now()] : past);
@@ -135,35 +135,35 @@ describe('a pause', () => {
   it('applies only to its channel if it lasts a second', async () => {
     const { pacing, clock } = given();
 
-    await pacing.refused(POST, 1_000);
+    await pacing.notePause(POST, 1_000);
 
-    expect(pacing.before(POST)).toEqual({ waitMs: 1_000 });
-    expect(pacing.before(ELSEWHERE)).toBe('go');
-    expect(pacing.before(LOOKUP)).toBe('go');
+    expect(pacing.admit(POST)).toEqual({ waitMs: 1_000 });
+    expect(pacing.admit(ELSEWHERE)).toBe('go');
+    expect(pacing.admit(LOOKUP)).toBe('go');
     clock.advance(1_000);
-    expect(pacing.before(POST)).toBe('go');
+    expect(pacing.admit(POST)).toBe('go');
   });
 
   it('applies to all posts of the workspace if it lasts more than a second', async () => {
     const { pacing, clock } = given();
 
-    await pacing.refused(POST, 7_000);
+    await pacing.notePause(POST, 7_000);
 
-    expect(pacing.before(POST)).toEqual({ waitMs: 7_000 });
-    expect(pacing.before(ELSEWHERE)).toEqual({ waitMs: 7_000 });
+    expect(pacing.admit(POST)).toEqual({ waitMs: 7_000 });
+    expect(pacing.admit(ELSEWHERE)).toEqual({ waitMs: 7_000 });
     expect(pacing.pausedUntil({ method: 'chat.postMessage', team: TEAM })).toBe(START + 7_000);
-    expect(pacing.before({ ...POST, team: OTHER_TEAM })).toBe('go');
-    expect(pacing.before({ ...POST, method: 'chat.update' })).toBe('go');
+    expect(pacing.admit({ ...POST, team: OTHER_TEAM })).toBe('go');
+    expect(pacing.admit({ ...POST, method: 'chat.update' })).toBe('go');
     clock.advance(7_000);
-    expect(pacing.before(ELSEWHERE)).toBe('go');
+    expect(pacing.admit(ELSEWHERE)).toBe('go');
   });
 
   it('is stored under its own key with its end time', async () => {
     const { pacing, writes } = given();
 
-    await pacing.refused(POST, 1_000);
-    await pacing.refused(POST, 7_000);
-    await pacing.refused({ ...LOOKUP, channel: 'C1' }, 90_000);
+    await pacing.notePause(POST, 1_000);
+    await pacing.notePause(POST, 7_000);
+    await pacing.notePause({ ...LOOKUP, channel: 'C1' }, 90_000);
 
     expect(writes).toEqual([
       { key: 'slack-pause:T0LIGHT01:chat.postMessage:C0RELEASES', value: { until: START + 1_000 }, ttlSeconds: 60 },
@@ -177,16 +177,16 @@ describe('a pause', () => {
       new Map([['slack-pause:T0LIGHT01:users.lookupByEmail', { until: START + 60_000 }]]),
     );
 
-    await pacing.refused(LOOKUP, 7_000);
+    await pacing.notePause(LOOKUP, 7_000);
 
     expect(writes).toEqual([]);
-    expect(pacing.before(LOOKUP)).toEqual({ waitMs: 60_000 });
+    expect(pacing.admit(LOOKUP)).toEqual({ waitMs: 60_000 });
   });
 
   it('is picked up by another invocation as part of a batched read', async () => {
     const first = given();
-    await first.pacing.refused(POST, 1_000);
-    await first.pacing.refused(LOOKUP, 7_000);
+    await first.pacing.notePause(POST, 1_000);
+    await first.pacing.notePause(LOOKUP, 7_000);
     const second = given(first.values);
     const calls = [POST, POST, ELSEWHERE, LOOKUP];
 
@@ -198,15 +198,15 @@ describe('a pause', () => {
     ]);
     second.pacing.learn(calls, first.values);
 
-    expect(second.pacing.before(POST)).toEqual({ waitMs: 1_000 });
-    expect(second.pacing.before(ELSEWHERE)).toBe('go');
-    expect(second.pacing.before(LOOKUP)).toEqual({ waitMs: 7_000 });
+    expect(second.pacing.admit(POST)).toEqual({ waitMs: 1_000 });
+    expect(second.pacing.admit(ELSEWHERE)).toBe('go');
+    expect(second.pacing.admit(LOOKUP)).toEqual({ waitMs: 7_000 });
     expect(second.reads).toEqual([]);
   });
 
   it('is included in waitMs() in another invocation, at one store read per call', async () => {
     const first = given();
-    await first.pacing.refused(LOOKUP, 7_000);
+    await first.pacing.notePause(LOOKUP, 7_000);
     const second = given(first.values);
 
     expect(await second.pacing.waitMs(LOOKUP)).toBe(7_000);
@@ -227,7 +227,7 @@ describe('a pause', () => {
 
     pacing.learn([LOOKUP], new Map([['slack-pause:T0LIGHT01:users.lookupByEmail', value]]));
 
-    expect(pacing.before(LOOKUP)).toEqual(verdict);
+    expect(pacing.admit(LOOKUP)).toEqual(verdict);
   });
 
   it('applies to this invocation even if the store fails', async () => {
@@ -236,16 +236,16 @@ describe('a pause', () => {
     const fails = () => Promise.reject(new TransientError('store: unreachable'));
     const pacing = createPacing({ clock, log, store: { getMany: fails, setMany: fails } });
 
-    await pacing.refused(POST, 7_000);
+    await pacing.notePause(POST, 7_000);
 
-    expect(pacing.before(POST)).toEqual({ waitMs: 7_000 });
+    expect(pacing.admit(POST)).toEqual({ waitMs: 7_000 });
     expect(log.lines).toMatchObject([{ event: 'slack-pause-not-shared', fields: { code: 'store: unreachable' } }]);
   });
 
   it('has a valid store key for any channel name', async () => {
     const { pacing, writes } = given();
 
-    await pacing.refused({ ...POST, channel: '#größe/1' }, 1_000);
+    await pacing.notePause({ ...POST, channel: '#größe/1' }, 1_000);
 
     expect(writes[0]?.key).toMatch(/^[a-zA-Z0-9:._\s\-#]+$/);
   });

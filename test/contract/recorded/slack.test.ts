@@ -25,7 +25,7 @@ describe.skipIf(lacksRecordings)('Slack’s recorded answers', () => {
       { kind: 'member', deleted: false, email: 'person6@mail.example', timeZone: 'America/New_York' },
       { kind: 'member', deleted: true, email: 'person7@mail.example', timeZone: undefined },
     ]);
-    expect(await slack('users.info').userById(toSlackUserId('U00000024'))).toMatchObject({
+    expect(await slack('users.info').fetchUser(toSlackUserId('U00000024'))).toMatchObject({
       kind: 'bot',
       deleted: true,
     });
@@ -42,7 +42,7 @@ describe.skipIf(lacksRecordings)('Slack’s recorded answers', () => {
       items: [{ kind: 'direct' }],
       cursor: undefined,
     });
-    expect(await slack('conversations.info').channelInfo('G00000006')).toMatchObject({ kind: 'direct' });
+    expect(await slack('conversations.info').fetchChannel('G00000006')).toMatchObject({ kind: 'direct' });
   });
 
   it('give the reason for a refusal', async () => {

@@ -193,7 +193,7 @@ describe('a workspace', () => {
 
   it('is not removed while its token cannot be revoked', async () => {
     const down = () => Promise.reject(new TransientError('http-503'));
-    const clientOf = () => ({ revoke: down, channelInfo: down, joinChannel: down, listChannels: down });
+    const clientOf = () => ({ revoke: down, fetchChannel: down, joinChannel: down, listChannels: down });
     const { call, connected } = await givenSettings({ more: { clientOf } });
     await connected();
 

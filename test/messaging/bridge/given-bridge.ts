@@ -174,44 +174,45 @@ export function givenBridge(setting: Setting = {}) {
   const events: ConnectionEvent[] = [];
   const links = new Map(Object.entries(setting.links ?? { [PERSON]: BEN_LINKED }));
 
-  const client: Pick<SlackClient, 'openView' | 'updateView' | 'publishHome' | 'post' | 'postEphemeral' | 'userById'> = {
-    async openView(_trigger, view) {
-      did.push('open view');
-      clock.advance(setting.openMs ?? 0);
-      if (setting.openFails !== undefined) throw setting.openFails;
-      opened.push(view);
-      return { id: 'V1', hash: '1.a' };
-    },
-    async updateView({ hash }, view) {
-      did.push(`fill view ${hash}`);
-      if (setting.updateFails !== undefined) throw setting.updateFails;
-      shown.push(view);
-      return { id: 'V1', hash: '1.b' };
-    },
-    async publishHome(to, view, hash) {
-      did.push('publish home');
-      if (setting.publishFails !== undefined) throw setting.publishFails;
-      if (homes.length === 0) await setting.beforePublished?.();
-      if (hash !== undefined && hash !== `2.${homes.length}`) throw new PermanentError('hash_conflict');
-      homes.push({ user: to, view, hash });
-      return { id: 'V2', hash: `2.${homes.length}` };
-    },
-    async post(to, message) {
-      did.push('post');
-      if (setting.postFails !== undefined) throw setting.postFails;
-      posts.push({ to, message });
-      return MESSAGE;
-    },
-    async postEphemeral(_channel, _user, { text }) {
-      if (setting.ephemeralFails !== undefined) throw setting.ephemeralFails;
-      told.push(text);
-    },
-    async userById(_user, timeoutMs = Number.POSITIVE_INFINITY) {
-      did.push(timeoutMs < 3_000 ? 'ask slack' : 'ask slack for too long');
-      if (setting.personFails !== undefined) throw setting.personFails;
-      return 'person' in setting ? setting.person : member();
-    },
-  };
+  const client: Pick<SlackClient, 'openView' | 'updateView' | 'publishHome' | 'post' | 'postEphemeral' | 'fetchUser'> =
+    {
+      async openView(_trigger, view) {
+        did.push('open view');
+        clock.advance(setting.openMs ?? 0);
+        if (setting.openFails !== undefined) throw setting.openFails;
+        opened.push(view);
+        return { id: 'V1', hash: '1.a' };
+      },
+      async updateView({ hash }, view) {
+        did.push(`fill view ${hash}`);
+        if (setting.updateFails !== undefined) throw setting.updateFails;
+        shown.push(view);
+        return { id: 'V1', hash: '1.b' };
+      },
+      async publishHome(to, view, hash) {
+        did.push('publish home');
+        if (setting.publishFails !== undefined) throw setting.publishFails;
+        if (homes.length === 0) await setting.beforePublished?.();
+        if (hash !== undefined && hash !== `2.${homes.length}`) throw new PermanentError('hash_conflict');
+        homes.push({ user: to, view, hash });
+        return { id: 'V2', hash: `2.${homes.length}` };
+      },
+      async post(to, message) {
+        did.push('post');
+        if (setting.postFails !== undefined) throw setting.postFails;
+        posts.push({ to, message });
+        return MESSAGE;
+      },
+      async postEphemeral(_channel, _user, { text }) {
+        if (setting.ephemeralFails !== undefined) throw setting.ephemeralFails;
+        told.push(text);
+      },
+      async fetchUser(_user, timeoutMs = Number.POSITIVE_INFINITY) {
+        did.push(timeoutMs < 3_000 ? 'ask slack' : 'ask slack for too long');
+        if (setting.personFails !== undefined) throw setting.personFails;
+        return 'person' in setting ? setting.person : member();
+      },
+    };
 
   async function read() {
     did.push('read');

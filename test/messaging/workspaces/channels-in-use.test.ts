@@ -24,8 +24,8 @@ async function given(changes: Partial<Connection>, channels: readonly (typeof OP
         const client = twin.clientOf(each);
         return {
           ...client,
-          async channelInfo(id) {
-            const found = await client.channelInfo(id);
+          async fetchChannel(id) {
+            const found = await client.fetchChannel(id);
             return found && { ...found, shared: isShared };
           },
         };

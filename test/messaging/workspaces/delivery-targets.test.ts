@@ -147,7 +147,7 @@ describe('a delivery target', () => {
 
   it('cannot be inspected during a Slack outage', async () => {
     const down = () => Promise.reject(new TransientError('http-503'));
-    const client = { channelInfo: down, joinChannel: down, listChannels: down };
+    const client = { fetchChannel: down, joinChannel: down, listChannels: down };
 
     await expect(givenTargets({ client }).deliveryTargets.inspect({ mode: 'both', channel: RELEASES })).rejects.toThrow(
       'http-503',

@@ -19,9 +19,9 @@ function given(members: readonly string[], { scopes = ['channels:read'], of = co
     clientOf(each: Connection) {
       const client = clientOf(each);
       return {
-        membersOf(id, cursor) {
+        listChannelMembers(id, cursor) {
           asked.push(cursor);
-          return client.membersOf(id, cursor);
+          return client.listChannelMembers(id, cursor);
         },
       };
     },

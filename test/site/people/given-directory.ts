@@ -93,7 +93,7 @@ export function givenDirectory(first: Setting = {}) {
     return {
       team: toSlackTeamId(team),
       waitMs: async () => Math.max(pausedUntil - clock.now(), 0),
-      async personByEmail(email) {
+      async fetchUserByEmail(email) {
         asked.slack.push(email);
         setting.meanwhile?.();
         const [id, error] = setting.slack ?? [];
@@ -102,7 +102,7 @@ export function givenDirectory(first: Setting = {}) {
         if (setting.lookups !== undefined && --setting.lookups.left < 0) refuse(setting.lookups.error);
         return isKnownIn(team, whose) ? memberOf(whose) : undefined;
       },
-      userById: async () => undefined,
+      fetchUser: async () => undefined,
       async listUsers(cursor) {
         asked.lists += 1;
         if (setting.list !== undefined) throw setting.list;

@@ -51,7 +51,7 @@ export function givenLinks({ find }: { find?: Directory['find'] } = {}) {
         return [...addresses.ofAccount].flatMap(([id, email]) => (email === text ? [id] : []));
       },
     },
-    workspaces: async () => [{ team: T1, userById: async (user) => memberWith(user, addresses.ofUser.get(user)) }],
+    workspaces: async () => [{ team: T1, fetchUser: async (user) => memberWith(user, addresses.ofUser.get(user)) }],
   });
   const trust = createSlackIdentity({ store, cache, find: find ?? findPresent, emailMatcher, setting });
   const codes = createLinkCodes({ store, clock, ids, links });

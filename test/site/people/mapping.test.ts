@@ -46,11 +46,11 @@ function given({ places = [LIGHTHOUSE], emails = {} }: Given = {}) {
         team: toSlackTeamId(team),
         names: [name, `${name} HQ`],
         waitMs: async () => 0,
-        async personByEmail(email) {
+        async fetchUserByEmail(email) {
           calls.push('lookup');
           return members.find((each) => each.email === email.toLowerCase());
         },
-        async userById(user) {
+        async fetchUser(user) {
           calls.push('info');
           return members.find(({ id }) => id === user);
         },

@@ -13,14 +13,14 @@ it('looks up at most ten people in Slack at once', async () => {
   const workspace = {
     team: toSlackTeamId('T1'),
     waitMs: async () => 0,
-    async personByEmail(email: string) {
+    async fetchUserByEmail(email: string) {
       now += 1;
       most = Math.max(most, now);
       await new Promise((soon) => setImmediate(soon));
       now -= 1;
       return member(email);
     },
-    userById: async () => undefined,
+    fetchUser: async () => undefined,
     listUsers: async () => ({ items: [], cursor: undefined }),
   };
 

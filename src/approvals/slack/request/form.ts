@@ -109,7 +109,7 @@ export function createRequestForm(services: ApprovalServices) {
     const draft = { ...before?.state.kept, ...before?.draft };
     const admitted = await admit(services, sender, reference);
     if (!admitted.ok) return textView(REQUEST_TITLE, admitted.error, noteIn(draft));
-    const reader = { ...admitted.value, timeZone: async () => (await client.userById(sender.user))?.timeZone };
+    const reader = { ...admitted.value, timeZone: async () => (await client.fetchUser(sender.user))?.timeZone };
     const content = await loadContent(services, reader, before && selectedDefinitionId(before));
     if (content === undefined) return textView(REQUEST_TITLE, NOTHING_OFFERED, noteIn(draft));
 

@@ -17,7 +17,7 @@ export type RequestFormRefusal = { readonly closed: string } | { readonly faults
 
 type PreparedRequest = AccessibleSubject & { readonly input: RequestInput };
 
-type Client = Pick<SlackClient, 'userById'>;
+type Client = Pick<SlackClient, 'fetchUser'>;
 
 /** Makes every lookup that a start needs. It starts nothing, so the caller may stop waiting for it. */
 export async function prepare(
@@ -43,7 +43,7 @@ export async function prepare(
     note: draft[FIELD.note]?.text,
     mustApprove: MUST_APPROVE.find((each) => each === draft[FIELD.mustApprove]?.chosen[0]),
     dueOn,
-    timeZone: dueOn && (await client.userById(sender.user))?.timeZone,
+    timeZone: dueOn && (await client.fetchUser(sender.user))?.timeZone,
   };
   const prepared = { ...admitted.value, input };
   // This caches the chosen accounts for the start, and lets the form show all of its problems at once.

@@ -65,7 +65,7 @@ const workspacesOf = ({ team, userTeam = team, enterprise }: SlackOrigin): reado
   enterprise === undefined || userTeam === team ? [userTeam] : [team, userTeam];
 
 type Deps = {
-  clientOf: (connection: Connection) => Pick<SlackClient, 'userById'>;
+  clientOf: (connection: Connection) => Pick<SlackClient, 'fetchUser'>;
   linkOf: (team: Connection['team'], user: SlackUserId) => Promise<LinkedAccount | undefined>;
   /** Returns the account whether or not it may act. `among` lists the accounts to search if no link is stored. */
   accountOf: (
@@ -88,7 +88,7 @@ export function createSenders({ clientOf, linkOf, accountOf, trustOf }: Deps) {
     if (isCertain) return ok(connection);
     // A shared channel can include people who belong only to another connected workspace, so ask that one.
     const own = connections.find((each) => each.team === sender.userTeam && isUsable(each)) ?? connection;
-    const person = await clientOf(own).userById(sender.user, TIMEOUT_MS.modal);
+    const person = await clientOf(own).fetchUser(sender.user, TIMEOUT_MS.modal);
     const judged = checkPerson(person, { ...sender, team: own.team });
     return judged.ok ? ok(connection) : judged;
   }

@@ -35,7 +35,7 @@ export type HomeFormDeps = DelegationFormDeps & {
   find: Targets['find'];
   actionRunner: Pick<ActionRunner, 'actorOf' | 'refusalToAct'>;
   pause: Pick<PauseTexts, 'refusal'>;
-  clientOf: (connection: Connection) => Pick<SlackClient, 'userById'>;
+  clientOf: (connection: Connection) => Pick<SlackClient, 'fetchUser'>;
   ownSettings: {
     load(account: AccountId): Promise<Preferences | undefined>;
     setQuietHours(
@@ -149,7 +149,7 @@ export function createOwnForms(deps: HomeFormDeps) {
   }
 
   async function timeZoneOf({ user }: SlackOrigin, connection: Connection): Promise<string> {
-    return (await clientOf(connection).userById(user, TIMEOUT_MS.modal))?.timeZone ?? UTC;
+    return (await clientOf(connection).fetchUser(user, TIMEOUT_MS.modal))?.timeZone ?? UTC;
   }
 
   return { load, submit, trustedAccount, decidingAccount, timeZoneOf };

@@ -104,12 +104,12 @@ const kindOf = ({ record, kind, topic = '' }: Notification): string =>
 
 export function createLinkTo(deps: {
   connections: Pick<Connections, 'byTeam'>;
-  clientOf: (connection: Connection) => Pick<SlackClient, 'permalink'>;
+  clientOf: (connection: Connection) => Pick<SlackClient, 'fetchPermalink'>;
 }): (row: Notification) => Promise<string> {
   const clientFor = createClientFor(deps);
   return async (row) => {
     const { team, posted } = requirePostedMessage(row);
-    return (await clientFor(team)).permalink(posted);
+    return (await clientFor(team)).fetchPermalink(posted);
   };
 }
 
