@@ -92,7 +92,7 @@ export const formFor: FormRenderer = (approval, opened, formContext) =>
 /** Renders the form for a decision or, without a `kind`, the reassignment form. */
 async function approverForm(
   approval: Approval,
-  { by, message, block, step: index, isAtHome, isUrgent }: UserAction,
+  { by, message, block, step: index, isAtHome, isSlackWaiting }: UserAction,
   formContext: FormContext,
   kind?: DecisionKind,
 ): Promise<Result<ModalView, RefusedClick>> {
@@ -102,7 +102,7 @@ async function approverForm(
   if (!seat.ok) return err(refused(seat.error, about));
   const seen = seenIn(approval, { message, block });
   const isStale = approval.outdatedAt !== undefined || (kind !== undefined && !hasSeen(approval, { by, seen }));
-  if (isStale) return err(await staleRefusal(about, { seen, isUrgent }, formContext));
+  if (isStale) return err(await staleRefusal(about, { seen, isSlackWaiting }, formContext));
   const shown = isAtHome ? await viewFor(approval, by, formContext.access) : viewAsShownIn(approval, message);
   if (kind === undefined) return ok(reassignForm(shown));
   const isOutside = readsFromOutside({ recipient: by, outside: message?.outside });
@@ -128,12 +128,12 @@ const endsBlocks = ({ listing }: Approval, step: Seat['step'], kind: DecisionKin
 /** Refuses a decision on changed content. It lists the changes only if the person's access is confirmed. */
 async function staleRefusal(
   about: ClickContext,
-  { seen, isUrgent }: Pick<UserAction, 'seen' | 'isUrgent'>,
+  { seen, isSlackWaiting }: Pick<UserAction, 'seen' | 'isSlackWaiting'>,
   { access }: FormContext,
 ): Promise<RefusedClick> {
   const { approval, by } = about;
   const code = approval.outdatedAt === undefined ? 'content-changed' : 'outdated';
-  if (isUrgent) return { ...refused(code, about), isTemporary: true };
+  if (isSlackWaiting) return { ...refused(code, about), isTemporary: true };
   const view = await viewFor(approval, by, access);
   return refused(code, view.access === 'yes' ? { ...about, seen } : about);
 }

@@ -104,7 +104,7 @@ export function createBridge(deps: BridgeDeps) {
     senders,
     knownIn,
     progress,
-    confirm: (click, sentence): Promise<void> => answers.confirm(click, sentence, { isUrgent: true }),
+    confirm: (click, sentence): Promise<void> => answers.confirm(click, sentence, { isSlackWaiting: true }),
   });
   const answers = onDemand(async () => {
     const { createLateAnswers } = await import('./clicks/late-answers');

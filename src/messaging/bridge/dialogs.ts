@@ -25,8 +25,8 @@ type Deps = {
 
 type DialogRequest = Omit<ModalRequest, 'click'> & { readonly click: DialogClick };
 
-/** `isUrgent` means that Slack is waiting. Its reply to a form would overwrite an answer that is shown now. */
-type AnswerOptions = Pick<LoadingForm, 'isFinal'> & { readonly isUrgent?: boolean };
+/** While Slack is waiting, its reply to a form would overwrite an answer that is shown now. */
+type AnswerOptions = Pick<LoadingForm, 'isFinal'> & { readonly isSlackWaiting?: boolean };
 
 /** A dialog is a modal with buttons. A click takes them away, and a queued task shows what follows. */
 export type Dialogs = {
@@ -85,13 +85,13 @@ export function createDialogs({ logOf, connections, clientOf, actionRunner, form
 
   return {
     clicked: (action, request) => (action.type === 'form' ? showForm(action.form, request) : runCommand(request)),
-    async answer({ team, user, userTeam, dialog }, said, { isFinal, isUrgent } = {}) {
+    async answer({ team, user, userTeam, dialog }, said, { isFinal, isSlackWaiting } = {}) {
       if (dialog === undefined) return;
       const { enterprise, ...form } = dialog;
       try {
         const connection = await connections.byTeam(team);
         // Loading the content processes the record, which the current task may still be doing.
-        const fill = isUrgent || said === undefined ? forms.fillLater : fillNowOrLater;
+        const fill = isSlackWaiting || said === undefined ? forms.fillLater : fillNowOrLater;
         if (connection)
           await fill({ ...form, isFinal, sender: { team, user, userTeam, enterprise }, said }, connection);
       } catch (error) {

@@ -101,7 +101,7 @@ export type UserAction = {
   /** Set if the form opens in App Home or in a dialog. Such forms are always filled by a queued task. */
   readonly isAtHome?: boolean;
   /** Set if the form is filled while Slack waits, which leaves no time to call Jira or Confluence. */
-  readonly isUrgent?: boolean;
+  readonly isSlackWaiting?: boolean;
   /** The part of the record that the action is about. */
   readonly step: number;
   /** The values entered in the form, by block id. */

@@ -170,7 +170,7 @@ export function createForms(deps: Deps) {
 
   async function contentOf(
     { sender, form, token, message, responseUrl, block, said, isFinal }: LoadingForm,
-    isUrgent: boolean,
+    isSlackWaiting: boolean,
   ): Promise<ModalView | undefined> {
     const title = titleOf(form, token);
     if (said !== undefined) {
@@ -185,7 +185,7 @@ export function createForms(deps: Deps) {
         sender,
         action,
         title,
-        isUrgent,
+        isSlackWaiting,
         token,
         message,
         responseUrl,

@@ -44,7 +44,7 @@ type RefusalTask = Extract<SlackTask, { type: 'refusal' }>;
 
 type ConfirmOptions = {
   /** Set while Slack is waiting, which leaves time only for the answer itself. */
-  readonly isUrgent?: boolean;
+  readonly isSlackWaiting?: boolean;
   /** The ephemeral answer in mrkdwn, if a dialog shows the whole one. */
   readonly brief?: string;
 };
@@ -73,21 +73,21 @@ export function createLateAnswers(deps: Deps) {
   async function confirm(
     { answerTo: to }: StoredClick,
     sentence: Sentence,
-    { isUrgent, brief }: ConfirmOptions = {},
+    { isSlackWaiting, brief }: ConfirmOptions = {},
   ): Promise<void> {
     if (to === undefined) return;
     await redraw(to);
     const text = await inWords(sentence, to);
-    if (to.dialog === undefined) return sendConfirmation(to, text, isUrgent);
+    if (to.dialog === undefined) return sendConfirmation(to, text, isSlackWaiting);
     await Promise.all([
-      deps.dialogs.answer(to, text, { isFinal: true, isUrgent }),
-      sendConfirmation(to, to.atHome ? text : (brief ?? text), isUrgent),
+      deps.dialogs.answer(to, text, { isFinal: true, isSlackWaiting }),
+      sendConfirmation(to, to.atHome ? text : (brief ?? text), isSlackWaiting),
     ]);
   }
 
-  async function sendConfirmation(to: ReplyTarget, text: string, isUrgent = false): Promise<void> {
-    const button = isUrgent ? undefined : await undoInChannel(to);
-    if (!(await showInPlace(to, text, { isUrgent, button }))) await tell(addressOf(to), text);
+  async function sendConfirmation(to: ReplyTarget, text: string, isSlackWaiting = false): Promise<void> {
+    const button = isSlackWaiting ? undefined : await undoInChannel(to);
+    if (!(await showInPlace(to, text, { isSlackWaiting, button }))) await tell(addressOf(to), text);
   }
 
   /** Everyone sees the same post in a channel, so a person's Undo stands in their answer. */
@@ -157,7 +157,11 @@ export function createLateAnswers(deps: Deps) {
   async function showInPlace(
     to: ReplyTarget,
     text: string,
-    { mustArrive, isUrgent, button }: Pick<ReplyOptions, 'mustArrive' | 'button'> & Pick<ConfirmOptions, 'isUrgent'>,
+    {
+      mustArrive,
+      isSlackWaiting,
+      button,
+    }: Pick<ReplyOptions, 'mustArrive' | 'button'> & Pick<ConfirmOptions, 'isSlackWaiting'>,
   ): Promise<boolean> {
     const { team, user, responseUrl, atHome, channel, token } = to;
     if (atHome === true) {
@@ -165,9 +169,9 @@ export function createLateAnswers(deps: Deps) {
       return true;
     }
     const surface = channel === undefined ? 'reply' : 'ephemeral';
-    const onAccepted = isUrgent ? undefined : () => createOutages(deps, 'slack').noteAccepted({ team, surface });
+    const onAccepted = isSlackWaiting ? undefined : () => createOutages(deps, 'slack').noteAccepted({ team, surface });
     // The answer to a double tap could otherwise overwrite the result of the first tap.
-    const replacesAnswer = to.replacesAnswer && !isUrgent;
+    const replacesAnswer = to.replacesAnswer && !isSlackWaiting;
     const options = {
       mustArrive,
       button,
