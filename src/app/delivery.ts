@@ -1,7 +1,7 @@
 import { lazilyFor } from '../base/shared/lazily';
 import type { RecordType, Services } from '../features/module';
 import { byPrefix } from '../messaging/bridge/engine';
-import { createEnqueue, followCopy } from '../messaging/bridge/requests/enqueue';
+import { createEnqueue, queueCopySync } from '../messaging/bridge/requests/enqueue';
 import { createDeliveryServices, type DeliveryServices } from '../messaging/delivery/services';
 
 /** Connects delivery to the notifiers of all modules. */
@@ -16,5 +16,5 @@ export function createModuleDelivery(services: Services): DeliveryServices {
     return type && openNotifier(type);
   }
 
-  return createDeliveryServices(services, findNotifier, (copy) => followCopy(createEnqueue(services.queue), copy));
+  return createDeliveryServices(services, findNotifier, (copy) => queueCopySync(createEnqueue(services.queue), copy));
 }

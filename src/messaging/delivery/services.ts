@@ -47,7 +47,7 @@ type Deps = Host &
 export function createDeliveryServices(
   deps: Deps,
   notifierOf: (record: string) => Promise<RecordNotifier | undefined>,
-  followCopy: (copy: ClickedCopy) => Promise<void>,
+  queueCopySync: (copy: ClickedCopy) => Promise<void>,
 ) {
   const { jira, mail, subjects, connections, clientOf, pacing } = deps;
   const outages = createOutages(deps, 'slack');
@@ -103,7 +103,7 @@ export function createDeliveryServices(
         const { row, snapshot } = context;
         updated.delete(row.key);
         if (row.listedIn === undefined || row.slack?.posted !== undefined) await slack.update(context);
-        await listRows.follow(row, snapshot);
+        await listRows.syncLine(row, snapshot);
         updated.set(row.key, row.slack?.posted?.ts);
       },
       email: async (context) => email({ ...context, pagePath: await pagePathFor(context) }),
@@ -115,7 +115,7 @@ export function createDeliveryServices(
 
   async function afterRedraw(clicked: ClickedRow): Promise<void> {
     const copy = clickedCopyOf(clicked);
-    if (copy !== undefined && updated.get(copy.row) !== copy.ts) await followCopy(copy);
+    if (copy !== undefined && updated.get(copy.row) !== copy.ts) await queueCopySync(copy);
   }
 
   return {

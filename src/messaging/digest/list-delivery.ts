@@ -35,10 +35,10 @@ export type ListReader = {
 };
 
 /**
- * `copies` has the email copy for a reader who gets both. `toFollow` is the row if it has changed during the post, or is
+ * `copies` has the email copy for a reader who gets both. `toSync` is the row if it has changed during the post, or is
  * a notice whose end delivery has to watch for.
  */
-type StoredMember = { readonly copies: readonly ListMember[]; readonly toFollow?: Notification };
+type StoredMember = { readonly copies: readonly ListMember[]; readonly toSync?: Notification };
 
 type Failure = Exclude<RetryDecision, { type: 'again' }>;
 /** `toEmail` has the rows that now need an email: copies, or the fallback of an unconfirmed post. */
@@ -86,7 +86,7 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
     if (listedIn && posted) await listRows.markPosted(listedIn, posted).catch(warnAbout(listedIn));
     const size = sizeOf(claimed);
     const stored = await inParallel(ROWS_AT_ONCE, claimed, (each) => storeSent(each, sent.value, size));
-    await queueDelivery(stored.flatMap(({ toFollow }) => toFollow ?? []));
+    await queueDelivery(stored.flatMap(({ toSync }) => toSync ?? []));
     return { toEmail: stored.flatMap(({ copies }) => copies) };
   }
 
@@ -142,7 +142,7 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
       sent: present.isOwedInSlack ? present.sent : { ...sent.transcript, at, attempts: 1 },
     }));
     const needsLook = stored && sent.posted && (stored.shown < stored.wanted || snapshot.endCheckOf?.(stored));
-    return { copies: copies.map((copy) => ({ ...member, row: copy })), toFollow: needsLook ? stored : undefined };
+    return { copies: copies.map((copy) => ({ ...member, row: copy })), toSync: needsLook ? stored : undefined };
   }
 
   async function storeFailure(members: readonly ListMember[], failure: Failure): Promise<RouteResult> {

@@ -35,7 +35,7 @@ type Deps = {
   post: (to: ReplyTarget, text: string, refusal: RefusalTask) => Promise<void>;
   enqueue: Enqueue;
   followUp: FollowUp;
-  progress: Pick<ClickProgress, 'redraw' | 'follow'>;
+  progress: Pick<ClickProgress, 'redraw' | 'syncCopy'>;
   dialogs: Pick<Dialogs, 'answer'>;
 };
 
@@ -65,7 +65,7 @@ export function createLateAnswers(deps: Deps) {
 
   async function redraw(to: ReplyTarget): Promise<void> {
     const clicked = clickedIn(to);
-    if (clicked === undefined) await progress.follow(to);
+    if (clicked === undefined) await progress.syncCopy(to);
     else if (!expected.has(clickedRowKey(clicked))) await progress.redraw(clicked);
   }
 

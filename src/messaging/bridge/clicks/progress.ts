@@ -15,7 +15,7 @@ import { recordOfToken } from '../../delivery/due';
 import type { CopyContent } from '../../delivery/sending/clicked-copies';
 import type { Connection } from '../../workspaces/model';
 import type { ClickConfirmation } from '../engine';
-import { type Enqueue, followCopy, LOOK_SECONDS } from '../requests/enqueue';
+import { type Enqueue, LOOK_SECONDS, queueCopySync } from '../requests/enqueue';
 import type { HomeClick, MessageClick } from '../requests/parse';
 import { REPLY_TIMEOUT_MS, type ReplaceOriginal } from '../requests/reply';
 import type { SlackTask } from '../requests/tasks';
@@ -43,9 +43,9 @@ export type ClickProgress = {
   /** Has a clicked message redrawn. Never throws. */
   redraw(clicked: ClickedRow, delaySeconds?: number): Promise<void>;
   /** Has a clicked message turned into the present state, unless delivery updates it. Never throws. */
-  follow(to: ClickedPlace): Promise<void>;
+  syncCopy(to: ClickedPlace): Promise<void>;
   /** The same for a button that opens a form, which may be submitted at any time, and has no response URL. */
-  followForm(to: ClickedPlace): Promise<void>;
+  syncCopyAfterForm(to: ClickedPlace): Promise<void>;
   /** Replaces a message that Baton can't update. A response URL works without membership in the channel. */
   clearIfStranded(task: StrandedTask): Promise<void>;
 };
@@ -104,20 +104,20 @@ export function createClickProgress({
       clicked,
     );
 
-  async function follow(to: ClickedPlace, looks = 0): Promise<void> {
+  async function syncCopy(to: ClickedPlace, looks = 0): Promise<void> {
     const copy = copyIn(to);
-    if (copy !== undefined) await orLeaveToSweep(followCopy(enqueue, copy, looks), undefined);
+    if (copy !== undefined) await orLeaveToSweep(queueCopySync(enqueue, copy, looks), undefined);
   }
 
-  async function followForm(to: ClickedPlace): Promise<void> {
-    await Promise.all(LOOK_SECONDS.map((_, looks) => follow(to, looks)));
+  async function syncCopyAfterForm(to: ClickedPlace): Promise<void> {
+    await Promise.all(LOOK_SECONDS.map((_, looks) => syncCopy(to, looks)));
   }
 
   async function clearIfStranded({ type: _, looks = 0, ...copy }: StrandedTask): Promise<void> {
     const content = await copyContent(copy);
     if (content === undefined) return;
     const isReplaced = content !== 'undecided' && (await replaceOriginal(copy.responseUrl, content)) === 'sent';
-    if (!isReplaced) await followCopy(enqueue, copy, looks + 1);
+    if (!isReplaced) await queueCopySync(enqueue, copy, looks + 1);
   }
 
   /** The sweep finds a stored click by itself, but a message only if its row is due. */
@@ -132,5 +132,5 @@ export function createClickProgress({
     }
   }
 
-  return { begin, redraw, follow, followForm, clearIfStranded };
+  return { begin, redraw, syncCopy, syncCopyAfterForm, clearIfStranded };
 }

@@ -15,7 +15,7 @@ export const createEnqueue =
 export const LOOK_SECONDS = [2, 30, 120, 600];
 
 /** Queues a look at a clicked message that delivery hasn't updated. `looks` counts the earlier ones. */
-export async function followCopy(enqueue: Enqueue, copy: ClickedCopy, looks = 0): Promise<void> {
+export async function queueCopySync(enqueue: Enqueue, copy: ClickedCopy, looks = 0): Promise<void> {
   const delaySeconds = LOOK_SECONDS[looks];
   if (delaySeconds !== undefined) await enqueue({ ...copy, type: 'stranded-progress', looks }, delaySeconds);
 }

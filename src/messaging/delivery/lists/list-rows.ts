@@ -66,7 +66,7 @@ export function createListRows({ clock, queue, notifications }: Deps) {
     },
 
     /** Has the list that shows this row updated. The row is due by then, so the sweep finds it if the task is lost. */
-    async follow(row: Notification, snapshot: Snapshot): Promise<void> {
+    async syncLine(row: Notification, snapshot: Snapshot): Promise<void> {
       if (row.listedIn === undefined) return;
       const line = [row.key, isOpenLine(row, snapshot)] as const;
       const before = await change(row.listedIn, (list) => withChangedLine(list, line, clock.now()));

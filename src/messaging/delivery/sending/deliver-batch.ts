@@ -52,7 +52,7 @@ import { missingClosingEmails } from './closing-emails';
 import { createRowDelivery, type RowDeliveryDeps } from './deliver-row';
 import { missingEmailCopies, needsCopy } from './email-copies';
 import { replaceEarlier } from './replace-earlier';
-import { followStateNotices, stateNoticeRefs } from './state-notices';
+import { stateNoticeRefs, syncStateNotices } from './state-notices';
 
 export type BatchDeliveryDeps = RowDeliveryDeps & {
   log: Log;
@@ -169,7 +169,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       for (const { key } of replaced.flat()) retries.set(key, clock.now());
       const access = await missingAccessNotices(deps, snapshot, results);
       const reports = await planFailureReports(deps, snapshot, results, access.unconfirmed);
-      const notices = await followStateNotices(deps, snapshot, results, values);
+      const notices = await syncStateNotices(deps, snapshot, results, values);
       for (const key of notices.unsure) retries.set(key, retries.get(key) ?? clock.now() + SECOND_LOOK_MS);
       const following = [
         ...notices.changed,

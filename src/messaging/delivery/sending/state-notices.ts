@@ -25,7 +25,7 @@ type StateNotices = {
 };
 
 /** Lists the batch's notices about a state, and marks the listed ones whose state has ended or come back. */
-export async function followStateNotices(
+export async function syncStateNotices(
   { store, notifications }: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],
