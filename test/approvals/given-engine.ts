@@ -115,7 +115,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
     clock,
     bridge: {
       answers: {
-        delayed: async () => void told.push('(shows the delay)'),
+        showDelay: async () => void told.push('(shows the delay)'),
         confirm: async (_click, text) => void told.push(text(String, String)),
         refuse: async (_click, { text, written }) =>
           void told.push([text(String, String), written ?? []].flat().join('\n')),

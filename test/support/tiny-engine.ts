@@ -174,7 +174,7 @@ export function createErrands({ store, clock, queue }: Pick<Ports, 'store' | 'cl
           run: (command, attempts) => execute(id, what, command, { attempts, current: stored }),
         });
       },
-      formFor: async () =>
+      buildForm: async () =>
         state.status === 'open'
           ? ok({
               type: 'modal',

@@ -94,13 +94,14 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
         const attempt = attemptIn(action);
         if (attempt !== undefined) await approvals.noteRefused(stored, attempt, readAt);
       },
-      async formFor(action, known) {
+      async buildForm(action, known) {
         const context = { at: clock.now(), known, commentsOf, access };
         if (Object.hasOwn(READING_FORMS, action.action) || bookmarkIn(action))
           return (await import('./reading/load')).loadDialog({ ...deps, ...context }, stored, action);
-        return (await import('./forms')).formFor(approval, action, context);
+        return (await import('./forms')).buildForm(approval, action, context);
       },
-      onwardButtons: async (action) => (await import('./reading/onward')).onwardButtons(approval, action, clock.now()),
+      buildOnwardButtons: async (action) =>
+        (await import('./reading/onward')).onwardButtons(approval, action, clock.now()),
     };
   }
 

@@ -86,7 +86,7 @@ const RENDERERS: Record<FormId, FormRenderer> = {
 };
 
 /** Shows the details modal if the requested form existed only in an earlier app version. */
-export const formFor: FormRenderer = (approval, opened, formContext) =>
+export const buildForm: FormRenderer = (approval, opened, formContext) =>
   (entryOf(RENDERERS, opened.action) ?? detailsFor)(approval, opened, formContext);
 
 /** Renders the form for a decision or, without a `kind`, the reassignment form. */

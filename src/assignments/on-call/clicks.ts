@@ -62,7 +62,7 @@ export async function postponeClicks(deps: Deps, stored: StoredSchedule, error: 
   const { clock, queue, answers } = deps;
   const paused = await pauseCheck(deps, stored, error);
   if (paused === undefined) throw error;
-  for (const click of paused.delayed) await answers.delayed(click);
+  for (const click of paused.delayed) await answers.showDelay(click);
   const seconds = Math.ceil((paused.until - clock.now()) / 1_000);
   await queue.push('relay', { id: stored.id }, Math.min(Math.max(seconds, 0), MAX_DELAY_SECONDS));
 }
@@ -70,7 +70,7 @@ export async function postponeClicks(deps: Deps, stored: StoredSchedule, error: 
 /** Reports the delay to people who clicked after the check was postponed. */
 export async function reportNewDelays(deps: Deps, stored: StoredSchedule): Promise<void> {
   for (const click of (await delayClicks(deps, stored, stored.pausedUntil))?.delayed ?? [])
-    await deps.answers.delayed(click);
+    await deps.answers.showDelay(click);
 }
 
 const refuse = (next: Schedule, submission: Click, because: ScheduleRefusal): ScheduleChange => ({

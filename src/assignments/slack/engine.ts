@@ -39,7 +39,7 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
     return ok({ ...outcome.value, queueCheck: (clicked) => assignments.queueCheck([id], clicked) });
   }
 
-  async function formFor(state: Assignment, action: UserAction): ReturnType<SlackRecord['formFor']> {
+  async function formFor(state: Assignment, action: UserAction): ReturnType<SlackRecord['buildForm']> {
     const { action: form } = action;
     if (!isKeyOf(ASSIGNMENT_FORMS, form)) return err(refusedBy('message-unknown'));
     const what = parseQueuedCommand(action);
@@ -67,7 +67,7 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
             store(id, what.value, { ...commandId, ...receipt }, { attempts, current }),
         });
       },
-      formFor: (action) => formFor(state, action),
+      buildForm: (action) => formFor(state, action),
     };
   }
 

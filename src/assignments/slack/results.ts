@@ -21,7 +21,7 @@ export type ProcessedAssignment = {
 /** A click in a bundle gets one answer for all its work items. The relay reports refusals from the outbox. */
 export async function reportResults(deps: ResultsDeps, all: readonly ProcessedAssignment[]): Promise<void> {
   const { answers, log } = deps;
-  for (const { click } of byClick(all, 'delayed')) await answers.delayed(click);
+  for (const { click } of byClick(all, 'delayed')) await answers.showDelay(click);
   for (const { click, records } of byClick(all, 'applied')) {
     const { id, correlation, command } = click;
     const [{ state }] = records;

@@ -34,9 +34,9 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'ownSettings'> & {
   log: Log;
   store: Store;
   engines: readonly SlackEngine[];
-  inboxOf: InboxLoader;
+  loadInbox: InboxLoader;
   find: Targets['find'];
-  logOf: Targets['logOf'];
+  loadLogger: Targets['loadLogger'];
   requestForm: RequestForm;
   behavior: () => Promise<SlackBehavior>;
   /** Returns the people that Baton already knows, without asking Jira or Slack. */
@@ -49,7 +49,7 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'ownSettings'> & {
   clientOf: (connection: Connection) => SlackClient;
   reply: SlackReply;
   replaceOriginal: ClickProgressDeps['replaceOriginal'];
-  copyContent: ClickProgressDeps['copyContent'];
+  renderCopy: ClickProgressDeps['renderCopy'];
   requestRedraw: ClickProgressDeps['requestRedraw'];
   queue: ClickProgressDeps['queue'];
   enqueue: Enqueue;
@@ -68,7 +68,7 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'ownSettings'> & {
     team: SlackOrigin['team'],
     user: SlackOrigin['user'],
   ) => Promise<{ readonly trust: RequiredTrust | undefined; readonly mayAct: readonly RequiredTrust[] }>;
-  linkCode: (team: SlackOrigin['team'], user: SlackOrigin['user']) => Promise<LinkCode>;
+  issueLinkCode: (team: SlackOrigin['team'], user: SlackOrigin['user']) => Promise<LinkCode>;
   /** Events about a connection can arrive twice, late, and in any order. */
   connectionChanged: (event: ConnectionEvent) => Promise<void>;
 };
@@ -84,7 +84,7 @@ export function createBridge(deps: BridgeDeps) {
     (await import('./task-runner')).createTaskRunner({
       ...deps,
       senders,
-      foundIn,
+      fetchPeople,
       progress,
       answers,
       forms,
@@ -94,30 +94,31 @@ export function createBridge(deps: BridgeDeps) {
   const { runTask, post } = tasks;
   const senders = createSenders(deps);
   const followUp = createFollowUp({ log, enqueue, run: runTask });
-  const tell = createAnswerSender({ log, reply, enqueue, followUp });
-  const knownIn = async (team: SlackOrigin['team'], ids: readonly PersonId[]) =>
+  const sendAnswer = createAnswerSender({ log, reply, enqueue, followUp });
+  const loadKnownPeople = async (team: SlackOrigin['team'], ids: readonly PersonId[]) =>
     peopleInWorkspace(team, await known(ids));
-  const foundIn: typeof knownIn = async (team, ids) => peopleInWorkspace(team, await deps.lookUp(ids));
+  const fetchPeople: typeof loadKnownPeople = async (team, ids) => peopleInWorkspace(team, await deps.lookUp(ids));
   const progress = onDemand(async () => (await import('./clicks/progress')).createClickProgress(deps));
   const actionRunner = createActionRunner({
     ...deps,
     senders,
-    knownIn,
+    loadKnownPeople,
     progress,
     confirm: (click, sentence): Promise<void> => answers.confirm(click, sentence, { isSlackWaiting: true }),
   });
   const answers = onDemand(async () => {
     const { createLateAnswers } = await import('./clicks/late-answers');
-    const inWords: typeof actionRunner.inWords = (sentence, to) => actionRunner.inWords(sentence, to, foundIn);
-    return createLateAnswers({ ...deps, actionRunner, inWords, tell, post, followUp, progress, dialogs });
+    const renderSentence: typeof actionRunner.renderSentence = (sentence, to) =>
+      actionRunner.renderSentence(sentence, to, fetchPeople);
+    return createLateAnswers({ ...deps, actionRunner, renderSentence, sendAnswer, post, followUp, progress, dialogs });
   });
   const ownForms = onDemand(async () => {
     const { createOwnForms } = await import('./home/forms');
-    return createOwnForms({ ...deps, senders, actionRunner, knownIn, followUp });
+    return createOwnForms({ ...deps, senders, actionRunner, loadKnownPeople, followUp });
   });
   const away = onDemand(async () => {
     const { createAwayCommands } = await import('./home/away');
-    return createAwayCommands({ ...deps, senders, knownIn, followUp, ownForms });
+    return createAwayCommands({ ...deps, senders, loadKnownPeople, followUp, ownForms });
   });
   const forms = createForms({ ...deps, actionRunner, ownForms, followUp });
   const dialogs: Dialogs = onDemand(async () =>
@@ -125,7 +126,17 @@ export function createBridge(deps: BridgeDeps) {
   );
   const home = onDemand(async () => {
     const { createHome } = await import('./home/home');
-    return createHome({ ...deps, senders, actionRunner, knownIn, foundIn, followUp, forms, ownForms, away });
+    return createHome({
+      ...deps,
+      senders,
+      actionRunner,
+      loadKnownPeople,
+      fetchPeople,
+      followUp,
+      forms,
+      ownForms,
+      away,
+    });
   });
   const commands = lazily(async () => {
     const { createCommands } = await import('./commands');
@@ -168,9 +179,9 @@ export function createBridge(deps: BridgeDeps) {
         forms,
         dialogs,
         home,
-        tell,
+        sendAnswer,
         find: deps.find,
-        logOf: deps.logOf,
+        loadLogger: deps.loadLogger,
         pause: deps.pause,
         finishCheck,
       }),

@@ -37,8 +37,8 @@ type Deps = RequestCommandDeps & {
   away: AwayCommands;
   followUp: FollowUp;
   pause: Pick<PauseTexts, 'refusal'>;
-  inboxOf: InboxLoader;
-  linkCode: (team: SlackTeamId, user: SlackUserId) => Promise<LinkCode>;
+  loadInbox: InboxLoader;
+  issueLinkCode: (team: SlackTeamId, user: SlackUserId) => Promise<LinkCode>;
 };
 
 type Caller = SlackOrigin & {
@@ -83,7 +83,7 @@ const unknown = (word: string): string => `Baton does not know “${escapeMrkdwn
 
 /** https://docs.slack.dev/interactivity/implementing-slash-commands */
 export function createCommands(deps: Deps): SlackRoute {
-  const { clock, log, senders, inboxOf, linkCode, away, followUp, pause } = deps;
+  const { clock, log, senders, loadInbox, issueLinkCode, away, followUp, pause } = deps;
   const id = `command:${deps.correlation}`;
   const failureText = async (): Promise<string> => (await pause.refusal()) ?? FAILED;
 
@@ -106,7 +106,7 @@ export function createCommands(deps: Deps): SlackRoute {
       // Short links are case-sensitive, so this is the text as it was typed.
       text: data.text,
     };
-    const texts = await textFor(nameKey(data.text) || 'list', sender, context);
+    const texts = await runTyped(nameKey(data.text) || 'list', sender, context);
     if (texts.length === 0) return answer(200);
     if (clock.now() - context.sentAt < INLINE_MS) return ephemeral(texts);
     const { team, user, responseUrl } = sender;
@@ -115,7 +115,7 @@ export function createCommands(deps: Deps): SlackRoute {
     return answer(200);
   };
 
-  async function textFor(typed: string, sender: Caller, { connections }: RequestContext): Promise<readonly string[]> {
+  async function runTyped(typed: string, sender: Caller, { connections }: RequestContext): Promise<readonly string[]> {
     const [word = '', ...rest] = typed.split(' ');
     if (word === 'help') return [helpFor(sender.command)];
     if (!SUBCOMMANDS.includes(word)) return [unknown(word), helpFor(sender.command)];
@@ -132,37 +132,37 @@ export function createCommands(deps: Deps): SlackRoute {
   }
 
   async function run(word: string, rest: string, sender: Caller, connection: Connection): Promise<readonly string[]> {
-    if (word === 'list') return listText(sender);
+    if (word === 'list') return runList(sender);
     if (word === 'request') return openRequestForm(deps, sender, connection);
-    return [await (word === 'link' ? linkText(sender) : absenceText(word, rest, sender, connection))];
+    return [await (word === 'link' ? runLink(sender) : runAbsence(word, rest, sender, connection))];
   }
 
-  async function absenceText(word: string, rest: string, sender: SlackOrigin, connection: Connection): Promise<string> {
+  async function runAbsence(word: string, rest: string, sender: SlackOrigin, connection: Connection): Promise<string> {
     const text = await changeAbsence(word, rest, sender, connection);
     await followUp({ type: 'home', team: sender.team, user: sender.user });
     return text;
   }
 
   function changeAbsence(word: string, rest: string, sender: SlackOrigin, connection: Connection): Promise<string> {
-    if (word === 'away') return rest === 'cancel' ? away.cancelPlanned(sender) : away.during(sender, rest, connection);
+    if (word === 'away') return rest === 'cancel' ? away.cancelPlanned(sender) : away.setAway(sender, rest, connection);
     const when = rest.replace(/^(until|till|on|at) /, '');
-    if (['', 'now', 'today'].includes(when)) return away.back(sender);
+    if (['', 'now', 'today'].includes(when)) return away.setBack(sender);
     // `back on friday` and `back in 1 hour` announce an absence instead of ending one.
-    return away.during(sender, when.startsWith('in ') ? when.replace('in', 'for') : `until ${when}`, connection);
+    return away.setAway(sender, when.startsWith('in ') ? when.replace('in', 'for') : `until ${when}`, connection);
   }
 
   /** Returns an empty array if a queued task will send the list later. */
-  async function listText({ team, user, responseUrl }: Caller): Promise<readonly string[]> {
+  async function runList({ team, user, responseUrl }: Caller): Promise<readonly string[]> {
     const linked = await senders.linkOf(team, user);
     if (linked === undefined) return [refusedText('not-linked')];
-    const { tasks } = await inboxOf(linked.account, { tasks: 0, requests: 0 });
+    const { tasks } = await loadInbox(linked.account, { tasks: 0, requests: 0 });
     if (tasks.length === 0) return [EMPTY_INBOX_TEXT];
     await followUp({ type: 'list', id, team, user, responseUrl });
     return [];
   }
 
-  async function linkText({ team, user }: SlackOrigin): Promise<string> {
-    const { code, homes, expiresAt } = await linkCode(team, user);
+  async function runLink({ team, user }: SlackOrigin): Promise<string> {
+    const { code, homes, expiresAt } = await issueLinkCode(team, user);
     const minutes = Math.max(1, Math.round((expiresAt - clock.now()) / 60_000));
     const places = homes.map(({ product, url }) => ({
       name: product === 'jira' ? 'Jira' : 'Confluence',

@@ -15,7 +15,7 @@ import { isGone, loadingView, textView } from './views';
 import { SAVING } from './words';
 
 type Deps = {
-  logOf: Targets['logOf'];
+  loadLogger: Targets['loadLogger'];
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'updateView'>;
   actionRunner: Pick<ActionRunner, 'act'>;
@@ -30,12 +30,12 @@ type AnswerOptions = Pick<LoadingForm, 'isFinal'> & { readonly isSlackWaiting?: 
 
 /** A dialog is a modal with buttons. A click takes them away, and a queued task shows what follows. */
 export type Dialogs = {
-  clicked(action: Action, request: DialogRequest): Promise<void>;
+  handleClick(action: Action, request: DialogRequest): Promise<void>;
   /** Shows the answer to a command or, without one, the dialog's current content. Never throws. */
   answer(to: ReplyTarget, said: string | undefined, how?: AnswerOptions): Promise<void>;
 };
 
-export function createDialogs({ logOf, connections, clientOf, actionRunner, forms, followUp }: Deps): Dialogs {
+export function createDialogs({ loadLogger, connections, clientOf, actionRunner, forms, followUp }: Deps): Dialogs {
   async function showForm(name: string, request: DialogRequest): Promise<void> {
     const { team, user, userTeam, enterprise, token, block } = request.click;
     const sender = { team, user, userTeam, enterprise };
@@ -67,7 +67,7 @@ export function createDialogs({ logOf, connections, clientOf, actionRunner, form
       const { id, hash } = await clientOf(connection).updateView(click.view, view, REPLY_TIMEOUT_MS);
       return { id, hash };
     } catch (error) {
-      const log = await logOf(click.token);
+      const log = await loadLogger(click.token);
       log.info('progress-not-shown', describeError(error));
       return isGone(error) ? undefined : { id: click.view.id };
     }
@@ -77,14 +77,14 @@ export function createDialogs({ logOf, connections, clientOf, actionRunner, form
     try {
       await forms.fill(form, connection);
     } catch (error) {
-      const log = await logOf(form.token);
+      const log = await loadLogger(form.token);
       log.warn('modal-not-filled', describeError(error));
       await forms.fillLater(form, connection);
     }
   }
 
   return {
-    clicked: (action, request) => (action.type === 'form' ? showForm(action.form, request) : runCommand(request)),
+    handleClick: (action, request) => (action.type === 'form' ? showForm(action.form, request) : runCommand(request)),
     async answer({ team, user, userTeam, dialog }, said, { isFinal, isSlackWaiting } = {}) {
       if (dialog === undefined) return;
       const { enterprise, ...form } = dialog;
@@ -95,7 +95,7 @@ export function createDialogs({ logOf, connections, clientOf, actionRunner, form
         if (connection)
           await fill({ ...form, isFinal, sender: { team, user, userTeam, enterprise }, said }, connection);
       } catch (error) {
-        const log = await logOf(form.token);
+        const log = await loadLogger(form.token);
         log.warn('modal-not-filled', describeError(error));
       }
     },

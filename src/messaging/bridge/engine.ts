@@ -130,11 +130,11 @@ export type SlackRecord = {
   /** Called when the action or its form was refused, by the engine or by the bridge. */
   noteRefused?(action: UserAction): Promise<void>;
   /** `known` returns the people that Baton already knows. The bridge adds the callback id and the token. */
-  formFor(
+  buildForm(
     action: UserAction,
     known: (ids: readonly PersonId[]) => Promise<People>,
   ): Promise<Result<ModalView, RefusedClick>>;
-  onwardButtons?(action: Pick<UserAction, 'by' | 'message' | 'step' | 'rest'>): Promise<OnwardButtons>;
+  buildOnwardButtons?(action: Pick<UserAction, 'by' | 'message' | 'step' | 'rest'>): Promise<OnwardButtons>;
 };
 
 /** What a person can do after reading a result or a refusal. */

@@ -44,10 +44,10 @@ export type LoadingForm = {
 
 type Deps = {
   clock: Clock;
-  logOf: Targets['logOf'];
+  loadLogger: Targets['loadLogger'];
   requestForm: Pick<RequestForm, 'respond'>;
   engines: readonly Pick<SlackEngine, 'prefix' | 'forms'>[];
-  actionRunner: Pick<ActionRunner, 'act' | 'formFor' | 'onwardButtons'>;
+  actionRunner: Pick<ActionRunner, 'act' | 'buildForm' | 'buildOnwardButtons'>;
   ownForms: Pick<OwnForms, 'load' | 'submit'>;
   enqueue: Enqueue;
   followUp: FollowUp;
@@ -67,7 +67,7 @@ export const callbackAfter = (before: string, form: string): string =>
  * afterward.
  */
 export function createForms(deps: Deps) {
-  const { clock, logOf, engines, actionRunner, ownForms, enqueue, followUp, clientOf, pause } = deps;
+  const { clock, loadLogger, engines, actionRunner, ownForms, enqueue, followUp, clientOf, pause } = deps;
   const engineForm = (callback: string, token: string): FormDeclaration | undefined =>
     formOf(engines, callback.replace(AT_HOME, ''), token);
   const titleOf = (callback: string, token: string): string =>
@@ -92,7 +92,7 @@ export function createForms(deps: Deps) {
     try {
       await enqueue({ type: 'fill', ...loading });
     } catch (error) {
-      const log = await logOf(loading.token);
+      const log = await loadLogger(loading.token);
       log.warn('modal-not-filled', describeError(error));
       await fill({ ...loading, said: loading.said ?? NO_FORM }, connection);
     }
@@ -112,7 +112,7 @@ export function createForms(deps: Deps) {
       const { id, hash } = await clientOf(connection).openView(trigger, view);
       return { id, hash };
     } catch (error) {
-      const log = await logOf(token);
+      const log = await loadLogger(token);
       log.warn('modal-not-opened', { click: clickId, ...describeError(error) });
       return undefined;
     }
@@ -120,23 +120,23 @@ export function createForms(deps: Deps) {
 
   async function tryToFillNow(form: LoadingForm, connection: Connection): Promise<boolean> {
     try {
-      const content = await contentOf(form, true);
+      const content = await buildContent(form, true);
       await show(form, content, connection);
       return content !== undefined;
     } catch (error) {
-      const log = await logOf(form.token);
+      const log = await loadLogger(form.token);
       log.warn('modal-not-filled', { ...describeError(error) });
       return false;
     }
   }
 
   const fill = async (form: LoadingForm, connection: Connection): Promise<void> =>
-    show(form, await contentOf(form, false), connection);
+    show(form, await buildContent(form, false), connection);
 
   async function show(form: LoadingForm, content: ModalView | undefined, connection: Connection): Promise<void> {
     if (content === undefined) return;
     const outcome = await update(form, content, connection);
-    if (outcome === 'refused') await update(form, await fallbackView(form), connection);
+    if (outcome === 'refused') await update(form, await buildFallbackView(form), connection);
   }
 
   async function update(
@@ -149,7 +149,7 @@ export function createForms(deps: Deps) {
       return 'shown';
     } catch (error) {
       if (!(error instanceof PermanentError)) throw error;
-      const log = await logOf(token);
+      const log = await loadLogger(token);
       // Another delivery of the same click may have filled it too.
       if (isGone(error)) {
         log.info('modal-gone', describeError(error));
@@ -161,20 +161,20 @@ export function createForms(deps: Deps) {
   }
 
   /** Takes the place of a view that Slack has refused, and would refuse again. */
-  async function fallbackView({ sender, form, token, said }: LoadingForm): Promise<ModalView> {
+  async function buildFallbackView({ sender, form, token, said }: LoadingForm): Promise<ModalView> {
     const view = textView(titleOf(form, token), said ?? (isOwnForm(form) ? CANNOT_SHOW_SETTINGS : CANNOT_SHOW));
     if (!engineForm(form, token)?.isDialog) return view;
-    const { next } = await actionRunner.onwardButtons(sender, token);
+    const { next } = await actionRunner.buildOnwardButtons(sender, token);
     return { ...withOnwardButtons(view, { next }), callback_id: form };
   }
 
-  async function contentOf(
+  async function buildContent(
     { sender, form, token, message, responseUrl, block, said, isFinal }: LoadingForm,
     isSlackWaiting: boolean,
   ): Promise<ModalView | undefined> {
     const title = titleOf(form, token);
     if (said !== undefined) {
-      const onward = isFinal ? await actionRunner.onwardButtons(sender, token) : {};
+      const onward = isFinal ? await actionRunner.buildOnwardButtons(sender, token) : {};
       return { ...withOnwardButtons(textView(title, said), onward), callback_id: form };
     }
     try {
@@ -191,16 +191,16 @@ export function createForms(deps: Deps) {
         responseUrl,
         block,
       };
-      const view = await actionRunner.formFor(request);
+      const view = await actionRunner.buildForm(request);
       return view && withCallback(view, form, token);
     } catch (error) {
-      const log = await logOf(token);
+      const log = await loadLogger(token);
       log.error('modal-not-filled', { ...describeError(error) });
       return textView(title, (await pause.refusal()) ?? NO_FORM);
     }
   }
 
-  async function submitted(
+  async function handleSubmission(
     submission: FormSubmission,
     { connection, deadline }: Pick<ModalRequest, 'connection' | 'deadline'>,
   ): Promise<SlackAnswer> {
@@ -228,7 +228,7 @@ export function createForms(deps: Deps) {
     return jsonAnswer({ response_action: 'update', view: textView(titleOf(dialog.form, token), SAVING) });
   }
 
-  return { openForm, openFilled, fill, fillLater, titleOf, submitted };
+  return { openForm, openFilled, fill, fillLater, titleOf, handleSubmission };
 }
 
 /** Adds what the bridge needs to handle a form's submission, or a click in a dialog. */

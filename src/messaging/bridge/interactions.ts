@@ -27,15 +27,15 @@ import { CHECKING_ACCESS, FAILED, refusedText } from './words';
 
 type Deps = {
   log: Log;
-  logOf: Targets['logOf'];
+  loadLogger: Targets['loadLogger'];
   pause: Pick<PauseTexts, 'refusal'>;
   engines: readonly Pick<SlackEngine, 'prefix' | 'actions'>[];
   senders: Pick<Senders, 'check'>;
   actionRunner: Pick<ActionRunner, 'act'>;
-  forms: Pick<Forms, 'openForm' | 'submitted'>;
-  dialogs: Pick<Dialogs, 'clicked'>;
-  home: Pick<AppHome, 'openDelegation' | 'clicked'>;
-  tell: SendAnswer;
+  forms: Pick<Forms, 'openForm' | 'handleSubmission'>;
+  dialogs: Pick<Dialogs, 'handleClick'>;
+  home: Pick<AppHome, 'openDelegation' | 'handleClick'>;
+  sendAnswer: SendAnswer;
   find: Targets['find'];
   /** Handles a click on the button in a test message. */
   finishCheck: (click: MessageClick, connection: Connection, sentAt: Instant) => Promise<void>;
@@ -53,7 +53,7 @@ const OWN_ACTIONS: readonly string[] = [DELEGATE, FINISH_CHECK, CHECK_ACCESS];
 /** Handles clicks and form submissions. Interactions that Baton doesn't recognize are acknowledged and ignored. */
 export function createInteractions({
   log,
-  logOf,
+  loadLogger,
   pause,
   engines,
   senders,
@@ -61,7 +61,7 @@ export function createInteractions({
   forms,
   dialogs,
   home,
-  tell,
+  sendAnswer,
   find,
   finishCheck,
 }: Deps): SlackRoute {
@@ -69,14 +69,14 @@ export function createInteractions({
     const interaction = parseInteraction(body);
     switch (interaction.kind) {
       case 'button':
-        return clicked(interaction, context);
+        return handleClick(interaction, context);
       case 'home-button':
-        return clickedAtHome(interaction, context);
+        return handleHomeClick(interaction, context);
       case 'dialog-button':
-        return clickedInDialog(interaction, context);
+        return handleDialogClick(interaction, context);
       case 'submission':
       case 'form-change':
-        return submitted(interaction, context);
+        return handleSubmission(interaction, context);
       case 'unsupported':
         noteOnReceipt({ outcome: 'rejected' });
         log.info('slack-payload-ignored', { type: interaction.type });
@@ -84,19 +84,19 @@ export function createInteractions({
     }
   };
 
-  async function clicked(click: MessageClick, context: RequestContext): Promise<SlackAnswer> {
+  async function handleClick(click: MessageClick, context: RequestContext): Promise<SlackAnswer> {
     const { responseUrl, inThread, action: id } = click;
     const action = actionOf(engines, id, click.token);
     if (action === undefined && !OWN_ACTIONS.includes(id)) return answer(200);
     const to = { ...addressOf(click), responseUrl: inThread ? undefined : responseUrl };
-    const text = await checked(click, context, async (connection, deadline) => {
+    const text = await withCheckedSender(click, context, async (connection, deadline) => {
       if (action !== undefined) return perform(action, { click, connection, deadline }, to);
       if (id === DELEGATE) return home.openDelegation({ click, connection, deadline });
       if (id === CHECK_ACCESS) return checkAccess(click.token);
       await finishCheck(click, connection, context.sentAt);
       return undefined;
     });
-    if (text !== undefined) await tell(to, text);
+    if (text !== undefined) await sendAnswer(to, text);
     return answer(200);
   }
 
@@ -106,26 +106,26 @@ export function createInteractions({
     return CHECKING_ACCESS;
   }
 
-  async function clickedAtHome(click: HomeClick, context: RequestContext): Promise<SlackAnswer> {
+  async function handleHomeClick(click: HomeClick, context: RequestContext): Promise<SlackAnswer> {
     const { team, user, action: id } = click;
     const action = actionOf(engines, id, click.token);
     const to = { team, user, atHome: true };
-    const text = await checked(click, context, async (connection, deadline) => {
+    const text = await withCheckedSender(click, context, async (connection, deadline) => {
       if (action !== undefined) return perform(action, { click, connection, deadline }, to);
       const opening = { click, connection, deadline };
-      return id === DELEGATE ? home.openDelegation(opening) : home.clicked(opening);
+      return id === DELEGATE ? home.openDelegation(opening) : home.handleClick(opening);
     });
-    if (text !== undefined) await tell(to, text);
+    if (text !== undefined) await sendAnswer(to, text);
     return answer(200);
   }
 
-  async function clickedInDialog(click: DialogClick, context: RequestContext): Promise<SlackAnswer> {
+  async function handleDialogClick(click: DialogClick, context: RequestContext): Promise<SlackAnswer> {
     const action = actionOf(engines, click.action, click.token);
     if (action === undefined) return answer(200);
-    const text = await checked(click, context, (connection, deadline) =>
-      dialogs.clicked(action, { click, connection, deadline }),
+    const text = await withCheckedSender(click, context, (connection, deadline) =>
+      dialogs.handleClick(action, { click, connection, deadline }),
     );
-    if (text !== undefined) await tell(addressOf(click), text);
+    if (text !== undefined) await sendAnswer(addressOf(click), text);
     return answer(200);
   }
 
@@ -145,18 +145,19 @@ export function createInteractions({
     const { token, block, action, responseUrl, clickId: commandId } = click;
     const to = { ...addressOf(click), responseUrl, replacesAnswer: true };
     const { text, refused } = await actionRunner.act({ sender: click, token, block, action, commandId, deadline, to });
-    if (text !== undefined) await tell({ ...to, replacesAnswer: refused !== undefined && !refused.isTemporary }, text);
+    if (text !== undefined)
+      await sendAnswer({ ...to, replacesAnswer: refused !== undefined && !refused.isTemporary }, text);
   }
 
-  async function submitted(submission: FormSubmission, context: RequestContext): Promise<SlackAnswer> {
-    const result = await checked<SlackAnswer>(submission, context, (connection, deadline) =>
-      forms.submitted(submission, { connection, deadline }),
+  async function handleSubmission(submission: FormSubmission, context: RequestContext): Promise<SlackAnswer> {
+    const result = await withCheckedSender<SlackAnswer>(submission, context, (connection, deadline) =>
+      forms.handleSubmission(submission, { connection, deadline }),
     );
     return typeof result === 'string' ? formWithError(submission, result) : (result ?? answer(200));
   }
 
   /** Continues only for members of a connected workspace. Anyone else is told why they were refused. */
-  async function checked<T>(
+  async function withCheckedSender<T>(
     sender: MessageClick | HomeClick | DialogClick | FormSubmission,
     { connections, sentAt }: RequestContext,
     work: (connection: Connection, deadline: Instant) => Promise<T | string | undefined>,
@@ -165,12 +166,12 @@ export function createInteractions({
     try {
       const found = await senders.check(sender, connections);
       if (found.ok) return await work(found.value, sentAt + INLINE_MS);
-      const log = await logOf(sender.token);
+      const log = await loadLogger(sender.token);
       noteOnReceipt({ outcome: 'rejected' });
       log.warn('click-refused', { reason: found.error });
       return refusedText(found.error);
     } catch (error) {
-      const log = await logOf(sender.token);
+      const log = await loadLogger(sender.token);
       noteOnReceipt({ outcome: 'rejected' });
       log.error('interaction-failed', { ...describeError(error) });
       return (await pause.refusal()) ?? FAILED;

@@ -14,8 +14,8 @@ import { refusedText } from './words';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   senders: Pick<Senders, 'linkOf'>;
-  inboxOf: InboxLoader;
-  foundIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
+  loadInbox: InboxLoader;
+  fetchPeople: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   reply: SlackReply;
   pause: Pick<PauseTexts, 'hiddenItems'>;
 };
@@ -27,7 +27,7 @@ const MAX_SHOWN_TASKS = 20;
  * Answers `/baton list` from a queued task, because the person's access must first be checked in Jira and Confluence.
  */
 export async function sendTaskList(deps: Deps, task: ListTask): Promise<void> {
-  const { paragraphs, spoken } = await listFor(deps, task);
+  const { paragraphs, spoken } = await buildList(deps, task);
   const [text, ...more] = paragraphs;
   const outages = createOutages(deps, 'slack');
   const sent = { team: task.team, surface: 'reply', kind: 'list' } as const;
@@ -41,13 +41,13 @@ export async function sendTaskList(deps: Deps, task: ListTask): Promise<void> {
 
 type List = { readonly paragraphs: readonly [string, ...string[]]; readonly spoken?: readonly string[] };
 
-async function listFor({ senders, inboxOf, foundIn, pause }: Deps, { team, user }: ListTask): Promise<List> {
+async function buildList({ senders, loadInbox, fetchPeople, pause }: Deps, { team, user }: ListTask): Promise<List> {
   const linked = await senders.linkOf(team, user);
   if (linked === undefined) return { paragraphs: [refusedText('not-linked')] };
-  const { tasks } = await inboxOf(linked.account, { tasks: MAX_SHOWN_TASKS, requests: 0 });
+  const { tasks } = await loadInbox(linked.account, { tasks: MAX_SHOWN_TASKS, requests: 0 });
   if (tasks.length === 0) return { paragraphs: [EMPTY_INBOX_TEXT] };
   const shown = tasks.slice(0, MAX_SHOWN_TASKS);
-  const people = await foundIn(team, peopleIn(shown));
+  const people = await fetchPeople(team, peopleIn(shown));
   const title = `Waiting for you: ${countText(tasks)}`;
   const paused = [(await pause.hiddenItems()) ?? []].flat();
   const more = tasks.length > shown.length ? [`… and ${tasks.length - shown.length} more`] : [];

@@ -15,7 +15,7 @@ const ROUNDS = 3;
  * Merges the inboxes of all engines, with the most urgent tasks first. Access is checked only for the items that are
  * listed, so a long inbox costs no more than a short one. The remaining items hide their subjects.
  */
-export function createInboxOf(engines: readonly Engine[], access: Pick<SubjectAccess, 'accessOf'>): InboxLoader {
+export function createInboxLoader(engines: readonly Engine[], access: Pick<SubjectAccess, 'accessOf'>): InboxLoader {
   // Access is cached, because App Home is rendered at least twice in a row.
   const accessOf = lazilyFor(access.accessOf);
 

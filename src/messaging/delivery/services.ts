@@ -125,7 +125,7 @@ export function createDeliveryServices(
     async redraw(record: string, clicked: ClickedRow): Promise<void> {
       await (updated.has(clickedRowKey(clicked)) ? afterRedraw(clicked) : runTask({ record, clicked }));
     },
-    copyContent: createCopyContent({ ...deps, directory: deps.directory, loadSnapshot, render: slack.render }),
+    renderCopy: createCopyContent({ ...deps, directory: deps.directory, loadSnapshot, render: slack.render }),
     loadSnapshot,
     notifierOf,
   };

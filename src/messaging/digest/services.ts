@@ -12,7 +12,7 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Homes } from '../../site/subjects/homes';
 import { peopleIn } from '../core/inbox';
 import { createOutages } from '../delivery/failures/outages';
-import { createInboxOf } from '../delivery/inbox';
+import { createInboxLoader } from '../delivery/inbox';
 import { createPreferences } from '../delivery/preferences';
 import { createEmailSender, createSlackSender } from '../delivery/sending/senders';
 import { WORDING, wordingIn } from '../templates/store';
@@ -31,14 +31,14 @@ export type DigestServices = Host & {
   jira: Jira;
   mail: MailApi;
   access: Pick<SubjectAccess, 'accessOf'>;
-  inboxes: Parameters<typeof createInboxOf>[0];
+  inboxes: Parameters<typeof createInboxLoader>[0];
   homes: Pick<Homes, 'homeOf'>;
 };
 
 /** Sends the digests of these people, if they are due. */
 export async function sendDigests(deps: DigestServices, accounts: readonly AccountId[]): Promise<void> {
   const { store, clock, log, profiles, directory, connections, clientOf, jira, mail, homes } = deps;
-  const inboxOf = createInboxOf(deps.inboxes, deps.access);
+  const loadInbox = createInboxLoader(deps.inboxes, deps.access);
   const outages = createOutages(deps, 'slack');
   // Read Slack's outage state along with the wording, so that tracking outages costs no extra call.
   const wording = lazily(async () => {
@@ -49,7 +49,7 @@ export async function sendDigests(deps: DigestServices, accounts: readonly Accou
 
   async function contentFor(account: AccountId, timeZone: string): Promise<DigestContent> {
     const [inbox, wallClock] = await Promise.all([
-      inboxOf(account, { tasks: SHOWN_IN_DIGEST, requests: 0 }),
+      loadInbox(account, { tasks: SHOWN_IN_DIGEST, requests: 0 }),
       loadWallClock(),
     ]);
     const at = clock.now();

@@ -18,7 +18,7 @@ it.each([
   const answers = createClickAnswers({
     bridge: {
       answers: {
-        delayed: unused,
+        showDelay: unused,
         confirm: unused,
         refuse: async (_click, { text }) => void told.push(text(String, String)),
       },

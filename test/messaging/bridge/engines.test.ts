@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Notification } from '../../../src/messaging/core/model';
-import { createInboxOf } from '../../../src/messaging/delivery/inbox';
+import { createInboxLoader } from '../../../src/messaging/delivery/inbox';
 import { createNotificationStore } from '../../../src/messaging/delivery/store';
 import { groupedByDue } from '../../../src/messaging/digest/content';
 import { renderDigestMail } from '../../../src/messaging/digest/mail';
@@ -127,8 +127,8 @@ describe('the tasks of all engines', () => {
 
   it('appear in the daily digest', async () => {
     const { engines } = await given();
-    const { tasks } = await createInboxOf(engines, EVERYONE_SEES)(BEN, { tasks: 20, requests: 5 });
-    const { requests } = await createInboxOf(engines, EVERYONE_SEES)(RITA, { tasks: 20, requests: 5 });
+    const { tasks } = await createInboxLoader(engines, EVERYONE_SEES)(BEN, { tasks: 20, requests: 5 });
+    const { requests } = await createInboxLoader(engines, EVERYONE_SEES)(RITA, { tasks: 20, requests: 5 });
     const people = peopleOf([RITA, BEN, CLEO]);
     const about = { account: BEN, at: NOW, timeZone: 'UTC', people, pageUrl: 'https://lighthouse.example/apps' };
     const content = { ...about, ...groupedByDue(tasks, NOW), requests };

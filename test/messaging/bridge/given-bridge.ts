@@ -36,7 +36,7 @@ import type { SlackBehavior } from '../../../src/messaging/core/delivery';
 import type { DigestPlan } from '../../../src/messaging/core/digest/digest';
 import type { Notification } from '../../../src/messaging/core/model';
 import type { Preferences } from '../../../src/messaging/core/quiet';
-import { createInboxOf } from '../../../src/messaging/delivery/inbox';
+import { createInboxLoader } from '../../../src/messaging/delivery/inbox';
 import { createNotificationStore } from '../../../src/messaging/delivery/store';
 import type { ConnectionEvent } from '../../../src/messaging/workspaces/events';
 import { type Connection, DEFAULT_BEHAVIOR, type SlackSecrets } from '../../../src/messaging/workspaces/model';
@@ -130,7 +130,7 @@ export type Setting = {
   started?: readonly Approval[];
   /** Engines besides approvals, and the store with their records and messages. */
   store?: Store;
-  engines?: readonly (SlackEngine & Parameters<typeof createInboxOf>[0][number])[];
+  engines?: readonly (SlackEngine & Parameters<typeof createInboxLoader>[0][number])[];
   /** Comments, keyed by the sequence number of their decision. */
   comments?: ReadonlyMap<number, string>;
   inbox?: readonly Notification[];
@@ -282,7 +282,7 @@ export function givenBridge(setting: Setting = {}) {
     },
   };
   const deps: BridgeDeps = {
-    inboxOf: createInboxOf(engines, EVERYONE_SEES),
+    loadInbox: createInboxLoader(engines, EVERYONE_SEES),
     pause: createPauseTexts({ pausedUntil: async () => undefined, stoppedUntil: async () => undefined }),
     clock,
     correlation: 'correlation-1',
@@ -310,7 +310,7 @@ export function givenBridge(setting: Setting = {}) {
       return 'sent';
     },
     queue: { push: async () => void did.push('queue redraw') },
-    copyContent: async () => undefined,
+    renderCopy: async () => undefined,
     requestRedraw: async () => {},
     store: {
       ...store,
@@ -323,7 +323,7 @@ export function givenBridge(setting: Setting = {}) {
     },
     engines,
     find: async (token) => targets.find(token),
-    logOf: async () => log,
+    loadLogger: async () => log,
     requestForm: {
       fill: async (_sender, _view, { id }) => void did.push(`fill request ${id}`),
       respond: () => Promise.reject(new Error('the journeys test this form')),
@@ -347,7 +347,7 @@ export function givenBridge(setting: Setting = {}) {
       did.push('link');
       return links.get(of);
     },
-    linkCode: async () => ({
+    issueLinkCode: async () => ({
       code: 'K7Q-42P',
       homes: [{ product: 'jira', url: 'https://lighthouse.example/link?a=1&b=2' }],
       expiresAt: NOW + 600_000,

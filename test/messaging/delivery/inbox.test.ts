@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { inboxItems, toTask } from '../../../src/approvals/slack/inbox';
 import type { OpenTask } from '../../../src/messaging/core/inbox';
-import { createInboxOf } from '../../../src/messaging/delivery/inbox';
+import { createInboxLoader } from '../../../src/messaging/delivery/inbox';
 import { BEN } from '../../support/builders';
 import { EVERYONE_SEES, START } from '../../support/fake-ports';
 import { approvalOf, awaitedOf } from '../../support/running-approvals';
@@ -23,7 +23,7 @@ it('lists the most urgent tasks of all engines first', async () => {
     ],
   ].map((tasks) => ({ inbox: async () => ({ tasks: tasks.map(toEntry), requests: [] }) }));
 
-  const { tasks } = await createInboxOf(engines, EVERYONE_SEES)(BEN, { tasks: 20, requests: 5 });
+  const { tasks } = await createInboxLoader(engines, EVERYONE_SEES)(BEN, { tasks: 20, requests: 5 });
 
   expect(tasks.map(({ title }) => title)).toEqual([
     'holds up',
@@ -37,7 +37,7 @@ it('lists the most urgent tasks of all engines first', async () => {
 it('checks access only for the listed tasks, and hides the titles of the rest', async () => {
   const waiting = Array.from({ length: 200 }, (_, n) => awaitedOf(approvalOf({ subject: { id: `${n}` } })));
   const asked: string[] = [];
-  const inboxOf = createInboxOf([{ inbox: async () => inboxItems({ waiting, started: [] }, BEN) }], {
+  const inboxOf = createInboxLoader([{ inbox: async () => inboxItems({ waiting, started: [] }, BEN) }], {
     async accessOf({ id }) {
       asked.push(id);
       return 'yes';
@@ -53,7 +53,7 @@ it('checks access only for the listed tasks, and hides the titles of the rest', 
 it('omits work that the person can’t open, and checks access for the task that replaces it', async () => {
   const waiting = ['1', '2', '3'].map((id) => awaitedOf(approvalOf({ subject: { id, title: `Item ${id}` } })));
   const entries = inboxItems({ waiting, started: [] }, BEN).tasks.map((each) => ({ ...each, needsAccess: true }));
-  const inboxOf = createInboxOf([{ inbox: async () => ({ tasks: entries, requests: [] }) }], {
+  const inboxOf = createInboxLoader([{ inbox: async () => ({ tasks: entries, requests: [] }) }], {
     accessOf: async ({ id }) => (id === '1' ? 'no' : 'yes'),
   });
 

@@ -27,7 +27,7 @@ import { itemOf } from '../../notify/words/status';
 import type { ApprovalServices } from '../../services';
 import type { StoredApproval } from '../../store/store';
 import { attemptIn } from '../commands';
-import { detailsView, type FormContext, formFor } from '../forms';
+import { buildForm, detailsView, type FormContext } from '../forms';
 import { withQuestionAsFacts, withSmallPrint } from './facts';
 import { countLeft, onwardButtons } from './onward';
 import { type DialogContent, type DialogPosition, dialogPart, namedInDialog, renderDialog } from './render';
@@ -54,13 +54,13 @@ export async function loadDialog(
   if (current?.state === undefined) return err(unreadable(stored.state));
 
   const { state: approval } = current.stored;
-  if (click.action === 'reassign-approval') return formFor(approval, click, deps);
-  if (click.action === 'details') return withWayOn(await formFor(approval, click, deps), approval, click, deps);
+  if (click.action === 'reassign-approval') return buildForm(approval, click, deps);
+  if (click.action === 'details') return withWayOn(await buildForm(approval, click, deps), approval, click, deps);
   const attempt = attemptIn(click);
   if (attempt !== undefined) {
     const { digest } = fingerprintWithSameScheme(approval.basis, current.state.content, approval.terms.changes);
     if (digest === bookmarkIn(click)?.digest && hasSeen(approval, { by: click.by, seen: seenIn(approval, click) })) {
-      const form = await formFor(approval, click, deps);
+      const form = await buildForm(approval, click, deps);
       return form.ok ? ok(withBookmark(form.value, click)) : form;
     }
     await deps.approvals.noteRefused(current.stored, attempt, deps.at);

@@ -64,7 +64,7 @@ async function accountOfSender(deps: Deps, sender: SlackOrigin): Promise<Result<
   const found = await accountOf(sender.team, sender.user);
   if (!found.ok && found.error === 'still-looking') return throwLookupFailure(deps, sender);
   if (!found.ok) return err(NOT_LINKED);
-  const trusted = await createSenders({ clientOf, linkOf, accountOf, trustOf }).trusted(sender, found.value);
+  const trusted = await createSenders({ clientOf, linkOf, accountOf, trustOf }).verifyMatch(sender, found.value);
   if (trusted.ok) return found;
   return err(trusted.error === 'link-not-trusted' ? NOT_TRUSTED : NOT_LINKED);
 }

@@ -68,7 +68,7 @@ export function createLeaveClicks({ goingAway, profiles }: AbsenceClickDeps) {
     return ok({ what, isSlow: true, run: (id) => run(what, id) });
   }
 
-  async function formFor(schedule: Schedule, action: UserAction): ReturnType<SlackRecord['formFor']> {
+  async function formFor(schedule: Schedule, action: UserAction): ReturnType<SlackRecord['buildForm']> {
     const leave = leaveOf(schedule, action);
     const duties = leave && (await goingAway.find(leave));
     if (!duties?.shifts.length) return err(NO_SHIFTS);

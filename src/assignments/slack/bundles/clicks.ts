@@ -57,7 +57,7 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
     return ok({ ...outcome.value, queueCheck: () => queue.push('relay', { id }) });
   }
 
-  async function formFor(stored: StoredBundle, action: string): ReturnType<SlackRecord['formFor']> {
+  async function formFor(stored: StoredBundle, action: string): ReturnType<SlackRecord['buildForm']> {
     if (!isKeyOf(BUNDLE_FORMS, action)) return err(refusedBy('message-unknown'));
     const count = membersFor(stored.state, action).length;
     const views = count === 0 ? [] : await listedIn(deps, stored, 'form');
@@ -80,7 +80,7 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
           store(stored.id, what, { ...commandId, ...receipt }, { attempts, current: stored }),
       });
     },
-    formFor: ({ action }) => formFor(stored, action),
+    buildForm: ({ action }) => formFor(stored, action),
   });
 
   return {

@@ -9,19 +9,19 @@ import type { ClickTarget } from './target';
 
 /**
  * The person that a click is attributed to. `messageToRepair` locates the clicked message, set if Slack's response to
- * posting it was lost. `knownIn` is the workspace in which the account was found, for a click in a channel.
+ * posting it was lost. `identifiedIn` is the workspace in which the account was found, for a click in a channel.
  */
 export type ClickActor = {
   readonly by: PersonId;
   readonly messageToRepair?: SlackMessage;
-  readonly knownIn?: SlackTeamId;
+  readonly identifiedIn?: SlackTeamId;
   /** The click was on a post that arrived although Slack answered with an HTTP 5xx, and that Baton has repeated. */
   readonly isStray?: true;
 };
 
 /** The sender as a member of the workspace that identified them, so that no other workspace can vouch for the match. */
-export const identifiedAs = (sender: SlackOrigin, { knownIn }: ClickActor): SlackOrigin =>
-  knownIn === undefined ? sender : { ...sender, team: knownIn, userTeam: knownIn };
+export const identifiedAs = (sender: SlackOrigin, { identifiedIn }: ClickActor): SlackOrigin =>
+  identifiedIn === undefined ? sender : { ...sender, team: identifiedIn, userTeam: identifiedIn };
 
 type ClickSource = { readonly sender: SlackOrigin; readonly message: SlackMessageRef | undefined };
 
@@ -30,66 +30,68 @@ type ClickSource = { readonly sender: SlackOrigin; readonly message: SlackMessag
  * or for another person. Forms and App Home have no message, so they also accept the person's linked account. In a
  * channel, only the linked account identifies the person.
  */
-export function createActorOf(senders: Pick<Senders, 'linkOf' | 'askedAccount'>) {
-  return async function actorOf(
+export function createIdentifyActor(senders: Pick<Senders, 'linkOf' | 'findAskedAccount'>) {
+  return async function identifyActor(
     { list, message: own, record }: Pick<ClickTarget, 'list' | 'message' | 'record'>,
     sender: SlackOrigin,
     message?: SlackMessageRef,
   ): Promise<Result<ClickActor, SlackRefusal>> {
     const row = list ?? own;
-    if (row === undefined) return linked(sender);
+    if (row === undefined) return identifyByLink(sender);
     if (isLost(row, message)) return err(row.slack?.posted === undefined ? 'message-unknown' : 'message-replaced');
     const source = { sender, message };
-    return isStrayCopy(row, own, message) ? onStray(row, record, source) : inRow(row, record, source);
+    return isStrayCopy(row, own, message)
+      ? identifyOnStrayCopy(row, record, source)
+      : identifyInRow(row, record, source);
   };
 
-  async function onStray(
+  async function identifyOnStrayCopy(
     row: Notification,
     record: ClickTarget['record'],
     { sender, message }: ClickSource,
   ): Promise<Result<ClickActor, SlackRefusal>> {
-    const actor = await inRow(row, record, { sender, message: row.slack?.posted ?? message });
+    const actor = await identifyInRow(row, record, { sender, message: row.slack?.posted ?? message });
     return actor.ok ? ok({ ...actor.value, messageToRepair: undefined, isStray: true }) : actor;
   }
 
-  function inRow(
+  function identifyInRow(
     row: Notification,
     record: ClickTarget['record'],
     source: ClickSource,
   ): Promise<Result<ClickActor, SlackRefusal>> {
     const { slack, recipient } = row;
     return slack?.channel === undefined
-      ? asked({ slack, recipient }, source)
-      : inChannel(slack, record.accountsAsked(row), source);
+      ? identifyRecipient({ slack, recipient }, source)
+      : identifyInChannel(slack, record.accountsAsked(row), source);
   }
 
-  async function asked(
+  async function identifyRecipient(
     { slack, recipient }: { slack: DirectMessage | undefined; recipient: PersonId | undefined },
     { sender, message }: ClickSource,
   ): Promise<Result<ClickActor, SlackRefusal>> {
     if (recipient === undefined) return err('message-unknown');
     return message === undefined
-      ? actorWithoutMessage(slack, recipient, sender)
+      ? identifyWithoutMessage(slack, recipient, sender)
       : actorOfMessage(slack, recipient, { sender, message });
   }
 
-  async function actorWithoutMessage(
+  async function identifyWithoutMessage(
     slack: DirectMessage | undefined,
     by: PersonId,
     sender: SlackOrigin,
   ): Promise<Result<ClickActor, SlackRefusal>> {
     if (slack?.team === sender.team && slack.user === sender.user) return ok({ by });
-    const found = await linked(sender);
+    const found = await identifyByLink(sender);
     return found.ok && found.value.by === by ? found : err('not-your-message');
   }
 
-  async function linked({ team, user }: SlackOrigin): Promise<Result<ClickActor, SlackRefusal>> {
+  async function identifyByLink({ team, user }: SlackOrigin): Promise<Result<ClickActor, SlackRefusal>> {
     const link = await senders.linkOf(team, user);
     return link === undefined ? err('not-linked') : ok({ by: link.account });
   }
 
   /** In a channel, a person can click before Baton knows which account is theirs. */
-  async function inChannel(
+  async function identifyInChannel(
     slack: ChannelMessage,
     asked: readonly AccountId[],
     { sender, message }: ClickSource,
@@ -97,9 +99,9 @@ export function createActorOf(senders: Pick<Senders, 'linkOf' | 'askedAccount'>)
     // Slack may report a click in a shared channel under the person's own workspace. The channel's ID is the same there.
     const isThere = slack.team === sender.team || message === undefined || message.channel === slack.channel.id;
     if (!isThere || !isAt(slack, message)) return err('message-unknown');
-    const found = await senders.askedAccount(sender, asked);
+    const found = await senders.findAskedAccount(sender, asked);
     if (!found.ok) return found;
-    const actor = { by: found.value.account, knownIn: found.value.team };
+    const actor = { by: found.value.account, identifiedIn: found.value.team };
     const isNew = slack.posted === undefined && message !== undefined;
     return ok(isNew ? { ...actor, messageToRepair: { ...slack, posted: message } } : actor);
   }

@@ -27,10 +27,10 @@ type Deps = {
   store: Store;
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'postEphemeral'>;
-  actionRunner: Pick<ActionRunner, 'onwardButtons'>;
-  inWords: ActionRunner['inWords'];
+  actionRunner: Pick<ActionRunner, 'buildOnwardButtons'>;
+  renderSentence: ActionRunner['renderSentence'];
   reply: SlackReply;
-  tell: SendAnswer;
+  sendAnswer: SendAnswer;
   /** Sends a direct message. */
   post: (to: ReplyTarget, text: string, refusal: RefusalTask) => Promise<void>;
   enqueue: Enqueue;
@@ -55,7 +55,20 @@ const claimRow = z.object({ version: z.number(), data: z.object({ until: z.numbe
 
 /** Answers the clicks that were acknowledged before they were checked, and has their messages redrawn. */
 export function createLateAnswers(deps: Deps) {
-  const { clock, log, store, connections, clientOf, inWords, reply, tell, post, enqueue, followUp, progress } = deps;
+  const {
+    clock,
+    log,
+    store,
+    connections,
+    clientOf,
+    renderSentence,
+    reply,
+    sendAnswer,
+    post,
+    enqueue,
+    followUp,
+    progress,
+  } = deps;
   const expected = new Set<string>();
 
   /** Announces that the current task ends with a redraw of this row, which then needs no task of its own. */
@@ -77,7 +90,7 @@ export function createLateAnswers(deps: Deps) {
   ): Promise<void> {
     if (to === undefined) return;
     await redraw(to);
-    const text = await inWords(sentence, to);
+    const text = await renderSentence(sentence, to);
     if (to.dialog === undefined) return sendConfirmation(to, text, isSlackWaiting);
     await Promise.all([
       deps.dialogs.answer(to, text, { isFinal: true, isSlackWaiting }),
@@ -86,21 +99,21 @@ export function createLateAnswers(deps: Deps) {
   }
 
   async function sendConfirmation(to: ReplyTarget, text: string, isSlackWaiting = false): Promise<void> {
-    const button = isSlackWaiting ? undefined : await undoInChannel(to);
-    if (!(await showInPlace(to, text, { isSlackWaiting, button }))) await tell(addressOf(to), text);
+    const button = isSlackWaiting ? undefined : await buildChannelUndo(to);
+    if (!(await showInPlace(to, text, { isSlackWaiting, button }))) await sendAnswer(addressOf(to), text);
   }
 
   /** Everyone sees the same post in a channel, so a person's Undo stands in their answer. */
-  async function undoInChannel(to: ReplyTarget): Promise<AnswerButton | undefined> {
+  async function buildChannelUndo(to: ReplyTarget): Promise<AnswerButton | undefined> {
     const { team, user, userTeam, enterprise, token, atHome } = to;
     if (token === undefined || atHome) return undefined;
     const sender = { team, user, userTeam, enterprise };
-    const { undo, undoBlock } = await deps.actionRunner.onwardButtons(sender, token);
+    const { undo, undoBlock } = await deps.actionRunner.buildOnwardButtons(sender, token);
     return undo && { accessory: undo, block_id: undoBlock };
   }
 
   /** Shows the delay where the person clicked, and sends nothing. */
-  async function delayed({ answerTo: to }: StoredClick): Promise<void> {
+  async function showDelay({ answerTo: to }: StoredClick): Promise<void> {
     if (to === undefined) return;
     await redraw(to);
     if (to.dialog) await deps.dialogs.answer(to, SAVING_LATER);
@@ -114,7 +127,7 @@ export function createLateAnswers(deps: Deps) {
   ): Promise<void> {
     if (to === undefined) return;
     const written = refused.written?.trim() ? refused.written : undefined;
-    const text = await inWords(refused.text, to);
+    const text = await renderSentence(refused.text, to);
     const task: RefusalTask = { type: 'refusal', id, to, text, written, isStale: refused.isStale };
     try {
       await sendRefusal(task);
@@ -200,7 +213,7 @@ export function createLateAnswers(deps: Deps) {
     }
   }
 
-  return { expectRedraw, confirm, delayed, refuse, sendRefusal, sendOnce };
+  return { expectRedraw, confirm, showDelay, refuse, sendRefusal, sendOnce };
 }
 
-export type LateAnswers = Pick<ReturnType<typeof createLateAnswers>, 'confirm' | 'delayed' | 'refuse'>;
+export type LateAnswers = Pick<ReturnType<typeof createLateAnswers>, 'confirm' | 'showDelay' | 'refuse'>;

@@ -26,7 +26,7 @@ export type ClickProgressDeps = {
   queue: Pick<TaskQueue, 'push'>;
   enqueue: Enqueue;
   replaceOriginal: ReplaceOriginal;
-  copyContent: (copy: ClickedCopy) => Promise<CopyContent>;
+  renderCopy: (copy: ClickedCopy) => Promise<CopyContent>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'publishHome'>;
   /** Leaves the redraw of a row to the sweep. */
   requestRedraw: (row: string) => Promise<void>;
@@ -60,7 +60,7 @@ export function createClickProgress({
   queue,
   enqueue,
   replaceOriginal,
-  copyContent,
+  renderCopy,
   clientOf,
   requestRedraw,
 }: ClickProgressDeps): ClickProgress {
@@ -114,7 +114,7 @@ export function createClickProgress({
   }
 
   async function clearIfStranded({ type: _, looks = 0, ...copy }: StrandedTask): Promise<void> {
-    const content = await copyContent(copy);
+    const content = await renderCopy(copy);
     if (content === undefined) return;
     const isReplaced = content !== 'undecided' && (await replaceOriginal(copy.responseUrl, content)) === 'sent';
     if (!isReplaced) await queueCopySync(enqueue, copy, looks + 1);

@@ -97,7 +97,7 @@ export function createSenders({ clientOf, linkOf, accountOf, trustOf }: Deps) {
    * Whether the match between the sender and `account` is trusted enough to act. A link takes precedence over an email
    * match.
    */
-  function trusted(sender: SlackOrigin, account: PersonId): Promise<Result<true, SenderRefusal>> {
+  function verifyMatch(sender: SlackOrigin, account: PersonId): Promise<Result<true, SenderRefusal>> {
     return tryInWorkspaces(sender, async (team) => {
       const { trust, mayAct } = await trustOf(account, team, sender.user);
       if (trust === undefined) return err('linked-elsewhere');
@@ -109,13 +109,13 @@ export function createSenders({ clientOf, linkOf, accountOf, trustOf }: Deps) {
    * Finds the sender among the accounts asked by a channel message. Returns the account and the workspace where it
    * matched.
    */
-  const askedAccount = (sender: SlackOrigin, among: readonly AccountId[]) =>
+  const findAskedAccount = (sender: SlackOrigin, among: readonly AccountId[]) =>
     tryInWorkspaces(sender, async (team) => {
       const found = await accountOf(team, sender.user, among);
       return found.ok ? ok({ account: found.value, team }) : found;
     });
 
-  return { check, trusted, linkOf, accountOf, askedAccount };
+  return { check, verifyMatch, linkOf, accountOf, findAskedAccount };
 }
 
 /** Tries `ask` in each of the sender's workspaces. Returns the first success, or else the last refusal. */

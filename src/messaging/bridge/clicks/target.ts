@@ -41,7 +41,7 @@ export function createTargets({ log, store, engines, notifications, refreshRow }
   /**
    * Returns a logger that adds the token's record to each line. Calls `find` if the click failed before reaching it.
    */
-  async function logOf(given: string): Promise<Log> {
+  async function loadLogger(given: string): Promise<Log> {
     // A form's token has a suffix that identifies what the form showed.
     const [token = ''] = given.split(' ');
     const record = recordOf(token);
@@ -112,7 +112,7 @@ export function createTargets({ log, store, engines, notifications, refreshRow }
     },
   });
 
-  return { find, logOf };
+  return { find, loadLogger };
 }
 
 const recordOf = (token: string): string => readPartToken(token)?.record ?? recordOfToken(token) ?? '';

@@ -11,14 +11,16 @@ import { nextAbsenceText } from './away-words';
 import { type DelegationFormDeps, saveAbsence } from './delegation';
 import { delegationRefused, type OwnForms } from './forms';
 
-type Deps = DelegationFormDeps & { ownForms: Pick<OwnForms, 'trustedAccount' | 'decidingAccount' | 'timeZoneOf'> };
+type Deps = DelegationFormDeps & {
+  ownForms: Pick<OwnForms, 'resolveTrustedAccount' | 'resolveDecidingAccount' | 'fetchTimeZone'>;
+};
 
 /** `/baton away` and `/baton back`. Each member returns the reply to show to the person. */
 export type AwayCommands = {
   /** `period` is what the person typed, such as `until friday`. */
-  during(sender: SlackOrigin, period: string, connection: Connection): Promise<string>;
+  setAway(sender: SlackOrigin, period: string, connection: Connection): Promise<string>;
   /** Ends the current absence, and reminds the person of a planned one. */
-  back(sender: SlackOrigin): Promise<string>;
+  setBack(sender: SlackOrigin): Promise<string>;
   cancelPlanned(sender: SlackOrigin): Promise<string>;
 };
 
@@ -58,31 +60,31 @@ const TOO_MANY = `You have too many planned absences. Remove one in ${APP_NAME}�
 
 export function createAwayCommands(deps: Deps): AwayCommands {
   const { clock, delegations, followUp, ownForms } = deps;
-  const rulesOf = async (account: AccountId): Promise<readonly DelegationRule[]> =>
+  const loadOwnRules = async (account: AccountId): Promise<readonly DelegationRule[]> =>
     (await deps.delegations.rulesOf([account])).get(account) ?? [];
 
   /** Changing an absence can shorten a delegation, so it requires a login whenever delegating does. */
-  async function accountOf(
+  async function authorizeChange(
     sender: SlackOrigin,
     delegationIn = runningDelegation,
   ): Promise<Result<AccountId, SlackRefusal>> {
-    const account = await ownForms.trustedAccount(sender);
+    const account = await ownForms.resolveTrustedAccount(sender);
     if (!account.ok) return account;
-    const delegation = delegationIn(await rulesOf(account.value), clock.now());
-    return delegation === undefined ? account : ownForms.decidingAccount(sender);
+    const delegation = delegationIn(await loadOwnRules(account.value), clock.now());
+    return delegation === undefined ? account : ownForms.resolveDecidingAccount(sender);
   }
 
   /** Also runs if nothing changed, because an earlier attempt may have stopped right after its write. */
   async function conclude(account: AccountId, outcome: string): Promise<string> {
     await followUp({ type: 'delegations', whose: account });
-    return `${outcome}${nextAbsenceText(await rulesOf(account), clock.now())}`;
+    return `${outcome}${nextAbsenceText(await loadOwnRules(account), clock.now())}`;
   }
 
   return {
-    async during(sender, typed, connection) {
+    async setAway(sender, typed, connection) {
       const [account, timeZone, { readTypedPeriod, suggestPeriods }] = await Promise.all([
-        accountOf(sender),
-        ownForms.timeZoneOf(sender, connection),
+        authorizeChange(sender),
+        ownForms.fetchTimeZone(sender, connection),
         import('../../../base/time/typed-period'),
       ]);
       if (!account.ok) return delegationRefused(account.error);
@@ -93,15 +95,15 @@ export function createAwayCommands(deps: Deps): AwayCommands {
       return saved.error.type === 'faults' && saved.error.faults[0]?.field === 'rules' ? TOO_MANY : OUT_OF_RANGE;
     },
 
-    async back(sender) {
-      const account = await accountOf(sender);
+    async setBack(sender) {
+      const account = await authorizeChange(sender);
       if (!account.ok) return delegationRefused(account.error);
       const ended = await delegations.setBack(account.value, account.value);
       return conclude(account.value, ended.ok ? 'You’re available again.' : 'You’re already available.');
     },
 
     async cancelPlanned(sender) {
-      const account = await accountOf(sender, plannedDelegation);
+      const account = await authorizeChange(sender, plannedDelegation);
       if (!account.ok) return delegationRefused(account.error);
       const canceled = await delegations.cancelPlanned(account.value);
       return conclude(account.value, canceled.ok ? 'Your planned absence is cancelled.' : NOTHING_PLANNED);

@@ -66,7 +66,7 @@ export type DelegationFormDeps = {
   clock: Clock;
   senders: Pick<Senders, 'accountOf'>;
   followUp: FollowUp;
-  knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
+  loadKnownPeople: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   delegations: {
     rulesOf: (people: readonly PersonId[]) => Promise<ReadonlyMap<PersonId, readonly DelegationRule[]>>;
     setAway(
@@ -91,7 +91,7 @@ export async function saveDelegation(
   const read = readDelegateForm(submission);
   if (!read.ok) return read;
   const { user, lastDay } = read.value;
-  const until = await endOf(lastDay, timeZone);
+  const until = await resolveEndOfDate(lastDay, timeZone);
   if (user === undefined) {
     const away = await saveAbsence(deps, submission.team, account, { until });
     return away.ok ? away : err(faultsOf(away.error));
@@ -114,7 +114,7 @@ export async function saveDelegation(
 
 /** Marks the person as away without naming a delegate. Returns the reply to show. */
 export async function saveAbsence(
-  { clock, followUp, delegations, knownIn }: DelegationFormDeps,
+  { clock, followUp, delegations, loadKnownPeople }: DelegationFormDeps,
   team: SlackTeamId,
   account: AccountId,
   { until, ...options }: TypedPeriod,
@@ -125,7 +125,7 @@ export async function saveAbsence(
   const { from, endsMidDay } = options;
   if (from !== undefined) return ok(`${plannedText({ from, until, endsMidDay })} ${HOW_TO_CANCEL}`);
   const [rules, at] = [(await delegations.rulesOf([account])).get(account) ?? [], clock.now()];
-  const people = await knownIn(team, runningDelegation(rules, at)?.to ?? []);
+  const people = await loadKnownPeople(team, runningDelegation(rules, at)?.to ?? []);
   return ok(`${availabilityText(rules, at, people)} Work offered to you goes to others.`);
 }
 
@@ -134,7 +134,7 @@ const STILL_LOOKING = 'Baton is still finding out who this person is. Save again
 const SAVE_FAILED = 'Couldn’t save this. Close the form and try again.';
 
 /** Falls back to UTC for an unknown time zone. */
-async function endOf(date: string, timeZone: string): Promise<Instant> {
+async function resolveEndOfDate(date: string, timeZone: string): Promise<Instant> {
   const wallClock = await loadWallClock();
   return wallClock.endOfDate(wallClock.isTimeZone(timeZone) ? timeZone : 'UTC', date);
 }

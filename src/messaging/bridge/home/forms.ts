@@ -31,9 +31,9 @@ import { type DelegationFormDeps, saveDelegation } from './delegation';
 import { digestForm, digestText, readDigestForm, WANTED } from './digest';
 
 export type HomeFormDeps = DelegationFormDeps & {
-  senders: Pick<Senders, 'linkOf' | 'trusted'>;
+  senders: Pick<Senders, 'linkOf' | 'verifyMatch'>;
   find: Targets['find'];
-  actionRunner: Pick<ActionRunner, 'actorOf' | 'refusalToAct'>;
+  actionRunner: Pick<ActionRunner, 'identifyActor' | 'checkMayAct'>;
   pause: Pick<PauseTexts, 'refusal'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'fetchUser'>;
   ownSettings: {
@@ -72,30 +72,30 @@ const QUIET_TO = 'quiet-to';
 export function createOwnForms(deps: HomeFormDeps) {
   const { senders, find, actionRunner, followUp, clientOf, ownSettings, pause } = deps;
 
-  async function trustedAccount(sender: SlackOrigin): Promise<Result<AccountId, SlackRefusal>> {
+  async function resolveTrustedAccount(sender: SlackOrigin): Promise<Result<AccountId, SlackRefusal>> {
     const linked = await senders.linkOf(sender.team, sender.user);
     if (linked === undefined) return err('not-linked');
-    const trusted = await senders.trusted(sender, linked.account);
+    const trusted = await senders.verifyMatch(sender, linked.account);
     return trusted.ok ? ok(linked.account) : trusted;
   }
 
   /** If deciding requires a login, so does delegating, because it lets the delegate decide. */
-  async function decidingAccount(sender: SlackOrigin): Promise<Result<AccountId, SlackRefusal>> {
+  async function resolveDecidingAccount(sender: SlackOrigin): Promise<Result<AccountId, SlackRefusal>> {
     const linked = await senders.linkOf(sender.team, sender.user);
     if (linked === undefined) return err('not-linked');
-    const barred = await actionRunner.refusalToAct(sender, linked.account);
+    const barred = await actionRunner.checkMayAct(sender, linked.account);
     return barred === undefined ? ok(linked.account) : err(barred);
   }
 
   /** Identifies the person through the message, which may be the only evidence of who they are. */
-  async function askedAccount(submission: FormSubmission): Promise<Result<AccountId, SlackRefusal>> {
+  async function findAskedAccount(submission: FormSubmission): Promise<Result<AccountId, SlackRefusal>> {
     const found = await find(submission.token);
     if (found === undefined) return err('message-unknown');
-    const actor = await actionRunner.actorOf(found, submission);
+    const actor = await actionRunner.identifyActor(found, submission);
     if (!actor.ok) return actor;
     const { by } = actor.value;
     if (isExternal(by)) return err('message-unknown');
-    const barred = await actionRunner.refusalToAct(identifiedAs(submission, actor.value), by);
+    const barred = await actionRunner.checkMayAct(identifiedAs(submission, actor.value), by);
     return barred === undefined ? ok(by) : err(barred);
   }
 
@@ -116,10 +116,10 @@ export function createOwnForms(deps: HomeFormDeps) {
 
   const save: OwnForm['save'] = (submission, person) => saveDelegation(deps, submission, person);
   const forms: Record<Name, OwnForm> = {
-    [DELEGATE_FORM]: { account: decidingAccount, save },
-    [DELEGATE_HERE_FORM]: { account: askedAccount, save },
-    [SETTINGS_FORM]: { view: quietHoursForm, account: trustedAccount, save: saveQuietHours },
-    [DIGEST_FORM]: { view: digestForm, account: trustedAccount, save: saveDigest },
+    [DELEGATE_FORM]: { account: resolveDecidingAccount, save },
+    [DELEGATE_HERE_FORM]: { account: findAskedAccount, save },
+    [SETTINGS_FORM]: { view: quietHoursForm, account: resolveTrustedAccount, save: saveQuietHours },
+    [DIGEST_FORM]: { view: digestForm, account: resolveTrustedAccount, save: saveDigest },
   };
 
   async function load(sender: SlackOrigin, name: Name): Promise<ModalView> {
@@ -135,7 +135,7 @@ export function createOwnForms(deps: HomeFormDeps) {
     const account = await form.account(submission);
     if (!account.ok) return formWithError(submission, delegationRefused(account.error));
 
-    const timeZone = await timeZoneOf(submission, connection);
+    const timeZone = await fetchTimeZone(submission, connection);
     const saved = await form.save(submission, { account: account.value, timeZone });
     if (!saved.ok) {
       const paused = await pause.refusal();
@@ -148,11 +148,11 @@ export function createOwnForms(deps: HomeFormDeps) {
     return answer(200);
   }
 
-  async function timeZoneOf({ user }: SlackOrigin, connection: Connection): Promise<string> {
+  async function fetchTimeZone({ user }: SlackOrigin, connection: Connection): Promise<string> {
     return (await clientOf(connection).fetchUser(user, TIMEOUT_MS.modal))?.timeZone ?? UTC;
   }
 
-  return { load, submit, trustedAccount, decidingAccount, timeZoneOf };
+  return { load, submit, resolveTrustedAccount, resolveDecidingAccount, fetchTimeZone };
 }
 
 export type OwnForms = ReturnType<typeof createOwnForms>;

@@ -26,32 +26,32 @@ type Client = Pick<SlackClient, 'publishHome'>;
 /** The outcome of the last action, and the token that it was about. */
 type Reply = { readonly said?: string; readonly token?: string };
 
-type PeopleLoader = HomeFormDeps['knownIn'];
+type PeopleLoader = HomeFormDeps['loadKnownPeople'];
 
 const CORRECTIONS = 3;
 
-export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'ownSettings' | 'knownIn'> & {
+export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'ownSettings' | 'loadKnownPeople'> & {
   clock: Clock;
   log: Log;
   store: Store;
   senders: Pick<Senders, 'linkOf'>;
   behavior: () => Promise<SlackBehavior>;
-  inboxOf: InboxLoader;
+  loadInbox: InboxLoader;
   /** Also asks Jira and Slack, and leaves out the people about whom they don't answer. */
-  foundIn: PeopleLoader;
-  away: Pick<AwayCommands, 'back'>;
+  fetchPeople: PeopleLoader;
+  away: Pick<AwayCommands, 'setBack'>;
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Client;
   followUp: FollowUp;
   pause: Pick<PauseTexts, 'hiddenItems' | 'until'>;
-  actionRunner: Pick<ActionRunner, 'onwardButtons'>;
+  actionRunner: Pick<ActionRunner, 'buildOnwardButtons'>;
   forms: Pick<Forms, 'openForm' | 'openFilled'>;
-  ownForms: Pick<OwnForms, 'decidingAccount'>;
+  ownForms: Pick<OwnForms, 'resolveDecidingAccount'>;
 };
 
 /** App Home is published when a person opens it, and again after each action in it. */
 export function createHome(deps: AppHomeDeps) {
-  const { clock, log, senders, behavior, knownIn, inboxOf, connections, clientOf, followUp, forms } = deps;
+  const { clock, log, senders, behavior, loadKnownPeople, loadInbox, connections, clientOf, followUp, forms } = deps;
   const { delegations, ownSettings, ownForms, away, pause } = deps;
 
   async function publish(team: SlackTeamId, user: SlackUserId, reply?: Reply): Promise<void> {
@@ -60,7 +60,7 @@ export function createHome(deps: AppHomeDeps) {
     try {
       await createOutages(deps, 'slack').watchRefusals({ team, surface: 'home' }, () =>
         show(clientOf(connection), user, async (loadPeople) =>
-          renderHome(await contentFor({ team, user }, loadPeople, reply)),
+          renderHome(await buildContent({ team, user }, loadPeople, reply)),
         ),
       );
     } catch (error) {
@@ -72,7 +72,7 @@ export function createHome(deps: AppHomeDeps) {
 
   /** Does nothing once the click has ended, so that a late task doesn't remove the answer. */
   async function showDelay(team: SlackTeamId, user: SlackUserId): Promise<void> {
-    const content = await contentFor({ team, user }, knownIn);
+    const content = await buildContent({ team, user }, loadKnownPeople);
     if (content.linked && hasDelayedClick(content.inbox)) await publish(team, user);
   }
 
@@ -85,17 +85,17 @@ export function createHome(deps: AppHomeDeps) {
     user: SlackUserId,
     render: (loadPeople: PeopleLoader) => Promise<HomeView>,
   ): Promise<void> {
-    let shown = await render(knownIn);
+    let shown = await render(loadKnownPeople);
     let { hash } = await client.publishHome(user, shown);
     for (let round = 1; round <= CORRECTIONS; round += 1) {
-      const present = await render(deps.foundIn);
+      const present = await render(deps.fetchPeople);
       if (JSON.stringify(present) === JSON.stringify(shown)) return;
       shown = present;
       ({ hash } = await client.publishHome(user, shown, hash));
     }
   }
 
-  async function contentFor(
+  async function buildContent(
     { team, user }: Pick<SlackOrigin, 'team' | 'user'>,
     loadPeople: PeopleLoader,
     { said, token }: Reply = {},
@@ -105,7 +105,7 @@ export function createHome(deps: AppHomeDeps) {
     const { account, trust } = linked;
     const sender = { team, user, userTeam: team, enterprise: undefined };
     const [inbox, rules, settings, how] = await Promise.all([
-      inboxOf(account, { tasks: SHOWN_TASKS, requests: SHOWN_REQUESTS }),
+      loadInbox(account, { tasks: SHOWN_TASKS, requests: SHOWN_REQUESTS }),
       delegations.rulesOf([account]),
       ownSettings.load(account),
       behavior(),
@@ -114,7 +114,7 @@ export function createHome(deps: AppHomeDeps) {
     return {
       linked: true,
       said,
-      undo: token === undefined ? undefined : (await deps.actionRunner.onwardButtons(sender, token)).undo,
+      undo: token === undefined ? undefined : (await deps.actionRunner.buildOnwardButtons(sender, token)).undo,
       account,
       trust,
       at: clock.now(),
@@ -130,7 +130,7 @@ export function createHome(deps: AppHomeDeps) {
   }
 
   /** Handles a button that doesn't belong to an engine. Returns the reply to show to the person, if any. */
-  async function clicked(opening: ModalRequest & { click: HomeClick }): Promise<string | undefined> {
+  async function handleClick(opening: ModalRequest & { click: HomeClick }): Promise<string | undefined> {
     const { team, user, action, token } = opening.click;
     switch (action) {
       case REFRESH:
@@ -141,7 +141,7 @@ export function createHome(deps: AppHomeDeps) {
       case DIGEST:
         return forms.openForm(opening, DIGEST_FORM);
       case END_DELEGATION:
-        return token === BACK ? away.back(opening.click) : endDelegation(opening.click, token);
+        return token === BACK ? away.setBack(opening.click) : endDelegation(opening.click, token);
       default:
         return undefined;
     }
@@ -152,7 +152,7 @@ export function createHome(deps: AppHomeDeps) {
     forms.openFilled(opening, opening.click.kind === 'button' ? delegateForm(opening.click.token) : awayForm());
 
   async function endDelegation(sender: SlackOrigin, ruleId: string): Promise<string> {
-    const account = await ownForms.decidingAccount(sender);
+    const account = await ownForms.resolveDecidingAccount(sender);
     if (!account.ok) return delegationRefused(account.error);
     const removed = await delegations.remove(account.value, ruleId);
     if (!removed.ok) return 'That has already ended.';
@@ -160,7 +160,7 @@ export function createHome(deps: AppHomeDeps) {
     return 'Removed.';
   }
 
-  return { publish, showDelay, clicked, openDelegation };
+  return { publish, showDelay, handleClick, openDelegation };
 }
 
 export type AppHome = ReturnType<typeof createHome>;

@@ -54,7 +54,7 @@ async function respond(
       redirect: 'error',
       signal: AbortSignal.timeout(REPLY_TIMEOUT_MS),
     });
-    const refusal = await refusalIn(response);
+    const refusal = await readRefusal(response);
     if (response.ok && refusal === undefined) {
       await onAccepted?.();
       return 'sent';
@@ -68,7 +68,7 @@ async function respond(
   }
 }
 
-async function refusalIn(response: Awaited<ReturnType<HttpFetch>>): Promise<PermanentError | undefined> {
+async function readRefusal(response: Awaited<ReturnType<HttpFetch>>): Promise<PermanentError | undefined> {
   // If the body breaks off, the status alone decides.
   const text = await response.text().catch(() => '');
   if (response.status === 429 || (response.ok && !text.includes('"error"'))) return undefined;
@@ -126,7 +126,7 @@ type AnswerSenderDeps = { log: Log; reply: SlackReply; enqueue: Enqueue; followU
 
 /** Answers in App Home or next to the message. If neither works, queues a direct message. */
 export function createAnswerSender({ log, reply, enqueue, followUp }: AnswerSenderDeps): SendAnswer {
-  return async function tell({ team, user, userTeam, responseUrl, atHome, replacesAnswer }, text) {
+  return async function sendAnswer({ team, user, userTeam, responseUrl, atHome, replacesAnswer }, text) {
     if (atHome === true) return followUp({ type: 'home', team, user, said: text });
     if (await reply(responseUrl, text, { replacesAnswer, onRefused: reportRefusal(followUp, team, 'reply') })) return;
     try {
