@@ -63,11 +63,11 @@ export function createDispatch(services: Services) {
 
     async runRelay(task: unknown): Promise<void> {
       const { id, clicked } = parseOrThrow(relayTask, task, 'relay task');
-      const { notifierOf, redraw } = services.delivery;
+      const { loadNotifier, redraw } = services.delivery;
       if (clicked !== undefined) await services.bridge.answers.expectRedraw(clickedRowKey(clicked));
       const relays = recordTypes.map(({ prefix }) => {
         const records = [id].flat().filter((record) => record.startsWith(prefix));
-        return { prefix, load: lazily(async () => (await notifierOf(prefix))?.relayFor(records)) };
+        return { prefix, load: lazily(async () => (await loadNotifier(prefix))?.prepareRelay(records)) };
       });
       async function relay(record: string): Promise<void> {
         const run = await byPrefix(relays, record)?.load();

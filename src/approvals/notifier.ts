@@ -69,9 +69,10 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
       ...snapshotOf(state, sequence, texts),
       submitted,
       ...forwardingOf({ profiles: services.profiles, contacts }, state),
-      restDueBy: async (row) => (await import('./notify/planning/rest-of-day')).restDueBy(services, state, row),
-      wrongMarkOf: async (failed) =>
-        (await import('./notify/subject/wrong-marks')).wrongMarkOf(services, { approval: state, texts }, failed),
+      findRestOfDayWait: async (row) =>
+        (await import('./notify/planning/rest-of-day')).findRestOfDayWait(services, state, row),
+      describeWrongMark: async (failed) =>
+        (await import('./notify/subject/wrong-marks')).describeWrongMark(services, { approval: state, texts }, failed),
       outsiderCheckOf({ kind, topic = '', step, recipient }) {
         // A notice about a change asks for a decision, so the step that waits for the reader counts.
         const isAwaited = recipient !== undefined && undecidedIn(state).includes(recipient);
@@ -84,14 +85,14 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
             : hasOutsideSeat(state, recipient, step);
         return recipient && isAsked ? () => services.outsiders.accessOf(state, recipient) : undefined;
       },
-      restrictionOn: state.definition.space && ((row) => services.confinement.refusalToDeliver(state, row)),
+      findRestriction: state.definition.space && ((row) => services.confinement.refusalToDeliver(state, row)),
     };
   }
 
   const notify = withSlackCopies(delivery.notify, {
     ...services,
-    slackUserWith: async (...wanted) =>
-      isEmailSite((await connections.all()).mechanism) ? undefined : people.slackUserWith(...wanted),
+    findSlackUserByEmail: async (...wanted) =>
+      isEmailSite((await connections.all()).mechanism) ? undefined : people.findSlackUserByEmail(...wanted),
   });
 
   const relay = createApprovalRelay(services, { listeners, snapshot, notify });
@@ -101,7 +102,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
       const stored = await approvals.load(toApprovalId(record));
       return stored && snapshot(stored);
     },
-    async relayFor() {
+    async prepareRelay() {
       services.reads.expect(SITE_ROWS);
       return relay;
     },

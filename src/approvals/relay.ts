@@ -107,7 +107,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   async function loadNotices(approval: Approval, outbox: StoredApproval['outbox']): Promise<readonly Notification[]> {
     const expected = turnNoticesOf(approval).map(({ notice }) => notice);
     const isNeeded = expected.length > 0 || outbox.some(({ event }) => concernsStoredNotices(approval, event));
-    return isNeeded ? services.notifications.noticesOf(approval.id, expected) : [];
+    return isNeeded ? services.notifications.loadNotices(approval.id, expected) : [];
   }
 
   /** Only existing reminders and notices need an update here, because every later event plans the requests again. */

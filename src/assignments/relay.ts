@@ -84,7 +84,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
     }
   }
 
-  async function relayFor(ids: readonly string[]): Promise<(id: string) => Promise<void>> {
+  async function prepareRelay(ids: readonly string[]): Promise<(id: string) => Promise<void>> {
     const values = await store.getMany([...new Set(ids)].map((key) => ({ entity: 'assignment', key })));
     const batch = [...values.values()].flatMap(parseIfReadable);
     const noteBatch = lazilyFor((bundle: string) => bundles.membersChanged(bundle, batch));
@@ -107,7 +107,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
   }
 
   return {
-    relayFor,
+    prepareRelay,
     async snapshot(id) {
       const stored = await records.load(id);
       return stored && snapshotOf(stored);
@@ -129,12 +129,12 @@ function parseIfReadable(value: unknown): readonly StoredAssignment[] {
 export function openAssignmentNotifier(
   deps: Omit<Deps, 'publish'> & Pick<Ports, 'queue'> & { reads: Reads },
 ): Notifier {
-  const { snapshot, relayFor } = createAssignmentNotifier({ ...deps, publish: createPublisher(deps) });
+  const { snapshot, prepareRelay } = createAssignmentNotifier({ ...deps, publish: createPublisher(deps) });
   return {
     snapshot,
-    relayFor(records) {
+    prepareRelay(records) {
       deps.reads.expect([WEBHOOKS, ...SITE_ROWS]);
-      return relayFor(records);
+      return prepareRelay(records);
     },
   };
 }

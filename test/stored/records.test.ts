@@ -64,7 +64,7 @@ const rewrites: Partial<Record<EntityName, Rewrite>> = {
   },
   async preference(store, key) {
     const preferences = createPreferences({ store });
-    const present = await preferences.stored(toAccountId(key));
+    const present = await preferences.loadVersioned(toAccountId(key));
     if (present !== undefined) await preferences.replace(toAccountId(key), present);
   },
   async notification(store, key, value) {

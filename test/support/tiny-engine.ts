@@ -235,7 +235,7 @@ async function createNotifier(services: Services): Promise<Notifier> {
     dispatchEvents: (stored) => notify(snapshotOf(stored), planOf(stored.state)),
   });
   return {
-    relayFor: async () => relay.run,
+    prepareRelay: async () => relay.run,
     async snapshot(id) {
       const stored = await records.load(id);
       return stored && snapshotOf(stored);

@@ -69,7 +69,7 @@ export const createRunNotifier = (services: ApprovalServices): Notifier => ({
     const run = runIn((await runDocumentOf(spaceId).load(services.store)).data);
     return run && snapshotOf(services, spaceId, run);
   },
-  relayFor: async () => async () => {},
+  prepareRelay: async () => async () => {},
 });
 
 export const runHistory = (services: ApprovalServices): RecordHistory => ({

@@ -1,6 +1,6 @@
 import { type AccountId, isExternal, toAccountId, toPersonId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
-import { readerZoneOf } from '../../messaging/delivery/reader-zone';
+import { resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { Viewer } from '../../site/subjects/viewer';
 import type { ApprovalServices } from '../services';
 import { outsidePages, UNREADABLE } from './calls';
@@ -53,7 +53,7 @@ export function createOutsideSignOffs(services: ApprovalServices) {
     const hidesPeople = !(await isMember(request.accountId));
     const isVersionKnown = request.isCurrent || request.version !== undefined;
     const exporter = hidesPeople ? undefined : request.accountId;
-    const timeZone = await readerZoneOf(services, exporter, 'find');
+    const timeZone = await resolveReaderZone(services, exporter, 'find');
     const signOffs = await signOffsAt(request, { hidesPeople, isVersionKnown, exporter });
     const accounts = peopleIn(signOffs).filter((id) => !isExternal(toPersonId(id)) && !id.startsWith('former:'));
     const found = await profiles.load(accounts.map(toAccountId));
@@ -72,7 +72,7 @@ export function createOutsideSignOffs(services: ApprovalServices) {
         return await exportOf(request);
       } catch (error) {
         log.warn('macro-not-exported', describeError(error));
-        const timeZone = await readerZoneOf(services, request.accountId, 'cached');
+        const timeZone = await resolveReaderZone(services, request.accountId, 'cached');
         return toAdf([UNCHECKED], { names: new Map(), timeZone }, clock.now());
       }
     },

@@ -2,7 +2,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { ConfluencePage, PageReader } from '../../clients/atlassian/confluence/pages';
-import { type ReaderZoneDeps, readerZoneOf } from '../../messaging/delivery/reader-zone';
+import { type ReaderZoneDeps, resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { shownStateOf } from '../../site/subjects/reading/confluence-page';
 import type { Viewer } from '../../site/subjects/viewer';
@@ -92,7 +92,9 @@ export function createReadSignOffs(deps: SignOffDeps) {
       ),
     );
     const needsZone = current.some(({ approval }) => approval.status === 'approved' && !approval.settled);
-    const timeZone = needsZone ? await readerZoneOf(deps, request.viewer ?? request.exporter, 'cached') : undefined;
+    const timeZone = needsZone
+      ? await resolveReaderZone(deps, request.viewer ?? request.exporter, 'cached')
+      : undefined;
     const signOffs = toSignOffs(current, statesOf(stored), { ...readerOf(request), timeZone });
     return { stored, signOffs: withIncludedNote(signOffs, state.content.included, request) };
   }

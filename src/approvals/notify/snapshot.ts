@@ -13,7 +13,7 @@ import { isClosingReply } from './messages/thread';
 import { noticeTypeOf } from './notices';
 import { accessNoticeFor } from './planning/access-notices';
 import { isOverFor } from './planning/closing';
-import { failureNoticesFor } from './planning/failure-notices';
+import { planFailureNotices } from './planning/failure-notices';
 import { withStandIn } from './planning/forwarding';
 import { listEntryIn } from './planning/list-entry';
 import { isAwaited, obsoleteReason } from './planning/obsolete';
@@ -54,7 +54,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   outcomeReplies: () => outcomeReplies(approval),
   isClosingReply: (reply) => isClosingReply(approval, reply),
   isOverFor: (person) => isOverFor(approval, person),
-  failureNoticesFor: (failed, mark) => withStandIn(approval, failureNoticesFor(approval, failed, mark)),
+  planFailureNotices: (failed, mark) => withStandIn(approval, planFailureNotices(approval, failed, mark)),
   listEntryOf: (planned) => listEntryIn(approval, planned),
   deadlineOf: (planned) => deadlineOf(approval, planned),
   timeZoneOf: ({ step }) => deadlineZoneOf(approval, approval.steps[step]),

@@ -50,7 +50,7 @@ export type PanelDeps = RequestDeps & {
   delegationsChanged: DelegationChange;
   checkVersions: VisitCheck;
   upkeep: Pick<ApprovalUpkeep, 'handle' | 'visit'>;
-  notifications: Pick<NotificationStore, 'requestsOf' | 'loadAll'>;
+  notifications: Pick<NotificationStore, 'loadRequests' | 'loadAll'>;
   retryAction: (approval: Approval, retry: { by: AccountId; index: number }) => Promise<RetryOutcome>;
   audit: Pick<Audit, 'read'>;
   messagesOf: MessageHistoryLoader;

@@ -1,6 +1,6 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { clockTime } from '../../base/time/instant';
-import { readerZoneOf } from '../../messaging/delivery/reader-zone';
+import { resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import { archivedAmong } from '../notify/archived';
 import { type Byline, shownFinalAt, toByline, toLozenge } from '../notify/subject/state-property';
@@ -15,7 +15,7 @@ export async function lozengeFor(services: ApprovalServices, subject: SubjectKey
   const isWaiting = all.some(({ state, pausedUntil }) => state.status === 'pending' && pausedUntil !== undefined);
   const until = isWaiting ? await quota.pausedUntil() : undefined;
   if (until !== undefined) {
-    const timeZone = await readerZoneOf(services, reader, 'cached');
+    const timeZone = await resolveReaderZone(services, reader, 'cached');
     return { label: `Paused until ${clockTime(until, timeZone)}`, type: 'moved' };
   }
   const approvals = all.map(({ state }) => state);
@@ -36,4 +36,4 @@ export async function bylineFor(services: ApprovalServices, id: string, reader?:
 }
 
 const finalAtLabel = async (services: ApprovalServices, finalAt: Instant, reader?: AccountId): Promise<string> =>
-  `Approved, final at ${clockTime(finalAt, await readerZoneOf(services, reader, 'cached'))}`;
+  `Approved, final at ${clockTime(finalAt, await resolveReaderZone(services, reader, 'cached'))}`;

@@ -41,7 +41,7 @@ function createPresentation({
     return inParallel(MAX_CONCURRENT, stored, async (each) => {
       const { plain, dependsOnRole } = allowedActionsWithoutRole(each.state, viewer, at);
       const [noticeOf, comments, role, failedActions] = await Promise.all([
-        notifications.requestsOf(
+        notifications.loadRequests(
           each.state.id,
           each.state.steps.map((step) => ({ readers: readersOf(step) })),
         ),

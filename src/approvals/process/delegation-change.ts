@@ -14,7 +14,7 @@ const PAUSE_SECONDS = 5;
 
 type Deps = {
   clock: Clock;
-  notifications: Pick<NotificationStore, 'inboxOf'>;
+  notifications: Pick<NotificationStore, 'loadOpenRequests'>;
   queue: TaskQueue;
   upkeep: Pick<ApprovalUpkeep, 'refreshApprovers'>;
 };
@@ -46,7 +46,7 @@ export function createDelegationChange({ clock, notifications, queue, upkeep }: 
 
   return async (whose: PersonId): Promise<void> => {
     const until = clock.now() + INLINE.ms;
-    const ids = [...new Set((await notifications.inboxOf(whose)).map(({ record }) => toApprovalId(record)))];
+    const ids = [...new Set((await notifications.loadOpenRequests(whose)).map(({ record }) => toApprovalId(record)))];
     await queueAll(ids.slice(INLINE.approvals));
     const first = ids.slice(0, INLINE.approvals);
     for (const [index, id] of first.entries()) {

@@ -26,7 +26,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation' | 'log'> & {
   upkeep: Pick<ApprovalUpkeep, 'handle'>;
   subjects: Pick<Subjects, 'readIfVisible'>;
   jira: Pick<Jira, 'searchWorkItems'>;
-  notifications: Pick<NotificationStore, 'requestsOf'>;
+  notifications: Pick<NotificationStore, 'loadRequests'>;
   words: ReasonTexts;
 };
 
@@ -60,7 +60,7 @@ export function createTrialCalls(deps: Deps) {
     if (approval === undefined) return answered({ state: 'none' });
     const { id, steps, subject, requester, status } = approval;
     const groups = steps.map((step) => ({ readers: readersOf(step) }));
-    const row = (await notifications.requestsOf(id, groups))(0, requester);
+    const row = (await notifications.loadRequests(id, groups))(0, requester);
     const notice = row && toNoticeView(row, words);
     const via = steps[0]?.approvers.find((each) => each.decision)?.decision?.via;
     // An email that was sent as a fallback for Slack has the status `fallen-back`, not `sent`.

@@ -5,7 +5,7 @@ import { list } from '../../base/shared/format';
 import { inParallel } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { Notification } from '../../messaging/core/model';
-import { hiddenRequests } from '../../messaging/delivery/hiding/hidden-requests';
+import { loadHiddenRequests } from '../../messaging/delivery/hiding/hidden-requests';
 import type { Profiles } from '../../site/people/profiles';
 import type { AccessDiagnosis } from '../../site/subjects/access/access';
 import type { ViewerNames } from '../../site/subjects/access/viewer-names';
@@ -72,7 +72,7 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
       access: 'admin',
       input: pageInput,
       async run(input): Promise<Answer<{ rows: readonly AttentionEntry[]; cursor?: string }>> {
-        const { rows, cursor } = await hiddenRequests(store, input.cursor);
+        const { rows, cursor } = await loadHiddenRequests(store, input.cursor);
         const stored = await queries.byIds([...new Set(rows.map(({ record }) => toApprovalId(record)))]);
         const checks = stored.flatMap(({ state }) => accessChecksFor(state, rows));
         const visible = await names.of(checks.map(({ approval }) => approval.subject));

@@ -30,7 +30,7 @@ import { hiddenWorkContent, type WorkContent, withWorkItem } from './messages/co
 import { closingEmail, notReached, withFacts } from './messages/notice';
 import { noticeTypeOf } from './notices';
 import { lapsedAsksOf } from './planning/closing';
-import { failureNoticesFor } from './planning/failure-notices';
+import { planFailureNotices } from './planning/failure-notices';
 import { ASSIGNMENT_BUTTONS } from './slack/actions';
 import { propertyOf } from './state-property';
 import { contentHash, textsOf } from './texts';
@@ -138,7 +138,7 @@ const rulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'gro
   accountsIn: (all) =>
     [...new Set([state.holder?.id, offerOf(state)?.to, ...all.map(readerOf)])].filter((id) => id !== undefined),
   isOverFor: (person, request) => lapsedAsksOf(state, person).some(({ round }) => round === request.round),
-  failureNoticesFor: (failed) => failureNoticesFor([state.routing], failed),
+  planFailureNotices: (failed) => planFailureNotices([state.routing], failed),
   isUrgent(row) {
     const ask = askOf(state, row);
     return ask === undefined ? noticeTypeOf(row)?.isUrgent?.(state) === true : isUrgent(state, ask.kind);

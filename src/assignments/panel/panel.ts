@@ -7,7 +7,7 @@ import { dayAndTime } from '../../base/time/instant';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { call } from '../../features/call';
-import { type ReaderZoneDeps, readerZoneOf } from '../../messaging/delivery/reader-zone';
+import { type ReaderZoneDeps, resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import { accountsNamed, formatPhrase } from '../../messaging/templates/phrase';
 import type { Profiles } from '../../site/people/profiles';
 import type { RightsCheck } from '../../site/subjects/access/rights';
@@ -114,7 +114,7 @@ export function createPanelCalls(deps: Deps) {
     const names = await profiles.load(accountsNamed(phrase));
     const person = (id: AccountId) => names.get(id)?.name ?? 'someone else';
     const hasTime = phrase.some((part) => typeof part === 'object' && 'at' in part);
-    const zone = hasTime ? ((await readerZoneOf(deps, reader, 'find')) ?? 'UTC') : 'UTC';
+    const zone = hasTime ? ((await resolveReaderZone(deps, reader, 'find')) ?? 'UTC') : 'UTC';
     const time = (at: number) => dayAndTime(at, zone);
     return refused(formatPhrase(phrase, { text: (text) => text, person, time }), FIELDS[refusal]);
   }

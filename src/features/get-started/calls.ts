@@ -22,7 +22,7 @@ type Deps = ChangeLogPorts & {
   people: {
     directory: Pick<Directory, 'find'>;
     links: Pick<Links, 'link'>;
-    memberOf: (pair: SlackPair) => Promise<SlackMember | undefined>;
+    fetchMember: (pair: SlackPair) => Promise<SlackMember | undefined>;
   };
 };
 
@@ -44,7 +44,7 @@ export function createSetupCalls(deps: Deps) {
 
   async function nameOf(pair: SlackPair): Promise<string | undefined> {
     try {
-      const member = await people.memberOf(pair);
+      const member = await people.fetchMember(pair);
       return member?.fullName ?? member?.name;
     } catch (error) {
       if (error instanceof TransientError || error instanceof PermanentError) return undefined;

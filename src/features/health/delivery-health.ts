@@ -1,6 +1,6 @@
 import { createAlerts } from '../../messaging/delivery/failures/alerts';
 import { createOutages } from '../../messaging/delivery/failures/outages';
-import { readerZoneOf } from '../../messaging/delivery/reader-zone';
+import { resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { Connection } from '../../messaging/workspaces/connections';
 import { isUsable } from '../../messaging/workspaces/model';
 import type { Services } from '../module';
@@ -18,7 +18,7 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
   const slackOutages = createOutages(services, 'slack');
   const usable = async (): Promise<readonly Connection[]> => (await connections.all()).connections.filter(isUsable);
   const slackOutage = async () =>
-    (await slackOutages.stallIn((await usable()).map(({ team }) => team))) ?? slackOutages.current();
+    (await slackOutages.loadStallOutage((await usable()).map(({ team }) => team))) ?? slackOutages.loadCurrent();
 
   const refusals = createSlackRefusals({ ...services, outages: slackOutages, usable });
   const checks = createServiceChecks({
@@ -26,7 +26,7 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
     refusals,
     prepareAlert: createAlerts({ ...services, outages: slackOutages }),
     contacts: async () => (await workspaceMaintenance.contacts()).accounts,
-    zoneOf: (reader) => readerZoneOf(services, reader, 'find'),
+    zoneOf: (reader) => resolveReaderZone(services, reader, 'find'),
     webhooks: { outages: createOutages(services, 'webhooks'), alert: () => webhookAlert(services) },
     failures: createFailures({
       ...services,
@@ -34,7 +34,7 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
     }),
     services: {
       slack: {
-        outages: { ...slackOutages, current: slackOutage },
+        outages: { ...slackOutages, loadCurrent: slackOutage },
         isSetUp: async () => (await usable()).length > 0,
         probe: async () => Promise.all((await usable()).map((each) => clientOf(each).whoAmI())),
       },

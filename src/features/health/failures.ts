@@ -13,7 +13,7 @@ import type { Notification } from '../../messaging/core/model';
 import type { Notifier } from '../../messaging/core/notifier';
 import { type Alert, alertMail } from '../../messaging/delivery/failures/alerts';
 import { causeText } from '../../messaging/delivery/failures/failure-text';
-import { refusedWritesIn } from '../../messaging/delivery/failures/refused-writes';
+import { loadRefusedWrites } from '../../messaging/delivery/failures/refused-writes';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Subject } from '../../site/subjects/core/model';
@@ -185,7 +185,7 @@ export function createFailures({ store, clock, log, notifications, access, jira,
     },
 
     async sendSummary(failed, contacts, send) {
-      const refused = await refusedWritesIn(store);
+      const refused = await loadRefusedWrites(store);
       if (failed.length + refused.length === 0) return;
       const until = clock.now() - LAG_MS;
       const { version, data } = await lastSummary.load(store);

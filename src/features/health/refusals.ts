@@ -11,7 +11,7 @@ import type { SlackRefusalView } from './contract';
 
 type Deps = {
   clock: Clock;
-  outages: Pick<Outages, 'refusals' | 'changeRefusals'>;
+  outages: Pick<Outages, 'loadRefusals' | 'changeRefusals'>;
   usable: () => Promise<readonly Connection[]>;
 };
 
@@ -34,10 +34,10 @@ export function createSlackRefusals({ clock, outages, usable }: Deps): SlackRefu
   }
 
   return {
-    list: async () => viewsOf(await outages.refusals()),
+    list: async () => viewsOf(await outages.loadRefusals()),
     async alert(tell) {
       const at = clock.now();
-      const due = (await outages.refusals()).filter(({ toldAt = 0 }) => at - toldAt >= DAY_MS);
+      const due = (await outages.loadRefusals()).filter(({ toldAt = 0 }) => at - toldAt >= DAY_MS);
       for (const view of await viewsOf(due)) {
         // Stored after sending, because a repeated alert is better than none.
         if (await tell(toAlert(view)))

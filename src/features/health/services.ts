@@ -88,10 +88,10 @@ export function createServiceChecks({
   zoneOf,
 }: Deps): ServiceChecks {
   async function currentOutage({ outages, probe }: MonitoredService): Promise<Outage | undefined> {
-    const known = await outages.current();
+    const known = await outages.loadCurrent();
     if (known === undefined || probe === undefined || clock.now() - known.lastAt < PROBE_AFTER_MS) return known;
     await outages.watch(probe).catch((error: unknown) => log.warn('probe-failed', describeError(error)));
-    return outages.current();
+    return outages.loadCurrent();
   }
 
   async function viewOf(service: Service, failed: readonly Notification[]): Promise<ServiceView> {

@@ -70,7 +70,7 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
 async function slackTargetOf({ people, log }: Services, { team, user }: SlackMessage): Promise<SlackTargetView> {
   const workspace = (await people.workspaceNames()).get(team) ?? team;
   if (user === undefined) return { workspace };
-  const member = await people.memberOf({ team, user }).catch((error: unknown) => {
+  const member = await people.fetchMember({ team, user }).catch((error: unknown) => {
     if (!(error instanceof TransientError || error instanceof PermanentError)) throw error;
     log.warn('slack-name-not-found', { team, ...describeError(error) });
     return undefined;

@@ -15,7 +15,7 @@ type Deps = {
     links: Pick<Links, 'ofAccounts' | 'unlink'>;
     codes: Pick<LinkCodes, 'peek' | 'redeem'>;
     /** Throws if Slack does not respond. */
-    memberOf: (pair: SlackPair) => Promise<SlackMember | undefined>;
+    fetchMember: (pair: SlackPair) => Promise<SlackMember | undefined>;
     profiles: Pick<Profiles, 'load'>;
     /** Names of workspaces by id. */
     workspaceNames: () => Promise<ReadonlyMap<string, string>>;
@@ -38,7 +38,7 @@ export function createOwnLinkCalls({ people }: Deps) {
 
   async function memberOf(pair: SlackPair): Promise<SlackMember | undefined> {
     try {
-      return await people.memberOf(pair);
+      return await people.fetchMember(pair);
     } catch (error) {
       if (error instanceof TransientError) return undefined;
       throw error;

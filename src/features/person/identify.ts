@@ -51,7 +51,7 @@ async function accountsAt(deps: Deps, address: string): Promise<readonly Account
     fetchEmails: jira.fetchEmails,
     searchAccounts: (text: string) => jira.searchAccounts(text, 'asUser', WITH_CUSTOMERS),
   };
-  const ids = await findAccountsByEmail(search, address, () => people.nameInSlack(address));
+  const ids = await findAccountsByEmail(search, address, () => people.fetchNameInSlack(address));
   if (ids.length === 0) return knownAccountsAt(deps, address);
   const found = await profiles.load(ids);
   return ids.map((id) => toAccount(id, found.get(id)));

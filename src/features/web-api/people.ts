@@ -23,7 +23,7 @@ export type FindPerson = (given: string, circle: AllowedPeople) => Promise<ApiOu
 
 type Deps = {
   jira: Pick<Jira, 'fetchEmails' | 'searchAccounts'>;
-  people: Pick<PeopleServices, 'trust' | 'workspaceNames' | 'nameInSlack'>;
+  people: Pick<PeopleServices, 'trust' | 'workspaceNames' | 'fetchNameInSlack'>;
 };
 
 /** Atlassian's account IDs never consist of capital letters and digits alone. */
@@ -39,7 +39,7 @@ export function createPersonFinder({ jira, people }: Deps): FindPerson {
       fetchEmails: jira.fetchEmails,
       searchAccounts: (text: string) => jira.searchAccounts(text, 'asApp'),
     };
-    return findAccountsByEmail(search, address, () => people.nameInSlack(address));
+    return findAccountsByEmail(search, address, () => people.fetchNameInSlack(address));
   }
 
   /** A Slack user counts only if their match is trusted enough to act from Slack. */

@@ -5,7 +5,7 @@ import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
 import type { Notification } from '../core/model';
 import { WHEN_CONNECTED } from '../core/progress';
-import { dueRows, toDeliveryTasks } from '../delivery/due';
+import { loadDueRows, toDeliveryTasks } from '../delivery/due';
 import type { NotificationStore } from '../delivery/store';
 import type { ConnectionEvent } from '../workspaces/events';
 import { slackTask } from './requests/tasks';
@@ -24,7 +24,7 @@ const MAX_CONCURRENT = 4;
 
 /** Queues the updates that failed while Slack was down or the workspace was disconnected. */
 export async function queueLateUpdates({ store, queue }: LateUpdateDeps, team: SlackTeamId): Promise<void> {
-  const { rows, cursor } = await dueRows(store, WHEN_CONNECTED, undefined, WHEN_CONNECTED);
+  const { rows, cursor } = await loadDueRows(store, WHEN_CONNECTED, undefined, WHEN_CONNECTED);
   if (cursor !== undefined) return queue.push('commands', toTask({ type: 'search-late-updates', team, from: 0 }));
   if (rows.length > 0)
     await queue.push('commands', toTask({ type: 'updates-late', team, rows: rows.map(({ key }) => key) }));

@@ -30,7 +30,7 @@ export type Snapshot = {
   /** The subject has left the project or space for which the record's channels were chosen. */
   readonly isMoved?: boolean;
   /** Why the record may not act on its subject now, or show it to a channel or to a person without an account. */
-  restrictionOn?(planned: Pick<PlannedNotification, 'topic' | 'recipient'>): Promise<Reason | undefined>;
+  findRestriction?(planned: Pick<PlannedNotification, 'topic' | 'recipient'>): Promise<Reason | undefined>;
   /** The people of a step; undefined for a step that does not exist. */
   groupOf(step: number): ReaderGroup | undefined;
   /** Why an unsent notification is no longer needed, or undefined if it still is. */
@@ -48,7 +48,7 @@ export type Snapshot = {
   /** Undefined unless the notification may join a list, or stay an open line of one. */
   listEntryOf?(planned: PlannedNotification): ListEntry | undefined;
   /** For a daily row: until when it waits for the rest of its day's, if any are still to come. */
-  restDueBy?(row: Notification): Promise<Instant | undefined>;
+  findRestOfDayWait?(row: Notification): Promise<Instant | undefined>;
   /** The time by which the reader has to act. */
   deadlineOf?(planned: PlannedNotification): Instant | undefined;
   /** The time zone of the deadline, for readers whose own zone is unknown. */
@@ -85,16 +85,16 @@ export type Snapshot = {
   /**
    * Describes anything misleading that this failure left on the subject, such as a label that should have been removed.
    */
-  wrongMarkOf?(failed: Notification): Promise<string | undefined>;
+  describeWrongMark?(failed: Notification): Promise<string | undefined>;
   /** The notices for the people who can act on this row's failure. Each is sent once. */
-  failureNoticesFor?(
+  planFailureNotices?(
     failed: Notification,
     mark?: string,
   ): readonly PlannedNotification[] | Promise<readonly PlannedNotification[]>;
   /** Why the row's reader gets nothing, if so. Not called once they are known to see the subject. */
-  reasonToDrop?(planned: PlannedNotification): Promise<Reason | undefined>;
+  findReasonToDrop?(planned: PlannedNotification): Promise<Reason | undefined>;
   /** The notices that forward a dropped row to other people. Each is sent once. */
-  forwardedFor?(dropped: PlannedNotification): Promise<readonly PlannedNotification[]>;
+  planForwarding?(dropped: PlannedNotification): Promise<readonly PlannedNotification[]>;
   /** When work on the subject started. No transition runs if the subject has been closed since then. */
   readonly start?: Start;
   readonly texts: Texts;
@@ -201,5 +201,5 @@ export type Notify = (snapshot: Snapshot, plan: NotificationPlan) => Promise<voi
 export type Notifier = {
   snapshot(record: string): Promise<Snapshot | undefined>;
   /** Loads the data for all records of a task at once, and returns a function that relays the events of one record. */
-  relayFor(records: readonly string[]): Promise<(record: string) => Promise<void>>;
+  prepareRelay(records: readonly string[]): Promise<(record: string) => Promise<void>>;
 };

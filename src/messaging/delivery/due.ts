@@ -28,7 +28,7 @@ export const recordOfToken = (token: string): string | undefined =>
   /^([a-zA-Z0-9-]{1,64}):[0-9a-f]{24}$/.exec(token)?.[1];
 
 /** The keys of rows whose next attempt is due or whose claim has expired. */
-export async function dueRows(
+export async function loadDueRows(
   store: Pick<Store, 'query'>,
   to: Instant,
   cursor?: string,

@@ -17,10 +17,10 @@ type Deps = SlackLookupDeps & { jira: Jira; notifications: NotificationStore };
 /** Accounts, their Slack users, and the links between them. */
 export function createPeople(ports: Ports, deps: Deps) {
   const { jira, connections, notifications } = deps;
-  const { workspaces, workspacesAtClick, memberOf, nameInSlack, confirmedUserWith } = onDemand(async () =>
+  const { workspaces, workspacesAtClick, fetchMember, fetchNameInSlack, findConfirmedUser } = onDemand(async () =>
     (await import('./slack-lookups')).createSlackLookups(ports, deps),
   );
-  const pendingRecipients = () => pendingRecipientsIn(notifications);
+  const pendingRecipients = () => loadPendingRecipients(notifications);
   const cache = createPersonCache(ports);
   const profiles = onDemand(async () =>
     (await import('../../site/people/profiles')).createProfiles({ ...ports, jira }),
@@ -46,7 +46,7 @@ export function createPeople(ports: Ports, deps: Deps) {
   const directory: Directory = { refs: cache.refs, complete: lookup.complete, find: lookup.find };
 
   /** Reads only the cache, for callers that cannot wait for a lookup. */
-  async function known(ids: readonly AccountId[]): Promise<People> {
+  async function loadKnown(ids: readonly AccountId[]): Promise<People> {
     const teams = (await workspaces()).map(({ team }) => team);
     return cache.read(ids, await ports.store.getMany(cache.refs(ids)), teams);
   }
@@ -56,8 +56,8 @@ export function createPeople(ports: Ports, deps: Deps) {
   );
 
   /** Returns undefined if administrators don't trust email addresses to identify people. */
-  const slackUserWith = async (email: string, isMemberNeeded = false) =>
-    (await actTrust.actTrust()) === 'email-match' ? confirmedUserWith(email, isMemberNeeded) : undefined;
+  const findSlackUserByEmail = async (email: string, isMemberNeeded = false) =>
+    (await actTrust.actTrust()) === 'email-match' ? findConfirmedUser(email, isMemberNeeded) : undefined;
 
   const workspaceNames = async () => {
     const { connections: all } = await connections.all();
@@ -91,7 +91,9 @@ export function createPeople(ports: Ports, deps: Deps) {
   };
   const { resolvePerson } = onDemand(async () => {
     const { createPersonResolver } = await import('../../site/people/account-search');
-    return { resolvePerson: createPersonResolver({ store: ports.store, jira: searchedByApp, profiles, nameInSlack }) };
+    return {
+      resolvePerson: createPersonResolver({ store: ports.store, jira: searchedByApp, profiles, fetchNameInSlack }),
+    };
   });
   const emailMatcher = createEmailMatcher({ jira: searchedByApp, workspaces: workspacesAtClick });
 
@@ -99,13 +101,13 @@ export function createPeople(ports: Ports, deps: Deps) {
     profiles,
     links,
     directory,
-    known,
+    loadKnown,
     mapping,
     resolvePerson,
     workspaceNames,
-    memberOf,
-    nameInSlack,
-    slackUserWith,
+    fetchMember,
+    fetchNameInSlack,
+    findSlackUserByEmail,
     slackNames,
     codes,
     actTrust,
@@ -121,7 +123,7 @@ const MAX_PENDING_PAGES = 10;
 const isAccount = (id: PersonId | undefined): id is AccountId => id !== undefined && !isExternal(id);
 
 /** People with pending notifications. If there are many, the directory reads Slack's whole member list at once. */
-async function pendingRecipientsIn(notifications: NotificationStore): Promise<readonly AccountId[]> {
+async function loadPendingRecipients(notifications: NotificationStore): Promise<readonly AccountId[]> {
   const recipients: AccountId[] = [];
   let cursor: string | undefined;
   for (let page = 1; page <= MAX_PENDING_PAGES; page += 1) {

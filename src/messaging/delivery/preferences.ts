@@ -58,7 +58,7 @@ export function createPreferences({ store }: { store: Store }) {
     return { version, preferences };
   }
 
-  async function stored(account: AccountId): Promise<StoredPreferences | undefined> {
+  async function loadVersioned(account: AccountId): Promise<StoredPreferences | undefined> {
     const value = await store.getEntity('preference', account);
     return value === undefined ? undefined : parse(value);
   }
@@ -77,14 +77,14 @@ export function createPreferences({ store }: { store: Store }) {
   }
 
   return {
-    load: async (account: AccountId): Promise<Preferences | undefined> => (await stored(account))?.preferences,
-    stored,
+    load: async (account: AccountId): Promise<Preferences | undefined> => (await loadVersioned(account))?.preferences,
+    loadVersioned,
     replace,
 
     /** If another write comes first, `change` runs again on the new state. */
     change: (account: AccountId, change: (present: Preferences | undefined) => Preferences): Promise<Preferences> =>
       retryOnConflict('preferences', async () => {
-        const present = await stored(account);
+        const present = await loadVersioned(account);
         const preferences = change(present?.preferences);
         return (await replace(account, { version: present?.version ?? 0, preferences }))?.preferences;
       }),

@@ -7,21 +7,21 @@ import type { PeopleServices } from './people';
 import { createPreferences } from './preferences';
 
 export type ReaderZoneDeps = Pick<Ports, 'store' | 'log'> & {
-  people: Pick<PeopleServices, 'directory' | 'known' | 'profiles'>;
+  people: Pick<PeopleServices, 'directory' | 'loadKnown' | 'profiles'>;
 };
 
 /**
  * The zone of the reader's setting, Slack profile, or Atlassian profile. `cached` reads only the store, so it works
  * during a pause. Never throws, because a text in UTC is better than none.
  */
-export async function readerZoneOf(
+export async function resolveReaderZone(
   deps: ReaderZoneDeps,
   reader: AccountId | undefined,
   lookup: 'find' | 'cached',
 ): Promise<string | undefined> {
   if (reader === undefined) return undefined;
-  const { directory, known, profiles } = deps.people;
-  const find = lookup === 'find' ? directory.find : known;
+  const { directory, loadKnown, profiles } = deps.people;
+  const find = lookup === 'find' ? directory.find : loadKnown;
   try {
     return firstKnownZone(
       (await createPreferences(deps).load(reader))?.timeZone ??
@@ -34,11 +34,11 @@ export async function readerZoneOf(
   }
 }
 
-export async function pauseTextFor(
+export async function describePause(
   deps: ReaderZoneDeps,
   reader: AccountId | undefined,
   until: Instant,
 ): Promise<string> {
-  const timeZone = await readerZoneOf(deps, reader, 'cached');
+  const timeZone = await resolveReaderZone(deps, reader, 'cached');
   return tryAfterPauseText(until, (at) => clockTime(at, timeZone));
 }

@@ -43,10 +43,10 @@ type Deps = Host &
     quota: Pick<Quota, 'pausedUntil'>;
   };
 
-/** Connects delivery to Slack, email and the subjects. `notifierOf` returns undefined if no module owns the record. */
+/** Connects delivery to Slack, email and the subjects. `loadNotifier` returns undefined if no module owns the record. */
 export function createDeliveryServices(
   deps: Deps,
-  notifierOf: (record: string) => Promise<RecordNotifier | undefined>,
+  loadNotifier: (record: string) => Promise<RecordNotifier | undefined>,
   queueCopySync: (copy: ClickedCopy) => Promise<void>,
 ) {
   const { jira, mail, subjects, connections, clientOf, pacing } = deps;
@@ -67,7 +67,7 @@ export function createDeliveryServices(
   }
 
   /** Jira emails only people who can open the work item. Records without a subject belong to pools, which are in Jira. */
-  async function pagePathFor({ row, snapshot }: DeliveryContext): Promise<string | undefined> {
+  async function resolvePagePath({ row, snapshot }: DeliveryContext): Promise<string | undefined> {
     if (row.recipient === undefined || isExternal(row.recipient) || row.outside) return undefined;
     const kind = snapshot.subject?.kind ?? 'work-item';
     return deps.homes.pathOf(row.recipient, kind === 'page' && row.hidden ? undefined : kind);
@@ -85,8 +85,8 @@ export function createDeliveryServices(
   const updated = new Map<string, string | undefined>();
   const email = createEmailSurface({ jira, mail, subjects });
   const onSubject = createSubjectSurface(subjects);
-  const surfacesOf = async (record: string) => (await notifierOf(record))?.surfaces ?? onSubject;
-  const loadSnapshot: Notifier['snapshot'] = async (record) => (await notifierOf(record))?.snapshot(record);
+  const loadSurfaces = async (record: string) => (await loadNotifier(record))?.surfaces ?? onSubject;
+  const loadSnapshot: Notifier['snapshot'] = async (record) => (await loadNotifier(record))?.snapshot(record);
   const { notify, runTask } = createDelivery({
     ...deps,
     site,
@@ -96,7 +96,7 @@ export function createDeliveryServices(
     loadSnapshot,
     afterRedraw,
     linkTo: createLinkTo({ connections, clientOf }),
-    membersIn: createMembership({ connections, clientOf }),
+    fetchChannelMembers: createMembership({ connections, clientOf }),
     surfaces: {
       ...slack,
       async update(context) {
@@ -106,10 +106,10 @@ export function createDeliveryServices(
         await listRows.syncLine(row, snapshot);
         updated.set(row.key, row.slack?.posted?.ts);
       },
-      email: async (context) => email({ ...context, pagePath: await pagePathFor(context) }),
+      email: async (context) => email({ ...context, pagePath: await resolvePagePath(context) }),
       ...onSubject,
-      effect: async (context) => (await surfacesOf(context.row.record)).effect(context),
-      property: async (context) => (await surfacesOf(context.row.record)).property(context),
+      effect: async (context) => (await loadSurfaces(context.row.record)).effect(context),
+      property: async (context) => (await loadSurfaces(context.row.record)).property(context),
     },
   });
 
@@ -127,7 +127,7 @@ export function createDeliveryServices(
     },
     renderCopy: createCopyContent({ ...deps, directory: deps.directory, loadSnapshot, render: slack.render }),
     loadSnapshot,
-    notifierOf,
+    loadNotifier,
   };
 }
 

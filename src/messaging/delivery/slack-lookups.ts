@@ -47,17 +47,17 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
   }
 
   /** Asks once in an invocation, with the short timeout of a modal, because a person is waiting for the answer. */
-  const memberOf = lazilyFor(
+  const fetchMember = lazilyFor(
     async ({ team, user }: SlackPair) =>
       (await workspaces()).find((each) => each.team === team)?.fetchUser(user, TIMEOUT_MS.modal),
     slackUserKey,
   );
 
   const workspacesAtClick = async () =>
-    (await workspaces()).map(({ team }) => ({ team, fetchUser: (user: SlackUserId) => memberOf({ team, user }) }));
+    (await workspaces()).map(({ team }) => ({ team, fetchUser: (user: SlackUserId) => fetchMember({ team, user }) }));
 
   /** Returns undefined if Slack doesn't answer, because the person can still be asked by email. */
-  async function nameInSlack(email: string): Promise<string | undefined> {
+  async function fetchNameInSlack(email: string): Promise<string | undefined> {
     const askIn = async ({ team, fetchUserByEmail }: Pick<SearchedWorkspace, 'team' | 'fetchUserByEmail'>) => {
       try {
         return (await fetchUserByEmail(email))?.fullName;
@@ -71,7 +71,7 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
   }
 
   /** The member or guest who has confirmed this address. */
-  async function confirmedUserWith(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined> {
+  async function findConfirmedUser(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined> {
     for (const { team, fetchUserByEmail } of await workspaces()) {
       const member = await fetchUserByEmail(email);
       if (member?.emailConfirmed && (isMemberNeeded ? mismatchOf : linkMismatchOf)(member, team) === undefined)
@@ -80,5 +80,5 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
     return undefined;
   }
 
-  return { workspaces, workspacesAtClick, memberOf, nameInSlack, confirmedUserWith };
+  return { workspaces, workspacesAtClick, fetchMember, fetchNameInSlack, findConfirmedUser };
 }

@@ -224,7 +224,7 @@ export function createNotificationStore(store: Store) {
     loadAll,
 
     /** The reader's unsent rows of one kind that were created since `from`. The index can lag, so each is read again. */
-    async unsentTo(list: ListRef, from: Instant): Promise<readonly Notification[]> {
+    async loadUnsent(list: ListRef, from: Instant): Promise<readonly Notification[]> {
       const keys = new Set<string>();
       for (const inbox of [OPEN, DONE]) {
         const query = { entity: 'notification', index: 'by-inbox', partition: [list.reader, inbox] } as const;
@@ -237,7 +237,7 @@ export function createNotificationStore(store: Store) {
     },
 
     /** A record's notices. The index can lag, so each is read again, along with the `expected` ones. */
-    async noticesOf(record: string, expected: readonly PlannedNotification[]): Promise<readonly Notification[]> {
+    async loadNotices(record: string, expected: readonly PlannedNotification[]): Promise<readonly Notification[]> {
       const keys = new Set(expected.map((each) => notificationKey(record, each)));
       for await (const page of queryPages(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` }))
         for (const { key, value } of page) if (parseRow(key, value).kind === 'notice') keys.add(key);
@@ -245,7 +245,7 @@ export function createNotificationStore(store: Store) {
     },
 
     /** Loads the existing requests to the people of a record's steps. */
-    async requestsOf(
+    async loadRequests(
       record: string,
       steps: readonly Pick<ReaderGroup, 'readers'>[],
     ): Promise<(step: number, to: PersonId) => Notification | undefined> {
@@ -265,7 +265,7 @@ export function createNotificationStore(store: Store) {
     },
 
     /** A person's open requests, newest first. The index can lag, so callers must check each one against its record. */
-    async inboxOf(recipient: PersonId): Promise<readonly Notification[]> {
+    async loadOpenRequests(recipient: PersonId): Promise<readonly Notification[]> {
       const asked: Notification[] = [];
       const newest = {
         entity: 'notification',

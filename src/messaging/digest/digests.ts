@@ -25,7 +25,7 @@ import { digestKey, toDigestRow } from './history';
 export type DigestDeps = {
   clock: Clock;
   log: Log;
-  preferences: Pick<PreferenceStore, 'stored' | 'replace'>;
+  preferences: Pick<PreferenceStore, 'loadVersioned' | 'replace'>;
   loadWallClock: () => Promise<WallClock>;
   policy: () => Promise<MechanismPolicy | undefined>;
   outages: Pick<Outages, 'stalledSince' | 'noteGivenUp'>;
@@ -64,7 +64,7 @@ export function createDigests(deps: DigestDeps) {
 
   /** The write that claims a digest also plans the next one, so a second run finds nothing to do. */
   async function claimDigest(account: AccountId): Promise<ClaimedPreferences | undefined> {
-    const present = await preferences.stored(account);
+    const present = await preferences.loadVersioned(account);
     if (present?.preferences.digest?.status !== 'planned') return undefined;
     const at = clock.now();
     const { timeZone, digest, mechanism } = present.preferences;
@@ -148,7 +148,7 @@ export function createDigests(deps: DigestDeps) {
   async function write(account: AccountId, update: DigestUpdate, nth: number): Promise<'written' | StoredPreferences> {
     try {
       if ((await save(account, update)) !== undefined) return 'written';
-      return (await preferences.stored(account)) ?? update.present;
+      return (await preferences.loadVersioned(account)) ?? update.present;
     } catch (error) {
       if (nth === ATTEMPTS) throw error;
       log.warn('digest-outcome-not-stored', { account, attempt: nth, ...describeError(error) });

@@ -13,7 +13,7 @@ import { clicksOn, type ListEntry, type Notifier, type RenderContext, type Snaps
 import { markClaimed } from '../core/progress';
 import { toStoredAccess } from '../core/stored-access';
 import { latestCorrelation } from '../core/trace';
-import { accessOfReaders } from '../delivery/hiding/hide-subject';
+import { checkReadersAccess } from '../delivery/hiding/hide-subject';
 import { ROWS_AT_ONCE } from '../delivery/lists/collect';
 import { isOpenLine } from '../delivery/lists/list-rows';
 import type { NotificationStore } from '../delivery/store';
@@ -60,7 +60,7 @@ async function withAccess(
   const isUpToDate = !isNew && row.claim === undefined && row.shown >= snapshot.sequence;
   if (isUpToDate && !row.hidden) return row;
   const claimed = markClaimed(row, isNew ? 'post' : 'update', clock.now());
-  const found = await causedBy(latestCorrelation(row), () => accessOfReaders(access, claimed, snapshot));
+  const found = await causedBy(latestCorrelation(row), () => checkReadersAccess(access, claimed, snapshot));
   return { ...row, ...toStoredAccess(found) };
 }
 

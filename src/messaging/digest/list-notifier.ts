@@ -41,7 +41,7 @@ export function createListNotifier(deps: ListDrawingDeps): Notifier {
       const row = await deps.notifications.load(listKeyOf(record));
       return row?.lines && snapshotOf(row, row.lines);
     },
-    relayFor: async () => async () => {},
+    prepareRelay: async () => async () => {},
   };
 }
 

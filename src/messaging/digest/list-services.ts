@@ -15,7 +15,7 @@ import { createEmailSender, createSlackSender } from '../delivery/sending/sender
 import { type MessageContent, partsIn, type ReaderContext } from '../templates/content';
 import { accountsNamed } from '../templates/phrase';
 import { WORDING, wordingIn } from '../templates/store';
-import { createClientFor } from '../workspaces/connections';
+import { createClientLoader } from '../workspaces/connections';
 import { createListDelivery, type ListReader } from './list-delivery';
 import { drawList } from './list-drawing';
 import { listContent, listTranscript, renderListMail } from './list-message';
@@ -92,6 +92,6 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
 
 /** Only Slack knows the ID of an app that was set up by hand. */
 async function appIdOf({ connections, http, config }: Deps, team: SlackTeamId): Promise<string> {
-  const token = await createClientFor({ connections, clientOf: ({ botToken }) => botToken })(team);
+  const token = await createClientLoader({ connections, clientOf: ({ botToken }) => botToken })(team);
   return (await connections.all()).client?.appId ?? findAppId({ http, apiUrl: config.slackApiUrl }, token);
 }

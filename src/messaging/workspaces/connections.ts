@@ -108,14 +108,14 @@ const withoutExpired = (secrets: SlackSecrets, at: Instant): SlackSecrets => ({
 });
 
 /** Creates a function that returns a workspace's client, or throws if the workspace is not connected. */
-export function createClientFor<Client>({
+export function createClientLoader<Client>({
   connections,
   clientOf,
 }: {
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Client;
 }) {
-  return async function clientFor(team: SlackTeamId): Promise<Client> {
+  return async function loadClient(team: SlackTeamId): Promise<Client> {
     const connection = await connections.byTeam(team);
     if (connection === undefined || !isUsable(connection)) throw new PermanentError('not-connected');
     return clientOf(connection);

@@ -1,7 +1,7 @@
 import type { SlackUserId } from '../../base/shared/brand';
 import type { SlackClient } from '../../clients/slack/client';
 import type { ChannelMessage } from '../core/model';
-import { type Connection, type Connections, createClientFor } from './connections';
+import { type Connection, type Connections, createClientLoader } from './connections';
 
 /** Enough pages for 1,000 members. */
 const MAX_PAGES = 5;
@@ -14,13 +14,13 @@ export function createMembership(deps: {
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'listChannelMembers'>;
 }) {
-  const clientFor = createClientFor(deps);
+  const loadClient = createClientLoader(deps);
 
-  return async function membersIn(
+  return async function fetchChannelMembers(
     { team, channel }: ChannelMessage,
     users: readonly SlackUserId[],
   ): Promise<ReadonlySet<SlackUserId>> {
-    const client = await clientFor(team);
+    const client = await loadClient(team);
     const seen = new Set<SlackUserId>();
     let cursor: string | undefined;
     for (let page = 1; page <= MAX_PAGES; page += 1) {

@@ -48,11 +48,11 @@ export function createPersonResolver(deps: {
   store: OwnerStore;
   jira: AccountSearch;
   profiles: Pick<Profiles, 'activeOf'>;
-  nameInSlack: (email: string) => Promise<string | undefined>;
+  fetchNameInSlack: (email: string) => Promise<string | undefined>;
 }) {
   /** An address stays with the account that it was once matched to, until Jira finds another. */
   async function accountOf(email: string, kinds?: AccountKinds): Promise<AccountId | undefined> {
-    const found = await findAccountByEmail(deps.jira, email, () => deps.nameInSlack(email), kinds);
+    const found = await findAccountByEmail(deps.jira, email, () => deps.fetchNameInSlack(email), kinds);
     if (found === undefined) return earlierOwnerOf(email, kinds);
     await saveAddressOwner(deps.store, addressKeyOf(email), found);
     return found;

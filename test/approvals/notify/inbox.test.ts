@@ -16,7 +16,8 @@ const given = (account: AccountId, { approval, rows = [{}] }: World) =>
   createInbox({
     clock: fakeClock(START + HOUR_MS),
     notifications: {
-      inboxOf: async () => rows.map((each) => notification({ record: approval.id, recipient: account, ...each })),
+      loadOpenRequests: async () =>
+        rows.map((each) => notification({ record: approval.id, recipient: account, ...each })),
     },
     queries: {
       byIds: async () => [storedOf(approval)],

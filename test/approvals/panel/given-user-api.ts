@@ -109,7 +109,7 @@ export function given(scenario: Scenario = {}) {
     storedOn: async (subject) =>
       approvals.filter((each) => subjectRef(each.subject) === subjectRef(subject)).map(storedOf),
     roles,
-    notifications: { requestsOf: async () => () => undefined },
+    notifications: { loadRequests: async () => () => undefined },
     delegationsChanged: async (whose) => void lookedUpAgain.push(whose),
     checkVersions: async (stored) => stored,
     upkeep: {

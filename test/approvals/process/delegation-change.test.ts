@@ -11,7 +11,7 @@ function given(approvals: number, msEach = 0, failure?: Error) {
   const changed = createDelegationChange({
     clock,
     queue,
-    notifications: { inboxOf: async () => [...asked, ...asked] },
+    notifications: { loadOpenRequests: async () => [...asked, ...asked] },
     upkeep: {
       async refreshApprovers(ids) {
         if (failure !== undefined && refreshed.length > 0) throw failure;

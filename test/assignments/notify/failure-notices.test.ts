@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { failureNoticesFor } from '../../../src/assignments/notify/planning/failure-notices';
+import { planFailureNotices } from '../../../src/assignments/notify/planning/failure-notices';
 import { toAccountId } from '../../../src/base/shared/brand';
 import { notification } from '../../support/builders';
 
@@ -18,5 +18,5 @@ it.each([
   const progress = { status: 'dead', reason: 'reader-without-access' } as const;
   const failed = notification({ recipient: toAccountId('ana'), asks: true, progress });
 
-  expect(failureNoticesFor(routings, failed).map(({ recipient }) => recipient)).toEqual(told);
+  expect(planFailureNotices(routings, failed).map(({ recipient }) => recipient)).toEqual(told);
 });

@@ -18,7 +18,7 @@ function given({ workspaces = [['T1', 'Lighthouse']], slack }: Options = {}) {
   const people = {
     links,
     codes,
-    memberOf: async () => (slack === undefined ? undefined : member('cleo@lighthouse.example', slack)),
+    fetchMember: async () => (slack === undefined ? undefined : member('cleo@lighthouse.example', slack)),
     profiles: { load: async () => new Map([[ADA, { accountId: ADA, name: 'Ada Castle', active: true }]]) },
     workspaceNames: async () => new Map(workspaces),
   };

@@ -223,7 +223,7 @@ export function givenBridge(setting: Setting = {}) {
   const value = { ...approvalCodec.write(stored), version: stored.version };
   const inboxOf = createInbox({
     clock,
-    notifications: { inboxOf: async () => setting.inbox ?? [row] },
+    notifications: { loadOpenRequests: async () => setting.inbox ?? [row] },
     queries: {
       byIds: async (ids) =>
         [present.state, ...(setting.others ?? [])]

@@ -107,7 +107,7 @@ export function givenMessenger({
     access,
     loadSnapshot: async () => present && inDelivery(present),
     site: async () => set,
-    membersIn: async (place, users) => new Set(await membersIn(users, place)),
+    fetchChannelMembers: async (place, users) => new Set(await membersIn(users, place)),
     directory: {
       refs: () => [],
       async complete(ids) {

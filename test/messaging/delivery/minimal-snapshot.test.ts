@@ -49,7 +49,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
     preferences: createPreferences({ store }),
     pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },
     site: async () => ({ mode: 'direct', workspaces: [] }),
-    membersIn: async () => new Set(),
+    fetchChannelMembers: async () => new Set(),
     directory: { refs: () => [], complete: async (ids) => new Map(ids.map((id) => [id, personOf(id)])) },
     loadSnapshot,
     surfaces: {

@@ -5,7 +5,7 @@ import { takeClaim } from '../../../src/base/ledger/claim';
 import { toAccountId, toApprovalId, toSlackTeamId } from '../../../src/base/shared/brand';
 import { UnreadableError } from '../../../src/base/shared/errors';
 import type { Notification } from '../../../src/messaging/core/model';
-import { dueRows, recordOfToken } from '../../../src/messaging/delivery/due';
+import { loadDueRows, recordOfToken } from '../../../src/messaging/delivery/due';
 import { createNotificationStore, notificationKey } from '../../../src/messaging/delivery/store';
 import {
   ADA,
@@ -221,13 +221,13 @@ describe('the lists of notifications', () => {
       { createdAt: 5 },
     );
 
-    expect((await notifications.inboxOf(ADA)).map(({ key }) => key)).toEqual(['row-4', 'row-3', 'row-0']);
+    expect((await notifications.loadOpenRequests(ADA)).map(({ key }) => key)).toEqual(['row-4', 'row-3', 'row-0']);
   });
 
   it('contain all open requests, however many there are', async () => {
     const notifications = await givenRows(...Array.from({ length: 250 }, (_, createdAt) => ({ createdAt })));
 
-    expect(await notifications.inboxOf(ADA)).toHaveLength(250);
+    expect(await notifications.loadOpenRequests(ADA)).toHaveLength(250);
   });
 
   it('contain each recipient’s request for the current round', async () => {
@@ -242,7 +242,7 @@ describe('the lists of notifications', () => {
       await notifications.create(notification({ key, round }));
     }
 
-    const requestOf = await notifications.requestsOf(
+    const requestOf = await notifications.loadRequests(
       next.id,
       next.steps.map((each) => ({ readers: readersOf(each) })),
     );
@@ -265,7 +265,7 @@ describe('the lists of notifications', () => {
     ];
     for (const each of all) await notifications.create(notification(each));
 
-    const due = await dueRows(store, START);
+    const due = await loadDueRows(store, START);
 
     expect(due.rows).toEqual([
       { key: keyOf(0), record: 'apr-1' },
@@ -283,7 +283,7 @@ describe('the lists of notifications', () => {
       { entity: 'notification', key, value: { ...value, data: { v: 99 } }, ifVersion: value.version },
     ]);
 
-    const due = await dueRows(store, START);
+    const due = await loadDueRows(store, START);
 
     expect(due.rows).toEqual([{ key, record: 'apr-1' }]);
   });

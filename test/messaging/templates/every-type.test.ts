@@ -96,7 +96,7 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
     preferences: createPreferences(ports),
     pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },
     site: async () => ({ mode: 'direct', workspaces: [] }),
-    membersIn: unused,
+    fetchChannelMembers: unused,
     loadSnapshot: unused,
     directory: {
       refs: () => [],

@@ -14,7 +14,7 @@ const resolvePerson = createPersonResolver({
         ['gone', 'office7@lighthouse.example'],
       ]),
   },
-  nameInSlack: async (email) => (email.startsWith('office7') ? 'Ada Stone' : undefined),
+  fetchNameInSlack: async (email) => (email.startsWith('office7') ? 'Ada Stone' : undefined),
   profiles: {
     activeOf: async (ids) => new Map(ids.filter((id) => id === ada || id === gone).map((id) => [id, id === ada])),
   },
@@ -45,7 +45,7 @@ it('gives an address to the account that Jira now finds, and keeps it there', as
       searchAccounts: async () => found,
       fetchEmails: async (ids) => new Map(ids.map((id) => [id, 'boss@a.example'])),
     },
-    nameInSlack: async () => undefined,
+    fetchNameInSlack: async () => undefined,
     profiles: { activeOf: async (ids) => new Map(ids.map((id) => [id, id === ada])) },
   });
   const owners = [];

@@ -17,7 +17,7 @@ const isRefusedEdit = ({ status }: Approval, { kind, progress }: Notification): 
  * Tells the requester about a person who wasn't reached or a page that Baton may not edit, and also the definition's
  * owner about a failed action, a failed comment for or from the customer, or a `mark` that wrongly says "approved".
  */
-export function failureNoticesFor(
+export function planFailureNotices(
   approval: Approval,
   failed: Notification,
   mark?: string,

@@ -17,7 +17,7 @@ type Deps = { profiles: Pick<Profiles, 'activeOf'>; contacts: () => Promise<read
 export function forwardingOf(
   { profiles, contacts }: Deps,
   approval: Approval,
-): Pick<Snapshot, 'reasonToDrop' | 'forwardedFor'> {
+): Pick<Snapshot, 'findReasonToDrop' | 'planForwarding'> {
   /** If Jira refuses the lookup, no one counts as gone. */
   async function goneAmong(people: readonly PersonId[]): Promise<readonly PersonId[]> {
     const accounts = people.flatMap((id) => (isExternal(id) ? [] : [id]));
@@ -31,13 +31,13 @@ export function forwardingOf(
   }
 
   return {
-    async reasonToDrop({ kind, recipient }) {
+    async findReasonToDrop({ kind, recipient }) {
       if (isPortalRequest(approval) && recipient === approval.requester) return ONLY_PORTAL;
       if (kind !== 'notice' || recipient === undefined) return undefined;
       return (await goneAmong([recipient])).length > 0 ? DEACTIVATED : undefined;
     },
 
-    async forwardedFor(dropped): Promise<readonly PlannedNotification[]> {
+    async planForwarding(dropped): Promise<readonly PlannedNotification[]> {
       const { recipient } = dropped;
       if (dropped.kind !== 'notice') return [accessNoticeFor(approval, dropped)].filter((each) => each !== undefined);
       // The owner may have begun to stand in since the notice was planned.

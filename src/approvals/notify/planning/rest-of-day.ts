@@ -19,7 +19,11 @@ const LONGEST_RENEWAL_WAIT_MS = 2 * HOUR_MS;
 const MAX_SEARCHED = 1_000;
 
 /** Until when the message of a renewal or a lapse waits for the rest of its day's. Undefined if it can go now. */
-export async function restDueBy(deps: Deps, approval: Approval, row: Notification): Promise<Instant | undefined> {
+export async function findRestOfDayWait(
+  deps: Deps,
+  approval: Approval,
+  row: Notification,
+): Promise<Instant | undefined> {
   const isLapse = row.kind === 'notice' && ownTopicOf(row) === 'lapsed';
   const lapsedAt = isLapse && approval.status !== 'pending' ? approval.validUntil : undefined;
   const limit = lapsedAt === undefined ? row.createdAt + LONGEST_RENEWAL_WAIT_MS : endOfDay(lapsedAt);

@@ -68,7 +68,7 @@ export function startNoticeSnapshot(
     isAwaited: () => false,
     accountsIn: (all) => all.flatMap(({ recipient }) => (recipient && !isExternal(recipient) ? [recipient] : [])),
 
-    async reasonToDrop(row) {
+    async findReasonToDrop(row) {
       const { recipient } = row;
       if (recipient === undefined || isExternal(recipient)) return undefined;
       const active = await unlessRefused(deps.profiles.activeOf([recipient], 0));
@@ -76,7 +76,7 @@ export function startNoticeSnapshot(
       return page !== undefined && readerRole(row) === ROLES.actor ? NO_ACCESS : undefined;
     },
 
-    async forwardedFor(dropped) {
+    async planForwarding(dropped) {
       return (await successorsOf(dropped)).map((recipient) => nextRoleKey(dropped, recipient));
     },
 

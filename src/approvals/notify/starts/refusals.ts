@@ -65,7 +65,7 @@ export function createRefusedStarts(deps: Deps): Notifier & { report: ReportRefu
       const page = pageOf(record);
       return snapshotOf(deps, record, page && (await subjects.read(page, { skipsPeople: true }))?.subject);
     },
-    relayFor: async () => async () => {},
+    prepareRelay: async () => async () => {},
   };
 }
 

@@ -34,7 +34,7 @@ type PropertySource = { readonly approval: Approval; readonly texts: Pick<Texts,
  * Describes what still shows "approved" because this row's write failed. Undefined if nothing does, or if another
  * approval's row already covers it.
  */
-export async function wrongMarkOf(
+export async function describeWrongMark(
   deps: Deps,
   written: PropertySource,
   failed: Notification,

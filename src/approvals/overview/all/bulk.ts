@@ -6,7 +6,7 @@ import { failureText } from '../../../base/shared/known-states';
 import { lazily } from '../../../base/shared/lazily';
 import { inParallel } from '../../../base/shared/parallel';
 import { MAX_SINGLE_MESSAGES } from '../../../messaging/core/model';
-import { pauseTextFor, type ReaderZoneDeps } from '../../../messaging/delivery/reader-zone';
+import { describePause, type ReaderZoneDeps } from '../../../messaging/delivery/reader-zone';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import type { ShownSubject } from '../../../site/subjects/core/model';
 import type { Subjects } from '../../../site/subjects/subjects';
@@ -128,7 +128,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
       log.warn('upkeep-failed', { record: action.approvalId, ...describeError(error) });
       const text =
         error instanceof PausedError
-          ? await pauseTextFor(deps, id, error.until)
+          ? await describePause(deps, id, error.until)
           : failureText(error, 'Try again.', correlation);
       return { approvalId: action.approvalId, outcome: 'failed', text };
     }

@@ -31,7 +31,7 @@ const notFound = ({ kind }: Reference): string =>
 async function throwLookupFailure({ people }: Deps, pair: SlackPair): Promise<never> {
   const retryAfterMs = await people.trust.askedWaitMs();
   if (retryAfterMs !== undefined) throw new TransientError('lookup ratelimited', { retryAfterMs });
-  await people.memberOf(pair);
+  await people.fetchMember(pair);
   throw new TransientError('jira person-not-resolved');
 }
 
@@ -101,7 +101,7 @@ async function accountOfChosen(deps: Deps, pair: SlackPair): Promise<Result<Acco
   if (found.ok) return found;
   if (found.error === 'still-looking') return throwLookupFailure(deps, pair);
 
-  const member = await deps.people.memberOf(pair);
+  const member = await deps.people.fetchMember(pair);
   if (member === undefined) return err('Baton can’t find one of these people in Slack.');
   const name = member.fullName ?? member.name ?? 'One of these people';
   const mismatch = mismatchOf(member, team);

@@ -7,7 +7,7 @@ import { nameKey } from '../../../base/shared/names';
 import { dayAndTime } from '../../../base/time/instant';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Project, RoutingPermission } from '../../../clients/atlassian/jira/routing';
-import { type ReaderZoneDeps, readerZoneOf } from '../../../messaging/delivery/reader-zone';
+import { type ReaderZoneDeps, resolveReaderZone } from '../../../messaging/delivery/reader-zone';
 import type { Directory } from '../../../site/people/directory';
 import type { Profile, Profiles } from '../../../site/people/profiles';
 import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
@@ -175,7 +175,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     if (rota === undefined) return [`${name} has no on-call schedule. Add a rotation, or choose people another way.`];
     const [gap] = rota.gaps(clock.now(), clock.now() + GAPS_WITHIN_MS);
     if (gap === undefined) return [];
-    const zone = (await readerZoneOf(deps, reader, 'find')) ?? 'UTC';
+    const zone = (await resolveReaderZone(deps, reader, 'find')) ?? 'UTC';
     return [
       `Nobody in ${name} is on call from ${dayAndTime(gap.from, zone)} to ${dayAndTime(gap.until, zone)}, so work would wait. Add someone to the schedule.`,
     ];

@@ -8,7 +8,7 @@ import { notReachedKey } from '../keys';
 type Leads = Pick<Routing, 'lead' | 'standIns'> | undefined;
 
 /** Notifies the leads that a message about work didn't reach a person. */
-export function failureNoticesFor(routings: readonly Leads[], failed: Notification): readonly PlannedNotification[] {
+export function planFailureNotices(routings: readonly Leads[], failed: Notification): readonly PlannedNotification[] {
   if (failed.kind !== 'request' || !(failed.asks || failed.topic === 'assigned')) return [];
   const leads = new Set(routings.flatMap((each) => leadsToNotify(each, failed)));
   return [...leads].map((to) => notReachedKey(to, detailsOf(failed)));

@@ -122,7 +122,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
       const stored = await records.load(record);
       return stored && snapshotOf(stored, await nameOf(record));
     },
-    relayFor: async () => reviewAndRelay,
+    prepareRelay: async () => reviewAndRelay,
   };
 }
 

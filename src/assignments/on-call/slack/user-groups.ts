@@ -2,7 +2,7 @@ import type { Log } from '../../../base/ports';
 import type { AccountId, SlackTeamId, SlackUserId } from '../../../base/shared/brand';
 import { describeError, InvalidInputError, PermanentError, TransientError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
-import { type Connection, type Connections, createClientFor } from '../../../messaging/workspaces/connections';
+import { type Connection, type Connections, createClientLoader } from '../../../messaging/workspaces/connections';
 import { isUsable } from '../../../messaging/workspaces/model';
 import type { Directory } from '../../../site/people/directory';
 import type { Pools } from '../../definition/pools';
@@ -29,7 +29,7 @@ export type UserGroups = {
 
 export function createUserGroups(deps: Deps): UserGroups {
   const { log, connections, clientOf, directory, pools, changes } = deps;
-  const clientFor = createClientFor(deps);
+  const clientFor = createClientLoader(deps);
 
   /** Never takes over an unrelated group, because a lead could then empty any group in the workspace. */
   async function findOrCreate(pool: Pool, handle: string): Promise<UserGroup> {

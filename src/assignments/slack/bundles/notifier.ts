@@ -6,7 +6,7 @@ import { withCause } from '../../../messaging/core/trace';
 import type { Directory } from '../../../site/people/directory';
 import { bundleMessageKey } from '../../notify/keys';
 import { notReached } from '../../notify/messages/notice';
-import { failureNoticesFor } from '../../notify/planning/failure-notices';
+import { planFailureNotices } from '../../notify/planning/failure-notices';
 import { BUNDLE_BUTTONS } from '../../notify/slack/actions';
 import { textsOf } from '../../notify/texts';
 import { workItems } from '../../notify/words';
@@ -46,9 +46,9 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
       obsoleteReason: ({ topic }) => ((topic === CLOSING_EMAIL ? isOver : isNews) ? undefined : 'settled-before-sent'),
       isOverFor: () => isOver,
       isAwaited: ({ kind }) => isOpen && kind !== 'notice',
-      async failureNoticesFor(failed) {
+      async planFailureNotices(failed) {
         const members = await byIds(currentMembers(state).map((each) => each.id));
-        return failureNoticesFor(
+        return planFailureNotices(
           members.map((each) => each.state.routing),
           failed,
         );
@@ -105,7 +105,7 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
   }
 
   return {
-    relayFor: async () => relay,
+    prepareRelay: async () => relay,
     async snapshot(id) {
       const stored = await records.load(id);
       if (stored === undefined) return undefined;

@@ -172,7 +172,7 @@ export function createSummaries(deps: Deps): Summaries {
   }
 
   return {
-    relayFor: async () => relay,
+    prepareRelay: async () => relay,
     snapshot: async (id) => snapshotOf(id, await load(id)),
     async queueDue() {
       const periods = await inParallel(POOLS_AT_ONCE, await pools.all(), periodOf);

@@ -18,7 +18,7 @@ type Reports = {
 
 /** A person gets notices about this many records an hour. The rest follow in one bundle. */
 const RECORDS_PER_HOUR = 3;
-const toldAbout = z.array(z.string());
+const notifiedRecords = z.array(z.string());
 
 /** Plans the notices about the rows that have failed since they were last reported. */
 export async function planFailureReports(
@@ -33,10 +33,10 @@ export async function planFailureReports(
   );
   const judgments = await Promise.all(
     failed.map(async (row) => {
-      const mark = await snapshot.wrongMarkOf?.(row);
+      const mark = await snapshot.describeWrongMark?.(row);
       // If the reader has just been given access, no notice about access reports this failure.
       const judged: Notification = unconfirmed.has(row.key) ? { ...row, isAccessUnknown: true } : row;
-      return { row, mark, notices: await noticesFor(judged, snapshot, mark) };
+      return { row, mark, notices: await planNotices(judged, snapshot, mark) };
     }),
   );
   const reports = judgments.filter(({ row, notices }) => awaitsReport(row) || notices.length > 0);
@@ -44,7 +44,7 @@ export async function planFailureReports(
   const distinct = new Map(
     reports.flatMap(({ notices }) => notices.map((each) => [notificationKey(snapshot.record, each), each])),
   );
-  const flooded = await floodedReaders(deps, snapshot.record, [...distinct.values()]);
+  const flooded = await countTowardLimits(deps, snapshot.record, [...distinct.values()]);
   return {
     notices: [...distinct.values()].filter(({ recipient }) => !flooded.includes(recipient)),
     async markReported() {
@@ -72,9 +72,9 @@ const mayMatterNow = (row: Notification): boolean => isMissedRequest(row) && row
 type Notice = PlannedNotification & { readonly recipient: AccountId };
 
 /** A notice about a failure causes no further notice. If it fails too, the contacts' daily summary reports it. */
-async function noticesFor(row: Notification, snapshot: Snapshot, mark?: string): Promise<readonly Notice[]> {
+async function planNotices(row: Notification, snapshot: Snapshot, mark?: string): Promise<readonly Notice[]> {
   if (!isMissed(row) || row.failure !== undefined) return [];
-  return ((await snapshot.failureNoticesFor?.(row, mark)) ?? []).flatMap(({ recipient, ...notice }) =>
+  return ((await snapshot.planFailureNotices?.(row, mark)) ?? []).flatMap(({ recipient, ...notice }) =>
     recipient === undefined || recipient === row.recipient || isExternal(recipient) || isFormer(recipient)
       ? []
       : [{ ...notice, recipient, failure: { ...detailsOf(row), mark } }],
@@ -85,7 +85,7 @@ async function noticesFor(row: Notification, snapshot: Snapshot, mark?: string):
  * Counts the record toward each reader's limit, and returns the readers who are over it. At worst, a race lets an extra
  * notice through.
  */
-async function floodedReaders(
+async function countTowardLimits(
   { clock, store, notifications }: Deps,
   record: string,
   notices: readonly Notice[],
@@ -98,7 +98,8 @@ async function floodedReaders(
     ...notifications.refsTo(record, notices),
     ...readers.map((each) => ({ key: keyOf(each) })),
   ]);
-  const recordsOf = (reader: AccountId): readonly string[] => toldAbout.safeParse(values.get(keyOf(reader))).data ?? [];
+  const recordsOf = (reader: AccountId): readonly string[] =>
+    notifiedRecords.safeParse(values.get(keyOf(reader))).data ?? [];
   const hasNews = (reader: AccountId): boolean =>
     notices.some((each) => each.recipient === reader && !values.has(notificationKey(record, each)));
 

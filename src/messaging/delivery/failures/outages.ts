@@ -55,10 +55,10 @@ export type Outages = {
   /** Uses the store only if the error is a refusal with a shared cause. */
   noteRefusal(sent: SlackTraffic, error: unknown): Promise<void>;
   noteAccepted(sent: SlackTraffic): Promise<void>;
-  refusals(): Promise<readonly SharedRefusal[]>;
+  loadRefusals(): Promise<readonly SharedRefusal[]>;
   /** Writes nothing if `change` returns the same list. */
   changeRefusals(change: RefusalChange): Promise<void>;
-  current(): Promise<Outage | undefined>;
+  loadCurrent(): Promise<Outage | undefined>;
   /**
    * When the workspace's stall began. Without `team`, returns the latest start across all workspaces. Uses only state
    * that was already read or recorded.
@@ -67,7 +67,7 @@ export type Outages = {
   /** Records that a message stopped waiting for the workspace, which makes its stall an outage. */
   noteGivenUp(team: SlackTeamId | undefined, createdAt: Instant): Promise<void>;
   /** Returns the outage for the first of these workspaces where a stall has turned into an outage. */
-  stallIn(teams: readonly SlackTeamId[]): Promise<Outage | undefined>;
+  loadStallOutage(teams: readonly SlackTeamId[]): Promise<Outage | undefined>;
   /** Returns true at most once a day. When it does, the caller must alert the admins. */
   claimAlert(): Promise<boolean>;
 };
@@ -186,7 +186,7 @@ export function createOutages(
           before,
         ),
       ),
-    async stallIn(teams) {
+    async loadStallOutage(teams) {
       const { data } = await load();
       const since = teams.map((team) => data.stalls?.[team]?.outageSince).find((each) => each !== undefined);
       return since === undefined ? undefined : { since, lastAt: clock.now(), reason: STALLED };
@@ -216,8 +216,8 @@ export function createOutages(
     noteRefusal,
     noteAccepted,
     changeRefusals,
-    refusals: async () => (await load()).data.refusals ?? [],
-    current: async () => (await load()).data.outage,
+    loadRefusals: async () => (await load()).data.refusals ?? [],
+    loadCurrent: async () => (await load()).data.outage,
     async claimAlert() {
       const present = await load();
       return clock.now() - (present.data.toldAt ?? 0) >= DAY_MS && write(present, { toldAt: clock.now() });

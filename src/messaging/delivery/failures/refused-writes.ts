@@ -23,7 +23,7 @@ export async function saveRefusedWrite(
   await store.setMany([{ key: `${PREFIX}${about.record}`, value: { ...about, at: clock.now() } }], TTL_SECONDS);
 }
 
-export async function refusedWritesIn(store: Pick<Store, 'listPlain'>): Promise<readonly RefusedWrite[]> {
+export async function loadRefusedWrites(store: Pick<Store, 'listPlain'>): Promise<readonly RefusedWrite[]> {
   const found: RefusedWrite[] = [];
   let cursor: string | undefined;
   for (let pages = 0; pages < MAX_PAGES; pages += 1) {

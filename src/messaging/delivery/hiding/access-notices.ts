@@ -15,7 +15,7 @@ type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; notifications: Notifica
  * Records which requests went to readers who cannot open the subject, and returns the missing-access notices that still
  * have to be sent. `unconfirmed` are the requests whose readers may have access after all.
  */
-export async function missingAccessNotices(
+export async function prepareAccessNotices(
   { store, notifications, access }: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],

@@ -14,7 +14,7 @@ export const noteHiddenRequests = (store: Pick<Store, 'setMany'>, rows: readonly
   );
 
 /** Returns a page of open requests that hide their subject. A page can be empty even if more pages follow. */
-export async function hiddenRequests(
+export async function loadHiddenRequests(
   store: Store,
   from?: string,
   pagesLeft = MAX_PAGES,
@@ -23,5 +23,5 @@ export async function hiddenRequests(
   const noted = await createNotificationStore(store).loadAll(notes.map(({ key }) => key.slice(PREFIX.length)));
   const rows = noted.filter(({ hidden, asks }) => hidden && asks);
   const isEnough = rows.length > 0 || cursor === undefined || pagesLeft === 1;
-  return isEnough ? { rows, cursor } : hiddenRequests(store, cursor, pagesLeft - 1);
+  return isEnough ? { rows, cursor } : loadHiddenRequests(store, cursor, pagesLeft - 1);
 }

@@ -10,7 +10,7 @@ import type { Snapshot } from '../../core/notifier';
  * Whether the readers of a message may see its subject. This is checked before each new message. An update reuses an
  * earlier positive result, unless the engine requires a new check.
  */
-export async function accessOfReaders(
+export async function checkReadersAccess(
   access: SubjectAccess,
   row: Pick<Notification, 'kind' | 'topic' | 'step' | 'claim' | 'recipient' | 'hidden' | 'shown' | 'outside'>,
   {
@@ -18,19 +18,19 @@ export async function accessOfReaders(
     isMoved,
     isAccessInDoubt,
     principalsOf,
-    restrictionOn,
-  }: Pick<Snapshot, 'restrictionOn' | 'subject' | 'isMoved' | 'isAccessInDoubt' | 'principalsOf'>,
+    findRestriction,
+  }: Pick<Snapshot, 'findRestriction' | 'subject' | 'isMoved' | 'isAccessInDoubt' | 'principalsOf'>,
 ): Promise<Access> {
   if (subject === undefined) return 'yes';
   const { kind, claim, recipient } = row;
   const isNew = claim?.doing === 'post' || claim?.doing === 'email';
   if (!isNew && row.hidden === undefined && !row.outside && !isAccessInDoubt?.(row)) return 'yes';
   if (kind === 'channel-request' || kind === 'channel-outcome') {
-    const isOpen = !isMoved && (await access.isOpen(subject)) && (await restrictionOn?.(row)) === undefined;
+    const isOpen = !isMoved && (await access.isOpen(subject)) && (await findRestriction?.(row)) === undefined;
     return accessOfChannel(isOpen, isNew && kind === 'channel-request');
   }
   if (recipient === undefined) return 'yes';
-  const restriction = isExternal(recipient) ? await restrictionOn?.(row) : undefined;
+  const restriction = isExternal(recipient) ? await findRestriction?.(row) : undefined;
   return restriction
     ? accessWhenRestricted(restriction, isNew)
     : accessOfReader(access, subject, recipient, principalsOf?.(row));

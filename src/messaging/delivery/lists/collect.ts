@@ -11,7 +11,7 @@ import type { ListEntry, Notifier, Snapshot } from '../../core/notifier';
 import { markClaimed } from '../../core/progress';
 import { unlessNearDeadline } from '../../core/quiet';
 import { toDeliveryTasks } from '../due';
-import { accessOfReaders } from '../hiding/hide-subject';
+import { checkReadersAccess } from '../hiding/hide-subject';
 import type { NotificationStore } from '../store';
 import { awaitsList, holdForRest, listEntryOf, releaseFromList } from './rows';
 
@@ -39,7 +39,7 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
   ): Promise<{ members: readonly ListMember[]; hasMore: boolean }> {
     const at = clock.now();
     // Quiet hours hold a row for less than a day.
-    const unsent = await notifications.unsentTo(list, Math.min(oldest, at) - DAY_MS);
+    const unsent = await notifications.loadUnsent(list, Math.min(oldest, at) - DAY_MS);
     const waiting = await holdEarlyRows(unsent.filter((row) => awaitsList(row, at)));
     if (waiting.length <= MAX_SINGLE_MESSAGES) {
       await sendSingly(waiting);
@@ -59,7 +59,7 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
   async function holdEarlyRows(waiting: readonly Notification[]): Promise<readonly Notification[]> {
     const daily = waiting.filter(({ isDaily }) => isDaily).toSorted((one, other) => one.createdAt - other.createdAt);
     const [oldest] = daily;
-    const until = oldest && (await (await loadSnapshot(oldest.record))?.restDueBy?.(oldest));
+    const until = oldest && (await (await loadSnapshot(oldest.record))?.findRestOfDayWait?.(oldest));
     if (until === undefined) return waiting;
 
     const unheld = daily.filter(({ waitsFor, retryAt }) => waitsFor !== 'rest-of-day' || retryAt <= clock.now());
@@ -90,7 +90,7 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     if (!isFallback && unlessNearDeadline(quietUntil, snapshot.deadlineOf?.(row)) !== undefined) return 'quiet';
 
     const asNew = markClaimed(row, 'post', clock.now());
-    const mayOpen = await causedBy(row.cause?.correlation, () => accessOfReaders(access, asNew, snapshot));
+    const mayOpen = await causedBy(row.cause?.correlation, () => checkReadersAccess(access, asNew, snapshot));
     return mayOpen === 'yes' ? { row, snapshot, entry } : 'alone';
   }
 

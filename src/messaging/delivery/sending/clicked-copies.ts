@@ -8,7 +8,7 @@ import { needsRedraw } from '../../core/next-action';
 import type { Snapshot } from '../../core/notifier';
 import { toStoredAccess } from '../../core/stored-access';
 import { WORDING, wordingIn } from '../../templates/store';
-import { accessOfReaders } from '../hiding/hide-subject';
+import { checkReadersAccess } from '../hiding/hide-subject';
 import type { BatchDeliveryDeps } from './deliver-batch';
 import type { SlackSurface } from './surfaces';
 
@@ -22,29 +22,29 @@ const OUT_OF_DATE = 'This message can’t be updated anymore. Anyone who still h
 
 /** Finds what a clicked message must show if delivery doesn't update it: a stray copy, or one that Baton has lost. */
 export function createCopyContent({ log, store, notifications, access, directory, loadSnapshot, render }: Deps) {
-  return async function contentOf(copy: ClickedCopy): Promise<CopyContent> {
+  return async function renderCopy(copy: ClickedCopy): Promise<CopyContent> {
     const row = await notifications.load(copy.row);
     if (row === undefined) return undefined;
-    if (row.slack?.posted?.ts !== copy.ts || row.progress.status === 'dead') return replacementOf(row, copy);
+    if (row.slack?.posted?.ts !== copy.ts || row.progress.status === 'dead') return buildReplacement(row, copy);
     return isBehind(row) ? 'undecided' : undefined;
   };
 
-  async function replacementOf(row: Notification, { ts }: ClickedCopy): Promise<Message | undefined> {
+  async function buildReplacement(row: Notification, { ts }: ClickedCopy): Promise<Message | undefined> {
     const snapshot = await loadSnapshot(row.record);
     // The row may have gone to another Slack user since the click.
     if (snapshot === undefined || row.misdelivered || row.former)
       return renderNote(OUT_OF_DATE, { title: 'Out of date' });
     // The end of that click leads here again.
     if (snapshot.submitted?.some(({ answerTo }) => answerTo?.shownIn?.ts === ts)) return undefined;
-    const message = await present(row, snapshot);
+    const message = await renderCurrent(row, snapshot);
     return row.lost?.some((each) => each.ts === ts) ? withoutButtons(message) : message;
   }
 
-  async function present(row: Notification, snapshot: Snapshot): Promise<Message> {
+  async function renderCurrent(row: Notification, snapshot: Snapshot): Promise<Message> {
     const ids = snapshot.accountsIn([row]);
     const team = row.slack?.team;
     const values = await store.getMany([...directory.refs(ids, team), WORDING]);
-    const seen = await (snapshot.outsiderCheckOf?.(row)?.() ?? accessOfReaders(access, row, snapshot));
+    const seen = await (snapshot.outsiderCheckOf?.(row)?.() ?? checkReadersAccess(access, row, snapshot));
     const known = await directory.complete(ids, values, team);
     return render(
       { row: { ...row, ...toStoredAccess(seen) }, snapshot, people: known, wording: wordingIn(values, log) },

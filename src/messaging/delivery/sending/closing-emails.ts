@@ -17,7 +17,7 @@ type RequestTimes = ReadonlyMap<PersonId, Instant>;
  * The closing emails still to be sent. Unlike Slack messages, emails can't be updated, so a person who was asked by
  * email gets one more when they no longer need to act. It covers all their requests so far.
  */
-export async function missingClosingEmails(
+export async function planClosingEmails(
   deps: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],
@@ -34,12 +34,12 @@ export async function missingClosingEmails(
   }
   return [
     ...(await planMissingEmails(deps, snapshot.record, askedAt, 0)),
-    ...(await forNotices(deps, snapshot, delivered)),
+    ...(await planForNotices(deps, snapshot, delivered)),
   ];
 }
 
 /** A notice that asks for something stands alone, so each one gets its own closing email. */
-async function forNotices(
+async function planForNotices(
   { store, notifications }: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],

@@ -45,12 +45,12 @@ import { WORDING, wordingIn } from '../../templates/store';
 import { toDeliveryTasks } from '../due';
 import { planFailureReports } from '../failures/failure-reports';
 import type { Outages } from '../failures/outages';
-import { missingAccessNotices } from '../hiding/access-notices';
+import { prepareAccessNotices } from '../hiding/access-notices';
 import { type PreferenceStore, quietHoursEnd } from '../preferences';
 import { notificationKey } from '../store';
-import { missingClosingEmails } from './closing-emails';
+import { planClosingEmails } from './closing-emails';
 import { createRowDelivery, type RowDeliveryDeps } from './deliver-row';
-import { missingEmailCopies, needsCopy } from './email-copies';
+import { needsCopy, planEmailCopies } from './email-copies';
 import { replaceEarlier } from './replace-earlier';
 import { stateNoticeRefs, syncStateNotices } from './state-notices';
 
@@ -68,7 +68,7 @@ export type BatchDeliveryDeps = RowDeliveryDeps & {
   /** The link to a row's message in Slack. */
   linkTo: (row: Notification) => Promise<string>;
   /** Returns the users that Slack lists as members of the channel. */
-  membersIn: (place: ChannelMessage, users: readonly SlackUserId[]) => Promise<ReadonlySet<SlackUserId>>;
+  fetchChannelMembers: (place: ChannelMessage, users: readonly SlackUserId[]) => Promise<ReadonlySet<SlackUserId>>;
   directory: {
     /** `prefer` is the preferred workspace for reaching these people. */
     refs(ids: readonly AccountId[], prefer?: SlackTeamId): readonly StoreRef[];
@@ -108,7 +108,7 @@ const NO_PEOPLE: People = new Map();
 
 /** Brings a record's rows up to date, loading everything they need in a single read. */
 export function createBatchDelivery(deps: BatchDeliveryDeps) {
-  const { clock, log, store, queue, notifications, directory, preferences, pauses, site, membersIn } = deps;
+  const { clock, log, store, queue, notifications, directory, preferences, pauses, site, fetchChannelMembers } = deps;
   const deliverRow = createRowDelivery(deps);
 
   return deliverBatch;
@@ -130,7 +130,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const requests = openChannelRequests(snapshot, all, { site: present, existing: stored }).filter(isDeliverable);
     await deliverMissedOutcome(snapshot, requests.map(stored));
     const related = channelRequestsFor(snapshot, all).filter((each) => stored(each) !== undefined);
-    const audiences = await audiencesOf([...requests, ...related], {
+    const audiences = await fetchAudiences([...requests, ...related], {
       unknownIn: (request) => {
         const unrouted = unroutedReaders(all, request, stored);
         return unknownMembers(snapshot, request, {
@@ -167,7 +167,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       const fresh = results.flatMap((row) => (row?.kind === 'reminder' && !stored(row)?.slack?.posted ? [row] : []));
       const replaced = await inParallel(MAX_CONCURRENT, fresh, (row) => replaceEarlier(deps, snapshot, row));
       for (const { key } of replaced.flat()) retries.set(key, clock.now());
-      const access = await missingAccessNotices(deps, snapshot, results);
+      const access = await prepareAccessNotices(deps, snapshot, results);
       const reports = await planFailureReports(deps, snapshot, results, access.unconfirmed);
       const notices = await syncStateNotices(deps, snapshot, results, values);
       for (const key of notices.unsure) retries.set(key, retries.get(key) ?? clock.now() + SECOND_LOOK_MS);
@@ -175,9 +175,9 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
         ...notices.changed,
         ...access.notices,
         ...reports.notices,
-        ...(await forwardedNotices(snapshot, results)),
-        ...(await missingEmailCopies(deps, record, results)),
-        ...(await missingClosingEmails(deps, snapshot, results)),
+        ...(await planForwardedNotices(snapshot, results)),
+        ...(await planEmailCopies(deps, record, results)),
+        ...(await planClosingEmails(deps, snapshot, results)),
       ];
       if (following.length > 0) await deliverBatch(snapshot, following, { mayCreate: true });
       await reports.markReported();
@@ -227,7 +227,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
   }
 
   /** Fetches each channel's members from Slack, because a channel message only notifies members. */
-  async function audiencesOf(
+  async function fetchAudiences(
     requests: readonly PlannedNotification[],
     {
       unknownIn,
@@ -238,13 +238,13 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const each = new Map(requests.map((request) => [keyOf(request), request]));
     await inParallel(MAX_CONCURRENT, [...each], async ([key, request]) => {
       const unknown = unknownIn(request);
-      if (unknown !== undefined) audiences.set(key, await audienceOf(unknown.place, unknown.people));
+      if (unknown !== undefined) audiences.set(key, await fetchAudience(unknown.place, unknown.people));
     });
     return audiences;
   }
 
-  async function audienceOf(place: ChannelMessage, candidates: readonly ChannelReader[]): Promise<Audience> {
-    const members = await membersOrNone(
+  async function fetchAudience(place: ChannelMessage, candidates: readonly ChannelReader[]): Promise<Audience> {
+    const members = await fetchMembersOrNone(
       place,
       candidates.map(({ user }) => user),
     );
@@ -254,9 +254,9 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
   }
 
   /** If Slack doesn't return the members, everyone gets a direct message. */
-  async function membersOrNone(place: ChannelMessage, users: readonly SlackUserId[]) {
+  async function fetchMembersOrNone(place: ChannelMessage, users: readonly SlackUserId[]) {
     try {
-      return await membersIn(place, users);
+      return await fetchChannelMembers(place, users);
     } catch (error) {
       log.warn('channel-members-unknown', { team: place.team, channel: place.channel.id, ...describeError(error) });
       return new Set<SlackUserId>();
@@ -302,10 +302,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
             : unlessNearDeadline(quietHoursEnd(own, clock.now()), snapshot.deadlineOf?.(each)),
         heldUntil: (present, doing, at) => heldUntil(present, doing, { at, people: peopleFor(each) }),
         waitLimit: (present) => waitLimitOf(present, pauses.stalls.stalledSince(present.slack?.team), respondBy),
-        stopsWaiting(present) {
+        noteWaitEnded(present) {
           stalled = present;
         },
-        retryAt: (dueAt) => retries.set(key, dueAt),
+        scheduleRetry: (dueAt) => retries.set(key, dueAt),
       },
     });
     if (stalled !== undefined) await pauses.stalls.noteGivenUp(stalled.slack?.team, stalled.createdAt);
@@ -330,14 +330,14 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
 const needsFollowUp = (row: Notification, { endCheckOf }: Snapshot): boolean =>
   row.kind === 'notice' && row.slack?.posted !== undefined && (needsCopy(row) || endCheckOf?.(row) !== undefined);
 
-async function forwardedNotices(
+async function planForwardedNotices(
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],
 ): Promise<readonly PlannedNotification[]> {
   const dropped = delivered.flatMap((row) =>
     row?.progress.status === 'suppressed' && isReaderDropped(row.progress.reason) ? [row] : [],
   );
-  const all = (await inParallel(1, dropped, async (row) => (await snapshot.forwardedFor?.(row)) ?? [])).flat();
+  const all = (await inParallel(1, dropped, async (row) => (await snapshot.planForwarding?.(row)) ?? [])).flat();
   // Several rows may share a notice.
   return [...new Map(all.map((each) => [notificationKey(snapshot.record, each), each])).values()];
 }

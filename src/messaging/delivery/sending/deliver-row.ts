@@ -30,7 +30,7 @@ import { limitWait } from '../../core/stall';
 import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
 import { latestCorrelation, withRetryCounts, withUpdateCause } from '../../core/trace';
 import type { Wording } from '../../core/wording';
-import { accessOfReaders, isAccessFresh } from '../hiding/hide-subject';
+import { checkReadersAccess, isAccessFresh } from '../hiding/hide-subject';
 import { recordTranscript } from '../history/transcript';
 import type { Bursts } from '../lists/bursts';
 import { awaitsList, holdForList, listEntryOf } from '../lists/rows';
@@ -60,9 +60,9 @@ type Reader = {
   /** When a post stops waiting for Slack. Undefined unless Slack is asking Baton to wait. */
   readonly waitLimit: (row: Notification) => Instant | undefined;
   /** Reports that a post has reached that limit. */
-  readonly stopsWaiting: (row: Notification) => void;
+  readonly noteWaitEnded: (row: Notification) => void;
   /** Queues another attempt, so that the row doesn't have to wait for the sweep. */
-  readonly retryAt: (dueAt: Instant) => void;
+  readonly scheduleRetry: (dueAt: Instant) => void;
 };
 
 type ClaimResult =
@@ -141,7 +141,7 @@ export function createRowDelivery({
       if (after === undefined) return undefined;
       // Throw so that the task is retried. Claiming the row without sending would look like an unconfirmed post.
       if (round === MAX_ROUNDS) throw new ConflictError(`notification ${key} keeps changing`);
-      present = await latestSnapshot(after, present);
+      present = await reloadIfNewer(after, present);
       claim = await tryClaim(after, present, reader);
     }
     return claim.row;
@@ -162,7 +162,7 @@ export function createRowDelivery({
    * Reloads the snapshot if the record may have changed while the row was claimed. A change leaves no trace on the row
    * if its content hash matched the message as it was before this update.
    */
-  async function latestSnapshot(row: Notification, present: Snapshot): Promise<Snapshot> {
+  async function reloadIfNewer(row: Notification, present: Snapshot): Promise<Snapshot> {
     const mayBeNewer =
       row.wanted > present.sequence ||
       row.redraw !== undefined ||
@@ -255,7 +255,7 @@ export function createRowDelivery({
         };
         return limitWait(markFailed(counted, verdict, at, snapshot.isAwaited(row)), limit, at);
       });
-      if (after !== undefined && needsTask(after, at)) reader.retryAt(after.retryAt);
+      if (after !== undefined && needsTask(after, at)) reader.scheduleRetry(after.retryAt);
       return after;
     }
   }
@@ -300,7 +300,7 @@ export function createRowDelivery({
       if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
       storedAccess = addsOnlyProgress(row, snapshot) ? before : await checkAccess(context);
       const mayBeDropped = isNew && (storedAccess.hidden || snapshot.subject === undefined);
-      const reason = mayBeDropped && (await snapshot.reasonToDrop?.(row));
+      const reason = mayBeDropped && (await snapshot.findReasonToDrop?.(row));
       if (reason) return { type: 'dropped', reason };
       return { type: 'arrived', slack: await act({ ...context, row: { ...row, ...storedAccess } }), storedAccess };
     });
@@ -336,7 +336,7 @@ export function createRowDelivery({
     const checkOutsider = snapshot.outsiderCheckOf?.(row);
     if (checkOutsider) return toStoredAccess(await checkOutsider());
     const isKnown = isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
-    return toStoredAccess(isKnown ? 'yes' : await accessOfReaders(access, row, snapshot));
+    return toStoredAccess(isKnown ? 'yes' : await checkReadersAccess(access, row, snapshot));
   }
 
   async function act(context: DeliveryContext): Promise<SlackMessage | undefined> {
@@ -380,7 +380,7 @@ function dueOperation(
   at: Instant,
 ): { readonly row: Notification; readonly doing?: Operation } {
   const next = nextAction(row, at);
-  if (next.type === 'busy') reader.retryAt(at + BUSY_RETRY_MS);
+  if (next.type === 'busy') reader.scheduleRetry(at + BUSY_RETRY_MS);
   if (next.type !== 'act') return { row };
 
   const heldUntil = reader.heldUntil(row, next.doing, at);
@@ -389,11 +389,11 @@ function dueOperation(
   const limit = waitLimitFor(row, next.doing, reader, at);
   if (limit !== undefined && limit <= at) {
     const givenUp = limitWait(row, limit, at);
-    if (needsTask(givenUp, at)) reader.retryAt(givenUp.retryAt);
+    if (needsTask(givenUp, at)) reader.scheduleRetry(givenUp.retryAt);
     return dueOperation(givenUp, reader, at);
   }
   const until = Math.min(heldUntil, limit ?? heldUntil);
-  reader.retryAt(until);
+  reader.scheduleRetry(until);
   return { row: until - at > MIN_STORED_WAIT_MS ? postpone(row, until) : row };
 }
 
@@ -408,7 +408,7 @@ function waitLimitFor(
   at: Instant,
 ): Instant | undefined {
   const limit = doing === 'post' ? reader.waitLimit(row) : undefined;
-  if (limit !== undefined && limit <= at) reader.stopsWaiting(row);
+  if (limit !== undefined && limit <= at) reader.noteWaitEnded(row);
   return limit;
 }
 

@@ -43,8 +43,8 @@ export function createDelivery(deps: Deps) {
     const { record } = snapshot;
     // Erased people get no row, so there is nothing to drop later.
     const erased = created.filter(({ recipient }) => isFormer(recipient));
-    const forwarded = await inParallel(1, erased, async (each) => (await snapshot.forwardedFor?.(each)) ?? []);
-    const all = distinctPlanned([...created, ...forwarded.flat(), ...(await rowsToUpdate(record, updated))]);
+    const forwarded = await inParallel(1, erased, async (each) => (await snapshot.planForwarding?.(each)) ?? []);
+    const all = distinctPlanned([...created, ...forwarded.flat(), ...(await findRowsToUpdate(record, updated))]);
     if (all.length === 0 && !(mayEndNotices && (await hasStateNotices(snapshot)))) return;
     const site = await deps.site();
     const usual = all.filter((each) => !isInChannel(each) || destinationOf(snapshot, each, site).mode !== 'direct');
@@ -61,7 +61,7 @@ export function createDelivery(deps: Deps) {
   const hasStateNotices = async (snapshot: Snapshot): Promise<boolean> =>
     (await store.getMany(stateNoticeRefs(snapshot))).size > 0;
 
-  async function rowsToUpdate(
+  async function findRowsToUpdate(
     record: string,
     all: readonly PlannedNotification[],
   ): Promise<readonly PlannedNotification[]> {

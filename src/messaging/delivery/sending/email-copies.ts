@@ -11,7 +11,7 @@ type Deps = { store: Pick<Store, 'getMany'>; notifications: NotificationStore };
  * that message fails, the fallback email is sent instead of the copy. Copies have separate rows, so that a slow email
  * service doesn't delay updates.
  */
-export async function missingEmailCopies(
+export async function planEmailCopies(
   { store, notifications }: Deps,
   record: string,
   delivered: readonly (Notification | undefined)[],

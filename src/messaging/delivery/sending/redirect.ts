@@ -11,7 +11,7 @@ import type { NotificationStore } from '../store';
 type Deps = {
   clock: Clock;
   queue: TaskQueue;
-  notifications: Pick<NotificationStore, 'inboxOf' | 'loadAll' | 'replace'>;
+  notifications: Pick<NotificationStore, 'loadOpenRequests' | 'loadAll' | 'replace'>;
   /** Whether the Slack user may still act for the account. */
   isTheirs: (account: AccountId, team: SlackTeamId, user: SlackUserId) => Promise<boolean>;
 };
@@ -22,7 +22,7 @@ const MAX_CONCURRENT = 4;
 export function createRedirect({ clock, queue, notifications, isTheirs }: Deps) {
   return async function redirect(accounts: readonly AccountId[]): Promise<void> {
     await inParallel(MAX_CONCURRENT, accounts, async (account) => {
-      const asked = await misdeliveredTo(account, await notifications.inboxOf(account));
+      const asked = await findMisdelivered(account, await notifications.loadOpenRequests(account));
       // Lists come first, because their rows forget them.
       const wrong = [
         ...(await notifications.loadAll([...new Set(asked.flatMap(({ listedIn }) => listedIn ?? []))])),
@@ -37,7 +37,10 @@ export function createRedirect({ clock, queue, notifications, isTheirs }: Deps) 
   };
 
   /** Checks each Slack user only once, since most of the requests went to the same user. */
-  async function misdeliveredTo(account: AccountId, asked: readonly Notification[]): Promise<readonly Notification[]> {
+  async function findMisdelivered(
+    account: AccountId,
+    asked: readonly Notification[],
+  ): Promise<readonly Notification[]> {
     const verdicts = new Map<string, Promise<boolean>>();
     const kept = await inParallel(MAX_CONCURRENT, asked, async ({ slack }) => {
       if (slack?.user === undefined) return true;

@@ -5,7 +5,7 @@ import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Mail, MailApi } from '../../../clients/mail/mail-api';
 import type { OneOffMessage, SlackClient, SlackMessageRef } from '../../../clients/slack/client';
 import type { SlackPair } from '../../../site/people/core/model';
-import { type Connection, type Connections, createClientFor } from '../../workspaces/connections';
+import { type Connection, type Connections, createClientLoader } from '../../workspaces/connections';
 import type { Outages } from '../failures/outages';
 import type { SlackTraffic } from '../failures/slack-refusals';
 
@@ -19,11 +19,11 @@ export type SlackSenderDeps = {
 
 /** Sends notifications, digests and alerts to Slack. Every post and update records whether Slack is reachable. */
 export function createSlackSender({ connections, clientOf, outages }: SlackSenderDeps) {
-  const untrackedClientFor = createClientFor({ connections, clientOf });
+  const loadUntrackedClient = createClientLoader({ connections, clientOf });
 
   /** Throws if the workspace is not connected. */
-  async function clientFor(sent: SlackTraffic): Promise<MessageClient> {
-    const { post, update, joinChannel } = await untrackedClientFor(sent.team);
+  async function loadClient(sent: SlackTraffic): Promise<MessageClient> {
+    const { post, update, joinChannel } = await loadUntrackedClient(sent.team);
     return {
       joinChannel,
       post: (...args) => outages.watch(() => outages.watchRefusals(sent, () => post(...args)), sent.team),
@@ -37,11 +37,11 @@ export function createSlackSender({ connections, clientOf, outages }: SlackSende
     render: () => OneOffMessage | Promise<OneOffMessage>,
     kind?: string,
   ): Promise<SlackMessageRef> {
-    const client = await clientFor({ team: to.team, surface: 'direct', kind });
+    const client = await loadClient({ team: to.team, surface: 'direct', kind });
     return client.post(to.user, await render());
   }
 
-  return { clientFor, sendDirect };
+  return { loadClient, sendDirect };
 }
 
 export type SlackSender = ReturnType<typeof createSlackSender>;
@@ -57,7 +57,7 @@ type EmailOptions = { readonly key: string; readonly workItem?: string };
 
 /** Sends notifications, digests and alerts by email. */
 export function createEmailSender({ jira, mail }: EmailSenderDeps) {
-  const addressOf = async (to: PersonId) => (isExternal(to) ? emailOf(to) : (await jira.fetchEmails([to]))?.get(to));
+  const fetchAddress = async (to: PersonId) => (isExternal(to) ? emailOf(to) : (await jira.fetchEmails([to]))?.get(to));
 
   /** Jira only sends email about a work item, and only to an account that can see it. */
   const sendThroughJira = (to: AccountId, email: Mail, workItem: string) => jira.notify(workItem, to, email);
@@ -69,7 +69,7 @@ export function createEmailSender({ jira, mail }: EmailSenderDeps) {
     { key, workItem }: EmailOptions,
   ): Promise<Result<Send, 'no-email' | 'no-mail-api'>> {
     const isConfigured = await mail.isConfigured();
-    const address = isConfigured ? await addressOf(to) : undefined;
+    const address = isConfigured ? await fetchAddress(to) : undefined;
     if (address) return ok(() => mail.send({ ...email, to: address, idempotencyKey: key }));
     if (workItem !== undefined && !isExternal(to)) return ok(() => sendThroughJira(to, email, workItem));
     return err(isConfigured ? 'no-email' : 'no-mail-api');

@@ -11,7 +11,7 @@ import { type NotificationStore, notificationKey } from '../store';
 
 type Deps = Pick<Ports, 'clock' | 'log' | 'store'> & {
   notifications: NotificationStore;
-  slackUserWith: (email: string, isMemberNeeded: boolean) => Promise<SlackPair | undefined>;
+  findSlackUserByEmail: (email: string, isMemberNeeded: boolean) => Promise<SlackPair | undefined>;
 };
 
 const MAX_CONCURRENT = 4;
@@ -19,14 +19,17 @@ const MAX_CONCURRENT = 4;
 const LOOKUP_MS = 5_000;
 
 /** People without an account are asked by email. Those who are in a connected workspace get the request there too. */
-export function withSlackCopies(notify: Notify, { clock, log, store, notifications, slackUserWith }: Deps): Notify {
+export function withSlackCopies(
+  notify: Notify,
+  { clock, log, store, notifications, findSlackUserByEmail }: Deps,
+): Notify {
   return async (snapshot, plan) => {
-    const copies = await copiesOf(snapshot, plan.created);
+    const copies = await createCopies(snapshot, plan.created);
     await notify(snapshot, { ...plan, created: [...plan.created, ...copies] });
   };
 
   /** Looks up each recipient in Slack only once per request, before the email's row is created. */
-  async function copiesOf(
+  async function createCopies(
     snapshot: Snapshot,
     created: readonly PlannedNotification[],
   ): Promise<readonly PlannedNotification[]> {
@@ -61,7 +64,7 @@ export function withSlackCopies(notify: Notify, { clock, log, store, notificatio
   /** If Slack does not answer, the email is enough. */
   async function find(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined> {
     try {
-      return await slackUserWith(email, isMemberNeeded);
+      return await findSlackUserByEmail(email, isMemberNeeded);
     } catch (error) {
       log.warn('external-not-looked-up', describeError(error));
       return undefined;

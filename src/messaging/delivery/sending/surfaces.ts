@@ -11,7 +11,7 @@ import type { SlackBehavior } from '../../core/delivery';
 import type { Notification, SlackMessage } from '../../core/model';
 import { clicksOn, type RenderContext, type Snapshot } from '../../core/notifier';
 import { accessIn } from '../../core/stored-access';
-import { type Connection, type Connections, createClientFor } from '../../workspaces/connections';
+import { type Connection, type Connections, createClientLoader } from '../../workspaces/connections';
 import {
   createEmailSender,
   createSlackSender,
@@ -54,7 +54,7 @@ export function createSlackSurface({
   quota,
   ...deps
 }: SlackSenderDeps & { behavior: () => Promise<SlackBehavior>; quota: Pick<Quota, 'pausedUntil'> }): SlackSurface {
-  const { clientFor, sendDirect } = createSlackSender(deps);
+  const { loadClient, sendDirect } = createSlackSender(deps);
   const renderFor = async ({ snapshot, ...rendering }: DeliveryContext, team: SlackTeamId | undefined) =>
     snapshot.texts.slack({ ...rendering, people: peopleInWorkspace(team, rendering.people) }, await behavior());
 
@@ -76,7 +76,7 @@ export function createSlackSurface({
       const render = () => renderFor(context, slack.team);
       const kind = kindOf(context.row);
       if (slack.channel === undefined) return { ...slack, posted: await sendDirect(slack, render, kind) };
-      const client = await clientFor({ team: slack.team, surface: 'channel', kind });
+      const client = await loadClient({ team: slack.team, surface: 'channel', kind });
       return { ...slack, posted: await postInChannel(client, slack, await render()) };
     },
 
@@ -87,13 +87,13 @@ export function createSlackSurface({
 
     async update(context) {
       const { team, posted } = requirePostedMessage(context.row);
-      const client = await clientFor({ team, surface: 'update', kind: kindOf(context.row) });
+      const client = await loadClient({ team, surface: 'update', kind: kindOf(context.row) });
       await client.update(posted, await withClicks(await renderFor(context, team), context));
     },
 
     async retract({ row }) {
       const { team, posted } = requirePostedMessage(row);
-      await (await clientFor({ team, surface: 'update' })).update(posted, RETRACTION);
+      await (await loadClient({ team, surface: 'update' })).update(posted, RETRACTION);
     },
   };
 }
@@ -106,10 +106,10 @@ export function createLinkTo(deps: {
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'fetchPermalink'>;
 }): (row: Notification) => Promise<string> {
-  const clientFor = createClientFor(deps);
+  const loadClient = createClientLoader(deps);
   return async (row) => {
     const { team, posted } = requirePostedMessage(row);
-    return (await clientFor(team)).fetchPermalink(posted);
+    return (await loadClient(team)).fetchPermalink(posted);
   };
 }
 
@@ -171,21 +171,21 @@ export function createEmailSurface({
     const { snapshot, row } = context;
     const { recipient } = row;
     if (recipient === undefined) throw new TypeError(`notification ${row.key} has no reader to email`);
-    if (isExternal(recipient) || row.outside) return toExternal(context, recipient);
-    if (snapshot.subject === undefined) return withoutSubject(context, recipient);
-    if (snapshot.subject.kind === 'page') return aboutPage(context, recipient);
+    if (isExternal(recipient) || row.outside) return sendToExternal(context, recipient);
+    if (snapshot.subject === undefined) return sendWithoutSubject(context, recipient);
+    if (snapshot.subject.kind === 'page') return sendAboutPage(context, recipient);
     // Jira would accept this email and silently drop it.
     if (accessIn(row) === 'no') throw new PermanentError('reader-without-access');
     await sendThroughJira(recipient, await snapshot.texts.email(context), snapshot.subject.id);
   };
 
-  async function toExternal(context: DeliveryContext, recipient: PersonId): Promise<void> {
+  async function sendToExternal(context: DeliveryContext, recipient: PersonId): Promise<void> {
     if (context.row.hidden) throw new PermanentError('reader-without-access');
     if (!(await mail.isConfigured())) throw new PermanentError('no-mail-api');
     await send(context, recipient);
   }
 
-  async function withoutSubject(context: DeliveryContext, recipient: AccountId): Promise<void> {
+  async function sendWithoutSubject(context: DeliveryContext, recipient: AccountId): Promise<void> {
     const { workItem, ...email } = await context.snapshot.texts.email(context);
     if (workItem !== undefined) return sendThroughJira(recipient, email, workItem);
     if (!(await mail.isConfigured())) throw new PermanentError('needs-mail-api');
@@ -193,7 +193,7 @@ export function createEmailSurface({
   }
 
   /** Apps can't send email through Confluence, but Confluence does notify people mentioned in a comment. */
-  async function aboutPage(context: DeliveryContext, recipient: AccountId): Promise<void> {
+  async function sendAboutPage(context: DeliveryContext, recipient: AccountId): Promise<void> {
     const { snapshot, row } = context;
     if (!(await mail.isConfigured())) {
       return subjects.mention(required(snapshot.subject), recipient, required(snapshot.texts.mention)(context), {
@@ -221,7 +221,7 @@ export const writeProperty = async (
 ): Promise<void> => writeProperties(subjects, required(subject), required(texts.properties));
 
 export async function throwIfRestricted({ snapshot, row }: Pick<DeliveryContext, 'snapshot' | 'row'>): Promise<void> {
-  const restriction = await snapshot.restrictionOn?.(row);
+  const restriction = await snapshot.findRestriction?.(row);
   if (restriction !== undefined) throw new PermanentError(restriction);
 }
 

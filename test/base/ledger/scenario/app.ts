@@ -65,7 +65,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     wait: noWait,
     access: EVERYONE_SEES,
     site: async () => ({ mode: 'direct', workspaces: [] }),
-    membersIn: async (_place, users) => new Set(users),
+    fetchChannelMembers: async (_place, users) => new Set(users),
     directory: { refs: () => [], complete: async (ids) => new Map(ids.map((id) => [id, personOf(id)])) },
     async loadSnapshot(record) {
       const stored = await approvals.load(toApprovalId(record));

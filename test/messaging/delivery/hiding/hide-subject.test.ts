@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { NumberedEvent } from '../../../../src/approvals/notify/planning/plan';
 import { toAccountId, toSlackTeamId } from '../../../../src/base/shared/brand';
 import type { Site } from '../../../../src/messaging/core/delivery';
-import { accessOfReaders } from '../../../../src/messaging/delivery/hiding/hide-subject';
+import { checkReadersAccess } from '../../../../src/messaging/delivery/hiding/hide-subject';
 import { notificationKey } from '../../../../src/messaging/delivery/store';
 import { DEFAULT_BEHAVIOR as BEHAVIOR } from '../../../../src/messaging/workspaces/model';
 import type { SubjectAccess } from '../../../../src/site/subjects/access/access';
@@ -94,8 +94,8 @@ it('does not name the subject in a channel’s outcome if it has since been rest
   const row = { kind: 'channel-outcome', step: 0, shown: 0, claim: { doing: 'post', until: 0 } } as const;
   const { subject } = snapshotOf().approval;
 
-  expect(await accessOfReaders(access, row, { subject })).toBe('unknown');
-  expect(await accessOfReaders({ ...access, isOpen: async () => true }, row, { subject })).toBe('yes');
+  expect(await checkReadersAccess(access, row, { subject })).toBe('unknown');
+  expect(await checkReadersAccess({ ...access, isOpen: async () => true }, row, { subject })).toBe('yes');
 });
 
 it.each([

@@ -74,7 +74,7 @@ describe('a request in a channel', () => {
       slack: { team: 'T1', user: 'U-ada' },
       asks: true,
     });
-    expect(await notifications.inboxOf(ADA)).toHaveLength(1);
+    expect(await notifications.loadOpenRequests(ADA)).toHaveLength(1);
   });
 
   it.each([

@@ -111,7 +111,7 @@ describe('the inbox of a person', () => {
     ['who could not be notified', { answers: { post: refused('x'), email: refused('y') } }],
   ])('%s contains only requests that they can still answer', async (_how, way) => {
     const messenger = givenMessenger({ snapshot: first, ...way });
-    const inbox = async () => (await messenger.notifications.inboxOf(ADA)).length;
+    const inbox = async () => (await messenger.notifications.loadOpenRequests(ADA)).length;
 
     await messenger.notify(first, [MADE]);
     expect(await inbox()).toBe(1);
