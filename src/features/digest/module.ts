@@ -28,7 +28,7 @@ export const digest = {
         return (await lists()).createListNotifier({ ...services, loadSnapshot });
       },
       history: async () => ({ describe: async (rows) => (await lists()).describeLists(rows) }),
-      closedAt: async (services, record) => (await lists()).listClosedAt(services, record),
+      closedAt: async (services, record) => (await lists()).loadListClosedAt(services, record),
       onStaleMessage: null,
     },
   ],

@@ -33,7 +33,7 @@ export type DigestDeps = {
   retryIn: (account: AccountId, delayMs: number) => void;
   /** Throws if Jira doesn't answer. */
   isActive: (account: AccountId) => Promise<boolean>;
-  contentFor: (account: AccountId, timeZone: string) => Promise<DigestContent>;
+  buildContent: (account: AccountId, timeZone: string) => Promise<DigestContent>;
   /** `post` and `email` throw errors that `judge` understands. */
   post: (content: DigestContent) => Promise<void>;
   /** The mail service sends only one email for each `key`. */
@@ -51,7 +51,7 @@ const ATTEMPTS = 5;
 
 /** Sends one person's digest if it is due. */
 export function createDigests(deps: DigestDeps) {
-  const { clock, log, preferences, loadWallClock, outages, isActive, contentFor, post, email } = deps;
+  const { clock, log, preferences, loadWallClock, outages, isActive, buildContent, post, email } = deps;
 
   async function run(account: AccountId): Promise<void> {
     for (let round = 0; round < ROUNDS; round += 1) {
@@ -89,7 +89,7 @@ export function createDigests(deps: DigestDeps) {
       if (tried.ok) return tried.value;
 
       const { error, at } = tried.error;
-      const verdict = await unlessStalled(digest, tried.error.verdict);
+      const verdict = await giveUpIfStalled(digest, tried.error.verdict);
       log.warn('digest-failed', { account, doing: claim.doing, attempts, verdict, ...describeError(error) });
       if (verdict.type === 'again') continue;
       requestRetry(account, digest, verdict);
@@ -103,7 +103,7 @@ export function createDigests(deps: DigestDeps) {
   }
 
   /** Gives up on a post if Slack has been stalled for too long. */
-  async function unlessStalled(
+  async function giveUpIfStalled(
     { run: { claim, since } }: ClaimedDigest,
     verdict: RetryDecision,
   ): Promise<RetryDecision> {
@@ -123,7 +123,7 @@ export function createDigests(deps: DigestDeps) {
     if (!(await isActive(account))) {
       return { change: (current) => finishDigest(current, { at, status: 'not-sent', reason: DEACTIVATED }) };
     }
-    const content = await contentFor(account, timeZone);
+    const content = await buildContent(account, timeZone);
     if (isEmpty(content)) return { change: (current) => finishDigest(current, { at, status: 'nothing-to-tell' }) };
     await (claim.doing === 'post' ? post(content) : email(content, `digest-${account}-${since}`));
     return { change: (current) => markDigestDelivered(current, at), sent: content };

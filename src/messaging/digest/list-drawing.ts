@@ -46,13 +46,13 @@ export async function loadLines(
   const lines = await inParallel(ROWS_AT_ONCE, rows, async (row) => {
     const snapshot = await deps.loadSnapshot(row.record);
     const isNew = list.claim?.doing !== 'update' || !firstShown.has(row.key);
-    return snapshot ? [{ snapshot, row: await withAccess(deps, { row, snapshot }, isNew) }] : [];
+    return snapshot ? [{ snapshot, row: await recheckAccess(deps, { row, snapshot }, isNew) }] : [];
   });
   return lines.flat();
 }
 
 /** The rules of a single message apply: a yes holds for the snapshot that was checked, and a no is checked each time. */
-async function withAccess(
+async function recheckAccess(
   { access, clock }: ListDrawingDeps,
   { row, snapshot }: CheckedLine,
   isNew: boolean,

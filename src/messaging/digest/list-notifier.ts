@@ -46,7 +46,7 @@ export function createListNotifier(deps: ListDrawingDeps): Notifier {
 }
 
 /** A list is kept for as long as one of its rows is. */
-export async function listClosedAt(
+export async function loadListClosedAt(
   { notifications }: Pick<ListDrawingDeps, 'notifications'>,
   record: string,
 ): Promise<Instant> {

@@ -64,7 +64,7 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
     async post(members, record) {
       const to = requireSlackUser(person);
       const [content, reading] = await compose(members);
-      const appId = await appIdOf(deps, to.team);
+      const appId = await resolveAppId(deps, to.team);
       const stored = { kind, topic, appId, members: members.map(({ row }) => [row.key, true] as const) };
       const row = await createListRows(deps).reserve(record, {
         reader,
@@ -91,7 +91,7 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
 }
 
 /** Only Slack knows the ID of an app that was set up by hand. */
-async function appIdOf({ connections, http, config }: Deps, team: SlackTeamId): Promise<string> {
+async function resolveAppId({ connections, http, config }: Deps, team: SlackTeamId): Promise<string> {
   const token = await createClientLoader({ connections, clientOf: ({ botToken }) => botToken })(team);
   return (await connections.all()).client?.appId ?? findAppId({ http, apiUrl: config.slackApiUrl }, token);
 }

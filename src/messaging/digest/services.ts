@@ -47,7 +47,7 @@ export async function sendDigests(deps: DigestServices, accounts: readonly Accou
     return wordingIn(values, log);
   });
 
-  async function contentFor(account: AccountId, timeZone: string): Promise<DigestContent> {
+  async function buildContent(account: AccountId, timeZone: string): Promise<DigestContent> {
     const [inbox, wallClock] = await Promise.all([
       loadInbox(account, { tasks: SHOWN_IN_DIGEST, requests: 0 }),
       loadWallClock(),
@@ -86,7 +86,7 @@ export async function sendDigests(deps: DigestServices, accounts: readonly Accou
     retryIn: (account, delayMs) => retries.set(account, delayMs),
     policy: async () => (await connections.all()).mechanism,
     isActive: async (account) => (await profiles.load([account])).get(account)?.active === true,
-    contentFor,
+    buildContent,
     post: createDigestPost(createSlackSender({ connections, clientOf, outages })),
     email: createDigestMail(createEmailSender({ jira, mail })),
   });

@@ -48,7 +48,7 @@ async function given(setting: Setting = {}) {
   const did: string[] = [];
   const world = { active, asked };
 
-  const contentFor = async (): Promise<DigestContent> => {
+  const buildContent = async (): Promise<DigestContent> => {
     const items = world.asked ? [toTask(awaitedOf(approvalOf()), BEN)] : [];
     return {
       account: BEN,
@@ -70,7 +70,7 @@ async function given(setting: Setting = {}) {
       preferences: createPreferences({ store }),
       loadWallClock,
       isActive: async () => world.active,
-      contentFor,
+      buildContent,
       async post() {
         did.push('post');
         await setting.meanwhile?.();
