@@ -138,7 +138,7 @@ async function countSlack(): Promise<readonly Line[]> {
 
   const { team, botToken } = connection();
   const client = createSlackClient({ ...web, http }, botToken);
-  const membersIn = createMembership({ connections: { byTeam: async () => connection() }, clientOf: () => client });
+  const membersIn = createMembership({ connections: { findByTeam: async () => connection() }, clientOf: () => client });
   return [
     await count('a workspace has 5,000 members', 20, () =>
       readMemberList({ ...client, team, waitMs: async () => 0 }, () => false),

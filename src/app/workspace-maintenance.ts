@@ -7,7 +7,7 @@ export function createModuleMaintenance(services: Services): WorkspaceMaintenanc
   const { modules, recordTypes } = services;
   return createWorkspaceMaintenance({
     ...services,
-    channelsOf: (connection) => gather(modules, (module) => module.channels?.(services, connection)),
+    listChannelUses: (connection) => gather(modules, (module) => module.channels?.(services, connection)),
     owners: () => gather(modules, (module) => module.owners?.(services)),
     noteStale: async (row) => byPrefix(recordTypes, row.record)?.onStaleMessage?.(services, row),
   });

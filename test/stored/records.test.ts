@@ -12,7 +12,7 @@ import { asRecord } from '../../src/base/shared/parse';
 import { createPreferences } from '../../src/messaging/delivery/preferences';
 import { createNotificationStore } from '../../src/messaging/delivery/store';
 import { deliveryTask } from '../../src/messaging/delivery/tasks';
-import { parseSecrets, writeSecrets } from '../../src/messaging/workspaces/model';
+import { parseSecrets, toStoredSecrets } from '../../src/messaging/workspaces/model';
 import { DEFAULT_SETTINGS } from '../../src/messaging/workspaces/settings';
 import { createDelegations } from '../../src/site/people/delegations';
 import { parseEnd, toEndWrite } from '../../src/site/people/links';
@@ -203,7 +203,7 @@ it('writes every stored Slack connection back unchanged', () => {
   for (const value of secrets.map(asRecord)) {
     // A setting that is newer than the secret is added with its default.
     const settings = { ...DEFAULT_SETTINGS, ...asRecord(value.settings) };
-    expect(writeSecrets(parseSecrets(value))).toEqual({ ...value, settings });
+    expect(toStoredSecrets(parseSecrets(value))).toEqual({ ...value, settings });
   }
 });
 

@@ -56,6 +56,6 @@ export type PanelDeps = RequestDeps & {
   messagesOf: MessageHistoryLoader;
   jira: Pick<Jira, 'findPeople'>;
   confluence: Pick<Confluence, 'findPeople'>;
-  connections: Pick<Connections, 'current'>;
+  connections: Pick<Connections, 'loadDefault'>;
   previewDelivery: PreviewDelivery;
 };

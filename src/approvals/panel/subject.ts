@@ -62,7 +62,7 @@ export function createSubjectCalls(deps: PanelContext) {
         const [stored, { definitions: offered, allowsDirect }, connection] = await Promise.all([
           approvalsOn(found.value, viewer),
           definitions.offeredOn(subject),
-          deps.connections.current(),
+          deps.connections.loadDefault(),
         ]);
         const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));
         return answered({

@@ -63,7 +63,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRows' | 'op
     const [rows, { ids: offered, allowsDirect }, connection] = await Promise.all([
       store.getMany([entryRef(subject), waitingRef(subject)]),
       offerOn(subject, options),
-      connections.current(),
+      connections.loadDefault(),
     ]);
     const entry = parseEntry(rows.get(entryRef(subject).key));
     const stored = await prepare(await queries.byIds(entry.approvals));

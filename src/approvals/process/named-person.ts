@@ -36,7 +36,7 @@ type Deps = {
   people: { resolvePerson: ResolvePerson };
   access: Pick<SubjectAccess, 'accessOf'>;
   outsiders: Pick<Outsiders, 'among'>;
-  managers: Pick<Managers, 'managerOf'>;
+  managers: Pick<Managers, 'fetchManager'>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
 };
 /** The step asks `named` only if there is no `problem`. */
@@ -102,7 +102,7 @@ export function createNamedPeople(deps: Deps) {
     if (requester === undefined) return { problem: 'no-manager' };
     const kept = managerFoundFor(requester, step);
     if (kept && !isDaily && isRecent(step, kept.at)) return { named: kept };
-    const found = await managers.managerOf(requester, label);
+    const found = await managers.fetchManager(requester, label);
     if (!found.ok) return kept && found.error === 'manager-unknown' ? { named: kept } : { problem: found.error };
     const { address, account } = found.value;
     return { named: { ...(await personAt(address, approval, step, account)), requester, at: clock.now() } };

@@ -7,9 +7,9 @@ import type { DeliveryTarget, DeliveryTargets } from '../../messaging/workspaces
 import type { DefinitionDraft } from '../core/definition';
 import { checkDelivery } from '../definition/check/step';
 
-/** `inspect` and `enter` throw if Slack does not answer. */
+/** `inspect` and `inspectAndJoin` throw if Slack does not answer. */
 export type DeliveryCheckDeps = {
-  deliveryTargets: Pick<DeliveryTargets, 'inspect' | 'inspectConfirmed' | 'enter' | 'confirm'>;
+  deliveryTargets: Pick<DeliveryTargets, 'inspect' | 'inspectConfirmed' | 'inspectAndJoin' | 'confirm'>;
 };
 
 type UnsavedDraft = Omit<DefinitionDraft, 'id'>;
@@ -23,7 +23,7 @@ export function createDeliveryCheck({ deliveryTargets }: DeliveryCheckDeps) {
   const inspect = (draft: UnsavedDraft) => resolveDeliveries(draft, deliveryTargets.inspect);
   const inspectConfirmed: typeof inspect = (draft) => resolveDeliveries(draft, deliveryTargets.inspectConfirmed);
   /** Like `inspect`, but also joins each public channel. */
-  const enter = (draft: UnsavedDraft) => resolveDeliveries(draft, deliveryTargets.enter);
+  const enter = (draft: UnsavedDraft) => resolveDeliveries(draft, deliveryTargets.inspectAndJoin);
 
   async function resolveDeliveries(
     draft: UnsavedDraft,

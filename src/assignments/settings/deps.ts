@@ -39,7 +39,7 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
   delegations: Pick<Delegations, 'absencesOf' | 'rulesOf' | 'setAway' | 'setBack'>;
   connections: Pick<Connections, 'all'>;
   slack: Pick<SlackCalls, 'slack/channels' | 'slack/confirm-channel'>;
-  deliveryTargets: Pick<DeliveryTargets, 'inspect' | 'enter' | 'describe'>;
+  deliveryTargets: Pick<DeliveryTargets, 'inspect' | 'inspectAndJoin' | 'describe'>;
   fieldList: FieldList;
   vocabulary: Pick<Vocabulary, 'resolveDraft'>;
   routingRights: RoutingRights;

@@ -125,7 +125,7 @@ async function checkChannel(
       return err('must be a public channel. Ask a Jira admin to choose a private one');
     }
   }
-  const target = await deliveryTargets[occasion === 'save' ? 'enter' : 'inspect']({
+  const target = await deliveryTargets[occasion === 'save' ? 'inspectAndJoin' : 'inspect']({
     mode: 'channel',
     workspace,
     channel,

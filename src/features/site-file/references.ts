@@ -11,7 +11,7 @@ import { searchChannels } from '../../messaging/workspaces/channels';
 import type { SlackClients } from '../../messaging/workspaces/clients';
 import { isOff } from '../../messaging/workspaces/confirmed-channels';
 import type { Connection, Connections } from '../../messaging/workspaces/connections';
-import { defaultOf, isUsable } from '../../messaging/workspaces/model';
+import { defaultConnectionOf, isUsable } from '../../messaging/workspaces/model';
 import { accountsIn } from '../../site/people/core/erasure';
 import type { Profiles } from '../../site/people/profiles';
 import type { FieldList, SpaceName } from '../../site/subjects/fields/field-list';
@@ -166,7 +166,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
       const usable = (await connections.all()).connections.filter(isUsable);
       const same = usable.find(({ team }) => team === workspace);
       if (mode === 'direct') return { mode, workspace: same?.team };
-      const connection = same ?? defaultOf(usable);
+      const connection = same ?? defaultConnectionOf(usable);
       if (channel === undefined && connection?.defaultChannel !== undefined) return { mode, workspace: same?.team };
       const found = connection && channel && (await findChannel(connection, channel));
       if (found !== undefined) return { mode, workspace: connection?.team, channel: found };

@@ -5,7 +5,7 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { UnknownOutcomeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
 import { type CreatedSlackApp, createSlackApp, findAppId, updateSlackApp } from '../../clients/slack/app-configuration';
-import { hasApp, isOfFormerApp, saveApp } from '../../messaging/workspaces/credentials';
+import { applyAppCredentials, hasApp, isOfFormerApp } from '../../messaging/workspaces/credentials';
 import { isUsable, type SlackSecrets } from '../../messaging/workspaces/model';
 import { call } from '../call';
 import { appManifest, withoutEvents } from './app-manifest';
@@ -41,7 +41,7 @@ function beginCreation(
 }
 
 function storeCreated(present: SlackSecrets, app: CreatedSlackApp, at: Instant): Result<SlackSecrets, unknown> {
-  const saved = saveApp(present, app, at);
+  const saved = applyAppCredentials(present, app, at);
   return saved.ok ? ok({ ...saved.value, unfinishedApp: { step: 'events', since: at } }) : saved;
 }
 

@@ -97,7 +97,9 @@ export function createSlackCalls(deps: SlackCallDeps) {
         signingSecret: secretOrKept('signing secret'),
       }),
       run: ({ clientId, clientSecret, signingSecret }, { accountId: by }) =>
-        change(by, (present, at) => credentials.saveApp(present, { clientId, clientSecret, signingSecret }, at)),
+        change(by, (present, at) =>
+          credentials.applyAppCredentials(present, { clientId, clientSecret, signingSecret }, at),
+        ),
     }),
 
     /** The previous secret stays valid for a day, unless `wasWrong` is set. */
@@ -123,7 +125,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: changedSettings(),
       run: (settings, { accountId: by }) =>
-        change(by, (present) => changes.saveSettings(present, { ...present.settings, ...settings })),
+        change(by, (present) => changes.applySettings(present, { ...present.settings, ...settings })),
     }),
 
     /**
@@ -199,7 +201,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: z.object({ check: matching(/^[\w-]{1,80}$/, 'must be the name of a check') }),
       run: async ({ check: name }): Promise<Answer<SlackCheckLine>> =>
-        answered(inboundLine(await inboundCheck.stateOf(name))),
+        answered(inboundLine(await inboundCheck.poll(name))),
     }),
 
     ...createChannelCalls(deps),

@@ -22,7 +22,7 @@ const channel = matching(/^[CG][A-Z0-9]{1,30}$/, 'must be the id of a channel, s
 
 /** Creates the calls that find, confirm and stop channels. */
 export function createChannelCalls(deps: SlackCallDeps) {
-  const { store, clock, connections, clientOf, checkChannels, channelsOf } = deps;
+  const { store, clock, connections, clientOf, checkChannels, listChannelUses } = deps;
   const { view, change, withConnection } = createSlackSettings(deps);
 
   async function setChannel(connection: Connection, id: string | null, by: AccountId): Promise<Answer<SlackView>> {
@@ -47,7 +47,7 @@ export function createChannelCalls(deps: SlackCallDeps) {
   async function ensureChannelsChecked(connection: Connection): Promise<Connection> {
     if (connection.titleChannels !== undefined) return connection;
     await checkChannels(connection.team);
-    return (await connections.byTeam(connection.team)) ?? connection;
+    return (await connections.findByTeam(connection.team)) ?? connection;
   }
 
   async function confirmChannel(connection: Connection, id: string, by: AccountId): Promise<Answer<SlackView>> {
@@ -137,7 +137,7 @@ export function createChannelCalls(deps: SlackCallDeps) {
       access: 'admin',
       async run(): Promise<Answer<readonly ChannelUseView[]>> {
         const { connections: all } = await connections.all();
-        const views = await Promise.all(all.map(async (each) => toChannelViews(each, await channelsOf(each))));
+        const views = await Promise.all(all.map(async (each) => toChannelViews(each, await listChannelUses(each))));
         return answered(views.flat());
       },
     }),

@@ -56,7 +56,7 @@ export function createSlackSetup(services: Services) {
     inboundCheck,
     connected: workspaceMaintenance.connected,
     contacts: workspaceMaintenance.contacts,
-    channelsOf: workspaceMaintenance.channelsOf,
+    listChannelUses: workspaceMaintenance.listChannelUses,
     checkChannels: workspaceMaintenance.checkChannels,
   });
 

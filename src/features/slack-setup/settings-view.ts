@@ -7,7 +7,7 @@ import { hasChannel, isInShadow, mayReadTitles } from '../../messaging/workspace
 import type { Connection, SlackSecrets } from '../../messaging/workspaces/connections';
 import { hasApp, isOfFormerApp } from '../../messaging/workspaces/credentials';
 import type { InboundRefusal } from '../../messaging/workspaces/inbound-check';
-import { type Channel, defaultOf, isUsable, MAX_CONNECTIONS } from '../../messaging/workspaces/model';
+import { type Channel, defaultConnectionOf, isUsable, MAX_CONNECTIONS } from '../../messaging/workspaces/model';
 import {
   appManifest,
   createAppUrl,
@@ -127,7 +127,7 @@ function accessWarnings(connection: Connection, secrets: SlackSecrets): readonly
 }
 
 function missingChannel(secrets: SlackSecrets): readonly SlackWarning[] {
-  const about = defaultOf(secrets.connections)?.name;
+  const about = defaultConnectionOf(secrets.connections)?.name;
   if (about === undefined || !lacksChannel(secrets)) return [];
   const text = 'This workspace has no default channel, so people get direct messages instead.';
   return [{ about, text, remedy: 'Choose its default channel below.' }];

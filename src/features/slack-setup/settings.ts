@@ -27,20 +27,24 @@ export type SlackCallDeps = {
   whoAmI: (token: string) => ReturnType<SlackClient['whoAmI']>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'revoke' | 'fetchChannel' | 'joinChannel' | 'listChannels'>;
   selfCheck: (connection: Connection, account: AccountId) => Promise<SelfCheck>;
-  inboundCheck: Pick<InboundCheck, 'refused' | 'stateOf'>;
+  inboundCheck: Pick<InboundCheck, 'loadLastRefusal' | 'poll'>;
   /** Called after a workspace was connected. Neither this nor `checkChannels` may throw. */
   connected: (team: SlackTeamId) => Promise<void>;
   /** Finds the channels in use that Baton can't post in. */
   checkChannels: (team: SlackTeamId) => Promise<void>;
   /** Returns the channels in this workspace that the engines' settings use. */
-  channelsOf: (connection: Connection) => Promise<readonly NamedChannel[]>;
+  listChannelUses: (connection: Connection) => Promise<readonly NamedChannel[]>;
   contacts: () => Promise<Contacts>;
 };
 
 /** Reads and changes the Slack settings, with the answers that the settings page expects. */
 export function createSlackSettings({ clock, connections, addresses, inboundCheck }: SlackCallDeps) {
   async function view(): Promise<Answer<SlackView>> {
-    const [secrets, urls, refusal] = await Promise.all([connections.all(), addresses(), inboundCheck.refused()]);
+    const [secrets, urls, refusal] = await Promise.all([
+      connections.all(),
+      addresses(),
+      inboundCheck.loadLastRefusal(),
+    ]);
     return answered(toSlackView(secrets, { addresses: urls, at: clock.now(), refused: refusal }));
   }
 
@@ -56,7 +60,7 @@ export function createSlackSettings({ clock, connections, addresses, inboundChec
     team: SlackTeamId,
     work: (found: Connection) => Promise<Answer<T>>,
   ): Promise<Answer<T>> {
-    const found = await connections.byTeam(team);
+    const found = await connections.findByTeam(team);
     return found === undefined ? refusedFor('not-connected') : work(found);
   }
 

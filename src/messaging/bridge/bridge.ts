@@ -45,7 +45,7 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'ownSettings'> & {
   lookUp: (ids: readonly PersonId[]) => Promise<People>;
   /** Tells the engines to recheck who decides on this person's behalf. */
   delegationsChanged: (whose: AccountId) => Promise<void>;
-  connections: Pick<Connections, 'all' | 'byTeam'>;
+  connections: Pick<Connections, 'all' | 'findByTeam'>;
   clientOf: (connection: Connection) => SlackClient;
   reply: SlackReply;
   replaceOriginal: ClickProgressDeps['replaceOriginal'];
@@ -159,7 +159,7 @@ export function createBridge(deps: BridgeDeps) {
 
   /** The click itself completes the check; updating the message is only cosmetic. */
   async function finishCheck({ token, message }: MessageClick, connection: Connection, sentAt: Instant): Promise<void> {
-    await inboundCheck.arrived(token, sentAt);
+    await inboundCheck.noteArrival(token, sentAt);
     const { CHECK_FINISHED } = await import('../workspaces/inbound-check');
     try {
       await clientOf(connection).update(message, CHECK_FINISHED);

@@ -16,7 +16,7 @@ import { SAVING } from './words';
 
 type Deps = {
   loadLogger: Targets['loadLogger'];
-  connections: Pick<Connections, 'byTeam'>;
+  connections: Pick<Connections, 'findByTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'updateView'>;
   actionRunner: Pick<ActionRunner, 'act'>;
   forms: Pick<Forms, 'fill' | 'fillLater' | 'titleOf'>;
@@ -89,7 +89,7 @@ export function createDialogs({ loadLogger, connections, clientOf, actionRunner,
       if (dialog === undefined) return;
       const { enterprise, ...form } = dialog;
       try {
-        const connection = await connections.byTeam(team);
+        const connection = await connections.findByTeam(team);
         // Loading the content processes the record, which the current task may still be doing.
         const fill = isSlackWaiting || said === undefined ? forms.fillLater : fillNowOrLater;
         if (connection)

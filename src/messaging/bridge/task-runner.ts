@@ -23,7 +23,7 @@ type Deps = Parameters<typeof sendTaskList>[0] & {
   log: Log;
   store: Store;
   engines: readonly SlackEngine[];
-  connections: Pick<Connections, 'byTeam'>;
+  connections: Pick<Connections, 'findByTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'post'>;
   progress: Pick<ClickProgress, 'begin' | 'clearIfStranded'>;
   answers: Pick<ReturnType<typeof createLateAnswers>, 'refuse' | 'sendRefusal' | 'sendOnce'>;
@@ -91,7 +91,7 @@ export function createTaskRunner(deps: Deps) {
     const kept =
       written === undefined ? [] : [`This is what you wrote:\n\`\`\`\n${escapeMrkdwn(written, 2_900)}\n\`\`\``];
     // A workspace's bot can't message a person who is only in a channel shared with that workspace.
-    const own = userTeam === undefined ? undefined : await connections.byTeam(userTeam);
+    const own = userTeam === undefined ? undefined : await connections.findByTeam(userTeam);
     await inWorkspace(own !== undefined && isUsable(own) ? own.team : team, async (connection) => {
       try {
         const sent = { team: connection.team, surface: 'direct', kind: 'answer' } as const;
@@ -113,7 +113,7 @@ export function createTaskRunner(deps: Deps) {
     team: SlackOrigin['team'],
     work: (connection: Connection) => Promise<void>,
   ): Promise<void> {
-    const connection = await connections.byTeam(team);
+    const connection = await connections.findByTeam(team);
     if (connection !== undefined) return work(connection);
     log.warn('slack-task-dropped', { reason: 'not-connected' });
   }

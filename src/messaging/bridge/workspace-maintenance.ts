@@ -23,14 +23,14 @@ type Deps = Omit<AlertDeps, 'outages'> &
     connections: Connections;
     plainClientOf: (connection: Connection) => SlackClient;
     /** The channels in a workspace that definitions and pools refer to. */
-    channelsOf: (connection: Connection) => Promise<readonly ChannelUse[]>;
+    listChannelUses: (connection: Connection) => Promise<readonly ChannelUse[]>;
     owners: () => Promise<readonly AccountId[]>;
     profiles: Pick<Profiles, 'activeOf'>;
   };
 
 /** Checks Slack connections, alerts administrators to lost ones, and sends missed updates once one is restored. */
 export function createWorkspaceMaintenance(deps: Deps) {
-  const { clock, log, store, connections, plainClientOf, profiles, channelsOf, owners } = deps;
+  const { clock, log, store, connections, plainClientOf, profiles, listChannelUses, owners } = deps;
   const prepareAlert = createAlerts({ ...deps, outages: createOutages(deps, 'slack') });
   const audit = createAudit({ store });
   const health = createConnectionHealth({
@@ -38,7 +38,7 @@ export function createWorkspaceMaintenance(deps: Deps) {
     log,
     connections,
     clientOf: plainClientOf,
-    contactsOf: async () => (await contacts()).accounts,
+    findContactAccounts: async () => (await contacts()).accounts,
     prepareAlert: (contact, lost) => prepareAlert(contact, lostConnectionAlert(lost)),
   });
 
@@ -46,7 +46,7 @@ export function createWorkspaceMaintenance(deps: Deps) {
     return findContacts({ connections, audit, profiles, owners });
   }
 
-  const checkChannels = createChannelCheck({ log, connections, clientOf: plainClientOf, channelsOf });
+  const checkChannels = createChannelCheck({ log, connections, clientOf: plainClientOf, listChannelUses });
 
   /** Warns about an archived channel right away. A burst of refused posts triggers only one check per minute. */
   async function checkRefusal(connection: Connection, code: string): Promise<void> {
@@ -107,7 +107,7 @@ export function createWorkspaceMaintenance(deps: Deps) {
     checkRefusal,
     connected,
     contacts,
-    channelsOf,
+    listChannelUses,
     checkChannels,
     daily,
     repairMessages,

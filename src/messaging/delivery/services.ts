@@ -13,7 +13,7 @@ import type { Notifier } from '../core/notifier';
 import type { SlackClients } from '../workspaces/clients';
 import { isInShadow, mayReadTitles } from '../workspaces/confirmed-channels';
 import { createMembership } from '../workspaces/membership';
-import { defaultOf, isUsable } from '../workspaces/model';
+import { defaultConnectionOf, isUsable } from '../workspaces/model';
 import { createOutages, type Outages } from './failures/outages';
 import { createListRows } from './lists/list-rows';
 import { createPreferences } from './preferences';
@@ -54,7 +54,7 @@ export function createDeliveryServices(
 
   async function site(): Promise<Site> {
     const { connections: all, settings, mechanism } = await connections.all();
-    const first = defaultOf(all);
+    const first = defaultConnectionOf(all);
     const usable = [...all.filter((each) => each === first), ...all.filter((each) => each !== first && isUsable(each))];
     const workspaces = usable.map((each) => ({
       team: each.team,

@@ -6,7 +6,7 @@ import {
   type Channel,
   type Connection,
   type ConnectionState,
-  defaultOf,
+  defaultConnectionOf,
   type InstallationDetails,
   MAX_CONNECTIONS,
   type SlackSecrets,
@@ -148,7 +148,7 @@ export function moveChannel(secrets: SlackSecrets, team: SlackTeamId, { from, to
 
 type ChannelMove = { readonly from: string; readonly to: string };
 
-export function saveSettings(
+export function applySettings(
   secrets: SlackSecrets,
   settings: SlackSettings,
 ): Result<SlackSecrets, 'no-default-channel'> {
@@ -159,7 +159,7 @@ export function saveSettings(
 
 /** Whether requests go to a channel by default but no default channel is set. */
 export const lacksChannel = ({ settings, connections }: SlackSecrets): boolean =>
-  settings.delivery !== 'direct' && defaultOf(connections)?.defaultChannel === undefined;
+  settings.delivery !== 'direct' && defaultConnectionOf(connections)?.defaultChannel === undefined;
 
 /**
  * Marks a connection as lost, but only if it still uses this `token`. An uninstalled app takes precedence over a dead

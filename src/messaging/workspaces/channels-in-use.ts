@@ -15,9 +15,9 @@ export type ChannelUse = Channel & { readonly usedBy: string; readonly isByLead?
 
 type Deps = {
   log: Log;
-  connections: Pick<Connections, 'byTeam' | 'change'>;
+  connections: Pick<Connections, 'findByTeam' | 'change'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'fetchChannel' | 'joinChannel'>;
-  channelsOf: (connection: Connection) => Promise<readonly Omit<ChannelUse, 'usedBy'>[]>;
+  listChannelUses: (connection: Connection) => Promise<readonly Omit<ChannelUse, 'usedBy'>[]>;
 };
 
 const MAX_CONCURRENT = 4;
@@ -27,15 +27,15 @@ const MAX_CONCURRENT = 4;
  * rejoins public ones, but has to be invited to private ones. A channel may also have been shared with other companies
  * since it was chosen.
  */
-export function createChannelCheck({ log, connections, clientOf, channelsOf }: Deps) {
+export function createChannelCheck({ log, connections, clientOf, listChannelUses }: Deps) {
   /** Must not throw, since the workspace is connected whether or not Slack answers. */
   return async function checkChannels(team: SlackTeamId): Promise<void> {
     try {
-      const connection = await connections.byTeam(team);
+      const connection = await connections.findByTeam(team);
       if (connection === undefined || !isUsable(connection)) return;
-      const named = await channelsOf(connection);
+      const named = await listChannelUses(connection);
       const byAdmins = named.filter(({ isByLead }) => !isByLead);
-      const found = await findingsIn(connection, channelsInUse(connection, named));
+      const found = await checkAndJoinAll(connection, channelsInUse(connection, named));
       if (isSame(found, connection) && connection.titleChannels !== undefined) return;
       await connections.change((present) => {
         const { titleChannels = channelsInUse(connection, byAdmins) } =
@@ -48,7 +48,7 @@ export function createChannelCheck({ log, connections, clientOf, channelsOf }: D
     }
   };
 
-  async function findingsIn(connection: Connection, channels: readonly Channel[]): Promise<Findings> {
+  async function checkAndJoinAll(connection: Connection, channels: readonly Channel[]): Promise<Findings> {
     const verdicts = await inParallel(MAX_CONCURRENT, channels, ({ id }) => checkOne(connection, id));
     const found = verdicts.flatMap((each) => (each?.ok ? [each.channel] : []));
     const shared = found.filter(({ isShared }) => isShared === true).map(({ id, name }) => ({ id, name }));

@@ -5,7 +5,14 @@ import type { AccountId, Instant, SlackTeamId } from '../../base/shared/brand';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { lazily } from '../../base/shared/lazily';
 import type { Result } from '../../base/shared/result';
-import { type Connection, defaultOf, isUsable, parseSecrets, type SlackSecrets, writeSecrets } from './model';
+import {
+  type Connection,
+  defaultConnectionOf,
+  isUsable,
+  parseSecrets,
+  type SlackSecrets,
+  toStoredSecrets,
+} from './model';
 
 export type { Connection, SlackSecrets } from './model';
 
@@ -24,10 +31,10 @@ export function createConnections({ store, clock, log, correlation }: Deps) {
   const all = (): Promise<SlackSecrets> => known();
 
   /** The default workspace. */
-  const current = async (): Promise<Connection | undefined> => defaultOf((await all()).connections);
+  const loadDefault = async (): Promise<Connection | undefined> => defaultConnectionOf((await all()).connections);
 
   /** `enterprise` is compared only if both sides have one. */
-  async function byTeam(team: SlackTeamId, enterprise?: string): Promise<Connection | undefined> {
+  async function findByTeam(team: SlackTeamId, enterprise?: string): Promise<Connection | undefined> {
     const found = (await all()).connections.find((each) => each.team === team);
     const known = found?.enterprise;
     return enterprise !== undefined && known !== undefined && known !== enterprise ? undefined : found;
@@ -47,17 +54,17 @@ export function createConnections({ store, clock, log, correlation }: Deps) {
       const before = withoutExpired(present, at);
       const decided = decide(before, at);
       if (!decided.ok) return decided;
-      const trail = await trailOf(before, decided.value, { at, by });
+      const trail = await extendTrail(before, decided.value, { at, by });
       held.assertHeld();
       const next = trail === undefined ? decided.value : { ...decided.value, trail };
-      await store.setSecret(KEY, writeSecrets(next));
+      await store.setSecret(KEY, toStoredSecrets(next));
       known = async () => next;
       if (trail !== before.trail) await record([...(before.trail?.last ?? []), ...(trail?.last ?? [])]);
       return { ...decided, value: next };
     });
   }
 
-  async function trailOf(
+  async function extendTrail(
     before: SlackSecrets,
     after: SlackSecrets,
     { at, by }: { at: Instant; by: AccountId | undefined },
@@ -90,8 +97,8 @@ export function createConnections({ store, clock, log, correlation }: Deps) {
 
   return {
     all,
-    current,
-    byTeam,
+    loadDefault,
+    findByTeam,
     change,
     key: KEY,
     /** Runs `work` while blocking all changes. `work` must not call `change`. */
@@ -112,11 +119,11 @@ export function createClientLoader<Client>({
   connections,
   clientOf,
 }: {
-  connections: Pick<Connections, 'byTeam'>;
+  connections: Pick<Connections, 'findByTeam'>;
   clientOf: (connection: Connection) => Client;
 }) {
   return async function loadClient(team: SlackTeamId): Promise<Client> {
-    const connection = await connections.byTeam(team);
+    const connection = await connections.findByTeam(team);
     if (connection === undefined || !isUsable(connection)) throw new PermanentError('not-connected');
     return clientOf(connection);
   };

@@ -25,18 +25,18 @@ const ADMIN_CHANGES = ['slack-settings.changed', 'act-trust.changed'];
  * contact is configured, these are the people who set up Baton.
  */
 export async function findContacts({ connections, audit, profiles, owners }: Deps): Promise<Contacts> {
-  async function activeAmong(accounts: readonly AccountId[]): Promise<readonly AccountId[]> {
+  async function filterActive(accounts: readonly AccountId[]): Promise<readonly AccountId[]> {
     const active = await profiles.activeOf(accounts);
     return [...new Set(accounts)].filter((each) => active.get(each) === true).slice(0, MAX_CONTACTS);
   }
 
   const { contacts = [], connections: all } = await connections.all();
-  const chosen = await activeAmong(contacts);
+  const chosen = await filterActive(contacts);
   if (chosen.length > 0) return { accounts: chosen, isChosen: true };
 
   const { entries } = await audit.loadLatest('settings', RECENT_CHANGES);
   const savers = entries.filter(({ actor, event }) => actor !== 'system' && ADMIN_CHANGES.includes(event.type));
   const installers = all.flatMap(({ installedBy }) => installedBy ?? []);
   const known = [...installers, ...savers.map(({ actor }) => toAccountId(actor)), ...(await owners())];
-  return { accounts: await activeAmong(known), isChosen: false };
+  return { accounts: await filterActive(known), isChosen: false };
 }

@@ -20,7 +20,7 @@ type AppInput = {
  * Secrets that are undefined keep their stored value. A different client ID means a different app, which needs its own
  * secrets. Workspaces that are already connected still belong to the former app.
  */
-export function saveApp(
+export function applyAppCredentials(
   secrets: SlackSecrets,
   input: AppInput,
   at: Instant,

@@ -9,7 +9,7 @@ import { confirmChannel } from './changes';
 import { type ChannelVerdict, checkAndJoinChannel, checkChannel, isUnconfirmed, sharedText } from './channels';
 import { isOff, mayReadTitles } from './confirmed-channels';
 import type { Connections } from './connections';
-import { type Channel, type Connection, defaultOf, isUsable } from './model';
+import { type Channel, type Connection, defaultConnectionOf, isUsable } from './model';
 
 type Client = Pick<SlackClient, 'fetchChannel' | 'joinChannel'>;
 type ChannelCheck = typeof checkChannel;
@@ -38,7 +38,7 @@ const MAX_CONCURRENT = 4;
 export function createDeliveryTargets({ connections, clientOf }: Deps) {
   const inspect = (delivery: Delivery) => resolve(delivery, checkChannel);
   /** Like `inspect`, but also joins the channel if it is public. */
-  const enter = (delivery: Delivery) => resolve(delivery, checkAndJoinChannel);
+  const inspectAndJoin = (delivery: Delivery) => resolve(delivery, checkAndJoinChannel);
 
   async function resolve(delivery: Delivery, check: ChannelCheck): Promise<Result<DeliveryTarget, DeliveryFault>> {
     const { connections: all } = await connections.all();
@@ -48,13 +48,13 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
     if (!isUsable(connection)) return err({ at: 'workspace', problem: accessLostText(name) });
     if (delivery.mode === 'direct') return ok({ workspace: { team, name } });
 
-    const found = await channelIn(connection, delivery, check);
+    const found = await resolveChannel(connection, delivery, check);
     return found.ok
       ? ok({ workspace: { team, name }, channel: found.value })
       : err({ at: 'channel', problem: found.error });
   }
 
-  async function channelIn(
+  async function resolveChannel(
     connection: Connection,
     { channel }: Delivery,
     check: ChannelCheck,
@@ -62,7 +62,7 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
     const { name, defaultChannel } = connection;
     const wanted = channel ?? defaultChannel;
     if (wanted === undefined) return err(channelMissingText(name));
-    const verdict = await verdictOf(check, connection, wanted.id);
+    const verdict = await runCheck(check, connection, wanted.id);
     if (verdict.ok && isUnconfirmed(connection, verdict.channel)) {
       return err(`must be confirmed: ${sharedText(verdict.channel.name)} Choose it again to confirm`);
     }
@@ -71,7 +71,7 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
     return err(`must be a channel that Baton can post in: ${which}${faultText(verdict)}`);
   }
 
-  async function verdictOf(check: ChannelCheck, connection: Connection, id: string): Promise<ChannelVerdict> {
+  async function runCheck(check: ChannelCheck, connection: Connection, id: string): Promise<ChannelVerdict> {
     try {
       return await check(clientOf(connection), id);
     } catch (error) {
@@ -96,18 +96,18 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
   /** Like `inspect`, but also refuses an explicitly chosen channel that no administrator has confirmed. */
   async function inspectConfirmed(delivery: Delivery): Promise<Result<DeliveryTarget, DeliveryFault>> {
     const found = await inspect(delivery);
-    if (!found.ok || (await unconfirmedIn(delivery)) === undefined) return found;
+    if (!found.ok || (await findUnconfirmedChannel(delivery)) === undefined) return found;
     const readers = `everyone in #${found.value.channel?.name} can read the titles of work items and pages there`;
     return err({ at: 'channel', problem: `must be confirmed: ${readers}. Choose it again to confirm` });
   }
 
   async function confirm(delivery: Delivery, by: AccountId): Promise<void> {
-    const place = await unconfirmedIn(delivery);
+    const place = await findUnconfirmedChannel(delivery);
     if (place !== undefined)
       await connections.change((present) => confirmChannel(present, place.team, place.channel), by);
   }
 
-  async function unconfirmedIn(
+  async function findUnconfirmedChannel(
     delivery: Delivery,
   ): Promise<{ team: Connection['team']; channel: Channel } | undefined> {
     const { mode, channel } = delivery;
@@ -117,26 +117,26 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
   }
 
   /** The usable workspaces, each with the channels that an administrator has confirmed and that Baton can post in. */
-  async function confirmed(): Promise<readonly ConfirmedWorkspace[]> {
+  async function listConfirmed(): Promise<readonly ConfirmedWorkspace[]> {
     const { connections: all } = await connections.all();
     return inParallel(1, all.filter(isUsable), async (connection) => {
       const { team, name, defaultChannel, titleChannels = defaultChannel ? [defaultChannel] : [] } = connection;
       const channels = await inParallel(MAX_CONCURRENT, titleChannels, async ({ id }) => {
-        const verdict = mayReadTitles(connection, id) ? await verdictOf(checkChannel, connection, id) : undefined;
+        const verdict = mayReadTitles(connection, id) ? await runCheck(checkChannel, connection, id) : undefined;
         if (!verdict?.ok || isUnconfirmed(connection, verdict.channel)) return [];
         return [{ id, name: verdict.channel.name, kind: verdict.channel.kind, isDefault: id === defaultChannel?.id }];
       });
-      return { team, name, isDefault: connection === defaultOf(all), channels: channels.flat() };
+      return { team, name, isDefault: connection === defaultConnectionOf(all), channels: channels.flat() };
     });
   }
 
-  return { inspect, inspectConfirmed, enter, confirm, confirmed, describe };
+  return { inspect, inspectConfirmed, inspectAndJoin, confirm, listConfirmed, describe };
 }
 
 export type DeliveryTargets = ReturnType<typeof createDeliveryTargets>;
 
 const connectionFor = (all: readonly Connection[], { workspace }: Delivery): Connection | undefined =>
-  workspace === undefined ? defaultOf(all) : all.find(({ team }) => team === workspace);
+  workspace === undefined ? defaultConnectionOf(all) : all.find(({ team }) => team === workspace);
 
 /** Formats the text to go after a colon, without the final period. */
 const faultText = ({ problem, remedy }: { problem: string; remedy: string }) =>

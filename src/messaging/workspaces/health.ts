@@ -17,11 +17,11 @@ type LostState = Exclude<ConnectionState, { status: 'healthy' }>;
 type Deps = {
   clock: Clock;
   log: Log;
-  connections: Pick<Connections, 'all' | 'byTeam' | 'change'>;
+  connections: Pick<Connections, 'all' | 'findByTeam' | 'change'>;
   /** A client without `watch`, because this module handles Slack's refusals directly. */
   clientOf: (connection: Connection) => Pick<SlackClient, 'whoAmI'>;
   /** The administrators to alert about a lost connection. */
-  contactsOf: () => Promise<readonly AccountId[]>;
+  findContactAccounts: () => Promise<readonly AccountId[]>;
   /** Returns a function that alerts a contact without using this connection, or undefined if they can't be reached. */
   prepareAlert: (contact: AccountId, connection: Connection) => Promise<(() => Promise<unknown>) | undefined>;
 };
@@ -29,13 +29,13 @@ type Deps = {
 const SECOND_MS = 1_000;
 
 /** Detects connections that no longer work. A broken one is marked and not used until it is authorized again. */
-export function createConnectionHealth({ clock, log, connections, clientOf, contactsOf, prepareAlert }: Deps) {
+export function createConnectionHealth({ clock, log, connections, clientOf, findContactAccounts, prepareAlert }: Deps) {
   /**
    * Handles an event from Slack, which may be late, repeated or out of order. Ignores events about earlier
    * installations.
    */
   async function handleLoss(event: LossEvent): Promise<void> {
-    const connection = await connections.byTeam(event.team);
+    const connection = await connections.findByTeam(event.team);
     if (connection === undefined) return;
     if (event.type === 'tokens-revoked' && !event.bots.includes(connection.botUser)) return;
     if (!(await isCurrent(connection, event))) return log.info('slack-event-outlived', { team: event.team });
@@ -53,19 +53,19 @@ export function createConnectionHealth({ clock, log, connections, clientOf, cont
     const installed = Math.floor(connection.installedAt / SECOND_MS) * SECOND_MS;
     if (at < installed) return false;
     const isCertain = type === 'tokens-revoked' && at >= installed + SECOND_MS;
-    return isCertain || (await refusalOf(connection)) !== undefined;
+    return isCertain || (await checkToken(connection)) !== undefined;
   }
 
   /** Slack may report a dead token by mistake, so uncertain codes are confirmed first. */
   async function checkRefusal(connection: Connection, code: string): Promise<void> {
     if (classOf(code) !== 'permanent-for-connection' || !isUsable(connection)) return;
-    const confirmed = needsConfirmation(code) ? await refusalOf(connection) : code;
+    const confirmed = needsConfirmation(code) ? await checkToken(connection) : code;
     if (confirmed === undefined) return log.warn('slack-refusal-passed', { team: connection.team, code });
     await mark(connection, { status: 'broken', code: confirmed, since: clock.now() });
   }
 
   /** Returns Slack's error code, or undefined if the token works. Throws if Slack does not respond. */
-  async function refusalOf(connection: Connection): Promise<string | undefined> {
+  async function checkToken(connection: Connection): Promise<string | undefined> {
     try {
       await clientOf(connection).whoAmI();
       return undefined;
@@ -77,10 +77,10 @@ export function createConnectionHealth({ clock, log, connections, clientOf, cont
 
   /** Checks a newly stored installation, because events that arrived before it was stored were ignored. */
   async function checkNew(team: SlackTeamId): Promise<void> {
-    const connection = await connections.byTeam(team);
+    const connection = await connections.findByTeam(team);
     if (connection === undefined || !isUsable(connection)) return;
     try {
-      const code = await refusalOf(connection);
+      const code = await checkToken(connection);
       if (code !== undefined) await mark(connection, { status: 'broken', code, since: clock.now() });
       else if (connection.isUnchecked) await noteUnchecked(team, undefined);
     } catch (error) {
@@ -118,7 +118,7 @@ export function createConnectionHealth({ clock, log, connections, clientOf, cont
     const { team } = connection;
     if (!isNotificationDue(connection, clock.now())) return;
     try {
-      const prepared = await Promise.all((await contactsOf()).map((each) => prepareAlert(each, connection)));
+      const prepared = await Promise.all((await findContactAccounts()).map((each) => prepareAlert(each, connection)));
       const notifications = prepared.filter((send) => send !== undefined);
       if (notifications.length === 0) return log.warn('slack-contacts-not-told', { team, error: 'no-way' });
       if ((await claimNotification(team)) === undefined) return;

@@ -22,7 +22,7 @@ export function checkMessage(check: string): Message {
 /** A request that claimed to come from Slack and failed verification. */
 export type InboundRefusal = { readonly reason: (typeof REASONS)[number]; readonly at: Instant };
 
-/** `refused` means that a request has failed verification since the check started. */
+/** `loadLastRefusal` means that a request has failed verification since the check started. */
 export type InboundCheckState =
   | { readonly type: 'waiting' }
   | { readonly type: 'arrived' }
@@ -46,7 +46,7 @@ const keyOf = (check: string): string => `slack-check:${check}`;
  * one key, which is written at most once a minute and holds nothing from the request.
  */
 export function createInboundCheck({ store, clock, log }: ObservationDeps & { clock: Clock }) {
-  async function refused(): Promise<InboundRefusal | undefined> {
+  async function loadLastRefusal(): Promise<InboundRefusal | undefined> {
     const value = (await store.getMany([{ key: REFUSED }])).get(REFUSED);
     const last = value === undefined ? undefined : readOrThrow(lastRefusal, value, 'last refused request').refusal;
     return last !== undefined && clock.now() < last.at + REFUSAL_TTL_MS ? last : undefined;
@@ -58,30 +58,30 @@ export function createInboundCheck({ store, clock, log }: ObservationDeps & { cl
   async function noteRefused(why: string): Promise<void> {
     const reason = REASONS.find((each) => each === why);
     if (reason === undefined) return;
-    const [last, at] = [await refused(), clock.now()];
+    const [last, at] = [await loadLastRefusal(), clock.now()];
     if (last === undefined || at - last.at >= WRITE_EVERY_MS) await write({ reason, at });
   }
 
   /** Clears an earlier refusal, which would prevent a new one from being written. */
   const begin = (): Promise<void> => write(undefined);
 
-  async function arrived(check: string, sentAt: Instant): Promise<void> {
+  async function noteArrival(check: string, sentAt: Instant): Promise<void> {
     const at = clock.now();
     await store.setMany([{ key: keyOf(check), value: { v: 1, at, ms: at - sentAt } }], CHECK_TTL_SECONDS);
-    if ((await refused()) !== undefined) await write(undefined);
+    if ((await loadLastRefusal()) !== undefined) await write(undefined);
   }
 
-  async function stateOf(check: string): Promise<InboundCheckState> {
+  async function poll(check: string): Promise<InboundCheckState> {
     const click = (await store.getMany([{ key: keyOf(check) }])).get(keyOf(check));
     // Pass the timing to the site check only now, because Slack was waiting for a response when the click arrived.
     const timed = timing.safeParse(click).data;
     if (timed !== undefined) await observeIf({ store, log }, 'slack-click', timed, (last) => last.at < timed.at);
     if (click !== undefined) return { type: 'arrived' };
-    const last = await refused();
+    const last = await loadLastRefusal();
     return last === undefined ? { type: 'waiting' } : { type: 'refused', refusal: last };
   }
 
-  return { refused, noteRefused, begin, arrived, stateOf };
+  return { loadLastRefusal, noteRefused, begin, noteArrival, poll };
 }
 
 export type InboundCheck = ReturnType<typeof createInboundCheck>;

@@ -36,13 +36,13 @@ function ignoreFailure(error: unknown): undefined {
 export function createManagers({ connections, clientOf, directory, people }: Deps) {
   const usable = async (): Promise<readonly Connection[]> => (await connections.all()).connections.filter(isUsable);
 
-  async function managerOf(account: AccountId, label: string): Promise<Found> {
+  async function fetchManager(account: AccountId, label: string): Promise<Found> {
     const slack = (await directory.find([account])).get(account)?.slack;
     if (slack?.type === 'none' && MISSES.some((each) => each === slack.reason)) return err('no-manager');
-    return slack?.type === 'user' ? inProfile(slack, label) : err('manager-unknown');
+    return slack?.type === 'user' ? fetchFromProfile(slack, label) : err('manager-unknown');
   }
 
-  async function inProfile(slack: SlackPair, label: string): Promise<Found> {
+  async function fetchFromProfile(slack: SlackPair, label: string): Promise<Found> {
     const connection = (await usable()).find(({ team }) => team === slack.team);
     if (connection === undefined) return err('manager-unknown');
     const client = clientOf(connection);
@@ -60,8 +60,8 @@ export function createManagers({ connections, clientOf, directory, people }: Dep
   }
 
   return {
-    managerOf: async (account: AccountId, label: string): Promise<Found> =>
-      (await managerOf(account, label).catch(ignoreFailure)) ?? err('manager-unknown'),
+    fetchManager: async (account: AccountId, label: string): Promise<Found> =>
+      (await fetchManager(account, label).catch(ignoreFailure)) ?? err('manager-unknown'),
 
     /** The profile fields that hold a person, in the workspaces that answer. */
     async fields(): Promise<readonly SlackProfileField[]> {

@@ -11,7 +11,7 @@ const MAX_PAGES = 5;
  * non-member.
  */
 export function createMembership(deps: {
-  connections: Pick<Connections, 'byTeam'>;
+  connections: Pick<Connections, 'findByTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'listChannelMembers'>;
 }) {
   const loadClient = createClientLoader(deps);

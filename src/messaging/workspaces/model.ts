@@ -158,12 +158,12 @@ export function parseSecrets(value: unknown): SlackSecrets {
   return read;
 }
 
-export const writeSecrets = (present: SlackSecrets): object => ({ v: 2, ...present });
+export const toStoredSecrets = (present: SlackSecrets): object => ({ v: 2, ...present });
 
 export const MAX_CONNECTIONS = 10;
 
 export const isUsable = ({ state: { status } }: Pick<Connection, 'state'>): boolean => status === 'healthy';
 
 /** The workspace to use when none is named. */
-export const defaultOf = (connections: readonly Connection[]): Connection | undefined =>
+export const defaultConnectionOf = (connections: readonly Connection[]): Connection | undefined =>
   connections.find((each) => each.isDefault && isUsable(each)) ?? connections.find(isUsable);

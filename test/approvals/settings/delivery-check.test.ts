@@ -21,7 +21,7 @@ const wrong: DeliveryTargets['inspect'] = async () =>
   err({ at: 'channel', problem: 'must be a channel that Baton can post in' });
 
 /** `toSlack` lists the calls to Slack in order. */
-function given({ inspect = found, enter = found }: Partial<DeliveryTargets> = {}) {
+function given({ inspect = found, inspectAndJoin = found }: Partial<DeliveryTargets> = {}) {
   const toSlack: string[] = [];
   const noted =
     (what: string, ask: DeliveryTargets['inspect']): DeliveryTargets['inspect'] =>
@@ -33,7 +33,7 @@ function given({ inspect = found, enter = found }: Partial<DeliveryTargets> = {}
     toSlack,
     ...givenAdmin({
       alone: true,
-      deliveryTargets: { inspect: noted('inspect', inspect), enter: noted('enter', enter) },
+      deliveryTargets: { inspect: noted('inspect', inspect), inspectAndJoin: noted('enter', inspectAndJoin) },
     }),
   };
 }
@@ -83,7 +83,7 @@ describe('a definition with its own delivery settings', () => {
   });
 
   it('is refused if Baton cannot join the channel', async () => {
-    const { api, saved } = given({ enter: wrong });
+    const { api, saved } = given({ inspectAndJoin: wrong });
 
     expect(await api['definitions/save'](ADMIN, { definition: inTerms(IN_CHANNEL) })).toMatchObject({
       ok: false,

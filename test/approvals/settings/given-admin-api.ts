@@ -84,9 +84,9 @@ export function givenAdmin(scenario: Scenario = {}) {
     deliveryTargets: {
       inspect: async () => ok({}),
       inspectConfirmed: async () => ok({}),
-      enter: async () => ok({}),
+      inspectAndJoin: async () => ok({}),
       confirm: async () => {},
-      confirmed: async () => [],
+      listConfirmed: async () => [],
       ...scenario.deliveryTargets,
     },
     jira: {

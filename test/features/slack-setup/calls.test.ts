@@ -58,7 +58,7 @@ async function givenSettings({
       inboundCheck,
       connected: async (team) => void given.connected.push(team),
       checkChannels: async () => {},
-      channelsOf: async () => [],
+      listChannelUses: async () => [],
       contacts: async () => ({ accounts: [], isChosen: false }),
       ...more,
     });
@@ -247,7 +247,7 @@ describe('a workspace', () => {
       'round-trip',
       'way-back',
     ]);
-    expect((await open().current())?.scopes).toContain('chat:write');
+    expect((await open().loadDefault())?.scopes).toContain('chat:write');
     expect(valueOfAnswer(await call('slack/get')).warnings).toMatchObject([
       { about: 'Lighthouse', text: expect.stringContaining('channels:join') },
     ]);

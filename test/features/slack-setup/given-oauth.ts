@@ -1,7 +1,7 @@
 import { createSlackClient, type SlackClient } from '../../../src/clients/slack/client';
 import { exchangeCode, type Installation } from '../../../src/clients/slack/oauth-access';
 import { createOAuth, type OAuthDeps } from '../../../src/features/slack-setup/oauth';
-import { saveApp } from '../../../src/messaging/workspaces/credentials';
+import { applyAppCredentials } from '../../../src/messaging/workspaces/credentials';
 import { AMY, givenConnections, givenTwin, SIGNING } from '../../messaging/workspaces/given-connections';
 import { CLIENT_ID, CLIENT_SECRET, START as TWIN_START } from '../../sandbox/slack/given-slack';
 import { fakeClock, fakeIds } from '../../support/fake-ports';
@@ -60,7 +60,7 @@ export async function givenOAuth({
     });
   if (configured) {
     await open().change((present, at) =>
-      saveApp(present, { clientId: CLIENT_ID, clientSecret, signingSecret: SIGNING }, at),
+      applyAppCredentials(present, { clientId: CLIENT_ID, clientSecret, signingSecret: SIGNING }, at),
     );
   }
 

@@ -176,7 +176,7 @@ describe('an authorization that returns to the callback', () => {
 
     await oauth().claim(attempt, AMY, token);
 
-    expect((await open().current())?.scopes).toEqual(scopeNames());
+    expect((await open().loadDefault())?.scopes).toEqual(scopeNames());
   });
 });
 

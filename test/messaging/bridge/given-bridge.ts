@@ -292,7 +292,7 @@ export function givenBridge(setting: Setting = {}) {
         did.push('secret');
         return secrets;
       },
-      async byTeam(id) {
+      async findByTeam(id) {
         return (await this.all()).connections.find((each) => each.team === id);
       },
     },

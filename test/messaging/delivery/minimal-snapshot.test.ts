@@ -56,7 +56,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
       ...createSlackSurface({
         quota: { pausedUntil: async () => undefined },
         outages: UNTRACKED,
-        connections: { byTeam: async () => connection() },
+        connections: { findByTeam: async () => connection() },
         clientOf: () => client,
         behavior: async () => DEFAULT_BEHAVIOR,
       }),

@@ -206,7 +206,7 @@ describe('a digest sent to Slack', () => {
     const send = createDigestPost(
       createSlackSender({
         outages: UNTRACKED,
-        connections: { byTeam: async (id) => secrets.connections.find((each) => each.team === id) },
+        connections: { findByTeam: async (id) => secrets.connections.find((each) => each.team === id) },
         clientOf: () => ({
           update: unused,
           joinChannel: unused,

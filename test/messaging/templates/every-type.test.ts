@@ -110,7 +110,7 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
       ...createSlackSurface({
         quota: { pausedUntil: async () => undefined },
         outages: UNTRACKED,
-        connections: { byTeam: async () => connection() },
+        connections: { findByTeam: async () => connection() },
         clientOf: () => ({ post, update: unused, joinChannel: unused }),
         behavior: async () => DEFAULT_BEHAVIOR,
       }),

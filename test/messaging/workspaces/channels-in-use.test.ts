@@ -30,7 +30,7 @@ async function given(changes: Partial<Connection>, channels: readonly (typeof OP
           },
         };
       },
-      channelsOf: async () => channels,
+      listChannelUses: async () => channels,
     })(team('T1'));
   return { open, look, present };
 }

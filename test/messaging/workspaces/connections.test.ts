@@ -8,7 +8,7 @@ import {
   moveChannel,
   removeWorkspace,
 } from '../../../src/messaging/workspaces/changes';
-import { defaultOf, NO_SECRETS, type SlackSecrets } from '../../../src/messaging/workspaces/model';
+import { defaultConnectionOf, NO_SECRETS, type SlackSecrets } from '../../../src/messaging/workspaces/model';
 import { START } from '../../support/fake-ports';
 import { accepted, connection, givenConnections, installed, SIGNING, team } from './given-connections';
 
@@ -38,7 +38,7 @@ describe('the stored connections', () => {
     await open().change((present) => makeDefault(present, team('T1')));
 
     expect(await store.getSecret('slack')).toMatchObject({ v: 2, connections: [{ team: 'T1', isDefault: true }] });
-    expect((await open().current())?.botToken).toBe('xoxb-1');
+    expect((await open().loadDefault())?.botToken).toBe('xoxb-1');
   });
 
   it('are read once per instance', async () => {
@@ -53,10 +53,10 @@ describe('the stored connections', () => {
     };
     const connections = givenConnections({ store: counting }).open();
 
-    await Promise.all([connections.all(), connections.current(), connections.byTeam(team('T1'))]);
+    await Promise.all([connections.all(), connections.loadDefault(), connections.findByTeam(team('T1'))]);
 
     expect(reads).toBe(1);
-    expect(await open().current()).toBeUndefined();
+    expect(await open().loadDefault()).toBeUndefined();
   });
 
   it('keep unconfirmed installations until they are revoked', async () => {
@@ -170,9 +170,9 @@ describe('workspaces', () => {
     const lost = { status: 'uninstalled', since: START } as const;
     const [one, two] = [connection({ isDefault: false }), connection({ team: team('T2') })];
 
-    expect(defaultOf([one, two])?.team).toBe('T2');
-    expect(defaultOf([one, { ...two, state: lost }])?.team).toBe('T1');
-    expect(defaultOf([{ ...one, state: lost }])).toBeUndefined();
+    expect(defaultConnectionOf([one, two])?.team).toBe('T2');
+    expect(defaultConnectionOf([one, { ...two, state: lost }])?.team).toBe('T1');
+    expect(defaultConnectionOf([{ ...one, state: lost }])).toBeUndefined();
   });
 
   it('are marked as disconnected only if they still use the invalid token, and keep the more severe state', () => {
@@ -201,7 +201,7 @@ describe('workspaces', () => {
     const { open } = givenConnections();
     await open().change((present) => connectWorkspace(present, installed({ enterprise: 'E1' })));
 
-    const found = await Promise.all(['E1', 'E2', undefined].map((each) => open().byTeam(team('T1'), each)));
+    const found = await Promise.all(['E1', 'E2', undefined].map((each) => open().findByTeam(team('T1'), each)));
 
     expect(found.map((each) => each?.team)).toEqual(['T1', undefined, 'T1']);
   });

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { err } from '../../../src/base/shared/result';
 import { connectWorkspace } from '../../../src/messaging/workspaces/changes';
 import {
+  applyAppCredentials,
   connectByToken,
   endOverlap,
   isOfFormerApp,
   replaceSigningSecret,
-  saveApp,
 } from '../../../src/messaging/workspaces/credentials';
 import { NO_SECRETS, type SlackSecrets } from '../../../src/messaging/workspaces/model';
 import { START } from '../../support/fake-ports';
@@ -39,7 +39,7 @@ describe('signing secrets', () => {
 
 describe('saving the Slack app’s credentials', () => {
   const given = { clientId: '1.2', clientSecret: 'the-client-secret', signingSecret: SIGNING };
-  const saved = accepted(saveApp(NO_SECRETS, given, START));
+  const saved = accepted(applyAppCredentials(NO_SECRETS, given, START));
 
   it('records when each secret was set', () => {
     expect(saved).toMatchObject({
@@ -57,7 +57,7 @@ describe('saving the Slack app’s credentials', () => {
     ['keeps the timestamp if nothing changed', {}, START],
     ['updates the timestamp if the client secret changed', { clientSecret: 'another-client-secret' }, START + 5],
   ])('%s', (_claim, changes, changedAt) => {
-    const again = accepted(saveApp(saved, { ...given, ...changes }, START + 5));
+    const again = accepted(applyAppCredentials(saved, { ...given, ...changes }, START + 5));
 
     expect([again.client?.changedAt, again.signingSecrets]).toEqual([changedAt, saved.signingSecrets]);
   });
@@ -65,13 +65,13 @@ describe('saving the Slack app’s credentials', () => {
   it('requires a signing secret if the client ID changed', () => {
     const other = { ...given, clientId: '3.4', signingSecret: undefined };
 
-    expect(saveApp(saved, other, START)).toEqual(err('signing-secret-missing'));
+    expect(applyAppCredentials(saved, other, START)).toEqual(err('signing-secret-missing'));
   });
 
   it('requires a client secret if the client ID changed', () => {
     const other = { ...given, clientId: '3.4', clientSecret: undefined };
 
-    expect(saveApp(saved, other, START)).toEqual(err('client-secret-missing'));
+    expect(applyAppCredentials(saved, other, START)).toEqual(err('client-secret-missing'));
   });
 });
 
@@ -87,13 +87,15 @@ describe('a workspace’s Slack app', () => {
     ['is a former app if its token belongs to a different app than the credentials', [NEXT_APP], true],
     ['is current again once the original credentials are restored', [FIRST_APP, NEXT_APP, FIRST_APP], false],
   ])('%s', (_claim, apps, isFormer) => {
-    const after = apps.reduce((secrets, app) => accepted(saveApp(secrets, app, START + 1)), byToken);
+    const after = apps.reduce((secrets, app) => accepted(applyAppCredentials(secrets, app, START + 1)), byToken);
 
     expect(formerOf(after)).toEqual([isFormer]);
   });
 
   it('no longer counts as a former app once the workspace is authorized again', () => {
-    const changed = accepted(saveApp(accepted(saveApp(byToken, FIRST_APP, START)), NEXT_APP, START + 1));
+    const changed = accepted(
+      applyAppCredentials(accepted(applyAppCredentials(byToken, FIRST_APP, START)), NEXT_APP, START + 1),
+    );
 
     expect(formerOf(accepted(connectWorkspace(changed, installed({ clientId: '3.4' }))))).toEqual([false]);
   });
@@ -102,7 +104,9 @@ describe('a workspace’s Slack app', () => {
 describe('a bot token entered with a signing secret', () => {
   const other = installed({ team: team('T2'), botToken: 'xoxb-2' });
   const one = accepted(connectByToken(NO_SECRETS, installed(), SIGNING));
-  const withApp = accepted(saveApp(one, { clientId: '1.2', clientSecret: 'secret', signingSecret: SIGNING }, START));
+  const withApp = accepted(
+    applyAppCredentials(one, { clientId: '1.2', clientSecret: 'secret', signingSecret: SIGNING }, START),
+  );
 
   it.each([
     ['is refused if the secret differs and another workspace is connected', one, other, 'of-another-app', false],

@@ -162,7 +162,7 @@ it('joins the channel in enter(), but not in inspect()', async () => {
 
   await deliveryTargets.inspect(OUTSIDE);
   const before = slack.counts()['conversations.join'];
-  const entered = await deliveryTargets.enter(OUTSIDE);
+  const entered = await deliveryTargets.inspectAndJoin(OUTSIDE);
 
   expect(before).toBeUndefined();
   expect(entered).toMatchObject({ ok: true });
@@ -172,7 +172,7 @@ it('joins the channel in enter(), but not in inspect()', async () => {
 it('reports why Baton cannot join the channel in enter()', async () => {
   const { deliveryTargets } = givenTargets({ scopes: ['channels:read', 'groups:read'] });
 
-  expect(await deliveryTargets.enter(OUTSIDE)).toMatchObject({
+  expect(await deliveryTargets.inspectAndJoin(OUTSIDE)).toMatchObject({
     ok: false,
     error: { at: 'channel', problem: expect.stringMatching(/does not let Baton in \(missing_scope\)/) },
   });

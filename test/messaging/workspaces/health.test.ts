@@ -66,7 +66,7 @@ async function givenHealth({
           return IDENTITY;
         },
       }),
-      contactsOf: async () => contacts,
+      findContactAccounts: async () => contacts,
       prepareAlert: async (owner, { state }) =>
         hasWay()
           ? async () => {

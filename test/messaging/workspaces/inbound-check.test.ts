@@ -33,7 +33,7 @@ it('stores at most one refused request a minute', async () => {
   }
 
   expect(writes()).toBe(3);
-  expect(await inboundCheck().refused()).toEqual({ reason: 'signature-wrong', at: START + 2 * MINUTE_MS });
+  expect(await inboundCheck().loadLastRefusal()).toEqual({ reason: 'signature-wrong', at: START + 2 * MINUTE_MS });
 });
 
 it('ignores unsigned requests', async () => {
@@ -41,7 +41,7 @@ it('ignores unsigned requests', async () => {
 
   await inboundCheck().noteRefused('header-missing');
 
-  expect([writes(), await inboundCheck().refused()]).toEqual([0, undefined]);
+  expect([writes(), await inboundCheck().loadLastRefusal()]).toEqual([0, undefined]);
 });
 
 it('forgets a refused request after a week', async () => {
@@ -49,7 +49,7 @@ it('forgets a refused request after a week', async () => {
   await inboundCheck().noteRefused('timestamp-stale');
   clock.advance(7 * 24 * 60 * MINUTE_MS);
 
-  expect(await inboundCheck().refused()).toBeUndefined();
+  expect(await inboundCheck().loadLastRefusal()).toBeUndefined();
 });
 
 it('reports whether a check is pending, was refused or has arrived', async () => {
@@ -57,13 +57,13 @@ it('reports whether a check is pending, was refused or has arrived', async () =>
   await inboundCheck().noteRefused('signature-wrong');
   await inboundCheck().begin();
 
-  const waiting = await inboundCheck().stateOf('check-1');
+  const waiting = await inboundCheck().poll('check-1');
   await inboundCheck().noteRefused('signature-wrong');
-  const refused = await inboundCheck().stateOf('check-1');
-  await inboundCheck().arrived('check-1', START);
+  const refused = await inboundCheck().poll('check-1');
+  await inboundCheck().noteArrival('check-1', START);
 
   expect([waiting.type, refused.type]).toEqual(['waiting', 'refused']);
-  expect(await inboundCheck().stateOf('check-1')).toEqual({ type: 'arrived' });
-  expect(await inboundCheck().stateOf('check-2')).toEqual({ type: 'waiting' });
-  expect(await inboundCheck().refused()).toBeUndefined();
+  expect(await inboundCheck().poll('check-1')).toEqual({ type: 'arrived' });
+  expect(await inboundCheck().poll('check-2')).toEqual({ type: 'waiting' });
+  expect(await inboundCheck().loadLastRefusal()).toBeUndefined();
 });

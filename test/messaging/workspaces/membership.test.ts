@@ -15,7 +15,7 @@ function given(members: readonly string[], { scopes = ['channels:read'], of = co
   const { clientOf, slack } = givenTwin({ workspaces: [{ ...base, channels }] });
   const asked: (string | undefined)[] = [];
   const membersIn = createMembership({
-    connections: { byTeam: async (id) => (id === of.team ? of : undefined) },
+    connections: { findByTeam: async (id) => (id === of.team ? of : undefined) },
     clientOf(each: Connection) {
       const client = clientOf(each);
       return {

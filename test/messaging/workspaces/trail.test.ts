@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createAudit } from '../../../src/base/ledger/audit';
 import { ok } from '../../../src/base/shared/result';
 import { changeWorkspace, connectWorkspace, markWorkspace } from '../../../src/messaging/workspaces/changes';
-import { replaceSigningSecret, saveApp } from '../../../src/messaging/workspaces/credentials';
+import { applyAppCredentials, replaceSigningSecret } from '../../../src/messaging/workspaces/credentials';
 import { NO_SECRETS, type SlackSecrets } from '../../../src/messaging/workspaces/model';
 import { changesBetween } from '../../../src/messaging/workspaces/trail';
 import { START } from '../../support/fake-ports';
@@ -60,7 +60,7 @@ it.each<[string, Partial<SlackSecrets>, readonly object[]]>([
 });
 
 it('reports new secrets without their values', () => {
-  const events = changesBetween(present, accepted(saveApp(present, APP, START)));
+  const events = changesBetween(present, accepted(applyAppCredentials(present, APP, START)));
 
   expect(events.map(({ what }) => what)).toEqual(['client-id', 'client-secret', 'signing-secret']);
   expect(JSON.stringify(events)).not.toMatch(/secret-number|another-|the-client/);

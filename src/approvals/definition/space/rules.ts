@@ -11,7 +11,7 @@ import { allowsExternal } from './policy';
 export type SpaceRuleDeps = {
   store: Pick<Store, 'getEntity'>;
   jira: Pick<Jira, 'fetchFields'>;
-  deliveryTargets: Pick<DeliveryTargets, 'confirmed'>;
+  deliveryTargets: Pick<DeliveryTargets, 'listConfirmed'>;
 };
 
 /** Proof that the caller administers a space. In a Jira space, `permissions` holds the caller's own permissions. */
@@ -33,7 +33,7 @@ export async function checkInSpace(
   const [isExternalAllowed, fields, workspaces] = await Promise.all([
     allowsExternal(store),
     space.product === 'jira' ? jira.fetchFields() : undefined,
-    choosesChannel ? deliveryTargets.confirmed() : undefined,
+    choosesChannel ? deliveryTargets.listConfirmed() : undefined,
   ]);
   return checkSpaceRights(draft, {
     allowsExternal: isExternalAllowed,

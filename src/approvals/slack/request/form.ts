@@ -56,7 +56,7 @@ export function createRequestForm(services: ApprovalServices) {
   const { clock, log, queue, connections, clientOf, correlation } = services;
 
   async function clientFor({ team }: SlackOrigin): Promise<SlackClient | undefined> {
-    const connection = await connections.byTeam(team);
+    const connection = await connections.findByTeam(team);
     if (connection === undefined) log.warn('slack-task-dropped', { reason: 'not-connected' });
     return connection && clientOf(connection);
   }

@@ -13,7 +13,7 @@ import type { ScheduleChanges } from '../schedule-changes';
 
 type Deps = {
   log: Log;
-  connections: Pick<Connections, 'current' | 'byTeam'>;
+  connections: Pick<Connections, 'loadDefault' | 'findByTeam'>;
   clientOf: (connection: Connection) => SlackClient;
   directory: Pick<Directory, 'find'>;
   pools: Pick<Pools, 'load'>;
@@ -33,7 +33,7 @@ export function createUserGroups(deps: Deps): UserGroups {
 
   /** Never takes over an unrelated group, because a lead could then empty any group in the workspace. */
   async function findOrCreate(pool: Pool, handle: string): Promise<UserGroup> {
-    const connection = await connections.current();
+    const connection = await connections.loadDefault();
     if (connection === undefined || !isUsable(connection)) throw new PermanentError('not-connected');
     const client = clientOf(connection);
     const description = `The person on call. Updated by Baton (${pool.id}).`;

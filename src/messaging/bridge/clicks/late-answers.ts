@@ -25,7 +25,7 @@ type Deps = {
   clock: Clock;
   log: Log;
   store: Store;
-  connections: Pick<Connections, 'byTeam'>;
+  connections: Pick<Connections, 'findByTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'postEphemeral'>;
   actionRunner: Pick<ActionRunner, 'buildOnwardButtons'>;
   renderSentence: ActionRunner['renderSentence'];
@@ -201,7 +201,7 @@ export function createLateAnswers(deps: Deps) {
     { mustArrive, button, onAccepted, onRefused }: ReplyOptions,
   ): Promise<boolean> {
     try {
-      const connection = await connections.byTeam(team);
+      const connection = await connections.findByTeam(team);
       if (connection === undefined) throw new PermanentError('not-connected');
       await clientOf(connection).postEphemeral(channel, user, renderAnswer([text], [text], button));
       await onAccepted?.();

@@ -40,7 +40,7 @@ export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'ownSettings' | 'lo
   /** Also asks Jira and Slack, and leaves out the people about whom they don't answer. */
   fetchPeople: PeopleLoader;
   away: Pick<AwayCommands, 'setBack'>;
-  connections: Pick<Connections, 'byTeam'>;
+  connections: Pick<Connections, 'findByTeam'>;
   clientOf: (connection: Connection) => Client;
   followUp: FollowUp;
   pause: Pick<PauseTexts, 'hiddenItems' | 'until'>;
@@ -55,7 +55,7 @@ export function createHome(deps: AppHomeDeps) {
   const { delegations, ownSettings, ownForms, away, pause } = deps;
 
   async function publish(team: SlackTeamId, user: SlackUserId, reply?: Reply): Promise<void> {
-    const connection = await connections.byTeam(team);
+    const connection = await connections.findByTeam(team);
     if (connection === undefined) return;
     try {
       await createOutages(deps, 'slack').watchRefusals({ team, surface: 'home' }, () =>

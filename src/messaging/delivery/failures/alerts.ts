@@ -40,7 +40,7 @@ export function createOneOffSenders(deps: AlertDeps): OneOffSenders {
     async inSlack(account, message) {
       const slack = (await directory.find([account])).get(account)?.slack;
       if (slack?.type !== 'user') return undefined;
-      const connection = await connections.byTeam(slack.team);
+      const connection = await connections.findByTeam(slack.team);
       if (connection === undefined || !isUsable(connection)) return undefined;
       return async () => {
         await sendDirect(slack, () => message);

@@ -12,7 +12,7 @@ import type { SlackTraffic } from '../failures/slack-refusals';
 export type MessageClient = Pick<SlackClient, 'post' | 'update' | 'joinChannel'>;
 
 export type SlackSenderDeps = {
-  connections: Pick<Connections, 'byTeam'>;
+  connections: Pick<Connections, 'findByTeam'>;
   clientOf: (connection: Connection) => MessageClient;
   outages: Pick<Outages, 'watch' | 'watchRefusals'>;
 };

@@ -103,7 +103,7 @@ const kindOf = ({ record, kind, topic = '' }: Notification): string =>
   `${record.split('-')[0]} ${kind} ${topic}`.trim();
 
 export function createLinkTo(deps: {
-  connections: Pick<Connections, 'byTeam'>;
+  connections: Pick<Connections, 'findByTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'fetchPermalink'>;
 }): (row: Notification) => Promise<string> {
   const loadClient = createClientLoader(deps);

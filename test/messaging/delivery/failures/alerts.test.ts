@@ -23,7 +23,7 @@ async function sendAlert({ failing = [], down }: Given) {
     clock: fakeClock(),
     log: fakeLog(),
     directory: { find: async () => new Map([[ADA, { accountId: ADA, slack }]]) },
-    connections: { byTeam: async () => workspace },
+    connections: { findByTeam: async () => workspace },
     clientOf: () => ({ post: () => call('slack') }),
     outages: { watch: (send) => send(), watchRefusals: (_sent, send) => send() },
     jira: { fetchEmails: async () => new Map([[ADA, 'ada@lighthouse.example']]) },

@@ -27,7 +27,7 @@ function given({
   const surface = createSlackSurface({
     quota: { pausedUntil: async () => undefined },
     outages: UNTRACKED,
-    connections: { byTeam: async () => connection() },
+    connections: { findByTeam: async () => connection() },
     clientOf(each) {
       const client = clientOf(each);
       return {
