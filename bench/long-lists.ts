@@ -9,7 +9,7 @@ import { PermanentError } from '../src/base/shared/errors';
 import { createSlackClient } from '../src/clients/slack/client';
 import { searchChannels } from '../src/messaging/workspaces/channels';
 import { createMembership } from '../src/messaging/workspaces/membership';
-import { readMemberList } from '../src/site/people/slack-members';
+import { fetchMemberList } from '../src/site/people/slack-members';
 import { withGroupMembers } from '../src/site/subjects/access/group-members';
 import { connection, givenTwin } from '../test/messaging/workspaces/given-connections';
 import { workspace } from '../test/sandbox/slack/given-slack';
@@ -141,7 +141,7 @@ async function countSlack(): Promise<readonly Line[]> {
   const membersIn = createMembership({ connections: { findByTeam: async () => connection() }, clientOf: () => client });
   return [
     await count('a workspace has 5,000 members', 20, () =>
-      readMemberList({ ...client, team, waitMs: async () => 0 }, () => false),
+      fetchMemberList({ ...client, team, waitMs: async () => 0 }, () => false),
     ),
     await count('a channel has 5,000 members', 5, () =>
       membersIn({ team, channel: everyone }, [toSlackUserId('UNONE')]),

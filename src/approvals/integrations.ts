@@ -23,7 +23,7 @@ export function createIntegrations(services: ApprovalServices) {
   const isActive = async (id: AccountId): Promise<boolean> =>
     (await jira.fetchProfiles([id])).some(({ accountId, active }) => accountId === id && active);
   const namesOf = async (ids: readonly AccountId[]) =>
-    new Map([...(await profiles.load(ids))].map(([id, { name }]) => [id, name]));
+    new Map([...(await profiles.fetchByIds(ids))].map(([id, { name }]) => [id, name]));
 
   const findPerson = createPersonFinder(services);
   const commentsOf = (stored: StoredApproval) => readComments(stored, createAudit(services).read);

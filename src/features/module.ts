@@ -132,8 +132,8 @@ export type Services = Host &
     readonly people: PeopleServices;
     readonly delegations: Pick<
       Delegations,
-      | 'rulesOf'
-      | 'absencesOf'
+      | 'loadRules'
+      | 'loadAbsences'
       | 'save'
       | 'remove'
       | 'setAway'

@@ -102,8 +102,8 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   const automatic = async () => world.definitions.filter(({ startWhen }) => startWhen !== undefined);
   /** Lookups are cached per invocation, so each use gets a new instance. */
   const profiles = {
-    customersAmong: async () => [],
-    activeOf: async (ids: readonly AccountId[]) => new Map(ids.map((id) => [id, !world.gone.includes(id)])),
+    findCustomers: async () => [],
+    fetchActiveStatus: async (ids: readonly AccountId[]) => new Map(ids.map((id) => [id, !world.gone.includes(id)])),
   };
   async function accessOf(_subject: SubjectKey, id: AccountId): Promise<Access> {
     if (world.subject === undefined) return 'unknown';
@@ -132,7 +132,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
         actorsOf: () => ask('role', () => ({ users: [ADA], groups: [] })),
         allowedIn: () => ask('space', () => ({ users: [ADA], groups: [] })),
       },
-      delegations: { rulesOf: async () => rulesBy(world.rules) },
+      delegations: { loadRules: async () => rulesBy(world.rules) },
     });
     const storedOn = async (subject: SubjectKey) => queries.byIds((await subjectIndex.load(subject)).approvals);
     return upkeepWith({
@@ -167,7 +167,9 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       queries,
       queue,
       clock,
-      profiles: { activeOf: async (ids) => new Map(ids.map((id) => [id, id !== BATON && !world.gone.includes(id)])) },
+      profiles: {
+        fetchActiveStatus: async (ids) => new Map(ids.map((id) => [id, id !== BATON && !world.gone.includes(id)])),
+      },
       jira: { fetchOwnAccount: async () => BATON },
       putProperty: () => Promise.reject(new Error('no work item is copied')),
       markMissing: async (state) => state,

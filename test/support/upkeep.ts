@@ -12,8 +12,8 @@ import { ADA, BEN, subjectState } from './builders';
 type Deps = Parameters<typeof createApprovalUpkeep>[0];
 
 const profiles = {
-  customersAmong: async () => [],
-  activeOf: async (ids: readonly AccountId[]) => new Map(ids.map((id) => [id, true])),
+  findCustomers: async () => [],
+  fetchActiveStatus: async (ids: readonly AccountId[]) => new Map(ids.map((id) => [id, true])),
 };
 const noOne = async () => ({ users: [], groups: [] });
 
@@ -43,10 +43,10 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
       clock: given.clock,
       profiles,
       lists: { membersOf: async () => [ADA, BEN], actorsOf: noOne, allowedIn: noOne },
-      delegations: { rulesOf: async () => new Map() },
+      delegations: { loadRules: async () => new Map() },
     }),
     notifications: { loadAll: async () => [] },
-    delegations: { rulesOf: async () => new Map() },
+    delegations: { loadRules: async () => new Map() },
     queue: { push: async () => {}, pushAll: async () => {} },
     storedOn: async () => [],
     people: { trust: { accountOf: async () => err('not-linked') } },

@@ -29,7 +29,7 @@ export async function forecastsFor(
 ): Promise<readonly ExistingForecast[]> {
   // Loading the owners together saves a request for each of them.
   if (definition.steps.some(({ asks }) => asks.type === 'page-owner'))
-    await unlessRefused(profiles.load(pages.flatMap(({ owner }) => owner ?? [])));
+    await unlessRefused(profiles.fetchByIds(pages.flatMap(({ owner }) => owner ?? [])));
 
   const forecastStep = lazilyFor(
     async (approval: Approval, step: Step, state: SubjectState): Promise<Forecast> => {

@@ -90,7 +90,7 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
     /** Returns the run's definition, or stops a run that can't go on. `space` is undefined if Baton can't open it. */
     async checkOrStop(run: ExistingRun, space: OwningSpace | undefined): Promise<Definition | undefined> {
       const definition = space && (await usableDefinition(services, run.definitionId, space));
-      if (definition?.ok && (await isLicensed()) && (await profiles.activeOf([run.by], 0)).get(run.by))
+      if (definition?.ok && (await isLicensed()) && (await profiles.fetchActiveStatus([run.by], 0)).get(run.by))
         return definition.value;
       await stop(run, 'system');
       return undefined;

@@ -12,7 +12,7 @@ import type { ShownContent } from './shown';
 
 type Deps = {
   outsiders: Pick<Outsiders, 'readShared'>;
-  profiles: Pick<Profiles, 'load'>;
+  profiles: Pick<Profiles, 'fetchByIds'>;
   reading: Pick<ReadingService, 'read'>;
   shown: Pick<ShownContent, 'remember'>;
 };
@@ -38,7 +38,7 @@ export async function readQuote(
   const isInHeader = subject.title.length <= MAX_TITLE_CHARS && subject.title === approval.subject.title;
   const whole = `${isInHeader ? '' : `${subject.title}\n`}${plainTextOfBlocks(document)}`;
   if (whole.length > MAX_QUOTE_CHARS) return undefined;
-  const known = await profiles.load(peopleIn(whole));
+  const known = await profiles.fetchByIds(peopleIn(whole));
   const text = withNames(whole, (id) => known.get(id)?.name ?? 'a colleague');
   return text.length > MAX_QUOTE_CHARS
     ? undefined

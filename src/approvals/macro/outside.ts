@@ -56,7 +56,7 @@ export function createOutsideSignOffs(services: ApprovalServices) {
     const timeZone = await resolveReaderZone(services, exporter, 'find');
     const signOffs = await signOffsAt(request, { hidesPeople, isVersionKnown, exporter });
     const accounts = peopleIn(signOffs).filter((id) => !isExternal(toPersonId(id)) && !id.startsWith('former:'));
-    const found = await profiles.load(accounts.map(toAccountId));
+    const found = await profiles.fetchByIds(accounts.map(toAccountId));
     const names = new Map([...found].map(([id, { name }]) => [id, name]));
     return toAdf(signOffs, { names, timeZone }, clock.now());
   }

@@ -39,7 +39,7 @@ export function createDelegationCalls(deps: PanelDeps) {
   const { clock, delegations, delegationsChanged, definitions, directSettings, people } = deps;
 
   async function list({ accountId }: Viewer): Promise<Answer<readonly DelegationView[]>> {
-    const rules = (await delegations.rulesOf([accountId])).get(accountId) ?? [];
+    const rules = (await delegations.loadRules([accountId])).get(accountId) ?? [];
     return answered(toDelegationViews(rules, clock.now()));
   }
 

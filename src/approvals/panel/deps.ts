@@ -46,7 +46,7 @@ export type PanelDeps = RequestDeps & {
   confinement: Pick<Confinement, 'bansExternal'>;
   roles: Roles;
   people: { resolvePerson: ResolvePerson };
-  delegations: Pick<Delegations, 'rulesOf' | 'save' | 'remove'>;
+  delegations: Pick<Delegations, 'loadRules' | 'save' | 'remove'>;
   delegationsChanged: DelegationChange;
   checkVersions: VisitCheck;
   upkeep: Pick<ApprovalUpkeep, 'handle' | 'visit'>;

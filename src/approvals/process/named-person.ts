@@ -32,7 +32,7 @@ type Deps = {
   clock: Clock;
   store: OwnerStore;
   jira: Pick<Jira, 'fetchEmails'>;
-  profiles: Pick<Profiles, 'activeOf'>;
+  profiles: Pick<Profiles, 'fetchActiveStatus'>;
   people: { resolvePerson: ResolvePerson };
   access: Pick<SubjectAccess, 'accessOf'>;
   outsiders: Pick<Outsiders, 'among'>;
@@ -118,7 +118,8 @@ export function createNamedPeople(deps: Deps) {
     if (others.some((each) => each === own)) return 'named-excluded';
     // Apps and closed accounts have no address.
     const unknown = all.flatMap((id) => (isExternal(id) || addresses.has(id) ? [] : [id]));
-    const active = unknown.length === 0 ? [] : (await profiles.activeOf(unknown, undefined, WITH_CUSTOMERS)).values();
+    const active =
+      unknown.length === 0 ? [] : (await profiles.fetchActiveStatus(unknown, undefined, WITH_CUSTOMERS)).values();
     return [...active].includes(true) ? 'named-unchecked' : undefined;
   }
 
@@ -127,7 +128,7 @@ export function createNamedPeople(deps: Deps) {
     if (isExternal(person) || (step.outsiders && (await outsiders.among(approval, step, [person])).length > 0))
       return undefined;
     if ((await access.accessOf(approval.subject, person)) !== 'no') return undefined;
-    return (await profiles.activeOf([person], undefined, WITH_CUSTOMERS)).get(person)
+    return (await profiles.fetchActiveStatus([person], undefined, WITH_CUSTOMERS)).get(person)
       ? 'named-without-access'
       : undefined;
   }

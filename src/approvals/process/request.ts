@@ -29,7 +29,7 @@ export type RequestDeps = {
   approvals: Pick<Approvals, 'begin' | 'load'>;
   definitions: Pick<Definitions, 'load'>;
   directSettings: Pick<DirectSettingsStore, 'load' | 'keepDefault'>;
-  profiles: Pick<Profiles, 'load'>;
+  profiles: Pick<Profiles, 'fetchByIds'>;
 };
 
 /** What the requester entered. `mustApprove`, `dueOn` and `timeZone` are only for a direct request. */
@@ -185,10 +185,10 @@ const ACCOUNT_AGE_MS = MINUTE_MS;
 async function loadAccounts(
   { profiles }: RequestDeps,
   ids: readonly AccountId[],
-): Promise<Awaited<ReturnType<Profiles['load']>> | undefined> {
+): Promise<Awaited<ReturnType<Profiles['fetchByIds']>> | undefined> {
   if (ids.length === 0 || ids.length > MAX_PEOPLE) return undefined;
   try {
-    return await profiles.load(ids, ACCOUNT_AGE_MS);
+    return await profiles.fetchByIds(ids, ACCOUNT_AGE_MS);
   } catch (error) {
     if (error instanceof PermanentError) return undefined;
     throw error;

@@ -16,7 +16,9 @@ import type { OpenApprovals } from '../store/list-queries';
 import type { ApprovalQueries } from '../store/store';
 import type { DefinitionActivity } from '../views/editor-contract';
 
-export type WarningDeps = Pick<Ports, 'store' | 'clock'> & { profiles: Pick<Profiles, 'load' | 'activeOf'> };
+export type WarningDeps = Pick<Ports, 'store' | 'clock'> & {
+  profiles: Pick<Profiles, 'fetchByIds' | 'fetchActiveStatus'>;
+};
 
 export type ActivityDeps = { visibilityFor: (viewer: Viewer) => Pick<ViewerVisibility, 'shownAmong'> };
 
@@ -37,7 +39,7 @@ const peopleNamedIn = ({ steps }: Definition): readonly AccountId[] => [
 
 /** The warnings that a list shows beside these definitions. */
 export async function warningsOn(deps: WarningDeps, definitions: readonly Definition[]): Promise<Warnings> {
-  const profiles = await unlessRefused(deps.profiles.load(definitions.flatMap(peopleNamedIn)));
+  const profiles = await unlessRefused(deps.profiles.fetchByIds(definitions.flatMap(peopleNamedIn)));
   const deactivated = definitions.flatMap((each) => {
     const names = peopleNamedIn(each).flatMap((id) => {
       const profile = profiles?.get(id);

@@ -40,7 +40,7 @@ export type EditingDeps = DeliveryCheckDeps &
   SpaceRuleDeps & {
     definitions: Pick<Definitions, 'list' | 'find' | 'save' | 'archive' | 'restore' | 'isNameTaken'>;
     spaces: Pick<Spaces, 'byId' | 'byKey'>;
-    profiles: Pick<Profiles, 'activeOf' | 'load'>;
+    profiles: Pick<Profiles, 'fetchActiveStatus' | 'fetchByIds'>;
     subjects: Pick<Subjects, 'readIfVisible'>;
     confluence: Pick<Confluence, 'isConnected'>;
     vocabulary: Pick<Vocabulary, 'resolveDraft' | 'resolveDraftSpaces'>;
@@ -184,7 +184,7 @@ export function createEditing(deps: EditingDeps) {
    */
   async function ownerFor({ space, stored, admin }: Target, { accountId }: Author): Promise<AccountId> {
     if (space === undefined || stored === undefined || admin !== undefined) return accountId;
-    const active = await unlessRefused(profiles.activeOf([stored.owner], 0));
+    const active = await unlessRefused(profiles.fetchActiveStatus([stored.owner], 0));
     return active === undefined || active.get(stored.owner) ? stored.owner : accountId;
   }
 

@@ -21,7 +21,7 @@ type Deps = {
   store: Store;
   queries: Pick<ApprovalQueries, 'byIds'>;
   access: AccessDiagnosis;
-  profiles: Pick<Profiles, 'load'>;
+  profiles: Pick<Profiles, 'fetchByIds'>;
   names: Pick<ViewerNames, 'of'>;
 };
 type AccessCheck = { readonly approval: Approval; readonly step: OpenStep; readonly people: readonly AccountId[] };
@@ -61,7 +61,7 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
 
   async function namesOf(people: readonly AccountId[]): Promise<string> {
     const named = people.slice(0, MAX_NAMED);
-    const found = await profiles.load(named);
+    const found = await profiles.fetchByIds(named);
     const more = people.length > MAX_NAMED ? [`${people.length - MAX_NAMED} more`] : [];
     return list([...named.map((id) => found.get(id)?.name ?? 'An approver'), ...more], { serialComma: false });
   }

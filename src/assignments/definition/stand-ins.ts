@@ -8,8 +8,8 @@ import type { Profiles } from '../../site/people/profiles';
 import type { Team } from '../core/choose/team';
 
 export type StandInDeps = {
-  profiles: Pick<Profiles, 'activeOf'>;
-  delegations: Pick<Delegations, 'rulesOf'>;
+  profiles: Pick<Profiles, 'fetchActiveStatus'>;
+  delegations: Pick<Delegations, 'loadRules'>;
   workspaceMaintenance: Pick<WorkspaceMaintenance, 'contacts'>;
 };
 
@@ -29,7 +29,7 @@ export async function findStandIns(
 
   /** Also records the times when the result will change. */
   async function lookUp(people: readonly AccountId[]) {
-    const [active, found] = await Promise.all([profiles.activeOf(people), delegations.rulesOf(people)]);
+    const [active, found] = await Promise.all([profiles.fetchActiveStatus(people), delegations.loadRules(people)]);
     const rulesOf = (id: AccountId) => (found.get(id) ?? []).filter((rule) => appliesToPool(rule, pool));
     changes.push(...people.flatMap(rulesOf).flatMap(({ from, until }) => [from, until]));
     const isAway = (id: AccountId) => absencesIn(rulesOf(id)).some(({ from, until }) => from <= at && at < until);

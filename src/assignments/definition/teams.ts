@@ -3,7 +3,7 @@ import { DAY_MS } from '../../base/shared/durations';
 import { nameKey } from '../../base/shared/names';
 import { type Calendar, loadWorkingTime, type WorkingTime } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
-import { type Absence, leavesIn } from '../../site/people/core/absence';
+import { type Absence, longAbsencesIn } from '../../site/people/core/absence';
 import type { Delegations } from '../../site/people/delegations';
 import type { Profiles } from '../../site/people/profiles';
 import type { Team } from '../core/choose/team';
@@ -17,8 +17,8 @@ type Deps = {
   pools: Pick<Pools, 'load'>;
   schedules: Pick<Schedules, 'rotaOf'>;
   assignable: Pick<AssignabilityCheck, 'among'>;
-  profiles: Pick<Profiles, 'activeOf'>;
-  delegations: Pick<Delegations, 'absencesOf'>;
+  profiles: Pick<Profiles, 'fetchActiveStatus'>;
+  delegations: Pick<Delegations, 'loadAbsences'>;
 };
 
 export type Presence = Pick<Team['members'][number], 'id' | 'isActive' | 'isAway' | 'leave'>;
@@ -49,17 +49,17 @@ export function createTeams(deps: Deps): Teams {
       const ids = pool.members.map(({ id }) => id);
       const [rota, active, assignable, absences, time] = await Promise.all([
         schedules.rotaOf(poolId),
-        profiles.activeOf([...ids, pool.lead]),
+        profiles.fetchActiveStatus([...ids, pool.lead]),
         deps.assignable.among(spaceKey, ids),
-        delegations.absencesOf([...ids, pool.lead], poolId),
+        delegations.loadAbsences([...ids, pool.lead], poolId),
         loadWorkingTime(),
       ]);
       return (at) => teamAt({ pool, rota, active, assignable, absences, time }, at);
     },
 
     async presenceOf(id, at) {
-      const [active, absences] = await Promise.all([profiles.activeOf([id]), delegations.absencesOf([id])]);
-      const [leave] = leavesIn(absences.get(id), at);
+      const [active, absences] = await Promise.all([profiles.fetchActiveStatus([id]), delegations.loadAbsences([id])]);
+      const [leave] = longAbsencesIn(absences.get(id), at);
       return { id, isActive: active.get(id) === true, isAway: absenceAt(absences.get(id), at) !== undefined, leave };
     },
   };
@@ -86,7 +86,7 @@ export function teamAt(facts: Facts, at: Instant): Team {
       isActive: active.get(id) === true,
       isAssignable: assignable.has(id),
       isAway: absenceAt(absences.get(id), at) !== undefined,
-      leave: leavesIn(absences.get(id), at)[0],
+      leave: longAbsencesIn(absences.get(id), at)[0],
       isAddedByLead,
       leavesAt: leavesAt(id),
       isWorking: after(id, 0) <= at,

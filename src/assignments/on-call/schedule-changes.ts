@@ -28,8 +28,8 @@ import { postponeClicks, processClicks, reportNewDelays, type ScheduleDecider } 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation'> &
   StandInDeps & {
     pools: Pick<Pools, 'load' | 'all'>;
-    delegations: Pick<Delegations, 'absencesOf'>;
-    profiles: Pick<Profiles, 'activeOf'>;
+    delegations: Pick<Delegations, 'loadAbsences'>;
+    profiles: Pick<Profiles, 'fetchActiveStatus'>;
     rights: Pick<RightsCheck, 'accountRightsOf'>;
     membership: Membership;
     answers: LateAnswers;
@@ -79,7 +79,10 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
 
   async function crewOf({ id: pool, lead, space, members }: Pool): Promise<Crew> {
     const accounts = members.map(({ id }) => id);
-    const [absences, active] = await Promise.all([delegations.absencesOf(accounts, pool), profiles.activeOf(accounts)]);
+    const [absences, active] = await Promise.all([
+      delegations.loadAbsences(accounts, pool),
+      profiles.fetchActiveStatus(accounts),
+    ]);
     return { lead, space, absences, members: new Set(accounts.filter((id) => active.get(id) === true)) };
   }
 

@@ -35,7 +35,7 @@ type Deps = ReaderZoneDeps &
       Jira,
       'fetchWorkItemAsUser' | 'fetchWorkItemsAsUser' | 'fetchWorkItemRights' | 'isAssignable' | 'mayView'
     >;
-    profiles: Pick<Profiles, 'load'>;
+    profiles: Pick<Profiles, 'fetchByIds'>;
 
     assignments: Assignments;
     commands: Pick<AssignmentCommands, 'handle'>;
@@ -111,7 +111,7 @@ export function createPanelCalls(deps: Deps) {
 
   async function explain(refusal: AssignmentRefusal, state: Assignment, reader: AccountId): Promise<Answer<never>> {
     const phrase = refusalText(refusal, state, reader);
-    const names = await profiles.load(accountsNamed(phrase));
+    const names = await profiles.fetchByIds(accountsNamed(phrase));
     const person = (id: AccountId) => names.get(id)?.name ?? 'someone else';
     const hasTime = phrase.some((part) => typeof part === 'object' && 'at' in part);
     const zone = hasTime ? ((await resolveReaderZone(deps, reader, 'find')) ?? 'UTC') : 'UTC';

@@ -61,7 +61,10 @@ async function checkIn(
     nomineeOf(state),
     ...(isAsking(state) || others.some((id) => id === state.holder?.id) ? leadsOf(state.routing) : []),
   ]);
-  const active = await run.profiles.activeOf([...others, ...asked.filter((id) => id !== undefined)], maxAgeMs());
+  const active = await run.profiles.fetchActiveStatus(
+    [...others, ...asked.filter((id) => id !== undefined)],
+    maxAgeMs(),
+  );
 
   function departureOf(id: AccountId): Departure | undefined {
     if (assignable.has(id)) return undefined;

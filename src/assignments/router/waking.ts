@@ -15,7 +15,7 @@ type Deps = {
   tables: Pick<Tables, 'space' | 'version'>;
 };
 
-export type LeadDeps = { clock: Clock; delegations: Pick<Delegations, 'rulesOf'> };
+export type LeadDeps = { clock: Clock; delegations: Pick<Delegations, 'loadRules'> };
 
 const MAX_CONCURRENT = 4;
 
@@ -43,7 +43,7 @@ export async function poolsAffectedByAbsence(
   person: AccountId,
 ): Promise<readonly string[]> {
   const all = await pools.all();
-  const rules = await delegations.rulesOf(all.map(({ lead }) => lead));
+  const rules = await delegations.loadRules(all.map(({ lead }) => lead));
   const isAway = (lead: AccountId): boolean => absenceAt(rules.get(lead) ?? [], clock.now()) !== undefined;
   return all.filter(({ lead }) => lead === person || isAway(lead)).map(({ id }) => id);
 }

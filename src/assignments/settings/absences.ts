@@ -37,7 +37,7 @@ async function changeEverywhere(
 ): Promise<RefusedAnswer | undefined> {
   const { who, by, until } = change;
   // An admin must not change who decides approvals on a member's behalf.
-  const rules = (await delegations.rulesOf([who])).get(who) ?? [];
+  const rules = (await delegations.loadRules([who])).get(who) ?? [];
   if (rules.some((rule) => rule.to.length > 0 && isActiveAbsence(rule, clock.now()))) return HAS_DELEGATE;
   const set = await (until === undefined ? delegations.setBack(who, by) : delegations.setAway(who, until, by));
   if (set.ok) await absenceChanged(pool.id, change);

@@ -167,7 +167,7 @@ export async function testedTeam(
   const people = stored.people.map((each) => ({ ...each, hours: calendars.get(JSON.stringify(each.hours)) }));
   const pool = { ...stored, people, members: ids.map((id) => ({ id, joinedAt: 0 })) };
   const [active, assignable, time] = await Promise.all([
-    deps.profiles.activeOf(ids),
+    deps.profiles.fetchActiveStatus(ids),
     deps.assignable.among(spaceKey, ids),
     loadWorkingTime(),
   ]);

@@ -36,7 +36,7 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
   >;
   approvalFacts: ApprovalFacts;
   profiles: Profiles;
-  delegations: Pick<Delegations, 'absencesOf' | 'rulesOf' | 'setAway' | 'setBack'>;
+  delegations: Pick<Delegations, 'loadAbsences' | 'loadRules' | 'setAway' | 'setBack'>;
   connections: Pick<Connections, 'all'>;
   slack: Pick<SlackCalls, 'slack/channels' | 'slack/confirm-channel'>;
   deliveryTargets: Pick<DeliveryTargets, 'inspect' | 'inspectAndJoin' | 'describe'>;

@@ -58,7 +58,7 @@ export async function checkPoolInJira(
   const [members, listed, active] = await Promise.all([
     pools.lookUpMembers(read.value),
     pools.listed(),
-    profiles.activeOf([lead, ...people.map(({ id }) => id)], occasion === 'save' ? 0 : undefined),
+    profiles.fetchActiveStatus([lead, ...people.map(({ id }) => id)], occasion === 'save' ? 0 : undefined),
   ]);
   // A member who was deactivated after joining must not block other changes to the pool.
   const isMember = (id: AccountId): boolean => present?.members.some((each) => each.id === id) === true;

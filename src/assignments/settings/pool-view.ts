@@ -43,12 +43,12 @@ export async function toPoolView(
   const [summary, rota, active, absences, time, workers, known, rules] = await Promise.all([
     toPoolSummary(deps.routingRights, caller, pool),
     deps.schedules.rotaOf(pool.id),
-    deps.profiles.activeOf(ids),
-    deps.delegations.absencesOf(ids, pool.id),
+    deps.profiles.fetchActiveStatus(ids),
+    deps.delegations.loadAbsences(ids, pool.id),
     loadWorkingTime(),
     loadWorkers(deps.store, ids),
     deps.routingRights.absencesKnownTo(caller.accountId, pool),
-    deps.delegations.rulesOf(ids),
+    deps.delegations.loadRules(ids),
   ]);
   const now = deps.clock.now();
   const team = teamAt({ pool, rota, active, absences, time, assignable: new Set(ids) }, now);

@@ -209,7 +209,7 @@ export function createPoolCalls(deps: SettingsDeps) {
         const { pool } = present.value;
         if (!(await pools.refresh(id)) && (await pools.lookUpMembers(pool)) === undefined) return TOO_LARGE;
         // Refreshes the cached profiles, which may not show a recent deactivation yet.
-        await profiles.load(
+        await profiles.fetchByIds(
           pool.members.map((each) => each.id),
           0,
         );

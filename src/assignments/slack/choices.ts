@@ -14,7 +14,7 @@ import { WHO } from './queued-commands';
 
 export type FormChoiceDeps = Pick<Ports, 'store' | 'clock'> & {
   pools: Pick<Pools, 'listed'>;
-  profiles: Pick<Profiles, 'load'>;
+  profiles: Pick<Profiles, 'fetchByIds'>;
   teams: Pick<Teams, 'load'>;
 };
 
@@ -66,7 +66,7 @@ async function colleaguesOf(
   const members = new Map(
     found.flatMap((teamAt) => teamAt?.(clock.now()).members ?? []).map((each) => [each.id, each]),
   );
-  const known = await profiles.load([...members.keys()]);
+  const known = await profiles.fetchByIds([...members.keys()]);
   return [...members.values()]
     .flatMap((member) => {
       const name = known.get(member.id)?.name;

@@ -6,10 +6,10 @@ import { call } from '../call';
 import type { FirstViews } from './engine';
 
 /** The calls that older front ends use to load the panel and "My work". Current front ends use `watch.ts`. */
-export function createFirstViewCalls(engines: readonly FirstViews[], profiles: Pick<Profiles, 'load'>) {
+export function createFirstViewCalls(engines: readonly FirstViews[], profiles: Pick<Profiles, 'fetchByIds'>) {
   async function joinWithNames(parts: readonly (object | undefined)[]): Promise<object> {
     const view: object = Object.assign({}, ...parts);
-    const found = await ifAvailable(profiles.load(accountsIn(view)));
+    const found = await ifAvailable(profiles.fetchByIds(accountsIn(view)));
     return { ...view, names: Object.fromEntries([...(found ?? [])].map(([id, { name }]) => [id, name])) };
   }
 

@@ -35,7 +35,7 @@ export function createWatch(deps: WatchDeps) {
 
   /** Adds only cached names, because each lookup costs REST points. The page looks up the others. */
   async function withNames<View extends object>(view: View): Promise<ViewWithNames<View>> {
-    const found = await ifAvailable(profiles.cached(accountsIn(view)));
+    const found = await ifAvailable(profiles.loadCached(accountsIn(view)));
     return { ...view, names: Object.fromEntries((found ?? []).map(({ accountId, name }) => [accountId, name])) };
   }
 

@@ -12,11 +12,11 @@ import type { CodeOwnerView, LinkView } from './contract';
 
 type Deps = {
   people: {
-    links: Pick<Links, 'ofAccounts' | 'unlink'>;
+    links: Pick<Links, 'loadByAccounts' | 'unlink'>;
     codes: Pick<LinkCodes, 'peek' | 'redeem'>;
     /** Throws if Slack does not respond. */
     fetchMember: (pair: SlackPair) => Promise<SlackMember | undefined>;
-    profiles: Pick<Profiles, 'load'>;
+    profiles: Pick<Profiles, 'fetchByIds'>;
     /** Names of workspaces by id. */
     workspaceNames: () => Promise<ReadonlyMap<string, string>>;
   };
@@ -49,7 +49,7 @@ export function createOwnLinkCalls({ people }: Deps) {
     'link/get': call({
       access: 'user',
       run: async (_input, { accountId }): Promise<Answer<LinkView>> =>
-        view((await people.links.ofAccounts([accountId])).get(accountId)),
+        view((await people.links.loadByAccounts([accountId])).get(accountId)),
     }),
 
     /**
@@ -65,7 +65,7 @@ export function createOwnLinkCalls({ people }: Deps) {
         const [member, names, profiles] = await Promise.all([
           memberOf(found.value),
           people.workspaceNames(),
-          people.profiles.load([accountId]),
+          people.profiles.fetchByIds([accountId]),
         ]);
         const workspace = names.get(found.value.team) ?? found.value.team;
         const owner = member && toOwner(member, { workspace, own: profiles.get(accountId)?.name });

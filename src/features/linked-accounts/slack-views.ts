@@ -9,7 +9,7 @@ import type { PersonView } from './contract';
 
 export type SlackViewDeps = {
   people: {
-    links: Pick<Links, 'ofAccounts'>;
+    links: Pick<Links, 'loadByAccounts'>;
     directory: Pick<Directory, 'find'>;
     /** Returns the names that admins gave to the workspaces, by ID. */
     workspaceNames: () => Promise<ReadonlyMap<string, string>>;
@@ -26,7 +26,7 @@ export const createSlackViews =
   ({ people: { links, directory, workspaceNames, slackNames }, words }: SlackViewDeps): SlackViews =>
   async (ids) => {
     const [linked, found, workspaces] = await Promise.all([
-      links.ofAccounts(ids),
+      links.loadByAccounts(ids),
       directory.find(ids),
       workspaceNames(),
     ]);

@@ -40,7 +40,7 @@ export async function absencesOf(
   { clock, delegations }: Pick<Deps, 'clock' | 'delegations'>,
   person: AccountId,
 ): Promise<readonly DelegationView[]> {
-  return toDelegationViews((await delegations.rulesOf([person])).get(person) ?? [], clock.now());
+  return toDelegationViews((await delegations.loadRules([person])).get(person) ?? [], clock.now());
 }
 
 const termsOf = (rule: DelegationRule | undefined) =>
@@ -75,7 +75,7 @@ export function createAbsenceCalls(deps: Deps) {
       access: 'admin',
       input: saveInput,
       async run({ accountId: person, ...draft }, { accountId: by }): Absences {
-        const active = await profiles.activeOf([person, ...draft.to], 0);
+        const active = await profiles.fetchActiveStatus([person, ...draft.to], 0);
         if (!active.get(person)) return INACTIVE;
         if (draft.to.some((each) => !active.get(each))) return INACTIVE_DELEGATE;
         return finish(person, await delegations.save(person, draft, by, auditedAs(by, person)));

@@ -53,7 +53,7 @@ async function accountsAt(deps: Deps, address: string): Promise<readonly Account
   };
   const ids = await findAccountsByEmail(search, address, () => people.fetchNameInSlack(address));
   if (ids.length === 0) return knownAccountsAt(deps, address);
-  const found = await profiles.load(ids);
+  const found = await profiles.fetchByIds(ids);
   return ids.map((id) => toAccount(id, found.get(id)));
 }
 

@@ -46,7 +46,7 @@ const recipientsOf = (rows: readonly Notification[]): readonly AccountId[] =>
 export function createRoster({ clock, profiles, notifications, people, jira, everyone, slackViews }: Deps) {
   async function lookUp(ids: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlyMap<AccountId, Profile>> {
     try {
-      return await profiles.load(ids, maxAgeMs);
+      return await profiles.fetchByIds(ids, maxAgeMs);
     } catch (error) {
       if (error instanceof PermanentError) return new Map();
       throw error;
@@ -57,7 +57,7 @@ export function createRoster({ clock, profiles, notifications, people, jira, eve
   async function accountsOf(wanted: readonly AccountId[], rechecked: readonly AccountId[] = []): Promise<Accounts> {
     if (rechecked.length <= MAX_RECHECKED) await lookUp(rechecked, 0);
     const ids = [...new Set(wanted)];
-    const cached = new Map((await profiles.cached(ids)).map((each) => [each.accountId, each]));
+    const cached = new Map((await profiles.loadCached(ids)).map((each) => [each.accountId, each]));
     const missing = ids.filter((id) => !cached.has(id));
     const asked = missing.slice(0, MAX_LOOKUPS);
     const found = await lookUp(asked);
@@ -139,7 +139,7 @@ export function createRoster({ clock, profiles, notifications, people, jira, eve
     const [known, missed] = await Promise.all([everyone(), emailed()]);
     const mentions = byPerson(known.mentions.filter(({ kind }) => kind !== 'pool-group'));
     const named = [...mentions.keys()];
-    const gone = (await profiles.cached(only ? named : [])).flatMap(({ accountId, active }) =>
+    const gone = (await profiles.loadCached(only ? named : [])).flatMap(({ accountId, active }) =>
       active ? [] : [accountId],
     );
     const checked = named.filter((id) => only === undefined || only.includes(id) || gone.includes(id));

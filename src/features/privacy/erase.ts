@@ -7,7 +7,7 @@ import { parseJson } from '../../base/shared/http-answer';
 import { readOrThrow } from '../../base/shared/parse';
 import { toEvidenceWrite } from '../../messaging/delivery/history/evidence';
 import { createNotificationStore } from '../../messaging/delivery/store';
-import { type NameToErase, namesOf, withoutMentioned } from '../../site/people/core/mentions';
+import { type NameToErase, namesToErase, withoutMentioned } from '../../site/people/core/mentions';
 import { deleteCopies } from '../../site/subjects/earlier/copies';
 import type { Secret } from '../module';
 import { type Codes, mentionsClosedAccount, textsByClosedAccounts, withCodes } from './core/accounts';
@@ -32,7 +32,7 @@ export async function eraseRow(store: Store, entity: EntityName, key: string, co
     // Erase the copies first, because only this entry says who wrote the text.
     for (const text of textsByClosedAccounts(Object(row.data).event, codes))
       await eraseCopies(store, String(row.record), key, text);
-    const names = namesOf(Object(row.data).approval?.mentions, Object.keys(codes));
+    const names = namesToErase(Object(row.data).approval?.mentions, Object.keys(codes));
     await eraseMentions(store, key, names);
     const write = {
       entity,

@@ -72,7 +72,7 @@ export function createReplacementCalls(
 
   async function refusalOf(person: AccountId, people: readonly AccountId[]) {
     if (people.includes(person)) return SAME_PERSON;
-    const active = await profiles.activeOf(people, 0);
+    const active = await profiles.fetchActiveStatus(people, 0);
     return people.every((each) => active.get(each)) ? undefined : INACTIVE;
   }
 

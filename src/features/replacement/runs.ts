@@ -91,7 +91,7 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
   }
 
   /** Asks Jira once in each invocation. */
-  const isActive = lazilyFor(async (id: AccountId) => (await profiles.activeOf([id], 0)).get(id) === true);
+  const isActive = lazilyFor(async (id: AccountId) => (await profiles.fetchActiveStatus([id], 0)).get(id) === true);
 
   /** Attempts the next place once and returns the updated run. The run ends if its admin has been deactivated. */
   async function tryNext(run: ReplacementRun): Promise<ReplacementRun> {

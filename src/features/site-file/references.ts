@@ -23,7 +23,7 @@ export type ReferenceDeps = Pick<Ports, 'store' | 'clock'> & {
   jira: Pick<Jira, 'fetchFields' | 'findGroups' | 'findProjects' | 'fetchProjectRoles' | 'fetchProject'>;
   fieldList: FieldList;
   confluence: Pick<Confluence, 'listSpaces'>;
-  profiles: Pick<Profiles, 'load' | 'activeOf'>;
+  profiles: Pick<Profiles, 'fetchByIds' | 'fetchActiveStatus'>;
   connections: Pick<Connections, 'all'>;
   plainClientOf: SlackClients['plainClientOf'];
 };
@@ -71,7 +71,7 @@ export async function withNames(
   { jira, profiles }: ReferenceDeps,
   items: readonly SiteItem[],
 ): Promise<readonly SiteItem[]> {
-  const [people, fields] = await Promise.all([profiles.load(peopleIn(items)), jira.fetchFields()]);
+  const [people, fields] = await Promise.all([profiles.fetchByIds(peopleIn(items)), jira.fetchFields()]);
   const known = new Map<string, { name: string }>([...people, ...fields.map((each) => [each.id, each] as const)]);
   return items.map((item) => {
     const ids = [...peopleIn(item.value), ...matchesIn(item.value, CUSTOM_FIELD)];
@@ -107,7 +107,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   }
 
   async function absentPeople(ids: readonly AccountId[]): Promise<readonly AccountId[]> {
-    const active = await profiles.activeOf(ids, 0);
+    const active = await profiles.fetchActiveStatus(ids, 0);
     return ids.filter((id) => !active.get(id));
   }
 

@@ -55,7 +55,7 @@ type Deps = {
   listed: readonly ListedTemplate[];
   templates: TemplateStore;
   subjects: Pick<Subjects, 'load'>;
-  profiles: Pick<Profiles, 'load'>;
+  profiles: Pick<Profiles, 'fetchByIds'>;
 };
 
 const idInput = z.object({ id: z.string() });

@@ -10,7 +10,7 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Subject } from '../../site/subjects/core/model';
 import { eventSequence } from './keys';
 
-export type Parts = { access: Pick<SubjectAccess, 'accessOf'>; profiles: Pick<Profiles, 'activeOf'> };
+export type Parts = { access: Pick<SubjectAccess, 'accessOf'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
 
 /**
  * Why an event can't be sent: the webhook's owner can't see the subject, the owner's access is unknown, or the owner
@@ -26,7 +26,7 @@ export type BodyBuilder = (row: Notification, owner: AccountId) => Promise<Resul
  */
 export function createBodyBuilder(store: Store, { access, profiles }: Parts): BodyBuilder {
   const accessOf = lazilyFor(access.accessOf);
-  const isActive = lazilyFor(async (owner: AccountId) => (await profiles.activeOf([owner], 0)).get(owner));
+  const isActive = lazilyFor(async (owner: AccountId) => (await profiles.fetchActiveStatus([owner], 0)).get(owner));
 
   async function checkAccess(subject: Subject, owner: AccountId): Promise<'yes' | AccessProblem> {
     if (isFormer(owner)) return 'owner-gone';

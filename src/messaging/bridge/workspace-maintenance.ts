@@ -25,7 +25,7 @@ type Deps = Omit<AlertDeps, 'outages'> &
     /** The channels in a workspace that definitions and pools refer to. */
     listChannelUses: (connection: Connection) => Promise<readonly ChannelUse[]>;
     owners: () => Promise<readonly AccountId[]>;
-    profiles: Pick<Profiles, 'activeOf'>;
+    profiles: Pick<Profiles, 'fetchActiveStatus'>;
   };
 
 /** Checks Slack connections, alerts administrators to lost ones, and sends missed updates once one is restored. */

@@ -11,7 +11,7 @@ export type ReaderZoneDeps = Pick<Ports, 'store' | 'log'> & {
 };
 
 /**
- * The zone of the reader's setting, Slack profile, or Atlassian profile. `cached` reads only the store, so it works
+ * The zone of the reader's setting, Slack profile, or Atlassian profile. `loadCached` reads only the store, so it works
  * during a pause. Never throws, because a text in UTC is better than none.
  */
 export async function resolveReaderZone(
@@ -26,7 +26,7 @@ export async function resolveReaderZone(
     return firstKnownZone(
       (await createPreferences(deps).load(reader))?.timeZone ??
         (await find([reader])).get(reader)?.timeZone ??
-        (await profiles.cached([reader]))[0]?.timeZone,
+        (await profiles.loadCached([reader]))[0]?.timeZone,
     );
   } catch (error) {
     deps.log.warn('people-lookup-failed', { people: 1, ...describeError(error) });

@@ -85,7 +85,7 @@ export async function sendDigests(deps: DigestServices, accounts: readonly Accou
     outages,
     retryIn: (account, delayMs) => retries.set(account, delayMs),
     policy: async () => (await connections.all()).mechanism,
-    isActive: async (account) => (await profiles.load([account])).get(account)?.active === true,
+    isActive: async (account) => (await profiles.fetchByIds([account])).get(account)?.active === true,
     buildContent,
     post: createDigestPost(createSlackSender({ connections, clientOf, outages })),
     email: createDigestMail(createEmailSender({ jira, mail })),

@@ -11,7 +11,7 @@ export type Contacts = { readonly accounts: readonly AccountId[]; readonly isCho
 type Deps = {
   connections: Pick<Connections, 'all'>;
   audit: Pick<Audit, 'loadLatest'>;
-  profiles: Pick<Profiles, 'activeOf'>;
+  profiles: Pick<Profiles, 'fetchActiveStatus'>;
   /** The administrators who saved the engines' settings. */
   owners: () => Promise<readonly AccountId[]>;
 };
@@ -26,7 +26,7 @@ const ADMIN_CHANGES = ['slack-settings.changed', 'act-trust.changed'];
  */
 export async function findContacts({ connections, audit, profiles, owners }: Deps): Promise<Contacts> {
   async function filterActive(accounts: readonly AccountId[]): Promise<readonly AccountId[]> {
-    const active = await profiles.activeOf(accounts);
+    const active = await profiles.fetchActiveStatus(accounts);
     return [...new Set(accounts)].filter((each) => active.get(each) === true).slice(0, MAX_CONTACTS);
   }
 

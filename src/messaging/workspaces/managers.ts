@@ -17,7 +17,7 @@ type Deps = {
   connections: Pick<Connections, 'all'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'fetchPersonFields' | 'fetchProfileValues' | 'fetchUser'>;
   directory: Pick<Directory, 'find'>;
-  people: { links: Pick<Links, 'ofUsers'> };
+  people: { links: Pick<Links, 'loadByUsers'> };
 };
 /** `account` is set if the manager's Slack user is linked to one. */
 type Found = Result<
@@ -55,7 +55,7 @@ export function createManagers({ connections, clientOf, directory, people }: Dep
 
   async function identify(member: SlackPerson | undefined, team: SlackTeamId): Promise<Found> {
     if (member?.email === undefined || linkMismatchOf(member, team) !== undefined) return err('no-manager');
-    const [link] = (await people.links.ofUsers([{ team, user: member.id }])).values();
+    const [link] = (await people.links.loadByUsers([{ team, user: member.id }])).values();
     return link || member.emailConfirmed ? ok({ address: member.email, account: link?.account }) : err('no-manager');
   }
 

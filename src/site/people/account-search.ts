@@ -47,34 +47,34 @@ const SKIP_CACHE = 0;
 export function createPersonResolver(deps: {
   store: OwnerStore;
   jira: AccountSearch;
-  profiles: Pick<Profiles, 'activeOf'>;
+  profiles: Pick<Profiles, 'fetchActiveStatus'>;
   fetchNameInSlack: (email: string) => Promise<string | undefined>;
 }) {
   /** An address stays with the account that it was once matched to, until Jira finds another. */
-  async function accountOf(email: string, kinds?: AccountKinds): Promise<AccountId | undefined> {
+  async function findAndSaveOwner(email: string, kinds?: AccountKinds): Promise<AccountId | undefined> {
     const found = await findAccountByEmail(deps.jira, email, () => deps.fetchNameInSlack(email), kinds);
-    if (found === undefined) return earlierOwnerOf(email, kinds);
+    if (found === undefined) return findEarlierOwner(email, kinds);
     await saveAddressOwner(deps.store, addressKeyOf(email), found);
     return found;
   }
 
-  async function earlierOwnerOf(email: string, kinds?: AccountKinds): Promise<AccountId | undefined> {
+  async function findEarlierOwner(email: string, kinds?: AccountKinds): Promise<AccountId | undefined> {
     const exactOwner = await loadAddressOwner(deps.store, addressKeyOf(email));
     const mailbox = withoutPlusTag(email);
     const owner =
       exactOwner ?? (mailbox === email ? undefined : await loadAddressOwner(deps.store, addressKeyOf(mailbox)));
     if (owner === undefined) return undefined;
-    const hasLeft = !(await deps.profiles.activeOf([owner], SKIP_CACHE, { withCustomers: true })).get(owner);
+    const hasLeft = !(await deps.profiles.fetchActiveStatus([owner], SKIP_CACHE, { withCustomers: true })).get(owner);
     if (hasLeft) return owner;
     // Where customers' accounts don't count, an active customer is asked by address.
     return (await isActive(owner, kinds)) ? exactOwner : undefined;
   }
 
   const isActive = async (account: AccountId, kinds?: AccountKinds): Promise<boolean> =>
-    (await deps.profiles.activeOf([account], undefined, kinds)).get(account) ?? false;
+    (await deps.profiles.fetchActiveStatus([account], undefined, kinds)).get(account) ?? false;
 
   return async (who: PersonId, kinds?: AccountKinds): Promise<{ readonly id: PersonId; readonly active: boolean }> => {
-    const id: PersonId = isExternal(who) ? ((await accountOf(emailOf(who), kinds)) ?? who) : who;
+    const id: PersonId = isExternal(who) ? ((await findAndSaveOwner(emailOf(who), kinds)) ?? who) : who;
     if (isExternal(id)) return { id, active: true };
     return { id, active: await isActive(id, kinds) };
   };

@@ -89,7 +89,7 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
       }),
     );
 
-  async function rulesOf(people: readonly PersonId[]): Promise<Rules> {
+  async function loadRules(people: readonly PersonId[]): Promise<Rules> {
     return people.length === 0 ? new Map() : rulesIn(people, await store.getMany(refs(people)));
   }
 
@@ -97,11 +97,11 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
    * Returns past, present and future absences, oldest first, including those that a lead entered for `pool`. People who
    * never had a rule are omitted.
    */
-  async function absencesOf(
+  async function loadAbsences(
     accounts: readonly AccountId[],
     pool?: string,
   ): Promise<ReadonlyMap<AccountId, readonly Absence[]>> {
-    const found = await rulesOf(accounts);
+    const found = await loadRules(accounts);
     return new Map(
       [...found].map(([id, rules]) => [toAccountId(id), absencesIn(rules.filter((each) => appliesToPool(each, pool)))]),
     );
@@ -207,7 +207,7 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
       const next = rules.map((each) => (isUntold(each) ? { ...each, toldIn } : each));
       return about === undefined ? err({ type: 'gone' }) : ok({ next, about });
     });
-    return claimed.ok || ((await rulesOf([person])).get(person) ?? []).some((each) => each.toldIn === toldIn);
+    return claimed.ok || ((await loadRules([person])).get(person) ?? []).some((each) => each.toldIn === toldIn);
   }
 
   function end(
@@ -253,7 +253,7 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     let next: readonly PersonId[] = draft.to;
     while (next.length > 0 && followed.size < MAX_FOLLOWED) {
       const batch = next.slice(0, MAX_FOLLOWED - followed.size);
-      const found = await rulesOf(batch);
+      const found = await loadRules(batch);
       for (const each of batch) followed.set(each, found.get(each) ?? []);
       const named = new Set(batch.flatMap((each) => delegatesDuring(draft, found.get(each) ?? [])));
       next = [...named].filter((each) => !followed.has(each));
@@ -264,8 +264,8 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
   return {
     refs,
     rulesIn,
-    rulesOf,
-    absencesOf,
+    loadRules,
+    loadAbsences,
     save,
     remove,
     setAway,

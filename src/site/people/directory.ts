@@ -17,8 +17,8 @@ type Deps = {
   clock: Clock;
   log: Log;
   jira: Pick<Jira, 'fetchEmails'>;
-  profiles: Pick<Profiles, 'load'>;
-  links: Pick<Links, 'ofAccounts' | 'ofUsers'>;
+  profiles: Pick<Profiles, 'fetchByIds'>;
+  links: Pick<Links, 'loadByAccounts' | 'loadByUsers'>;
   /** Connected workspaces, the default first. */
   workspaces: () => Promise<readonly SearchedWorkspace[]>;
   /** Other recipients who have not been found yet. Looking them up together may justify reading the member list. */
@@ -55,7 +55,7 @@ const NO_PEOPLE: People = new Map();
 export function createDirectory(deps: Deps) {
   const { store, clock, log, jira, profiles, links, workspaces } = deps;
   const cache = createPersonCache(deps);
-  const { findByEmail, waitMsFor, loadZones, zoneOf } = createSlackUserSearch(deps);
+  const { findByEmail, loadWaitMs, fetchZones, zoneOf } = createSlackUserSearch(deps);
   const hold = createLease({ store, clock, log });
   /** Kept for this invocation only. */
   const emails = new Map<AccountId, string>();
@@ -99,9 +99,9 @@ export function createDirectory(deps: Deps) {
       return await hold(`people-${first.team}`, async () => {
         const ids = limited.map(({ accountId }) => accountId);
         const all = [...new Set([...ids, ...(await pendingRecipients())])];
-        const known = await readCached(all, present);
-        const crowd = all.filter((id) => !known.has(id));
-        const found = crowd.length > MAX_LOOKUPS ? await resolve(crowd, present, { insist: true }) : NO_PEOPLE;
+        const known = await loadCached(all, present);
+        const uncached = all.filter((id) => !known.has(id));
+        const found = uncached.length > MAX_LOOKUPS ? await resolve(uncached, present, { insist: true }) : NO_PEOPLE;
         return new Map([...known, ...found]);
       });
     } catch (error) {
@@ -110,7 +110,7 @@ export function createDirectory(deps: Deps) {
     }
   }
 
-  const readCached = async (ids: readonly AccountId[], { workspaces: all, prefer }: SearchOrder): Promise<People> =>
+  const loadCached = async (ids: readonly AccountId[], { workspaces: all, prefer }: SearchOrder): Promise<People> =>
     cache.read(ids, await store.getMany(cache.refs(ids, prefer)), teamsOf(all), prefer);
 
   async function resolve(
@@ -118,15 +118,15 @@ export function createDirectory(deps: Deps) {
     { workspaces: all, prefer, isDefault }: SearchOrder,
     { insist = false }: { insist?: boolean } = {},
   ): Promise<People> {
-    const [profile, linked] = await Promise.all([profiles.load(ids), linksOf(ids, all)]);
+    const [profile, linked] = await Promise.all([profiles.fetchByIds(ids), loadLinkedUsers(ids, all)]);
     const unlinked = ids.filter((id) => !linked.has(id));
     const elsewhere = [...linked].flatMap(([id, { team }]) => (prefer === undefined || team === prefer ? [] : [id]));
     const matched = await matchByEmail(unlinked, all, insist);
     const preferredMatches =
       elsewhere.length === 0 ? NO_LOOKUPS : await matchByEmail(elsewhere, all.slice(0, 1), insist);
-    await loadZones(all, [...linked.values()]);
+    await fetchZones(all, [...linked.values()]);
     // People may have linked themselves in the meantime.
-    const newLinks = await linksOf(unlinked, all);
+    const newLinks = await loadLinkedUsers(unlinked, all);
     const people = ids.flatMap((accountId): Person[] => {
       const link = linked.get(accountId) ?? newLinks.get(accountId);
       const slack = chooseLookup(link, matched.get(accountId) ?? preferredMatches.get(accountId), prefer);
@@ -155,14 +155,14 @@ export function createDirectory(deps: Deps) {
   }
 
   /** Ignores links to workspaces that are not connected. */
-  async function linksOf(
+  async function loadLinkedUsers(
     ids: readonly AccountId[],
     present: readonly SearchedWorkspace[],
   ): Promise<ReadonlyMap<AccountId, LinkedUser>> {
     if (ids.length === 0) return new Map();
     const teams = teamsOf(present);
     return new Map(
-      [...(await links.ofAccounts(ids))].flatMap(([id, { team, user }]): [AccountId, LinkedUser][] =>
+      [...(await links.loadByAccounts(ids))].flatMap(([id, { team, user }]): [AccountId, LinkedUser][] =>
         teams.includes(team) ? [[id, { type: 'user', team, user }]] : [],
       ),
     );
@@ -175,11 +175,11 @@ export function createDirectory(deps: Deps) {
   ): Promise<SlackLookups> {
     const [first] = present;
     if (first === undefined) return new Map(ids.map((id) => [id, NOT_CONNECTED]));
-    const retryAfterMs = insist ? undefined : await waitMsFor(first);
+    const retryAfterMs = insist ? undefined : await loadWaitMs(first);
     // Jira limits email lookups, so skip them while Baton has to wait for Slack anyway.
     if (retryAfterMs !== undefined) return new Map(ids.map((id) => [id, { type: 'unresolved', retryAfterMs }]));
 
-    const known = await loadEmails(ids);
+    const known = await fetchEmails(ids);
     if (known === undefined) return new Map(ids.map((id) => [id, EMAILS_REFUSED]));
     return new Map([...ids.map((id) => [id, NO_EMAIL] as const), ...(await searchInSlack(known, present))]);
   }
@@ -199,13 +199,13 @@ export function createDirectory(deps: Deps) {
   }
 
   /** Returns undefined if Jira refuses to provide any emails. */
-  async function loadEmails(ids: readonly AccountId[]): Promise<readonly AccountWithEmail[] | undefined> {
+  async function fetchEmails(ids: readonly AccountId[]): Promise<readonly AccountWithEmail[] | undefined> {
     const unknown = ids.filter((id) => !emails.has(id));
     for (const chunk of inChunks(BATCH_SIZE, unknown)) {
-      const told = await jira.fetchEmails(chunk);
-      if (told === undefined) return undefined;
+      const fetched = await jira.fetchEmails(chunk);
+      if (fetched === undefined) return undefined;
       for (const id of chunk) {
-        const email = told.get(id)?.trim();
+        const email = fetched.get(id)?.trim();
         if (email) emails.set(id, email);
       }
     }

@@ -73,7 +73,7 @@ export function createLinkCodes({ store, clock, ids, links }: Deps) {
   }
 
   async function checkCode(account: AccountId, typed: string) {
-    if (!(await attempts.count(account))) return err('too-many-tries' as const);
+    if (!(await attempts.recordAttempt(account))) return err('too-many-tries' as const);
     const code = toCode(typed);
     const found = code === undefined ? undefined : await load(code);
     return code === undefined || found === undefined ? err('no-such-code' as const) : ok({ ...found, code });
@@ -135,7 +135,7 @@ function createCodeAttempts({ store, clock }: Pick<Deps, 'store' | 'clock'>) {
    * Records an attempt. Returns false if there have been too many, or if every write conflicted with parallel attempts
    * by the same account.
    */
-  async function count(account: AccountId): Promise<boolean> {
+  async function recordAttempt(account: AccountId): Promise<boolean> {
     const attempt = async () => {
       const { version, tries } = await loadTries(account);
       const at = clock.now();
@@ -163,5 +163,5 @@ function createCodeAttempts({ store, clock }: Pick<Deps, 'store' | 'clock'>) {
     await putTries(account, version, []);
   }
 
-  return { count, removeLastAttempt, clear };
+  return { recordAttempt, removeLastAttempt, clear };
 }

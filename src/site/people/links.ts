@@ -33,7 +33,7 @@ const UNLISTED = 'none';
 
 export const accountKey = (account: AccountId): string => `account:${keyPart(account)}`;
 export const userKey = ({ team, user }: SlackPair): string => `user:${keyPart(`${team}:${user}`)}`;
-export const refOf = (key: string): StoreRef => ({ entity: 'link', key });
+export const linkRef = (key: string): StoreRef => ({ entity: 'link', key });
 
 export function parseEnd(key: string, value: unknown): LinkEnd {
   if (value === undefined) return { key, version: 0, link: undefined };
@@ -68,21 +68,21 @@ const PAGE_SIZE = 100;
  */
 export function createLinks({ store, clock, correlation, forget, scheduleRelink }: Deps) {
   async function read(keys: readonly string[]): Promise<readonly LinkEnd[]> {
-    const values = await store.getMany(keys.map(refOf));
+    const values = await store.getMany(keys.map(linkRef));
     return keys.map((key) => parseEnd(key, values.get(key)));
   }
 
-  async function ofAccounts(ids: readonly AccountId[]): Promise<ReadonlyMap<AccountId, Link>> {
+  async function loadByAccounts(ids: readonly AccountId[]): Promise<ReadonlyMap<AccountId, Link>> {
     const ends = await read([...new Set(ids)].map(accountKey));
     return new Map(ends.flatMap(({ link }) => (link === undefined ? [] : [[link.account, link] as const])));
   }
 
-  async function ofUser(pair: SlackPair): Promise<Link | undefined> {
+  async function loadByUser(pair: SlackPair): Promise<Link | undefined> {
     return parseEnd(userKey(pair), await store.getEntity('link', userKey(pair))).link;
   }
 
   /** Keyed by `workspace:user`. */
-  async function ofUsers(pairs: readonly SlackPair[]): Promise<ReadonlyMap<string, Link>> {
+  async function loadByUsers(pairs: readonly SlackPair[]): Promise<ReadonlyMap<string, Link>> {
     const ends = await read([...new Set(pairs.map(userKey))]);
     return new Map(ends.flatMap(({ link }) => (link === undefined ? [] : [[slackUserKey(link), link] as const])));
   }
@@ -153,7 +153,7 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink 
     return { links, cursor: page.cursor };
   }
 
-  return { ofAccounts, ofUser, ofUsers, link, unlink, list };
+  return { loadByAccounts, loadByUser, loadByUsers, link, unlink, list };
 }
 
 export type Links = ReturnType<typeof createLinks>;

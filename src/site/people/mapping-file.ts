@@ -39,7 +39,7 @@ const MAX_HEADING_LINES = 20;
 /**
  * Parses the CSV. The separator is detected from the header row, because other cells can contain any of the separators.
  */
-export async function readMapping(csv: string): Promise<Result<readonly MappingRow[], FileRefusal>> {
+export async function parseMappingCsv(csv: string): Promise<Result<readonly MappingRow[], FileRefusal>> {
   const lines = csv.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
   const table = findTable(lines);
   if (table === undefined) return err({ type: 'no-columns' });
@@ -115,7 +115,7 @@ function faultIn({ accountId, email, slackUserId, slackEmail, team }: Partial<Re
 }
 
 /** Identifies people by id only, because the file may be shared with others. */
-export const writeMapping = (links: readonly Link[]): string =>
+export const toMappingCsv = (links: readonly Link[]): string =>
   csvText([
     ['accountId', 'slackUserId', 'team', 'trust', 'since'],
     ...links.map(({ account, user, team, trust, since }) => [account, user, team, trust, isoOf(since)]),

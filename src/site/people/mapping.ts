@@ -15,14 +15,14 @@ import {
 } from './core/mapping';
 import type { Link, SlackMember } from './core/model';
 import type { Links, ScheduleRelink } from './links';
-import { readMapping, writeMapping } from './mapping-file';
+import { parseMappingCsv, toMappingCsv } from './mapping-file';
 import type { Profiles } from './profiles';
-import { readMemberList, type SearchedWorkspace } from './slack-members';
+import { fetchMemberList, type SearchedWorkspace } from './slack-members';
 
 type Deps = {
   jira: AccountSearch;
-  profiles: Pick<Profiles, 'load'>;
-  links: Pick<Links, 'ofAccounts' | 'ofUsers' | 'link' | 'list'>;
+  profiles: Pick<Profiles, 'fetchByIds'>;
+  links: Pick<Links, 'loadByAccounts' | 'loadByUsers' | 'link' | 'list'>;
   scheduleRelink: ScheduleRelink;
   /** Connected workspaces, the default first. */
   workspaces: () => Promise<readonly NamedWorkspace[]>;
@@ -41,10 +41,10 @@ const MAX_PAGES = 50;
 export function createMapping({ jira, profiles, links, scheduleRelink, workspaces }: Deps) {
   /** Previews an import. Throws if Jira or Slack does not answer. */
   async function check(csv: string): Promise<Result<readonly CheckedMappingRow[], FileRefusal>> {
-    const read = await readMapping(csv);
+    const read = await parseMappingCsv(csv);
     if (!read.ok) return read;
     const rows = read.value;
-    const verdicts = await verdictsOf(rows.filter(({ fault }) => fault === undefined));
+    const verdicts = await resolveAndCheckRows(rows.filter(({ fault }) => fault === undefined));
     return ok(
       rows.flatMap((row): CheckedMappingRow[] => {
         const verdict =
@@ -54,17 +54,17 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
     );
   }
 
-  async function verdictsOf(rows: readonly MappingRow[]): Promise<ReadonlyMap<MappingRow, MappingVerdict>> {
-    const members = await membersOf(rows);
-    const accounts = await accountsOf(rows, members);
+  async function resolveAndCheckRows(rows: readonly MappingRow[]): Promise<ReadonlyMap<MappingRow, MappingVerdict>> {
+    const members = await resolveMembers(rows);
+    const accounts = await resolveAccounts(rows, members);
     const found = rows.flatMap((row, index): ResolvedRow[] => {
       const [account, slack] = [accounts[index], members[index]];
       return account === undefined || slack === undefined ? [] : [{ row, account, slack }];
     });
 
     const [ofAccounts, ofUsers] = await Promise.all([
-      links.ofAccounts(found.flatMap(({ account }) => (account.ok ? [account.value] : []))),
-      links.ofUsers(
+      links.loadByAccounts(found.flatMap(({ account }) => (account.ok ? [account.value] : []))),
+      links.loadByUsers(
         found.flatMap(({ slack }) => (slack.ok ? [{ team: slack.value.team, user: slack.value.member.id }] : [])),
       ),
     ]);
@@ -88,7 +88,7 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
     );
   }
 
-  async function accountsOf(
+  async function resolveAccounts(
     rows: readonly MappingRow[],
     members: readonly ResolvedRow['slack'][],
   ): Promise<readonly ResolvedRow['account'][]> {
@@ -100,7 +100,7 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
       names.set(normalizeEmail(email), slack?.ok === true ? slack.value.member.fullName : undefined);
     }
     const [known, withAddress] = await Promise.all([
-      profiles.load(ids),
+      profiles.fetchByIds(ids),
       inParallel(
         MAX_CONCURRENT,
         [...names].slice(0, MAX_ADDRESSES),
@@ -116,7 +116,7 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
     );
   }
 
-  async function membersOf(rows: readonly MappingRow[]): Promise<readonly ResolvedRow['slack'][]> {
+  async function resolveMembers(rows: readonly MappingRow[]): Promise<readonly ResolvedRow['slack'][]> {
     const present = await workspaces();
     const found = rows.map(({ team }): ResolvedRow['slack'] =>
       team === undefined || present.some((each) => isNamed(each, team))
@@ -135,7 +135,7 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
   }
 
   async function findMembers(workspace: NamedWorkspace, wanted: readonly { row: MappingRow; index: number }[]) {
-    const list = wanted.length > MAX_LOOKUPS ? await readMemberList(workspace, () => false) : undefined;
+    const list = wanted.length > MAX_LOOKUPS ? await fetchMemberList(workspace, () => false) : undefined;
     return inParallel(MAX_CONCURRENT, wanted, async ({ row, index }) => {
       const listed = list === undefined ? undefined : memberIn(row, list.byId, list.byEmail);
       const isSure = listed !== undefined || list?.complete === true;
@@ -161,7 +161,7 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
       cursor = read.cursor;
       if (cursor === undefined) break;
     }
-    return writeMapping(all);
+    return toMappingCsv(all);
   }
 
   return { check, apply, exportAll };

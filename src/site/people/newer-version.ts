@@ -15,23 +15,26 @@ type Conflict = {
 
 /** Refuses a save that would overwrite a newer version, and says who saved that version. */
 export async function refuseOlderVersion(
-  profiles: Pick<Profiles, 'load'>,
+  profiles: Pick<Profiles, 'fetchByIds'>,
   { field, version, by, viewer }: Conflict,
 ): Promise<Extract<Answer<never>, { ok: false }>> {
   const text =
     by === viewer
       ? 'You saved a newer version since you opened this one, perhaps in another tab.'
-      : `${(await nameOf(profiles, by)) ?? 'Someone else'} saved a newer version while you were editing.`;
+      : `${(await fetchEditorName(profiles, by)) ?? 'Someone else'} saved a newer version while you were editing.`;
   return { ...refused(text, field), newerVersion: version };
 }
 
 /** The editor must be told about the conflict even if Jira doesn't respond. */
-async function nameOf(profiles: Pick<Profiles, 'load'>, by: string | undefined): Promise<string | undefined> {
+async function fetchEditorName(
+  profiles: Pick<Profiles, 'fetchByIds'>,
+  by: string | undefined,
+): Promise<string | undefined> {
   if (by === undefined) return undefined;
   if (by === 'system') return 'Baton';
   const account = toAccountId(by);
   try {
-    return (await profiles.load([account])).get(account)?.name;
+    return (await profiles.fetchByIds([account])).get(account)?.name;
   } catch (error) {
     if ([PermanentError, TransientError, UnknownOutcomeError].some((kind) => error instanceof kind)) return undefined;
     throw error;

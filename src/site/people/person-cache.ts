@@ -119,7 +119,10 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
    * Returns the account matched to a Slack user by email, unless that account is now known to have a different Slack
    * user. Load `values` with `refOfUser`.
    */
-  async function accountOf(pair: SlackPair, values: ReadonlyMap<string, unknown>): Promise<AccountId | undefined> {
+  async function loadMatchedAccount(
+    pair: SlackPair,
+    values: ReadonlyMap<string, unknown>,
+  ): Promise<AccountId | undefined> {
     const found = cachedAccount.safeParse(values.get(matchKey(pair)));
     if (!found.success || found.data.expiresAt <= clock.now()) return undefined;
     const { account } = found.data;
@@ -178,7 +181,7 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
     read,
     remember,
     refOfUser,
-    accountOf,
+    loadMatchedAccount,
     lastMatch,
     rememberMiss,
     rememberCandidate,

@@ -42,40 +42,42 @@ export function createProfiles({
   const cache = createCache<Profile>({ store, clock }, profile, DAY_MS);
 
   /** Omits unknown accounts. Throws if Jira does not respond. `maxAgeMs` limits the age of cached profiles. */
-  async function load(ids: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlyMap<AccountId, Profile>> {
+  async function fetchByIds(ids: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlyMap<AccountId, Profile>> {
     const wanted = [...new Set(ids)];
-    const known = await cached(wanted, maxAgeMs);
+    const known = await loadCached(wanted, maxAgeMs);
     const knownIds = new Set(known.map(({ accountId }) => accountId));
-    const asked = await fetchProfiles(wanted.filter((id) => !knownIds.has(id)));
+    const asked = await fetchAndCache(wanted.filter((id) => !knownIds.has(id)));
     return new Map([...known, ...asked].map((each) => [each.accountId, each]));
   }
 
   /** Returns only the cached profiles, and never calls Jira. */
-  async function cached(ids: readonly AccountId[], maxAgeMs?: number): Promise<readonly Profile[]> {
+  async function loadCached(ids: readonly AccountId[], maxAgeMs?: number): Promise<readonly Profile[]> {
     return (await cache.get(ids.map(keyOf), maxAgeMs)).filter((each) => each !== undefined);
   }
 
-  async function fetchProfiles(ids: readonly AccountId[]): Promise<readonly Profile[]> {
+  async function fetchAndCache(ids: readonly AccountId[]): Promise<readonly Profile[]> {
     if (ids.length === 0) return [];
     const profiles = (await inParallel(MAX_CONCURRENT, inChunks(BATCH_SIZE, ids), jira.fetchProfiles)).flat();
     await cache.put(profiles.map((each) => [keyOf(each.accountId), each]));
     return profiles;
   }
 
-  async function activeOf(
+  async function fetchActiveStatus(
     ids: readonly AccountId[],
     maxAgeMs?: number,
     { withCustomers = false }: AccountKinds = {},
   ): Promise<ReadonlyMap<AccountId, boolean>> {
     const counts = ({ active, isCustomer = false }: Profile): boolean => active || (withCustomers && isCustomer);
-    return new Map([...(await load(ids, maxAgeMs))].map(([id, each]) => [id, counts(each)]));
+    return new Map([...(await fetchByIds(ids, maxAgeMs))].map(([id, each]) => [id, counts(each)]));
   }
 
-  async function customersAmong(ids: readonly AccountId[]): Promise<readonly AccountId[]> {
-    return [...(await load(ids)).values()].flatMap(({ accountId, isCustomer }) => (isCustomer ? [accountId] : []));
+  async function findCustomers(ids: readonly AccountId[]): Promise<readonly AccountId[]> {
+    return [...(await fetchByIds(ids)).values()].flatMap(({ accountId, isCustomer }) =>
+      isCustomer ? [accountId] : [],
+    );
   }
 
-  return { load, cached, activeOf, customersAmong };
+  return { fetchByIds, loadCached, fetchActiveStatus, findCustomers };
 }
 
 export type Profiles = ReturnType<typeof createProfiles>;

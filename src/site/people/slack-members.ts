@@ -25,7 +25,7 @@ export type MemberList = {
 const MAX_PAGES = 20;
 
 /** Calls `enough` after each page and stops early if it returns true. */
-export async function readMemberList(
+export async function fetchMemberList(
   workspace: SearchedWorkspace,
   enough: (members: MemberList) => boolean,
 ): Promise<MemberList> {

@@ -14,7 +14,7 @@ const MAX_CONCURRENT = 4;
  * names are missing in large workspaces.
  */
 export function createSlackNames({ log, workspaces }: Deps) {
-  async function namesIn({ team, listUsers }: Pick<SearchedWorkspace, 'team' | 'listUsers'>) {
+  async function fetchNames({ team, listUsers }: Pick<SearchedWorkspace, 'team' | 'listUsers'>) {
     try {
       const { items } = await listUsers();
       return items.flatMap(({ id, name }) =>
@@ -30,7 +30,7 @@ export function createSlackNames({ log, workspaces }: Deps) {
 
   return async (teams: ReadonlySet<SlackTeamId>): Promise<ReadonlyMap<string, string>> => {
     const wanted = (await workspaces()).filter(({ team }) => teams.has(team));
-    return new Map((await inParallel(MAX_CONCURRENT, wanted, namesIn)).flat());
+    return new Map((await inParallel(MAX_CONCURRENT, wanted, fetchNames)).flat());
   };
 }
 

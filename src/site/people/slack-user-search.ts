@@ -8,7 +8,7 @@ import { TIMEOUT_MS } from '../../clients/slack/timeouts';
 import { mismatchOf, slackUserKey, unlessLinkedElsewhere } from './core/identity';
 import type { SlackLookup, SlackMember, SlackPair } from './core/model';
 import type { Links } from './links';
-import { type MemberList, readMemberList, type SearchedWorkspace } from './slack-members';
+import { fetchMemberList, type MemberList, type SearchedWorkspace } from './slack-members';
 
 export type Lookup = { readonly accountId: AccountId; readonly email: string };
 /** Undefined if the lookup failed without saying when to retry. */
@@ -18,7 +18,7 @@ export type SlackLookups = ReadonlyMap<AccountId, SlackLookup | undefined>;
 export const MAX_LOOKUPS = 50;
 const LOOKUPS_AT_ONCE = 10;
 
-type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; clock: Clock; log: Log; links: Pick<Links, 'ofUsers'> };
+type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; clock: Clock; log: Log; links: Pick<Links, 'loadByUsers'> };
 
 /**
  * Finds people by email in one workspace. A few people are looked up one by one. For larger groups, it searches the
@@ -37,7 +37,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
   }
 
   /** For linked users, whom no search finds. A crowd is skipped, because clicks depend on the same limit in Slack. */
-  async function loadZones(all: readonly SearchedWorkspace[], users: readonly SlackPair[]): Promise<void> {
+  async function fetchZones(all: readonly SearchedWorkspace[], users: readonly SlackPair[]): Promise<void> {
     if (users.length > LOOKUPS_AT_ONCE) return;
     await inParallel(LOOKUPS_AT_ONCE, users, async (pair) => {
       try {
@@ -53,7 +53,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
     found.type === 'user' ? zones.get(slackUserKey(found)) : undefined;
 
   /** Returns how long to wait before calling Slack, or undefined if there is no need to wait. */
-  async function waitMsFor(workspace: SearchedWorkspace): Promise<number | undefined> {
+  async function loadWaitMs(workspace: SearchedWorkspace): Promise<number | undefined> {
     const [{ readingUntil }, limitedMs] = await Promise.all([listState.load(workspace.team), workspace.waitMs()]);
     const waitMs = Math.max(readingUntil - clock.now(), limitedMs);
     return waitMs > 0 ? waitMs : undefined;
@@ -63,7 +63,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
     const reaches = await search(workspace, wanted);
     const found = [...reaches.values()].flatMap((reach) => (reach?.type === 'user' ? [reach] : []));
     if (found.length === 0) return reaches;
-    const linked = await links.ofUsers(found);
+    const linked = await links.loadByUsers(found);
     return new Map([...reaches].map(([id, reach]) => [id, unlessLinkedElsewhere(id, reach, linked)]));
   }
 
@@ -75,7 +75,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
 
   async function searchMemberList(workspace: SearchedWorkspace, wanted: readonly Lookup[]): Promise<SlackLookups> {
     await listState.markReading(workspace.team);
-    const list = await readMembers(workspace, wanted);
+    const list = await fetchMembers(workspace, wanted);
     if ('reach' in list) return new Map(wanted.map(({ accountId }) => [accountId, list.reach]));
 
     const { team } = workspace;
@@ -88,14 +88,14 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
     return new Map([...listed, ...others]);
   }
 
-  async function readMembers(
+  async function fetchMembers(
     workspace: SearchedWorkspace,
     wanted: readonly Lookup[],
   ): Promise<MemberList | { reach: SlackLookup | undefined }> {
     const isFound = (roster: MemberList, { email }: Lookup) =>
       toLookup(roster.byEmail(email), workspace).type === 'user';
     try {
-      return await readMemberList(workspace, (roster) => wanted.every((each) => isFound(roster, each)));
+      return await fetchMemberList(workspace, (roster) => wanted.every((each) => isFound(roster, each)));
     } catch (error) {
       log.warn('slack-member-list-failed', { people: wanted.length, ...describeError(error) });
       return { reach: toFailedLookup(error) };
@@ -114,7 +114,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
     return new Map(found);
   }
 
-  return { findByEmail, waitMsFor, loadZones, zoneOf };
+  return { findByEmail, loadWaitMs, fetchZones, zoneOf };
 }
 
 /** Returns undefined if the error does not say when to retry. */

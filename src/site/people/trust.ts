@@ -10,7 +10,7 @@ import type { AccountSearch } from './account-search';
 import { isSamePair, mismatchOf, normalizeEmail, trustBetween } from './core/identity';
 import { type Link, type SlackPair, TRUSTS, type Trust } from './core/model';
 import type { Directory } from './directory';
-import { accountKey, parseEnd, refOf, userKey, wasUnlinked } from './links';
+import { accountKey, linkRef, parseEnd, userKey, wasUnlinked } from './links';
 import type { PersonCache } from './person-cache';
 import type { SearchedWorkspace } from './slack-members';
 
@@ -30,7 +30,7 @@ type Deps = {
   store: Pick<Store, 'getMany'>;
   cache: Pick<
     PersonCache,
-    'refOfUser' | 'accountOf' | 'lastMatch' | 'rememberMiss' | 'rememberCandidate' | 'isKnownMiss'
+    'refOfUser' | 'loadMatchedAccount' | 'lastMatch' | 'rememberMiss' | 'rememberCandidate' | 'isKnownMiss'
   >;
   find: Directory['find'];
   emailMatcher: EmailMatcher;
@@ -43,10 +43,10 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
 
   async function findAccount(pair: SlackPair, among: readonly AccountId[] = []): Promise<FoundAccount> {
     const key = userKey(pair);
-    const values = await store.getMany([refOf(key), cache.refOfUser(pair)]);
+    const values = await store.getMany([linkRef(key), cache.refOfUser(pair)]);
     const end = parseEnd(key, values.get(key));
     if (end.link !== undefined) return ok({ account: end.link.account, link: end.link });
-    const known = wasUnlinked(end) ? undefined : await cache.accountOf(pair, values);
+    const known = wasUnlinked(end) ? undefined : await cache.loadMatchedAccount(pair, values);
     return known === undefined ? searchAccount(pair, values, among) : ok({ account: known });
   }
 
@@ -121,7 +121,7 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
       };
     }
     const [mine, theirs] = [accountKey(account), userKey(pair)];
-    const values = await store.getMany([setting.ref, refOf(mine), refOf(theirs)]);
+    const values = await store.getMany([setting.ref, linkRef(mine), linkRef(theirs)]);
     const end = parseEnd(theirs, values.get(theirs));
     const trust = trustBetween(account, pair, {
       ofAccount: parseEnd(mine, values.get(mine)).link,

@@ -129,7 +129,7 @@ export function given(scenario: Scenario = {}) {
       load: async () => ({ isOn: false, details: [], watched: [], version: 1 }),
       keepDefault: async () => {},
     },
-    profiles: { load: async () => new Map() },
+    profiles: { fetchByIds: async () => new Map() },
     dryRun: async () => ({ automatic: { defined: false, applies: false }, steps: [], refused: 'no-step-applies' }),
     previewDelivery: async () => ({ where: 'direct message', to: new Map() }),
     connections: { loadDefault: async () => undefined },
@@ -141,7 +141,7 @@ export function given(scenario: Scenario = {}) {
     polledAccess: (_reader, items, ask) => ask(items.map(({ subject }) => subject)),
     inboxOf: async () => ({ waiting: scenario.waiting ?? [], started: [] }),
     delegations: {
-      rulesOf: async ([whose]) => new Map(whose === undefined ? [] : [[whose, rules]]),
+      loadRules: async ([whose]) => new Map(whose === undefined ? [] : [[whose, rules]]),
       async save(whose, draft, by) {
         saved.push({ whose, draft, by });
         return delegationRefusal ?? ok(ruleOf(whose, draft, by));

@@ -53,8 +53,8 @@ function givenLookup({ groups = {}, roles = {}, spaces = {}, gone = [], unknown 
     jira: { fetchEmails: async () => undefined },
     clock: fakeClock(),
     profiles: {
-      customersAmong: async () => [],
-      activeOf: (ids) =>
+      findCustomers: async () => [],
+      fetchActiveStatus: (ids) =>
         called(
           `active ${ids.join(' ')}`,
           new Map(ids.filter((id) => !unknown.includes(id)).map((id) => [id, !gone.includes(id)])),
@@ -66,7 +66,7 @@ function givenLookup({ groups = {}, roles = {}, spaces = {}, gone = [], unknown 
       actorsOf: (project, role) => called(`role ${project} ${role}`, roles[`${project} ${role}`] ?? noPeople),
       allowedIn: (space, may) => called(`space ${space} ${may}`, spaces[`${space} ${may}`] ?? noPeople),
     },
-    delegations: { rulesOf: (people) => called(`rules ${people.join(' ')}`, rulesBy(rules)) },
+    delegations: { loadRules: (people) => called(`rules ${people.join(' ')}`, rulesBy(rules)) },
   });
   return { calls, ...approverLookup };
 }
@@ -267,13 +267,16 @@ describe('the lookup', () => {
     const approverLookup = createApproverLookup({
       jira: { fetchEmails: async () => undefined },
       clock: fakeClock(),
-      profiles: { customersAmong: async () => [], activeOf: async (ids) => new Map(ids.map((id) => [id, true])) },
+      profiles: {
+        findCustomers: async () => [],
+        fetchActiveStatus: async (ids) => new Map(ids.map((id) => [id, true])),
+      },
       lists: {
         membersOf: async () => (failures-- > 0 ? Promise.reject(new Error('503')) : [ADA]),
         actorsOf: () => Promise.reject(new Error('not asked')),
         allowedIn: () => Promise.reject(new Error('not asked')),
       },
-      delegations: { rulesOf: async () => new Map() },
+      delegations: { loadRules: async () => new Map() },
     });
     const lookUp = () => approverLookup.lookUp(approvalOf(groupStep()), 0, subjectState());
 

@@ -41,8 +41,8 @@ function given({ group = [ADA, BEN, RITA], gone = [], down = false, barred = [] 
     jira: { fetchEmails: async () => undefined },
     clock,
     profiles: {
-      customersAmong: async () => [],
-      activeOf: async (ids) => new Map(ids.map((id) => [id, !gone.includes(id)])),
+      findCustomers: async () => [],
+      fetchActiveStatus: async (ids) => new Map(ids.map((id) => [id, !gone.includes(id)])),
     },
     lists: {
       async membersOf() {
@@ -52,7 +52,7 @@ function given({ group = [ADA, BEN, RITA], gone = [], down = false, barred = [] 
       actorsOf: noPeople,
       allowedIn: async () => ({ users: [ADA], groups: [], others: ['ALL_PRODUCT_ADMINS'] }),
     },
-    delegations: { rulesOf: async () => rulesBy([rule(ADA, [CLEO])]) },
+    delegations: { loadRules: async () => rulesBy([rule(ADA, [CLEO])]) },
   });
   const access: Pick<SubjectAccess, 'accessOf'> = {
     accessOf: async (_subject, id) => (barred.includes(id) ? 'no' : 'yes'),

@@ -40,8 +40,8 @@ async function given(size: number, more: Partial<StepDefinition> = {}, rules: De
     clock,
     lists,
     jira: { fetchEmails: async () => undefined },
-    profiles: { customersAmong: async () => [], activeOf: async (ids) => new Map(ids.map((id) => [id, true])) },
-    delegations: { rulesOf: async () => delegations(rules) },
+    profiles: { findCustomers: async () => [], fetchActiveStatus: async (ids) => new Map(ids.map((id) => [id, true])) },
+    delegations: { loadRules: async () => delegations(rules) },
   });
   const steps = [step({ asks: GROUP, quorum: { type: 'any' }, ...more })];
   const onItem = subjectState({ peopleFields: { 'field-1': holders } });

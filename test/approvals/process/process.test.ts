@@ -59,7 +59,7 @@ describe('a click', () => {
     const state = paying('900');
     const rights = createRights({
       access: { accessOf: async ({ key }) => (key === state.subject.key ? 'yes' : 'no') },
-      profiles: { activeOf: async (ids) => new Map(ids.map((each) => [each, true])) },
+      profiles: { fetchActiveStatus: async (ids) => new Map(ids.map((each) => [each, true])) },
     });
     await click();
 
@@ -419,7 +419,7 @@ describe('a click during a failing read', () => {
 
   it('is applied even if Jira refuses to return user profiles', async () => {
     const { click, relay, profiles, status } = await given();
-    profiles.activeOf = refuse;
+    profiles.fetchActiveStatus = refuse;
     await click();
     await relay();
 

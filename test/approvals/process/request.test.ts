@@ -26,7 +26,7 @@ function given(first: Partial<World> = {}) {
     definitions: { load: async (id) => world.definitions.find((each) => each.id === id) },
     directSettings: { load: async () => site, keepDefault: async () => {} },
     profiles: {
-      async load(ids) {
+      async fetchByIds(ids) {
         site.lookups += 1;
         return new Map(ids.map((id) => [id, { accountId: id, name: id, active: !world.gone.includes(id) }]));
       },

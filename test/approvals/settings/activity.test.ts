@@ -23,7 +23,7 @@ it.each([
   const calls = createActivityCalls({
     store: createMemoryStore({ clock: fakeClock() }),
     clock: fakeClock(),
-    profiles: { load: async () => new Map(), activeOf: async () => new Map() },
+    profiles: { fetchByIds: async () => new Map(), fetchActiveStatus: async () => new Map() },
     definitions: { list: async () => [] },
     queries: { pending },
     visibilityFor: () => ({ shownAmong: async (all) => ({ shown: new Set(all.map(subjectRef)), isComplete: true }) }),

@@ -62,7 +62,7 @@ export function givenAdmin(scenario: Scenario = {}) {
     store: { getEntity: async () => undefined, getMany: async () => new Map(), setMany: async () => {} },
     clock: fakeClock(),
     spaces: { byId: async () => undefined, byKey: async () => undefined },
-    profiles: { activeOf: async () => new Map() },
+    profiles: { fetchActiveStatus: async () => new Map() },
     vocabulary: NO_VOCABULARY,
     queue: { push: async () => {} },
     fieldList: {

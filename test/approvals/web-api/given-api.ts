@@ -56,7 +56,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
       keepDefault: async () => {},
     },
     profiles: {
-      load: async (people) => new Map(people.map((id) => [id, { accountId: id, name: id, active: id !== CLEO }])),
+      fetchByIds: async (people) => new Map(people.map((id) => [id, { accountId: id, name: id, active: id !== CLEO }])),
     },
     hasConfluence: async () => true,
     definitions: {

@@ -47,7 +47,7 @@ function given({ links = [], recipients = [], people = [], judged = ok([]) }: Op
           const page = pageOf(links, cursor);
           return { links: page.items, cursor: page.cursor };
         },
-        ofAccounts: async () => linked,
+        loadByAccounts: async () => linked,
         async unlink(account, by) {
           const link = linked.get(account);
           did.push(['unlink', account, by]);

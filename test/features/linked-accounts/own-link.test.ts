@@ -19,7 +19,7 @@ function given({ workspaces = [['T1', 'Lighthouse']], slack }: Options = {}) {
     links,
     codes,
     fetchMember: async () => (slack === undefined ? undefined : member('cleo@lighthouse.example', slack)),
-    profiles: { load: async () => new Map([[ADA, { accountId: ADA, name: 'Ada Castle', active: true }]]) },
+    profiles: { fetchByIds: async () => new Map([[ADA, { accountId: ADA, name: 'Ada Castle', active: true }]]) },
     workspaceNames: async () => new Map(workspaces),
   };
   return { calls: createOwnLinkCalls({ people }), codes };

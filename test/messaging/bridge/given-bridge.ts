@@ -359,7 +359,7 @@ export function givenBridge(setting: Setting = {}) {
       return setting.people ?? peopleOf([RITA, BEN, CLEO], {}, team);
     },
     delegations: {
-      rulesOf: async () => new Map([[BEN, setting.rules ?? []]]),
+      loadRules: async () => new Map([[BEN, setting.rules ?? []]]),
       async save(whose: unknown, draft: DelegationDraft, by: AccountId) {
         saved.push({ whose, draft, by });
         return setting.saves ?? ok(true);

@@ -16,7 +16,8 @@ const resolvePerson = createPersonResolver({
   },
   fetchNameInSlack: async (email) => (email.startsWith('office7') ? 'Ada Stone' : undefined),
   profiles: {
-    activeOf: async (ids) => new Map(ids.filter((id) => id === ada || id === gone).map((id) => [id, id === ada])),
+    fetchActiveStatus: async (ids) =>
+      new Map(ids.filter((id) => id === ada || id === gone).map((id) => [id, id === ada])),
   },
 });
 
@@ -46,7 +47,7 @@ it('gives an address to the account that Jira now finds, and keeps it there', as
       fetchEmails: async (ids) => new Map(ids.map((id) => [id, 'boss@a.example'])),
     },
     fetchNameInSlack: async () => undefined,
-    profiles: { activeOf: async (ids) => new Map(ids.map((id) => [id, id === ada])) },
+    profiles: { fetchActiveStatus: async (ids) => new Map(ids.map((id) => [id, id === ada])) },
   });
   const owners = [];
 

@@ -53,7 +53,7 @@ describe('saving a delegation', () => {
       createdBy: OLGA,
     };
     expect(saved).toEqual({ ok: true, value: rule });
-    expect(await delegations.rulesOf([ADA, BEN])).toEqual(new Map([[ADA, [rule]]]));
+    expect(await delegations.loadRules([ADA, BEN])).toEqual(new Map([[ADA, [rule]]]));
   });
 
   it('keeps the person’s other rules', async () => {
@@ -62,7 +62,7 @@ describe('saving a delegation', () => {
     await delegations.save(ADA, draft(), ADA);
     await delegations.save(ADA, draft({ from: START + DAY_MS, until: START + 2 * DAY_MS, to: [CLEO] }), ADA);
 
-    const rules = (await delegations.rulesOf([ADA])).get(ADA);
+    const rules = (await delegations.loadRules([ADA])).get(ADA);
     expect(rules?.map(({ id, to }) => [id, ...to])).toEqual([
       ['dlg-1', BEN],
       ['dlg-2', CLEO],
@@ -76,7 +76,7 @@ describe('saving a delegation', () => {
     const saved = await delegations.save(ADA, draft({ id: 'dlg-1', to: [CLEO] }), ADA);
 
     expect(saved).toMatchObject({ ok: true, value: { id: 'dlg-1', to: [CLEO] } });
-    expect((await delegations.rulesOf([ADA])).get(ADA)).toHaveLength(1);
+    expect((await delegations.loadRules([ADA])).get(ADA)).toHaveLength(1);
   });
 
   it('is refused if the rule to replace no longer exists', async () => {
@@ -92,7 +92,7 @@ describe('saving a delegation', () => {
 
     await delegations.save(ADA, draft({ until: START + 31 * DAY_MS }), ADA);
 
-    expect((await delegations.rulesOf([ADA])).get(ADA)?.map(({ id }) => id)).toEqual(['dlg-2']);
+    expect((await delegations.loadRules([ADA])).get(ADA)?.map(({ id }) => id)).toEqual(['dlg-2']);
   });
 
   it('reports problems without writing anything', async () => {
@@ -130,7 +130,7 @@ describe('removing a delegation', () => {
     await delegations.save(ADA, draft(), ADA);
 
     expect(await delegations.remove(ADA, 'dlg-1')).toMatchObject({ ok: true, value: { id: 'dlg-1' } });
-    expect((await delegations.rulesOf([ADA])).get(ADA)).toEqual([]);
+    expect((await delegations.loadRules([ADA])).get(ADA)).toEqual([]);
   });
 
   it.each([
@@ -141,7 +141,7 @@ describe('removing a delegation', () => {
     await delegations.save(ADA, draft(), ADA);
 
     expect(await delegations.remove(person, id)).toEqual({ ok: false, error: { type: 'gone' } });
-    expect((await delegations.rulesOf([ADA])).get(ADA)).toHaveLength(1);
+    expect((await delegations.loadRules([ADA])).get(ADA)).toHaveLength(1);
   });
 });
 
@@ -155,7 +155,7 @@ describe('absences', () => {
     await delegations.save(CLEO, draft({ definitions: [toDefinitionId('def-1')] }), CLEO);
     calls.length = 0;
 
-    expect([...(await delegations.absencesOf([ADA, BEN, CLEO]))]).toEqual([
+    expect([...(await delegations.loadAbsences([ADA, BEN, CLEO]))]).toEqual([
       [ADA, [days(0, 1)]],
       [CLEO, []],
     ]);
@@ -167,7 +167,7 @@ describe('absences', () => {
     for (const span of [days(8, 9), days(4, 5), days(1, 2)]) await delegations.save(ADA, draft(span), ADA);
     await delegations.save(ADA, draft({ ...days(0, 4), to: [] }), ADA);
 
-    expect((await delegations.absencesOf([ADA])).get(ADA)).toEqual([days(0, 5), days(8, 9)]);
+    expect((await delegations.loadAbsences([ADA])).get(ADA)).toEqual([days(0, 5), days(8, 9)]);
   });
 
   it('end when the person is back, except for planned ones', async () => {
@@ -177,7 +177,7 @@ describe('absences', () => {
     clock.advance(2 * DAY_MS);
 
     expect(await delegations.setBack(ADA, OLGA)).toMatchObject({ ok: true });
-    expect((await delegations.absencesOf([ADA])).get(ADA)).toEqual([days(0, 2), days(8, 9)]);
+    expect((await delegations.loadAbsences([ADA])).get(ADA)).toEqual([days(0, 2), days(8, 9)]);
     expect(await delegations.setBack(ADA, OLGA)).toEqual({ ok: false, error: { type: 'gone' } });
   });
 
@@ -187,7 +187,7 @@ describe('absences', () => {
     clock.advance(DAY_MS);
     await delegations.setAway(ADA, day(until), ADA);
 
-    expect((await delegations.absencesOf([ADA])).get(ADA)).toEqual([days(0, until)]);
+    expect((await delegations.loadAbsences([ADA])).get(ADA)).toEqual([days(0, until)]);
   });
 
   it.each([
@@ -205,7 +205,7 @@ describe('absences', () => {
     await delegations.save(ADA, draft(days(0, 5)), ADA);
     await delegations.setAway(ADA, day(until), OLGA);
 
-    expect((await delegations.rulesOf([ADA])).get(ADA)).toMatchObject(rules);
+    expect((await delegations.loadRules([ADA])).get(ADA)).toMatchObject(rules);
   });
 
   it.each([0, 367, Number.NaN])('are refused if they end on day %d', async (until) => {
@@ -225,7 +225,7 @@ describe('absences', () => {
       clock.advance(HOUR_MS);
     }
 
-    expect((await delegations.rulesOf([ADA])).get(ADA)).toHaveLength(21);
+    expect((await delegations.loadRules([ADA])).get(ADA)).toHaveLength(21);
   });
 });
 
@@ -243,7 +243,7 @@ describe('concurrent saves for one person', () => {
     if (before) await createDelegations({ store, clock, ids }).save(ADA, first, ADA);
 
     expect(await delegations.save(ADA, draft(), ADA)).toMatchObject({ ok: true });
-    expect((await delegations.rulesOf([ADA])).get(ADA)).toHaveLength(before ? 3 : 2);
+    expect((await delegations.loadRules([ADA])).get(ADA)).toHaveLength(before ? 3 : 2);
   });
 
   it('refuse rules that overlap', async () => {
@@ -252,7 +252,7 @@ describe('concurrent saves for one person', () => {
     });
 
     expect(await delegations.save(ADA, draft(), ADA)).toMatchObject({ ok: false, error: { type: 'faults' } });
-    expect((await delegations.rulesOf([ADA])).get(ADA)).toMatchObject([{ to: [CLEO] }]);
+    expect((await delegations.loadRules([ADA])).get(ADA)).toMatchObject([{ to: [CLEO] }]);
   });
 
   it('throw a ConflictError if every attempt conflicts', async () => {
@@ -280,8 +280,8 @@ describe('delegation records', () => {
   it('need one store call for a hundred people and none for an empty list', async () => {
     const { delegations, calls } = given();
 
-    await delegations.rulesOf(crowd(100));
-    await delegations.rulesOf([]);
+    await delegations.loadRules(crowd(100));
+    await delegations.loadRules([]);
 
     expect(calls).toHaveLength(1);
   });
@@ -296,7 +296,7 @@ describe('delegation records', () => {
 
     await delegations.save(person, draft(), OLGA);
 
-    expect((await delegations.rulesOf([person])).get(person)).toHaveLength(1);
+    expect((await delegations.loadRules([person])).get(person)).toHaveLength(1);
     expect([...store.all('delegation').keys()].join()).not.toContain('@');
   });
 
@@ -304,6 +304,6 @@ describe('delegation records', () => {
     const { delegations, store } = given();
     await store.createEntity('delegation', ADA, { version: 1, data: { v: 2 } });
 
-    await expect(delegations.rulesOf([ADA])).rejects.toThrow(UnreadableError);
+    await expect(delegations.loadRules([ADA])).rejects.toThrow(UnreadableError);
   });
 });

@@ -127,7 +127,7 @@ export function givenDirectory(first: Setting = {}) {
         },
       },
       profiles: {
-        async load(ids) {
+        async fetchByIds(ids) {
           asked.names.push(ids.length);
           if (setting.jira !== undefined) throw setting.jira;
           return new Map(
@@ -136,11 +136,11 @@ export function givenDirectory(first: Setting = {}) {
         },
       },
       links: {
-        ofAccounts: async (ids) =>
+        loadByAccounts: async (ids) =>
           new Map(
             (setting.links ?? []).filter(({ account }) => ids.includes(account)).map((each) => [each.account, each]),
           ),
-        async ofUsers(pairs) {
+        async loadByUsers(pairs) {
           asked.links.push(pairs.length);
           return new Map(
             (setting.links ?? [])

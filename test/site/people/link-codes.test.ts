@@ -26,7 +26,7 @@ describe('a link code', () => {
       ok: true,
       value: { ...UADA, account: ADA, trust: 'verified' },
     });
-    expect(await links.ofUser(UADA)).toMatchObject({ account: ADA });
+    expect(await links.loadByUser(UADA)).toMatchObject({ account: ADA });
   });
 
   it('ignores case, spaces and hyphens', async () => {

@@ -15,9 +15,9 @@ describe('a link', () => {
     await map(ADA, UADA, OLGA);
 
     const link = { account: ADA, ...UADA, trust: 'admin', since: START, by: OLGA };
-    expect((await links.ofAccounts([ADA, BEN])).get(ADA)).toEqual(link);
-    expect(await links.ofUser(UADA)).toEqual(link);
-    expect((await links.ofUsers([UADA, UBEN])).get('T1:UADA')).toEqual(link);
+    expect((await links.loadByAccounts([ADA, BEN])).get(ADA)).toEqual(link);
+    expect(await links.loadByUser(UADA)).toEqual(link);
+    expect((await links.loadByUsers([UADA, UBEN])).get('T1:UADA')).toEqual(link);
     expect((await links.list()).links).toEqual([link]);
   });
 
@@ -27,7 +27,7 @@ describe('a link', () => {
 
     expect(await verify(BEN, UADA)).toEqual({ ok: false, error: 'slack-user-taken' });
     expect(await map(BEN, UADA, OLGA)).toEqual({ ok: false, error: 'slack-user-taken' });
-    expect(await links.ofUser(UADA)).toMatchObject({ account: ADA });
+    expect(await links.loadByUser(UADA)).toMatchObject({ account: ADA });
   });
 
   it('is specific to a workspace, even for the same user id', async () => {
@@ -35,7 +35,7 @@ describe('a link', () => {
     await map(ADA, UADA, OLGA);
 
     expect((await map(BEN, pairOf('UADA', 'T2'), OLGA)).ok).toBe(true);
-    expect(await links.ofUser(UADA)).toMatchObject({ account: ADA });
+    expect(await links.loadByUser(UADA)).toMatchObject({ account: ADA });
   });
 
   it('can be changed to another Slack user by its owner, but not by an administrator', async () => {
@@ -45,7 +45,7 @@ describe('a link', () => {
     expect(await map(ADA, UBEN, OLGA)).toEqual({ ok: false, error: 'account-linked' });
     expect((await verify(ADA, UBEN)).ok).toBe(true);
 
-    expect(await links.ofUser(UADA)).toBeUndefined();
+    expect(await links.loadByUser(UADA)).toBeUndefined();
     expect((await map(CLEO, UADA, OLGA)).ok).toBe(true);
   });
 
@@ -55,7 +55,7 @@ describe('a link', () => {
 
     expect(await verify(ADA, UADA)).toMatchObject({ value: { changed: true } });
     expect(await map(ADA, UADA, OLGA)).toMatchObject({ value: { changed: false } });
-    expect(await links.ofUser(UADA)).toMatchObject({ trust: 'verified', by: ADA });
+    expect(await links.loadByUser(UADA)).toMatchObject({ trust: 'verified', by: ADA });
   });
 
   it('leaves no personal data after it is removed', async () => {
@@ -64,8 +64,8 @@ describe('a link', () => {
 
     expect(await links.unlink(ADA, OLGA)).toMatchObject({ ok: true, value: { user: 'UADA' } });
 
-    expect((await links.ofAccounts([ADA])).size).toBe(0);
-    expect(await links.ofUser(UADA)).toBeUndefined();
+    expect((await links.loadByAccounts([ADA])).size).toBe(0);
+    expect(await links.loadByUser(UADA)).toBeUndefined();
     expect((await links.list()).links).toEqual([]);
     expect([...store.all('link').values()].map((value) => (value as { data: unknown }).data)).toEqual([
       { v: 1 },
@@ -104,7 +104,7 @@ describe('a link', () => {
 
     await expect(dying.link({ account: ADA, ...UADA, trust: 'admin', by: OLGA })).rejects.toThrow('dead');
 
-    expect((await links.ofAccounts([ADA])).size).toBe(0);
+    expect((await links.loadByAccounts([ADA])).size).toBe(0);
     expect(queue.tasks).toEqual([{ queue: 'commands', task: { type: 'relinked', relinked: [ADA] }, delaySeconds: 30 }]);
   });
 
@@ -144,11 +144,11 @@ it('keeps links one-to-one under concurrent changes', async () => {
       );
 
       const { links: all } = await links.list();
-      const fromUsers = await Promise.all([UADA, UBEN, pairOf('UADA', 'T2')].map(links.ofUser));
+      const fromUsers = await Promise.all([UADA, UBEN, pairOf('UADA', 'T2')].map(links.loadByUser));
       const linkedUsers = fromUsers.flatMap((each) => each ?? []);
       expect(new Set(all.map((each) => each.account)).size).toBe(all.length);
       expect(linkedUsers.map((each) => each.account).sort()).toEqual(all.map((each) => each.account).sort());
-      for (const each of all) expect(await links.ofUser(each)).toEqual(each);
+      for (const each of all) expect(await links.loadByUser(each)).toEqual(each);
     }),
     { numRuns: 300 },
   );

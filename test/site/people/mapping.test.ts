@@ -36,7 +36,7 @@ function given({ places = [LIGHTHOUSE], emails = {} }: Given = {}) {
       fetchEmails: async (ids) => new Map(ids.map((id) => [id, emails[id] ?? emailOf(id)])),
     },
     profiles: {
-      load: async (ids) =>
+      fetchByIds: async (ids) =>
         new Map(ids.filter((id) => ACCOUNTS.includes(id)).map((id) => [id, { accountId: id, name: '', active: true }])),
     },
     links: world.links,
@@ -154,8 +154,8 @@ describe('an imported row', () => {
 
     await apply(`ada,,,${emailOf('dora')},\nben,,,${emailOf('ben')},`);
 
-    expect((await links.ofAccounts([ADA])).get(ADA)?.team).toBe('T2');
-    expect((await links.ofAccounts([BEN])).get(BEN)?.team).toBe('T1');
+    expect((await links.loadByAccounts([ADA])).get(ADA)?.team).toBe('T2');
+    expect((await links.loadByAccounts([BEN])).get(BEN)?.team).toBe('T1');
   });
 });
 

@@ -35,8 +35,8 @@ describe('an account profile', () => {
   it('contains the name and whether the account is active', async () => {
     const { profiles } = given({ gone: [BEN] });
 
-    expect([...(await profiles().load([ADA, BEN])).values()]).toEqual([of(ADA), of(BEN, false)]);
-    expect([...(await profiles().activeOf([ADA, BEN]))]).toEqual([
+    expect([...(await profiles().fetchByIds([ADA, BEN])).values()]).toEqual([of(ADA), of(BEN, false)]);
+    expect([...(await profiles().fetchActiveStatus([ADA, BEN]))]).toEqual([
       [ADA, true],
       [BEN, false],
     ]);
@@ -44,21 +44,21 @@ describe('an account profile', () => {
 
   it('is cached for a day', async () => {
     const { profiles, clock, asked } = given();
-    await profiles().load([ADA]);
+    await profiles().fetchByIds([ADA]);
 
     clock.advance(DAY_MS - 1);
-    await profiles().load([ADA]);
+    await profiles().fetchByIds([ADA]);
     expect(asked).toHaveLength(1);
     clock.advance(1);
-    await profiles().load([ADA]);
+    await profiles().fetchByIds([ADA]);
     expect(asked).toHaveLength(2);
   });
 
   it('is requested once, and only if it is not cached', async () => {
     const { profiles, asked } = given();
-    await profiles().load([ADA]);
+    await profiles().fetchByIds([ADA]);
 
-    await profiles().load([BEN, ADA, BEN]);
+    await profiles().fetchByIds([BEN, ADA, BEN]);
 
     expect(asked).toEqual([[ADA], [BEN]]);
   });
@@ -66,7 +66,7 @@ describe('an account profile', () => {
   it('is requested in batches of fifty', async () => {
     const { profiles, asked } = given();
 
-    const found = await profiles().load(crowd(120));
+    const found = await profiles().fetchByIds(crowd(120));
 
     expect(found.size).toBe(120);
     expect(asked.map((ids) => ids.length)).toEqual([50, 50, 20]);
@@ -74,18 +74,18 @@ describe('an account profile', () => {
 
   it('is omitted for an unknown account, and that result is not cached', async () => {
     const { profiles, asked, setting } = given({ unknown: [CLEO] });
-    expect([...(await profiles().load([ADA, CLEO])).keys()]).toEqual([ADA]);
+    expect([...(await profiles().fetchByIds([ADA, CLEO])).keys()]).toEqual([ADA]);
 
     setting.unknown = [];
 
-    expect([...(await profiles().load([ADA, CLEO])).keys()].sort()).toEqual([ADA, CLEO]);
+    expect([...(await profiles().fetchByIds([ADA, CLEO])).keys()].sort()).toEqual([ADA, CLEO]);
     expect(asked).toEqual([[ADA, CLEO], [CLEO]]);
   });
 
   it('needs no request for an empty list', async () => {
     const { profiles, asked } = given();
 
-    expect((await profiles().activeOf([])).size).toBe(0);
+    expect((await profiles().fetchActiveStatus([])).size).toBe(0);
     expect(asked).toEqual([]);
   });
 
@@ -95,17 +95,17 @@ describe('an account profile', () => {
   ])('is neither returned nor cached if Jira fails for %s', async (_how, fails) => {
     const { profiles, store } = given({ fails });
 
-    await expect(profiles().activeOf(crowd(60))).rejects.toBeInstanceOf(TransientError);
+    await expect(profiles().fetchActiveStatus(crowd(60))).rejects.toBeInstanceOf(TransientError);
 
     expect((await store.getMany(crowd(60).map((id) => ({ key: `profile:${id}` })))).size).toBe(0);
   });
 
   it('is returned from the cache while Jira is down', async () => {
     const { profiles, setting } = given();
-    await profiles().load([ADA]);
+    await profiles().fetchByIds([ADA]);
     setting.fails = () => true;
 
-    expect((await profiles().activeOf([ADA])).get(ADA)).toBe(true);
+    expect((await profiles().fetchActiveStatus([ADA])).get(ADA)).toBe(true);
   });
 
   it.each([
@@ -116,6 +116,6 @@ describe('an account profile', () => {
     const { profiles, store } = given();
     await store.setMany([{ key: `profile:${ADA}`, value }], 60);
 
-    expect((await profiles().load([ADA])).get(ADA)).toEqual(of(ADA));
+    expect((await profiles().fetchByIds([ADA])).get(ADA)).toEqual(of(ADA));
   });
 });

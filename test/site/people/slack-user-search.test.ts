@@ -24,7 +24,7 @@ it('looks up at most ten people in Slack at once', async () => {
     listUsers: async () => ({ items: [], cursor: undefined }),
   };
 
-  const links = { ofUsers: async () => new Map() };
+  const links = { loadByUsers: async () => new Map() };
   const { findByEmail } = createSlackUserSearch({ store: createMemoryStore({ clock }), clock, log: fakeLog(), links });
   const found = await findByEmail(workspace, wanted);
 

@@ -2,7 +2,7 @@ import {
   hasName,
   type NamedMention,
   type NameToErase,
-  namesOf,
+  namesToErase,
   quotedTextOf,
   withoutMentioned,
 } from '../../../site/people/core/mentions';
@@ -21,7 +21,7 @@ export function withQuotedPeople(stored: Approval, content: Mentioned): Approval
   for (const { account, displayName } of mentions) {
     const isNoted = noted.some((each) => each.account === account && each.displayName === displayName);
     if (isNoted || erased.some((each) => each === account)) continue;
-    const name = namesOf(mentions, [account]).find((each) => each.name === displayName);
+    const name = namesToErase(mentions, [account]).find((each) => each.name === displayName);
     if (name && hasName(quoted, name)) noted.push({ account, displayName });
   }
   return noted.length > (approval.mentions?.length ?? 0) ? { ...approval, mentions: noted } : approval;
@@ -29,7 +29,9 @@ export function withQuotedPeople(stored: Approval, content: Mentioned): Approval
 
 /** An older record quotes names without their accounts, so only a read of the work item shows who was erased. */
 export const missedByErasure = (approval: Approval, { mentions = [], erased }: Mentioned): readonly NameToErase[] =>
-  namesOf([...mentions, ...(approval.mentions ?? [])], erased).filter((name) => hasName(quotedTextOf(approval), name));
+  namesToErase([...mentions, ...(approval.mentions ?? [])], erased).filter((name) =>
+    hasName(quotedTextOf(approval), name),
+  );
 
 /** The old and new names of people who were erased or renamed, which is not an edit. */
 export function unstableNames(
@@ -39,5 +41,5 @@ export function unstableNames(
   const renamed = noted.filter((old) =>
     mentions.some((now) => now.account === old.account && now.displayName !== old.displayName),
   );
-  return namesOf([...noted, ...mentions], [...erased, ...renamed.map(({ account }) => account)]);
+  return namesToErase([...noted, ...mentions], [...erased, ...renamed.map(({ account }) => account)]);
 }

@@ -6,7 +6,7 @@ import { missedStartText, recentMissedStarts } from './missed-starts';
 import { allowsExternal } from './policy';
 import { unlessRefused } from './spaces';
 
-type Deps = Pick<Ports, 'store' | 'clock'> & { profiles: Pick<Profiles, 'activeOf'> };
+type Deps = Pick<Ports, 'store' | 'clock'> & { profiles: Pick<Profiles, 'fetchActiveStatus'> };
 
 const OWNER_GONE = 'Can’t start, because its owner is deactivated. Open it and select Save to become its owner.';
 const EXTERNAL = 'Can’t start, because it names external approvers. Remove them, or ask a Jira admin to allow them.';
@@ -19,7 +19,7 @@ export async function problemsOf(
   const owned = definitions.filter(({ space }) => space !== undefined);
   if (owned.length === 0) return {};
   const [active, isExternalAllowed, missed] = await Promise.all([
-    unlessRefused(profiles.activeOf(owned.map(({ owner }) => owner))),
+    unlessRefused(profiles.fetchActiveStatus(owned.map(({ owner }) => owner))),
     allowsExternal(store),
     recentMissedStarts(store, owned, clock.now()),
   ]);

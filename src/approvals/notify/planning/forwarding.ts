@@ -11,7 +11,7 @@ import { forwardedKey } from '../keys';
 import { noticeTypeOf } from '../notices';
 import { accessNoticeFor } from './access-notices';
 
-type Deps = { profiles: Pick<Profiles, 'activeOf'>; contacts: () => Promise<readonly AccountId[]> };
+type Deps = { profiles: Pick<Profiles, 'fetchActiveStatus'>; contacts: () => Promise<readonly AccountId[]> };
 
 /** Drops notices to deactivated people and to requesters who have only the portal, and forwards the notices that require action. */
 export function forwardingOf(
@@ -22,7 +22,7 @@ export function forwardingOf(
   async function goneAmong(people: readonly PersonId[]): Promise<readonly PersonId[]> {
     const accounts = people.flatMap((id) => (isExternal(id) ? [] : [id]));
     try {
-      const active = await profiles.activeOf(accounts, 0);
+      const active = await profiles.fetchActiveStatus(accounts, 0);
       return accounts.filter((id) => active.get(id) !== true);
     } catch (error) {
       if (error instanceof PermanentError) return [];

@@ -71,7 +71,7 @@ export function startNoticeSnapshot(
     async findReasonToDrop(row) {
       const { recipient } = row;
       if (recipient === undefined || isExternal(recipient)) return undefined;
-      const active = await unlessRefused(deps.profiles.activeOf([recipient], 0));
+      const active = await unlessRefused(deps.profiles.fetchActiveStatus([recipient], 0));
       if (active !== undefined && !active.get(recipient)) return DEACTIVATED;
       return page !== undefined && readerRole(row) === ROLES.actor ? NO_ACCESS : undefined;
     },

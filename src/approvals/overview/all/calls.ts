@@ -112,7 +112,7 @@ export function createListCalls(deps: Deps) {
       ...(open?.waitingFor ?? closed?.by ?? []),
     ]);
     const accounts = [...new Set(people)].filter((id) => !isExternal(toPersonId(id))).map(toAccountId);
-    return Object.fromEntries((await profiles.cached(accounts)).map(({ accountId, name }) => [accountId, name]));
+    return Object.fromEntries((await profiles.loadCached(accounts)).map(({ accountId, name }) => [accountId, name]));
   }
 
   /** Definition names are visible site-wide. */
@@ -184,7 +184,7 @@ export function createListCalls(deps: Deps) {
       async run({ approvals, to, reason, asksFirst, requestId }, viewer): Promise<Answer<readonly BulkResult[]>> {
         if (reason === '') return refused(refusedText('reason-required'), 'reason');
         if (reason.length > MAX_REASON_CHARS) return refused(LONG_REASON, 'reason');
-        if (!(await profiles.activeOf([to], 0)).get(to)) return refused(refusedText('person-inactive'), 'to');
+        if (!(await profiles.fetchActiveStatus([to], 0)).get(to)) return refused(refusedText('person-inactive'), 'to');
         return answered(
           await createBulkActions(deps, viewer, requestId).reassign(approvals, { to, reason, asksFirst }),
         );

@@ -113,7 +113,7 @@ export async function absenceLines(
 type NameOf = (id: PersonId) => string;
 
 export async function loadNames({ profiles }: Pick<Deps, 'profiles'>, ids: readonly PersonId[]): Promise<NameOf> {
-  const found = await profiles.load(ids.flatMap((id) => (isExternal(id) ? [] : [id])));
+  const found = await profiles.fetchByIds(ids.flatMap((id) => (isExternal(id) ? [] : [id])));
   return (id) => (isExternal(id) ? emailOf(id) : (found.get(id)?.name ?? 'a colleague'));
 }
 

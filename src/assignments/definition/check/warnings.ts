@@ -26,7 +26,7 @@ type Deps = ReaderZoneDeps &
   Pick<Ports, 'clock' | 'log' | 'store'> & {
     jira: Pick<Jira, 'fetchMissingPermissions' | 'fetchStatuses' | 'fetchFields'>;
     vocabulary: Pick<Vocabulary, 'draftDictionary'>;
-    profiles: Pick<Profiles, 'load'>;
+    profiles: Pick<Profiles, 'fetchByIds'>;
     directory: Pick<Directory, 'find'>;
     schedules: Pick<Schedules, 'rotaOf'>;
     assignable: AssignabilityCheck;
@@ -68,7 +68,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   const { clock, log, jira, profiles, directory, schedules, assignable, pools, tables } = deps;
 
   async function activeAmong(ids: readonly AccountId[]): Promise<readonly Profile[]> {
-    const found = await profiles.load(ids);
+    const found = await profiles.fetchByIds(ids);
     return ids.flatMap((id) => found.get(id) ?? []).filter(({ active }) => active);
   }
 
@@ -95,7 +95,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
 
   async function deactivatedMembers({ people, active }: PoolWithMembers): Promise<WarningList> {
     const gone = people.filter(({ id, viaGroup }) => !viaGroup && !active.some(({ accountId }) => accountId === id));
-    const found = await profiles.load(gone.map(({ id }) => id));
+    const found = await profiles.fetchByIds(gone.map(({ id }) => id));
     return gone.map((entry) => ({
       field: `people[${people.indexOf(entry)}]`,
       text: `${found.get(entry.id)?.name ?? 'A member'} is deactivated and gets no work. Select “Remove from pool” in their ⋯ menu.`,

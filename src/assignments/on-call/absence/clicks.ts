@@ -16,7 +16,7 @@ import { REFUSALS } from '../notify/refusals';
 import type { LeaveHandOver, LeaveRef } from './going-away';
 import { handedOverText } from './message';
 
-export type AbsenceClickDeps = { goingAway: LeaveHandOver; profiles: Pick<Profiles, 'load'> };
+export type AbsenceClickDeps = { goingAway: LeaveHandOver; profiles: Pick<Profiles, 'fetchByIds'> };
 
 const account = z.pipe(z.string(), z.transform(toAccountId));
 
@@ -72,7 +72,7 @@ export function createLeaveClicks({ goingAway, profiles }: AbsenceClickDeps) {
     const leave = leaveOf(schedule, action);
     const duties = leave && (await goingAway.find(leave));
     if (!duties?.shifts.length) return err(NO_SHIFTS);
-    const colleagues = [...(await profiles.load(await goingAway.colleaguesFor(duties)))];
+    const colleagues = [...(await profiles.fetchByIds(await goingAway.colleaguesFor(duties)))];
     const options = colleagues
       .sort(([, one], [, other]) => one.name.localeCompare(other.name, 'en'))
       .slice(0, MAX_OPTIONS)

@@ -3,7 +3,7 @@ import type { Ports } from '../../../base/ports';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { inParallel } from '../../../base/shared/parallel';
 import { err, type Result } from '../../../base/shared/result';
-import { type Absence, leavesIn } from '../../../site/people/core/absence';
+import { type Absence, longAbsencesIn } from '../../../site/people/core/absence';
 import type { Delegations } from '../../../site/people/delegations';
 import type { RightsCheck } from '../../../site/subjects/access/rights';
 import { assignmentId, isStarted, subjectOf } from '../../core/assignment';
@@ -22,7 +22,7 @@ import type { ScheduleChanges } from '../schedule-changes';
 
 type Deps = Pick<Ports, 'clock'> & {
   pools: Pick<Pools, 'all'>;
-  delegations: Pick<Delegations, 'absencesOf'>;
+  delegations: Pick<Delegations, 'loadAbsences'>;
   schedules: Schedules;
   changes: Pick<ScheduleChanges, 'handle' | 'crewOf'>;
   queries: Pick<AssignmentQueries, 'heldBy'>;
@@ -78,7 +78,7 @@ export function createLeaveHandOver({
     const found = await inParallel(MAX_CONCURRENT, all, async (pool) => {
       const work = unstarted.filter(({ routing }) => routing?.pool === pool.id);
       if (work.length === 0 && !pool.members.some(({ id }) => id === person)) return [];
-      const leaves = leavesIn((await delegations.absencesOf([person], pool.id)).get(person), clock.now());
+      const leaves = longAbsencesIn((await delegations.loadAbsences([person], pool.id)).get(person), clock.now());
       return inParallel(1, leaves, async (leave) => ({
         pool,
         leave,

@@ -13,7 +13,7 @@ import { checkMember, checkTimeZone, throwIfAny } from './checks';
 import type { CalendarPreview } from './contract';
 
 type Request<Input> = { input: Input; schedule: Schedule; crew: Crew; at: Instant };
-export type ImportDeps = { jira: Pick<Jira, 'fetchEmails'>; profiles: Pick<Profiles, 'load'> };
+export type ImportDeps = { jira: Pick<Jira, 'fetchEmails'>; profiles: Pick<Profiles, 'fetchByIds'> };
 
 type CalendarFile = { text: string; timeZone?: string };
 type MappedFile = CalendarFile & { names: readonly { name: string; person?: AccountId }[] };
@@ -27,7 +27,7 @@ async function readFile(
 ): Promise<CalendarShifts & { timeZone: string; members: readonly KnownMember[] }> {
   const timeZone = (schedule.layers.length === 0 ? given.timeZone : undefined) ?? schedule.timeZone;
   throwIfAny(checkTimeZone(timeZone, (await loadWallClock()).isTimeZone));
-  const members = [...(await profiles.load([...crew.members]))].map(([id, { name }]) => ({ id, name }));
+  const members = [...(await profiles.fetchByIds([...crew.members]))].map(([id, { name }]) => ({ id, name }));
   const namesMember = (title: string): boolean => memberNamed(title, members) !== undefined;
   return { ...readCalendar(given.text, { timeZone, at, namesMember }), timeZone, members };
 }

@@ -24,7 +24,7 @@ type Deps = BatchDeps &
   Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & {
     quota: Pick<Quota, 'admitBulk'>;
     names: Pick<ViewerNames, 'find'>;
-    profiles: Pick<Profiles, 'load'>;
+    profiles: Pick<Profiles, 'fetchByIds'>;
   };
 
 /** Limited because each subject in a file costs a REST point, and a browser has to lay out the printable page. */

@@ -61,7 +61,7 @@ const TOO_MANY = `You have too many planned absences. Remove one in ${APP_NAME}â
 export function createAwayCommands(deps: Deps): AwayCommands {
   const { clock, delegations, followUp, ownForms } = deps;
   const loadOwnRules = async (account: AccountId): Promise<readonly DelegationRule[]> =>
-    (await deps.delegations.rulesOf([account])).get(account) ?? [];
+    (await deps.delegations.loadRules([account])).get(account) ?? [];
 
   /** Changing an absence can shorten a delegation, so it requires a login whenever delegating does. */
   async function authorizeChange(

@@ -68,7 +68,7 @@ export type DelegationFormDeps = {
   followUp: FollowUp;
   loadKnownPeople: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   delegations: {
-    rulesOf: (people: readonly PersonId[]) => Promise<ReadonlyMap<PersonId, readonly DelegationRule[]>>;
+    loadRules: (people: readonly PersonId[]) => Promise<ReadonlyMap<PersonId, readonly DelegationRule[]>>;
     setAway(
       whose: AccountId,
       until: Instant,
@@ -98,7 +98,10 @@ export async function saveDelegation(
   }
 
   const { clock, senders, followUp, delegations } = deps;
-  const [to, found] = await Promise.all([senders.accountOf(submission.team, user, []), delegations.rulesOf([account])]);
+  const [to, found] = await Promise.all([
+    senders.accountOf(submission.team, user, []),
+    delegations.loadRules([account]),
+  ]);
   if (!to.ok) return err({ [PERSON]: to.error === 'still-looking' ? STILL_LOOKING : NOT_KNOWN });
 
   // Only the form in App Home replaces the current absence, including its delegate and end date.
@@ -124,7 +127,7 @@ export async function saveAbsence(
   await followUp({ type: 'delegations', whose: account });
   const { from, endsMidDay } = options;
   if (from !== undefined) return ok(`${plannedText({ from, until, endsMidDay })} ${HOW_TO_CANCEL}`);
-  const [rules, at] = [(await delegations.rulesOf([account])).get(account) ?? [], clock.now()];
+  const [rules, at] = [(await delegations.loadRules([account])).get(account) ?? [], clock.now()];
   const people = await loadKnownPeople(team, runningDelegation(rules, at)?.to ?? []);
   return ok(`${availabilityText(rules, at, people)} Work offered to you goes to others.`);
 }

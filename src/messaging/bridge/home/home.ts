@@ -106,7 +106,7 @@ export function createHome(deps: AppHomeDeps) {
     const sender = { team, user, userTeam: team, enterprise: undefined };
     const [inbox, rules, settings, how] = await Promise.all([
       loadInbox(account, { tasks: SHOWN_TASKS, requests: SHOWN_REQUESTS }),
-      delegations.rulesOf([account]),
+      delegations.loadRules([account]),
       ownSettings.load(account),
       behavior(),
     ]);

@@ -5,7 +5,7 @@ import { type DelegationRule, MAX_RULES, overlaps } from './delegation';
 export type Absence = { readonly from: Instant; readonly until: Instant };
 
 /** Ended absences are kept this long, because routing needs to know who has recently returned. */
-const KEEP_ENDED_MS = 30 * 86_400_000;
+const ENDED_MS = 30 * 86_400_000;
 
 /** A person who delegates only some definitions is still at work. */
 const isAbsence = ({ definitions }: DelegationRule): boolean => definitions === 'all';
@@ -40,7 +40,7 @@ export const absenceAt = (rules: readonly DelegationRule[], at: Instant): Absenc
 const WHOLE_DAY_MS = 23 * 3_600_000;
 
 /** The current and planned absences of a day or more. */
-export const leavesIn = (absences: readonly Absence[] | undefined, at: Instant): readonly Absence[] =>
+export const longAbsencesIn = (absences: readonly Absence[] | undefined, at: Instant): readonly Absence[] =>
   absences?.filter(({ from, until }) => until > at && until - from >= WHOLE_DAY_MS) ?? [];
 
 /** The next absence that hasn't begun. */
@@ -58,7 +58,7 @@ const cutOffAt = (rule: DelegationRule, end: Instant): DelegationRule => ({
 
 /** Drops rules that were canceled before they began. Keeps ended rules for 30 days, up to the latest `MAX_RULES`. */
 export function rulesToKeep(rules: readonly DelegationRule[], at: Instant): readonly DelegationRule[] {
-  const recent = rules.filter(({ from, until }) => from < until && until > at - KEEP_ENDED_MS);
+  const recent = rules.filter(({ from, until }) => from < until && until > at - ENDED_MS);
   const ended = recent.filter(({ until }) => until <= at).sort((one, other) => one.until - other.until);
   return [...ended.slice(-MAX_RULES), ...recent.filter(({ until }) => until > at)];
 }

@@ -184,16 +184,16 @@ function reachableRules(
   draft: DelegationTerms & { person: PersonId },
   rulesOf: (person: PersonId) => readonly DelegationTerms[],
 ): ReachableRules {
-  const around = new Map<PersonId, readonly DelegationTerms[]>();
+  const rulesByPerson = new Map<PersonId, readonly DelegationTerms[]>();
   // Iterating over a set also visits the entries that are added during the loop.
   const reached = new Set<PersonId>(draft.to);
   for (const person of reached) {
-    if (person === draft.person || around.size >= MAX_FOLLOWED) continue;
+    if (person === draft.person || rulesByPerson.size >= MAX_FOLLOWED) continue;
     const rules = rulesOf(person).filter((rule) => overlaps(rule, draft));
-    around.set(person, rules);
+    rulesByPerson.set(person, rules);
     for (const each of delegatesDuring(draft, rules)) reached.add(each);
   }
-  return around;
+  return rulesByPerson;
 }
 
 function reachesPerson(

@@ -11,7 +11,7 @@ const RULES = ['terms', 'when', 'kept'];
 /** `longerNames` start with `name`, as "@Jos Lee" starts with "@Jos", and must not be taken for it. */
 export type NameToErase = { readonly name: string; readonly longerNames: readonly string[] };
 
-export function namesOf(
+export function namesToErase(
   mentions: readonly NamedMention[] = [],
   accounts: readonly string[] = [],
 ): readonly NameToErase[] {

@@ -16,7 +16,7 @@ export type AccessProof =
   /** The unnamed API token from earlier versions, which can see everything that Baton can. */
   | 'unnamed-token';
 
-type Deps = { access: Pick<SubjectAccess, 'accessOf'>; profiles: Pick<Profiles, 'activeOf'> };
+type Deps = { access: Pick<SubjectAccess, 'accessOf'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
 
 const verified = <Id extends PersonId>(id: Id): ActorRights<Id> => ok({ id } as VerifiedActor<Id>);
 
@@ -49,7 +49,7 @@ export function createRights({ access, profiles }: Deps) {
   /** Returns undefined if Jira refuses to answer. */
   async function isActive(id: AccountId, kinds?: AccountKinds): Promise<boolean | undefined> {
     try {
-      return (await profiles.activeOf([id], 0, kinds)).get(id) === true;
+      return (await profiles.fetchActiveStatus([id], 0, kinds)).get(id) === true;
     } catch (error) {
       if (error instanceof PermanentError) return undefined;
       throw error;

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { normalizeUnicode } from '../../../base/shared/names';
 import type { Attachment } from '../../../clients/atlassian/confluence/pages';
 import { withoutErased } from '../../people/core/erasure';
-import { namesOf, withoutMentioned } from '../../people/core/mentions';
+import { namesToErase, withoutMentioned } from '../../people/core/mentions';
 import { watchesFiles, withFiles } from '../core/attachments';
 import {
   type ContentPolicy,
@@ -75,7 +75,7 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
     formerDigest: formerDigest === digest ? undefined : formerDigest,
     parts: withoutMentioned(
       withoutErased(Object.fromEntries(parts), content.erased),
-      namesOf(content.mentions, content.erased),
+      namesToErase(content.mentions, content.erased),
     ),
     version: content.version,
     bodyHash: scheme === 'tree-2' && body ? bodyHashOf(body, content, policy) : undefined,

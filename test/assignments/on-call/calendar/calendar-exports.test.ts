@@ -16,7 +16,7 @@ const crew = { lead: LEAD, members, absences: new Map() };
 const byMember = <T>(toValue: (id: AccountId) => T) => new Map([...members].map((id) => [id, toValue(id)]));
 const deps = {
   jira: { fetchEmails: async () => byMember((id) => `${id}@case.example`) },
-  profiles: { load: async () => byMember((id) => ({ name: NAMES.get(id), active: true })) },
+  profiles: { fetchByIds: async () => byMember((id) => ({ name: NAMES.get(id), active: true })) },
 } as unknown as ImportDeps;
 
 const file = (name: string): string => readFileSync(new URL(`calendars/${name}.ics`, import.meta.url), 'utf8');

@@ -73,8 +73,8 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     },
   });
   const profiles = {
-    customersAmong: async () => [],
-    activeOf: async (ids: readonly AccountId[]) => ask(new Map(ids.map((id) => [id, true]))),
+    findCustomers: async () => [],
+    fetchActiveStatus: async (ids: readonly AccountId[]) => ask(new Map(ids.map((id) => [id, true]))),
   };
   const approverLookup = createApproverLookup({
     jira: { fetchEmails: async () => undefined },
@@ -85,7 +85,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
       actorsOf: () => ask({ users: [], groups: [] }),
       allowedIn: () => ask({ users: [], groups: [] }),
     },
-    delegations: { rulesOf: async () => delegations(DELEGATIONS) },
+    delegations: { loadRules: async () => delegations(DELEGATIONS) },
   });
   const subjects = { read: () => ask(subject), areEditsMinor: async () => false };
   const upkeep = upkeepWith({ clock, log, approvals, approverLookup, subjects, notifications });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { namesOf, quotedTextOf, withoutMentioned } from '../../../../src/site/people/core/mentions';
+import { namesToErase, quotedTextOf, withoutMentioned } from '../../../../src/site/people/core/mentions';
 
 it.each([
   [['@Priya', '@Priya Nair'], '@Priya Nair or @Priya', 'Former user or Former user'],
@@ -7,7 +7,7 @@ it.each([
   [['@田中'], '@田中さん', 'Former userさん'],
 ])('erases %j from "%s"', (names, text, expected) => {
   const mentions = names.map((displayName) => ({ account: 'closed', displayName }));
-  expect(withoutMentioned({ text }, namesOf(mentions, ['closed']))).toEqual({ text: expected });
+  expect(withoutMentioned({ text }, namesToErase(mentions, ['closed']))).toEqual({ text: expected });
 });
 
 it('takes no typed name for a quote, because erasure leaves it', () => {
