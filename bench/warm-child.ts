@@ -44,7 +44,7 @@ const connection: Connection = {
   isDefault: true,
   state: { status: 'healthy' },
 };
-const senders = { check: async () => ok(connection), linkOf: noop };
+const senders = { check: async () => ok(connection), resolveLink: noop };
 
 /** Baton's request handling without decisions, storage or calls, like the Bolt app. */
 const entry = createRequests({

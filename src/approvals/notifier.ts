@@ -45,7 +45,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
     definitions: services.definitions,
     async isTrusted({ recipient, slack }: Notification): Promise<boolean> {
       if (recipient === undefined || slack?.user === undefined) return false;
-      const { trust, mayAct } = await people.trust.trustOf(recipient, slack.team, slack.user);
+      const { trust, mayAct } = await people.trust.checkTrust(recipient, slack.team, slack.user);
       return trust !== undefined && mayAct.includes(trust);
     },
   };

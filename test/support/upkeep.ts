@@ -49,7 +49,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     delegations: { loadRules: async () => new Map() },
     queue: { push: async () => {}, pushAll: async () => {} },
     storedOn: async () => [],
-    people: { trust: { accountOf: async () => err('not-linked') } },
+    people: { trust: { resolveAccount: async () => err('not-linked') } },
     answers: { applied: async () => {}, delayed: async () => {} },
     quota: { lowUntil: async () => undefined, loadLastPause: async () => undefined },
     ...given,

@@ -25,7 +25,7 @@ type Deps = FreshFactsDeps &
   ResultsDeps &
   Pick<Ports, 'clock' | 'log' | 'correlation'> & {
     assignments: Pick<Assignments, 'records' | 'wakeRouter'>;
-    people: { trust: Pick<SlackIdentity, 'accountOf'> };
+    people: { trust: Pick<SlackIdentity, 'resolveAccount'> };
   };
 
 /** A command from the panel or the web API, whose caller waits for the result. */

@@ -20,7 +20,7 @@ import { createClickSubmit } from './submit';
 export type AssignmentClickDeps = {
   clock: Clock;
   assignments: Pick<Assignments, 'records' | 'queueCheck'>;
-  people: { trust: Pick<SlackIdentity, 'accountOf'> };
+  people: { trust: Pick<SlackIdentity, 'resolveAccount'> };
   forms: WorkForms;
 };
 

@@ -73,10 +73,10 @@ export function parseQueuedCommand({
 /** Looks up the account of a chosen Slack user. This may call Jira, so it is too slow to do while answering a click. */
 export async function withAccount(
   { other, ...command }: ClickCommand,
-  trust: Pick<SlackIdentity, 'accountOf'>,
+  trust: Pick<SlackIdentity, 'resolveAccount'>,
 ): Promise<Result<ClickCommand, 'person-unknown'>> {
   if (other === undefined) return ok(command);
-  const found = await trust.accountOf(toSlackTeamId(other.team), toSlackUserId(other.user));
+  const found = await trust.resolveAccount(toSlackTeamId(other.team), toSlackUserId(other.user));
   if (found.ok) return ok({ ...command, to: found.value });
   if (found.error === 'still-looking') throw new TransientError('person-not-resolved');
   return err('person-unknown');

@@ -23,7 +23,7 @@ type Page<T> = { readonly items: readonly T[]; readonly cursor: string | undefin
 type Deps = SlackViewDeps & {
   people: {
     links: Pick<Links, 'list' | 'unlink'>;
-    actTrust: Pick<ActTrustStore, 'actTrust' | 'setActTrust'>;
+    actTrust: Pick<ActTrustStore, 'loadActTrust' | 'setActTrust'>;
     mapping: Mapping;
   };
   notifications: Pick<NotificationStore, 'list'>;
@@ -111,7 +111,7 @@ export function createPeopleCalls({ people, notifications, words }: Deps) {
 
     'people/settings': call({
       access: 'admin',
-      run: async (): Promise<Answer<PeopleSettings>> => answered({ actTrust: await actTrust.actTrust() }),
+      run: async (): Promise<Answer<PeopleSettings>> => answered({ actTrust: await actTrust.loadActTrust() }),
     }),
 
     'people/save-settings': call({

@@ -6,8 +6,8 @@ const openCalls = async (services: Services) => (await import('./calls')).create
 
 async function redirect(services: Services, accounts: readonly AccountId[]): Promise<void> {
   const { createRedirect } = await import('../../messaging/delivery/sending/redirect');
-  const { trustOf } = services.people.trust;
-  await createRedirect({ ...services, isTheirs: async (...pair) => (await trustOf(...pair)).trust !== undefined })(
+  const { checkTrust } = services.people.trust;
+  await createRedirect({ ...services, isTheirs: async (...pair) => (await checkTrust(...pair)).trust !== undefined })(
     accounts,
   );
 }

@@ -44,10 +44,10 @@ export function createPersonFinder({ jira, people }: Deps): FindPerson {
 
   /** A Slack user counts only if their match is trusted enough to act from Slack. */
   async function accountsOf({ team, user }: SlackPair, known: readonly AccountId[] | undefined): Promise<AccountId[]> {
-    const found = await people.trust.accountOf(team, user, known);
+    const found = await people.trust.resolveAccount(team, user, known);
     if (!found.ok && found.error === 'still-looking') throw new TransientError('slack-user-unresolved');
     if (!found.ok) return [];
-    const { trust, mayAct } = await people.trust.trustOf(found.value, team, user);
+    const { trust, mayAct } = await people.trust.checkTrust(found.value, team, user);
     return trust !== undefined && mayAct.includes(trust) ? [found.value] : [];
   }
 

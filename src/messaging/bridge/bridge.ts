@@ -55,15 +55,15 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'ownSettings'> & {
   enqueue: Enqueue;
   pause: PauseTexts;
   /** Returns the account of a Slack user, and how the two were matched. */
-  linkOf: (team: SlackOrigin['team'], user: SlackOrigin['user']) => Promise<LinkedAccount | undefined>;
+  resolveLink: (team: SlackOrigin['team'], user: SlackOrigin['user']) => Promise<LinkedAccount | undefined>;
   /** `among` lists the accounts to search if no link is stored. */
-  accountOf: (
+  resolveAccount: (
     team: SlackOrigin['team'],
     user: SlackOrigin['user'],
     among: readonly AccountId[],
   ) => Promise<Result<AccountId, 'not-linked' | 'still-looking'>>;
   /** Returns the trust level of the match between the account and the Slack user, and the levels that allow acting. */
-  trustOf: (
+  checkTrust: (
     account: PersonId,
     team: SlackOrigin['team'],
     user: SlackOrigin['user'],

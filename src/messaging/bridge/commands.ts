@@ -33,7 +33,7 @@ type Deps = RequestCommandDeps & {
   clock: Clock;
   correlation: string;
   log: Log;
-  senders: Pick<Senders, 'check' | 'linkOf'>;
+  senders: Pick<Senders, 'check' | 'resolveLink'>;
   away: AwayCommands;
   followUp: FollowUp;
   pause: Pick<PauseTexts, 'refusal'>;
@@ -153,7 +153,7 @@ export function createCommands(deps: Deps): SlackRoute {
 
   /** Returns an empty array if a queued task will send the list later. */
   async function runList({ team, user, responseUrl }: Caller): Promise<readonly string[]> {
-    const linked = await senders.linkOf(team, user);
+    const linked = await senders.resolveLink(team, user);
     if (linked === undefined) return [refusedText('not-linked')];
     const { tasks } = await loadInbox(linked.account, { tasks: 0, requests: 0 });
     if (tasks.length === 0) return [EMPTY_INBOX_TEXT];

@@ -13,7 +13,7 @@ import type { SlackTask } from './requests/tasks';
 import { refusedText } from './words';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
-  senders: Pick<Senders, 'linkOf'>;
+  senders: Pick<Senders, 'resolveLink'>;
   loadInbox: InboxLoader;
   fetchPeople: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   reply: SlackReply;
@@ -42,7 +42,7 @@ export async function sendTaskList(deps: Deps, task: ListTask): Promise<void> {
 type List = { readonly paragraphs: readonly [string, ...string[]]; readonly spoken?: readonly string[] };
 
 async function buildList({ senders, loadInbox, fetchPeople, pause }: Deps, { team, user }: ListTask): Promise<List> {
-  const linked = await senders.linkOf(team, user);
+  const linked = await senders.resolveLink(team, user);
   if (linked === undefined) return { paragraphs: [refusedText('not-linked')] };
   const { tasks } = await loadInbox(linked.account, { tasks: MAX_SHOWN_TASKS, requests: 0 });
   if (tasks.length === 0) return { paragraphs: [EMPTY_INBOX_TEXT] };

@@ -57,7 +57,7 @@ export function createPeople(ports: Ports, deps: Deps) {
 
   /** Returns undefined if administrators don't trust email addresses to identify people. */
   const findSlackUserByEmail = async (email: string, isMemberNeeded = false) =>
-    (await actTrust.actTrust()) === 'email-match' ? findConfirmedUser(email, isMemberNeeded) : undefined;
+    (await actTrust.loadActTrust()) === 'email-match' ? findConfirmedUser(email, isMemberNeeded) : undefined;
 
   const workspaceNames = async () => {
     const { connections: all } = await connections.all();

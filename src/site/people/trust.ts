@@ -56,10 +56,10 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
     values: ReadonlyMap<string, unknown>,
     among: readonly AccountId[],
   ): Promise<FoundAccount> {
-    const once = cache.lastMatch(pair, values);
-    const asked = await searchAmong(pair, once === undefined ? among : [once]);
+    const lastMatch = cache.lastMatch(pair, values);
+    const asked = await searchAmong(pair, lastMatch === undefined ? among : [lastMatch]);
     if (asked.ok || cache.isKnownMiss(pair, values)) return asked;
-    if (once !== undefined && asked.error === 'still-looking') return asked;
+    if (lastMatch !== undefined && asked.error === 'still-looking') return asked;
     const found = await searchByEmail(pair);
     return found.ok || found.error === 'still-looking' ? found : asked;
   }
@@ -76,7 +76,7 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
 
   /** Finds the account by the Slack user's email, then confirms that the account maps back to the same Slack user. */
   async function searchByEmail(pair: SlackPair): Promise<FoundAccount> {
-    const found = await accountByEmail(pair);
+    const found = await tryEmailMatch(pair);
     if (!found.ok) return found;
     const candidate = found.value;
     const outcome = await searchAmong(pair, candidate === undefined ? [] : [candidate]);
@@ -87,9 +87,9 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
   }
 
   /** Treats a permanent error as "no account", because a retry would fail too. */
-  async function accountByEmail(pair: SlackPair): Promise<Result<AccountId | undefined, 'still-looking'>> {
+  async function tryEmailMatch(pair: SlackPair): Promise<Result<AccountId | undefined, 'still-looking'>> {
     try {
-      return ok(await emailMatcher.accountOf(pair));
+      return ok(await emailMatcher.fetchAccount(pair));
     } catch (error) {
       if (error instanceof PermanentError) return ok(undefined);
       if (!(error instanceof TransientError)) throw error;
@@ -99,11 +99,11 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
   }
 
   /** Returns the account of a Slack user, found by link or by a recent email match. */
-  async function linkOf(team: SlackPair['team'], user: SlackPair['user']) {
+  async function resolveLink(team: SlackPair['team'], user: SlackPair['user']) {
     const found = await findAccount({ team, user });
     if (!found.ok) return undefined;
     const { account, link } = found.value;
-    const trust = link?.trust ?? (await trustOf(account, team, user)).trust;
+    const trust = link?.trust ?? (await checkTrust(account, team, user)).trust;
     return trust === undefined ? undefined : { account, trust };
   }
 
@@ -111,10 +111,10 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
    * Uses a single read, because a person is waiting. The caller must already have evidence that the account belongs to
    * the Slack user.
    */
-  async function trustOf(account: PersonId, team: SlackPair['team'], user: SlackPair['user']): Promise<ActingTrust> {
+  async function checkTrust(account: PersonId, team: SlackPair['team'], user: SlackPair['user']): Promise<ActingTrust> {
     const pair = { team, user };
     if (isExternal(account)) {
-      const [stored, identity] = await Promise.all([store.getMany([setting.ref]), emailMatcher.identityOf(pair)]);
+      const [stored, identity] = await Promise.all([store.getMany([setting.ref]), emailMatcher.fetchIdentity(pair)]);
       return {
         trust: identity?.email === emailOf(account) ? 'email-match' : undefined,
         mayAct: setting.mayAct(stored),
@@ -134,13 +134,13 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
   }
 
   return {
-    linkOf,
+    resolveLink,
     /** `among` are the accounts to check if no match is cached. */
-    async accountOf(team: SlackPair['team'], user: SlackPair['user'], among?: readonly AccountId[]) {
+    async resolveAccount(team: SlackPair['team'], user: SlackPair['user'], among?: readonly AccountId[]) {
       const found = await findAccount({ team, user }, among);
       return found.ok ? ok(found.value.account) : found;
     },
-    trustOf,
+    checkTrust,
     /** After `still-looking`: how long Slack or Jira asked Baton to wait, if they did. */
     askedWaitMs: async (): Promise<number | undefined> => retryAfterMs,
   };
@@ -176,7 +176,7 @@ export function createActTrustStore({ store, clock, correlation }: ActTrustDeps)
   }
 
   return {
-    actTrust: async (): Promise<Trust> => (await actTrustSetting.load(store)).data.actTrust,
+    loadActTrust: async (): Promise<Trust> => (await actTrustSetting.load(store)).data.actTrust,
     async setActTrust(actTrust: Trust, by: AccountId): Promise<void> {
       await retryOnConflict('setting of who may act', async () => (await trySaving(actTrust, by)) || undefined);
     },
@@ -198,7 +198,7 @@ type EmailMatcherDeps = {
 /** Matches accounts and Slack users by their current email, ignoring all caches. */
 export function createEmailMatcher({ jira, workspaces }: EmailMatcherDeps) {
   /** Returns undefined unless the email identifies the Slack user. */
-  async function identityOf({
+  async function fetchIdentity({
     team,
     user,
   }: SlackPair): Promise<{ email: string; name: string | undefined } | undefined> {
@@ -210,19 +210,19 @@ export function createEmailMatcher({ jira, workspaces }: EmailMatcherDeps) {
   }
 
   async function matches(account: AccountId, pair: SlackPair): Promise<boolean> {
-    const [inSlack, told] = await Promise.all([identityOf(pair), jira.fetchEmails([account])]);
-    const inJira = told?.get(account);
+    const [inSlack, emails] = await Promise.all([fetchIdentity(pair), jira.fetchEmails([account])]);
+    const inJira = emails?.get(account);
     return inSlack !== undefined && inJira !== undefined && normalizeEmail(inJira) === inSlack.email;
   }
 
-  async function accountOf(pair: SlackPair): Promise<AccountId | undefined> {
-    const found = await identityOf(pair);
+  async function fetchAccount(pair: SlackPair): Promise<AccountId | undefined> {
+    const found = await fetchIdentity(pair);
     return found === undefined
       ? undefined
       : (await import('./account-search')).findAccountByEmail(jira, found.email, async () => found.name);
   }
 
-  return { matches, identityOf, accountOf };
+  return { matches, fetchIdentity, fetchAccount };
 }
 
 export type EmailMatcher = ReturnType<typeof createEmailMatcher>;

@@ -441,7 +441,7 @@ describe('a click during a failing read', () => {
     await click(BEN, { type: 'reassign-in-slack', team: 'T1', user: 'U1', reason: 'Away' });
     await click();
 
-    await upkeep({ people: { trust: { accountOf: async () => err('still-looking') } } }).run(id);
+    await upkeep({ people: { trust: { resolveAccount: async () => err('still-looking') } } }).run(id);
 
     expect(await status()).toBe('approved');
   });

@@ -62,7 +62,7 @@ function given({ links = [], recipients = [], people = [], judged = ok([]) }: Op
       workspaceNames: async () => new Map([['T1', 'Lighthouse']]),
       slackNames: async (teams) => new Map(teams.has(T1) ? [['T1:UADA', 'Ada']] : []),
       actTrust: {
-        actTrust: async () => 'admin' as const,
+        loadActTrust: async () => 'admin' as const,
         async setActTrust(trust: Trust, by: AccountId) {
           did.push(['trust', trust, by]);
         },

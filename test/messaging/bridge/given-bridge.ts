@@ -334,16 +334,16 @@ export function givenBridge(setting: Setting = {}) {
       tasks.push(slackTask.schema.parse({ type: 'slack', slack: JSON.parse(JSON.stringify(task)) }).slack);
     },
     behavior: async () => setting.behavior ?? DEFAULT_BEHAVIOR,
-    async accountOf(at, of) {
+    async resolveAccount(at, of) {
       did.push('account');
       const linked = isKnownIn(at) ? links.get(of) : undefined;
       return linked === undefined ? err(setting.stillLooking ? 'still-looking' : 'not-linked') : ok(linked.account);
     },
-    trustOf: async (account, at, of) => ({
+    checkTrust: async (account, at, of) => ({
       trust: at === (setting.trustedOnlyIn ?? setting.knownOnlyIn ?? at) ? trustIn(links, account, of) : undefined,
       mayAct: setting.mayAct ?? TRUSTS,
     }),
-    async linkOf(_team, of) {
+    async resolveLink(_team, of) {
       did.push('link');
       return links.get(of);
     },

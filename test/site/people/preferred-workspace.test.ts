@@ -205,6 +205,6 @@ it('caches a person’s email matches in two workspaces', async () => {
   await cache.remember([inTeam('T2')], TWO, T2);
   await cache.remember([inTeam('T1')], TWO);
 
-  expect(await trust.linkOf(T2, toSlackUserId('UADAT2'))).toEqual({ account: ADA, trust: 'email-match' });
-  expect(await trust.linkOf(T1, toSlackUserId('UADAT1'))).toEqual({ account: ADA, trust: 'email-match' });
+  expect(await trust.resolveLink(T2, toSlackUserId('UADAT2'))).toEqual({ account: ADA, trust: 'email-match' });
+  expect(await trust.resolveLink(T1, toSlackUserId('UADAT1'))).toEqual({ account: ADA, trust: 'email-match' });
 });

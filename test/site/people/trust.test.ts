@@ -15,8 +15,8 @@ describe('the required trust level', () => {
   it('accepts email matches until an administrator raises it', async () => {
     const { trust } = givenLinks();
 
-    expect(await trust.actTrust()).toBe('email-match');
-    expect((await trust.trustOf(ADA, T1, UADA.user)).mayAct).toEqual(['verified', 'admin', 'email-match']);
+    expect(await trust.loadActTrust()).toBe('email-match');
+    expect((await trust.checkTrust(ADA, T1, UADA.user)).mayAct).toEqual(['verified', 'admin', 'email-match']);
   });
 
   it.each([
@@ -28,7 +28,7 @@ describe('the required trust level', () => {
 
     await trust.setActTrust(least, OLGA);
 
-    expect((await trust.trustOf(ADA, T1, UADA.user)).mayAct).toEqual(may);
+    expect((await trust.checkTrust(ADA, T1, UADA.user)).mayAct).toEqual(may);
   });
 
   it('is audited only when it changes', async () => {
@@ -47,7 +47,7 @@ describe('the required trust level', () => {
 
 describe('the trust between an account and the Slack user who received its message', () => {
   it('is an email match if neither has a link', async () => {
-    expect((await givenLinks().trust.trustOf(ADA, T1, UADA.user)).trust).toBe('email-match');
+    expect((await givenLinks().trust.checkTrust(ADA, T1, UADA.user)).trust).toBe('email-match');
   });
 
   it('is the trust level of their link', async () => {
@@ -55,8 +55,8 @@ describe('the trust between an account and the Slack user who received its messa
     await verify(ADA, UADA);
     await map(BEN, UBEN, OLGA);
 
-    expect((await trust.trustOf(ADA, T1, UADA.user)).trust).toBe('verified');
-    expect((await trust.trustOf(BEN, T1, UBEN.user)).trust).toBe('admin');
+    expect((await trust.checkTrust(ADA, T1, UADA.user)).trust).toBe('verified');
+    expect((await trust.checkTrust(BEN, T1, UBEN.user)).trust).toBe('admin');
   });
 
   it.each([
@@ -66,7 +66,7 @@ describe('the trust between an account and the Slack user who received its messa
     const { trust, verify } = givenLinks();
     await verify(account, pair);
 
-    expect((await trust.trustOf(ADA, T1, UADA.user)).trust).toBeUndefined();
+    expect((await trust.checkTrust(ADA, T1, UADA.user)).trust).toBeUndefined();
   });
 
   describe('after the Slack user’s link was removed', () => {
@@ -76,7 +76,7 @@ describe('the trust between an account and the Slack user who received its messa
       await given.links.unlink(ADA, OLGA);
       if (inJira !== undefined) given.addresses.ofAccount.set(ADA, inJira);
       if (inSlack !== undefined) given.addresses.ofUser.set(UBEN.user, inSlack);
-      return given.trust.trustOf(ADA, T1, UBEN.user);
+      return given.trust.checkTrust(ADA, T1, UBEN.user);
     }
 
     it.each([
@@ -97,7 +97,7 @@ describe('the trust between an account and the Slack user who received its messa
     const { trust, verify } = givenLinks();
     await verify(ADA, pairOf('UADA', 'T2'));
 
-    expect((await trust.trustOf(ADA, T1, UADA.user)).trust).toBe('email-match');
+    expect((await trust.checkTrust(ADA, T1, UADA.user)).trust).toBe('email-match');
   });
 });
 
@@ -107,7 +107,7 @@ describe('the account behind a Slack user', () => {
     await verify(BEN, UADA);
     await cache.remember([matched()], ['T1']);
 
-    expect(await trust.linkOf(T1, UADA.user)).toEqual({ account: BEN, trust: 'verified' });
+    expect(await trust.resolveLink(T1, UADA.user)).toEqual({ account: BEN, trust: 'verified' });
   });
 
   it('comes from a cached email match for up to a week', async () => {
@@ -115,9 +115,9 @@ describe('the account behind a Slack user', () => {
     await cache.remember([matched()], ['T1']);
 
     clock.advance(7 * DAY_MS - 1);
-    expect(await trust.linkOf(T1, UADA.user)).toEqual({ account: ADA, trust: 'email-match' });
+    expect(await trust.resolveLink(T1, UADA.user)).toEqual({ account: ADA, trust: 'email-match' });
     clock.advance(1);
-    expect(await trust.linkOf(T1, UADA.user)).toBeUndefined();
+    expect(await trust.resolveLink(T1, UADA.user)).toBeUndefined();
   });
 
   it('is looked up again after a week', async () => {
@@ -126,9 +126,9 @@ describe('the account behind a Slack user', () => {
     clock.advance(8 * DAY_MS);
 
     present.set(ADA, UADA);
-    const again = [await trust.linkOf(T1, UADA.user), await trust.accountOf(T1, UADA.user)];
+    const again = [await trust.resolveLink(T1, UADA.user), await trust.resolveAccount(T1, UADA.user)];
     present.set(ADA, pairOf('UNEW'));
-    const elsewhere = await trust.linkOf(T1, UADA.user);
+    const elsewhere = await trust.resolveLink(T1, UADA.user);
 
     expect(again).toEqual([{ account: ADA, trust: 'email-match' }, ok(ADA)]);
     expect(elsewhere).toBeUndefined();
@@ -141,8 +141,8 @@ describe('the account behind a Slack user', () => {
     await cache.forget([ADA], [UADA], [T1]);
     clock.advance(8 * DAY_MS);
 
-    expect(await trust.linkOf(T1, UADA.user)).toBeUndefined();
-    expect(await trust.linkOf(T1, pairOf('USTRANGER').user)).toBeUndefined();
+    expect(await trust.resolveLink(T1, UADA.user)).toBeUndefined();
+    expect(await trust.resolveLink(T1, pairOf('USTRANGER').user)).toBeUndefined();
   });
 
   it('is undefined after the account was matched or linked to another Slack user', async () => {
@@ -151,9 +151,9 @@ describe('the account behind a Slack user', () => {
     await cache.remember([matched(ADA, pairOf('UNEW'))], ['T1']);
     await verify(BEN, pairOf('UOTHER'));
 
-    expect(await trust.linkOf(T1, UADA.user)).toBeUndefined();
-    expect(await trust.linkOf(T1, UBEN.user)).toBeUndefined();
-    expect(await trust.linkOf(T1, pairOf('USTRANGER').user)).toBeUndefined();
+    expect(await trust.resolveLink(T1, UADA.user)).toBeUndefined();
+    expect(await trust.resolveLink(T1, UBEN.user)).toBeUndefined();
+    expect(await trust.resolveLink(T1, pairOf('USTRANGER').user)).toBeUndefined();
   });
 });
 
@@ -181,7 +181,7 @@ describe('a Slack user without a cached email match', () => {
   ])('is %s', async (_claim, among, people, expected) => {
     const { trust } = givenLinks({ find: async (ids) => new Map([...people].filter(([id]) => ids.includes(id))) });
 
-    expect(await trust.accountOf(T1, UADA.user, among)).toEqual(expected);
+    expect(await trust.resolveAccount(T1, UADA.user, among)).toEqual(expected);
   });
 
   it('is matched by email only if that account resolves to the same Slack user', async () => {
@@ -190,14 +190,14 @@ describe('a Slack user without a cached email match', () => {
     addresses.ofAccount.set(ADA, 'ada@lighthouse.example').set(BEN, 'ben@lighthouse.example');
     present.set(ADA, UADA).set(BEN, pairOf('UNEW'));
 
-    expect(await trust.linkOf(T1, UADA.user)).toEqual({ account: ADA, trust: 'email-match' });
-    expect(await trust.accountOf(T1, UBEN.user)).toEqual(err('not-linked'));
+    expect(await trust.resolveLink(T1, UADA.user)).toEqual({ account: ADA, trust: 'email-match' });
+    expect(await trust.resolveAccount(T1, UBEN.user)).toEqual(err('not-linked'));
   });
 
   it('is looked up at most once an hour', async () => {
     const { trust, addresses, searched, clock } = givenLinks();
     addresses.ofUser.set(UADA.user, 'ada@lighthouse.example');
-    const ask = () => trust.accountOf(T1, UADA.user);
+    const ask = () => trust.resolveAccount(T1, UADA.user);
 
     await ask();
     const once = searched.length;

@@ -60,11 +60,14 @@ export async function admit(
 
 async function accountOfSender(deps: Deps, sender: SlackOrigin): Promise<Result<AccountId, string>> {
   const { clientOf, people } = deps;
-  const { linkOf, accountOf, trustOf } = people.trust;
-  const found = await accountOf(sender.team, sender.user);
+  const { resolveLink, resolveAccount, checkTrust } = people.trust;
+  const found = await resolveAccount(sender.team, sender.user);
   if (!found.ok && found.error === 'still-looking') return throwLookupFailure(deps, sender);
   if (!found.ok) return err(NOT_LINKED);
-  const trusted = await createSenders({ clientOf, linkOf, accountOf, trustOf }).verifyMatch(sender, found.value);
+  const trusted = await createSenders({ clientOf, resolveLink, resolveAccount, checkTrust }).verifyMatch(
+    sender,
+    found.value,
+  );
   if (trusted.ok) return found;
   return err(trusted.error === 'link-not-trusted' ? NOT_TRUSTED : NOT_LINKED);
 }
@@ -97,7 +100,7 @@ const MAX_NAMED = 3;
 /** A person whom Baton knows costs no call to Slack. */
 async function accountOfChosen(deps: Deps, pair: SlackPair): Promise<Result<AccountId, string>> {
   const { team, user } = pair;
-  const found = await deps.people.trust.accountOf(team, user);
+  const found = await deps.people.trust.resolveAccount(team, user);
   if (found.ok) return found;
   if (found.error === 'still-looking') return throwLookupFailure(deps, pair);
 

@@ -30,7 +30,7 @@ type ClickSource = { readonly sender: SlackOrigin; readonly message: SlackMessag
  * or for another person. Forms and App Home have no message, so they also accept the person's linked account. In a
  * channel, only the linked account identifies the person.
  */
-export function createIdentifyActor(senders: Pick<Senders, 'linkOf' | 'findAskedAccount'>) {
+export function createIdentifyActor(senders: Pick<Senders, 'resolveLink' | 'findAskedAccount'>) {
   return async function identifyActor(
     { list, message: own, record }: Pick<ClickTarget, 'list' | 'message' | 'record'>,
     sender: SlackOrigin,
@@ -86,7 +86,7 @@ export function createIdentifyActor(senders: Pick<Senders, 'linkOf' | 'findAsked
   }
 
   async function identifyByLink({ team, user }: SlackOrigin): Promise<Result<ClickActor, SlackRefusal>> {
-    const link = await senders.linkOf(team, user);
+    const link = await senders.resolveLink(team, user);
     return link === undefined ? err('not-linked') : ok({ by: link.account });
   }
 

@@ -66,18 +66,18 @@ const workspacesOf = ({ team, userTeam = team, enterprise }: SlackOrigin): reado
 
 type Deps = {
   clientOf: (connection: Connection) => Pick<SlackClient, 'fetchUser'>;
-  linkOf: (team: Connection['team'], user: SlackUserId) => Promise<LinkedAccount | undefined>;
+  resolveLink: (team: Connection['team'], user: SlackUserId) => Promise<LinkedAccount | undefined>;
   /** Returns the account whether or not it may act. `among` lists the accounts to search if no link is stored. */
-  accountOf: (
+  resolveAccount: (
     team: Connection['team'],
     user: SlackUserId,
     among: readonly AccountId[],
   ) => Promise<Result<AccountId, 'not-linked' | 'still-looking'>>;
-  trustOf: (account: PersonId, team: Connection['team'], user: SlackUserId) => Promise<ActingTrust>;
+  checkTrust: (account: PersonId, team: Connection['team'], user: SlackUserId) => Promise<ActingTrust>;
 };
 
 /** Calls Slack only if the payload is not conclusive. */
-export function createSenders({ clientOf, linkOf, accountOf, trustOf }: Deps) {
+export function createSenders({ clientOf, resolveLink, resolveAccount, checkTrust }: Deps) {
   async function check(
     sender: SlackOrigin,
     connections: readonly Connection[],
@@ -99,7 +99,7 @@ export function createSenders({ clientOf, linkOf, accountOf, trustOf }: Deps) {
    */
   function verifyMatch(sender: SlackOrigin, account: PersonId): Promise<Result<true, SenderRefusal>> {
     return tryInWorkspaces(sender, async (team) => {
-      const { trust, mayAct } = await trustOf(account, team, sender.user);
+      const { trust, mayAct } = await checkTrust(account, team, sender.user);
       if (trust === undefined) return err('linked-elsewhere');
       return mayAct.includes(trust) ? ok(true) : err('link-not-trusted');
     });
@@ -111,11 +111,11 @@ export function createSenders({ clientOf, linkOf, accountOf, trustOf }: Deps) {
    */
   const findAskedAccount = (sender: SlackOrigin, among: readonly AccountId[]) =>
     tryInWorkspaces(sender, async (team) => {
-      const found = await accountOf(team, sender.user, among);
+      const found = await resolveAccount(team, sender.user, among);
       return found.ok ? ok({ account: found.value, team }) : found;
     });
 
-  return { check, verifyMatch, linkOf, accountOf, findAskedAccount };
+  return { check, verifyMatch, resolveLink, resolveAccount, findAskedAccount };
 }
 
 /** Tries `ask` in each of the sender's workspaces. Returns the first success, or else the last refusal. */

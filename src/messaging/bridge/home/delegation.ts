@@ -64,7 +64,7 @@ type Refusal = { readonly type: 'faults'; readonly faults: readonly InputIssue[]
 
 export type DelegationFormDeps = {
   clock: Clock;
-  senders: Pick<Senders, 'accountOf'>;
+  senders: Pick<Senders, 'resolveAccount'>;
   followUp: FollowUp;
   loadKnownPeople: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   delegations: {
@@ -99,7 +99,7 @@ export async function saveDelegation(
 
   const { clock, senders, followUp, delegations } = deps;
   const [to, found] = await Promise.all([
-    senders.accountOf(submission.team, user, []),
+    senders.resolveAccount(submission.team, user, []),
     delegations.loadRules([account]),
   ]);
   if (!to.ok) return err({ [PERSON]: to.error === 'still-looking' ? STILL_LOOKING : NOT_KNOWN });

@@ -31,7 +31,7 @@ import { type DelegationFormDeps, saveDelegation } from './delegation';
 import { digestForm, digestText, readDigestForm, WANTED } from './digest';
 
 export type HomeFormDeps = DelegationFormDeps & {
-  senders: Pick<Senders, 'linkOf' | 'verifyMatch'>;
+  senders: Pick<Senders, 'resolveLink' | 'verifyMatch'>;
   find: Targets['find'];
   actionRunner: Pick<ActionRunner, 'identifyActor' | 'checkMayAct'>;
   pause: Pick<PauseTexts, 'refusal'>;
@@ -73,7 +73,7 @@ export function createOwnForms(deps: HomeFormDeps) {
   const { senders, find, actionRunner, followUp, clientOf, ownSettings, pause } = deps;
 
   async function resolveTrustedAccount(sender: SlackOrigin): Promise<Result<AccountId, SlackRefusal>> {
-    const linked = await senders.linkOf(sender.team, sender.user);
+    const linked = await senders.resolveLink(sender.team, sender.user);
     if (linked === undefined) return err('not-linked');
     const trusted = await senders.verifyMatch(sender, linked.account);
     return trusted.ok ? ok(linked.account) : trusted;
@@ -81,7 +81,7 @@ export function createOwnForms(deps: HomeFormDeps) {
 
   /** If deciding requires a login, so does delegating, because it lets the delegate decide. */
   async function resolveDecidingAccount(sender: SlackOrigin): Promise<Result<AccountId, SlackRefusal>> {
-    const linked = await senders.linkOf(sender.team, sender.user);
+    const linked = await senders.resolveLink(sender.team, sender.user);
     if (linked === undefined) return err('not-linked');
     const barred = await actionRunner.checkMayAct(sender, linked.account);
     return barred === undefined ? ok(linked.account) : err(barred);
@@ -124,7 +124,7 @@ export function createOwnForms(deps: HomeFormDeps) {
 
   async function load(sender: SlackOrigin, name: Name): Promise<ModalView> {
     const { view } = forms[name];
-    const linked = await senders.linkOf(sender.team, sender.user);
+    const linked = await senders.resolveLink(sender.team, sender.user);
     if (linked === undefined || view === undefined) return textView(OWN_FORMS[name], refusedText('not-linked'));
     return view(await ownSettings.load(linked.account));
   }

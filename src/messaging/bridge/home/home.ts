@@ -34,7 +34,7 @@ export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'ownSettings' | 'lo
   clock: Clock;
   log: Log;
   store: Store;
-  senders: Pick<Senders, 'linkOf'>;
+  senders: Pick<Senders, 'resolveLink'>;
   behavior: () => Promise<SlackBehavior>;
   loadInbox: InboxLoader;
   /** Also asks Jira and Slack, and leaves out the people about whom they don't answer. */
@@ -100,7 +100,7 @@ export function createHome(deps: AppHomeDeps) {
     loadPeople: PeopleLoader,
     { said, token }: Reply = {},
   ): Promise<HomeContent> {
-    const linked = await senders.linkOf(team, user);
+    const linked = await senders.resolveLink(team, user);
     if (linked === undefined) return { linked: false, said };
     const { account, trust } = linked;
     const sender = { team, user, userTeam: team, enterprise: undefined };
