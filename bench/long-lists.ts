@@ -10,7 +10,7 @@ import { createSlackClient } from '../src/clients/slack/client';
 import { searchChannels } from '../src/messaging/workspaces/channels';
 import { createMembership } from '../src/messaging/workspaces/membership';
 import { fetchMemberList } from '../src/site/people/slack-members';
-import { withGroupMembers } from '../src/site/subjects/access/group-members';
+import { expandGroups } from '../src/site/subjects/access/group-members';
 import { connection, givenTwin } from '../test/messaging/workspaces/given-connections';
 import { workspace } from '../test/sandbox/slack/given-slack';
 import { definition } from '../test/support/builders';
@@ -30,7 +30,7 @@ const PEOPLE = 5_000;
 const readGroups =
   (count: number, limit: number): Read =>
   ({ jira }) =>
-    withGroupMembers({ users: [], groups: times(count, (n) => `group-${n}-`) }, limit, (id) =>
+    expandGroups({ users: [], groups: times(count, (n) => `group-${n}-`) }, limit, (id) =>
       jira.fetchGroupMembers(id, limit),
     );
 

@@ -55,10 +55,10 @@ export function createIntegrations(services: ApprovalServices) {
       shown: services.shown,
       names: namesOf,
       fetchSiteTitle: jira.fetchSiteTitle,
-      mayOpen: async ({ subject }, person) => (await rights.rightsOf(subject, person)).ok,
+      mayOpen: async ({ subject }, person) => (await rights.checkRights(subject, person)).ok,
       async isWithheld(approval, outsider) {
         if (outsider !== undefined)
-          return !['yes', 'outside'].includes(await services.outsiders.accessOf(approval, outsider));
+          return !['yes', 'outside'].includes(await services.outsiders.fetchAccess(approval, outsider));
         return (await services.confinement.refusalOn(approval.definition, approval.subject)) !== undefined;
       },
       commentsOf,

@@ -83,7 +83,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
           kind === 'notice'
             ? APPROVER_TOPICS.includes(topic) && hasOutsideSeat({ steps }, recipient)
             : hasOutsideSeat(state, recipient, step);
-        return recipient && isAsked ? () => services.outsiders.accessOf(state, recipient) : undefined;
+        return recipient && isAsked ? () => services.outsiders.fetchAccess(state, recipient) : undefined;
       },
       findRestriction: state.definition.space && ((row) => services.confinement.refusalToDeliver(state, row)),
     };

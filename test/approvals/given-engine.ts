@@ -105,7 +105,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
     findCustomers: async () => [],
     fetchActiveStatus: async (ids: readonly AccountId[]) => new Map(ids.map((id) => [id, !world.gone.includes(id)])),
   };
-  async function accessOf(_subject: SubjectKey, id: AccountId): Promise<Access> {
+  async function fetchAccess(_subject: SubjectKey, id: AccountId): Promise<Access> {
     if (world.subject === undefined) return 'unknown';
     return world.gone.includes(id) ? 'no' : (world.access[id] ?? 'yes');
   }
@@ -128,9 +128,9 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       clock,
       profiles,
       lists: {
-        membersOf: (group) => ask(`group ${group}`, () => world.groups[group] ?? []),
-        actorsOf: () => ask('role', () => ({ users: [ADA], groups: [] })),
-        allowedIn: () => ask('space', () => ({ users: [ADA], groups: [] })),
+        fetchMembers: (group) => ask(`group ${group}`, () => world.groups[group] ?? []),
+        fetchRoleActors: () => ask('role', () => ({ users: [ADA], groups: [] })),
+        fetchSpaceHolders: () => ask('space', () => ({ users: [ADA], groups: [] })),
       },
       delegations: { loadRules: async () => rulesBy(world.rules) },
     });
@@ -142,7 +142,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       approvals,
       definitions,
       approverLookup,
-      rights: createRights({ access: { accessOf }, profiles }),
+      rights: createRights({ access: { fetchAccess }, profiles }),
       answers,
       // Treats every request as delivered.
       notifications: { loadAll: async (keys) => delivered.filter(({ key }) => keys.includes(key)) },

@@ -86,7 +86,7 @@ export function fakeLog(): FakeLog {
 }
 
 /** An access check that lets everyone see every subject. */
-export const EVERYONE_SEES: SubjectAccess = { accessOf: async () => 'yes', isOpen: async () => true };
+export const EVERYONE_SEES: SubjectAccess = { fetchAccess: async () => 'yes', isOpen: async () => true };
 
 export const licensed = async () => true;
 

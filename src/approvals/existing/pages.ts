@@ -82,7 +82,7 @@ async function startPage(
     state?.subject.containerId === spaceId &&
     !state.isClosed &&
     meetsCondition(definition, state.facts) &&
-    (isCheckedAtStart || (await access.accessOf(state.subject, by)) === 'yes');
+    (isCheckedAtStart || (await access.fetchAccess(state.subject, by)) === 'yes');
   // Read last, so that a request that was made during the checks counts.
   const onPage = await storedOn(page);
   if (onPage.some((each) => each.id === approvalId(page, definition, requestId))) return true;

@@ -42,7 +42,7 @@ export async function retryFailedAction(
   const counts =
     approval.status === 'approved' ? holdsIn(all, approval, clock.now()) : approval.outdatedAt === undefined;
   if (row?.progress.status !== 'dead' || successorsOf(approval, all).length > 0 || !counts) return TOO_LATE;
-  if ((await access.accessOf(subject, by)) !== 'yes') return NO_ACCESS;
+  if ((await access.fetchAccess(subject, by)) !== 'yes') return NO_ACCESS;
 
   const at = clock.now();
   const stored = await notifications.replace(markReplayed(row, by, at), [

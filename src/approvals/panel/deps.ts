@@ -39,7 +39,7 @@ export type PanelDeps = RequestDeps & {
   definitions: Pick<Definitions, 'load' | 'list' | 'offeredOn'>;
   dryRun: DryRunner;
   inboxOf: ApprovalInboxLoader;
-  names: Pick<ViewerNames, 'of'>;
+  names: Pick<ViewerNames, 'fetchVisible'>;
   accessToUnread: MissingSubjectAccessCheck;
   polledAccess: PolledAccess;
   subjects: Pick<Subjects, 'load' | 'read' | 'readIfVisible'>;

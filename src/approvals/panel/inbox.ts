@@ -40,7 +40,7 @@ export function createInboxCalls({
   accessToUnread,
 }: Pick<PanelContext, 'inboxOf' | 'names' | 'polledAccess' | 'accessToUnread'>) {
   async function askAsViewer(subjects: readonly Subject[]): Promise<readonly boolean[]> {
-    const visible = await names.of(subjects);
+    const visible = await names.fetchVisible(subjects);
     return subjects.map((each) => visible.has(subjectRef(each)));
   }
 

@@ -24,7 +24,7 @@ import { toRowSubject } from './viewer';
 type Deps = {
   queries: Pick<ApprovalQueries, 'openOf' | 'byIds'>;
   notifications: Pick<NotificationStore, 'listDoneRecords'>;
-  names: Pick<ViewerNames, 'of'>;
+  names: Pick<ViewerNames, 'fetchVisible'>;
   accessToUnread: MissingSubjectAccessCheck;
 };
 
@@ -39,7 +39,7 @@ const pageInput = z.object({ cursor: z.optional(z.string().check(z.maxLength(8_0
 export function createOwnListCalls({ queries, notifications, names, accessToUnread }: Deps) {
   /** Checks access again, because the viewer may no longer be able to open the subject. */
   async function present(approvals: readonly Approval[], viewer: Viewer): Promise<readonly ListedApproval[]> {
-    const visible = await names.of(approvals.map(({ subject }) => subject));
+    const visible = await names.fetchVisible(approvals.map(({ subject }) => subject));
     const listed = await inParallel(MAX_CONCURRENT, approvals, async (each) => {
       const access = visible.has(subjectRef(each.subject)) ? 'yes' : await accessToUnread(viewer, each.subject);
       const isWithheld = access !== 'yes' && isPortalRequest(each) && each.requester === viewer.accountId;

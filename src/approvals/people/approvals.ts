@@ -44,7 +44,7 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
 
   /** Leaves out the approvals whose subject the admin can't open. */
   async function namesOf(all: readonly Approval[]): Promise<ReadonlyMap<string, PlaceName>> {
-    const visible = await viewerNames.of(all.map(({ subject }) => subject));
+    const visible = await viewerNames.fetchVisible(all.map(({ subject }) => subject));
     return new Map(
       all.flatMap(({ id, subject }): [string, PlaceName][] => {
         const { key, title } = visible.get(subjectRef(subject)) ?? {};
@@ -86,7 +86,7 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
     const obstacle = obstacleIn(approval, handover, await involvedIn(approval));
     if (obstacle !== undefined) return { obstacle };
     if (await isAskedLater(approval, handover)) return { obstacle: 'has-place' };
-    const mayOpen = await access.accessOf(approval.subject, handover.to);
+    const mayOpen = await access.fetchAccess(approval.subject, handover.to);
     if (mayOpen !== 'yes') return { obstacle: mayOpen === 'no' ? 'no-access' : 'access-unknown' };
     return warningsFor(approval, handover);
   }

@@ -21,7 +21,7 @@ type Deps = Pick<
   ApprovalServices,
   'personReferences' | 'approvals' | 'upkeep' | 'subjects' | 'rights' | 'correlation'
 > & {
-  names: Pick<ViewerNames, 'of'>;
+  names: Pick<ViewerNames, 'fetchVisible'>;
 };
 
 const reassignInput = z.object({
@@ -78,10 +78,10 @@ export function createPersonApprovalCalls({
         const { kind } = stored.state.subject;
         const state = await subjects.load(stored.state.subject, admin.siteUrl);
         if (state === undefined) return refused(NOT_VISIBLE[kind]);
-        const successor = await rights.rightsOf(state.subject, change.to);
+        const successor = await rights.checkRights(state.subject, change.to);
         if (!successor.ok && successor.error === 'no-access') return NO_ACCESS[kind];
 
-        const active = successor.ok || (await rights.accountRightsOf(change.to)).ok;
+        const active = successor.ok || (await rights.checkAccountRights(change.to)).ok;
         const done = await upkeep.handle(
           stored,
           { type: 'reassign', by: { id: admin.accountId }, ...change, active },

@@ -27,13 +27,13 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
   /** False if the product gives no answer. Each start checks the owner's access to its subject anyway. */
   async function isShutOut({ product, id, key }: OwningSpace, person: AccountId): Promise<boolean> {
     if (product === 'jira') return (await jira.mayBrowse(key, person)) === false && jira.mayBrowseUsers();
-    const { users, groups, others = [], isCut } = await lists.allowedIn(id, 'read-space');
+    const { users, groups, others = [], isCut } = await lists.fetchSpaceHolders(id, 'read-space');
     if (isCut || others.length > 0 || users.includes(person)) return false;
-    return !(await lists.groupsOf(person, 0)).some((group) => groups.includes(group));
+    return !(await lists.fetchGroups(person, 0)).some((group) => groups.includes(group));
   }
 
   /** Calls Jira once per invocation. */
-  const groupsOf = lazilyFor((person: AccountId) => unlessRefused(lists.groupsOf(person, 0)));
+  const groupsOf = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, 0)));
   const groupsFor = async ({ steps }: Definition, person: AccountId) =>
     steps.some(({ asks }) => asks.type === 'group') ? groupsOf(person) : [];
 

@@ -15,7 +15,7 @@ type Finding = { readonly surely: readonly Step[]; readonly maybe: readonly Step
 
 /** Determines who an approval's later steps would ask now. Reads are cached for the invocation. */
 export function createLaterSteps({ approverLookup, lists, subjects }: Deps) {
-  const groupsOf = lazilyFor((person: AccountId) => unlessRefused(lists.groupsOf(person, 0)));
+  const groupsOf = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, 0)));
   const stateOf = lazilyFor(
     ({ subject }: Approval): Promise<SubjectState | undefined> => unlessRefused(subjects.read(subject)),
     ({ id }) => id,

@@ -36,7 +36,7 @@ export function createDryRun({
   markMissing: MarkMissing;
   clock: Clock;
   approverLookup: ApproverLookup;
-  access: Pick<SubjectAccess, 'accessOf'>;
+  access: Pick<SubjectAccess, 'fetchAccess'>;
   confinement: Pick<Confinement, 'refusalToStart'>;
 }) {
   return async function dryRun(
@@ -109,7 +109,7 @@ export function createDryRun({
   async function withoutAccess(people: Staffing['people'], subject: Subject): Promise<readonly AccountId[]> {
     const accounts = people.flatMap(({ id }) => (isExternal(id) ? [] : [id])).slice(0, MAX_CHECKED);
     const found = await inParallel(MAX_CONCURRENT, accounts, async (id) =>
-      (await access.accessOf(subject, id)) === 'no' ? [id] : [],
+      (await access.fetchAccess(subject, id)) === 'no' ? [id] : [],
     );
     return found.flat();
   }

@@ -34,7 +34,7 @@ type Deps = {
   jira: Pick<Jira, 'fetchEmails'>;
   profiles: Pick<Profiles, 'fetchActiveStatus'>;
   people: { resolvePerson: ResolvePerson };
-  access: Pick<SubjectAccess, 'accessOf'>;
+  access: Pick<SubjectAccess, 'fetchAccess'>;
   outsiders: Pick<Outsiders, 'among'>;
   managers: Pick<Managers, 'fetchManager'>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
@@ -127,7 +127,7 @@ export function createNamedPeople(deps: Deps) {
   async function accessProblem(approval: Approval, step: Step, person: PersonId): Promise<NamingProblem | undefined> {
     if (isExternal(person) || (step.outsiders && (await outsiders.among(approval, step, [person])).length > 0))
       return undefined;
-    if ((await access.accessOf(approval.subject, person)) !== 'no') return undefined;
+    if ((await access.fetchAccess(approval.subject, person)) !== 'no') return undefined;
     return (await profiles.fetchActiveStatus([person], undefined, WITH_CUSTOMERS)).get(person)
       ? 'named-without-access'
       : undefined;

@@ -167,7 +167,7 @@ export function createProcess(deps: ProcessDeps) {
     if (call === undefined) return planRoutineWork(stored, request, at);
     const { command, proof } = call;
     if (!isHousekeeping(command)) return undefined;
-    const found = await rights.rightsOf(stored.state.subject, actorIdOf(command), proof);
+    const found = await rights.checkRights(stored.state.subject, actorIdOf(command), proof);
     const role = found.ok ? await roleFor(roles, stored.state, call) : undefined;
     return doHousekeeping(startRun(stored, clock.now()), { ...call, command }, found, role);
   }

@@ -47,7 +47,7 @@ type Deps = ProcessDeps &
   EditRenewalDeps & {
     approvals: Pick<Approvals, 'load' | 'queueRelay'>;
     approverLookup: Pick<ApproverLookup, 'isNewcomer' | 'lookUpRequester'>;
-    access: Pick<SubjectAccess, 'accessOf'>;
+    access: Pick<SubjectAccess, 'fetchAccess'>;
     answers: Pick<ClickAnswers, 'delayed'>;
     quota: Pick<Quota, 'lowUntil'>;
     queue: TaskQueue;
@@ -184,7 +184,7 @@ export function createApprovalUpkeep(deps: Deps) {
     if (!isDue || stored.submitted?.length) return stored;
     const { state } = stored;
     const lacksAccess =
-      isPortalRequest(state) && (await deps.access.accessOf(state.subject, state.requester)) !== 'yes';
+      isPortalRequest(state) && (await deps.access.fetchAccess(state.subject, state.requester)) !== 'yes';
     return approvals.note(stored, await approverLookup.lookUpRequester(state, lacksAccess || undefined));
   }
 

@@ -24,7 +24,7 @@ export type AttentionDeps = {
   queries: Pick<ApprovalQueries, 'inList'>;
   audit: Pick<Audit, 'read'>;
   messagesOf: MessageHistoryLoader;
-  names: Pick<ViewerNames, 'of'>;
+  names: Pick<ViewerNames, 'fetchVisible'>;
 };
 
 export const pageInput = z.object({ cursor: z.optional(z.string()) });
@@ -38,7 +38,7 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
     withoutTitles = false,
   ): Promise<{ rows: readonly AttentionEntry[]; cursor?: string }> {
     const page = await queries.inList('stuck', cursor);
-    const visible = await names.of(withoutTitles ? [] : page.approvals.map(({ state }) => state.subject));
+    const visible = await names.fetchVisible(withoutTitles ? [] : page.approvals.map(({ state }) => state.subject));
     const rows = page.approvals.flatMap(({ state }) => {
       const lookUp = withoutTitles ? { kind: state.subject.kind, id: state.subject.id } : undefined;
       return toEntries(state, visible.has(subjectRef(state.subject))).map((entry) => ({ ...entry, lookUp }));
@@ -70,7 +70,7 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
         if (loaded === undefined) return NO_APPROVAL;
         if (loaded.state.status !== 'pending') return answered(undefined);
         const { stored, state } = await upkeep.readCurrent(loaded);
-        if (state !== undefined || (await names.of([stored.state.subject])).size > 0) return STILL_THERE;
+        if (state !== undefined || (await names.fetchVisible([stored.state.subject])).size > 0) return STILL_THERE;
         await approvals.note(stored, {
           type: 'cancel',
           by: { id: accountId, role: JIRA_ADMIN },
@@ -89,7 +89,7 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
         const stored = await approvals.load(input.approvalId);
         if (stored === undefined) return NO_APPROVAL;
         const page = await readHistory(stored, audit.read, input.from);
-        const isVisible = (await names.of([stored.state.subject])).size > 0;
+        const isVisible = (await names.fetchVisible([stored.state.subject])).size > 0;
         const messages = page.next === undefined ? await messagesOf(stored.id, 'all') : undefined;
         return answered({ ...toHistoryView(stored.state, page, { admin: true, isVisible }), ...messages });
       },

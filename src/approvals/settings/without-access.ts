@@ -22,7 +22,7 @@ type Deps = {
   queries: Pick<ApprovalQueries, 'byIds'>;
   access: AccessDiagnosis;
   profiles: Pick<Profiles, 'fetchByIds'>;
-  names: Pick<ViewerNames, 'of'>;
+  names: Pick<ViewerNames, 'fetchVisible'>;
 };
 type AccessCheck = { readonly approval: Approval; readonly step: OpenStep; readonly people: readonly AccountId[] };
 type Problem = Pick<AttentionEntry, 'problem' | 'withoutAccess' | 'unconfirmed'>;
@@ -75,7 +75,7 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
         const { rows, cursor } = await loadHiddenRequests(store, input.cursor);
         const stored = await queries.byIds([...new Set(rows.map(({ record }) => toApprovalId(record)))]);
         const checks = stored.flatMap(({ state }) => accessChecksFor(state, rows));
-        const visible = await names.of(checks.map(({ approval }) => approval.subject));
+        const visible = await names.fetchVisible(checks.map(({ approval }) => approval.subject));
         const entries = await inParallel(MAX_CONCURRENT, checks, async ({ approval, step, people }) => {
           const problem = await problemOf(approval.subject, people);
           const heading = headingOf(approval, visible.has(subjectRef(approval.subject)));

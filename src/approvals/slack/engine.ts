@@ -21,7 +21,7 @@ import type { DialogServices } from './reading/load';
 type Deps = DialogServices & {
   approvals: Pick<Approvals, 'load' | 'submit' | 'queueCheck'>;
   upkeep: Pick<ApprovalUpkeep, 'followPause'>;
-  access: Pick<SubjectAccess, 'accessOf'>;
+  access: Pick<SubjectAccess, 'fetchAccess'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
   retryAction: (approval: Approval, queued: unknown) => Promise<ClickOutcome>;

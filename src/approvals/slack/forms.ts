@@ -21,8 +21,8 @@ import { readsFromOutside } from '../../messaging/core/stored-access';
 import { changeBlocks } from '../../messaging/templates/changes';
 import type { People } from '../../site/people/core/model';
 import type { SubjectAccess } from '../../site/subjects/access/access';
-import { withoutWaiting } from '../../site/subjects/access/prompt-access';
-import { accessOfReader } from '../../site/subjects/access/reader-access';
+import { withFailFast } from '../../site/subjects/access/prompt-access';
+import { fetchReaderAccess } from '../../site/subjects/access/reader-access';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
 import { isDeleted } from '../core/approval';
 import { needsComment } from '../core/commands/checks';
@@ -59,7 +59,7 @@ import { peopleInTimeline, renderDetails } from './details';
 export type FormContext = {
   readonly at: Instant;
   readonly known: (ids: readonly PersonId[]) => Promise<People>;
-  readonly access: Pick<SubjectAccess, 'accessOf'>;
+  readonly access: Pick<SubjectAccess, 'fetchAccess'>;
   readonly commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
 };
 
@@ -160,7 +160,7 @@ async function viewFor(approval: Approval, reader: PersonId, access: FormContext
   const { subject, requester, steps } = approval;
   const isOwn = requester === reader || steps.some(({ approvers }) => approvers.some(({ id }) => id === reader));
   const principals = isOwn ? [] : steps.flatMap((_, index) => principalsOf(approval, index, reader));
-  return approvalView(approval, await accessOfReader(withoutWaiting(access), subject, reader, principals));
+  return approvalView(approval, await fetchReaderAccess(withFailFast(access), subject, reader, principals));
 }
 
 const accessRefusal = ({ access, subject }: View<Approval>): RefusedClick =>

@@ -50,7 +50,7 @@ const noun = { one: 'approval', many: 'approvals' };
 export function inboxItems(
   { waiting, started }: ApprovalInbox,
   account: AccountId,
-  outsiders: Pick<Outsiders, 'accessOf'>,
+  outsiders: Pick<Outsiders, 'fetchAccess'>,
 ): InboxEntries {
   // A request that was returned for changes is already listed as a task, so don't list it twice.
   const returned = new Set(waiting.flatMap(({ type, approval }) => (type === 'resubmit' ? [approval.id] : [])));
@@ -63,7 +63,7 @@ export function inboxItems(
       async shownOutside() {
         if (each.type !== 'decide' || !hasOutsideSeat(each.approval, account, each.index)) return undefined;
         if (hasLostSeat(each.approval, account)) return undefined;
-        const access = await outsiders.accessOf(each.approval, account).catch((error: unknown) => {
+        const access = await outsiders.fetchAccess(each.approval, account).catch((error: unknown) => {
           if (!(error instanceof TransientError)) throw error;
         });
         return access === 'outside' ? toOutsiderTask(each, account) : undefined;

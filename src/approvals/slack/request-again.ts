@@ -35,7 +35,7 @@ export async function requestAgain(
   const { by, notice } = readOrThrow(command, queued, 'command to request again');
   const { state: approval } = stored;
   const state = await services.subjects.read(approval.subject);
-  if (state === undefined || !(await services.rights.rightsOf(state.subject, by)).ok) return refuseAs('no-access');
+  if (state === undefined || !(await services.rights.checkRights(state.subject, by)).ok) return refuseAs('no-access');
   const onSubject = (await services.storedOn(approval.subject)).map((each) => each.state);
   // The stored listing can be a few seconds behind.
   const listed = { ...approval, listing: listingsInSeries(onSubject)(approval) };

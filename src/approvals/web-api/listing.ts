@@ -160,7 +160,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
 /** Notes whether a subject was left out only because a product didn't say who can open it. */
 function createListVisibility({ store, clock, access }: Deps) {
   let hasUnchecked = false;
-  const accessOf: SubjectAccess['accessOf'] = async (subject, account) => {
+  const fetchAccess: SubjectAccess['fetchAccess'] = async (subject, account) => {
     const found = await access.diagnose(subject, account);
     if (found === 'yes') return found;
     // A subject that Baton can't find has usually been deleted.
@@ -168,7 +168,7 @@ function createListVisibility({ store, clock, access }: Deps) {
     hasUnchecked = true;
     return 'unknown';
   };
-  return { visibility: createVisibility({ store, clock, access: { accessOf } }), hasUnchecked: () => hasUnchecked };
+  return { visibility: createVisibility({ store, clock, access: { fetchAccess } }), hasUnchecked: () => hasUnchecked };
 }
 
 /** The part of a filter that needs no lookup. */

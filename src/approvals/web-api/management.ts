@@ -26,13 +26,13 @@ import { NO_APPROVAL, type Operations, REQUESTER_SHUT_OUT, type ScriptCaller } f
 
 type Deps = RestartDeps & {
   operations: Pick<Operations, 'findVisible' | 'isShutOut' | 'answerOf'>;
-  access: Pick<SubjectAccess, 'accessOf'>;
+  access: Pick<SubjectAccess, 'fetchAccess'>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   isActive: (accountId: AccountId) => Promise<boolean>;
   findPerson: FindPerson;
   jira: Pick<Jira, 'fetchEmails'>;
   people: { resolvePerson: ResolvePerson };
-  outsiders: Pick<Outsiders, 'among' | 'accessOf'>;
+  outsiders: Pick<Outsiders, 'among' | 'fetchAccess'>;
 };
 
 /** `commandId` stays the same when a write is retried. */
@@ -129,7 +129,7 @@ export function createManagement(deps: Deps) {
     const outsider = await asOutsider(approval, seat, personOrAddress(found, given));
     if (outsider !== undefined) return ok(outsider);
     if (!found.ok) return found;
-    if ((await access.accessOf(approval.subject, found.value)) !== 'no') return found;
+    if ((await access.fetchAccess(approval.subject, found.value)) !== 'no') return found;
     const code = (await isActive(found.value)) ? 'person-without-access' : 'person-inactive';
     return refuse(endpoints.reassignApproval, code);
   }
@@ -139,7 +139,7 @@ export function createManagement(deps: Deps) {
     if (person === undefined || !step?.outsiders) return undefined;
     const { id } = await people.resolvePerson(person, { withCustomers: true });
     const isAllowed = (await outsiders.among(approval, step, [id])).includes(id);
-    return isAllowed && (await outsiders.accessOf(approval, id)) === 'outside' ? id : undefined;
+    return isAllowed && (await outsiders.fetchAccess(approval, id)) === 'outside' ? id : undefined;
   }
 
   async function isCreatorsAddress(person: PersonId, { caller: { accountId } }: Write): Promise<boolean> {

@@ -61,7 +61,7 @@ type Deps = RequestDeps & {
   upkeep: Pick<ApprovalUpkeep, 'handle'>;
   /** Oldest first. */
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
-  access: Pick<SubjectAccess, 'accessOf'>;
+  access: Pick<SubjectAccess, 'fetchAccess'>;
   isActive: (accountId: AccountId) => Promise<boolean>;
   findPerson: FindPerson;
   hasConfluence: () => Promise<boolean>;
@@ -149,7 +149,7 @@ export function createOperations(deps: Deps) {
     { accountId, proof }: ScriptCaller,
   ): Promise<boolean> {
     const hasRead = requester === accountId && proof !== 'unnamed-token';
-    return !hasRead && (await deps.access.accessOf(subject, requester)) === 'no';
+    return !hasRead && (await deps.access.fetchAccess(subject, requester)) === 'no';
   }
 
   /** Turns email addresses and Slack IDs into accounts. An address without an account is refused. */

@@ -8,14 +8,14 @@ import { MAX_MEMBERS } from '../schema/limits';
 import type { Pool } from '../schema/pool-schema';
 import { routingTask } from '../store/tasks';
 
-type Deps = Pick<Ports, 'queue'> & { lists: Pick<PeopleLists, 'membersOf'> };
+type Deps = Pick<Ports, 'queue'> & { lists: Pick<PeopleLists, 'fetchMembers'> };
 
 /** Checks whether a person is in a pool now. The pool's stored list of members can be a day old. */
 export function createMembership({ lists, queue }: Deps) {
   /** Undefined if Jira doesn't return the whole group. */
   async function membersOf(group: string, maxAgeMs: number): Promise<readonly AccountId[] | undefined> {
     try {
-      return await lists.membersOf(group, MAX_MEMBERS, maxAgeMs);
+      return await lists.fetchMembers(group, MAX_MEMBERS, maxAgeMs);
     } catch (error) {
       if (error instanceof PermanentError) return undefined;
       throw error;

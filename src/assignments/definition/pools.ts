@@ -8,7 +8,7 @@ import { isSameName } from '../../base/shared/names';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
-import { withGroupMembers } from '../../site/subjects/access/group-members';
+import { expandGroups } from '../../site/subjects/access/group-members';
 import type { SwitchPosition } from '../core/codes';
 import { MAX_MEMBERS, MAX_POOLS } from '../schema/limits';
 import { type Pool, type PoolDraft, pool as poolSchema } from '../schema/pool-schema';
@@ -89,7 +89,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
   function lookUpMembers({ people, groups }: PoolDraft): Promise<readonly AccountId[] | undefined> {
     const users = people.filter(({ viaGroup }) => !viaGroup).map(({ id }) => id);
     const named = { users, groups: groups.map(({ id }) => id) };
-    return withGroupMembers(named, MAX_MEMBERS, (group) => jira.fetchGroupMembers(group, MAX_MEMBERS));
+    return expandGroups(named, MAX_MEMBERS, (group) => jira.fetchGroupMembers(group, MAX_MEMBERS));
   }
 
   async function saveOnce(id: string, save: SaveRequest): Promise<Result<StoredPool, PoolRefusal> | undefined> {

@@ -30,7 +30,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlati
     pools: Pick<Pools, 'load' | 'all'>;
     delegations: Pick<Delegations, 'loadAbsences'>;
     profiles: Pick<Profiles, 'fetchActiveStatus'>;
-    rights: Pick<RightsCheck, 'accountRightsOf'>;
+    rights: Pick<RightsCheck, 'checkAccountRights'>;
     membership: Membership;
     answers: LateAnswers;
   };
@@ -94,7 +94,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
       const hours = command.type === 'review' ? await workingHoursIn(pool, schedule) : undefined;
       const context = { ...now, zones, hours, crew: { ...crew, standIns } };
       if (!('by' in command)) return decide(schedule, command, context);
-      const rights = await deps.rights.accountRightsOf(command.by);
+      const rights = await deps.rights.checkAccountRights(command.by);
       const hasLeftPool = needsMembership(command) && !(await membership.isMember(pool, command.by));
       return execute(schedule, command, { rights, hasLeftPool }, context);
     };

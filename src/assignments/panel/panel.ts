@@ -146,7 +146,7 @@ export function createPanelCalls(deps: Deps) {
     requestId: string,
   ): Promise<Answer<AssignmentView>> {
     const id = assignmentId(state.item.id);
-    const caller = await rights.rightsOf(subjectOf(state), actor.by, 'read-as-person');
+    const caller = await rights.checkRights(subjectOf(state), actor.by, 'read-as-person');
     if (!caller.ok) return explain(caller.error, state, actor.by);
     if (stored === undefined) await assignments.records.create(id, { correlation }, { next: state, events: [] });
     const cause = { id: `${actor.by}:${requestId}`, correlation, via };

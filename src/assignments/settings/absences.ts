@@ -24,7 +24,7 @@ export async function changeAbsence(
   pool: Pool,
   change: AbsenceChange,
 ): Promise<RefusedAnswer | undefined> {
-  if (!(await deps.rights.accountRightsOf(change.by)).ok) return refused(REFUSALS['account-unknown']);
+  if (!(await deps.rights.checkAccountRights(change.by)).ok) return refused(REFUSALS['account-unknown']);
   const holdsEverywhere = change.by === change.who || (await deps.routingRights.isAdmin());
   if (holdsEverywhere) return changeEverywhere(deps, pool, change);
   return pool.space === undefined ? changeInOwnPools(deps, pool, change) : ONLY_OWN;

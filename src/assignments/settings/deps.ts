@@ -43,7 +43,7 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
   fieldList: FieldList;
   vocabulary: Pick<Vocabulary, 'resolveDraft'>;
   routingRights: RoutingRights;
-  rights: Pick<RightsCheck, 'accountRightsOf'>;
+  rights: Pick<RightsCheck, 'checkAccountRights'>;
   pools: Pools;
   tables: Tables;
   assignable: AssignabilityCheck;

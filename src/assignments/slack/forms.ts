@@ -5,7 +5,7 @@ import { label, section, shortNameOf } from '../../messaging/blocks/elements';
 import { input, title } from '../../messaging/bridge/views';
 import { fullNameOf } from '../../messaging/templates/variables';
 import type { SubjectAccess } from '../../site/subjects/access/access';
-import { withoutWaiting } from '../../site/subjects/access/prompt-access';
+import { withFailFast } from '../../site/subjects/access/prompt-access';
 import type { View } from '../../site/subjects/core/view';
 import { assignmentId, isStarted, offerOf, subjectOf } from '../core/assignment';
 import { MAX_REASON_CHARS } from '../core/command';
@@ -37,7 +37,7 @@ export type WorkForms = {
 const SEEN_BY_NEXT = 'The next person sees your reason.';
 const SEEN_BY_HOLDER = 'The current assignee sees your reason.';
 
-export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAccess, 'accessOf'> }): WorkForms {
+export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAccess, 'fetchAccess'> }): WorkForms {
   async function destination(all: readonly Assignment[], name: string, pool: string): Promise<InputBlock[]> {
     const options = await destinationsOf(deps, all, all.flatMap(involvedIn));
     return whoInputs(name, options, option(WHO.next, `Next person in ${pool}`));
@@ -88,7 +88,7 @@ export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAcc
 
   return {
     async forAssignment(form, assignment, by, needsReason) {
-      const access = await withoutWaiting(deps.access).accessOf(subjectOf(assignment), by);
+      const access = await withFailFast(deps.access).fetchAccess(subjectOf(assignment), by);
       const name = shortNameOf(subjectIn(assignmentView(assignment, access)));
       return modal(ASSIGNMENT_FORMS[form], await assignmentInputs(form, assignment, name, needsReason));
     },

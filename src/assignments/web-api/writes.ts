@@ -30,7 +30,7 @@ import { findAssignment, findPool, type LookupDeps } from './lookup';
 type Deps = LookupDeps &
   Pick<Ports, 'clock' | 'correlation'> & {
     jira: Pick<Jira, 'isAssignable'>;
-    access: Pick<SubjectAccess, 'accessOf'>;
+    access: Pick<SubjectAccess, 'fetchAccess'>;
     tables: Pick<Tables, 'space'>;
     commands: Pick<AssignmentCommands, 'handle'>;
     rights: RightsCheck;
@@ -61,7 +61,7 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
     commandFor: (state: Assignment) => Promise<ApiOutcome<AssignmentCommand>>,
   ): Promise<WriteOutcome> {
     const stored = await findAssignment(deps, name);
-    const creator = stored && (await rights.rightsOf(subjectOf(stored.state), call.token.createdBy));
+    const creator = stored && (await rights.checkRights(subjectOf(stored.state), call.token.createdBy));
     if (stored === undefined || !creator?.ok) return FAILURES['not-found'];
     // If an interrupted request already took effect, its retry must succeed even if the state has changed since.
     if (stored.commands.includes(call.commandId)) return toWriteOutcome(stored);
@@ -94,7 +94,7 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
   /** Checked up front, because the router's check runs only after the script has received its response. */
   const canTake = async (state: Assignment, person: AccountId): Promise<boolean> =>
     (await jira.isAssignable(spaceKeyOf(state.item), person)) &&
-    (await deps.access.accessOf(subjectOf(state), person)) !== 'no';
+    (await deps.access.fetchAccess(subjectOf(state), person)) !== 'no';
 
   async function findTaker(state: Assignment, to: string | undefined): Promise<ApiOutcome<AccountId | undefined>> {
     if (to === undefined) return ok(undefined);
@@ -112,7 +112,8 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
   return [
     route(endpoints.requestAssignment, async ({ workItem: key, again }, call) => {
       const workItem = await jira.fetchWorkItemAsApp(key.toUpperCase());
-      const creator = workItem && (await rights.rightsOf(toWorkItemState(workItem, '').subject, call.token.createdBy));
+      const creator =
+        workItem && (await rights.checkRights(toWorkItemState(workItem, '').subject, call.token.createdBy));
       if (workItem === undefined || !creator?.ok) return FAILURES['no-subject'];
       const stored = await findOrCreate(workItem, call);
       return stored.ok

@@ -8,7 +8,7 @@ import type { AuditedRecord, DescriberFor, Description, EngineAudit, EntryDescri
 
 type Deps = {
   audit: Pick<Audit, 'read'>;
-  names: Pick<ViewerNames, 'of'>;
+  names: Pick<ViewerNames, 'fetchVisible'>;
   engines: readonly EngineAudit[];
   /** One describer factory for each record type that has audit entries. */
   recordWords: readonly DescriberFor[];
@@ -49,7 +49,7 @@ export const createReader = ({ audit, names, engines, recordWords, others }: Dep
   async linesOf(entries) {
     const describers = [...(await Promise.all(recordWords.map((describerFor) => describerFor(entries)))), ...others];
     const described = entries.map((entry) => ({ entry, ...descriptionOf(entry, describers) }));
-    const visible = await names.of(described.flatMap(({ on }) => on ?? []));
+    const visible = await names.fetchVisible(described.flatMap(({ on }) => on ?? []));
     return described.map(({ entry, on, quote = [], ...description }) => {
       const line = toLine(entry, description);
       if (on === undefined) return line;

@@ -21,7 +21,7 @@ import { toWorkItemState } from '../../site/subjects/reading/work-item';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   notifications: Pick<NotificationStore, 'parse' | 'loadAll' | 'replace'>;
-  access: Pick<SubjectAccess, 'accessOf'>;
+  access: Pick<SubjectAccess, 'fetchAccess'>;
   jira: Pick<Jira, 'notify' | 'searchWorkItems'>;
   loadSnapshot: Notifier['snapshot'];
 };
@@ -96,7 +96,8 @@ export function createFailures({ store, clock, log, notifications, access, jira,
     const names = new Set<string>();
     for (const record of records.slice(0, MAX_NAMED)) {
       const subject = (await loadSnapshot(record))?.subject;
-      if (subject !== undefined && (await access.accessOf(subject, reader)) === 'yes') names.add(shortNameOf(subject));
+      if (subject !== undefined && (await access.fetchAccess(subject, reader)) === 'yes')
+        names.add(shortNameOf(subject));
     }
     return [...names];
   }
@@ -116,7 +117,7 @@ export function createFailures({ store, clock, log, notifications, access, jira,
     for (const record of [...byKey.values()].slice(0, MAX_NAMED)) {
       const subject = (await loadSnapshot(record))?.subject;
       if (subject?.kind !== 'work-item') continue;
-      if ((await access.accessOf(subject, reader)) === 'yes') return { carrier: subject, alert };
+      if ((await access.fetchAccess(subject, reader)) === 'yes') return { carrier: subject, alert };
       checks += 1;
       if (checks === MAX_CARRIERS) break;
     }
@@ -128,7 +129,7 @@ export function createFailures({ store, clock, log, notifications, access, jira,
     const jql = 'updated >= -365d ORDER BY updated DESC';
     for (const item of (await jira.searchWorkItems({ jql, fields: ['summary'], limit: MAX_CARRIERS })).items) {
       const carrier = toWorkItemState(item, '').subject;
-      if ((await access.accessOf(carrier, reader)) === 'yes')
+      if ((await access.fetchAccess(carrier, reader)) === 'yes')
         return { carrier, alert: { ...alert, text: `${alert.text}\n${UNRELATED}` } };
     }
     return undefined;

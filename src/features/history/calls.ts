@@ -59,7 +59,7 @@ const listInput = z.object({
 const getInput = z.object({ key });
 const replayInput = z.object({ keys: z.array(key).check(z.maxLength(MAX_REPLAYED)) });
 
-const NO_NAMES: Pick<ViewerNames, 'of'> = { of: async () => new Map() };
+const NO_NAMES: Pick<ViewerNames, 'fetchVisible'> = { fetchVisible: async () => new Map() };
 
 const OBSTACLES: Record<ReplayObstacle, string | undefined> = {
   'not-failed': undefined,
@@ -137,7 +137,7 @@ export function createHistoryCalls(deps: Deps) {
     const described = await engine.describe(rows);
     // A service's own message can quote the subject, so Baton checks those rows itself.
     const checked = rows.filter((row) => !withoutTitles || (row.explanation ?? row.slackExplanation) !== undefined);
-    const visible = await names.of(checked.flatMap((row) => described.get(row.key)?.on ?? []));
+    const visible = await names.fetchVisible(checked.flatMap((row) => described.get(row.key)?.on ?? []));
     return rows.map((row) => {
       const about = described.get(row.key);
       const view = {
@@ -182,7 +182,7 @@ export function createHistoryCalls(deps: Deps) {
   }
 
   async function toTranscriptView({ text, isCut, listed }: Transcript, view: NotificationRow): Promise<TranscriptView> {
-    const mayRead = listed === undefined ? view.subjectFilter !== undefined : await names.seesAll(listed);
+    const mayRead = listed === undefined ? view.subjectFilter !== undefined : await names.canSeeAll(listed);
     return { text: mayRead ? text : undefined, isCut };
   }
 
@@ -373,10 +373,10 @@ export type HistoryCalls = ReturnType<typeof createHistoryCalls>;
  * keys.
  */
 const withoutHiddenTitles =
-  (describe: EngineHistory['describe'], names: Pick<ViewerNames, 'of'>): EngineHistory['describe'] =>
+  (describe: EngineHistory['describe'], names: Pick<ViewerNames, 'fetchVisible'>): EngineHistory['describe'] =>
   async (rows) => {
     const described = [...(await describe(rows))];
-    const visible = await names.of(described.flatMap(([, { on }]) => (on?.kind === 'page' ? [on] : [])));
+    const visible = await names.fetchVisible(described.flatMap(([, { on }]) => (on?.kind === 'page' ? [on] : [])));
     return new Map(
       described.map(([row, about]) => {
         const isHidden = about.on?.kind === 'page' && !visible.has(subjectRef(about.on));

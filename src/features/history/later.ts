@@ -9,13 +9,13 @@ const MAX_FOR_PERSON = 2;
 /** Leaves out what the viewer can't open. With `isOneSubject`, the search has already checked that. */
 export async function toLaterView(
   found: readonly LaterRequests[],
-  names: Pick<ViewerNames, 'of'>,
+  names: Pick<ViewerNames, 'fetchVisible'>,
   isOneSubject: boolean,
 ): Promise<MessagesPage['later']> {
   const all = found.flatMap(({ requests }) => requests);
   if (isOneSubject) return { requests: all.map(({ on, ...request }) => request), isCut: false };
   const first = all.slice(0, MAX_FOR_PERSON);
-  const visible = await names.of(first.map(({ on }) => on));
+  const visible = await names.fetchVisible(first.map(({ on }) => on));
   return {
     requests: first.flatMap(({ on, ...request }) => {
       const name = visible.get(subjectRef(on));

@@ -6,10 +6,10 @@ import type { PlaceSubject } from './contract';
  * Reads the subjects as the admin. The returned function hides the key, title and URL of any subject they can't open.
  */
 export async function readSubjects(
-  names: Pick<ViewerNames, 'of'>,
+  names: Pick<ViewerNames, 'fetchVisible'>,
   subjects: readonly Subject[],
 ): Promise<(subject: Subject) => PlaceSubject> {
-  const visible = await names.of(subjects);
+  const visible = await names.fetchVisible(subjects);
   return (subject) => {
     const found = visible.get(subjectRef(subject));
     if (found === undefined) return { key: '', title: HIDDEN_SUBJECT[subject.kind] };

@@ -13,13 +13,13 @@ export type TokenVisibility = {
   cached(token: ApiToken, subjects: readonly Subject[]): Promise<readonly boolean[]>;
 };
 
-type Deps = Pick<Ports, 'store' | 'clock'> & { access: Pick<SubjectAccess, 'accessOf'> };
+type Deps = Pick<Ports, 'store' | 'clock'> & { access: Pick<SubjectAccess, 'fetchAccess'> };
 
 const MAX_CONCURRENT = 8;
 
 export function createVisibility({ store, clock, access }: Deps): TokenVisibility {
   const now: TokenVisibility['now'] = async ({ createdBy }, subject) =>
-    (await access.accessOf(subject, createdBy)) === 'yes';
+    (await access.fetchAccess(subject, createdBy)) === 'yes';
 
   const polled = createPolledAccess({ store, clock });
   const cached: TokenVisibility['cached'] = (token, subjects) =>

@@ -10,7 +10,7 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Subject } from '../../site/subjects/core/model';
 import { eventSequence } from './keys';
 
-export type Parts = { access: Pick<SubjectAccess, 'accessOf'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
+export type Parts = { access: Pick<SubjectAccess, 'fetchAccess'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
 
 /**
  * Why an event can't be sent: the webhook's owner can't see the subject, the owner's access is unknown, or the owner
@@ -25,12 +25,12 @@ export type BodyBuilder = (row: Notification, owner: AccountId) => Promise<Resul
  * so the receiver learns only that something happened. If the owner is known to have lacked access, nothing is sent.
  */
 export function createBodyBuilder(store: Store, { access, profiles }: Parts): BodyBuilder {
-  const accessOf = lazilyFor(access.accessOf);
+  const fetchAccess = lazilyFor(access.fetchAccess);
   const isActive = lazilyFor(async (owner: AccountId) => (await profiles.fetchActiveStatus([owner], 0)).get(owner));
 
   async function checkAccess(subject: Subject, owner: AccountId): Promise<'yes' | AccessProblem> {
     if (isFormer(owner)) return 'owner-gone';
-    const answer = await accessOf(subject, owner);
+    const answer = await fetchAccess(subject, owner);
     return answer === 'yes' || (await isActive(owner)) ? answer : 'owner-gone';
   }
 

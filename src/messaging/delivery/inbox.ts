@@ -2,7 +2,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { SubjectAccess } from '../../site/subjects/access/access';
-import { accessOfReader } from '../../site/subjects/access/reader-access';
+import { fetchReaderAccess } from '../../site/subjects/access/reader-access';
 import { type InboxCandidate, type InboxEntries, type InboxLoader, mostUrgentFirst } from '../core/inbox';
 
 type Engine = { inbox(account: AccountId): Promise<InboxEntries> };
@@ -15,9 +15,9 @@ const ROUNDS = 3;
  * Merges the inboxes of all engines, with the most urgent tasks first. Access is checked only for the items that are
  * listed, so a long inbox costs no more than a short one. The remaining items hide their subjects.
  */
-export function createInboxLoader(engines: readonly Engine[], access: Pick<SubjectAccess, 'accessOf'>): InboxLoader {
+export function createInboxLoader(engines: readonly Engine[], access: Pick<SubjectAccess, 'fetchAccess'>): InboxLoader {
   // Access is cached, because App Home is rendered at least twice in a row.
-  const accessOf = lazilyFor(access.accessOf);
+  const fetchAccess = lazilyFor(access.fetchAccess);
 
   return async (account, listed) => {
     async function show<T>(entries: readonly InboxCandidate<T>[], slots: number, round = 1): Promise<readonly T[]> {
@@ -26,7 +26,7 @@ export function createInboxLoader(engines: readonly Engine[], access: Pick<Subje
         MAX_CONCURRENT,
         entries.slice(0, slots),
         async ({ subject, principals, shownWith, shownOutside, needsAccess }) => {
-          const answer = await accessOfReader({ accessOf }, subject, account, principals);
+          const answer = await fetchReaderAccess({ fetchAccess }, subject, account, principals);
           if (answer !== 'no') return [shownWith(answer)];
           return needsAccess ? [] : [(await shownOutside?.()) ?? shownWith(answer)];
         },

@@ -30,7 +30,7 @@ export type DigestServices = Host & {
   clientOf: (connection: Connection) => SlackClient;
   jira: Jira;
   mail: MailApi;
-  access: Pick<SubjectAccess, 'accessOf'>;
+  access: Pick<SubjectAccess, 'fetchAccess'>;
   inboxes: Parameters<typeof createInboxLoader>[0];
   homes: Pick<Homes, 'homeOf'>;
 };

@@ -203,7 +203,7 @@ describe('the space of a definition', () => {
     async (space, id, access, refusal) => {
       const { refusalToStart } = createConfinement({
         store,
-        access: { accessOf: async () => access },
+        access: { fetchAccess: async () => access },
         spaces: { idAround: async () => id },
       });
 

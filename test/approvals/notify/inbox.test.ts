@@ -112,7 +112,7 @@ it.each([
   }));
   const inbox = await given(BEN, { approval: { ...asked, steps } })(BEN);
 
-  const [task] = inboxItems(inbox, BEN, { accessOf: async () => 'outside' }).tasks;
+  const [task] = inboxItems(inbox, BEN, { fetchAccess: async () => 'outside' }).tasks;
 
   expect((await task?.shownOutside?.()) !== undefined).toBe(isShown);
 });

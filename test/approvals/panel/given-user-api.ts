@@ -136,7 +136,7 @@ export function given(scenario: Scenario = {}) {
     people: { resolvePerson: async (id) => ({ id: scenario.accountOf?.[id] ?? id, active: true }) },
     jira: { findPeople: async () => [] },
     confluence: { findPeople: async () => [] },
-    names: { of: async () => new Map(visible.map((each) => [subjectRef(each), each])) },
+    names: { fetchVisible: async () => new Map(visible.map((each) => [subjectRef(each), each])) },
     accessToUnread: async () => 'no',
     polledAccess: (_reader, items, ask) => ask(items.map(({ subject }) => subject)),
     inboxOf: async () => ({ waiting: scenario.waiting ?? [], started: [] }),

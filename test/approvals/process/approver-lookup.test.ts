@@ -61,10 +61,10 @@ function givenLookup({ groups = {}, roles = {}, spaces = {}, gone = [], unknown 
         ),
     },
     lists: {
-      membersOf: (group, limit) =>
+      fetchMembers: (group, limit) =>
         called(`group ${group}`, (groups[group]?.length ?? 0) > limit ? undefined : (groups[group] ?? [])),
-      actorsOf: (project, role) => called(`role ${project} ${role}`, roles[`${project} ${role}`] ?? noPeople),
-      allowedIn: (space, may) => called(`space ${space} ${may}`, spaces[`${space} ${may}`] ?? noPeople),
+      fetchRoleActors: (project, role) => called(`role ${project} ${role}`, roles[`${project} ${role}`] ?? noPeople),
+      fetchSpaceHolders: (space, may) => called(`space ${space} ${may}`, spaces[`${space} ${may}`] ?? noPeople),
     },
     delegations: { loadRules: (people) => called(`rules ${people.join(' ')}`, rulesBy(rules)) },
   });
@@ -272,9 +272,9 @@ describe('the lookup', () => {
         fetchActiveStatus: async (ids) => new Map(ids.map((id) => [id, true])),
       },
       lists: {
-        membersOf: async () => (failures-- > 0 ? Promise.reject(new Error('503')) : [ADA]),
-        actorsOf: () => Promise.reject(new Error('not asked')),
-        allowedIn: () => Promise.reject(new Error('not asked')),
+        fetchMembers: async () => (failures-- > 0 ? Promise.reject(new Error('503')) : [ADA]),
+        fetchRoleActors: () => Promise.reject(new Error('not asked')),
+        fetchSpaceHolders: () => Promise.reject(new Error('not asked')),
       },
       delegations: { loadRules: async () => new Map() },
     });

@@ -45,17 +45,17 @@ function given({ group = [ADA, BEN, RITA], gone = [], down = false, barred = [] 
       fetchActiveStatus: async (ids) => new Map(ids.map((id) => [id, !gone.includes(id)])),
     },
     lists: {
-      async membersOf() {
+      async fetchMembers() {
         if (down) throw new TransientError('jira-503');
         return group;
       },
-      actorsOf: noPeople,
-      allowedIn: async () => ({ users: [ADA], groups: [], others: ['ALL_PRODUCT_ADMINS'] }),
+      fetchRoleActors: noPeople,
+      fetchSpaceHolders: async () => ({ users: [ADA], groups: [], others: ['ALL_PRODUCT_ADMINS'] }),
     },
     delegations: { loadRules: async () => rulesBy([rule(ADA, [CLEO])]) },
   });
-  const access: Pick<SubjectAccess, 'accessOf'> = {
-    accessOf: async (_subject, id) => (barred.includes(id) ? 'no' : 'yes'),
+  const access: Pick<SubjectAccess, 'fetchAccess'> = {
+    fetchAccess: async (_subject, id) => (barred.includes(id) ? 'no' : 'yes'),
   };
   const dryRun = createDryRun({
     markMissing: async (state) => state,

@@ -58,7 +58,7 @@ describe('a click', () => {
     const { click, world, upkeep, id, status } = await given();
     const state = paying('900');
     const rights = createRights({
-      access: { accessOf: async ({ key }) => (key === state.subject.key ? 'yes' : 'no') },
+      access: { fetchAccess: async ({ key }) => (key === state.subject.key ? 'yes' : 'no') },
       profiles: { fetchActiveStatus: async (ids) => new Map(ids.map((each) => [each, true])) },
     });
     await click();
@@ -430,7 +430,7 @@ describe('a click during a failing read', () => {
     const { click, relay, upkeep, id, told } = await given();
     await click(ADA, { comment: 'Fine by me' });
 
-    await upkeep({ rights: { rightsOf: refuse } }).run(id);
+    await upkeep({ rights: { checkRights: refuse } }).run(id);
     await relay();
 
     expect(told).toEqual([expect.stringMatching(/Decide in Jira.*Fine by me/s)]);

@@ -109,7 +109,7 @@ export function givenAdmin(scenario: Scenario = {}) {
     queries: {
       inList: async (_list, cursor) => ({ approvals: approvals.map(storedOf), cursor: cursor && `after ${cursor}` }),
     },
-    names: { of: async () => new Map() },
+    names: { fetchVisible: async () => new Map() },
     audit: { read: async () => new Map() },
     messagesOf: async () => ({}),
   };

@@ -49,7 +49,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
   }
 
   const operations = createOperations({
-    access: { accessOf: async () => 'yes' },
+    access: { fetchAccess: async () => 'yes' },
     clock,
     directSettings: {
       load: async () => ({ isOn: true, details: [], watched: [], version: 1 }),

@@ -28,7 +28,7 @@ function given(
       trailOf: unused,
       productOf: unused,
     },
-    names: { of: async () => new Map(), find: unused, seesAll: unused },
+    names: { fetchVisible: async () => new Map(), find: unused, canSeeAll: unused },
     replay: { check: unused, send: unused, sendToSlack: unused },
     retryAction: unused,
     laterRequests: unused,

@@ -70,7 +70,7 @@ describe('unstarted work', () => {
   it.each(['no', 'unknown'] as const)(
     'appears only as a count in Slack if Jira’s access check returns “%s”',
     async (answer) => {
-      const access = { accessOf: async () => answer };
+      const access = { fetchAccess: async () => answer };
 
       const content = await goingAwayContent(access, toAccountId(account('ana')), {
         work: [desk.state(id)],

@@ -268,7 +268,7 @@ export function givenBridge(setting: Setting = {}) {
 
   const isKnownIn = (at: Connection['team']) => at === (setting.knownOnlyIn ?? at);
   const inbox = async (account: AccountId) =>
-    inboxItems(await inboxOf(account), account, { accessOf: async () => 'no' });
+    inboxItems(await inboxOf(account), account, { fetchAccess: async () => 'no' });
   const approvals = { ...approvalButtons, ...clicks, entity: approvalCodec.entity, inbox };
   const engines = [approvals, ...(setting.engines ?? [])];
   const notifications: TargetDeps['notifications'] = {

@@ -38,7 +38,7 @@ it('checks access only for the listed tasks, and hides the titles of the rest', 
   const waiting = Array.from({ length: 200 }, (_, n) => awaitedOf(approvalOf({ subject: { id: `${n}` } })));
   const asked: string[] = [];
   const inboxOf = createInboxLoader([{ inbox: async () => inboxItems({ waiting, started: [] }, BEN) }], {
-    async accessOf({ id }) {
+    async fetchAccess({ id }) {
       asked.push(id);
       return 'yes';
     },
@@ -54,7 +54,7 @@ it('omits work that the person can’t open, and checks access for the task that
   const waiting = ['1', '2', '3'].map((id) => awaitedOf(approvalOf({ subject: { id, title: `Item ${id}` } })));
   const entries = inboxItems({ waiting, started: [] }, BEN).tasks.map((each) => ({ ...each, needsAccess: true }));
   const inboxOf = createInboxLoader([{ inbox: async () => ({ tasks: entries, requests: [] }) }], {
-    accessOf: async ({ id }) => (id === '1' ? 'no' : 'yes'),
+    fetchAccess: async ({ id }) => (id === '1' ? 'no' : 'yes'),
   });
 
   const { tasks } = await inboxOf(BEN, { tasks: 1, requests: 0 });

@@ -11,7 +11,7 @@ import type { Spaces } from './spaces';
 
 type Deps = {
   store: Pick<Store, 'getEntity'>;
-  access: Pick<SubjectAccess, 'accessOf'>;
+  access: Pick<SubjectAccess, 'fetchAccess'>;
   spaces: Pick<Spaces, 'idAround'>;
 };
 
@@ -30,7 +30,7 @@ export function createConfinement({ store, access, spaces }: Deps) {
     const around = await spaces.idAround(subject);
     if (around === undefined) return 'owner-without-access';
     if (around !== space.id) return 'outside-space';
-    return (await access.accessOf(subject, owner)) === 'yes' ? undefined : 'owner-without-access';
+    return (await access.fetchAccess(subject, owner)) === 'yes' ? undefined : 'owner-without-access';
   }
 
   const bansExternal = async ({ space }: DefinitionOwnership): Promise<boolean> =>

@@ -32,7 +32,7 @@ export type BulkDeps = ReaderZoneDeps & {
   correlation: string;
   approvals: Pick<Approvals, 'load'>;
   subjects: Pick<Subjects, 'load'>;
-  access: Pick<SubjectAccess, 'accessOf'>;
+  access: Pick<SubjectAccess, 'fetchAccess'>;
   upkeep: Pick<ApprovalUpkeep, 'handle'>;
   roles: Pick<Roles, 'roleOf'>;
 };
@@ -84,7 +84,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
   /** Steps that run at the same time each get a command of their own. */
   async function attemptAll(action: Action, loaded: StoredApproval, { subject }: ShownSubject) {
     const lacksAccess = lazily(
-      async () => action.to !== undefined && (await access.accessOf(subject, action.to)) === 'no',
+      async () => action.to !== undefined && (await access.fetchAccess(subject, action.to)) === 'no',
     );
 
     /** Avoids reading the facts for a command that is sure to be refused. Checks the new approver last. */

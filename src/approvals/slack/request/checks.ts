@@ -47,14 +47,14 @@ export async function admit(
   if (!account.ok) return account;
   const requester = account.value;
   // The account comes first, so that this refusal doesn't reveal whether the subject exists.
-  const active = await rights.accountRightsOf(requester);
+  const active = await rights.checkAccountRights(requester);
   if (!active.ok && active.error === 'inactive') return err(INACTIVE);
 
   const url = await jira.fetchSiteUrl();
   const { host } = new URL(url);
   if ((reference.host ?? host) !== host) return err(`This link leads to another site. Baton works with ${host} here.`);
   const state = await subjects.read({ kind: reference.kind, id: reference.id, url });
-  const mayOpen = state !== undefined && (await rights.rightsOf(state.subject, requester)).ok;
+  const mayOpen = state !== undefined && (await rights.checkRights(state.subject, requester)).ok;
   return mayOpen ? ok({ requester, state }) : err(notFound(reference));
 }
 

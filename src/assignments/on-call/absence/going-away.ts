@@ -27,7 +27,7 @@ type Deps = Pick<Ports, 'clock'> & {
   changes: Pick<ScheduleChanges, 'handle' | 'crewOf'>;
   queries: Pick<AssignmentQueries, 'heldBy'>;
   commands: Pick<AssignmentCommands, 'handle'>;
-  rights: Pick<RightsCheck, 'rightsOf'>;
+  rights: Pick<RightsCheck, 'checkRights'>;
 };
 
 /** The unstarted work and the shifts that a person has in one pool during an absence of a day or more. */
@@ -95,7 +95,7 @@ export function createLeaveHandOver({
     );
 
   async function handOverOne(person: AccountId, assignment: Assignment, cause: CommandId): Promise<boolean> {
-    const caller = await rights.rightsOf(subjectOf(assignment), person);
+    const caller = await rights.checkRights(subjectOf(assignment), person);
     if (!caller.ok) return false;
     const command = { type: 'reassign', by: person, reason: REASON } as const;
     return (await commands.handle(assignmentId(assignment.item.id), { caller: caller.value, command, cause })).ok;

@@ -15,12 +15,12 @@ const MAX_CONCURRENT = 4;
 
 /** Lists a person's unstarted work and shifts. Work items that they can't open are only counted. */
 export async function goingAwayContent(
-  access: Pick<SubjectAccess, 'accessOf'>,
+  access: Pick<SubjectAccess, 'fetchAccess'>,
   reader: AccountId,
   { work, shifts }: Pick<LeaveDuties, 'work' | 'shifts'>,
 ): Promise<ScheduleContent> {
   const subjects = work.slice(0, LISTED_WORK).map(subjectOf);
-  const answers = await inParallel(MAX_CONCURRENT, subjects, (subject) => access.accessOf(subject, reader));
+  const answers = await inParallel(MAX_CONCURRENT, subjects, (subject) => access.fetchAccess(subject, reader));
   const listed = subjects.filter((_, index) => answers[index] === 'yes');
   const lines = shifts
     .slice(0, LISTED_SHIFTS)

@@ -35,7 +35,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   pools: Pick<Pools, 'load'>;
   assignments: Pick<Assignments, 'review'>;
   goingAway: Pick<LeaveHandOver, 'find'>;
-  access: Pick<SubjectAccess, 'accessOf'>;
+  access: Pick<SubjectAccess, 'fetchAccess'>;
   userGroups: Pick<UserGroups, 'update'>;
   /** The URL of Baton's global page in Jira. */
   pageUrl: () => Promise<string>;

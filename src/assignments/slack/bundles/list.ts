@@ -11,7 +11,7 @@ import type { Assignment } from '../../schema/assignment-schema';
 import { createAssignmentQueries, type StoredAssignment } from '../../store/store';
 import { type Bundle, currentMembers, type Member, type StoredBundle, stageOf } from './bundles';
 
-export type BundleListDeps = Pick<Ports, 'store' | 'clock'> & { access: Pick<SubjectAccess, 'accessOf'> };
+export type BundleListDeps = Pick<Ports, 'store' | 'clock'> & { access: Pick<SubjectAccess, 'fetchAccess'> };
 
 const LISTED = 20;
 const MAX_CONCURRENT = 4;
@@ -33,7 +33,7 @@ export async function listedIn(
     const hasEnded = stageOf(each.state, rounds.get(each.id) ?? 0) === 'ended';
     return { subject: subjectOf(each.state), text: JSON.stringify([id, each.state.item.security, hasEnded]) };
   });
-  const accessTo = lazilyFor((subject: Subject) => deps.access.accessOf(subject, state.to));
+  const accessTo = lazilyFor((subject: Subject) => deps.access.fetchAccess(subject, state.to));
   const isVisible = await createPolledAccess(deps)(state.to, items, (subjects) =>
     inParallel(MAX_CONCURRENT, subjects, async (subject) => (await accessTo(subject)) === 'yes'),
   );

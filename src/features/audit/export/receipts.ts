@@ -50,13 +50,13 @@ export async function writeReceipt(
 }
 
 export async function listReceipts(
-  { audit, names }: { audit: Pick<Audit, 'loadPage' | 'loadLatest'>; names: Pick<ViewerNames, 'of'> },
+  { audit, names }: { audit: Pick<Audit, 'loadPage' | 'loadLatest'>; names: Pick<ViewerNames, 'fetchVisible'> },
   { sha256, cursor }: z.output<typeof receiptsInput>,
 ): Promise<{ rows: readonly ExportView[]; cursor?: string }> {
   const page = await (sha256 === undefined
     ? audit.loadLatest('export', PAGE_SIZE, cursor)
     : audit.loadPage({ index: 'by-key', prefix: prefixOf(sha256), limit: PAGE_SIZE, cursor }));
-  const visible = await names.of(page.entries.flatMap((entry) => receiptIn(entry).scope.subject ?? []));
+  const visible = await names.fetchVisible(page.entries.flatMap((entry) => receiptIn(entry).scope.subject ?? []));
   const rows = page.entries.map((entry) => {
     const { subject, pool } = receiptIn(entry).scope;
     if (subject === undefined) return toView(entry, pool?.name);

@@ -46,7 +46,7 @@ export async function prepareAccessNotices(
     // An earlier run may have crashed after sending the notice and before sending its email copy.
     if (stored !== undefined && !isDueAgain(stored, snapshot)) return needsCopy(stored);
     // The subject is also hidden when the product gives no answer, so check that the reader really has no access.
-    if ((await access.accessOf(subject, reader)) !== 'no') {
+    if ((await access.fetchAccess(subject, reader)) !== 'no') {
       unconfirmed.add(row.key);
       return false;
     }

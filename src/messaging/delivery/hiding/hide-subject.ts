@@ -1,7 +1,7 @@
 import { type Instant, isExternal } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
-import { accessOfReader } from '../../../site/subjects/access/reader-access';
+import { fetchReaderAccess } from '../../../site/subjects/access/reader-access';
 import type { Access } from '../../../site/subjects/core/access';
 import type { Notification, Reason } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
@@ -33,7 +33,7 @@ export async function checkReadersAccess(
   const restriction = isExternal(recipient) ? await findRestriction?.(row) : undefined;
   return restriction
     ? accessWhenRestricted(restriction, isNew)
-    : accessOfReader(access, subject, recipient, principalsOf?.(row));
+    : fetchReaderAccess(access, subject, recipient, principalsOf?.(row));
 }
 
 /** A new message fails, so that the requester is notified. An existing message hides its subject instead. */

@@ -5,7 +5,7 @@ import type { Confluence } from '../../../clients/atlassian/confluence/confluenc
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Access, AccessFinding, UnknownAccessReason } from '../core/access';
 import type { Subject } from '../core/model';
-import { accessByLists, type PageReaderDeps } from './page-readers';
+import { checkAccessByLists, type PageReaderDeps } from './page-readers';
 
 type Deps = PageReaderDeps & {
   jira: Pick<Jira, 'mayView' | 'mayBrowseUsers' | 'fetchProfiles' | 'fetchWorkItemAsApp'>;
@@ -15,12 +15,12 @@ type Deps = PageReaderDeps & {
 /** Access checks are never cached, and they throw if Jira or Confluence doesn't respond. */
 export type SubjectAccess = {
   /** `yes` means that the account is active and may see the subject in its current project or space. */
-  accessOf(subject: Subject, account: AccountId): Promise<Access>;
+  fetchAccess(subject: Subject, account: AccountId): Promise<Access>;
   /** Whether everyone who can see the subject's project or space can also see the subject. */
   isOpen(subject: Subject): Promise<boolean>;
 };
 
-/** Like `accessOf`, but returns the reason instead of `unknown`. */
+/** Like `fetchAccess`, but returns the reason instead of `unknown`. */
 export type AccessDiagnosis = { diagnose(subject: Subject, account: AccountId): Promise<AccessFinding> };
 
 /** Finds out who may see a subject when Baton can't read it as that person. */
@@ -41,7 +41,7 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
     return present && jira.mayView(present.key, account);
   }
 
-  async function accessToWorkItem(subject: Subject, account: AccountId): Promise<AccessFinding> {
+  async function checkWorkItemAccess(subject: Subject, account: AccountId): Promise<AccessFinding> {
     const listed = await isListed(subject, account);
     if (listed === undefined) return 'subject-hidden';
     if (listed) return 'yes';
@@ -49,11 +49,11 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
   }
 
   /** Checks that the account is active too, because deactivated people keep their permissions in Confluence. */
-  async function accessToPage({ id }: Subject, account: AccountId): Promise<AccessFinding> {
+  async function checkPageAccess({ id }: Subject, account: AccountId): Promise<AccessFinding> {
     const asking = confluence.mayRead(id, account);
     if (!(await alongside(isActive(account), asking))) return 'no';
     const mayRead = await asking;
-    if (mayRead === undefined) return accessByLists(deps, id, account);
+    if (mayRead === undefined) return checkAccessByLists(deps, id, account);
     return mayRead ? 'yes' : 'no';
   }
 
@@ -64,11 +64,11 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
   }
 
   const diagnose: AccessDiagnosis['diagnose'] = (subject, account) =>
-    (subject.kind === 'page' ? accessToPage : accessToWorkItem)(subject, account).catch(toUnknownReason);
+    (subject.kind === 'page' ? checkPageAccess : checkWorkItemAccess)(subject, account).catch(toUnknownReason);
 
   return {
     diagnose,
-    async accessOf(subject, account) {
+    async fetchAccess(subject, account) {
       const found = await diagnose(subject, account);
       return found === 'yes' || found === 'no' ? found : 'unknown';
     },

@@ -4,18 +4,18 @@ const GROUPS_AT_ONCE = 5;
 
 /**
  * Returns the named people and the groups' members, each once, or undefined if they are more than `limit`. Each member
- * costs two REST points, so no further group is read once that is clear. `membersOf` returns undefined for a group that
+ * costs two REST points, so no further group is read once that is clear. `fetchMembers` returns undefined for a group that
  * is too large by itself.
  */
-export async function withGroupMembers<Person>(
+export async function expandGroups<Person>(
   { users, groups }: { readonly users: readonly Person[]; readonly groups: readonly string[] },
   limit: number,
-  membersOf: (group: string) => Promise<readonly Person[] | undefined>,
+  fetchMembers: (group: string) => Promise<readonly Person[] | undefined>,
 ): Promise<readonly Person[] | undefined> {
   const people = new Set(users);
   for (const some of inChunks(GROUPS_AT_ONCE, [...new Set(groups)])) {
     if (people.size > limit) break;
-    for (const members of await inParallel(GROUPS_AT_ONCE, some, membersOf)) {
+    for (const members of await inParallel(GROUPS_AT_ONCE, some, fetchMembers)) {
       if (members === undefined) return undefined;
       for (const each of members) people.add(each);
     }

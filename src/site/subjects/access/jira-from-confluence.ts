@@ -50,8 +50,8 @@ export type MissingSubjectAccessCheck = (viewer: Viewer, subject: Subject) => Pr
 
 /** In Confluence, a work item can also be missing because Baton can't read it or can't check who has access. */
 export const createMissingSubjectAccessCheck =
-  ({ accessOf }: Pick<SubjectAccess, 'accessOf'>): MissingSubjectAccessCheck =>
+  ({ fetchAccess }: Pick<SubjectAccess, 'fetchAccess'>): MissingSubjectAccessCheck =>
   async ({ accountId, product }, subject) => {
     const wasReadAsApp = product === 'confluence' && subject.kind === 'work-item';
-    return wasReadAsApp && (await accessOf(subject, accountId)) !== 'no' ? 'unknown' : 'no';
+    return wasReadAsApp && (await fetchAccess(subject, accountId)) !== 'no' ? 'unknown' : 'no';
   };

@@ -7,7 +7,7 @@ import type { PeopleLists } from './people-lists';
 
 export type PageReaderDeps = {
   confluence: Pick<Confluence, 'fetchViewRestrictions' | 'fetchSpaceId' | 'fetchLicense'>;
-  lists: Pick<PeopleLists, 'allowedIn' | 'groupsOf'>;
+  lists: Pick<PeopleLists, 'fetchSpaceHolders' | 'fetchGroups'>;
 };
 
 /** Whether a license puts a person in a class. Confluence doesn't reliably tell the app which members are admins. */
@@ -19,7 +19,7 @@ const ACCESS_CLASSES = new Map<string, Partial<Record<License, boolean>>>([
 /**
  * Works out access to a page from its restrictions and its current space. Used when Confluence refuses to check access.
  */
-export async function accessByLists(
+export async function checkAccessByLists(
   { confluence, lists }: PageReaderDeps,
   pageId: string,
   account: AccountId,
@@ -32,12 +32,12 @@ export async function accessByLists(
   if (license === 'none') return 'no';
 
   async function find(maxAgeMs?: number): Promise<AccessFinding> {
-    const ownGroups = lazily(() => lists.groupsOf(account, maxAgeMs));
+    const ownGroups = lazily(() => lists.fetchGroups(account, maxAgeMs));
     const isIn = async ({ users, groups }: ViewRestriction): Promise<boolean> =>
       users.includes(account) || (groups.length > 0 && (await ownGroups()).some((id) => groups.includes(id)));
 
     if ((await Promise.all(restrictions.map(isIn))).includes(false)) return 'no';
-    const { others = [], isCut, ...named } = await lists.allowedIn(spaceId, 'read-space');
+    const { others = [], isCut, ...named } = await lists.fetchSpaceHolders(spaceId, 'read-space');
     const memberships = others.map((id) => license && ACCESS_CLASSES.get(id)?.[license]);
     if (memberships.includes(true) || (await isIn(named))) return 'yes';
     return isCut || memberships.includes(undefined) ? 'members-unlisted' : 'no';

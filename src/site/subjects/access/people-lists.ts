@@ -47,11 +47,11 @@ const keyOf = (about: readonly string[]): string =>
 export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
   const cache = createCache<{ list: Principals }>({ store, clock }, cached, DAY_MS);
 
-  async function listOf(
+  async function fetchThroughCache(
     about: readonly string[],
     read: () => Promise<Principals>,
     maxAgeMs = HOUR_MS,
-    isOlderEnough?: (list: Principals) => Promise<boolean>,
+    isStillValid?: (list: Principals) => Promise<boolean>,
   ): Promise<Principals> {
     const key = keyOf(about);
     const stored = await store.getMany([{ key }, ERASED.ref]);
@@ -59,7 +59,7 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
     const known = cache.valueIn(stored.get(key), maxAgeMs);
     if (known !== undefined) return masked(known.list);
     const older = cache.valueIn(stored.get(key), HOUR_MS)?.list;
-    if (older !== undefined && (await isOlderEnough?.(older))) return masked(older);
+    if (older !== undefined && (await isStillValid?.(older))) return masked(older);
 
     const list = masked(await read());
     await cache.put([[key, { list }]]);
@@ -69,7 +69,7 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
   /** Lookups that run side by side share one read of a space. */
   const reading = new Map<string, Promise<SpaceHolders>>();
 
-  async function readSpace(
+  async function fetchAndCacheSpace(
     spaceId: string,
     wanted: keyof SpaceHolders,
     stored: Parameters<typeof erasedIn>[1],
@@ -83,29 +83,34 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
   }
 
   /** A space is expensive to read, so one read serves all its permissions, for an hour at least. */
-  async function allowedIn(spaceId: string, permission: keyof SpaceHolders, maxAgeMs = HOUR_MS): Promise<Principals> {
+  async function fetchSpaceHolders(
+    spaceId: string,
+    permission: keyof SpaceHolders,
+    maxAgeMs = HOUR_MS,
+  ): Promise<Principals> {
     const key = keyOf(['holders', spaceId, permission]);
     const stored = await store.getMany([{ key }, ERASED.ref]);
     const known = cache.valueIn(stored.get(key), Math.max(maxAgeMs, HOUR_MS))?.list;
     if (known !== undefined) return withoutErased(known, erasedIn(known, stored));
     if (maxAgeMs === CACHED_ONLY) return { users: [], groups: [] };
 
-    const read = reading.get(spaceId) ?? readSpace(spaceId, permission, stored).finally(() => reading.delete(spaceId));
+    const read =
+      reading.get(spaceId) ?? fetchAndCacheSpace(spaceId, permission, stored).finally(() => reading.delete(spaceId));
     reading.set(spaceId, read);
     // A shared read that was made for another permission can lack this one.
-    return (await read)[permission] ?? allowedIn(spaceId, permission, maxAgeMs);
+    return (await read)[permission] ?? fetchSpaceHolders(spaceId, permission, maxAgeMs);
   }
 
-  async function groupsOf(account: AccountId, maxAgeMs = GROUPS_OF_PERSON_MS): Promise<readonly string[]> {
+  async function fetchGroups(account: AccountId, maxAgeMs = GROUPS_OF_PERSON_MS): Promise<readonly string[]> {
     const read = async () => ({ users: [], groups: await jira.fetchUserGroups(account) });
-    return (await listOf(['groups', account], read, maxAgeMs)).groups;
+    return (await fetchThroughCache(['groups', account], read, maxAgeMs)).groups;
   }
 
   /**
    * Undefined if the group has more than `limit` members. If `only` is given, the list can be an hour old, but each of
    * those people whom it names was a member within `maxAgeMs`.
    */
-  async function membersOf(
+  async function fetchMembers(
     group: string,
     limit: number,
     maxAgeMs?: number,
@@ -118,18 +123,23 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
     async function areStillMembers({ users }: Principals): Promise<boolean> {
       const named = users.filter((id) => only?.includes(id));
       if (users.length <= LARGE_GROUP * named.length) return false;
-      return (await inParallel(1, named, (id) => groupsOf(id, maxAgeMs))).every((groups) => groups.includes(group));
+      return (await inParallel(1, named, (id) => fetchGroups(id, maxAgeMs))).every((groups) => groups.includes(group));
     }
-    const { users, isCut } = await listOf(['group', group, String(limit)], read, maxAgeMs, only && areStillMembers);
+    const { users, isCut } = await fetchThroughCache(
+      ['group', group, String(limit)],
+      read,
+      maxAgeMs,
+      only && areStillMembers,
+    );
     return isCut ? undefined : users;
   }
 
   return {
-    membersOf,
-    groupsOf,
-    actorsOf: (project: string, role: string, maxAgeMs?: number) =>
-      listOf(['role', project, role], () => jira.fetchRoleActors(project, role), maxAgeMs),
-    allowedIn,
+    fetchMembers,
+    fetchGroups,
+    fetchRoleActors: (project: string, role: string, maxAgeMs?: number) =>
+      fetchThroughCache(['role', project, role], () => jira.fetchRoleActors(project, role), maxAgeMs),
+    fetchSpaceHolders,
   };
 }
 

@@ -1,18 +1,18 @@
 import { TransientError } from '../../../base/shared/errors';
 import type { SubjectAccess } from './access';
 
-type AccessChecker = Pick<SubjectAccess, 'accessOf'>;
+type AccessChecker = Pick<SubjectAccess, 'fetchAccess'>;
 
 /**
  * Wraps the access check for interactive use. Once a product fails to respond, further checks for that product return
  * `unknown` immediately, so that the person isn't kept waiting.
  */
-export function withoutWaiting(access: AccessChecker): AccessChecker {
+export function withFailFast(access: AccessChecker): AccessChecker {
   const down = new Set<string>();
   return {
-    async accessOf(subject, account) {
+    async fetchAccess(subject, account) {
       try {
-        return down.has(subject.kind) ? 'unknown' : await access.accessOf(subject, account);
+        return down.has(subject.kind) ? 'unknown' : await access.fetchAccess(subject, account);
       } catch (error) {
         if (!(error instanceof TransientError)) throw error;
         down.add(subject.kind);

@@ -16,7 +16,7 @@ export type AccessProof =
   /** The unnamed API token from earlier versions, which can see everything that Baton can. */
   | 'unnamed-token';
 
-type Deps = { access: Pick<SubjectAccess, 'accessOf'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
+type Deps = { access: Pick<SubjectAccess, 'fetchAccess'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
 
 const verified = <Id extends PersonId>(id: Id): ActorRights<Id> => ok({ id } as VerifiedActor<Id>);
 
@@ -26,21 +26,21 @@ export function createRights({ access, profiles }: Deps) {
    * `subject` is undefined if Baton itself can't read it. An external person has no account to check, so only the
    * record determines whether they may act.
    */
-  async function rightsOf<Id extends PersonId>(
+  async function checkRights<Id extends PersonId>(
     subject: Subject | undefined,
     id: Id,
     proof?: AccessProof,
   ): Promise<ActorRights<Id>> {
     const person: PersonId = id;
     if (proof !== undefined || isExternal(person)) return verified(id);
-    const answer = subject === undefined ? 'unknown' : await access.accessOf(subject, person);
+    const answer = subject === undefined ? 'unknown' : await access.fetchAccess(subject, person);
     if (answer === 'yes') return verified(id);
     if ((await isActive(person)) === false) return err('inactive');
     return err(answer === 'no' ? 'no-access' : 'access-unknown');
   }
 
   /** Checks only the account, for commands that need no access, such as declining an offer. */
-  async function accountRightsOf(id: AccountId, kinds?: AccountKinds): Promise<ActorRights<AccountId>> {
+  async function checkAccountRights(id: AccountId, kinds?: AccountKinds): Promise<ActorRights<AccountId>> {
     const active = await isActive(id, kinds);
     if (active === undefined) return err('access-unknown');
     return active ? verified(id) : err('inactive');
@@ -57,10 +57,10 @@ export function createRights({ access, profiles }: Deps) {
   }
 
   /** An outsider needs no access, and can be a portal customer. */
-  const outsiderRightsOf = async (id: PersonId): Promise<ActorRights> =>
-    isExternal(id) ? verified(id) : accountRightsOf(id, { withCustomers: true });
+  const checkOutsiderRights = async (id: PersonId): Promise<ActorRights> =>
+    isExternal(id) ? verified(id) : checkAccountRights(id, { withCustomers: true });
 
-  return { rightsOf, accountRightsOf, outsiderRightsOf };
+  return { checkRights, checkAccountRights, checkOutsiderRights };
 }
 
 export type RightsCheck = ReturnType<typeof createRights>;

@@ -17,10 +17,10 @@ export type ViewerNames = {
    * The result is keyed by `subjectRef` and omits hidden and deleted subjects. A work item's key can be used instead of
    * its id.
    */
-  of(subjects: readonly SubjectKey[]): Promise<ReadonlyMap<string, NamedSubject>>;
+  fetchVisible(subjects: readonly SubjectKey[]): Promise<ReadonlyMap<string, NamedSubject>>;
   /** Accepts a work item key, a page id, or a link to either. */
   find(text: string): Promise<NamedSubject | undefined>;
-  seesAll(workItemKeys: readonly string[]): Promise<boolean>;
+  canSeeAll(workItemKeys: readonly string[]): Promise<boolean>;
 };
 
 export const NO_SUBJECT =
@@ -31,26 +31,26 @@ const MAX_CONCURRENT = 8;
 const PER_FETCH = 100;
 
 export function createViewerNames({ jira, confluence }: Deps): ViewerNames {
-  async function workItems(ids: readonly string[]): Promise<readonly NamedSubject[]> {
+  async function fetchWorkItems(ids: readonly string[]): Promise<readonly NamedSubject[]> {
     const found = await inParallel(MAX_CONCURRENT, inChunks(PER_FETCH, ids), (some) =>
       jira.fetchWorkItemsAsUser(some, ['summary']),
     );
     return found.flat().map(({ id, key, fields }) => ({ kind: 'work-item', id, key, title: String(fields.summary) }));
   }
 
-  async function page(id: string): Promise<NamedSubject | undefined> {
+  async function fetchPage(id: string): Promise<NamedSubject | undefined> {
     const title = await confluence.fetchPageTitleAsUser(id);
     return title === undefined ? undefined : { kind: 'page', id, key: '', title };
   }
 
   return {
-    async of(subjects) {
+    async fetchVisible(subjects) {
       const idsOf = (kind: SubjectKey['kind']): string[] => [
         ...new Set(subjects.flatMap((each) => (each.kind === kind ? [each.id] : []))),
       ];
       const [items, pages] = await Promise.all([
-        workItems(idsOf('work-item')),
-        inParallel(MAX_CONCURRENT, idsOf('page'), page),
+        fetchWorkItems(idsOf('work-item')),
+        inParallel(MAX_CONCURRENT, idsOf('page'), fetchPage),
       ]);
       return new Map([
         ...[...items, ...pages].flatMap((each) => (each ? [[subjectRef(each), each] as const] : [])),
@@ -61,14 +61,14 @@ export function createViewerNames({ jira, confluence }: Deps): ViewerNames {
     async find(text) {
       const pageId = /(?:^|\/pages\/)(\d{1,18})(?:$|[/?#])/.exec(text)?.[1];
       if (pageId !== undefined) {
-        const found = await page(pageId);
+        const found = await fetchPage(pageId);
         if (found === undefined && !(await confluence.isConnected())) throw new NotConnectedError();
         return found;
       }
       const key = /(?:^|\/browse\/|selectedIssue=)([a-z]\w*-\d+)\b/i.exec(text)?.[1];
-      return key === undefined ? undefined : (await workItems([key.toUpperCase()]))[0];
+      return key === undefined ? undefined : (await fetchWorkItems([key.toUpperCase()]))[0];
     },
 
-    seesAll: async (keys) => (await workItems(keys)).length === keys.length,
+    canSeeAll: async (keys) => (await fetchWorkItems(keys)).length === keys.length,
   };
 }

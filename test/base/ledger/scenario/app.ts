@@ -81,9 +81,9 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     clock,
     profiles,
     lists: {
-      membersOf: () => ask(MEMBERS),
-      actorsOf: () => ask({ users: [], groups: [] }),
-      allowedIn: () => ask({ users: [], groups: [] }),
+      fetchMembers: () => ask(MEMBERS),
+      fetchRoleActors: () => ask({ users: [], groups: [] }),
+      fetchSpaceHolders: () => ask({ users: [], groups: [] }),
     },
     delegations: { loadRules: async () => delegations(DELEGATIONS) },
   });

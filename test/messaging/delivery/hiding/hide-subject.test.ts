@@ -16,7 +16,7 @@ function productsShowing(...people: readonly string[]) {
   const shown = new Set(people);
   const asked: string[] = [];
   const access: SubjectAccess = {
-    async accessOf(_subject, account) {
+    async fetchAccess(_subject, account) {
       asked.push(account);
       return shown.has(account) ? 'yes' : 'no';
     },
@@ -106,7 +106,10 @@ it.each([
   'given %i approvers whose access is "%s", sends the requester %i notice(s)',
   async (count, answer, notices) => {
     const snapshot = snapshotOf(Array.from({ length: count }, (_, n) => toAccountId(`person-${n}`)));
-    const messenger = givenMessenger({ snapshot, access: { accessOf: async () => answer, isOpen: async () => false } });
+    const messenger = givenMessenger({
+      snapshot,
+      access: { fetchAccess: async () => answer, isOpen: async () => false },
+    });
 
     await messenger.notify(snapshot, [OPENED]);
     await messenger.notify(snapshot, [OPENED]);

@@ -33,7 +33,7 @@ function given(more: Partial<Pick<ReturnType<typeof emulatedConfluence>, 'conflu
     lists: createPeopleLists({ store, clock, jira, confluence }),
   });
   const to = async (subject: Subject, ...people: readonly string[]) =>
-    Promise.all(people.map((each) => access.accessOf(subject, toAccountId(each))));
+    Promise.all(people.map((each) => access.fetchAccess(subject, toAccountId(each))));
   return { jiraSite: site.jira.twin, wiki: site.confluence.twin, access, to, clock };
 }
 

@@ -32,31 +32,31 @@ function given() {
 
 it('caches a group’s members for an hour across invocations', async () => {
   const { clock, calls, members, invocation } = given();
-  expect(await invocation().membersOf('g-1', 10)).toEqual([ADA, BEN]);
+  expect(await invocation().fetchMembers('g-1', 10)).toEqual([ADA, BEN]);
   members.pop();
   clock.advance(3_599_000);
-  expect(await invocation().membersOf('g-1', 10)).toEqual([ADA, BEN]);
+  expect(await invocation().fetchMembers('g-1', 10)).toEqual([ADA, BEN]);
   clock.advance(1_000);
-  expect(await invocation().membersOf('g-1', 10)).toEqual([ADA]);
+  expect(await invocation().fetchMembers('g-1', 10)).toEqual([ADA]);
   expect(calls).toEqual(['group g-1', 'group g-1']);
 });
 
 it('caches a person’s groups for ten minutes', async () => {
   const { clock, groups, invocation } = given();
-  expect(await invocation().groupsOf(ADA)).toEqual(['g-1']);
+  expect(await invocation().fetchGroups(ADA)).toEqual(['g-1']);
   groups.pop();
   clock.advance(599_000);
-  expect(await invocation().groupsOf(ADA)).toEqual(['g-1']);
+  expect(await invocation().fetchGroups(ADA)).toEqual(['g-1']);
   clock.advance(1_000);
-  expect(await invocation().groupsOf(ADA)).toEqual([]);
+  expect(await invocation().fetchGroups(ADA)).toEqual([]);
 });
 
 it('caches each role and space permission separately', async () => {
   const { calls, invocation } = given();
   for (let n = 0; n < 2; n += 1) {
-    expect(await invocation().actorsOf('OPS', 'r-1')).toEqual({ users: [ADA], groups: ['g-2'] });
-    await invocation().actorsOf('OPS', 'r-2');
-    await invocation().allowedIn('OPS', 'create-page');
+    expect(await invocation().fetchRoleActors('OPS', 'r-1')).toEqual({ users: [ADA], groups: ['g-2'] });
+    await invocation().fetchRoleActors('OPS', 'r-2');
+    await invocation().fetchSpaceHolders('OPS', 'create-page');
   }
   expect(calls).toEqual(['role', 'role', 'space']);
 });
@@ -64,11 +64,11 @@ it('caches each role and space permission separately', async () => {
 it('reads a space once an hour, for all its permissions and for lookups side by side', async () => {
   const { clock, calls, invocation } = given();
   const lists = invocation();
-  await Promise.all([lists.allowedIn('1', 'create-page'), lists.allowedIn('1', 'read-space')]);
+  await Promise.all([lists.fetchSpaceHolders('1', 'create-page'), lists.fetchSpaceHolders('1', 'read-space')]);
   clock.advance(3_599_000);
-  await invocation().allowedIn('1', 'administer-space', 0);
+  await invocation().fetchSpaceHolders('1', 'administer-space', 0);
   expect(calls).toEqual(['space']);
   clock.advance(1_000);
-  await invocation().allowedIn('1', 'administer-space');
+  await invocation().fetchSpaceHolders('1', 'administer-space');
   expect(calls).toEqual(['space', 'space']);
 });
