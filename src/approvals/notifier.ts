@@ -10,7 +10,7 @@ import { withSlackCopies } from '../messaging/delivery/sending/slack-copies';
 import { createSubjectSurface } from '../messaging/delivery/sending/surfaces';
 import type { RecordNotifier } from '../messaging/delivery/services';
 import { SITE_ROWS } from '../site/subjects/products';
-import { readableFields } from '../site/subjects/reading/field-names';
+import { fetchReadableFields } from '../site/subjects/reading/field-names';
 import type { Approval } from './core/model';
 import { hasOutsideSeat } from './core/steps/outsiders';
 import { withDelegationsAt } from './core/steps/seat';
@@ -36,7 +36,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
   const listeners = await Promise.all(services.modules.flatMap((each) => each.approvalChanges?.(shared) ?? []));
 
   const textDeps = {
-    loadFieldNames: lazily(() => readableFields(services)),
+    loadFieldNames: lazily(() => fetchReadableFields(services)),
     directory,
     fetchSiteTitle: lazily(() => jira.fetchSiteTitle()),
     commentsOf: remarks.commentsIn,

@@ -42,7 +42,7 @@ export function createAssignmentServices(shared: Services) {
     queries: createAssignmentQueries(shared.store),
     answers: shared.bridge.answers,
     // Pools and Team load exist only in Jira.
-    pageUrl: async () => (await shared.homes.homeIn('jira')).url,
+    pageUrl: async () => (await shared.homes.resolveProductHome('jira')).url,
   };
   LAZY_SERVICES satisfies LoadersFor<typeof services>;
   return services;

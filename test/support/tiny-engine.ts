@@ -315,7 +315,7 @@ const request = z.object({ name: z.string(), runner: z.pipe(z.string(), z.transf
 
 /** Requests an errand on the work item or page that the viewer has open. */
 async function askFrom(services: Services, { accountId, place, siteUrl }: Viewer, given: z.output<typeof request>) {
-  const shown = 'id' in place ? await services.subjects.load(place, siteUrl) : undefined;
+  const shown = 'id' in place ? await services.subjects.readAsViewer(place, siteUrl) : undefined;
   if (shown === undefined) return refusedCall('Open a work item or page first.');
   const id = services.ids.next('errand');
   await own(services).ask(id, { ...given, subject: shown.subject, requester: accountId });

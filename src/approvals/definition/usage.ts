@@ -4,7 +4,7 @@ import type { ChannelUse } from '../../messaging/workspaces/channels-in-use';
 import type { Connection } from '../../messaging/workspaces/connections';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import type { FieldList } from '../../site/subjects/fields/field-list';
-import { fieldWarningsIn } from '../../site/subjects/fields/field-problems';
+import { listFieldWarnings } from '../../site/subjects/fields/field-problems';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { hasExternalApprovers } from '../core/owning-space';
 import type { Definitions } from './definitions';
@@ -38,15 +38,15 @@ export async function definitionsNeedingMail({ definitions }: Deps): Promise<rea
 }
 
 type HealthDeps = Deps &
-  Parameters<typeof problemsOf>[0] & { vocabulary: Pick<Vocabulary, 'unmatchedIn'>; fieldList: FieldList };
+  Parameters<typeof problemsOf>[0] & { vocabulary: Pick<Vocabulary, 'findUnmatched'>; fieldList: FieldList };
 
 export async function unmatchedNames(deps: HealthDeps): Promise<readonly UnmatchedNamesView[]> {
   const active = await deps.definitions.list();
   const problems = await problemsOf(deps, active);
   return inParallel(MAX_CONCURRENT, active, async (definition) => {
     const { id, name, owner } = definition;
-    const unmatched = await deps.vocabulary.unmatchedIn(definition, mapDefinitionIds, owner);
-    const fields = await fieldWarningsIn(deps.fieldList, fieldUsageOf(definition));
+    const unmatched = await deps.vocabulary.findUnmatched(definition, mapDefinitionIds, owner);
+    const fields = await listFieldWarnings(deps.fieldList, fieldUsageOf(definition));
     return { kind: 'definition', id, name, unmatched, fields, problem: problems[id] };
   });
 }

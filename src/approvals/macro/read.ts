@@ -4,7 +4,7 @@ import { inParallel } from '../../base/shared/parallel';
 import type { ConfluencePage, PageReader } from '../../clients/atlassian/confluence/pages';
 import { type ReaderZoneDeps, resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
-import { shownStateOf } from '../../site/subjects/reading/confluence-page';
+import { fetchShownState } from '../../site/subjects/reading/confluence-page';
 import type { Viewer } from '../../site/subjects/viewer';
 import { currentContent } from '../core/approval';
 import { trustsItsAccess } from '../core/commands/follow-subject';
@@ -80,7 +80,7 @@ export function createReadSignOffs(deps: SignOffDeps) {
     latest: ConfluencePage,
     loaded: StoredApprovals,
   ): Promise<CompiledSignOffs> {
-    const state = await shownStateOf(confluence, latest, request.reader);
+    const state = await fetchShownState(confluence, latest, request.reader);
     const stored = (await catchUp(request.page, currentOf(loaded), state)) ? await storedOn(request.page) : loaded;
     const { compare, withPage } = await import('./compare');
     // Only Baton's own read may advance a pending approval.
@@ -107,7 +107,7 @@ export function createReadSignOffs(deps: SignOffDeps) {
     const earlier = await readPage(request);
     if (earlier === undefined) return undefined;
     const { number: version } = earlier.version;
-    const state = await shownStateOf(confluence, earlier, request.reader);
+    const state = await fetchShownState(confluence, earlier, request.reader);
     const { compare } = await import('./compare');
     const approved = approvedAmong(statesOf(stored)).map((each) => compare(each, state, version));
     const page = { id: latest.id, url: latest.url, version, latest: latest.version.number };

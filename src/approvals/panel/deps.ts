@@ -42,7 +42,7 @@ export type PanelDeps = RequestDeps & {
   names: Pick<ViewerNames, 'fetchVisible'>;
   accessToUnread: MissingSubjectAccessCheck;
   polledAccess: PolledAccess;
-  subjects: Pick<Subjects, 'load' | 'read' | 'readIfVisible'>;
+  subjects: Pick<Subjects, 'readAsViewer' | 'read' | 'readIfVisible'>;
   confinement: Pick<Confinement, 'bansExternal'>;
   roles: Roles;
   people: { resolvePerson: ResolvePerson };

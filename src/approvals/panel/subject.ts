@@ -45,7 +45,7 @@ export function createSubjectCalls(deps: PanelContext) {
     if (!('id' in place)) return err(noSubject(viewer));
     // Baton must be able to read the subject too, because it tracks changes to the content later.
     const asApp = deps.subjects.read({ ...place, url: siteUrl });
-    const asViewer = await alongside(deps.subjects.load(place, siteUrl, space), asApp);
+    const asViewer = await alongside(deps.subjects.readAsViewer(place, siteUrl, space), asApp);
     if (asViewer === undefined) return err(noSubject(viewer));
     const state = await asApp;
     return state ? ok(state) : err(refused(ACCESS_NEEDED[place.kind]));

@@ -57,7 +57,7 @@ export function createViewerAccess({
 }: Pick<PanelDeps, 'storedOn' | 'checkVersions' | 'clock' | 'subjects' | 'approvals'>) {
   async function subject(viewer: Viewer): Promise<Result<ShownSubject, RefusedAnswer>> {
     const { place, siteUrl } = viewer;
-    const state = 'id' in place ? await subjects.load(place, siteUrl) : undefined;
+    const state = 'id' in place ? await subjects.readAsViewer(place, siteUrl) : undefined;
     return state === undefined ? err(noSubject(viewer)) : ok(state);
   }
 
@@ -77,7 +77,7 @@ export function createViewerAccess({
     const stored = await find(id);
     if (stored === undefined || !isParticipant(stored.state, viewer.accountId, clock.now()))
       return err(notFound(viewer));
-    const state = await subjects.load(stored.state.subject, viewer.siteUrl);
+    const state = await subjects.readAsViewer(stored.state.subject, viewer.siteUrl);
     return state === undefined ? err(notFound(viewer)) : ok(await toVisible(stored, state));
   }
 

@@ -76,7 +76,7 @@ export function createPersonApprovalCalls({
         const stored = await approvals.load(id);
         if (stored === undefined || isDeleted(stored.state)) return NO_APPROVAL;
         const { kind } = stored.state.subject;
-        const state = await subjects.load(stored.state.subject, admin.siteUrl);
+        const state = await subjects.readAsViewer(stored.state.subject, admin.siteUrl);
         if (state === undefined) return refused(NOT_VISIBLE[kind]);
         const successor = await rights.checkRights(state.subject, change.to);
         if (!successor.ok && successor.error === 'no-access') return NO_ACCESS[kind];

@@ -9,7 +9,7 @@ import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { SlackProfileField } from '../../clients/slack/shapes';
 import { call } from '../../features/call';
 import type { Managers } from '../../messaging/workspaces/managers';
-import { fieldChoices } from '../../site/subjects/fields/field-choices';
+import { listFieldChoices } from '../../site/subjects/fields/field-choices';
 import type { FieldList } from '../../site/subjects/fields/field-list';
 import { MAX_KEYS } from '../definition/check/scope';
 import type { FieldOption, NamedChoice } from '../views/editor-contract';
@@ -66,7 +66,7 @@ export function createChoiceCalls({ store, clock, jira, fieldList, confluence, m
       access: 'shared',
       input: fieldsInput,
       async run(input): Promise<Answer<readonly FieldOption[]>> {
-        const all = await fieldChoices(fieldList, input?.projects);
+        const all = await listFieldChoices(fieldList, input?.projects);
         return answered(
           all
             .filter(({ uses }) => input?.withOthers || uses.length > 0)

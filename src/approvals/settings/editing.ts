@@ -13,7 +13,7 @@ import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { SUBJECT_KINDS, type SubjectKey, type SubjectState } from '../../site/subjects/core/model';
 import { problemText, withoutRepeats } from '../../site/subjects/fields/check-fields';
 import type { FieldList } from '../../site/subjects/fields/field-list';
-import { newFaultsIn, problemsIn } from '../../site/subjects/fields/field-problems';
+import { findFieldProblems, findNewFieldFaults } from '../../site/subjects/fields/field-problems';
 import type { Subjects } from '../../site/subjects/subjects';
 import type { Definition, DefinitionDraft } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
@@ -135,7 +135,7 @@ export function createEditing(deps: EditingDeps) {
     });
 
   const checkFields = (draft: UnsavedDraft, { stored }: Target): Promise<readonly Fault[]> =>
-    newFaultsIn(deps.fieldList, fieldUsageOf(draft), async () => stored && fieldUsageOf(stored));
+    findNewFieldFaults(deps.fieldList, fieldUsageOf(draft), async () => stored && fieldUsageOf(stored));
 
   /** An import only warns about its fields. */
   async function inspectFields(draft: UnsavedDraft, where: Target, isImport = false): Promise<DraftCheck> {
@@ -143,7 +143,7 @@ export function createEditing(deps: EditingDeps) {
     const faults = isImport
       ? asked.faults.filter(({ problem }) => problem !== HOLDS_NO_APPROVERS)
       : [...asked.faults, ...(await checkFields(draft, where))];
-    const problems = await problemsIn(deps.fieldList, fieldUsageOf(draft));
+    const problems = await findFieldProblems(deps.fieldList, fieldUsageOf(draft));
     const warnings = new Map([
       ...renewalWarnings(draft).map((text) => [text, 'renew'] as const),
       ...(isImport ? approverWarnings(draft, asked.faults) : []),

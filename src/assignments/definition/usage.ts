@@ -6,7 +6,7 @@ import type { Connection } from '../../messaging/workspaces/connections';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import type { FoundSpace } from '../../site/subjects/core/spaces';
 import type { FieldList } from '../../site/subjects/fields/field-list';
-import { fieldWarningsIn } from '../../site/subjects/fields/field-problems';
+import { listFieldWarnings } from '../../site/subjects/fields/field-problems';
 import { approvalsTestedBy, mapRuleIds } from '../core/choose/match';
 import type { RoutingRule } from '../schema/table-schema';
 import { canStartIn, fieldUsageOf } from './check/references';
@@ -20,7 +20,7 @@ type Deps = {
   tables: Pick<Tables, 'spaces' | 'version'>;
   approvalFacts: Pick<ApprovalFacts, 'find'>;
   fieldList: FieldList;
-  vocabulary: Pick<Vocabulary, 'unmatchedIn'>;
+  vocabulary: Pick<Vocabulary, 'findUnmatched'>;
 };
 
 const MAX_CONCURRENT = 4;
@@ -39,13 +39,13 @@ export async function unmatchedNames({
   const routed = (await tables.spaces()).filter(({ isOn }) => isOn);
   return inParallel(MAX_CONCURRENT, routed, async ({ id, key, tableVersion, savedBy }) => {
     const rules = (await tables.version(id, tableVersion)).table.rules.filter(({ mode }) => mode !== 'off');
-    const unmatched = await vocabulary.unmatchedIn(rules, mapRuleIds, savedBy);
+    const unmatched = await vocabulary.findUnmatched(rules, mapRuleIds, savedBy);
     return {
       kind: 'routing',
       id,
       name: key,
       unmatched,
-      fields: await fieldWarningsIn(fieldList, fieldUsageOf({ id, key }, rules)),
+      fields: await listFieldWarnings(fieldList, fieldUsageOf({ id, key }, rules)),
       lostApprovals: await lostApprovalsIn(approvalFacts, { id, key }, rules),
     };
   });

@@ -186,7 +186,7 @@ export const tableSection = (
       status: view.value.statuses,
       definition: [...(await approvalFacts.list()), ...planned(DEFINITION)],
     };
-    const dictionary = await vocabulary.draftDictionary(Object.keys(named.statusMap).length > 0 ? ['status'] : []);
+    const dictionary = await vocabulary.fetchDraftDictionary(Object.keys(named.statusMap).length > 0 ? ['status'] : []);
     const translated = translate(named, (kind, name) => {
       const ids = kind === 'status' ? idsNamed(dictionary, { field: kind, names: [name] }) : [];
       const found = known[kind].filter((each) => isSameName(each.name, name) || ids.includes(each.id));

@@ -7,7 +7,7 @@ import { err } from '../../base/shared/result';
 import type { Project } from '../../clients/atlassian/jira/routing';
 import { call, parsedLater } from '../../features/call';
 import { refuseOlderVersion } from '../../site/people/newer-version';
-import { type FieldUsage, newFaultsIn } from '../../site/subjects/fields/field-problems';
+import { type FieldUsage, findNewFieldFaults } from '../../site/subjects/fields/field-problems';
 import { mapRuleIds } from '../core/choose/match';
 import { isUsableIn } from '../core/choose/usable';
 import { readTable } from '../definition/check/drafts';
@@ -92,7 +92,7 @@ export function createTableAccess(deps: SettingsDeps) {
       ...(await checkReferences(deps, { id, key }, table.value.rules)),
       ...(isImport
         ? []
-        : await newFaultsIn(deps.fieldList, fieldUsageOf({ id, key }, table.value.rules), () => savedUsage(id))),
+        : await findNewFieldFaults(deps.fieldList, fieldUsageOf({ id, key }, table.value.rules), () => savedUsage(id))),
     ];
     if (faults.length > 0) return err(cutIssues(faults));
     const rules = await vocabulary.resolveDraft(table.value.rules, mapRuleIds, (await tables.space(id))?.savedBy);

@@ -15,7 +15,7 @@ import { defaultConnectionOf, isUsable } from '../../messaging/workspaces/model'
 import { accountsIn } from '../../site/people/core/erasure';
 import type { Profiles } from '../../site/people/profiles';
 import type { FieldList, SpaceName } from '../../site/subjects/fields/field-list';
-import { type FieldUsage, fieldWarningsIn } from '../../site/subjects/fields/field-problems';
+import { type FieldUsage, listFieldWarnings } from '../../site/subjects/fields/field-problems';
 import type { MissingReference } from './contract';
 import type { SiteItem } from './file-schema';
 
@@ -97,7 +97,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
 
   /** The fields with this one's name: itself, or else the spaces' own, or else the site's, or else any. */
   async function fieldsLike(id: string, spaces: readonly SpaceName[]): Promise<readonly NamedRef[]> {
-    const named = [...(await deps.fieldList.byId()).values()].filter(({ name }) => isSameName(name, nameOf(id)));
+    const named = [...(await deps.fieldList.fetchAll()).values()].filter(({ name }) => isSameName(name, nameOf(id)));
     if (named.length < 2 || named.some((each) => each.id === id)) return named;
     const chosen = await deps.fieldList.findSpaces(spaces);
     const own = named.filter(({ space }) => chosen.some((each) => each !== undefined && each.id === space));
@@ -146,7 +146,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
     async fields(usage) {
       // A field that wasn't found still has the other site's ID.
       if (missing.every(({ kind }) => kind !== 'field'))
-        notes.push(...((await fieldWarningsIn(deps.fieldList, usage)) ?? []));
+        notes.push(...((await listFieldWarnings(deps.fieldList, usage)) ?? []));
     },
     groups: (groups) =>
       inParallel(MAX_CONCURRENT, groups, async (each) => match('group', each, await jira.findGroups(each.name))),

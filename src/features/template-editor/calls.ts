@@ -54,7 +54,7 @@ type Deps = {
   senders: OneOffSenders;
   listed: readonly ListedTemplate[];
   templates: TemplateStore;
-  subjects: Pick<Subjects, 'load'>;
+  subjects: Pick<Subjects, 'readAsViewer'>;
   profiles: Pick<Profiles, 'fetchByIds'>;
 };
 
@@ -94,7 +94,7 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
     const { template, isConfluence } = slot;
     const faults = lint(template, text);
     if (faults.length > 0) return refusedFor(faults);
-    const found = subject && (await subjects.load(subject, siteUrl));
+    const found = subject && (await subjects.readAsViewer(subject, siteUrl));
     if (subject && !found) return refused('This work item or page doesn’t exist, or you can’t open it.', 'subject');
     const excerpt = found && clip(found.text, EXCERPT_CHARS);
     const about = found?.subject ?? (isConfluence ? EXAMPLE_PAGE : undefined);

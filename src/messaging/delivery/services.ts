@@ -70,7 +70,7 @@ export function createDeliveryServices(
   async function resolvePagePath({ row, snapshot }: DeliveryContext): Promise<string | undefined> {
     if (row.recipient === undefined || isExternal(row.recipient) || row.outside) return undefined;
     const kind = snapshot.subject?.kind ?? 'work-item';
-    return deps.homes.pathOf(row.recipient, kind === 'page' && row.hidden ? undefined : kind);
+    return deps.homes.resolvePath(row.recipient, kind === 'page' && row.hidden ? undefined : kind);
   }
 
   const slack = createSlackSurface({

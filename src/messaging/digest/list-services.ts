@@ -83,7 +83,7 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
     async email(members, key) {
       const [content, reading] = await compose(members);
       const workItem = members.find(({ entry }) => entry.subject.kind === 'work-item')?.entry.subject.id;
-      const { url } = await homes.homeOf(reader, workItem === undefined ? 'page' : 'work-item');
+      const { url } = await homes.resolveHome(reader, workItem === undefined ? 'page' : 'work-item');
       await createEmailSender(deps).sendEmail(reader, renderListMail(content, reading, url), { key, workItem });
       return { transcript: listTranscript(content, reading) };
     },

@@ -32,7 +32,7 @@ export type DigestServices = Host & {
   mail: MailApi;
   access: Pick<SubjectAccess, 'fetchAccess'>;
   inboxes: Parameters<typeof createInboxLoader>[0];
-  homes: Pick<Homes, 'homeOf'>;
+  homes: Pick<Homes, 'resolveHome'>;
 };
 
 /** Sends the digests of these people, if they are due. */
@@ -60,7 +60,7 @@ export async function sendDigests(deps: DigestServices, accounts: readonly Accou
     // Hidden work items have no key. An empty digest isn't sent, so skip the lookup for its link.
     const opensJira =
       tasks.length === 0 || tasks.some(({ subject }) => subject.kind === 'work-item' && subject.key !== '');
-    const home = await homes.homeOf(account, opensJira ? 'work-item' : undefined);
+    const home = await homes.resolveHome(account, opensJira ? 'work-item' : undefined);
     const others = peopleIn(groups.flatMap((group) => group.tasks)).flatMap((id) => (isExternal(id) ? [] : [id]));
     return {
       account,

@@ -15,22 +15,22 @@ type Deps = Pick<Ports, 'globalPagePath'> & {
 
 /** Chooses the product for every link to Baton's own page. Jira is the default, because every site has it. */
 export function createHomes({ globalPagePath, jira, confluence }: Deps) {
-  async function homeIn(product: Product): Promise<ProductHome> {
+  async function resolveProductHome(product: Product): Promise<ProductHome> {
     return { product, url: new URL(await globalPagePath(product), await jira.fetchSiteUrl()).href };
   }
 
   /** `canOpen` is a kind of subject that the person is known to have access to. Passing it saves the lookup. */
-  async function productOf(account: AccountId, canOpen?: Subject['kind']): Promise<Product> {
+  async function chooseProduct(account: AccountId, canOpen?: Subject['kind']): Promise<Product> {
     if (canOpen !== undefined) return canOpen === 'page' ? 'confluence' : 'jira';
     if ((await jira.hasLicense(account)) !== false) return 'jira';
     const license = await confluence.fetchLicense(account);
     return license === 'member' ? 'confluence' : 'jira';
   }
 
-  async function productsOf(findAccount: () => Promise<AccountId | undefined>): Promise<readonly Product[]> {
+  async function listProducts(findAccount: () => Promise<AccountId | undefined>): Promise<readonly Product[]> {
     try {
       const account = await findAccount();
-      if (account !== undefined) return [await productOf(account)];
+      if (account !== undefined) return [await chooseProduct(account)];
       return (await confluence.isConnected()) ? ['jira', 'confluence'] : ['jira'];
     } catch (error) {
       if (error instanceof TransientError || error instanceof PermanentError) return ['jira', 'confluence'];
@@ -39,15 +39,17 @@ export function createHomes({ globalPagePath, jira, confluence }: Deps) {
   }
 
   return {
-    homeIn,
-    homeOf: async (account: AccountId, canOpen?: Subject['kind']) => homeIn(await productOf(account, canOpen)),
+    resolveProductHome,
+    resolveHome: async (account: AccountId, canOpen?: Subject['kind']) =>
+      resolveProductHome(await chooseProduct(account, canOpen)),
     /** Avoids calling Jira for the site's URL. */
-    pathOf: async (account: AccountId, canOpen?: Subject['kind']) => globalPagePath(await productOf(account, canOpen)),
+    resolvePath: async (account: AccountId, canOpen?: Subject['kind']) =>
+      globalPagePath(await chooseProduct(account, canOpen)),
     /**
      * For interactive use, where the account may be unknown. If Baton can't determine the product, the person chooses.
      */
-    choicesFor: async (findAccount: () => Promise<AccountId | undefined>): Promise<readonly ProductHome[]> =>
-      Promise.all((await productsOf(findAccount)).map(homeIn)),
+    listChoices: async (findAccount: () => Promise<AccountId | undefined>): Promise<readonly ProductHome[]> =>
+      Promise.all((await listProducts(findAccount)).map(resolveProductHome)),
   };
 }
 

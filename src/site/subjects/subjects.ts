@@ -59,12 +59,12 @@ export function createSubjects({ store, jira, confluence }: Deps) {
    * Reads as the current person; undefined if they can't see the subject. Don't use the result for fingerprints. If a
    * page is in the `space` that they are looking at, that space isn't read, and its key is taken as given.
    */
-  async function load(
+  async function readAsViewer(
     { kind, id }: SubjectKey,
     siteUrl?: string,
     space?: Viewer['space'],
   ): Promise<ShownSubject | undefined> {
-    const shown = await adapters[kind].load(id, siteUrl, space);
+    const shown = await adapters[kind].readAsViewer(id, siteUrl, space);
     const { parts = {}, trees = {} } = shown?.content ?? {};
     const part = kind === 'page' ? 'body' : 'description';
     return (
@@ -78,7 +78,7 @@ export function createSubjects({ store, jira, confluence }: Deps) {
   }
 
   /** Removes erased accounts from the result, so that they aren't stored again. */
-  async function masked<T extends Pick<SubjectWithHistory, 'state'> & Partial<SubjectWithHistory>>(
+  async function maskErased<T extends Pick<SubjectWithHistory, 'state'> & Partial<SubjectWithHistory>>(
     found: T,
     options: ReadOptions = {},
   ): Promise<T> {
@@ -96,7 +96,7 @@ export function createSubjects({ store, jira, confluence }: Deps) {
   /** Reads as the app; undefined if the subject is gone. */
   async function read(subject: SubjectLocation, options?: ReadOptions): Promise<SubjectState | undefined> {
     const state = await adapters[subject.kind].read(subject);
-    return state && (await masked({ state }, options)).state;
+    return state && (await maskErased({ state }, options)).state;
   }
 
   /**
@@ -105,8 +105,8 @@ export function createSubjects({ store, jira, confluence }: Deps) {
    * has read the subject itself.
    */
   async function readIfVisible({ kind, id }: SubjectKey, siteUrl?: string): Promise<SubjectState | undefined> {
-    const shown = await adapters[kind].load(id, siteUrl);
-    return shown && ((await read(shown.subject)) ?? (await masked({ state: shown })).state);
+    const shown = await adapters[kind].readAsViewer(id, siteUrl);
+    return shown && ((await read(shown.subject)) ?? (await maskErased({ state: shown })).state);
   }
 
   /** Reads as the app; undefined if the subject is gone. */
@@ -115,7 +115,7 @@ export function createSubjects({ store, jira, confluence }: Deps) {
     told?: ReportedChange,
   ): Promise<SubjectWithHistory | undefined> {
     const found = await adapters[kind].readWithHistory(id, told);
-    return found && masked(found);
+    return found && maskErased(found);
   }
 
   /** Whether a page has versions after `sinceVersion`, and every one of them is a minor edit. */
@@ -136,10 +136,10 @@ export function createSubjects({ store, jira, confluence }: Deps) {
     { marker, mayExist, record }: CommentOptions,
     isPublic = false,
   ): Promise<void> {
-    const place = adapters[subject.kind];
-    if (mayExist && (await place.hasComment(subject, marker))) return;
+    const adapter = adapters[subject.kind];
+    if (mayExist && (await adapter.hasComment(subject, marker))) return;
     if (subject.kind === 'page' && record !== undefined) return shared.conclude(subject, text, { marker, record });
-    await place.addComment(subject, text, marker, isPublic);
+    await adapter.addComment(subject, text, marker, isPublic);
   }
 
   const putProperty = (subject: SubjectKey, key: string, value: unknown): Promise<void> =>
@@ -153,12 +153,12 @@ export function createSubjects({ store, jira, confluence }: Deps) {
     effect: Effect,
     options: CommentOptions & { readonly start?: Start },
   ): Promise<void> {
-    const place = adapters[subject.kind];
+    const adapter = adapters[subject.kind];
     switch (effect.type) {
       case 'transition':
-        return place.transition(subject, effect, options.start);
+        return adapter.transition(subject, effect, options.start);
       case 'set-field':
-        return place.setField(subject, effect.field, effect.value, effect.ids);
+        return adapter.setField(subject, effect.field, effect.value, effect.ids);
       case 'add-label':
         return setLabel(subject, effect.label, true);
       case 'comment':
@@ -176,7 +176,18 @@ export function createSubjects({ store, jira, confluence }: Deps) {
     await shared.mention(subject, accountId, text, { marker, record });
   }
 
-  return { load, read, readIfVisible, readWithHistory, areEditsMinor, comment, putProperty, setLabel, apply, mention };
+  return {
+    readAsViewer,
+    read,
+    readIfVisible,
+    readWithHistory,
+    areEditsMinor,
+    comment,
+    putProperty,
+    setLabel,
+    apply,
+    mention,
+  };
 }
 
 export type Subjects = ReturnType<typeof createSubjects>;

@@ -90,7 +90,7 @@ export function given(scenario: Scenario = {}) {
     correlation: 'correlation-1',
     words: { reason: (code) => code },
     subjects: {
-      async load(wanted) {
+      async readAsViewer(wanted) {
         const subject = visible.find((each) => subjectRef(each) === subjectRef(wanted));
         return subject === undefined ? undefined : { subject, text: '' };
       },

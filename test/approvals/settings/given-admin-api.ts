@@ -66,9 +66,9 @@ export function givenAdmin(scenario: Scenario = {}) {
     vocabulary: NO_VOCABULARY,
     queue: { push: async () => {} },
     fieldList: {
-      byId: async () => new Map(FIELDS.map((each) => [each.id, { ...each, ownIn: [] }])),
+      fetchAll: async () => new Map(FIELDS.map((each) => [each.id, { ...each, ownIn: [] }])),
       findSpaces: async () => [],
-      keysOf: async () => new Map(),
+      fetchSpaceKeys: async () => new Map(),
     },
     subjects: {
       async readIfVisible(subject, siteUrl) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createJira } from '../../../src/clients/atlassian/jira/jira';
-import { fieldChoices } from '../../../src/site/subjects/fields/field-choices';
+import { listFieldChoices } from '../../../src/site/subjects/fields/field-choices';
 import { createFieldList } from '../../../src/site/subjects/fields/field-list';
 import { toFieldValue } from '../../../src/site/subjects/set-field';
 import { fakeClock } from '../../support/fake-ports';
@@ -18,7 +18,7 @@ function choicesOn(site: number, spaces?: string[]) {
     fetchProjectsById: async (ids: readonly string[]) => ids.map(spaceOf),
   };
   const store = { getMany: async () => new Map(), setMany: async () => undefined };
-  return fieldChoices(createFieldList({ jira, store, clock: fakeClock() }), spaces);
+  return listFieldChoices(createFieldList({ jira, store, clock: fakeClock() }), spaces);
 }
 const offeredOn = async (...given: Parameters<typeof choicesOn>) =>
   (await choicesOn(...given)).filter(({ uses }) => uses.length > 0);

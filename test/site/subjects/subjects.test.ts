@@ -54,7 +54,7 @@ describe.each([
 
     const loaded = await subjects.readIfVisible(subject, SITE);
 
-    expect(await subjects.load(subject, SITE)).toEqual({
+    expect(await subjects.readAsViewer(subject, SITE)).toEqual({
       subject,
       text: expect.stringMatching(/\w/),
       versionAt: loaded?.content.versionAt,
@@ -74,7 +74,7 @@ describe.each([
   it('is undefined if it does not exist', async () => {
     const { subjects } = given();
 
-    expect(await subjects.load({ ...subject, id: '99999' }, SITE)).toBeUndefined();
+    expect(await subjects.readAsViewer({ ...subject, id: '99999' }, SITE)).toBeUndefined();
     expect(await subjects.read({ ...subject, id: '99999' })).toBeUndefined();
   });
 
@@ -128,7 +128,7 @@ describe('the page', () => {
     const { subjects, confluence } = given({ viewer: DEV });
     confluence.twin.restrict(PAGE_ID, { users: [ADA] }, ADA);
 
-    expect(await subjects.load(PAGE, SITE)).toBeUndefined();
+    expect(await subjects.readAsViewer(PAGE, SITE)).toBeUndefined();
   });
 
   it.each<Effect>([
@@ -222,7 +222,7 @@ it('shows a description from its first sentence, and notices an erased person in
   const heading = { ...node('heading', text('Goal')), attrs: { level: 1 } };
   const sentence = node('paragraph', { type: 'mention', attrs: { id, text: '@Lena' } }, text(' pays.'));
   await jira.twin.edit(ITEM.key, { fields: { description: doc(heading, sentence) } }, ADA);
-  expect((await subjects.load(ITEM))?.text).toBe('@Lena pays.');
+  expect((await subjects.readAsViewer(ITEM))?.text).toBe('@Lena pays.');
 
   await noteErased(store, [id]);
 

@@ -31,7 +31,7 @@ export type BulkDeps = ReaderZoneDeps & {
   clock: Clock;
   correlation: string;
   approvals: Pick<Approvals, 'load'>;
-  subjects: Pick<Subjects, 'load'>;
+  subjects: Pick<Subjects, 'readAsViewer'>;
   access: Pick<SubjectAccess, 'fetchAccess'>;
   upkeep: Pick<ApprovalUpkeep, 'handle'>;
   roles: Pick<Roles, 'roleOf'>;
@@ -62,7 +62,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
     const { approvalId } = action;
     const loaded = await approvals.load(approvalId);
     const isListed = loaded !== undefined && stageOf(loaded.state) !== 'unlisted';
-    const shown = isListed ? await subjects.load(loaded.state.subject, viewer.siteUrl) : undefined;
+    const shown = isListed ? await subjects.readAsViewer(loaded.state.subject, viewer.siteUrl) : undefined;
     if (loaded === undefined || shown === undefined) return { approvalId, outcome: 'skipped', ...NOT_FOUND };
 
     const attempts = await attemptAll(action, loaded, shown);

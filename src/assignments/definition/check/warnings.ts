@@ -25,7 +25,7 @@ import { endlessWaits, unknownNames, unreachableRules } from './conditions';
 type Deps = ReaderZoneDeps &
   Pick<Ports, 'clock' | 'log' | 'store'> & {
     jira: Pick<Jira, 'fetchMissingPermissions' | 'fetchStatuses' | 'fetchFields'>;
-    vocabulary: Pick<Vocabulary, 'draftDictionary'>;
+    vocabulary: Pick<Vocabulary, 'fetchDraftDictionary'>;
     profiles: Pick<Profiles, 'fetchByIds'>;
     directory: Pick<Directory, 'find'>;
     schedules: Pick<Schedules, 'rotaOf'>;
@@ -122,7 +122,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     const [missing, statuses, dictionary, fields] = await Promise.all([
       jira.fetchMissingPermissions(space.id),
       jira.fetchStatuses(space.id),
-      deps.vocabulary.draftDictionary(fieldsIn(rules, mapRuleIds)),
+      deps.vocabulary.fetchDraftDictionary(fieldsIn(rules, mapRuleIds)),
       jira.fetchFields(),
     ]);
     const permissions = `${plural(missing.length, 'permission', 'permissions')} ${list(missing.map((each) => PERMISSIONS[each]))}`;

@@ -47,8 +47,8 @@ export type Vocabulary = {
   /** Looks up the ID for each key, and the current key for each ID. */
   refreshSpaces<T>(saved: T, mapIds: MapIds<T>): Promise<T>;
   /** Returns the up-to-date lists that apply to the current person's edits. */
-  draftDictionary(fields: readonly TranslatedField[], owner?: AccountId): Promise<Dictionary>;
-  unmatchedIn<T>(saved: T, mapIds: MapIds<T>, owner: AccountId): Promise<readonly UnmatchedName[]>;
+  fetchDraftDictionary(fields: readonly TranslatedField[], owner?: AccountId): Promise<Dictionary>;
+  findUnmatched<T>(saved: T, mapIds: MapIds<T>, owner: AccountId): Promise<readonly UnmatchedName[]>;
 };
 
 const ENGLISH = 'en-US';
@@ -71,26 +71,28 @@ export function createVocabulary({ store, clock, jira, confluence }: Deps): Voca
     Promise.all([jira.pinnedLanguage(), jira.fetchOwnLanguage('asApp'), jira.fetchSiteLanguage()]),
   );
   const editorLanguage = lazily(() => jira.fetchOwnLanguage('asUser'));
-  const languagesFor = lazilyFor(async (owner: AccountId | undefined) =>
+  const fetchLanguages = lazilyFor(async (owner: AccountId | undefined) =>
     distinct([ENGLISH, ...(await siteLanguages()), owner && (await jira.fetchUserLanguage(owner))]),
   );
-  const presentList: ValueListReader = lazilyFor(async (field, language) =>
+  const fetchCurrentList: ValueListReader = lazilyFor(async (field, language) =>
     (await jira.fetchFieldValues(field, language)).map(({ id, name }): [string, string] => [id, nameKey(name)]),
   );
 
   const cachedLanguages = lazilyFor((owner: AccountId) =>
-    cachedForADay(owner, languageList, () => languagesFor(owner)),
+    cachedForADay(owner, languageList, () => fetchLanguages(owner)),
   );
   const cachedList: ValueListReader = lazilyFor((field, language) =>
-    cachedForADay(`${field} ${language}`, valueList, () => presentList(field, language)),
+    cachedForADay(`${field} ${language}`, valueList, () => fetchCurrentList(field, language)),
   );
 
-  const draftDictionary: Vocabulary['draftDictionary'] = (fields, owner) =>
-    dictionaryOf(fields, presentList, async () => distinct([...(await languagesFor(owner)), await editorLanguage()]));
+  const fetchDraftDictionary: Vocabulary['fetchDraftDictionary'] = (fields, owner) =>
+    buildDictionary(fields, fetchCurrentList, async () =>
+      distinct([...(await fetchLanguages(owner)), await editorLanguage()]),
+    );
 
-  const presentSpace: SpaceReader = lazilyFor((...about) => findSpace({ jira, confluence }, ...about));
+  const fetchCurrentSpace: SpaceReader = lazilyFor((...about) => findSpace({ jira, confluence }, ...about));
   const cachedSpace: SpaceReader = lazilyFor(async (...about) => {
-    const read = async () => foundSpace.parse((await presentSpace(...about)) ?? null);
+    const read = async () => foundSpace.parse((await fetchCurrentSpace(...about)) ?? null);
     return (await cachedForADay(`space ${about.join(' ')}`, foundSpace, read)) ?? undefined;
   });
 
@@ -105,37 +107,38 @@ export function createVocabulary({ store, clock, jira, confluence }: Deps): Voca
     withSpaces(
       draft,
       mapIds,
-      async (named, key) => (await byIdOrKey(presentSpace)(named, key)) ?? presentSpace(named.kind, 'key', key),
+      async (named, key) =>
+        (await byIdOrKey(fetchCurrentSpace)(named, key)) ?? fetchCurrentSpace(named.kind, 'key', key),
     );
 
-  async function unmatchedSpacesIn<T>(saved: T, mapIds: MapIds<T>): Promise<readonly UnmatchedName[]> {
+  async function findUnmatchedSpaces<T>(saved: T, mapIds: MapIds<T>): Promise<readonly UnmatchedName[]> {
     const all = keysIn(saved, mapIds);
     const found = await inParallel(MAX_CONCURRENT, all, ({ named, key }) => byIdOrKey(cachedSpace)(named, key));
     return all.flatMap(({ named, key }, n) => (found[n] ? [] : [{ field: SPACE_FACT[named.kind], name: key }]));
   }
 
   return {
-    draftDictionary,
+    fetchDraftDictionary,
     resolveSpaces,
     resolveDraftSpaces,
-    refreshSpaces: (saved, mapIds) => withSpaces(saved, mapIds, byIdOrKey(presentSpace)),
+    refreshSpaces: (saved, mapIds) => withSpaces(saved, mapIds, byIdOrKey(fetchCurrentSpace)),
     async resolve(saved, mapIds, owner) {
-      const dictionary = await dictionaryOf(fieldsIn(saved, mapIds), cachedList, () => cachedLanguages(owner));
+      const dictionary = await buildDictionary(fieldsIn(saved, mapIds), cachedList, () => cachedLanguages(owner));
       return mapIds(await resolveSpaces(saved, mapIds), (naming) => [...naming.ids, ...idsNamed(dictionary, naming)]);
     },
     async resolveDraft(draft, mapIds, owner) {
       // Pins the language now, because other translated values, such as status categories, are matched only by their
       // current names.
       await jira.pinnedLanguage();
-      const dictionary = await draftDictionary(fieldsIn(draft, mapIds), owner);
+      const dictionary = await fetchDraftDictionary(fieldsIn(draft, mapIds), owner);
       return mapIds(await resolveDraftSpaces(draft, mapIds), (naming) => idsToSave(dictionary, naming));
     },
-    async unmatchedIn(saved, mapIds, owner) {
-      const dictionary = await dictionaryOf(fieldsIn(saved, mapIds), presentList, () => cachedLanguages(owner));
+    async findUnmatched(saved, mapIds, owner) {
+      const dictionary = await buildDictionary(fieldsIn(saved, mapIds), fetchCurrentList, () => cachedLanguages(owner));
       const values = namedValuesIn(saved, mapIds).flatMap((naming) =>
         unmatchedNames(dictionary, naming).map((name) => ({ field: naming.field, name })),
       );
-      const all = [...values, ...(await unmatchedSpacesIn(saved, mapIds))];
+      const all = [...values, ...(await findUnmatchedSpaces(saved, mapIds))];
       return [...new Map(all.map((each) => [`${each.field} ${nameKey(each.name)}`, each])).values()];
     },
   };
@@ -158,7 +161,7 @@ async function withSpaces<T>(value: T, mapIds: MapIds<T>, find: NamedSpaceFinder
 }
 
 /** Makes no requests if `fields` is empty. */
-async function dictionaryOf(
+async function buildDictionary(
   fields: readonly TranslatedField[],
   readList: ValueListReader,
   readLanguages: () => Promise<readonly string[]>,

@@ -41,7 +41,7 @@ export async function compareWithEarlier(
 ): Promise<{ readonly texts: readonly ChangedText[]; readonly isVerified: boolean }> {
   const { subject, content } = state;
   const parts = changes.map(({ part }) => part);
-  const trees = await unlessFailed(deps, () => earlierTrees(deps, state, earlier, parts));
+  const trees = await unlessFailed(deps, () => findEarlierTrees(deps, state, earlier, parts));
   const texts = changes.flatMap((change): ChangedText[] => {
     const { part } = change;
     if (!trees?.has(part) && !isRichText(content, part)) return [];
@@ -55,7 +55,7 @@ export async function compareWithEarlier(
     }
     return [changedText(change, before, shownTreeOf(content, part))];
   });
-  return { texts: await masked(deps, texts), isVerified: subject.kind === 'page' && trees !== undefined };
+  return { texts: await maskErased(deps, texts), isVerified: subject.kind === 'page' && trees !== undefined };
 }
 
 /** A policy that lists the field counts every upload, even of a repeated picture. */
@@ -79,12 +79,12 @@ export async function recoverFingerprint(
   state: SubjectState,
   earlier: Earlier,
 ): Promise<Fingerprint | undefined> {
-  const { readVersion } = await import('./page-version');
-  const content = await unlessFailed(deps, () => readVersion(deps.confluence, state, earlier));
-  return content && masked(deps, fingerprintWithSameScheme(earlier.from, content, earlier.policy));
+  const { fetchPageVersion } = await import('./page-version');
+  const content = await unlessFailed(deps, () => fetchPageVersion(deps.confluence, state, earlier));
+  return content && maskErased(deps, fingerprintWithSameScheme(earlier.from, content, earlier.policy));
 }
 
-async function earlierTrees(
+async function findEarlierTrees(
   { store, confluence }: EarlierDeps,
   state: SubjectState,
   earlier: Earlier,
@@ -92,7 +92,7 @@ async function earlierTrees(
 ): Promise<ReadonlyMap<string, Tree> | undefined> {
   const { subject, content } = state;
   if (subject.kind === 'work-item') return loadCopies(store, subject.id, { content, from: earlier.from, parts });
-  const version = await (await import('./page-version')).readVersion(confluence, state, earlier);
+  const version = await (await import('./page-version')).fetchPageVersion(confluence, state, earlier);
   return version && new Map([['body', shownTreeOf(version, 'body')]]);
 }
 
@@ -120,7 +120,7 @@ function withoutPartialQuote(change: ContentChange, from: Fingerprint, { content
 }
 
 /** An earlier version can mention an erased person whom the current one doesn't. */
-async function masked<T extends object>({ store }: EarlierDeps, found: T): Promise<T> {
+async function maskErased<T extends object>({ store }: EarlierDeps, found: T): Promise<T> {
   if (!JSON.stringify(found).includes('~accountid:')) return found;
   return withoutErased(found, erasedIn(found, await store.getMany([ERASED.ref])));
 }

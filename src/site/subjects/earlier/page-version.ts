@@ -14,7 +14,7 @@ const isTooLarge = (body: unknown): boolean =>
  * Reads the version that `from` was taken of. Undefined if that number now stands for other content: deleting a version
  * renumbers the later ones, and a live doc changes within a version.
  */
-export async function readVersion(
+export async function fetchPageVersion(
   confluence: Pick<Confluence, 'fetchPageAtVersion' | 'fetchPageAttachments'>,
   { subject, content: current }: SubjectState,
   { from, policy }: { from: Fingerprint; policy: ContentPolicy },

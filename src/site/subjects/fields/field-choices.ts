@@ -9,11 +9,14 @@ export type FieldChoice = Field & { readonly uses: readonly FieldUse[] };
 const typeOf = ({ id, schema }: Field) => fieldTypeOf(id, schema) ?? UNKNOWN_TYPE;
 
 /** Lists every field, and offers those that Baton understands and that one of the spaces can have. */
-export async function fieldChoices(list: FieldList, spaces: readonly string[] = []): Promise<readonly FieldChoice[]> {
-  const all = [...(await list.byId()).values()];
+export async function listFieldChoices(
+  list: FieldList,
+  spaces: readonly string[] = [],
+): Promise<readonly FieldChoice[]> {
+  const all = [...(await list.fetchAll()).values()];
   const owners = all.flatMap(({ space }) => space ?? []);
   const [keys, chosen] = await Promise.all([
-    list.keysOf(owners),
+    list.fetchSpaceKeys(owners),
     list.findSpaces(owners.length === 0 ? [] : spaces.map((key) => ({ key }))),
   ]);
   const isHere = ({ space }: Field) => !space || spaces.length === 0 || chosen.some((each) => each?.id === space);

@@ -20,11 +20,11 @@ export type ListedField = Field & { readonly ownIn: readonly string[] };
 
 /** The fields that the current person can see, and the spaces that own some of them. */
 export type FieldList = {
-  byId(): Promise<ReadonlyMap<string, ListedField>>;
+  fetchAll(): Promise<ReadonlyMap<string, ListedField>>;
   /** Looks up the spaces that have no ID. Has undefined for one that is deleted or hidden from Baton. */
   findSpaces(spaces: readonly SpaceName[]): Promise<readonly (FoundSpace | undefined)[]>;
   /** The keys of spaces by their IDs. They can be a day old, so they are only for display. */
-  keysOf(ids: readonly string[]): Promise<ReadonlyMap<string, string>>;
+  fetchSpaceKeys(ids: readonly string[]): Promise<ReadonlyMap<string, string>>;
 };
 
 const MAX_CONCURRENT = 4;
@@ -36,7 +36,7 @@ export function createFieldList({ jira, ...ports }: Deps): FieldList {
   const cache = createCache(ports, spaceKeys, DAY_MS);
   const findSpace = lazilyFor((key: string) => jira.fetchProject(key));
   return {
-    byId: lazily(async () => {
+    fetchAll: lazily(async () => {
       const fields = await jira.fetchFields();
       const owners = new Map(fields.map(({ name }): [string, string[]] => [nameKey(name), []]));
       for (const { name, space } of fields) if (space !== undefined) owners.get(nameKey(name))?.push(space);
@@ -44,7 +44,7 @@ export function createFieldList({ jira, ...ports }: Deps): FieldList {
     }),
     findSpaces: (spaces) =>
       inParallel(MAX_CONCURRENT, spaces, async ({ id, key }) => (id ? { id, key } : findSpace(key))),
-    async keysOf(ids) {
+    async fetchSpaceKeys(ids) {
       if (ids.length === 0) return new Map();
       // Each space costs a REST point, and a site can have hundreds with their own fields.
       const keys = { ...(await cache.get([KEYS]))[0]?.keys };

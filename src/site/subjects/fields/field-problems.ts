@@ -21,15 +21,18 @@ const GONE = 'no longer exists in Jira, or is hidden from you. Choose another fi
 const ANY_OTHER: FoundSpace = { id: '', key: 'other spaces' };
 
 /** Calls Jira as the current person, and only if a custom field is used. */
-export async function problemsIn(list: FieldList, { used, spaces }: FieldUsage): Promise<readonly FieldProblem[]> {
-  const byId = used.some(({ id }) => isCustomField(id)) ? await list.byId() : undefined;
+export async function findFieldProblems(
+  list: FieldList,
+  { used, spaces }: FieldUsage,
+): Promise<readonly FieldProblem[]> {
+  const byId = used.some(({ id }) => isCustomField(id)) ? await list.fetchAll() : undefined;
   const found = used.map((each): Found => ({ ...each, field: byId?.get(each.id) }));
   const owners = found.flatMap(({ field }) => field?.space ?? []);
   const dependsOnSpace = spaces !== undefined && found.some(({ field }) => field?.ownIn.length);
   const resolved = dependsOnSpace ? await list.findSpaces(spaces) : [undefined];
   // A space that is hidden from Baton may be the one that has the field.
   const chosen = resolved.map((each) => each ?? ANY_OTHER);
-  const keys = await list.keysOf(owners);
+  const keys = await list.fetchSpaceKeys(owners);
   const typeOf = ({ id, field }: Found) => fieldTypeOf(id, field?.schema);
   const canStart = found.some((each) => {
     const type = typeOf(each);
@@ -87,22 +90,23 @@ const keysText = (spaces: readonly FoundSpace[]): string =>
   spaces.length > MAX_NAMED ? `${spaces.length} of the chosen spaces` : spaces.map(({ key }) => key).join(' or ');
 
 /** What to refuse in a draft. A field that already fails in the saved version doesn't prevent other changes. */
-export async function newFaultsIn(
+export async function findNewFieldFaults(
   list: FieldList,
   draft: FieldUsage,
   loadSaved: () => Promise<FieldUsage | undefined>,
 ): Promise<DefinitionFaults> {
-  const refusedIn = async (usage: FieldUsage) => (await problemsIn(list, usage)).filter(({ isRefused }) => isRefused);
-  const found = await refusedIn(draft);
+  const findRefused = async (usage: FieldUsage) =>
+    (await findFieldProblems(list, usage)).filter(({ isRefused }) => isRefused);
+  const found = await findRefused(draft);
   const saved = found.length > 0 && (await loadSaved());
-  const known = saved ? await refusedIn(saved) : [];
+  const known = saved ? await findRefused(saved) : [];
   return found
     .filter(({ id }) => !known.some((each) => each.id === id))
     .map(({ path, problem }) => ({ field: path, problem }));
 }
 
 /** The problems as sentences, or undefined if there are none. */
-export async function fieldWarningsIn(list: FieldList, usage: FieldUsage): Promise<readonly string[] | undefined> {
-  const problems = await problemsIn(list, usage);
+export async function listFieldWarnings(list: FieldList, usage: FieldUsage): Promise<readonly string[] | undefined> {
+  const problems = await findFieldProblems(list, usage);
   return problems.length === 0 ? undefined : [...new Set(withoutRepeats(problems).map(problemText))];
 }

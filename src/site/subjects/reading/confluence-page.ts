@@ -7,7 +7,7 @@ import type { SubjectAdapter } from './subject-adapter';
 
 export function createPages(confluence: Confluence): SubjectAdapter {
   return {
-    async load(id, _siteUrl, space) {
+    async readAsViewer(id, _siteUrl, space) {
       const page = await confluence.fetchPageAsUser(id, space);
       return page === undefined ? undefined : toPageState(page);
     },
@@ -114,7 +114,7 @@ function undoChange(facts: SubjectFacts, added: SubjectFacts, removed: SubjectFa
 }
 
 /** Loads everything else needed to fingerprint a page, as this reader sees it. */
-export async function shownStateOf(
+export async function fetchShownState(
   confluence: Pick<Confluence, 'fetchPageAttachments'>,
   page: ConfluencePage,
   reader: PageReader,

@@ -17,7 +17,7 @@ function isReadable({ id, schema }: Field): boolean {
  * Returns the fields whose values a message can quote. Returns none if Jira doesn't answer, so that the message is
  * still sent.
  */
-export async function readableFields(
+export async function fetchReadableFields(
   deps: RefusedCallDeps & { jira: Pick<Jira, 'fetchFieldsAsApp'> },
 ): Promise<FieldNames> {
   try {

@@ -14,7 +14,7 @@ export type SubjectLocation = SubjectKey &
 
 /** Operations on one kind of subject. */
 export type SubjectAdapter = {
-  load(id: string, siteUrl?: string, space?: Viewer['space']): Promise<SubjectState | undefined>;
+  readAsViewer(id: string, siteUrl?: string, space?: Viewer['space']): Promise<SubjectState | undefined>;
   read(subject: SubjectLocation): Promise<SubjectState | undefined>;
   /**
    * Includes the changes from the product's history, plus the change that an event reported (`told`). Returns undefined

@@ -19,7 +19,7 @@ import { workItemHistory } from './work-item-history';
 
 export function createWorkItems(jira: Jira): SubjectAdapter {
   return {
-    async load(id, siteUrl) {
+    async readAsViewer(id, siteUrl) {
       const item = await jira.fetchWorkItemAsUser(id);
       return item && toWorkItemState(item, urlOf(item.key, siteUrl ?? (await jira.fetchSiteUrl())));
     },
