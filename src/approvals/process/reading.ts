@@ -12,7 +12,7 @@ import type { SubjectContent, SubjectState } from '../../site/subjects/core/mode
 import { personToken, splitAtPeople } from '../../site/subjects/core/person-token';
 import { watchedParts } from '../../site/subjects/core/watched';
 import { documentOf } from '../../site/subjects/document/document';
-import { isRichText, shownTreeOf } from '../../site/subjects/earlier/copies';
+import { isRichTextPart, shownTreeOf } from '../../site/subjects/earlier/copies';
 import type { ChangedText } from '../../site/subjects/earlier/earlier-content';
 import { currentContent } from '../core/approval';
 import { approvedBaselineFor, type BaselineSource, knownContents } from '../core/content/baselines';
@@ -155,8 +155,8 @@ function textOf(approval: Approval, content: SubjectContent, { id, outside }: Re
     .filter((part) => !outside || isShownOutside(approval, part))
     .filter((part) => !fieldsNaming(approval, id).includes(part));
   const nameOf = (part: string) => content.names?.[part] ?? partName({ part });
-  const short = parts.filter((part) => !isRichText(content, part) && content.parts[part] !== '');
-  const long = parts.filter((part) => isRichText(content, part));
+  const short = parts.filter((part) => !isRichTextPart(content, part) && content.parts[part] !== '');
+  const long = parts.filter((part) => isRichTextPart(content, part));
   const fields = short.map((part) => toBlock('text', `${nameOf(part)}: ${toSingleLine(content.parts[part] ?? '')}`));
   const texts = long.flatMap((part) => {
     const blocks = documentOf(shownTreeOf(content, part));

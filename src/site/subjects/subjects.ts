@@ -24,9 +24,9 @@ import type {
 } from './core/model';
 import { withoutNames } from './core/person-token';
 import { openingOf } from './document/plain-text';
-import { createPages } from './reading/confluence-page';
+import { createPageAdapter } from './reading/confluence-page';
 import type { SubjectAdapter, SubjectLocation } from './reading/subject-adapter';
-import { createWorkItems } from './reading/work-item';
+import { createWorkItemAdapter } from './reading/work-item';
 import { createSharedComments } from './shared-comment';
 import type { Viewer } from './viewer';
 
@@ -49,8 +49,8 @@ const mayNameErased = ({ subject, content }: SubjectState, { skipsPeople }: Read
 
 export function createSubjects({ store, jira, confluence }: Deps) {
   const adapters: Record<Subject['kind'], SubjectAdapter> = {
-    'work-item': createWorkItems(jira),
-    page: createPages(confluence),
+    'work-item': createWorkItemAdapter(jira),
+    page: createPageAdapter(confluence),
   };
 
   const shared = createSharedComments(confluence);
@@ -112,9 +112,9 @@ export function createSubjects({ store, jira, confluence }: Deps) {
   /** Reads as the app; undefined if the subject is gone. */
   async function readWithHistory(
     { kind, id }: SubjectKey,
-    told?: ReportedChange,
+    reported?: ReportedChange,
   ): Promise<SubjectWithHistory | undefined> {
-    const found = await adapters[kind].readWithHistory(id, told);
+    const found = await adapters[kind].readWithHistory(id, reported);
     return found && maskErased(found);
   }
 

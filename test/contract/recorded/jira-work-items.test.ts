@@ -4,7 +4,7 @@ import { datedByUpdates } from '../../../src/assignments/core/jira/changelog';
 import { createJira } from '../../../src/clients/atlassian/jira/jira';
 import { type Condition, outcomeOf } from '../../../src/site/subjects/core/condition';
 import { toWorkItemEdit } from '../../../src/site/subjects/events/work-item-edit';
-import { createWorkItems } from '../../../src/site/subjects/reading/work-item';
+import { createWorkItemAdapter } from '../../../src/site/subjects/reading/work-item';
 import { lacksRecordings, readRecordings } from '../../support/recordings';
 import { answerTo, replaying } from './replay';
 
@@ -18,7 +18,7 @@ const itemOf = (key: string) => ITEMS.find((each) => each.key === key);
 
 async function read(item: Partial<Item> | undefined) {
   const jira = createJira(replaying('jira-other', { 'issue/1': { changelog: { total: 0, histories: [] }, ...item } }));
-  const story = await createWorkItems(jira).readWithHistory('1', undefined);
+  const story = await createWorkItemAdapter(jira).readWithHistory('1', undefined);
   if (story === undefined) throw new Error('the work item wasn’t read');
   return story;
 }

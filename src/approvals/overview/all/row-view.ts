@@ -1,5 +1,5 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
-import { openingOf } from '../../../site/subjects/core/change-text';
+import { unquotedChangeText } from '../../../site/subjects/core/change-text';
 import type { Subject } from '../../../site/subjects/core/model';
 import { hasChangedSinceDecision } from '../../core/approval';
 import { decidersOf } from '../../core/content/approved-text';
@@ -97,5 +97,5 @@ function changeOf(approval: Approval, version = 0): string | undefined {
     return isUncompared ? 'The page was edited since' : undefined;
   }
   const [first, ...others] = changed?.changes ?? [];
-  return first === undefined || others.length > 0 ? 'The content changed' : openingOf(first);
+  return first === undefined || others.length > 0 ? 'The content changed' : unquotedChangeText(first);
 }

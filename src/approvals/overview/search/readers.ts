@@ -8,7 +8,7 @@ import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
 import { createPolledAccess } from '../../../site/subjects/access/polled-access';
 import type { Subject } from '../../../site/subjects/core/model';
 import { idOf } from '../../../site/subjects/reading/field-value';
-import { urlOf } from '../../../site/subjects/reading/work-item';
+import { workItemUrl } from '../../../site/subjects/reading/work-item';
 import type { Viewer } from '../../../site/subjects/viewer';
 import type { KnownSpace, SpaceDeps, ViewerSpaces } from './spaces';
 
@@ -71,7 +71,7 @@ export function createReaders(
       ...stored,
       key,
       title: String(fields.summary),
-      url: urlOf(key, stored.url),
+      url: workItemUrl(key, stored.url),
       container,
       containerId,
       isElsewhere,

@@ -1,7 +1,7 @@
 import type { AccountId, DefinitionId } from '../../../base/shared/brand';
 import { nameKey } from '../../../base/shared/names';
 import { type ApprovalFact, definitionsIn } from '../../../site/subjects/core/approval-fact';
-import { compile, readerOf } from '../../../site/subjects/core/condition';
+import { compile, createFactReader } from '../../../site/subjects/core/condition';
 import { aliasFact } from '../../../site/subjects/core/fact-fields';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
 import { type MapIds, mapConditionIds } from '../../../site/subjects/core/naming';
@@ -80,7 +80,7 @@ export function matcherOf(rules: readonly RoutingRule[]): (facts: SubjectFacts) 
     mode === 'off' ? [] : [{ index, name, holds: when && compile(when) }],
   );
   return (facts) => {
-    const read = readerOf(facts);
+    const read = createFactReader(facts);
     return tests
       .filter(({ name, holds }) => holds === undefined || (holds(read) ?? facts[APPLIED_RULE]?.includes(name)))
       .map(({ index }) => index);

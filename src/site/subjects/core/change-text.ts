@@ -23,13 +23,13 @@ export const partName = ({ part, name }: Pick<ContentChange, 'part' | 'name'>): 
  * People appear as tokens.
  */
 export const changeText = (change: ContentChange): string =>
-  change.extent === 'unquoted' ? `${shortened(openingOf(change))}.` : quotingText(change);
+  change.extent === 'unquoted' ? `${shortened(unquotedChangeText(change))}.` : quotingText(change);
 
 function quotingText(change: ContentChange): string {
   const { part, extent } = change;
   // The watched files don't include a replacement that was uploaded after a removal.
   if (part === ATTACHMENT && change.name === ATTACHMENTS && extent === undefined) return FILE_CHANGED;
-  const changed = openingOf(change);
+  const changed = unquotedChangeText(change);
   if (extent === 'structure') return `${changed}, but reads the same. Check its layout, links, and embedded items.`;
 
   const isQuoted = isProse(part) || extent !== undefined || !isShortValue(change.before) || !isShortValue(change.after);
@@ -50,11 +50,11 @@ const shortened = (text: string): string => text.replace(/^The text of the page/
 /** Describes a change for places that don't look up names. Values that mention people are left out. */
 export function plainChangeText(change: ContentChange): string {
   const text = changeText(change);
-  return peopleIn(text).length === 0 ? text : `${openingOf(change)}.`;
+  return peopleIn(text).length === 0 ? text : `${unquotedChangeText(change)}.`;
 }
 
 /** Says what changed without quoting it: “The description changed”. */
-export const openingOf = (change: ContentChange): string =>
+export const unquotedChangeText = (change: ContentChange): string =>
   `${PROSE.has(change.part) || change.name === undefined ? 'The ' : ''}${partName(change)} changed`;
 
 function replacement(before: string, after: string): string {

@@ -27,7 +27,8 @@ type FactReader = (fact: string) => readonly string[];
 /** Undefined if the result is unknown. */
 export type Outcome = boolean | undefined;
 
-export const outcomeOf = (condition: Condition, facts: SubjectFacts): Outcome => compile(condition)(readerOf(facts));
+export const outcomeOf = (condition: Condition, facts: SubjectFacts): Outcome =>
+  compile(condition)(createFactReader(facts));
 
 /** A condition whose result is unknown doesn't hold, and neither does its opposite. */
 export const holds = (condition: Condition, facts: SubjectFacts): boolean => outcomeOf(condition, facts) === true;
@@ -46,7 +47,7 @@ export function mentions(condition: Condition, value: string): boolean {
 }
 
 /** Normalizes each fact only once, even if many conditions use it. */
-export function readerOf(facts: SubjectFacts): FactReader {
+export function createFactReader(facts: SubjectFacts): FactReader {
   const prepared = new Map<string, readonly string[]>();
   return (fact) => {
     const known = prepared.get(fact);

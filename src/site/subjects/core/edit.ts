@@ -3,6 +3,7 @@ import {
   type Condition,
   combine,
   compileDoubt,
+  createFactReader,
   type Doubt,
   type FactCondition,
   factsOf,
@@ -10,7 +11,6 @@ import {
   namesUnknownSpace,
   type Outcome,
   outcomeOf,
-  readerOf,
   spacesNamedBy,
 } from './condition';
 import { fieldOf } from './fact-fields';
@@ -72,7 +72,7 @@ export const isNeeded = (condition: Condition, facts: SubjectFacts): boolean =>
 export function doubtsAbout(condition: Condition, facts: SubjectFacts): readonly { fact: string; because: Doubt }[] {
   if (outcomeOf(condition, facts) !== undefined) return [];
   if ('of' in condition) return [condition.of].flat().flatMap((each) => doubtsAbout(each, facts));
-  const because = compileDoubt(condition)(readerOf(facts));
+  const because = compileDoubt(condition)(createFactReader(facts));
   return because === undefined ? [] : [{ fact: condition.fact, because }];
 }
 

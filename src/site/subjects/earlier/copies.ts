@@ -18,12 +18,12 @@ const YEAR_SECONDS = 365 * 86_400;
 
 const keyOf = (workItem: string, hash = ''): string => `text:${workItem}:${hash}`;
 
-export const isRichText = ({ sources }: SubjectContent, part: string): boolean =>
+export const isRichTextPart = ({ sources }: SubjectContent, part: string): boolean =>
   ['body', 'description', 'attachment'].includes(part) || isAdf(sources?.[part]);
 
 /** A fingerprint has the whole text of any other part. */
 const needsCopy = (content: SubjectContent, part: string): boolean =>
-  isRichText(content, part) || (part !== 'labels' && (content.parts[part]?.length ?? 0) > EXCERPT_CHARS);
+  isRichTextPart(content, part) || (part !== 'labels' && (content.parts[part]?.length ?? 0) > EXCERPT_CHARS);
 
 /** A part without the markup that the newest scheme ignores. */
 export const shownTreeOf = (content: SubjectContent, part: string): Tree =>

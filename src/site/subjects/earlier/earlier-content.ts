@@ -12,7 +12,7 @@ import type { ChangedLine, Passage } from '../core/document';
 import type { ContentChange, ContentPolicy, Fingerprint, SubjectState } from '../core/model';
 import { compare } from '../document/compare';
 import { documentOf } from '../document/document';
-import { isRichText, loadCopies, shownTreeOf } from './copies';
+import { isRichTextPart, loadCopies, shownTreeOf } from './copies';
 
 export type EarlierDeps = {
   store: Pick<Store, 'getMany'>;
@@ -44,7 +44,7 @@ export async function compareWithEarlier(
   const trees = await unlessFailed(deps, () => findEarlierTrees(deps, state, earlier, parts));
   const texts = changes.flatMap((change): ChangedText[] => {
     const { part } = change;
-    if (!trees?.has(part) && !isRichText(content, part)) return [];
+    if (!trees?.has(part) && !isRichTextPart(content, part)) return [];
     const wasEmpty = subject.kind === 'work-item' && earlier.from.parts[part] === undefined;
     const before = wasEmpty ? [] : trees?.get(part);
     if (before === undefined)

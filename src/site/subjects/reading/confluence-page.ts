@@ -5,7 +5,7 @@ import type { PastState, ReportedChange, SubjectFacts, SubjectState } from '../c
 import { spaceFacts } from '../core/spaces';
 import type { SubjectAdapter } from './subject-adapter';
 
-export function createPages(confluence: Confluence): SubjectAdapter {
+export function createPageAdapter(confluence: Confluence): SubjectAdapter {
   return {
     async readAsViewer(id, _siteUrl, space) {
       const page = await confluence.fetchPageAsUser(id, space);
@@ -17,14 +17,14 @@ export function createPages(confluence: Confluence): SubjectAdapter {
       return page === undefined ? undefined : toPageState(page);
     },
 
-    async readWithHistory(id, told) {
+    async readWithHistory(id, reported) {
       const page = await confluence.fetchPageAsApp(id);
       if (page === undefined) return undefined;
       const state = await toPageState(page);
       const owners = [page.owner, page.author].flatMap((each) => each ?? []);
       return {
         state,
-        past: pageHistory(page, state.facts, told),
+        past: pageHistory(page, state.facts, reported),
         owners,
         editedAt: Date.parse(page.version.createdAt),
       };
@@ -84,11 +84,11 @@ export const pageFacts = ({
 export function pageHistory(
   { createdAt, author }: Pick<ConfluencePage, 'createdAt' | 'author'>,
   facts: SubjectFacts,
-  told: ReportedChange | undefined,
+  reported: ReportedChange | undefined,
 ): readonly PastState[] {
   const creation: PastState = { id: 'created', at: createdAt, by: author };
-  if (told === undefined) return [creation];
-  const { added, removed, ...change } = told;
+  if (reported === undefined) return [creation];
+  const { added, removed, ...change } = reported;
   return [{ ...change, facts: undoChange(facts, added, removed) }, creation];
 }
 

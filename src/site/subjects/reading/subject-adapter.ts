@@ -17,10 +17,10 @@ export type SubjectAdapter = {
   readAsViewer(id: string, siteUrl?: string, space?: Viewer['space']): Promise<SubjectState | undefined>;
   read(subject: SubjectLocation): Promise<SubjectState | undefined>;
   /**
-   * Includes the changes from the product's history, plus the change that an event reported (`told`). Returns undefined
+   * Includes the changes from the product's history, plus the change that an event reported (`reported`). Returns undefined
    * if the subject is gone.
    */
-  readWithHistory(id: string, told: ReportedChange | undefined): Promise<SubjectWithHistory | undefined>;
+  readWithHistory(id: string, reported: ReportedChange | undefined): Promise<SubjectWithHistory | undefined>;
   hasComment(subject: Subject, marker: string): Promise<boolean>;
   /** Only public comments reach the customers of a service project. */
   addComment(subject: Subject, document: AdfDocument, marker: string, isPublic: boolean): Promise<void>;

@@ -17,11 +17,11 @@ import { idOf, isAmbiguousNumber, peopleOf, personOf, textsOf } from './field-va
 import type { SubjectAdapter } from './subject-adapter';
 import { workItemHistory } from './work-item-history';
 
-export function createWorkItems(jira: Jira): SubjectAdapter {
+export function createWorkItemAdapter(jira: Jira): SubjectAdapter {
   return {
     async readAsViewer(id, siteUrl) {
       const item = await jira.fetchWorkItemAsUser(id);
-      return item && toWorkItemState(item, urlOf(item.key, siteUrl ?? (await jira.fetchSiteUrl())));
+      return item && toWorkItemState(item, workItemUrl(item.key, siteUrl ?? (await jira.fetchSiteUrl())));
     },
 
     async read({ id, url, edits = {} }) {
@@ -34,13 +34,13 @@ export function createWorkItems(jira: Jira): SubjectAdapter {
       );
       const uploads = 'attachment' in edits && { attachment: withUploads(stored.fields.attachment, edits.attachment) };
       const item = { ...stored, fields: { ...stored.fields, ...Object.fromEntries(changed), ...uploads } };
-      return toWorkItemState(item, urlOf(item.key, url ?? (await jira.fetchSiteUrl())));
+      return toWorkItemState(item, workItemUrl(item.key, url ?? (await jira.fetchSiteUrl())));
     },
 
     async readWithHistory(id) {
       const item = await jira.fetchWorkItemWithHistory(id);
       if (item === undefined) return undefined;
-      const state = toWorkItemState(item, urlOf(item.key, await jira.fetchSiteUrl()));
+      const state = toWorkItemState(item, workItemUrl(item.key, await jira.fetchSiteUrl()));
       const { reporter } = state.involved;
       return { state, past: workItemHistory(item, state.facts), owners: reporter === undefined ? [] : [reporter] };
     },
@@ -79,7 +79,7 @@ export function createWorkItems(jira: Jira): SubjectAdapter {
   };
 }
 
-export const urlOf = (key: string, siteUrl: string): string =>
+export const workItemUrl = (key: string, siteUrl: string): string =>
   new URL(`/browse/${encodeURIComponent(key)}`, siteUrl).href;
 
 /** The result has no last editor, because Jira doesn't report who last edited a work item. */
