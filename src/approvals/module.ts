@@ -169,10 +169,10 @@ export const approvals = {
   audit: async (services) => (await import('./history/audit')).createApprovalAudit(await own(services)),
   // Changes to a definition are already stored as readable text.
   changeWords: async () => [],
-  trailOf: async (services, subject, person) =>
+  loadTrail: async (services, subject, person) =>
     (await import('./history/trail')).approvalTrail(subject, await approvalsOn(services, subject), person),
 
-  laterRequests: async (services, search) =>
+  listLaterRequests: async (services, search) =>
     (await import('./history/later-requests')).findLaterRequests(await own(services), search),
   async sections(services) {
     const { definitionSection, directSection, spacePolicySection } = await import('./settings/site-file');

@@ -91,10 +91,10 @@ export const assignments = {
     (await import('./definition/changes')).routingChangeWords,
     (await import('./on-call/history')).scheduleChangeWords,
   ],
-  trailOf: async (services, subject, person) =>
+  loadTrail: async (services, subject, person) =>
     (await import('./history/trail')).trailOn(await openAssignments(services), subject, person),
 
-  laterRequests: null,
+  listLaterRequests: null,
   sections: async (services) =>
     (await import('./calls')).sectionsOf(await openAssignments(services), await services.once(openCalls)),
   replacers: async (services) =>

@@ -27,7 +27,7 @@ export const approvalAuditWords =
   };
 
 export const createApprovalAudit = ({ storedOn }: Deps): EngineAudit => ({
-  recordsOn: async (subject) =>
+  loadAuditedRecords: async (subject) =>
     (await storedOn(subject)).map((stored) => ({
       ...stored,
       outbox: stored.outbox.map((each) => toAuditEntry(stored, each)),

@@ -39,7 +39,7 @@ export const assignmentAuditWords =
   };
 
 export const createAssignmentAudit = ({ assignments, pools, ...ports }: Deps & PoolMessageDeps): EngineAudit => ({
-  async recordsOn({ kind, id }) {
+  async loadAuditedRecords({ kind, id }) {
     const stored = kind === 'page' ? undefined : await assignments.load(assignmentId(id));
     if (stored === undefined) return [];
     return [
@@ -64,7 +64,7 @@ export const createAssignmentAudit = ({ assignments, pools, ...ports }: Deps & P
     isOfPool: (entry, id) =>
       [id, scheduleId(id)].includes(entry.record) || [entry.event.pool, parse(entry)?.context.pool].includes(id),
 
-    messagesOfPool: (messages, id) => messagesOfPool(ports, messages, id),
+    findPoolMessages: (messages, id) => messagesOfPool(ports, messages, id),
   },
 });
 

@@ -8,7 +8,7 @@ import type { SubjectKey } from '../../site/subjects/core/model';
 import { call } from '../call';
 import type { HistoryCalls } from '../history/calls';
 import type { EngineWithTrail } from '../history/engine';
-import { type ReplayEvent, replay } from '../history/replay-log';
+import { type ReplayEvent, replayEvent } from '../history/replay-log';
 import { openEngineHistory } from '../history/services';
 import { gather, type Services } from '../module';
 import { toChangeViews } from './changes';
@@ -51,7 +51,7 @@ export async function createAuditCalls(
       recordWords: [messageWords(messageHistory), ...recordWords],
       others,
     }),
-    messageRecordsOn: async (subject: SubjectKey) => (await messageHistory.trailOf(subject, undefined)).records,
+    listMessageRecords: async (subject: SubjectKey) => (await messageHistory.loadTrail(subject, undefined)).records,
     relayed: [...new Set(services.recordTypes.flatMap(({ entity }) => entity ?? []))],
     pools: joinPools(engines.flatMap(({ pools }) => pools ?? [])),
   };
@@ -98,7 +98,7 @@ export async function createAuditCalls(
 
 /** Creates the calls that list changes to settings. */
 export function createChangeCalls({ audit, changeWords }: ChangeDeps) {
-  async function changesPage(cursor?: string): Promise<{ rows: readonly SettingChangeView[]; cursor?: string }> {
+  async function loadChangesPage(cursor?: string): Promise<{ rows: readonly SettingChangeView[]; cursor?: string }> {
     const page = await audit.loadLatest('settings', CHANGES_PER_PAGE, cursor);
     return { rows: page.entries.flatMap((each) => toChangeViews(each, changeWords)), cursor: page.cursor };
   }
@@ -107,14 +107,14 @@ export function createChangeCalls({ audit, changeWords }: ChangeDeps) {
     /** Returns only the newest changes. `settings/history` returns all of them. */
     'settings/changes': call({
       access: 'admin',
-      run: async () => answered((await changesPage()).rows),
+      run: async () => answered((await loadChangesPage()).rows),
     }),
 
     /** Returns one page of changes, newest first. */
     'settings/history': call({
       access: 'admin',
       input: z.object({ cursor: z.optional(z.string()) }),
-      run: async ({ cursor }) => answered(await changesPage(cursor)),
+      run: async ({ cursor }) => answered(await loadChangesPage(cursor)),
     }),
   };
 }
@@ -122,11 +122,11 @@ export function createChangeCalls({ audit, changeWords }: ChangeDeps) {
 const joinPools = (all: readonly PoolAudit[]): PoolAudit => ({
   findPool: async (id) => (await Promise.all(all.map((each) => each.findPool(id)))).find(Boolean),
   isOfPool: (entry, id) => all.some((each) => each.isOfPool(entry, id)),
-  messagesOfPool: (messages, id) => gather(all, (each) => each.messagesOfPool(messages, id)),
+  findPoolMessages: (messages, id) => gather(all, (each) => each.findPoolMessages(messages, id)),
 });
 
 const describeReplay: EntryDescriber = ({ actor, event }) => {
-  const { data } = replay.safeParse(event);
+  const { data } = replayEvent.safeParse(event);
   if (data?.isAction) return { kind: 'replay', on: data.on, text: [{ person: actor }, ' tried a failed action again'] };
   return data && { kind: 'replay', on: data.on, text: [{ person: actor }, ' resent ', ...describeTarget(data)] };
 };

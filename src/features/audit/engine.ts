@@ -35,7 +35,7 @@ export type AuditedRecordType = {
 
 export type EngineAudit = {
   /** Returns the records on a subject, oldest first. */
-  recordsOn(subject: SubjectKey): Promise<readonly AuditedRecord[]>;
+  loadAuditedRecords(subject: SubjectKey): Promise<readonly AuditedRecord[]>;
   /** Lets an export be limited to one pool. */
   readonly pools?: PoolAudit;
 };
@@ -48,5 +48,5 @@ export type PoolAudit = {
   findPool(id: string): Promise<{ id: string; name: string } | undefined>;
   isOfPool(entry: AuditEntry, id: string): boolean;
   /** Returns the keys of the messages that belong to the pool. */
-  messagesOfPool(messages: readonly MessageRef[], id: string): Promise<readonly string[]>;
+  findPoolMessages(messages: readonly MessageRef[], id: string): Promise<readonly string[]>;
 };

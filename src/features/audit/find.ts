@@ -24,20 +24,20 @@ const NOTHING: SubjectMatches = { matches: [], isCut: false };
 export async function findSubjects(deps: Deps, text: string): Promise<SubjectMatches> {
   const found = findReference(text);
   const reference = found.ok ? found.value : undefined;
-  const subject = await (reference ? deps.names.find(reference.id) : pageWithId(deps, text));
+  const subject = await (reference ? deps.names.find(reference.id) : findPageById(deps, text));
   const named = subject === undefined ? [] : [toMatch(subject)];
   const isLink = reference?.host !== undefined || /^https?:\/\//i.test(text);
   // A title can look like a key or an ID, as in "ISO-27001", or begin with one.
   if (isLink || (subject !== undefined && !/\s/.test(text))) return { matches: named, isCut: false };
 
   const words = nameKey(text).slice(0, MAX_TITLE_CHARS);
-  const titled = await Promise.all([workItemsTitled(deps, words), pagesTitled(deps, words)]);
+  const titled = await Promise.all([findWorkItemsByTitle(deps, words), findPagesByTitle(deps, words)]);
   const others = titled.flatMap(({ matches }) => matches).filter(({ query }) => query !== named[0]?.query);
   return { matches: [...named, ...others], isCut: titled.some(({ isCut }) => isCut) };
 }
 
 /** A number can also be part of a summary, so the search goes on without Confluence. */
-async function pageWithId({ names }: Deps, text: string): Promise<NamedSubject | undefined> {
+async function findPageById({ names }: Deps, text: string): Promise<NamedSubject | undefined> {
   try {
     return /^\d+$/.test(text) ? await names.find(text) : undefined;
   } catch (error) {
@@ -50,7 +50,7 @@ async function pageWithId({ names }: Deps, text: string): Promise<NamedSubject |
 const WORD = /[\p{L}\p{M}\p{N}]+(?:['’._][\p{L}\p{M}\p{N}]+)*/gu;
 
 /** `text` must be lowercase, because AND, OR and NOT are operators in capitals. */
-async function workItemsTitled({ jira }: Deps, text: string): Promise<SubjectMatches> {
+async function findWorkItemsByTitle({ jira }: Deps, text: string): Promise<SubjectMatches> {
   const words = text.match(WORD);
   if (words === null) return NOTHING;
   // Jira ignores a word such as "the" only if it has no wildcard, so whole words are tried too.
@@ -63,7 +63,7 @@ async function workItemsTitled({ jira }: Deps, text: string): Promise<SubjectMat
   };
 }
 
-async function pagesTitled({ confluence }: Deps, text: string): Promise<SubjectMatches> {
+async function findPagesByTitle({ confluence }: Deps, text: string): Promise<SubjectMatches> {
   const { pages, cursor } = await confluence.findPagesOnSiteAsUser(text, MAX_MATCHES);
   return {
     matches: pages.map(({ id, title, url }) => ({

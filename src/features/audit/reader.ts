@@ -18,11 +18,11 @@ type Deps = {
 
 export type EntryRef = { readonly record: AuditedRecord; readonly sequence: number };
 
-export type AuditReader = Pick<EngineAudit, 'recordsOn'> & {
+export type AuditReader = Pick<EngineAudit, 'loadAuditedRecords'> & {
   /** Reads by key, so that entries the index doesn't list yet are included. Returns them oldest first. */
   read(refs: readonly EntryRef[]): Promise<readonly AuditEntry[]>;
   /** Turns entries into readable lines, leaving out anything that Jira or Confluence hides from the viewer. */
-  linesOf(entries: readonly AuditEntry[]): Promise<readonly AuditLine[]>;
+  describeEntries(entries: readonly AuditEntry[]): Promise<readonly AuditLine[]>;
 };
 
 const MAX_CONCURRENT = 4;
@@ -35,7 +35,8 @@ const SOURCES: Readonly<Record<string, string>> = {
 };
 
 export const createReader = ({ audit, names, engines, recordWords, others }: Deps): AuditReader => ({
-  recordsOn: async (subject) => (await Promise.all(engines.map((engine) => engine.recordsOn(subject)))).flat(),
+  loadAuditedRecords: async (subject) =>
+    (await Promise.all(engines.map((engine) => engine.loadAuditedRecords(subject)))).flat(),
 
   async read(refs) {
     const found = await inParallel(MAX_CONCURRENT, [...new Set(refs.map(({ record }) => record))], async (record) => {
@@ -46,7 +47,7 @@ export const createReader = ({ audit, names, engines, recordWords, others }: Dep
     return found.flat().sort(inTimeOrder);
   },
 
-  async linesOf(entries) {
+  async describeEntries(entries) {
     const describers = [...(await Promise.all(recordWords.map((describerFor) => describerFor(entries)))), ...others];
     const described = entries.map((entry) => ({ entry, ...descriptionOf(entry, describers) }));
     const visible = await names.fetchVisible(described.flatMap(({ on }) => on ?? []));

@@ -4,13 +4,13 @@ import type { Clock } from '../../base/ports';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { NO_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import type { NotificationFilter, NotificationPage } from '../history/contract';
-import { replaysOn } from '../history/replay-log';
+import { loadReplays } from '../history/replay-log';
 import type { TracePage } from './contract';
 import type { BatchDeps } from './export/batch';
 import { readMessages } from './messages/read';
 import { type AuditReader, inTimeOrder, refsOf, toAuditSubject } from './reader';
 
-type Deps = Pick<BatchDeps, 'store' | 'notifications' | 'messageRecordsOn'> & {
+type Deps = Pick<BatchDeps, 'store' | 'notifications' | 'listMessageRecords'> & {
   audit: Pick<Audit, 'loadPage'>;
   clock: Clock;
   names: Pick<ViewerNames, 'find'>;
@@ -38,18 +38,21 @@ async function traceSubject(deps: Deps, typed: string): Promise<Answer<TracePage
   const { names, reader, messages, clock, store } = deps;
   const subject = await names.find(typed);
   if (subject === undefined) return refused(NO_SUBJECT);
-  const [records, sent] = await Promise.all([reader.recordsOn(subject), messages({ subject: typed, technical: true })]);
+  const [records, sent] = await Promise.all([
+    reader.loadAuditedRecords(subject),
+    messages({ subject: typed, technical: true }),
+  ]);
   if (!sent.ok) return sent;
   const refs = refsOf(records);
   const entries = await reader.read(refs.slice(-MAX_SUBJECT_ENTRIES));
-  const deleted = await readMessages(deps, (await deps.messageRecordsOn(subject)).toReversed(), {
+  const deleted = await readMessages(deps, (await deps.listMessageRecords(subject)).toReversed(), {
     entities: ['audit'],
   });
   return answered({
     at: clock.now(),
     subject: toAuditSubject(subject),
-    lines: await reader.linesOf(
-      [...entries, ...deleted.entries, ...(await replaysOn(store, subject))].sort(inTimeOrder),
+    lines: await reader.describeEntries(
+      [...entries, ...deleted.entries, ...(await loadReplays(store, subject))].sort(inTimeOrder),
     ),
     messages: sent.value.rows,
     holdings: records.flatMap(
@@ -64,8 +67,8 @@ async function traceSubject(deps: Deps, typed: string): Promise<Answer<TracePage
  * correlation IDs.
  */
 async function traceCorrelation(deps: Deps, id: string, cursor: string | undefined): Promise<Answer<TracePage>> {
-  const page = await newestEntries(deps, 'by-correlation', id, cursor);
-  const lines = await deps.reader.linesOf(page.entries);
+  const page = await loadNewestEntries(deps, 'by-correlation', id, cursor);
+  const lines = await deps.reader.describeEntries(page.entries);
   const [only, ...more] = new Set(lines.map(({ subject }) => subject?.query));
   if (only !== undefined && more.length === 0 && (cursor ?? page.cursor) === undefined) {
     const whole = await traceSubject(deps, only);
@@ -83,8 +86,8 @@ async function tracePerson(deps: Deps, person: string, cursor: string | undefine
   const next = <Page>(list: string, load: (listCursor?: string) => Promise<Page>): Promise<Page> | undefined =>
     cursors.has(list) ? load(cursors.get(list) || undefined) : undefined;
   const [did, got, answer] = await Promise.all([
-    next('did', (listCursor) => newestEntries(deps, 'by-actor', person, listCursor)),
-    next('got', (listCursor) => newestEntries(deps, 'by-person', person, listCursor)),
+    next('did', (listCursor) => loadNewestEntries(deps, 'by-actor', person, listCursor)),
+    next('got', (listCursor) => loadNewestEntries(deps, 'by-person', person, listCursor)),
     next('sent', (listCursor) => deps.messages({ person, cursor: listCursor })),
   ]);
   if (answer?.ok === false) return answer;
@@ -95,7 +98,7 @@ async function tracePerson(deps: Deps, person: string, cursor: string | undefine
     { list: 'got', listCursor: got?.cursor, reached: got?.entries.at(-1)?.at },
     { list: 'sent', listCursor: sent?.cursor, reached: sent?.rows.at(-1)?.createdAt },
   ].filter(({ listCursor }) => listCursor !== undefined);
-  const lines = await deps.reader.linesOf([did, got].flatMap((page) => page?.entries ?? []));
+  const lines = await deps.reader.describeEntries([did, got].flatMap((page) => page?.entries ?? []));
   return answered({
     at,
     lines: [...new Map(lines.map((line) => [line.id, line])).values()],
@@ -108,7 +111,7 @@ async function tracePerson(deps: Deps, person: string, cursor: string | undefine
   });
 }
 
-const newestEntries = (
+const loadNewestEntries = (
   { audit }: Deps,
   index: AuditQuery['index'],
   value: string,

@@ -24,7 +24,7 @@ import type {
 } from './contract';
 import type { LaterRequests, LaterSearch } from './engine';
 import { filterInput, type HistoryFilter, statusesOf, toRowFilter } from './filter';
-import { toLaterView } from './later';
+import { buildLaterView } from './later';
 import { canSendToSlack, type Replay, type ReplayCheck } from './replay';
 import { CHOICES, canDismiss, type UnconfirmedResolver } from './unconfirmed';
 import { type ReasonTexts, toNotificationView, withExplanation } from './view';
@@ -36,9 +36,9 @@ type Deps = {
   resolve: UnconfirmedResolver;
   /** Returns undefined unless the key names an action. */
   retryAction: (key: string, by: AccountId) => Promise<RetryOutcome | undefined>;
-  digestNoteOn: (account: AccountId) => Promise<string>;
-  slackTargetOf: (message: SlackMessage) => Promise<SlackTargetView>;
-  laterRequests: (search: LaterSearch) => Promise<readonly LaterRequests[]>;
+  loadDigestNote: (account: AccountId) => Promise<string>;
+  fetchSlackTarget: (message: SlackMessage) => Promise<SlackTargetView>;
+  listLaterRequests: (search: LaterSearch) => Promise<readonly LaterRequests[]>;
   engine: EngineHistory;
   names: ViewerNames;
   words: ReasonTexts;
@@ -77,11 +77,11 @@ export function createHistoryCalls(deps: Deps) {
   const { search, replay, engine, names, words } = deps;
 
   /** Returns undefined if the filter names a subject that the viewer can't open. */
-  async function scopeOf(filter: HistoryFilter): Promise<SearchScope | undefined> {
+  async function resolveScope(filter: HistoryFilter): Promise<SearchScope | undefined> {
     const subject = filter.subject === undefined ? undefined : await names.find(filter.subject);
     if (filter.subject !== undefined && subject === undefined) return undefined;
-    const { records, notes = [] } = (subject && (await engine.trailOf(subject, filter.person))) ?? {};
-    return { subject, records, notes: (await digestNotes(filter)) ?? notes };
+    const { records, notes = [] } = (subject && (await engine.loadTrail(subject, filter.person))) ?? {};
+    return { subject, records, notes: (await loadDigestNotes(filter)) ?? notes };
   }
 
   function find(filter: RowSearch, { records }: SearchScope, only?: RowTest): Promise<SearchResult> {
@@ -96,12 +96,12 @@ export function createHistoryCalls(deps: Deps) {
     });
   }
 
-  async function pageOf<Row>(
+  async function searchPage<Row>(
     filter: HistoryFilter,
     toRows: (found: readonly Notification[], filter: HistoryFilter) => Promise<readonly Row[]>,
     only?: RowTest,
   ): Promise<Answer<NotificationPage<Row>>> {
-    const scope = await scopeOf(filter);
+    const scope = await resolveScope(filter);
     if (scope === undefined) return refused(NO_SUBJECT, 'subject');
     const found = await find(filter, scope, only);
     return answered({ ...found, rows: await toRows(found.rows, filter), notes: scope.notes });
@@ -124,13 +124,13 @@ export function createHistoryCalls(deps: Deps) {
     return (await replay.check(rows.map((row) => row.key))).some(({ obstacle }) => obstacle === undefined);
   }
 
-  async function digestNotes({ type, person }: HistoryFilter): Promise<readonly string[] | undefined> {
+  async function loadDigestNotes({ type, person }: HistoryFilter): Promise<readonly string[] | undefined> {
     return type === 'digest' && person !== undefined && !isExternal(person)
-      ? [await deps.digestNoteOn(person)]
+      ? [await deps.loadDigestNote(person)]
       : undefined;
   }
 
-  async function toVisibleRows(
+  async function buildVisibleRows(
     rows: readonly Notification[],
     { withoutTitles }: HistoryFilter = {},
   ): Promise<readonly NotificationRow[]> {
@@ -158,35 +158,38 @@ export function createHistoryCalls(deps: Deps) {
     });
   }
 
-  async function toReplayPreview(found: readonly Notification[]): Promise<readonly ReplayableRow[]> {
+  async function buildReplayPreview(found: readonly Notification[]): Promise<readonly ReplayableRow[]> {
     const checked = await replay.check(found.map((row) => row.key));
     const failed = checked.filter(({ obstacle }) => obstacle !== 'not-failed');
     const obstacles = new Map(failed.map(({ row, obstacle }) => [row.key, obstacle && OBSTACLES[obstacle]]));
-    return (await toVisibleRows(failed.map(({ row }) => row))).map((view) => ({
+    return (await buildVisibleRows(failed.map(({ row }) => row))).map((view) => ({
       ...view,
       obstacle: obstacles.get(view.key),
     }));
   }
 
-  async function toSlackPreview(
+  async function buildSlackPreview(
     found: readonly Notification[],
     { withUnconfirmed, withoutTitles }: HistoryFilter,
   ): Promise<readonly ReplayableRow[]> {
     const checked = await replay.check(found.map((row) => row.key));
     const offered = checked.filter((each) => canSendToSlack(each, withUnconfirmed));
-    const views = await toVisibleRows(
+    const views = await buildVisibleRows(
       offered.map(({ row }) => row),
       { withoutTitles },
     );
     return views.map((view, index) => ({ ...view, isUnconfirmed: offered[index]?.missingPost === 'unconfirmed' }));
   }
 
-  async function toTranscriptView({ text, isCut, listed }: Transcript, view: NotificationRow): Promise<TranscriptView> {
+  async function buildTranscriptView(
+    { text, isCut, listed }: Transcript,
+    view: NotificationRow,
+  ): Promise<TranscriptView> {
     const mayRead = listed === undefined ? view.subjectFilter !== undefined : await names.canSeeAll(listed);
     return { text: mayRead ? text : undefined, isCut };
   }
 
-  async function detailOf(
+  async function buildDetail(
     { row, obstacle, missingPost }: ReplayCheck,
     view: NotificationRow,
   ): Promise<Omit<NotificationDetail, 'canSendToSlack'>> {
@@ -202,9 +205,9 @@ export function createHistoryCalls(deps: Deps) {
       needsLink: advice === LINK_ADVICE,
       firstReason:
         progress.status === 'dead' && progress.fallback ? words.reason(asDirect(progress.fallback)) : undefined,
-      slack: slack && (await deps.slackTargetOf(slack)),
-      sent: sent && { at: sent.at, ...(await toTranscriptView(sent, view)) },
-      shadow: shadow && (await toTranscriptView(shadow, view)),
+      slack: slack && (await deps.fetchSlackTarget(slack)),
+      sent: sent && { at: sent.at, ...(await buildTranscriptView(sent, view)) },
+      shadow: shadow && (await buildTranscriptView(shadow, view)),
       retryAt: view.status === 'pending' && row.retryAt > 0 ? row.retryAt : undefined,
       updatedAt,
       replayed,
@@ -213,10 +216,10 @@ export function createHistoryCalls(deps: Deps) {
 
   async function loadDetail(key: string): Promise<NotificationDetail | undefined> {
     const [checked] = await replay.check([key]);
-    const [view] = checked === undefined ? [] : await toVisibleRows([checked.row]);
+    const [view] = checked === undefined ? [] : await buildVisibleRows([checked.row]);
     if (checked === undefined || view === undefined) return undefined;
     return {
-      ...(await detailOf(checked, view)),
+      ...(await buildDetail(checked, view)),
       canSendToSlack: canSendToSlack(checked),
       isUnconfirmed:
         checked.missingPost === 'unconfirmed' || (checked.obstacle === 'may-have-arrived' && !checked.row.isDismissed),
@@ -248,7 +251,7 @@ export function createHistoryCalls(deps: Deps) {
     'notifications/search': call({
       access: 'admin',
       input: filterInput,
-      run: async (input) => pageOf(input, toVisibleRows),
+      run: async (input) => searchPage(input, buildVisibleRows),
     }),
 
     /** Everything that the list of messages shows, after one check of the admin's rights. */
@@ -256,19 +259,24 @@ export function createHistoryCalls(deps: Deps) {
       access: 'admin',
       input: filterInput,
       async run(filter): Promise<Answer<MessagesPage>> {
-        const scope = await scopeOf(filter);
+        const scope = await resolveScope(filter);
         if (scope === undefined) return refused(NO_SUBJECT, 'subject');
         const { subject, notes } = scope;
         const found = await find(filter, scope);
-        const page = { ...found, rows: await toVisibleRows(found.rows.map(withoutQuotes), filter), notes };
+        const page = { ...found, rows: await buildVisibleRows(found.rows.map(withoutQuotes), filter), notes };
         if (filter.cursor !== undefined) return answered(page);
         const first = (subject ?? filter.person) === undefined ? undefined : firstUnsent(page.rows);
         const [canResend, later, unsent] = await Promise.all([
           canResendAny(filter, scope),
-          deps.laterRequests({ subject, person: filter.person }),
+          deps.listLaterRequests({ subject, person: filter.person }),
           first && loadDetail(first.key),
         ]);
-        return answered({ ...page, canResend, later: await toLaterView(later, names, subject !== undefined), unsent });
+        return answered({
+          ...page,
+          canResend,
+          later: await buildLaterView(later, names, subject !== undefined),
+          unsent,
+        });
       },
     }),
 
@@ -279,7 +287,7 @@ export function createHistoryCalls(deps: Deps) {
     'notifications/preview-replay': call({
       access: 'admin',
       input: filterInput,
-      run: async (filter) => pageOf(toReplayFilter(filter), toReplayPreview),
+      run: async (filter) => searchPage(toReplayFilter(filter), buildReplayPreview),
     }),
 
     /** Lists the open requests and offers that were emailed because their post failed. */
@@ -287,9 +295,9 @@ export function createHistoryCalls(deps: Deps) {
       access: 'admin',
       input: filterInput,
       run: async (filter) =>
-        pageOf(
+        searchPage(
           { ...filter, result: undefined, status: 'fallen-back' },
-          toSlackPreview,
+          buildSlackPreview,
           (row) => isMissingInSlack(row) && isAfterSlackFailure(row),
         ),
     }),

@@ -10,7 +10,7 @@ export type LaterRequests = { readonly requests: readonly LaterRequest[]; readon
 
 export type EngineWithTrail = {
   /** Answers "Why did this person get no message about this subject?" */
-  readonly trailOf: (services: Services, subject: SubjectKey, person: PersonId | undefined) => Promise<Trail>;
+  readonly loadTrail: (services: Services, subject: SubjectKey, person: PersonId | undefined) => Promise<Trail>;
   /** Answers "Who will be asked later?" Doesn't check the viewer's access. */
-  readonly laterRequests: ((services: Services, search: LaterSearch) => Promise<LaterRequests>) | null;
+  readonly listLaterRequests: ((services: Services, search: LaterSearch) => Promise<LaterRequests>) | null;
 };

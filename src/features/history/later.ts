@@ -7,7 +7,7 @@ import type { LaterRequests } from './engine';
 const MAX_FOR_PERSON = 2;
 
 /** Leaves out what the viewer can't open. With `isOneSubject`, the search has already checked that. */
-export async function toLaterView(
+export async function buildLaterView(
   found: readonly LaterRequests[],
   names: Pick<ViewerNames, 'fetchVisible'>,
   isOneSubject: boolean,

@@ -5,7 +5,7 @@ import type { EntityWrite, Store } from '../../base/ports';
 import type { Notification } from '../../messaging/core/model';
 import { SUBJECT_KINDS, type SubjectKey } from '../../site/subjects/core/model';
 
-export const replay = z.object({
+export const replayEvent = z.object({
   type: z.literal('notification.replayed'),
   on: z.optional(z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string() })),
   to: z.optional(z.string()),
@@ -15,7 +15,7 @@ export const replay = z.object({
   isAction: z.optional(z.literal(true)),
   webhook: z.optional(z.object({ name: z.string(), type: z.string() })),
 });
-export type ReplayEvent = z.output<typeof replay>;
+export type ReplayEvent = z.output<typeof replayEvent>;
 
 /** The key begins with the subject, so that the subject's trace can find the entry. */
 const prefixOf = (on: SubjectKey | undefined): string => (on ? `replay-${on.kind}-${on.id}-` : 'replay-');
@@ -38,7 +38,7 @@ export function toReplayWrite(
   return toAuditWrite({ ...act, record: `${prefixOf(on)}${key}`, sequence: version, list: 'replay', event });
 }
 
-export async function replaysOn(store: Pick<Store, 'query'>, subject: SubjectKey): Promise<readonly AuditEntry[]> {
+export async function loadReplays(store: Pick<Store, 'query'>, subject: SubjectKey): Promise<readonly AuditEntry[]> {
   const entries: AuditEntry[] = [];
   for await (const page of queryPages(store, { entity: 'audit', index: 'by-key', prefix: prefixOf(subject) })) {
     entries.push(...page.map(({ value }) => parseEntry(value)));

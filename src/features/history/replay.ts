@@ -79,20 +79,20 @@ export function createReplay({ clock, queue, log, correlation, notifications, lo
 
   async function send(keys: readonly string[], by: AccountId): Promise<number> {
     const missed = (await check(keys)).filter(({ obstacle }) => obstacle === undefined);
-    return handBack(missed, markReplayed, by);
+    return requeue(missed, markReplayed, by);
   }
 
   async function sendToSlack(keys: readonly string[], by: AccountId, withUnconfirmed?: boolean): Promise<number> {
     const emailed = (await check(keys)).filter((each) => canSendToSlack(each, withUnconfirmed));
-    return handBack(emailed, markForSlackReplay, by);
+    return requeue(emailed, markForSlackReplay, by);
   }
 
   async function rewrite(key: string, by: AccountId): Promise<number> {
     const failed = (await check([key])).filter(({ row }) => isPropertyLate(row) && row.claim === undefined);
-    return handBack(failed, markReplayed, by);
+    return requeue(failed, markReplayed, by);
   }
 
-  async function handBack(missed: readonly ReplayCheck[], mark: typeof markReplayed, by: AccountId): Promise<number> {
+  async function requeue(missed: readonly ReplayCheck[], mark: typeof markReplayed, by: AccountId): Promise<number> {
     const written = await inParallel(MAX_CONCURRENT, missed, ({ row, on }) => {
       const at = clock.now();
       const isOneOfMany = missed.filter((each) => each.row.recipient === row.recipient).length > MAX_SINGLE_MESSAGES;

@@ -32,8 +32,8 @@ export async function openEngineHistory(
       });
       return new Map((await Promise.all(described)).flatMap((each) => [...each]));
     },
-    async trailOf(subject, person) {
-      const trails = await Promise.all(engines.map((each) => each.trailOf(services, subject, person)));
+    async loadTrail(subject, person) {
+      const trails = await Promise.all(engines.map((each) => each.loadTrail(services, subject, person)));
       return { records: trails.flatMap(({ records }) => records), notes: trails.flatMap(({ notes }) => notes) };
     },
     productOf: (row) => byPrefix(types, row.record)?.productOf?.(row) ?? 'jira',
@@ -57,9 +57,10 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
       if (row?.kind !== 'effect') return undefined;
       return (await byPrefix(services.recordTypes, row.record)?.history(services))?.retryAction?.(row, by);
     },
-    digestNoteOn: async (account) => digestNote(await createPreferences(services).load(account)),
-    slackTargetOf: (message) => slackTargetOf(services, message),
-    laterRequests: (search) => Promise.all(engines.flatMap((each) => each.laterRequests?.(services, search) ?? [])),
+    loadDigestNote: async (account) => digestNote(await createPreferences(services).load(account)),
+    fetchSlackTarget: (message) => fetchSlackTarget(services, message),
+    listLaterRequests: (search) =>
+      Promise.all(engines.flatMap((each) => each.listLaterRequests?.(services, search) ?? [])),
     engine,
     names,
     words: REASONS,
@@ -67,7 +68,7 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
 }
 
 /** Falls back to IDs, because History is needed most while Slack is down or disconnected. */
-async function slackTargetOf({ people, log }: Services, { team, user }: SlackMessage): Promise<SlackTargetView> {
+async function fetchSlackTarget({ people, log }: Services, { team, user }: SlackMessage): Promise<SlackTargetView> {
   const workspace = (await people.workspaceNames()).get(team) ?? team;
   if (user === undefined) return { workspace };
   const member = await people.fetchMember({ team, user }).catch((error: unknown) => {

@@ -40,5 +40,5 @@ export type RecordHistory = {
 export type Trail = { readonly records: readonly string[]; readonly notes: readonly string[] };
 
 export type EngineHistory = Required<Omit<RecordHistory, 'retryAction'>> & {
-  trailOf(subject: SubjectKey, person: PersonId | undefined): Promise<Trail>;
+  loadTrail(subject: SubjectKey, person: PersonId | undefined): Promise<Trail>;
 };

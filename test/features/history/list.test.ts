@@ -25,16 +25,16 @@ function given(
     },
     engine: {
       describe: async (described) => new Map(described.map(({ key }) => [key, about])),
-      trailOf: unused,
+      loadTrail: unused,
       productOf: unused,
     },
     names: { fetchVisible: async () => new Map(), find: unused, canSeeAll: unused },
     replay: { check: unused, send: unused, sendToSlack: unused },
     retryAction: unused,
-    laterRequests: unused,
-    slackTargetOf: unused,
+    listLaterRequests: unused,
+    fetchSlackTarget: unused,
     search: unused,
-    digestNoteOn: unused,
+    loadDigestNote: unused,
     words: { reason: (code) => `because of ${code}` },
   });
   return { list: (payload: unknown) => calls['notifications/list'](ADMIN, payload), queries };

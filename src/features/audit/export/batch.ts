@@ -1,7 +1,7 @@
 import { type AuditEntry, auditKey } from '../../../base/ledger/audit';
 import { evidenceIn } from '../../../messaging/delivery/history/evidence';
 import type { SubjectKey } from '../../../site/subjects/core/model';
-import { replaysOn } from '../../history/replay-log';
+import { loadReplays } from '../../history/replay-log';
 import type { PoolAudit } from '../engine';
 import { type MessageDeps, readMessages } from '../messages/read';
 import { type AuditReader, type EntryRef, inTimeOrder, refsOf } from '../reader';
@@ -12,7 +12,7 @@ export type BatchDeps = MessageDeps & {
   reader: AuditReader;
   pools: PoolAudit;
   /** The records that have messages about a subject, oldest first. */
-  messageRecordsOn(subject: SubjectKey): Promise<readonly string[]>;
+  listMessageRecords(subject: SubjectKey): Promise<readonly string[]>;
 };
 
 /** `read` holds every entry that was read, and `entries` holds those that belong in the file. */
@@ -28,7 +28,7 @@ type Batch = {
 const ENTRIES_PER_BATCH = 300;
 
 /** The entries for the next part of a file, oldest first. */
-export async function nextBatch(deps: BatchDeps, job: ExportJob): Promise<Batch> {
+export async function loadNextBatch(deps: BatchDeps, job: ExportJob): Promise<Batch> {
   const { subject, pool, person, from = 0, to } = job.scope;
   const batch = await (subject === undefined ? readPeriod(deps, job) : readSubject(deps, subject, job));
   const wanted = batch.read.filter(
@@ -50,7 +50,7 @@ async function filterByPool(
     const found = evidenceIn(entry);
     return found === undefined ? [] : [{ key: entry.record, record: found.of, round: found.round }];
   });
-  const keys = new Set(await pools.messagesOfPool(messages, id));
+  const keys = new Set(await pools.findPoolMessages(messages, id));
   return entries.filter((entry) => keys.has(entry.record) || pools.isOfPool(entry, id));
 }
 
@@ -59,7 +59,7 @@ async function readSubject(deps: BatchDeps, subject: SubjectKey, job: ExportJob)
   const { events, cursor } = job.messages === undefined ? await readEvents(deps, subject, job.cursor) : NO_EVENTS;
   const chars = JSON.stringify(events).length;
   if (cursor !== undefined) return { read: events, chars, next: { cursor } };
-  const messages = await readMessages(deps, await deps.messageRecordsOn(subject), { from: job.messages });
+  const messages = await readMessages(deps, await deps.listMessageRecords(subject), { from: job.messages });
   return {
     read: [...events, ...messages.entries].sort(inTimeOrder),
     chars: chars + messages.chars,
@@ -76,13 +76,13 @@ const NO_EVENTS: Events = { events: [] };
  */
 async function readEvents({ reader, store }: BatchDeps, subject: SubjectKey, cursor?: string): Promise<Events> {
   const keyOf = ({ record, sequence }: EntryRef): string => auditKey(record.id, sequence);
-  const refs = refsOf(await reader.recordsOn(subject));
+  const refs = refsOf(await reader.loadAuditedRecords(subject));
   const start = Math.max(
     0,
     refs.findIndex((ref) => keyOf(ref) === cursor),
   );
   const end = start + ENTRIES_PER_BATCH;
-  const replays = end < refs.length ? [] : await replaysOn(store, subject);
+  const replays = end < refs.length ? [] : await loadReplays(store, subject);
   const events = [...(await reader.read(refs.slice(start, end))), ...replays].sort(inTimeOrder);
   return { events, cursor: refs.slice(end, end + 1).map(keyOf)[0] };
 }

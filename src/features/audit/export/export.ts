@@ -12,12 +12,12 @@ import type { Profiles } from '../../../site/people/profiles';
 import { NO_SUBJECT, type ViewerNames } from '../../../site/subjects/access/viewer-names';
 import type { ExportPart } from '../contract';
 import { toAuditSubject } from '../reader';
-import { type BatchDeps, nextBatch } from './batch';
+import { type BatchDeps, loadNextBatch } from './batch';
 import { type ExportHeading, WRITERS } from './formats';
 import type { ExportScope } from './job';
 import { type ExportJob, FORMATS, loadJob, saveJob } from './job';
 import { writeReceipt } from './receipts';
-import { loadNames, peopleIn, toRow } from './rows';
+import { fetchNames, peopleIn, toRow } from './rows';
 
 type Deps = BatchDeps &
   UnloggedDeps &
@@ -77,19 +77,19 @@ export async function startExport(
     separator,
     read: 0,
     entries: 0,
-    missingFrom: await unloggedFrom(deps, scope),
+    missingFrom: await findGapStart(deps, scope),
   };
-  const heading = await headingOf(deps, job, named === undefined ? pool?.name : toAuditSubject(named).name);
+  const heading = await buildHeading(deps, job, named === undefined ? pool?.name : toAuditSubject(named).name);
   return answered(await writePart(deps, job, WRITERS[format](job).head({ ...heading, site })));
 }
 
-async function headingOf(
+async function buildHeading(
   { profiles }: Deps,
   { by, scope: { person } }: ExportJob,
   about?: string,
 ): Promise<ExportHeading> {
-  if (person === undefined) return { about, exportedBy: (await loadNames(profiles, [by]))(by) };
-  const nameOf = await loadNames(profiles, [by, person]);
+  if (person === undefined) return { about, exportedBy: (await fetchNames(profiles, [by]))(by) };
+  const nameOf = await fetchNames(profiles, [by, person]);
   const narrowed = `${about === undefined ? '' : `${about}, `}only entries that name ${nameOf(person)}`;
   return { about: narrowed, exportedBy: nameOf(by) };
 }
@@ -114,9 +114,9 @@ export async function continueExport(deps: Deps, caller: Administrator, ticket: 
 /** Returns the last part only after the export has been recorded in the audit log. */
 async function writePart(deps: Deps, before: ExportJob, head = ''): Promise<ExportPart> {
   const { format, scope } = before;
-  const { read, entries, chars, next } = await nextBatch(deps, before);
-  const lines = await deps.reader.linesOf(entries);
-  const nameOf = await loadNames(deps.profiles, lines.flatMap(peopleIn));
+  const { read, entries, chars, next } = await loadNextBatch(deps, before);
+  const lines = await deps.reader.describeEntries(entries);
+  const nameOf = await fetchNames(deps.profiles, lines.flatMap(peopleIn));
   const writer = WRITERS[format](before);
   const text = head + lines.map((line, n) => writer.row(toRow(line, nameOf), before.entries + n)).join('');
 
@@ -154,11 +154,11 @@ const indexed = z.object({ owedSince: z.number() });
  * Returns the time from which the audit log may lack events of this scope. A subject's export has no such gap, because
  * it reads unlogged events from the subject's records.
  */
-async function unloggedFrom(
+async function findGapStart(
   { store, relayed }: UnloggedDeps,
   { subject, from = 0, to }: ExportScope,
 ): Promise<Instant | undefined> {
-  async function oldestIn(entity: EntityName): Promise<readonly Instant[]> {
+  async function loadOldestTime(entity: EntityName): Promise<readonly Instant[]> {
     for await (const [oldest] of queryPages(store, {
       entity,
       index: 'by-owed',
@@ -170,6 +170,6 @@ async function unloggedFrom(
   }
 
   if (subject !== undefined) return undefined;
-  const times = (await Promise.all(relayed.map(oldestIn))).flat();
+  const times = (await Promise.all(relayed.map(loadOldestTime))).flat();
   return times.length === 0 ? undefined : Math.max(from, Math.min(...times));
 }

@@ -45,7 +45,7 @@ export const peopleIn = ({ actor, from, to, text, approved = [] }: AuditLine): r
     ...[text, ...approved].flat().map((part) => (typeof part === 'string' ? undefined : part.person)),
   ].filter((id) => id !== undefined);
 
-export async function loadNames(profiles: Pick<Profiles, 'fetchByIds'>, ids: readonly string[]): Promise<NameOf> {
+export async function fetchNames(profiles: Pick<Profiles, 'fetchByIds'>, ids: readonly string[]): Promise<NameOf> {
   const known = await profiles.fetchByIds(
     ids.map(toPersonId).filter((id): id is AccountId => !isExternal(id) && !isFormer(id)),
   );
