@@ -354,11 +354,11 @@ export const errands = {
   // Errands add nothing to the other features.
   firstViews: async () => ({
     panel: async () => ({}),
-    panelRows: () => [],
+    panelRefs: () => [],
     openPanel: async () => ({ part: {}, content: null }),
-    panelSnapshot: async () => ({ content: null }),
+    loadPanelSnapshot: async () => ({ content: null }),
     inbox: async () => answered({}),
-    inboxSnapshot: async () => ({ content: null, size: 0 }),
+    loadInboxSnapshot: async () => ({ content: null, size: 0 }),
   }),
   subjectShownBy: () => undefined,
   webApi: { scopes: [], routes: none, unversioned: null },

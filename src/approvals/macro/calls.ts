@@ -58,7 +58,7 @@ export function createSignOffCalls(services: ApprovalServices) {
       async run({ pageVersion, deferredAt, ...asked }, viewer): Promise<Answer<WatchResponse<View>>> {
         const { place, space, accountId } = viewer;
         if (place.kind !== 'page') return answered({ view: { signOffs: [outsidePages(place)], names: {} } });
-        const watched = await watch.subject<SignOffsView>(viewer, asked, {
+        const watched = await watch.loadOrPoll<SignOffsView>(viewer, asked, {
           snapshots: async () => [snapshotOf(await services.storedOn(place), accountId)],
           async open() {
             const read = await readSignOffs({

@@ -13,7 +13,7 @@ export function firstViewsOf(services: ApprovalServices, openCalls: () => Promis
   const { presentUnchecked } = onDemand(async () => (await import('./present')).openPresentation(services));
   return {
     ...createPanelWatch({ ...services, presentUnchecked }),
-    inboxSnapshot: async (viewer) =>
+    loadInboxSnapshot: async (viewer) =>
       (await import('./inbox')).toInboxSnapshot(await services.inboxOf(viewer.accountId), viewer, services.clock.now()),
     panel: async (viewer) => ({ approvals: await (await openCalls()).subject['approvals/list'](viewer, {}) }),
     async inbox(viewer) {

@@ -45,7 +45,7 @@ type PanelSnapshot = ViewSnapshot & {
 };
 
 /** The approvals' part of `panel/watch`. */
-export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRows' | 'openPanel' | 'panelSnapshot'> {
+export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'openPanel' | 'loadPanelSnapshot'> {
   const { store, queries, definitions, upkeep, connections } = deps;
 
   /** A brief panel only has to know whether anything can be requested, and the lists of definitions grow with the site. */
@@ -92,8 +92,8 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRows' | 'op
   }
 
   return {
-    panelRows: (_viewer, subject) => [entryRef(subject), waitingRef(subject), DIRECT_SETTINGS],
-    panelSnapshot: ({ accountId }, subject, options) => read(accountId, subject, options),
+    panelRefs: (_viewer, subject) => [entryRef(subject), waitingRef(subject), DIRECT_SETTINGS],
+    loadPanelSnapshot: ({ accountId }, subject, options) => read(accountId, subject, options),
 
     async openPanel(viewer, opened, { isBrief }) {
       if (opened === undefined) return { part: { approvals: noSubject(viewer) }, content: null };

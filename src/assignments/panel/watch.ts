@@ -31,7 +31,7 @@ const BUSY_MS = 15_000;
 /** The assignments' part of `panel/watch` and `inbox/watch`. A panel outside routed spaces loads no views. */
 export function createWatch(
   deps: Deps,
-): Pick<FirstViews, 'panelRows' | 'openPanel' | 'panelSnapshot' | 'inboxSnapshot'> {
+): Pick<FirstViews, 'panelRefs' | 'openPanel' | 'loadPanelSnapshot' | 'loadInboxSnapshot'> {
   const { clock, assignments, queries, pools, tables } = deps;
   const audit = createAudit(deps);
 
@@ -47,9 +47,9 @@ export function createWatch(
   }
 
   return {
-    panelRows: ({ projectId }, { kind }) =>
+    panelRefs: ({ projectId }, { kind }) =>
       kind === 'work-item' && projectId !== undefined ? [spaceRef(projectId)] : [],
-    panelSnapshot: ({ accountId }, subject) => read(accountId, subject),
+    loadPanelSnapshot: ({ accountId }, subject) => read(accountId, subject),
 
     async openPanel({ accountId }, opened) {
       if (opened?.workItem === undefined) return { ...NOT_ROUTED, part: { assignment: answered(null) } };
@@ -61,7 +61,7 @@ export function createWatch(
       return { ...snapshot, part: { assignment: answered({ ...untracked, isUntracked: true }) } };
     },
 
-    async inboxSnapshot({ accountId }) {
+    async loadInboxSnapshot({ accountId }) {
       const { toOffer } = await import('./view');
       const content = (await queries.offeredTo(accountId)).flatMap((each) => toOffer(each, accountId));
       return { content, size: content.length };

@@ -23,7 +23,7 @@ export type FirstViews = {
   /** For `panel/get`. */
   panel(viewer: Viewer): Promise<object>;
   /** The rows that `openPanel` reads first. They are read before the viewer's access is checked, and shown only after. */
-  panelRows(viewer: Viewer, subject: SubjectKey): readonly StoreRef[];
+  panelRefs(viewer: Viewer, subject: SubjectKey): readonly StoreRef[];
   /**
    * For `panel/watch`, so it checks no further permissions. `opened` is undefined if the viewer can't open the subject.
    */
@@ -32,9 +32,9 @@ export type FirstViews = {
     opened: OpenedSubject | undefined,
     options: PanelOptions,
   ): Promise<ViewSnapshot & { readonly part: object }>;
-  panelSnapshot(viewer: Viewer, subject: LocatedSubject, options: PanelOptions): Promise<ViewSnapshot>;
+  loadPanelSnapshot(viewer: Viewer, subject: LocatedSubject, options: PanelOptions): Promise<ViewSnapshot>;
   inbox(viewer: Viewer): Promise<Answer<object>>;
-  inboxSnapshot(viewer: Viewer): Promise<InboxSnapshot>;
+  loadInboxSnapshot(viewer: Viewer): Promise<InboxSnapshot>;
 };
 
 export type EngineWithFirstViews = {

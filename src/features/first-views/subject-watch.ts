@@ -34,21 +34,22 @@ export function createWatch(deps: WatchDeps) {
   const versions = createVersions(deps);
 
   /** Adds only cached names, because each lookup costs REST points. The page looks up the others. */
-  async function withNames<View extends object>(view: View): Promise<ViewWithNames<View>> {
+  async function addCachedNames<View extends object>(view: View): Promise<ViewWithNames<View>> {
     const found = await ifAvailable(profiles.loadCached(accountsIn(view)));
     return { ...view, names: Object.fromEntries((found ?? []).map(({ accountId, name }) => [accountId, name])) };
   }
 
-  const hashOf = (snapshots: Snapshots): Promise<string> => versions.hashOf(snapshots.map((each) => each?.content));
+  const hashSnapshots = (snapshots: Snapshots): Promise<string> =>
+    versions.computeHash(snapshots.map((each) => each?.content));
 
   /** A page without a token polls more often. */
-  const tokenFor = async (channel: string, { listens }: WatchInput): Promise<WatchResponse<never>['listen']> =>
+  const fetchListenToken = async (channel: string, { listens }: WatchInput): Promise<WatchResponse<never>['listen']> =>
     listens ? ifAvailable(realtime.allowListening(channel)) : undefined;
 
   async function respondWith(viewer: Viewer, version: Version, snapshots: Snapshots): Promise<WatchResponse<never>> {
     const ends = snapshots.flatMap((each) => each?.expiresAt ?? []);
     const expiresInMs = ends.length === 0 ? undefined : Math.max(0, Math.min(...ends) - clock.now());
-    return { version: await versions.write(viewer, version), expiresInMs };
+    return { version: await versions.issue(viewer, version), expiresInMs };
   }
 
   async function open<View extends object>(
@@ -58,11 +59,11 @@ export function createWatch(deps: WatchDeps) {
   ): Promise<WatchResponse<ViewWithNames<View>>> {
     const openedAt = clock.now();
     const { subject, snapshots = [], ...opened } = await source.open();
-    if (subject === undefined) return { view: await withNames(opened.view) };
+    if (subject === undefined) return { view: await addCachedNames(opened.view) };
     const [view, hash, listen] = await Promise.all([
-      withNames(opened.view),
-      hashOf(snapshots),
-      tokenFor(subjectChannel(subject), input),
+      addCachedNames(opened.view),
+      hashSnapshots(snapshots),
+      fetchListenToken(subjectChannel(subject), input),
     ]);
     return { ...(await respondWith(viewer, { openedAt, hash, panel: { subject } }, snapshots)), view, listen };
   }
@@ -70,26 +71,34 @@ export function createWatch(deps: WatchDeps) {
   /**
    * When the quota is low, a poll doesn't load the new view. During a pause, the load goes ahead and reports the pause.
    */
-  async function holdOf(version: string | undefined): Promise<WatchResponse<never> | undefined> {
+  async function holdIfQuotaLow(version: string | undefined): Promise<WatchResponse<never> | undefined> {
     if (version === undefined || (await quota.pausedUntil()) !== undefined) return undefined;
     const heldUntil = await quota.lowUntil();
     return heldUntil === undefined ? undefined : { version, heldUntil };
   }
 
   /** Handles a page load, or a poll that sends the `version` from the previous response. */
-  async function subject<View extends object>(
+  async function loadOrPoll<View extends object>(
     viewer: Viewer,
     input: WatchInput,
     source: SubjectSource<View>,
   ): Promise<WatchResponse<ViewWithNames<View>>> {
-    const shown = await versions.read(viewer, input.version);
-    if (shown?.panel === undefined) return (await holdOf(input.version)) ?? open(viewer, input, source);
+    const shown = await versions.verify(viewer, input.version);
+    if (shown?.panel === undefined) return (await holdIfQuotaLow(input.version)) ?? open(viewer, input, source);
     const snapshots = await source.snapshots(shown.panel.subject);
-    if ((await hashOf(snapshots)) !== shown.hash)
-      return (await holdOf(input.version)) ?? { ...(await open(viewer, input, source)), hasChanged: true };
-    const listen = await tokenFor(subjectChannel(shown.panel.subject), input);
+    if ((await hashSnapshots(snapshots)) !== shown.hash)
+      return (await holdIfQuotaLow(input.version)) ?? { ...(await open(viewer, input, source)), hasChanged: true };
+    const listen = await fetchListenToken(subjectChannel(shown.panel.subject), input);
     return { ...(await respondWith(viewer, shown, snapshots)), listen };
   }
 
-  return { subject, readVersion: versions.read, respondWith, tokenFor, withNames, hashOf, holdOf };
+  return {
+    loadOrPoll,
+    verifyVersion: versions.verify,
+    respondWith,
+    fetchListenToken,
+    addCachedNames,
+    hashSnapshots,
+    holdIfQuotaLow,
+  };
 }

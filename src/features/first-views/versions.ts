@@ -38,21 +38,21 @@ const LIFE_MS = HOUR_MS;
 export function createVersions(ports: Pick<Ports, 'store' | 'ids' | 'clock'>) {
   const key = createSigningKey(ports, 'view-versions');
 
-  const hashOf = async (value: unknown): Promise<string> =>
+  const computeHash = async (value: unknown): Promise<string> =>
     createHmac('sha256', await key())
       .update(JSON.stringify(value))
       .digest('base64url');
 
   const sign = ({ accountId, place }: Viewer, body: string): Promise<string> =>
-    hashOf({ version: body, accountId, place });
+    computeHash({ version: body, accountId, place });
 
-  async function write(viewer: Viewer, version: Version): Promise<string> {
+  async function issue(viewer: Viewer, version: Version): Promise<string> {
     const body = Buffer.from(JSON.stringify(version)).toString('base64url');
     return `${body}.${await sign(viewer, body)}`;
   }
 
   /** Undefined if the version has expired, was changed, or was issued for another viewer or place. */
-  async function read(viewer: Viewer, text: string | undefined): Promise<Version | undefined> {
+  async function verify(viewer: Viewer, text: string | undefined): Promise<Version | undefined> {
     const [body, signature] = text?.split('.') ?? [];
     if (body === undefined || signature === undefined) return undefined;
     const [given, expected] = [Buffer.from(signature), Buffer.from(await sign(viewer, body))];
@@ -61,5 +61,5 @@ export function createVersions(ports: Pick<Ports, 'store' | 'ids' | 'clock'>) {
     return data !== undefined && ports.clock.now() - data.openedAt < LIFE_MS ? data : undefined;
   }
 
-  return { hashOf, write, read };
+  return { computeHash, issue, verify };
 }

@@ -16,11 +16,11 @@ type Deps = WatchDeps & Pick<Services, 'jira' | 'confluence' | 'reads'>;
 export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
   const { clock, reads } = deps;
   const watch = createWatch(deps);
-  const { readVersion, respondWith, tokenFor, withNames, hashOf, holdOf } = watch;
+  const { verifyVersion, respondWith, fetchListenToken, addCachedNames, hashSnapshots, holdIfQuotaLow } = watch;
 
   async function openPanel(viewer: Viewer, isBrief: boolean | undefined) {
     const { place } = viewer;
-    if ('id' in place) reads.expect(engines.flatMap((engine) => engine.panelRows(viewer, place)));
+    if ('id' in place) reads.expect(engines.flatMap((engine) => engine.panelRefs(viewer, place)));
     const opened = await openSubject(deps, viewer);
     const parts = await Promise.all(
       engines.map((engine) => ifAvailable(engine.openPanel(viewer, opened, { isBrief }))),
@@ -35,10 +35,10 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
       input: z.extend(watchInput, { isBrief: z.optional(z.boolean()) }),
       async run({ isBrief, ...input }, viewer): Promise<Answer<WatchResponse<object>>> {
         reads.beginView();
-        const { view, ...watched } = await watch.subject(viewer, input, {
+        const { view, ...watched } = await watch.loadOrPoll(viewer, input, {
           open: () => openPanel(viewer, isBrief),
           snapshots: (subject) =>
-            Promise.all(engines.map((engine) => ifAvailable(engine.panelSnapshot(viewer, subject, { isBrief })))),
+            Promise.all(engines.map((engine) => ifAvailable(engine.loadPanelSnapshot(viewer, subject, { isBrief })))),
         });
         return answered({ ...watched, view: view && { ...view, viewer: viewer.accountId } });
       },
@@ -52,19 +52,19 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
         const openedAt = clock.now();
         // The view is built from the rows that the snapshots read, so the next poll finds any later change.
         const [shown, snapshots, listen] = await Promise.all([
-          readVersion(viewer, input.version),
-          Promise.all(engines.map((engine) => engine.inboxSnapshot(viewer))),
-          tokenFor(inboxChannel(viewer.accountId), input),
+          verifyVersion(viewer, input.version),
+          Promise.all(engines.map((engine) => engine.loadInboxSnapshot(viewer))),
+          fetchListenToken(inboxChannel(viewer.accountId), input),
         ]);
-        const hash = await hashOf(snapshots);
+        const hash = await hashSnapshots(snapshots);
         const always = { size: snapshots.reduce((sum, each) => sum + each.size, 0), listen };
         if (shown?.hash === hash) return answered({ ...(await respondWith(viewer, shown, snapshots)), ...always });
-        const held = await holdOf(input.version);
+        const held = await holdIfQuotaLow(input.version);
         if (held !== undefined) return answered({ ...held, ...always });
         const joined = await joinInboxes(engines, viewer);
         if (!joined.ok) return joined;
         const [view, current] = [
-          await withNames(joined.value),
+          await addCachedNames(joined.value),
           await respondWith(viewer, { openedAt, hash }, snapshots),
         ];
         return answered({ ...current, ...always, view, hasChanged: shown && true });
