@@ -193,8 +193,10 @@ export const approvals = {
   channels: async (services, connection) =>
     (await import('./definition/usage')).channelsIn(await own(services), connection),
   personReferences: async (services) => (await import('./people/person-page')).createPersonPage(await own(services)),
-  waitingForShare: async (services, most) => ({ starts: await (await own(services)).waitingRows.countStarts(most) }),
-  delayedWork: async (services) => (await import('./store/delayed')).delayedDecisions(services),
+  countWaitingForShare: async (services, most) => ({
+    starts: await (await own(services)).waitingRows.countStarts(most),
+  }),
+  listDelayedWork: async (services) => (await import('./store/delayed')).delayedDecisions(services),
   needingMail: async (services) => (await import('./definition/usage')).definitionsNeedingMail(await own(services)),
   unmatchedNames: async (services) => (await import('./definition/usage')).unmatchedNames(await own(services)),
 } satisfies Engine;

@@ -105,10 +105,10 @@ export const assignments = {
     (await import('./definition/usage')).channelsIn(await openAssignments(services), connection),
   personReferences: async (services) =>
     (await import('./people/person-page')).createPersonPage(await openAssignments(services)),
-  waitingForShare: async (services, most) => ({
+  countWaitingForShare: async (services, most) => ({
     routing: await (await import('./router/share')).countWaiting(services, most),
   }),
-  delayedWork: async (services) => (await import('./store/delayed')).delayedRouting(services),
+  listDelayedWork: async (services) => (await import('./store/delayed')).delayedRouting(services),
   needingMail: async () => [],
   unmatchedNames: async (services) =>
     (await import('./definition/usage')).unmatchedNames(await openAssignments(services)),

@@ -380,8 +380,8 @@ export const errands = {
   channels: none,
   personReferences: async () => ({ of: async () => ({}), everyone: async () => ({ mentions: [], isCut: false }) }),
   listLaterRequests: null,
-  delayedWork: async () => (async function* () {})(),
-  waitingForShare: async () => ({}),
+  listDelayedWork: async () => (async function* () {})(),
+  countWaitingForShare: async () => ({}),
   needingMail: none,
   unmatchedNames: none,
 } satisfies Engine;

@@ -8,7 +8,7 @@ import { webhookAlert } from '../webhooks/alert';
 import { createFailures } from './failures';
 import { createFigures, type HealthFigures } from './figures';
 import { createSlackRefusals, type SlackRefusals } from './refusals';
-import { createServiceChecks, type ServiceChecks } from './services';
+import { createServiceChecks, type ServiceChecks } from './service-checks';
 
 export type DeliveryHealth = ServiceChecks & HealthFigures & { dismissRefusal: SlackRefusals['dismiss'] };
 

@@ -11,7 +11,7 @@ export type EngineWithHealthChecks = {
    */
   readonly unmatchedNames: Lazy<readonly UnmatchedNamesView[]>;
   /** Lists the stored work that waits after a failed attempt, page by page. Calls neither Jira nor Confluence. */
-  readonly delayedWork: Lazy<AsyncIterable<readonly DelayedWork[]>>;
+  readonly listDelayedWork: Lazy<AsyncIterable<readonly DelayedWork[]>>;
   /** Counts the engine's work that waits for the site's share, up to `most`. */
-  readonly waitingForShare: (services: Services, most: number) => Promise<Partial<Record<NewWork, number>>>;
+  readonly countWaitingForShare: (services: Services, most: number) => Promise<Partial<Record<NewWork, number>>>;
 };

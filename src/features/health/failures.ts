@@ -36,13 +36,13 @@ type AlertWithCarrier = { readonly carrier: Subject; readonly alert: Alert };
 
 export type Failures = {
   /** The first page of the rows that failed recently, newest first. */
-  recent(): Promise<readonly Notification[]>;
+  loadRecent(): Promise<readonly Notification[]>;
   /** Recent failures, plus older ones that were never summarized because Baton couldn't run or send a summary. */
-  toReport(): Promise<readonly Notification[]>;
+  loadReportable(): Promise<readonly Notification[]>;
   /** Sends each person one message covering the failures that weren't reported individually. */
   sendBundles(failed: readonly Notification[], send: SendAlert): Promise<void>;
   /** Falls back to Jira's email. Returns whether the alert reached any of the contacts. */
-  tellContacts(contacts: readonly AccountId[], alert: Alert, send: SendAlert): Promise<boolean>;
+  alertContacts(contacts: readonly AccountId[], alert: Alert, send: SendAlert): Promise<boolean>;
   /** Sends the contacts the failures since the last summary, at most once a day. */
   sendSummary(
     failed: readonly Notification[],
@@ -76,7 +76,7 @@ const lastSummary = defineDocument({
 
 /** Finds failures in the stored notifications, so that an outage doesn't make every delivery write to one row. */
 export function createFailures({ store, clock, log, notifications, access, jira, loadSnapshot }: Deps): Failures {
-  async function withStatus(status: 'dead' | 'pending', from: Instant, maxPages: number) {
+  async function loadByStatus(status: 'dead' | 'pending', from: Instant, maxPages: number) {
     const range = { from, to: clock.now() };
     const query = { entity: 'notification', index: 'by-status', partition: [status], range, descending: true } as const;
     const found: Notification[][] = [];
@@ -87,12 +87,17 @@ export function createFailures({ store, clock, log, notifications, access, jira,
   }
 
   /** Lists rows created or reported since `from`, searching only rows created since `oldest`. */
-  const failedSince = async (from: Instant, maxPages: number, oldest = from): Promise<readonly Notification[]> =>
-    (await Promise.all([withStatus('dead', Math.min(from, oldest), maxPages), withStatus('pending', from, maxPages)]))
+  const loadFailedSince = async (from: Instant, maxPages: number, oldest = from): Promise<readonly Notification[]> =>
+    (
+      await Promise.all([
+        loadByStatus('dead', Math.min(from, oldest), maxPages),
+        loadByStatus('pending', from, maxPages),
+      ])
+    )
       .flat()
       .filter((row) => isMissed(row) && !row.isDismissed && (row.reported?.at ?? row.createdAt) >= from);
 
-  async function namesFor(reader: AccountId, records: readonly string[]): Promise<readonly string[]> {
+  async function listVisibleNames(reader: AccountId, records: readonly string[]): Promise<readonly string[]> {
     const names = new Set<string>();
     for (const record of records.slice(0, MAX_NAMED)) {
       const subject = (await loadSnapshot(record))?.subject;
@@ -106,7 +111,7 @@ export function createFailures({ store, clock, log, notifications, access, jira,
    * Finds an affected work item that the reader can open, because Jira only emails people about work items they can
    * open.
    */
-  async function withAffectedItem(
+  async function findAffectedCarrier(
     reader: AccountId,
     alert: Alert,
     failed: readonly AffectedRecord[],
@@ -125,7 +130,7 @@ export function createFailures({ store, clock, log, notifications, access, jira,
   }
 
   /** Confluence doesn't send email for apps, and the contacts are the last resort, so any work item will do. */
-  async function withAnyItem(reader: AccountId, alert: Alert): Promise<AlertWithCarrier | undefined> {
+  async function findAnyCarrier(reader: AccountId, alert: Alert): Promise<AlertWithCarrier | undefined> {
     const jql = 'updated >= -365d ORDER BY updated DESC';
     for (const item of (await jira.searchWorkItems({ jql, fields: ['summary'], limit: MAX_CARRIERS })).items) {
       const carrier = toWorkItemState(item, '').subject;
@@ -136,7 +141,7 @@ export function createFailures({ store, clock, log, notifications, access, jira,
   }
 
   /** Tries the routes in `send` first, then falls back to Jira. Returns false if none reaches the reader. */
-  async function tell(
+  async function sendWithFallback(
     reader: AccountId,
     alert: Alert,
     send: SendAlert,
@@ -159,12 +164,12 @@ export function createFailures({ store, clock, log, notifications, access, jira,
     const held = loaded.filter(({ reported }) => reported?.held?.includes(reader));
     if (held.length === 0) return;
     const records = [...new Set(held.map(({ record }) => record))];
-    const names = await namesFor(reader, records);
+    const names = await listVisibleNames(reader, records);
     const about =
       names.length === 0 ? '' : ` This affects ${list(records.length > names.length ? [...names, 'more'] : names)}.`;
     const text = `More has failed since Baton’s last notice: ${countsOf(held)}.${about} ${causesOf(held)} Contact the people or make the changes yourself, and ask an admin to check Health in Baton’s settings.`;
     const alert = { key: 'failure-bundle', subject: 'Baton: more didn’t go through', text, why: WHY_BUNDLED };
-    if (!(await tell(reader, alert, send, () => withAffectedItem(reader, alert, held)))) return;
+    if (!(await sendWithFallback(reader, alert, send, () => findAffectedCarrier(reader, alert, held)))) return;
     for (const { reported, ...row } of held) {
       await notifications.replace({
         ...row,
@@ -174,14 +179,16 @@ export function createFailures({ store, clock, log, notifications, access, jira,
   }
 
   return {
-    recent: () => failedSince(clock.now() - RECENT_MS, 1),
-    async toReport() {
+    loadRecent: () => loadFailedSince(clock.now() - RECENT_MS, 1),
+    async loadReportable() {
       const from = Math.min(clock.now() - RECENT_MS, (await lastSummary.load(store)).data.until);
-      return failedSince(from, MAX_PAGES, clock.now() - PROPERTY_AGE_MS);
+      return loadFailedSince(from, MAX_PAGES, clock.now() - PROPERTY_AGE_MS);
     },
 
-    async tellContacts(contacts, alert, send) {
-      const arrived = await Promise.all(contacts.map((to) => tell(to, alert, send, () => withAnyItem(to, alert))));
+    async alertContacts(contacts, alert, send) {
+      const arrived = await Promise.all(
+        contacts.map((to) => sendWithFallback(to, alert, send, () => findAnyCarrier(to, alert))),
+      );
       return arrived.includes(true);
     },
 
@@ -196,15 +203,15 @@ export function createFailures({ store, clock, log, notifications, access, jira,
       const affected = [...news, ...writes];
       if (affected.length === 0 || until - data.until < DAY_MS) return;
       const summary = summaryOf(news, writes.length);
-      const tellContact = (to: AccountId) =>
-        tell(
+      const alertContact = (to: AccountId) =>
+        sendWithFallback(
           to,
           summary,
           send,
-          async () => (await withAffectedItem(to, summary, affected)) ?? withAnyItem(to, summary),
+          async () => (await findAffectedCarrier(to, summary, affected)) ?? findAnyCarrier(to, summary),
         );
       // Stored after sending, because a repeated summary is better than none.
-      const arrived = await Promise.all((await contacts()).map(tellContact));
+      const arrived = await Promise.all((await contacts()).map(alertContact));
       if (arrived.includes(true)) await lastSummary.save(store, { version, data: { v: 1, until } });
     },
 

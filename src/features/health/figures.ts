@@ -66,19 +66,19 @@ export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue'>): 
   }
 
   /** Hours without samples are left out. */
-  async function recentCalls(): Promise<readonly CallHour[]> {
+  async function loadRecentCalls(): Promise<readonly CallHour[]> {
     const starts = Array.from({ length: SAMPLED_HOURS }, (_, ago) => hourOf(clock.now()) - ago * HOUR_MS);
     const found = await Promise.all(starts.map(async (at) => ({ at, samples: await loadHealthSamples(store, at) })));
     return found.flatMap(({ at, samples }) => (samples.length === 0 ? [] : [toCallHour(at, samples)]));
   }
 
-  async function toWeek(data: Week & { until: Instant }, { hours: counted, next }: Counted) {
+  async function buildWeek(data: Week & { until: Instant }, { hours: counted, next }: Counted) {
     const oldest = oldestHour();
     const reached = next === undefined ? undefined : counted.at(-1)?.at;
     const hours = counted.map((each) => (each.at === reached ? { ...each, isCut: true } : each));
     // Prefer the stored figures of a finished hour to an incomplete recount.
     const fresh = hours.filter(({ at, isCut }) => !isCut || at >= hourOf(data.until));
-    const calls = await recentCalls();
+    const calls = await loadRecentCalls();
     const week = { hours: merged(data.hours, fresh, oldest), calls: merged(data.calls, calls, oldest) };
     return { week, hasChanges: fresh.length + calls.length > 0 };
   }
@@ -92,7 +92,7 @@ export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue'>): 
       const task = (queuedAt: Instant) => figuresTask.of({ ...progress, to: next, hours, step: step + 1, queuedAt });
       return { task, pauseSeconds: PAUSE_SECONDS };
     }
-    const { week, hasChanges } = await toWeek(data, { hours, next });
+    const { week, hasChanges } = await buildWeek(data, { hours, next });
     // Once these figures are stored, a duplicate of this step would count a shorter period.
     const isStored = step > 1 && data.until >= until;
     if (hasChanges && !isStored) await figures.save(store, { version, data: { v: 1, until, ...week } });
@@ -104,7 +104,7 @@ export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue'>): 
       runChainStep(ports, { kind: 'delivery-figures', queuedAt: progress.queuedAt }, () => runStep(progress)),
     async view() {
       const { data } = await figures.load(store);
-      const { week } = await toWeek(data, await count(data.until, clock.now(), MAX_ROWS.view));
+      const { week } = await buildWeek(data, await count(data.until, clock.now(), MAX_ROWS.view));
       return {
         day: toPeriod(week, clock.now(), { bars: 24, hoursEach: 1 }),
         week: toPeriod(week, clock.now(), { bars: 28, hoursEach: 6 }),

@@ -12,7 +12,7 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
       const { createHealthCalls } = await import('./calls');
       const { createBatchCall } = await import('./batch');
       const unmatchedNames = () => gather(engines, (engine) => engine.unmatchedNames(services));
-      const share = async () => (await import('./share')).viewShare(services, engines);
+      const share = async () => (await import('./share')).buildShareView(services, engines);
       const products = async () => (await import('./products')).checkProducts(services, engines);
       return [
         createHealthCalls({ ...services, health: await openHealth(services), unmatchedNames, share, products }),

@@ -12,7 +12,7 @@ export async function checkProducts(
   services: Services,
   engines: readonly EngineWithHealthChecks[],
 ): Promise<readonly ProductHealth[]> {
-  const found = await Promise.all(engines.map(async (each) => firstPagesOf(await each.delayedWork(services))));
+  const found = await Promise.all(engines.map(async (each) => loadFirstPages(await each.listDelayedWork(services))));
   const oldestFirst = found.flatMap(({ work }) => work).sort((one, other) => one.since - other.since);
   const isCut = found.some((each) => each.isCut);
 
@@ -24,7 +24,7 @@ export async function checkProducts(
   return Promise.all([check('jira'), check('confluence')]);
 }
 
-async function firstPagesOf(pages: AsyncIterable<readonly DelayedWork[]>): Promise<Found> {
+async function loadFirstPages(pages: AsyncIterable<readonly DelayedWork[]>): Promise<Found> {
   const read: (readonly DelayedWork[])[] = [];
   for await (const page of pages) if (read.push(page) === MAX_PAGES) break;
   return { work: read.flat(), isCut: read.length === MAX_PAGES };

@@ -17,8 +17,8 @@ type Deps = {
 
 export type SlackRefusals = {
   list(): Promise<readonly SlackRefusalView[]>;
-  /** Reports each refusal once a day. `tell` returns false if it reached nobody. */
-  alert(tell: (alert: Alert) => Promise<boolean>): Promise<void>;
+  /** Reports each refusal once a day. `send` returns false if it reached nobody. */
+  alert(send: (alert: Alert) => Promise<boolean>): Promise<void>;
   dismiss(id: RefusalId): Promise<void>;
 };
 
@@ -27,20 +27,20 @@ const NEXT_STEP = 'Afterward, open Health in Baton’s settings to send open req
 
 /** Reports the refusals that have a shared cause. A workspace that is no longer connected has its own warning. */
 export function createSlackRefusals({ clock, outages, usable }: Deps): SlackRefusals {
-  async function viewsOf(refusals: readonly SharedRefusal[]): Promise<readonly SlackRefusalView[]> {
+  async function buildViews(refusals: readonly SharedRefusal[]): Promise<readonly SlackRefusalView[]> {
     return (await usable()).flatMap(({ team, name }) =>
       refusals.filter((each) => each.team === team).map((each) => toView(each, name)),
     );
   }
 
   return {
-    list: async () => viewsOf(await outages.loadRefusals()),
-    async alert(tell) {
+    list: async () => buildViews(await outages.loadRefusals()),
+    async alert(send) {
       const at = clock.now();
       const due = (await outages.loadRefusals()).filter(({ toldAt = 0 }) => at - toldAt >= DAY_MS);
-      for (const view of await viewsOf(due)) {
+      for (const view of await buildViews(due)) {
         // Stored after sending, because a repeated alert is better than none.
-        if (await tell(toAlert(view)))
+        if (await send(toAlert(view)))
           await outages.changeRefusals((all) =>
             all.map((each) => (isSameRefusal(each, view) ? { ...each, toldAt: at } : each)),
           );

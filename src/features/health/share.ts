@@ -5,12 +5,12 @@ import type { EngineWithHealthChecks } from './engine';
 const MAX_COUNTED = 5_000;
 
 /** Returns undefined if nothing has to wait. */
-export async function viewShare(
+export async function buildShareView(
   services: Services,
   engines: readonly EngineWithHealthChecks[],
 ): Promise<ShareView | undefined> {
   const { clock, quota } = services;
-  const counts = await Promise.all(engines.map((each) => each.waitingForShare(services, MAX_COUNTED)));
+  const counts = await Promise.all(engines.map((each) => each.countWaitingForShare(services, MAX_COUNTED)));
   const { starts = 0, routing = 0 } = counts.reduce((all, each) => Object.assign(all, each), {});
   const until = await quota.bulkWaitsUntil();
   const jobsWaitUntil = until > clock.now() ? until : undefined;

@@ -7,7 +7,7 @@ import type { SiteCheckView, WebTestView } from './contract';
 /** Every call of every page loads this file, so the check itself is imported only when it is used. */
 export function createSiteCheckCalls(services: Services) {
   const readFacts = async (admin: AccountId) =>
-    (await import('./refused-calls')).readFactsAfterRetries(services, admin);
+    (await import('./refused-calls')).retryRefusedAndLoadFacts(services, admin);
   const view = async (admin: AccountId): Promise<Answer<SiteCheckView>> =>
     answered((await import('./core/view')).toView(await readFacts(admin)));
 

@@ -15,11 +15,11 @@ import { checkState } from './state';
 
 export type SiteFactsDeps = Pick<Services, 'store' | 'clock' | 'connections'>;
 
-export const readObservations = async ({ store }: SiteFactsDeps): Promise<Observations> =>
+export const loadObservations = async ({ store }: SiteFactsDeps): Promise<Observations> =>
   observationsIn(await store.getMany(OBSERVED.map(observationRef)));
 
 /** Reads only Baton's own store, so it costs no REST points. */
-export async function readFacts({ store, clock, connections }: SiteFactsDeps): Promise<SiteFacts> {
+export async function loadSiteFacts({ store, clock, connections }: SiteFactsDeps): Promise<SiteFacts> {
   const router = leaseRef(ROUTER_LEASE);
   const [rows, slack] = await Promise.all([
     store.getMany([checkState.ref, router, ...OBSERVED.map(observationRef), ...OPTIONAL_CALLS.map(refusalRef)]),

@@ -55,15 +55,15 @@ export async function probePageAccess(
   admin: AccountId,
   pages: readonly RecentPage[],
 ): Promise<CheckResult> {
-  async function firstOpen(candidates: readonly RecentPage[]): Promise<string | undefined> {
+  async function findOpenablePage(candidates: readonly RecentPage[]): Promise<string | undefined> {
     for (const { id } of candidates.slice(0, MAX_PAGES_TRIED)) {
       if ((await confluence.fetchPageTitleAsUser(id)) !== undefined) return id;
     }
     return undefined;
   }
 
-  const plain = await firstOpen(pages.filter(({ isInFolder }) => !isInFolder));
-  const inFolder = await firstOpen(pages.filter(({ isInFolder }) => isInFolder));
+  const plain = await findOpenablePage(pages.filter(({ isInFolder }) => !isInFolder));
+  const inFolder = await findOpenablePage(pages.filter(({ isInFolder }) => isInFolder));
   const ids = [plain, inFolder].filter((id) => id !== undefined);
   if (ids.length === 0) return notChecked('no-page');
 
@@ -84,7 +84,7 @@ function ifRefused(error: unknown): undefined {
 const REPORTED_FIELDS = ['summary', 'description', 'status', 'assignee', 'priority', 'labels'];
 
 /** The times of the latest changes that Jira should have reported, including Baton's own. */
-export async function recentJiraChanges({ jira }: ProbeDeps): Promise<readonly Instant[]> {
+export async function fetchRecentJiraChanges({ jira }: ProbeDeps): Promise<readonly Instant[]> {
   const search = { jql: 'updated >= -2d ORDER BY updated DESC', fields: ['created'], changelog: true, limit: 3 };
   const { items } = await jira.searchWorkItems(search);
   return items.flatMap(({ fields, history }) => [
@@ -98,7 +98,7 @@ export async function recentJiraChanges({ jira }: ProbeDeps): Promise<readonly I
 const RECENT_ENTRIES = 25;
 
 /** Looks for the last click in the audit log, because click handling has no time or budget to record anything else. */
-export async function lastSlackClick({ store, clock }: ProbeDeps): Promise<AuditEntry | undefined> {
+export async function findLastSlackClick({ store, clock }: ProbeDeps): Promise<AuditEntry | undefined> {
   const range = { from: clock.now() - 7 * DAY_MS, to: clock.now() };
   const query = { index: 'by-time', range, descending: true, limit: RECENT_ENTRIES } as const;
   const { entries } = await createAudit({ store }).loadPage(query);

@@ -2,7 +2,7 @@ import { type OptionalCall, observeRefusal, refusalRef } from '../../base/ledger
 import type { AccountId } from '../../base/shared/brand';
 import type { Services } from '../module';
 import type { SiteFacts } from './core/results';
-import { readFacts, type SiteFactsDeps } from './facts';
+import { loadSiteFacts, type SiteFactsDeps } from './facts';
 
 type Deps = SiteFactsDeps & Pick<Services, 'log' | 'jira' | 'realtime'>;
 
@@ -14,12 +14,12 @@ const RETRIES: Partial<Record<OptionalCall, (deps: Deps, admin: AccountId) => Pr
 };
 
 /** Repeats refused calls first, so that the admin isn't told of a refusal that has ended. */
-export async function readFactsAfterRetries(deps: Deps, admin: AccountId): Promise<SiteFacts> {
-  const facts = await readFacts(deps);
+export async function retryRefusedAndLoadFacts(deps: Deps, admin: AccountId): Promise<SiteFacts> {
+  const facts = await loadSiteFacts(deps);
   const repeatable = facts.refused.filter(({ call }) => call in RETRIES);
   if (repeatable.length === 0) return facts;
   await Promise.all(repeatable.map(({ call }) => retry(deps, call, admin)));
-  return readFacts(deps);
+  return loadSiteFacts(deps);
 }
 
 async function retry(deps: Deps, call: OptionalCall, admin: AccountId): Promise<void> {

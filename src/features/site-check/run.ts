@@ -10,8 +10,15 @@ import { asRecord } from '../../base/shared/parse';
 import { isUsable } from '../../messaging/workspaces/model';
 import type { Services } from '../module';
 import { failed, hasRun, isUnreported, notChecked, works } from './core/results';
-import { readObservations, type SiteFactsDeps } from './facts';
-import { lastSlackClick, type ProbeDeps, probeNames, probePageAccess, probePeople, recentJiraChanges } from './probes';
+import { loadObservations, type SiteFactsDeps } from './facts';
+import {
+  fetchRecentJiraChanges,
+  findLastSlackClick,
+  type ProbeDeps,
+  probeNames,
+  probePageAccess,
+  probePeople,
+} from './probes';
 import { type CheckedProduct, type CheckResult, checkState, type StoredCheckId, type StoredSiteCheck } from './state';
 import { probeTask, validationTask } from './tasks';
 
@@ -41,9 +48,9 @@ export async function runSiteCheck(deps: RunDeps, admin?: AccountId): Promise<vo
     admin && attempt('names', () => probeNames(deps)),
     admin && attempt('page-access', async () => probePageAccess(deps, admin, (await listing) ?? [])),
     attempt('index', () => probeIndex(deps)),
-    attempt('jira-events', () => recentJiraChanges(deps)),
+    attempt('jira-events', () => fetchRecentJiraChanges(deps)),
     attempt('confluence-events', async () => ({ pages: await listing })),
-    attempt('slack', () => lastSlackClick(deps)),
+    attempt('slack', () => findLastSlackClick(deps)),
     attempt('tasks', async () => {
       await queue.push('commands', probeTask.of({ type: 'site-check', queuedAt: startedAt }));
       return startedAt;
@@ -51,7 +58,7 @@ export async function runSiteCheck(deps: RunDeps, admin?: AccountId): Promise<vo
   ]);
   // A live doc is saved all the time, but reported only when an editing session ends.
   const pageChanges = listed?.pages?.flatMap(({ isLiveDoc, editedAt }) => (isLiveDoc ? [] : [editedAt]));
-  const observed = await readObservations(deps);
+  const observed = await loadObservations(deps);
   const hasSlack = (await deps.connections.all()).connections.some(isUsable);
   const validationStart = (state: StoredSiteCheck): Instant | undefined =>
     hasSlack && (admin !== undefined || !isValidated(state, startedAt)) ? startedAt : undefined;

@@ -42,23 +42,23 @@ async function validateFrom(services: Services, from: number): Promise<CheckResu
   const usable = (await services.connections.all()).connections.filter(isUsable);
   if (usable[0] === undefined) return notChecked('not-run');
   const client = services.plainClientOf(usable[0]);
-  const batches = await batchesOf(services);
+  const batches = await buildBatches(services);
 
   let next = from;
-  async function continueIn(seconds: number): Promise<'continued'> {
+  async function queueContinuation(seconds: number): Promise<'continued'> {
     await queue.push('commands', validationTask.of({ type: 'validate-blocks', from: next }), seconds);
     return 'continued';
   }
 
   try {
     for (const batch of batches.slice(from)) {
-      if (clock.now() - startedAt > START_WINDOW_MS) return continueIn(0);
-      const detail = await firstFault(client, batch);
+      if (clock.now() - startedAt > START_WINDOW_MS) return queueContinuation(0);
+      const detail = await findFirstFault(client, batch);
       if (detail !== undefined) return { status: 'failed', fault: 'blocks-refused', at: clock.now(), detail };
       next += 1;
     }
   } catch (error) {
-    if (isRateLimit(error)) return continueIn(taskDelaySeconds(error, 1));
+    if (isRateLimit(error)) return queueContinuation(taskDelaySeconds(error, 1));
     log.warn('site-check-unfinished', { probe: 'slack-messages', ...describeError(error) });
     return notChecked('no-slack-answer');
   }
@@ -67,7 +67,7 @@ async function validateFrom(services: Services, from: number): Promise<CheckResu
   return works(clock.now());
 }
 
-async function batchesOf(services: Services): Promise<readonly (readonly SlackExample[])[]> {
+async function buildBatches(services: Services): Promise<readonly (readonly SlackExample[])[]> {
   const all: readonly SlackExample[] = [
     ...(await gather(services.modules, (each) => each.slackExamples?.(services))),
     { name: 'Welcome to Baton', view: renderHome({ linked: false }) },
@@ -85,17 +85,17 @@ async function batchesOf(services: Services): Promise<readonly (readonly SlackEx
 }
 
 /** If Slack refuses several messages together, asks about each one. */
-async function firstFault(client: SlackClient, batch: readonly SlackExample[]): Promise<string | undefined> {
+async function findFirstFault(client: SlackClient, batch: readonly SlackExample[]): Promise<string | undefined> {
   const blocks = batch.flatMap((each) => ('blocks' in each ? each.blocks : []));
-  if (batch.length > 1 && (await faultIn(client, { blocks })) === undefined) return undefined;
+  if (batch.length > 1 && (await validateContent(client, { blocks })) === undefined) return undefined;
   for (const { name, ...content } of batch) {
-    const fault = await faultIn(client, content);
+    const fault = await validateContent(client, content);
     if (fault !== undefined) return `Slack refused “${name}”, and said: “${fault}”.`;
   }
   return undefined;
 }
 
-async function faultIn(client: SlackClient, content: BlockKitContent): Promise<string | undefined> {
+async function validateContent(client: SlackClient, content: BlockKitContent): Promise<string | undefined> {
   try {
     await client.validate(content);
     return undefined;

@@ -44,7 +44,7 @@ export function createWebTest(deps: WebTestDeps) {
   const { store, clock, ids, webTriggerUrl } = deps;
   const load = async () => stored.safeParse((await store.getMany([{ key: KEY }])).get(KEY)).data;
 
-  async function tokenOf({ query }: TestRequest): Promise<string | undefined> {
+  async function verifyToken({ query }: TestRequest): Promise<string | undefined> {
     const test = await load();
     const isValid = test !== undefined && clock.now() < test.expiresAt && query[WEB_TEST_PARAMETER]?.[0] === test.token;
     return isValid ? test.token : undefined;
@@ -67,7 +67,7 @@ export function createWebTest(deps: WebTestDeps) {
     },
 
     async answerLink(request: TestRequest): Promise<PageAnswer> {
-      if ((await tokenOf(request)) === undefined)
+      if ((await verifyToken(request)) === undefined)
         return page(404, 'This test link has expired', html`<p>${BACK} for a new one.</p>`);
       if (request.method !== 'POST') {
         const form = html`<p>External approvers decide with a form like this one.</p>
@@ -84,7 +84,7 @@ export function createWebTest(deps: WebTestDeps) {
     },
 
     async answerCall(request: TestRequest): Promise<PageAnswer> {
-      const token = await tokenOf(request);
+      const token = await verifyToken(request);
       if (token === undefined) return plainTextAnswer(404, `This test call has expired. ${BACK} for a new one.`);
       if (request.method !== 'POST') return plainTextAnswer(405, 'Run the whole command in a terminal.');
       const hasToken = request.headers.authorization?.[0] === `Bearer ${token}`;

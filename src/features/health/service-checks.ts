@@ -87,16 +87,16 @@ export function createServiceChecks({
   contacts,
   zoneOf,
 }: Deps): ServiceChecks {
-  async function currentOutage({ outages, probe }: MonitoredService): Promise<Outage | undefined> {
+  async function recheckOutage({ outages, probe }: MonitoredService): Promise<Outage | undefined> {
     const known = await outages.loadCurrent();
     if (known === undefined || probe === undefined || clock.now() - known.lastAt < PROBE_AFTER_MS) return known;
     await outages.watch(probe).catch((error: unknown) => log.warn('probe-failed', describeError(error)));
     return outages.loadCurrent();
   }
 
-  async function viewOf(service: Service, failed: readonly Notification[]): Promise<ServiceView> {
+  async function checkService(service: Service, failed: readonly Notification[]): Promise<ServiceView> {
     if (!(await services[service].isSetUp())) return { service, state: 'not-set-up' };
-    const found = await currentOutage(services[service]);
+    const found = await recheckOutage(services[service]);
     if (found === undefined) {
       const unreached = countUnreached(service, failed);
       return unreached === 0 ? { service, state: 'working' } : { service, state: 'unsure', unreached };
@@ -106,7 +106,7 @@ export function createServiceChecks({
     return words === undefined ? { service, state: 'unsure' } : { service, state: 'down', outage: { ...words, since } };
   }
 
-  async function withRefusals(view: ServiceView): Promise<ServiceView> {
+  async function addRefusals(view: ServiceView): Promise<ServiceView> {
     const found = view.service === 'slack' ? await refusals.list() : [];
     return found.length === 0 ? view : { ...view, state: view.state === 'down' ? 'down' : 'unsure', refusals: found };
   }
@@ -127,19 +127,19 @@ export function createServiceChecks({
 
   async function reportFailures(failed: readonly Notification[], views: readonly ServiceView[]): Promise<void> {
     const send: SendAlert = async (to, alert) => (await prepareAlert(to, alert, downIn(views)))?.() ?? false;
-    await refusals.alert(async (alert) => failures.tellContacts(await contacts(), alert, send));
+    await refusals.alert(async (alert) => failures.alertContacts(await contacts(), alert, send));
     await failures.sendBundles(failed, send);
     await failures.sendSummary(failed, contacts, send);
   }
 
-  const viewsOf = (failed: readonly Notification[]): Promise<readonly ServiceView[]> =>
-    Promise.all(SERVICES.map(async (service) => withRefusals(await viewOf(service, failed))));
+  const checkServices = (failed: readonly Notification[]): Promise<readonly ServiceView[]> =>
+    Promise.all(SERVICES.map(async (service) => addRefusals(await checkService(service, failed))));
 
   return {
-    check: async () => viewsOf(await failures.recent()),
+    check: async () => checkServices(await failures.loadRecent()),
     async alert() {
-      const failed = await failures.toReport();
-      const views = await viewsOf(failed);
+      const failed = await failures.loadReportable();
+      const views = await checkServices(failed);
       for (const { service, outage } of views) {
         if (outage !== undefined && clock.now() - outage.since >= LASTING_MS)
           await sendAlert(toAlert(service, outage), services[service].outages, views);
