@@ -378,7 +378,10 @@ export const errands = {
   replacers: none,
   owners: none,
   channels: none,
-  personReferences: async () => ({ of: async () => ({}), everyone: async () => ({ mentions: [], isCut: false }) }),
+  personReferences: async () => ({
+    findForPerson: async () => ({}),
+    listMentions: async () => ({ mentions: [], isCut: false }),
+  }),
   listLaterRequests: null,
   listDelayedWork: async () => (async function* () {})(),
   countWaitingForShare: async () => ({}),

@@ -107,7 +107,7 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
       return { places: shown, hidden: found.length - shown.length, cursor };
     },
 
-    namesOf: async (ids) => namesOf((await queries.byIds(ids.map(toApprovalId))).map(({ state }) => state)),
+    findNames: async (ids) => namesOf((await queries.byIds(ids.map(toApprovalId))).map(({ state }) => state)),
 
     async apply(place, { id, by, from, to, reason, isBulk }) {
       const stored = await approvals.load(place);

@@ -4,7 +4,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { call } from '../../features/call';
 import type { ApprovalPlaceView, PlaceSubject } from '../../features/person/contract';
 import { accountId, cursor } from '../../features/person/inputs';
-import { readSubjects } from '../../features/person/subjects';
+import { fetchVisibleSubjects } from '../../features/person/subjects';
 import type { ViewerNames } from '../../site/subjects/access/viewer-names';
 import { isDeleted } from '../core/approval';
 import type { Approval, Step } from '../core/model';
@@ -59,7 +59,7 @@ export function createPersonApprovalCalls({
       async run(input): Promise<Answer<{ rows: readonly ApprovalPlaceView[]; cursor?: string }>> {
         const awaits = (approval: Approval): boolean => openRolesIn(approval, input.accountId).length > 0;
         const found = await personReferences.openOf(input.accountId, input.cursor, awaits);
-        const shown = await readSubjects(
+        const shown = await fetchVisibleSubjects(
           names,
           found.approvals.map(({ subject }) => subject),
         );

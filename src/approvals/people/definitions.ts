@@ -80,7 +80,7 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
       places: (await personReferences.definitionsOf(person)).map((each) => ({ id: each.id, ...nameOf(each) })),
     }),
 
-    async namesOf(ids) {
+    async findNames(ids) {
       const found = await inParallel(MAX_CONCURRENT, ids, load);
       return new Map(found.flatMap((each) => (each ? [[each.id, nameOf(each)] as const] : [])));
     },

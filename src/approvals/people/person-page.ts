@@ -20,11 +20,11 @@ export const createPersonPage = ({
   personReferences,
   definitions,
 }: Pick<ApprovalServices, 'personReferences' | 'definitions'>): PersonReferences => ({
-  of: async (person) => ({
+  findForPerson: async (person) => ({
     definitions: (await personReferences.definitionsOf(person)).map((each) => toView(each, person)),
   }),
 
-  async everyone() {
+  async listMentions() {
     const [open, active] = await Promise.all([personReferences.open(), definitions.list()]);
     return {
       mentions: [...open.approvals.flatMap(approvalMentions), ...active.flatMap(definitionMentions)],

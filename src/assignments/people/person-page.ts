@@ -3,7 +3,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import type { AssignedWorkView, RulePlaceView } from '../../features/person/contract';
 import type { Mention, PersonReferences } from '../../features/person/engine';
-import { readSubjects } from '../../features/person/subjects';
+import { fetchVisibleSubjects } from '../../features/person/subjects';
 import { createViewerNames } from '../../site/subjects/access/viewer-names';
 import { mentions } from '../../site/subjects/core/condition';
 import { isOfferedTo, subjectOf } from '../core/assignment';
@@ -36,7 +36,7 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
     ]);
     const all = [...offered, ...held].map(({ state }) => state);
     const listed = all.slice(0, MAX_LISTED);
-    const shown = await readSubjects(createViewerNames(services), listed.map(subjectOf));
+    const shown = await fetchVisibleSubjects(createViewerNames(services), listed.map(subjectOf));
     const items = listed.map((each) => ({
       id: each.item.id,
       subject: shown(subjectOf(each)),
@@ -56,7 +56,7 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
   }
 
   return {
-    async of(person) {
+    async findForPerson(person) {
       const [pools, rules, work] = await Promise.all([
         personReferences.poolsOf(person),
         rulesOf(person),
@@ -71,7 +71,7 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
       return { pools: views, rules, work };
     },
 
-    async everyone() {
+    async listMentions() {
       const found = (await personReferences.all()).flatMap(({ pool, schedule }) => {
         const named = namedIn(pool, schedule, clock.now());
         return [...new Set([...named, ...pool.members.map(({ id }) => id)])].map(

@@ -29,7 +29,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
         .map(({ pool: { id, name } }) => ({ id, name })),
     });
 
-  const namesOf = async (ids: readonly string[]): Promise<ReadonlyMap<string, PlaceName>> =>
+  const findNames = async (ids: readonly string[]): Promise<ReadonlyMap<string, PlaceName>> =>
     new Map((await pools.listed()).flatMap(({ id, name }) => (ids.includes(id) ? [[id, { name }] as const] : [])));
 
   /** A member who can't be assigned in any of the pool's spaces would never get work. */
@@ -105,7 +105,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
   const pool: Replacer = {
     kind: 'pool',
     find: findAs('lead', 'member'),
-    namesOf,
+    findNames,
     async check(id, handover) {
       const { from, to } = handover;
       const found = await pools.load(id);
@@ -125,7 +125,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
   const rotation: Replacer = {
     kind: 'rotation',
     find: findAs('rotation', 'shifts'),
-    namesOf,
+    findNames,
     async check(id, handover) {
       const place = (await personReferences.poolsOf(handover.from)).find((each) => each.pool.id === id);
       if (place === undefined) return { obstacle: 'gone' };

@@ -37,12 +37,12 @@ const toChoices = ({ isDeliveryChosen, isEmailOnly }: SetupChoices): Answer<Setu
 export function createSetupCalls(deps: Deps) {
   const { store, connections, slack, checkClient, people } = deps;
 
-  async function installerFor(account: AccountId): Promise<SlackPair | undefined> {
+  async function findInstaller(account: AccountId): Promise<SlackPair | undefined> {
     const own = (await connections.all()).connections.find((each) => isUsable(each) && each.installedBy === account);
     return own?.authorizedBy && { team: own.team, user: own.authorizedBy };
   }
 
-  async function nameOf(pair: SlackPair): Promise<string | undefined> {
+  async function fetchSlackName(pair: SlackPair): Promise<string | undefined> {
     try {
       const member = await people.fetchMember(pair);
       return member?.fullName ?? member?.name;
@@ -52,13 +52,13 @@ export function createSetupCalls(deps: Deps) {
     }
   }
 
-  async function ownSlackView({ accountId }: Administrator): Promise<Answer<OwnSlackView>> {
+  async function buildOwnSlackView({ accountId }: Administrator): Promise<Answer<OwnSlackView>> {
     const reach = (await people.directory.find([accountId])).get(accountId)?.slack;
     if (reach?.type === 'none') {
-      const installer = await installerFor(accountId);
-      return answered({ state: 'missing', installer: installer && (await nameOf(installer)) });
+      const installer = await findInstaller(accountId);
+      return answered({ state: 'missing', installer: installer && (await fetchSlackName(installer)) });
     }
-    const name = reach?.type === 'user' ? await nameOf(reach) : undefined;
+    const name = reach?.type === 'user' ? await fetchSlackName(reach) : undefined;
     return answered(name === undefined ? { state: 'unknown' } : { state: 'found', name });
   }
 
@@ -89,7 +89,7 @@ export function createSetupCalls(deps: Deps) {
 
     'setup/me': call({
       access: 'admin',
-      run: (_input, caller) => ownSlackView(caller),
+      run: (_input, caller) => buildOwnSlackView(caller),
     }),
 
     /** Links the caller's account to the Slack user who approved the installation. */
@@ -97,10 +97,10 @@ export function createSetupCalls(deps: Deps) {
       access: 'admin',
       async run(_input, caller): Promise<Answer<OwnSlackView>> {
         const { accountId: account } = caller;
-        const installer = await installerFor(account);
+        const installer = await findInstaller(account);
         const linked = installer && (await people.links.link({ ...installer, account, trust: 'admin', by: account }));
         return linked?.ok
-          ? ownSlackView(caller)
+          ? buildOwnSlackView(caller)
           : refused(`Baton couldn’t link this Slack user. Type ${APP_COMMAND} link in Slack instead.`);
       },
     }),

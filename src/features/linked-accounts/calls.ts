@@ -70,17 +70,17 @@ export const createLinkedAccountCalls = ({ people, notifications }: Services) =>
  */
 export function createPeopleCalls({ people, notifications, words }: Deps) {
   const { links, actTrust, mapping } = people;
-  const slackViews = createSlackViews({ people, words });
+  const fetchSlackViews = createSlackViews({ people, words });
 
-  async function linkedPage(cursor: string | undefined): Promise<Page<AccountId>> {
+  async function loadLinkedPage(cursor: string | undefined): Promise<Page<AccountId>> {
     const page = await links.list(cursor?.slice(LINKS.length));
     const items = page.links.map(({ account }) => account);
     if (page.cursor !== undefined) return { items, cursor: `${LINKS}${page.cursor}` };
-    const recipients = await recipientPage(undefined);
+    const recipients = await loadRecipientPage(undefined);
     return { items: [...items, ...recipients.items], cursor: recipients.cursor };
   }
 
-  async function recipientPage(cursor: string | undefined): Promise<Page<AccountId>> {
+  async function loadRecipientPage(cursor: string | undefined): Promise<Page<AccountId>> {
     const page = await notifications.list({ limit: RECIPIENTS_PAGE, cursor });
     const items = page.rows.flatMap(({ recipient }) =>
       recipient === undefined || isExternal(recipient) ? [] : [recipient],
@@ -88,9 +88,9 @@ export function createPeopleCalls({ people, notifications, words }: Deps) {
     return { items, cursor: page.cursor === undefined ? undefined : `${RECIPIENTS}${page.cursor}` };
   }
 
-  async function viewsOf(ids: readonly AccountId[]): Promise<readonly PersonView[]> {
+  async function buildViews(ids: readonly AccountId[]): Promise<readonly PersonView[]> {
     const wanted = [...new Set(ids)];
-    return wanted.map(await slackViews(wanted));
+    return wanted.map(await fetchSlackViews(wanted));
   }
 
   return {
@@ -100,10 +100,10 @@ export function createPeopleCalls({ people, notifications, words }: Deps) {
       input: listInput,
       async run({ cursor }): Promise<Answer<{ people: readonly PersonView[]; cursor?: string }>> {
         const page = cursor?.startsWith(RECIPIENTS)
-          ? await recipientPage(cursor.slice(RECIPIENTS.length))
-          : await linkedPage(cursor);
+          ? await loadRecipientPage(cursor.slice(RECIPIENTS.length))
+          : await loadLinkedPage(cursor);
         return answered({
-          people: await viewsOf(page.items),
+          people: await buildViews(page.items),
           cursor: page.cursor,
         });
       },
@@ -147,7 +147,7 @@ export function createPeopleCalls({ people, notifications, words }: Deps) {
         if (!judged.ok) return judged;
         const [problem] = judged.value.flatMap((row) => toLine(row).problem ?? []);
         return problem === undefined
-          ? answered((await slackViews([accountId]))(accountId))
+          ? answered((await fetchSlackViews([accountId]))(accountId))
           : refused(problem, 'slackUser');
       },
     }),
@@ -164,7 +164,7 @@ export function createPeopleCalls({ people, notifications, words }: Deps) {
       async run({ accountId }, { accountId: by }): Promise<Answer<PersonView>> {
         const removed = await links.unlink(accountId, by);
         if (!removed.ok) return refused(NOT_LINKED, 'accountId');
-        const [view] = await viewsOf([accountId]);
+        const [view] = await buildViews([accountId]);
         return view === undefined ? refused(NOT_LINKED, 'accountId') : answered(view);
       },
     }),

@@ -36,7 +36,7 @@ export function createOwnLinkCalls({ people }: Deps) {
     return answered({ slackConnected, link: { user, workspace: names.get(team) ?? team, trust, since } });
   }
 
-  async function memberOf(pair: SlackPair): Promise<SlackMember | undefined> {
+  async function tryFetchMember(pair: SlackPair): Promise<SlackMember | undefined> {
     try {
       return await people.fetchMember(pair);
     } catch (error) {
@@ -63,7 +63,7 @@ export function createOwnLinkCalls({ people }: Deps) {
         const found = await people.codes.peek(accountId, code);
         if (!found.ok) return refused(codeProblem(found.error), 'code');
         const [member, names, profiles] = await Promise.all([
-          memberOf(found.value),
+          tryFetchMember(found.value),
           people.workspaceNames(),
           people.profiles.fetchByIds([accountId]),
         ]);

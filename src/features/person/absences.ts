@@ -36,7 +36,7 @@ const GONE = refused('This absence no longer exists. Reload the page.');
 const INACTIVE = refused('No one can decide for a person without an active account. Replace them instead.');
 const INACTIVE_DELEGATE = refused('Choose only people with an active account.', 'to');
 
-export async function absencesOf(
+export async function loadAbsenceViews(
   { clock, delegations }: Pick<Deps, 'clock' | 'delegations'>,
   person: AccountId,
 ): Promise<readonly DelegationView[]> {
@@ -67,7 +67,7 @@ export function createAbsenceCalls(deps: Deps) {
   async function finish(person: AccountId, done: Result<unknown, DelegationRefusal>): Absences {
     if (!done.ok) return done.error.type === 'gone' ? GONE : refusedFor(done.error.faults);
     await delegationsChanged(person);
-    return answered(await absencesOf(deps, person));
+    return answered(await loadAbsenceViews(deps, person));
   }
 
   return {

@@ -5,7 +5,7 @@ import { call } from '../call';
 import { REASONS } from '../history/reasons';
 import { createSlackViews } from '../linked-accounts/slack-views';
 import type { Services } from '../module';
-import { absencesOf, createAbsenceCalls } from './absences';
+import { createAbsenceCalls, loadAbsenceViews } from './absences';
 import type { PeopleAttention, PeopleMatches, PeoplePage, PersonPageView, PlacesView } from './contract';
 import type { EngineWithPersonReferences, Mentions } from './engine';
 import { identify } from './identify';
@@ -24,15 +24,15 @@ const NO_PLACES: PlacesView = { definitions: [], pools: [], rules: [], work: { i
 
 /** The calls behind the People page, a person's page, and the people rows in Health. */
 export function createPersonCalls(services: Services, engines: readonly EngineWithPersonReferences[]) {
-  async function everyone(): Promise<Mentions> {
+  async function listMentions(): Promise<Mentions> {
     const found = await Promise.all(
-      engines.map(async (engine) => (await engine.personReferences(services)).everyone()),
+      engines.map(async (engine) => (await engine.personReferences(services)).listMentions()),
     );
     return { mentions: found.flatMap(({ mentions }) => mentions), isCut: found.some(({ isCut }) => isCut) };
   }
 
-  const slackViews = createSlackViews({ people: services.people, words: REASONS });
-  const roster = createRoster({ ...services, everyone, slackViews });
+  const fetchSlackViews = createSlackViews({ people: services.people, words: REASONS });
+  const roster = createRoster({ ...services, listMentions, fetchSlackViews });
 
   const people = {
     /** Alphabetical. */
@@ -52,15 +52,15 @@ export function createPersonCalls(services: Services, engines: readonly EngineWi
     'people/attention': call({
       access: 'admin',
       input: z.object({ only: z.optional(z.array(z.string())) }),
-      run: async ({ only }): Promise<Answer<PeopleAttention>> => answered(await roster.attention(only)),
+      run: async ({ only }): Promise<Answer<PeopleAttention>> => answered(await roster.findNeedingAttention(only)),
     }),
 
     'person/get': call({
       access: 'admin',
       input: personInput,
       async run({ accountId: id }): Promise<Answer<PersonPageView>> {
-        const account = await roster.accountOf(id);
-        const [slackOf, absences] = await Promise.all([slackViews([id]), absencesOf(services, id)]);
+        const account = await roster.fetchAccount(id);
+        const [slackOf, absences] = await Promise.all([fetchSlackViews([id]), loadAbsenceViews(services, id)]);
         return answered({ ...account, slack: slackOf(id), absences });
       },
     }),
@@ -70,7 +70,7 @@ export function createPersonCalls(services: Services, engines: readonly EngineWi
       input: personInput,
       async run({ accountId: id }): Promise<Answer<PlacesView>> {
         const parts = await Promise.all(
-          engines.map(async (engine) => (await engine.personReferences(services)).of(id)),
+          engines.map(async (engine) => (await engine.personReferences(services)).findForPerson(id)),
         );
         return answered(Object.assign({ ...NO_PLACES }, ...parts));
       },

@@ -19,9 +19,9 @@ export type Mentions = { readonly mentions: readonly Mention[]; readonly isCut: 
 
 export type PersonReferences = {
   /** The engine's part of a person's page. It shows only titles that the calling admin can open. */
-  of(person: AccountId): Promise<Partial<PlacesView>>;
+  findForPerson(person: AccountId): Promise<Partial<PlacesView>>;
   /** Everyone the engine depends on. It makes no call to Jira or Confluence. */
-  everyone(): Promise<Mentions>;
+  listMentions(): Promise<Mentions>;
 };
 
 export type EngineWithPersonReferences = { readonly personReferences: Lazy<PersonReferences> };

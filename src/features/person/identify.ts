@@ -23,16 +23,19 @@ const ADDRESSES_AT_ONCE = 50;
 /** Finds the people whom a typed or pasted text can mean, by name or by email address. */
 export async function identify(deps: Deps, text: string): Promise<PeopleMatches> {
   const address = oneAddressIn(text);
-  if (address === undefined) return peopleNamed(deps, text);
+  if (address === undefined) return findPeopleByName(deps, text);
 
-  const [owners, isKnown] = await Promise.all([accountsAt(deps, address), hasHistory(deps, toExternalId(address))]);
+  const [owners, isKnown] = await Promise.all([
+    findAccountsByAddress(deps, address),
+    hasHistory(deps, toExternalId(address)),
+  ]);
   if (owners.length > 0) return { accounts: owners, addresses: isKnown ? [address] : [], isCut: false };
   // An external approver has no history until their step opens.
-  return { ...(await peopleNamed(deps, /^([^<@]*)</.exec(text)?.[1] ?? '')), addresses: [address] };
+  return { ...(await findPeopleByName(deps, /^([^<@]*)</.exec(text)?.[1] ?? '')), addresses: [address] };
 }
 
 /** Accepts a name as Slack and email programs write it: @Dev Ellis, or "Ellis, Dev". */
-async function peopleNamed({ roster }: Deps, text: string): Promise<PeopleMatches> {
+async function findPeopleByName({ roster }: Deps, text: string): Promise<PeopleMatches> {
   const name = normalizeText(text.replace(/^@|[,"“”]/g, ' ')).slice(0, MAX_NAME_CHARS);
   if (name === '') return { accounts: [], addresses: [], isCut: false };
   const { accounts, recent } = await roster.search(name, false, WITH_CUSTOMERS);
@@ -45,20 +48,20 @@ async function peopleNamed({ roster }: Deps, text: string): Promise<PeopleMatche
   };
 }
 
-async function accountsAt(deps: Deps, address: string): Promise<readonly Account[]> {
+async function findAccountsByAddress(deps: Deps, address: string): Promise<readonly Account[]> {
   const { jira, people, profiles } = deps;
   const search = {
     fetchEmails: jira.fetchEmails,
     searchAccounts: (text: string) => jira.searchAccounts(text, 'asUser', WITH_CUSTOMERS),
   };
   const ids = await findAccountsByEmail(search, address, () => people.fetchNameInSlack(address));
-  if (ids.length === 0) return knownAccountsAt(deps, address);
+  if (ids.length === 0) return searchKnownAccounts(deps, address);
   const found = await profiles.fetchByIds(ids);
   return ids.map((id) => toAccount(id, found.get(id)));
 }
 
 /** Jira's search misses deactivated accounts, and hidden addresses of people who aren't in Slack, so those come first. */
-async function knownAccountsAt({ jira, roster }: Deps, address: string): Promise<readonly Account[]> {
+async function searchKnownAccounts({ jira, roster }: Deps, address: string): Promise<readonly Account[]> {
   const { accounts, missed } = await roster.search('', false);
   const likely = accounts.filter((each) => isInactive(each) || missed.includes(each.accountId));
   for (const some of inChunks(ADDRESSES_AT_ONCE, [...new Set([...likely, ...accounts])].slice(0, MAX_COMPARED))) {

@@ -23,8 +23,8 @@ import {
 import type { Mentions } from './engine';
 
 type Deps = Pick<Services, 'clock' | 'profiles' | 'notifications' | 'people' | 'jira'> & {
-  everyone: () => Promise<Mentions>;
-  slackViews: SlackViews;
+  listMentions: () => Promise<Mentions>;
+  fetchSlackViews: SlackViews;
 };
 
 type Search = { readonly text?: string; readonly filter?: PeopleFilter; readonly cursor?: string };
@@ -43,7 +43,7 @@ const recipientsOf = (rows: readonly Notification[]): readonly AccountId[] =>
   rows.flatMap(({ recipient }) => (recipient === undefined || isExternal(recipient) ? [] : [recipient]));
 
 /** Lists the people whom Baton knows. Jira's search leaves out deactivated accounts, so this starts from the records. */
-export function createRoster({ clock, profiles, notifications, people, jira, everyone, slackViews }: Deps) {
+export function createRoster({ clock, profiles, notifications, people, jira, listMentions, fetchSlackViews }: Deps) {
   async function lookUp(ids: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlyMap<AccountId, Profile>> {
     try {
       return await profiles.fetchByIds(ids, maxAgeMs);
@@ -54,7 +54,7 @@ export function createRoster({ clock, profiles, notifications, people, jira, eve
   }
 
   /** If too many accounts need a lookup, only the first `MAX_LOOKUPS` are looked up. */
-  async function accountsOf(wanted: readonly AccountId[], rechecked: readonly AccountId[] = []): Promise<Accounts> {
+  async function fetchAccounts(wanted: readonly AccountId[], rechecked: readonly AccountId[] = []): Promise<Accounts> {
     if (rechecked.length <= MAX_RECHECKED) await lookUp(rechecked, 0);
     const ids = [...new Set(wanted)];
     const cached = new Map((await profiles.loadCached(ids)).map((each) => [each.accountId, each]));
@@ -65,7 +65,7 @@ export function createRoster({ clock, profiles, notifications, people, jira, eve
     return { accounts: accounts.sort(alphabetically), isCut: missing.length > asked.length };
   }
 
-  async function linked(): Promise<{ readonly ids: readonly AccountId[]; readonly isCut: boolean }> {
+  async function loadLinkedAccounts(): Promise<{ readonly ids: readonly AccountId[]; readonly isCut: boolean }> {
     const ids: AccountId[] = [];
     let cursor: string | undefined;
     for (let pages = 0; pages === 0 || (cursor !== undefined && pages < MAX_LINK_PAGES); pages += 1) {
@@ -77,7 +77,7 @@ export function createRoster({ clock, profiles, notifications, people, jira, eve
   }
 
   /** People who were recently emailed because Baton couldn't find their Slack user. */
-  async function emailed(): Promise<readonly AccountId[]> {
+  async function loadEmailedAccounts(): Promise<readonly AccountId[]> {
     const page = await notifications.list({ status: 'fallen-back', limit: RECENT_MESSAGES });
     const isMiss = ({ progress }: Notification): boolean =>
       progress.status === 'fallen-back' && MISSES.some((each) => each === progress.reason && each !== 'not-connected');
@@ -88,13 +88,13 @@ export function createRoster({ clock, profiles, notifications, people, jira, eve
   async function search(text: string, isRechecked: boolean, kinds?: AccountKinds) {
     const inJira = text === '' ? [] : await jira.searchAccounts(text, 'asUser', kinds);
     const [known, links, recent, missed] = await Promise.all([
-      everyone(),
-      linked(),
+      listMentions(),
+      loadLinkedAccounts(),
       notifications.list({ limit: RECENT_MESSAGES }),
-      emailed(),
+      loadEmailedAccounts(),
     ]);
     const mentions = byPerson(known.mentions);
-    const { accounts, isCut } = await accountsOf(
+    const { accounts, isCut } = await fetchAccounts(
       [...inJira, ...mentions.keys(), ...missed, ...recipientsOf(recent.rows), ...links.ids],
       isRechecked ? [...mentions.keys()] : [],
     );
@@ -115,7 +115,7 @@ export function createRoster({ clock, profiles, notifications, people, jira, eve
         (filter === undefined || isInactive(each) === (filter === 'deactivated')),
     );
     const page = left.slice(0, filter === 'no-slack' ? MAX_LOOKUPS : PAGE_SIZE);
-    const slackOf = await slackViews(page.map(({ accountId }) => accountId));
+    const slackOf = await fetchSlackViews(page.map(({ accountId }) => accountId));
     const found = page.map(
       (each): PeopleRow => ({
         ...each,
@@ -135,8 +135,8 @@ export function createRoster({ clock, profiles, notifications, people, jira, eve
    * A deactivated member of a pool's group needs no attention: routing skips them, and they can only be removed in
    * Jira. With `only`, Baton looks up just those people, and the ones who were inactive before.
    */
-  async function attention(only?: readonly string[]): Promise<PeopleAttention> {
-    const [known, missed] = await Promise.all([everyone(), emailed()]);
+  async function findNeedingAttention(only?: readonly string[]): Promise<PeopleAttention> {
+    const [known, missed] = await Promise.all([listMentions(), loadEmailedAccounts()]);
     const mentions = byPerson(known.mentions.filter(({ kind }) => kind !== 'pool-group'));
     const named = [...mentions.keys()];
     const gone = (await profiles.loadCached(only ? named : [])).flatMap(({ accountId, active }) =>
@@ -144,7 +144,7 @@ export function createRoster({ clock, profiles, notifications, people, jira, eve
     );
     const checked = named.filter((id) => only === undefined || only.includes(id) || gone.includes(id));
     const unchecked = only && named.filter((id) => !checked.includes(id));
-    const { accounts, isCut } = await accountsOf([...checked, ...missed], checked);
+    const { accounts, isCut } = await fetchAccounts([...checked, ...missed], checked);
     const inactive = accounts.filter(isInactive).flatMap((each) => {
       const own = mentions.get(each.accountId)?.filter((mention) => !isServedBy(each, mention)) ?? [];
       const stopped = own.flatMap(({ id, isEssential }) => (isEssential ? [id] : []));
@@ -159,9 +159,9 @@ export function createRoster({ clock, profiles, notifications, people, jira, eve
   return {
     search,
     list,
-    attention,
+    findNeedingAttention,
     /** Always asks Jira. */
-    accountOf: async (id: AccountId): Promise<Account> => toAccount(id, (await lookUp([id], 0)).get(id)),
+    fetchAccount: async (id: AccountId): Promise<Account> => toAccount(id, (await lookUp([id], 0)).get(id)),
   };
 }
 

@@ -5,7 +5,7 @@ import type { PlaceSubject } from './contract';
 /**
  * Reads the subjects as the admin. The returned function hides the key, title and URL of any subject they can't open.
  */
-export async function readSubjects(
+export async function fetchVisibleSubjects(
   names: Pick<ViewerNames, 'fetchVisible'>,
   subjects: readonly Subject[],
 ): Promise<(subject: Subject) => PlaceSubject> {

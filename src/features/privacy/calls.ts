@@ -5,7 +5,7 @@ import { toExternalId } from '../../base/shared/brand';
 import { addressKeyOf, loadAddressOwner } from '../../site/people/address-owners';
 import { oneAddressIn } from '../../site/people/core/addresses';
 import { call } from '../call';
-import { usesOf } from './address-uses';
+import { findAddressUses } from './address-uses';
 import type { AddressUses } from './contract';
 import type { PersonalData } from './personal-data';
 
@@ -21,7 +21,7 @@ export const createPrivacyCalls = (ports: ChangeLogPorts, open: () => Promise<Pe
       const address = oneAddressIn(typed);
       if (address === undefined) return NO_ADDRESS;
       const isMatched = (await loadAddressOwner(ports.store, addressKeyOf(address))) !== undefined;
-      return answered({ ...(await usesOf(ports.store, toExternalId(address), cursor)), address, isMatched });
+      return answered({ ...(await findAddressUses(ports.store, toExternalId(address), cursor)), address, isMatched });
     },
   }),
 

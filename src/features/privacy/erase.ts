@@ -10,7 +10,7 @@ import { createNotificationStore } from '../../messaging/delivery/store';
 import { type NameToErase, namesToErase, withoutMentioned } from '../../site/people/core/mentions';
 import { deleteCopies } from '../../site/subjects/earlier/copies';
 import type { Secret } from '../module';
-import { type Codes, mentionsClosedAccount, textsByClosedAccounts, withCodes } from './core/accounts';
+import { type Codes, mentionsErasedPerson, textsByClosedAccounts, withCodes } from './core/accounts';
 import { withoutTypedAddresses } from './core/addresses';
 import { withoutCopies } from './core/texts';
 import type { WalkedRow } from './walk';
@@ -27,7 +27,7 @@ export async function eraseRow(store: Store, entity: EntityName, key: string, co
     const value = await store.getEntity(entity, key);
     if (value === undefined) return true;
     const row = readOrThrow(anyRow, value, `stored ${entity}`);
-    if (mentionsClosedAccount(ownerOf(entity, key, row.data), codes))
+    if (mentionsErasedPerson(ownerOf(entity, key, row.data), codes))
       return deleteRow(store, { entity, key, value }, codes);
     // Erase the copies first, because only this entry says who wrote the text.
     for (const text of textsByClosedAccounts(Object(row.data).event, codes))
@@ -58,7 +58,7 @@ export function erasedRow<T>(entity: EntityName, row: T, codes: Codes): T {
 export async function eraseCachedTexts(store: Store, { entity, value }: WalkedRow, codes: Codes): Promise<void> {
   const subject = entity === 'approval' ? Object(value).data?.approval?.subject : undefined;
   if (subject?.kind === 'work-item')
-    await deleteCopies(store, subject.id, [], (copy) => mentionsClosedAccount(parseJson(String(copy)), codes));
+    await deleteCopies(store, subject.id, [], (copy) => mentionsErasedPerson(parseJson(String(copy)), codes));
 }
 
 /** A message leaves its evidence in the audit log, under the person's code. Returns undefined after a conflict. */
@@ -130,11 +130,11 @@ function ownerOf(entity: EntityName, key: string, data: unknown): unknown {
   return entity === 'audit' ? undefined : key;
 }
 
-export async function eraseSecrets(store: Store, secrets: readonly Secret[], codes: Codes): Promise<void> {
+export async function eraseFromSecrets(store: Store, secrets: readonly Secret[], codes: Codes): Promise<void> {
   for (const { key, exclusively } of secrets) {
     await exclusively(async () => {
       const value = await store.getSecret(key);
-      if (mentionsClosedAccount(value, codes)) await store.setSecret(key, withCodes(value, codes));
+      if (mentionsErasedPerson(value, codes)) await store.setSecret(key, withCodes(value, codes));
     });
   }
 }

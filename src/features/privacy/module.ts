@@ -14,5 +14,11 @@ export const privacy = {
     const { personalDataTask } = await import('./tasks');
     return [personalDataTask.handledBy(async ({ version }) => (await openPersonalData(services)).runStep(version))];
   },
-  jobs: [{ name: 'personal-data', when: 'daily', run: async (services) => (await openPersonalData(services)).daily() }],
+  jobs: [
+    {
+      name: 'personal-data',
+      when: 'daily',
+      run: async (services) => (await openPersonalData(services)).startOrResume(),
+    },
+  ],
 } satisfies Module;

@@ -14,11 +14,11 @@ import { noteErased } from '../../site/people/erased';
 import { forgetMatches } from '../../site/people/person-cache';
 import type { Secret } from '../module';
 import type { PersonalDataView } from './contract';
-import { mentionsClosedAccount } from './core/accounts';
+import { mentionsErasedPerson } from './core/accounts';
 import { addressOf } from './core/addresses';
-import { eraseCachedTexts, eraseRow, eraseSecrets } from './erase';
+import { eraseCachedTexts, eraseFromSecrets, eraseRow } from './erase';
 import { personalDataTask } from './tasks';
-import { position, rowsAfter, type WalkedRow, type WalkPosition } from './walk';
+import { position, type WalkedRow, type WalkPosition, walkRowsAfter } from './walk';
 
 const counts = z.object({ reported: z.number(), refused: z.number(), closed: z.number() });
 const NO_COUNTS = { reported: 0, refused: 0, closed: 0 };
@@ -53,7 +53,7 @@ type Deps = { secrets: readonly Secret[] } & Pick<
 
 export type PersonalData = {
   /** Starts the weekly cycle, or resumes one whose task was lost. */
-  daily(): Promise<void>;
+  startOrResume(): Promise<void>;
   /** Runs one step, unless the cycle is already past `version`. */
   runStep(version: number): Promise<void>;
   view(): Promise<PersonalDataView>;
@@ -103,7 +103,7 @@ export function createPersonalData(deps: Deps): PersonalData {
     return true;
   }
 
-  async function daily(): Promise<void> {
+  async function startOrResume(): Promise<void> {
     const { version, data } = await storedCycle.load(store);
     if (data.phase !== 'done') return queueStep(version);
     if (version > 0 && clock.now() - data.startedAt < CYCLE_MS) return;
@@ -135,7 +135,7 @@ export function createPersonalData(deps: Deps): PersonalData {
   ): Promise<WalkPosition | undefined> {
     const until = clock.now() + STEP.ms;
     let chars = 0;
-    for await (const row of rowsAfter(store, from)) {
+    for await (const row of walkRowsAfter(store, from)) {
       const { entity, key } = row;
       if (entity === storedCycle.ref.entity && key === storedCycle.ref.key) continue;
       chars += JSON.stringify(row).length;
@@ -185,14 +185,14 @@ export function createPersonalData(deps: Deps): PersonalData {
         store,
         Object.keys(codes).filter((each) => addressOf(each) === undefined),
       );
-      await eraseSecrets(store, secrets, codes);
+      await eraseFromSecrets(store, secrets, codes);
       await forgetMatches(store, Object.keys(codes));
     }
     const hasAddresses = Object.keys(codes).some((each) => addressOf(each) !== undefined);
     let rows = 0;
     const after = await walk(current.after, async (row) => {
       if (hasAddresses && phase === 'erase') await eraseCachedTexts(store, row, codes);
-      if (!mentionsClosedAccount(row, codes)) return false;
+      if (!mentionsErasedPerson(row, codes)) return false;
       await eraseRow(store, row.entity, row.key, codes);
       rows += 1;
       return rows >= STEP.erasures;
@@ -223,7 +223,7 @@ export function createPersonalData(deps: Deps): PersonalData {
     return isNew;
   }
 
-  return { daily, runStep, view, eraseAddress };
+  return { startOrResume, runStep, view, eraseAddress };
 }
 
 /** Earlier versions stored only when a cycle started. */

@@ -12,7 +12,7 @@ const LAST: readonly EntityName[] = ['notification', 'audit'];
 const ORDER = [...ENTITIES.filter((each) => !LAST.includes(each)), ...LAST];
 
 /** Yields every row of every entity after `from`. The index lags, so a yielded row may be out of date. */
-export async function* rowsAfter(
+export async function* walkRowsAfter(
   store: Pick<Store, 'query'>,
   from: WalkPosition | undefined,
 ): AsyncGenerator<WalkedRow> {

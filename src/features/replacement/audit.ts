@@ -17,9 +17,12 @@ const event = z.discriminatedUnion('type', [
 ]);
 
 // The replaced person is stored in `account`, so that a search for them finds the entry.
-export const startWrite = ({ id, by, from, to, reason, places }: ReplacementRun, occasion: AuditContext): EntityWrite =>
+export const toStartAuditWrite = (
+  { id, by, from, to, reason, places }: ReplacementRun,
+  auditContext: AuditContext,
+): EntityWrite =>
   toAuditWrite({
-    ...occasion,
+    ...auditContext,
     record: id,
     sequence: 1,
     actor: by,
@@ -27,13 +30,13 @@ export const startWrite = ({ id, by, from, to, reason, places }: ReplacementRun,
     event: { type: 'replacement.started', by, account: from, successor: to, reason, places: places.length },
   });
 
-export const endWrite = (
+export const toEndAuditWrite = (
   { id, from, places, results }: ReplacementRun,
   actor: AccountId | 'system',
-  occasion: AuditContext,
+  auditContext: AuditContext,
 ) =>
   toAuditWrite({
-    ...occasion,
+    ...auditContext,
     record: id,
     sequence: 2,
     actor,

@@ -59,24 +59,24 @@ export function createReplacementCalls(
   runs: Runs,
 ) {
   /** The places that the admin can open, by `keyOf`. */
-  async function namesOf(places: readonly PlaceRef[]): Promise<ReadonlyMap<string, PlaceName>> {
+  async function fetchVisibleNames(places: readonly PlaceRef[]): Promise<ReadonlyMap<string, PlaceName>> {
     if (places.length === 0) return new Map();
-    const found = await inParallel(MAX_CONCURRENT, await replacers(), async ({ kind, namesOf }) => {
+    const found = await inParallel(MAX_CONCURRENT, await replacers(), async ({ kind, findNames }) => {
       const ids = places.filter((place) => place.kind === kind).map((place) => place.id);
       return ids.length === 0
         ? []
-        : [...(await namesOf(ids))].map(([id, name]) => [keyOf({ kind, id }), name] as const);
+        : [...(await findNames(ids))].map(([id, name]) => [keyOf({ kind, id }), name] as const);
     });
     return new Map(found.flat());
   }
 
-  async function refusalOf(person: AccountId, people: readonly AccountId[]) {
+  async function checkSuccessors(person: AccountId, people: readonly AccountId[]) {
     if (people.includes(person)) return SAME_PERSON;
     const active = await profiles.fetchActiveStatus(people, 0);
     return people.every((each) => active.get(each)) ? undefined : INACTIVE;
   }
 
-  async function toView(run: ReplacementRun): Promise<ReplacementView> {
+  async function buildView(run: ReplacementRun): Promise<ReplacementView> {
     const { id, by, to, places, results, nextAt, endedAt } = run;
     const left = places.flatMap((place, index) => {
       const because = results[index];
@@ -85,7 +85,7 @@ export function createReplacementCalls(
     });
     // A running replacement is polled, so its view makes no call to Jira.
     const listed = endedAt === undefined ? [] : left.slice(0, MAX_LISTED);
-    const names = await namesOf(listed);
+    const names = await fetchVisibleNames(listed);
     const state = stateOf(run);
     const isHeld = state === 'running' && (await quota.bulkWaitsUntil({ isWatched: true })) === nextAt;
     return {
@@ -106,9 +106,9 @@ export function createReplacementCalls(
     };
   }
 
-  async function status(person: AccountId): Promise<Answer<ReplacementView | null>> {
+  async function resumeAndDescribe(person: AccountId): Promise<Answer<ReplacementView | null>> {
     const run = await runs.resume(person);
-    return answered(run === undefined ? null : await toView(run));
+    return answered(run === undefined ? null : await buildView(run));
   }
 
   return {
@@ -136,9 +136,9 @@ export function createReplacementCalls(
       access: 'admin',
       input: checkInput,
       async run({ person, to, places }): Promise<Answer<readonly PlaceCheck[]>> {
-        const refusal = await refusalOf(person, [to]);
+        const refusal = await checkSuccessors(person, [to]);
         if (refusal !== undefined) return refusal;
-        const [visible, all] = await Promise.all([namesOf(places), replacers()]);
+        const [visible, all] = await Promise.all([fetchVisibleNames(places), replacers()]);
         return answered(
           await inParallel(MAX_CONCURRENT, places, async (place): Promise<PlaceCheck> => {
             const replacer = visible.has(keyOf(place)) ? all.find(({ kind }) => kind === place.kind) : undefined;
@@ -162,10 +162,10 @@ export function createReplacementCalls(
           return refused(`Shorten the reason to ${LIMITS.reasonChars} characters.`, 'reason');
         const places = [...new Map(input.places.map((place) => [keyOf(place), place])).values()];
         if (places.length === 0) return refused('Choose at least one place.', 'places');
-        const refusal = await refusalOf(from, [to, ...places.flatMap((place) => place.to ?? [])]);
+        const refusal = await checkSuccessors(from, [to, ...places.flatMap((place) => place.to ?? [])]);
         if (refusal !== undefined) return refusal;
         const started = await runs.start({ id: runId(from, requestId), from, to, by, reason, places });
-        return started.ok ? answered(await toView(started.value)) : NOT_STARTED[started.error];
+        return started.ok ? answered(await buildView(started.value)) : NOT_STARTED[started.error];
       },
     }),
 
@@ -173,7 +173,7 @@ export function createReplacementCalls(
     'replacement/status': call({
       access: 'admin',
       input: z.object({ person: account }),
-      run: ({ person }) => status(person),
+      run: ({ person }) => resumeAndDescribe(person),
     }),
 
     /** What has been replaced so far stays replaced. */
@@ -182,7 +182,7 @@ export function createReplacementCalls(
       input: runInput,
       async run({ person, id }, { accountId }) {
         await runs.stop(person, id, accountId);
-        return status(person);
+        return resumeAndDescribe(person);
       },
     }),
 
@@ -192,7 +192,7 @@ export function createReplacementCalls(
       input: runInput,
       async run({ person, id }) {
         await runs.forget(person, id);
-        return status(person);
+        return resumeAndDescribe(person);
       },
     }),
   };

@@ -23,8 +23,8 @@ export type Replacer = {
   readonly kind: PlaceKind;
   find(person: AccountId, cursor?: string): Promise<PlacesPage>;
   /** Leaves out the places that are gone or hidden. */
-  namesOf(ids: readonly string[]): Promise<ReadonlyMap<string, PlaceName>>;
-  /** Called only if `namesOf` returned the place and the new person's account is active. */
+  findNames(ids: readonly string[]): Promise<ReadonlyMap<string, PlaceName>>;
+  /** Called only if `findNames` returned the place and the new person's account is active. */
   check(id: string, handover: Handover): Promise<PlaceCheck>;
   /** Rechecks with fresh facts. Must be safe to retry, even after crashing halfway through. */
   apply(id: string, replacement: Replacement): Promise<PlaceResult>;

@@ -10,10 +10,10 @@ import { lazilyFor } from '../../base/shared/lazily';
 import { err, ok, type Result } from '../../base/shared/result';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { Services } from '../module';
-import { endWrite, startWrite } from './audit';
+import { toEndAuditWrite, toStartAuditWrite } from './audit';
 import type { Replacer } from './engine';
 import { PLACE_KINDS, type PlaceResult } from './kinds';
-import { documentOf, listedRuns, type ReplacementRun } from './store';
+import { listRuns, type ReplacementRun, runDocument } from './store';
 import { replacementTask } from './tasks';
 
 type Deps = Pick<Services, 'store' | 'clock' | 'queue' | 'log' | 'correlation' | 'profiles' | 'quota'>;
@@ -48,15 +48,15 @@ const withWait = (run: ReplacementRun, until: Instant, now: Instant): Replacemen
 /** Runs replacements in steps that can safely be repeated, lost, or run concurrently. */
 export function createRuns(deps: Deps, replacers: () => Promise<readonly Replacer[]>) {
   const { store, clock, queue, log, correlation, profiles, quota } = deps;
-  const occasion = () => ({ at: clock.now(), correlation });
+  const auditContext = () => ({ at: clock.now(), correlation });
 
   async function load(person: AccountId): Promise<LoadedRun | undefined> {
-    const { version, data } = await documentOf(person).load(store);
+    const { version, data } = await runDocument(person).load(store);
     return data.run && { version, run: data.run };
   }
 
   const save = ({ version, run }: LoadedRun, along?: readonly EntityWrite[]): Promise<boolean> =>
-    documentOf(run.from).save(store, { version, data: { v: 1, run } }, along);
+    runDocument(run.from).save(store, { version, data: { v: 1, run } }, along);
 
   /** A failure is only logged, because the page and the hourly job replace a lost task. */
   async function queueStep({ version, run }: LoadedRun): Promise<void> {
@@ -74,18 +74,18 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
   }
 
   const end = ({ version, run }: LoadedRun, actor: AccountId | 'system'): Promise<boolean> =>
-    save({ version, run: { ...run, endedAt: clock.now() } }, [endWrite(run, actor, occasion())]);
+    save({ version, run: { ...run, endedAt: clock.now() } }, [toEndAuditWrite(run, actor, auditContext())]);
 
   /** Repeating a request has no effect, even after its replacement has been forgotten. */
   async function tryToStart(request: Request): Promise<StartResult | undefined> {
-    const { version, data } = await documentOf(request.from).load(store);
+    const { version, data } = await runDocument(request.from).load(store);
     if (data.run?.id === request.id) return ok(data.run);
     if (data.run !== undefined && data.run.endedAt === undefined) return err('running');
     if ((await store.getEntity('audit', auditKey(request.id, 1))) !== undefined) return err('used');
 
     const places = PLACE_KINDS.flatMap((kind) => request.places.filter((place) => place.kind === kind));
     const run = { ...request, places, results: [], attempts: 0, startedAt: clock.now(), nextAt: clock.now() };
-    if (!(await save({ version, run }, [startWrite(run, occasion())]))) return undefined;
+    if (!(await save({ version, run }, [toStartAuditWrite(run, auditContext())]))) return undefined;
     await queueStep({ version: sequenceOf({ version, data }) + 1, run });
     return ok(run);
   }
@@ -173,7 +173,7 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
   async function forget(person: AccountId, id: string): Promise<void> {
     const loaded = await load(person);
     if (loaded?.run.id !== id || loaded.run.endedAt === undefined) return;
-    await documentOf(person).save(store, { version: loaded.version, data: { v: 1 } });
+    await runDocument(person).save(store, { version: loaded.version, data: { v: 1 } });
   }
 
   return {
@@ -194,7 +194,7 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
 
     /** Resumes replacements whose task was lost, and forgets those that ended long ago. */
     async tidy(): Promise<void> {
-      for await (const { id, from, endedAt } of listedRuns(store)) {
+      for await (const { id, from, endedAt } of listRuns(store)) {
         if (endedAt === undefined) await resume(from);
         else if (clock.now() - endedAt > KEPT_MS) await forget(from, id);
       }

@@ -46,11 +46,11 @@ type RunDocument = { readonly v: 1; readonly run?: ReplacementRun };
 const PREFIX = 'replacement:';
 
 /** The latest replacement of a person. */
-export const documentOf = (person: AccountId) =>
+export const runDocument = (person: AccountId) =>
   defineDocument<RunDocument>({ entity: 'lease', key: `${PREFIX}${keyPart(person)}`, schema, initial: { v: 1 } });
 
 /** The index lags, so a listed replacement may be out of date. */
-export async function* listedRuns(store: Pick<Store, 'query'>): AsyncGenerator<ReplacementRun> {
+export async function* listRuns(store: Pick<Store, 'query'>): AsyncGenerator<ReplacementRun> {
   for await (const rows of queryPages(store, { entity: 'lease', index: 'by-key', prefix: PREFIX })) {
     yield* rows.flatMap(({ value }) => schema.safeParse(Object(value).data).data?.run ?? []);
   }

@@ -35,7 +35,7 @@ function given(interceptor: StoreInterceptor = async (_call, effect) => effect()
   /** Delivers each task twice, and returns the duration of the slowest task. */
   async function runDay(): Promise<number> {
     let longestMs = 0;
-    await privacy.daily();
+    await privacy.startOrResume();
     for (let next = queue.tasks.shift(); next !== undefined; next = queue.tasks.shift()) {
       const startedAt = clock.now();
       await privacy.runStep(Number(next.task.version));

@@ -5,7 +5,7 @@ import { authorOf, textsIn, withoutTexts } from './texts';
 /** The random code that replaces each closed account, and each approver without an account whom an admin erases. */
 export type Codes = Readonly<Record<string, string>>;
 
-export function mentionsClosedAccount(stored: unknown, codes: Codes): boolean {
+export function mentionsErasedPerson(stored: unknown, codes: Codes): boolean {
   const json = JSON.stringify(stored ?? null);
   return Object.keys(codes).some((person) => {
     const address = addressOf(person);
