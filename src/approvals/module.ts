@@ -197,7 +197,7 @@ export const approvals = {
     starts: await (await own(services)).waitingRows.countStarts(most),
   }),
   listDelayedWork: async (services) => (await import('./store/delayed')).delayedDecisions(services),
-  needingMail: async (services) => (await import('./definition/usage')).definitionsNeedingMail(await own(services)),
+  listNeedingMail: async (services) => (await import('./definition/usage')).definitionsNeedingMail(await own(services)),
   unmatchedNames: async (services) => (await import('./definition/usage')).unmatchedNames(await own(services)),
 } satisfies Engine;
 

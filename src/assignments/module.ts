@@ -109,7 +109,7 @@ export const assignments = {
     routing: await (await import('./router/share')).countWaiting(services, most),
   }),
   listDelayedWork: async (services) => (await import('./store/delayed')).delayedRouting(services),
-  needingMail: async () => [],
+  listNeedingMail: async () => [],
   unmatchedNames: async (services) =>
     (await import('./definition/usage')).unmatchedNames(await openAssignments(services)),
 } satisfies Engine;

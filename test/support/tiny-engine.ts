@@ -385,6 +385,6 @@ export const errands = {
   listLaterRequests: null,
   listDelayedWork: async () => (async function* () {})(),
   countWaitingForShare: async () => ({}),
-  needingMail: none,
+  listNeedingMail: none,
   unmatchedNames: none,
 } satisfies Engine;

@@ -3,7 +3,7 @@ import { answered, refused, refusedFor } from '../../base/shared/answer';
 import { isSameName } from '../../base/shared/names';
 import { parseOrThrow } from '../../base/shared/parse';
 import { channelNote, type References } from '../../features/site-file/references';
-import { accepted, type Section } from '../../features/site-file/section';
+import { type Section, unwrapAnswer } from '../../features/site-file/section';
 import { settingSection } from '../../features/site-file/setting-section';
 import { withoutIds } from '../../site/subjects/core/naming';
 import type { ApproverSource, DefinitionDraft, StepDefinition } from '../core/definition';
@@ -52,7 +52,7 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
     const space = parseOrThrow(spaceInFile, written, 'space');
     const draft = parseDraft({ ...FILE_MARK, ...value, name });
     if (!draft.ok) return refusedFor(draft.error);
-    const local = await references.peopleAndFields(draft.value, fieldUsageOf(draft.value).spaces);
+    const local = await references.resolvePeopleAndFields(draft.value, fieldUsageOf(draft.value).spaces);
     const definition = await adapt(local, references, space);
     const present = (await definitions.list()).find((each) => isSameName(each.name, name));
     if (present !== undefined && placeText(present.space) !== placeText(space))
@@ -78,7 +78,9 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
         ...notesOn(definition),
         ...warnings.map(({ text }) => text),
       ],
-      alsoTurnsOn: await references.turnedOnBy([definition.terms, ...definition.steps].map(({ delivery }) => delivery)),
+      alsoTurnsOn: await references.listChannelsTurnedOn(
+        [definition.terms, ...definition.steps].map(({ delivery }) => delivery),
+      ),
       save: () =>
         calls['definitions/save'](caller, {
           id: present?.id,
@@ -105,14 +107,14 @@ const DIRECT_ITEM = 'Direct requests';
 
 export const directSection = (calls: DirectCalls): Section => ({
   kind: 'direct-requests',
-  items: async (caller) => [{ name: DIRECT_ITEM, value: accepted(await calls['direct/get'](caller, {})) }],
+  items: async (caller) => [{ name: DIRECT_ITEM, value: unwrapAnswer(await calls['direct/get'](caller, {})) }],
 
   async plan({ value }, { caller, references }) {
-    const wanted = await references.peopleAndFields(parseOrThrow(directInput, value, DIRECT_ITEM));
+    const wanted = await references.resolvePeopleAndFields(parseOrThrow(directInput, value, DIRECT_ITEM));
     const faults = checkDirectSettings(wanted);
     if (faults.length > 0) return refusedFor(faults);
     return answered({
-      present: accepted(await calls['direct/get'](caller, {})),
+      present: unwrapAnswer(await calls['direct/get'](caller, {})),
       wanted,
       notes: [wanted.isOn ? 'Anyone can ask colleagues for approval.' : 'Direct requests are off.'],
       save: () => calls['direct/save'](caller, wanted),
@@ -138,7 +140,7 @@ async function adapt(
 ): Promise<DefinitionDraft> {
   const { scope, terms } = draft;
   const { projects, spaces } = scope.type === 'chosen' ? scope : { projects: [], spaces: [] };
-  const absent = await references.absentSpaces(projects, spaces);
+  const absent = await references.findAbsentSpaces(projects, spaces);
   // If the definition's own space doesn't exist, the definition is refused instead.
   references.notes.push(
     ...(space ? [] : absent).map((key) => `This site has no space ${key}. The approval applies there once it exists.`),

@@ -6,7 +6,7 @@ import { parseOrThrow } from '../../base/shared/parse';
 import type { ApprovalFacts } from '../../features/approval-facts';
 import type { ItemName } from '../../features/site-file/file-schema';
 import type { References } from '../../features/site-file/references';
-import { accepted, isPlanned, type Section } from '../../features/site-file/section';
+import { isImportedEarlier, type Section, unwrapAnswer } from '../../features/site-file/section';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { definitionsIn, mapDefinitions } from '../../site/subjects/core/approval-fact';
 import { idsNamed, withoutIds } from '../../site/subjects/core/naming';
@@ -139,8 +139,8 @@ async function adaptPool(draft: PoolDraft, references: References): Promise<Pool
   const { channel, workspace } = (wanted && (await references.delivery(wanted))) ?? {};
   return {
     ...draft,
-    lead: await references.peopleAndFields(draft.lead),
-    people: await references.members(draft.people),
+    lead: await references.resolvePeopleAndFields(draft.lead),
+    people: await references.keepActiveMembers(draft.people),
     groups: await references.groups(draft.groups),
     channel: channel && workspace && { ...channel, workspace },
   };
@@ -158,8 +158,8 @@ export const tableSection = (
 
   async items(caller) {
     const listed = await pools.listed();
-    return inParallel(MAX_CONCURRENT, accepted(await calls['routing/spaces'](caller, {})), async ({ id }) => {
-      const { space, table, statuses } = accepted(await calls['routing/get'](caller, { space: id }));
+    return inParallel(MAX_CONCURRENT, unwrapAnswer(await calls['routing/spaces'](caller, {})), async ({ id }) => {
+      const { space, table, statuses } = unwrapAnswer(await calls['routing/get'](caller, { space: id }));
       const definitions = await approvalFacts.find(table.rules.flatMap(({ when }) => definitionsIn(when)));
       const known = { pool: listed, status: statuses, definition: definitions };
       const named = translate(table, (kind, key) =>
@@ -170,7 +170,7 @@ export const tableSection = (
   },
 
   async plan({ name: space, value }, { caller, references, earlier }) {
-    const { position: given, ...named } = await references.peopleAndFields(
+    const { position: given, ...named } = await references.resolvePeopleAndFields(
       parseOrThrow(exportedTable, value, 'routing'),
       [{ key: space }],
     );
@@ -198,7 +198,7 @@ export const tableSection = (
       known.pool.map(({ id }) => id),
     );
     if (!table.ok) return refusedFor(table.error);
-    await references.fields(fieldUsageOf(view.value.space, table.value.rules));
+    await references.noteFieldWarnings(fieldUsageOf(view.value.space, table.value.rules));
 
     const { version } = view.value.space;
     const before = version === 0 ? undefined : positionOf(view.value.space);
@@ -241,7 +241,7 @@ async function withoutSchedule(
   const asked = new Set(rules.filter(({ strategy }) => strategy === 'on-call').flatMap(({ pool }) => pool ?? []));
   const lacking = await inParallel(MAX_CONCURRENT, [...asked], async (name) => {
     const pool = listed.find((each) => isSameName(each.name, name));
-    const isComing = [SCHEDULE, SHIFTS].some((kind) => isPlanned(earlier, kind, name));
+    const isComing = [SCHEDULE, SHIFTS].some((kind) => isImportedEarlier(earlier, kind, name));
     return isComing || (pool && (await schedules.rotaOf(pool.id))) ? [] : [name];
   });
   return lacking.flat();

@@ -11,16 +11,16 @@ import { createMailAdmin, saveInput } from './mail-admin';
 type Deps = {
   mail: MailAdmin;
   logChange: (by: AccountId, lines: readonly ChangeLine[]) => Promise<void>;
-  needingMail: () => Promise<readonly string[]>;
+  listNeedingMail: () => Promise<readonly string[]>;
 };
 
-export function createMailCalls({ mail, needingMail, logChange }: Deps) {
+export function createMailCalls({ mail, listNeedingMail, logChange }: Deps) {
   return {
     /** Returns the email settings. People without an account can be notified only through an email service. */
     'mail/get': call({
       access: 'admin',
       async run(): Promise<Answer<MailView>> {
-        const [view, neededBy] = await Promise.all([mail.get(), needingMail()]);
+        const [view, neededBy] = await Promise.all([mail.get(), listNeedingMail()]);
         return view.ok && !view.value.configured ? answered({ configured: false, neededBy }) : view;
       },
     }),
@@ -39,11 +39,11 @@ export function createMailCalls({ mail, needingMail, logChange }: Deps) {
   };
 }
 
-export function openMailCalls(services: Services, needingMail: Deps['needingMail']) {
-  const addressOf = async (id: AccountId) => (await services.jira.fetchEmails([id]))?.get(id);
+export function openMailCalls(services: Services, listNeedingMail: Deps['listNeedingMail']) {
+  const fetchAddress = async (id: AccountId) => (await services.jira.fetchEmails([id]))?.get(id);
   return createMailCalls({
-    mail: createMailAdmin({ ...services, settings: services.mailSettings, addressOf }),
+    mail: createMailAdmin({ ...services, settings: services.mailSettings, fetchAddress }),
     logChange: (by, lines) => logChange(services, by, lines),
-    needingMail,
+    listNeedingMail,
   });
 }

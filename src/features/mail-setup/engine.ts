@@ -2,5 +2,5 @@ import type { Lazy } from '../module';
 
 export type EngineWithMail = {
   /** The names of the engine's active settings that need an email service to reach people. */
-  readonly needingMail: Lazy<readonly string[]>;
+  readonly listNeedingMail: Lazy<readonly string[]>;
 };

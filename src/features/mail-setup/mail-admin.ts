@@ -19,7 +19,7 @@ type Deps = {
   settings: MailSettingsStore;
   mail: MailApi;
   /** Returns undefined if the product doesn't share the address. */
-  addressOf: (accountId: AccountId) => Promise<string | undefined>;
+  fetchAddress: (accountId: AccountId) => Promise<string | undefined>;
   correlation: string;
 };
 
@@ -51,7 +51,7 @@ const TEST_MAIL = frameMail({
 });
 
 /** Backs the email settings page. Callers must first check that the person is an admin. */
-export function createMailAdmin({ settings, mail, addressOf, correlation }: Deps) {
+export function createMailAdmin({ settings, mail, fetchAddress, correlation }: Deps) {
   async function save(
     given: z.output<typeof saveInput>,
     onSaved?: (lines: readonly ChangeLine[]) => Promise<void>,
@@ -66,7 +66,7 @@ export function createMailAdmin({ settings, mail, addressOf, correlation }: Deps
   }
 
   async function test(accountId: AccountId): Promise<Answer<{ sentTo: string }>> {
-    const to = await addressOf(accountId);
+    const to = await fetchAddress(accountId);
     if (to === undefined || to === '') {
       return {
         ok: false,

@@ -7,6 +7,6 @@ export const mailSetup = (engines: readonly EngineWithMail[]) =>
     callPrefixes: ['mail/'],
     async calls(services) {
       const { openMailCalls } = await import('./calls');
-      return [openMailCalls(services, () => gather(engines, (engine) => engine.needingMail(services)))];
+      return [openMailCalls(services, () => gather(engines, (engine) => engine.listNeedingMail(services)))];
     },
   }) satisfies Module;

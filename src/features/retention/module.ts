@@ -3,8 +3,8 @@ import type { Module, Services } from '../module';
 import type { ExportedModule } from '../site-file/section';
 
 async function deleteFrom(services: Services, from: Instant, queuedAt?: Instant): Promise<void> {
-  const { createRetention, closedAtIn } = await import('./retention');
-  await createRetention(services, closedAtIn(services)).run(from, queuedAt);
+  const { createRetention, createCloseTimeLookup } = await import('./retention');
+  await createRetention(services, createCloseTimeLookup(services)).run(from, queuedAt);
 }
 
 /** Deletes old notifications. */

@@ -40,7 +40,7 @@ export function createRetention(
   const { store, clock, log } = ports;
   const notifications = createNotificationStore(store);
 
-  async function* createdBetween(from: Instant, to: Instant): AsyncGenerator<{ key: string; value: unknown }> {
+  async function* listCreatedBetween(from: Instant, to: Instant): AsyncGenerator<{ key: string; value: unknown }> {
     for await (const page of queryPages(store, { entity: 'notification', index: 'by-time', range: { from, to } }))
       yield* page;
   }
@@ -49,13 +49,13 @@ export function createRetention(
    * Returns the start of a row's retention period. A pending update for a disconnected workspace doesn't prevent the
    * row from being deleted.
    */
-  async function finishedAt(key: string, value: unknown, closedAtOf: CloseTimeLookup): Promise<Instant> {
+  async function loadRetentionStart(key: string, value: unknown, loadClosedAt: CloseTimeLookup): Promise<Instant> {
     try {
       const row = notifications.parse(key, value);
       // Some lines of a list never close, so its rows decide how long it is kept.
       const asks = row.asks && row.kind !== 'list';
       const isInUse = asks || isInOutbox(row) || (nextDueAt(row) ?? NEVER) < WHEN_CONNECTED;
-      return isInUse ? NEVER : await closedAtOf(row.record);
+      return isInUse ? NEVER : await loadClosedAt(row.record);
     } catch (error) {
       if (!(error instanceof UnreadableError)) throw error;
       log.error('notification-kept', { notification: key, ...describeError(error) });
@@ -80,16 +80,16 @@ export function createRetention(
   /** Returns where the next step begins, if any rows are left. */
   async function step(from: Instant, cutoff: Instant): Promise<Instant | undefined> {
     const until = clock.now() + STEP.ms;
-    const closedAtOf = lazilyFor(closedAt);
+    const loadClosedAt = lazilyFor(closedAt);
     let seen = 0;
-    for await (const { key, value } of createdBetween(from, cutoff)) {
+    for await (const { key, value } of listCreatedBetween(from, cutoff)) {
       const { createdAt } = readOrThrow(indexed, value, 'stored notification');
       const isLimitReached = seen >= STEP.rows || clock.now() >= until;
       // Forge's cursors must not be stored, so the next step resumes from a timestamp. That timestamp must be later
       // than `from`, or the step would make no progress.
       if (isLimitReached && createdAt > from) return createdAt;
       seen += 1;
-      if ((await finishedAt(key, value, closedAtOf)) <= cutoff) await remove(key, value);
+      if ((await loadRetentionStart(key, value, loadClosedAt)) <= cutoff) await remove(key, value);
     }
     return undefined;
   }
@@ -108,7 +108,7 @@ export function createRetention(
 }
 
 /** Returns `NEVER` for a record of an unknown type, so that its notifications are kept. */
-export const closedAtIn =
+export const createCloseTimeLookup =
   (services: Services): CloseTimeLookup =>
   async (record) =>
     byPrefix(services.recordTypes, record)?.closedAt(services, record) ?? NEVER;

@@ -7,7 +7,7 @@ import { InvalidInputError } from '../../base/shared/errors';
 import { call } from '../call';
 import type { ItemView } from './contract';
 import { FILE_MARK, itemName, item as itemSchema, MAX_FILE_BYTES, MAX_ITEMS, type SiteItem } from './file-schema';
-import { createReferences, type ReferenceDeps, withNames } from './references';
+import { addReferenceNames, createReferences, type ReferenceDeps } from './references';
 import type { ImportPlan, Section } from './section';
 
 const itemInput = z.object({
@@ -48,7 +48,7 @@ export function createSiteFileCalls(
         const items: SiteItem[] = [];
         for (const { kind, items: read } of await loadSections())
           items.push(...(await read(caller)).map((each) => ({ kind, ...each })));
-        const json = `${JSON.stringify({ ...FILE_MARK, items: await withNames(deps, items) }, null, 2)}\n`;
+        const json = `${JSON.stringify({ ...FILE_MARK, items: await addReferenceNames(deps, items) }, null, 2)}\n`;
         if (items.length > MAX_ITEMS || Buffer.byteLength(json) > MAX_FILE_BYTES) return TOO_LARGE;
         await logChange(deps, caller.accountId, [{ what: 'Setup exported', after: `${items.length} items` }]);
         return answered({ fileName: 'site.baton.json', json });

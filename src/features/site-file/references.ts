@@ -37,19 +37,19 @@ export type References = {
   readonly missing: MissingReference[];
   readonly notes: string[];
   /** Checks every person in the value, and replaces custom field IDs with this site's, preferring the fields of `listSpaces`. */
-  peopleAndFields<T>(value: T, spaces?: readonly SpaceName[]): Promise<T>;
+  resolvePeopleAndFields<T>(value: T, spaces?: readonly SpaceName[]): Promise<T>;
   /** Leaves out people who have no account on this site, and adds a note about them. */
-  members<T extends { id: AccountId }>(people: readonly T[]): Promise<readonly T[]>;
+  keepActiveMembers<T extends { id: AccountId }>(people: readonly T[]): Promise<readonly T[]>;
   /** Adds a note for each field that doesn't work where it is used. */
-  fields(usage: FieldUsage): Promise<void>;
+  noteFieldWarnings(usage: FieldUsage): Promise<void>;
   groups(groups: readonly NamedRef[]): Promise<readonly NamedRef[]>;
   role(role: NamedRef, project?: string): Promise<NamedRef>;
   /** Returns the project and space keys that don't exist on this site. */
-  absentSpaces(projects: readonly string[], spaces: readonly string[]): Promise<readonly string[]>;
+  findAbsentSpaces(projects: readonly string[], spaces: readonly string[]): Promise<readonly string[]>;
   /** Falls back to direct messages and adds a note if the channel can't be found on this site. */
   delivery(delivery: Delivery): Promise<Delivery>;
   /** The channels that would be turned on by saving these resolved deliveries, labeled as in an import plan. */
-  turnedOnBy(deliveries: readonly (Delivery | undefined)[]): Promise<readonly string[]>;
+  listChannelsTurnedOn(deliveries: readonly (Delivery | undefined)[]): Promise<readonly string[]>;
 };
 
 const MAX_CONCURRENT = 4;
@@ -67,7 +67,7 @@ const peopleIn = (value: unknown): readonly AccountId[] => [
 ];
 
 /** Adds names, so that another site can find each field and report which people are missing. */
-export async function withNames(
+export async function addReferenceNames(
   { jira, profiles }: ReferenceDeps,
   items: readonly SiteItem[],
 ): Promise<readonly SiteItem[]> {
@@ -96,7 +96,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   }
 
   /** The fields with this one's name: itself, or else the spaces' own, or else the site's, or else any. */
-  async function fieldsLike(id: string, spaces: readonly SpaceName[]): Promise<readonly NamedRef[]> {
+  async function findSameNamedFields(id: string, spaces: readonly SpaceName[]): Promise<readonly NamedRef[]> {
     const named = [...(await deps.fieldList.fetchAll()).values()].filter(({ name }) => isSameName(name, nameOf(id)));
     if (named.length < 2 || named.some((each) => each.id === id)) return named;
     const chosen = await deps.fieldList.findSpaces(spaces);
@@ -106,7 +106,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
     return usable.length > 0 ? usable : named;
   }
 
-  async function absentPeople(ids: readonly AccountId[]): Promise<readonly AccountId[]> {
+  async function findAbsentPeople(ids: readonly AccountId[]): Promise<readonly AccountId[]> {
     const active = await profiles.fetchActiveStatus(ids, 0);
     return ids.filter((id) => !active.get(id));
   }
@@ -131,19 +131,19 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   return {
     missing,
     notes,
-    async peopleAndFields(value, spaces = []) {
-      for (const id of await absentPeople(peopleIn(value))) missing.push({ kind: 'person', id, name: nameOf(id) });
+    async resolvePeopleAndFields(value, spaces = []) {
+      for (const id of await findAbsentPeople(peopleIn(value))) missing.push({ kind: 'person', id, name: nameOf(id) });
       const ids = new Map<string, string>();
       for (const id of matchesIn(value, CUSTOM_FIELD))
-        ids.set(id, match('field', { id, name: nameOf(id) }, await fieldsLike(id, spaces)).id);
+        ids.set(id, match('field', { id, name: nameOf(id) }, await findSameNamedFields(id, spaces)).id);
       return JSON.parse(JSON.stringify(value).replace(CUSTOM_FIELD, (id) => ids.get(id) ?? id));
     },
-    async members(people) {
-      const absent = await absentPeople(people.map(({ id }) => id));
+    async keepActiveMembers(people) {
+      const absent = await findAbsentPeople(people.map(({ id }) => id));
       if (absent.length > 0) notes.push(`Left out, with no active account here: ${absent.map(nameOf).join(', ')}.`);
       return people.filter(({ id }) => !absent.includes(id));
     },
-    async fields(usage) {
+    async noteFieldWarnings(usage) {
       // A field that wasn't found still has the other site's ID.
       if (missing.every(({ kind }) => kind !== 'field'))
         notes.push(...((await listFieldWarnings(deps.fieldList, usage)) ?? []));
@@ -154,7 +154,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
       const key = project ?? (await jira.findProjects(''))[0]?.key;
       return match('role', role, key === undefined ? [] : await jira.fetchProjectRoles(key));
     },
-    async absentSpaces(projects, spaces) {
+    async findAbsentSpaces(projects, spaces) {
       const inJira = await inParallel(MAX_CONCURRENT, projects, (key) => jira.fetchProject(key));
       const inConfluence = spaces.length === 0 ? [] : await localSpaces(spaces);
       return [
@@ -173,7 +173,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
       notes.push(noChannel(channel, connection?.name));
       return { mode: 'direct' };
     },
-    async turnedOnBy(deliveries) {
+    async listChannelsTurnedOn(deliveries) {
       const { connections: all } = await connections.all();
       return deliveries.flatMap((delivery) => {
         const connection = all.find(({ team }) => team === delivery?.workspace);

@@ -42,11 +42,11 @@ export type ImportPlan = {
 };
 
 /** Returns whether the named item is imported before this one, so that a preview can assume it exists. */
-export const isPlanned = (earlier: readonly ItemName[], kind: string, name: string): boolean =>
+export const isImportedEarlier = (earlier: readonly ItemName[], kind: string, name: string): boolean =>
   earlier.some((each) => each.kind === kind && isSameName(each.name, name));
 
 /** Unwraps the answer of a read that is never refused for an admin. */
-export function accepted<T>(answer: Answer<T>): T {
+export function unwrapAnswer<T>(answer: Answer<T>): T {
   if (!answer.ok) throw new TypeError(answer.error);
   return answer.value;
 }

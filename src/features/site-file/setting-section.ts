@@ -3,7 +3,7 @@ import { type Answer, answered } from '../../base/shared/answer';
 import type { Administrator } from '../../base/shared/brand';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { SiteItem } from './file-schema';
-import { accepted, type Section } from './section';
+import { type Section, unwrapAnswer } from './section';
 
 type Call = (caller: Administrator, payload: unknown) => Promise<Answer<unknown>>;
 
@@ -28,7 +28,7 @@ export function settingSection<T extends SiteItem['value']>({
   save,
   note,
 }: Setting<T>): Section {
-  const read = async (caller: Administrator): Promise<T> => schema.parse(accepted(await get(caller, {})));
+  const read = async (caller: Administrator): Promise<T> => schema.parse(unwrapAnswer(await get(caller, {})));
   return {
     kind,
     items: async (caller) => [{ name, value: await read(caller) }],

@@ -11,7 +11,7 @@ import { call } from '../call';
 import { appManifest, withoutEvents } from './app-manifest';
 import { APP_EXISTS, APP_UNKNOWN, JUST_REQUESTED, refuseOtherToken, toAppRefusal, UNCONFIRMED } from './app-refusals';
 import type { SlackView } from './contract';
-import { matching, text } from './inputs';
+import { matching, textUpTo } from './inputs';
 import { retryWhileBusy } from './oauth';
 import { slackCall } from './refusals';
 import { createSlackSettings, type SlackCallDeps } from './settings';
@@ -24,7 +24,7 @@ const namesInput = z.object({
   name: matching(/^[\p{L}\p{N} .-]{1,35}$/u, 'must be 1 to 35 letters, digits, spaces, periods, or hyphens'),
   command: matching(/^\/[a-z0-9_-]{1,31}$/, 'must be a slash and 1 to 31 lowercase letters, digits, - or _'),
 });
-const appInput = z.object({ ...namesInput.shape, token: text(1_000).check(z.trim()) });
+const appInput = z.object({ ...namesInput.shape, token: textUpTo(1_000).check(z.trim()) });
 
 /** Notes the creation before Slack is asked, so that neither a second click nor a lost answer leads to a second app. */
 function beginCreation(
@@ -40,7 +40,7 @@ function beginCreation(
   return ok({ ...present, appNames, unfinishedApp: { step: 'creation', since: at } });
 }
 
-function storeCreated(present: SlackSecrets, app: CreatedSlackApp, at: Instant): Result<SlackSecrets, unknown> {
+function withCreatedApp(present: SlackSecrets, app: CreatedSlackApp, at: Instant): Result<SlackSecrets, unknown> {
   const saved = applyAppCredentials(present, app, at);
   return saved.ok ? ok({ ...saved.value, unfinishedApp: { step: 'events', since: at } }) : saved;
 }
@@ -68,12 +68,12 @@ export function createAppCalls(deps: SlackCallDeps) {
       await record((present) => ok({ ...present, unfinishedApp: undefined }));
       return toAppRefusal(error);
     }
-    await record((present, at) => storeCreated(present, app, at), by);
+    await record((present, at) => withCreatedApp(present, app, at), by);
     return update(token, names, by);
   }
 
   async function update(token: string, appNames: AppNames, by: AccountId): Promise<Answer<SlackView>> {
-    const appId = await ownAppId();
+    const appId = await findOwnAppId();
     if (appId === undefined) return APP_UNKNOWN;
     const manifest = appManifest(await addresses(), appNames);
     const refusal = await updateSlackApp(web, token, appId, manifest).catch(toAppRefusal);
@@ -83,7 +83,7 @@ export function createAppCalls(deps: SlackCallDeps) {
   }
 
   /** The ID is never typed in, because an update with a wrong one would overwrite another app. */
-  async function ownAppId(): Promise<string | undefined> {
+  async function findOwnAppId(): Promise<string | undefined> {
     const secrets = await connections.all();
     const installed = secrets.connections.find((each) => isUsable(each) && !isOfFormerApp(each, secrets));
     return secrets.client?.appId ?? (installed && findAppId(web, installed.botToken));

@@ -11,15 +11,15 @@ import { changedSettings } from '../../messaging/workspaces/settings';
 import { createAppCalls } from './app-calls';
 import { createChannelCalls } from './channel-calls';
 import type { ContactsView, SlackAttemptView, SlackCheckLine, SlackCheckView, SlackView } from './contract';
-import { matching, teamId, text } from './inputs';
+import { matching, teamId, textUpTo } from './inputs';
 import { toInstalled } from './oauth';
-import { type ConnectRefusal, codeOfRefusal, refusedFor, slackCall } from './refusals';
+import { type ConnectRefusal, codeOfRefusal, connectRefusal, slackCall } from './refusals';
 import { inboundLine } from './self-check';
 import { createSlackSettings, type SlackCallDeps } from './settings';
 import { toAttemptView } from './settings-view';
 
 const secret = (name: string) =>
-  text(200).check(
+  textUpTo(200).check(
     z.trim(),
     z.minLength(16, `must be the ${name} of your Slack app, from its Basic Information page`),
     z.regex(/^[\x20-\x7e]*$/, 'must be copied as Slack shows it, in one line'),
@@ -31,7 +31,7 @@ const secretOrKept = (name: string) =>
     z.optional(secret(name)),
   );
 
-const attempt = z.object({ attempt: matching(/^[0-9a-f]{64}$/, 'must be the id of an attempt'), token: text(200) });
+const attempt = z.object({ attempt: matching(/^[0-9a-f]{64}$/, 'must be the id of an attempt'), token: textUpTo(200) });
 const workspace = z.object({ teamId });
 const contact = z.pipe(matching(ACCOUNT_ID, 'must be an account ID'), z.transform(toAccountId));
 
@@ -51,7 +51,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
       const installed = toInstalled(identity, { botToken, scopes: [], installedAt: at, installedBy: by });
       return installed.ok ? credentials.connectByToken(present, installed.value, signingSecret) : installed;
     }, by);
-    if (!changed.ok) return refusedFor(changed.error);
+    if (!changed.ok) return connectRefusal(changed.error);
     await connected(identity.team);
     return view();
   }
@@ -137,7 +137,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
       input: z.object({ teamId: z.optional(teamId) }),
       async run(input, { accountId: by }) {
         const begun = await oauth.begin(by, input.teamId);
-        return begun.ok ? begun : refusedFor(begun.error);
+        return begun.ok ? begun : connectRefusal(begun.error);
       },
     }),
 
@@ -145,8 +145,8 @@ export function createSlackCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: attempt,
       async run({ attempt: id, token }, { accountId: by }): Promise<Answer<SlackAttemptView>> {
-        const found = await oauth.look(id, by, token);
-        return found === undefined ? refusedFor('attempt-over') : answered(toAttemptView(found.progress));
+        const found = await oauth.loadAttempt(id, by, token);
+        return found === undefined ? connectRefusal('attempt-over') : answered(toAttemptView(found.progress));
       },
     }),
 
@@ -155,7 +155,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
       input: attempt,
       async run({ attempt: id, token }, { accountId: by }): Promise<Answer<SlackView>> {
         const claimed = await oauth.claim(id, by, token);
-        return claimed.ok ? view() : refusedFor(claimed.error);
+        return claimed.ok ? view() : connectRefusal(claimed.error);
       },
     }),
 
@@ -171,7 +171,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
 
     'slack/rename': slackCall({
       access: 'admin',
-      input: z.object({ teamId, name: text(80).check(z.trim(), z.minLength(1, 'must not be empty')) }),
+      input: z.object({ teamId, name: textUpTo(80).check(z.trim(), z.minLength(1, 'must not be empty')) }),
       run: ({ teamId: team, name }, { accountId: by }) =>
         change(by, (present) => changes.changeWorkspace(present, team, { name })),
     }),

@@ -13,8 +13,8 @@ import {
 import { isInShadow } from '../../messaging/workspaces/confirmed-channels';
 import type { Connection } from '../../messaging/workspaces/connections';
 import type { ChannelUseView, SlackChannelView, SlackView } from './contract';
-import { matching, teamId, text } from './inputs';
-import { refusedFor, slackCall } from './refusals';
+import { matching, teamId, textUpTo } from './inputs';
+import { connectRefusal, slackCall } from './refusals';
 import { createSlackSettings, type SlackCallDeps } from './settings';
 import { toChannelViews } from './settings-view';
 
@@ -36,7 +36,7 @@ export function createChannelCalls(deps: SlackCallDeps) {
       (present) => changes.setDefaultChannel(present, connection.team, chosen),
       by,
     );
-    if (!changed.ok) return refusedFor(changed.error);
+    if (!changed.ok) return connectRefusal(changed.error);
     await checkChannels(connection.team);
     return view();
   }
@@ -61,13 +61,13 @@ export function createChannelCalls(deps: SlackCallDeps) {
   async function shadowChannel(connection: Connection, id: string, by: AccountId): Promise<Answer<SlackView>> {
     const verdict = await checkChannel(clientOf(connection), id);
     if (!verdict.ok) return channelRefused(verdict);
-    if ((await ensureChannelsChecked(connection)).titleChannels === undefined) return refusedFor('slack-busy');
+    if ((await ensureChannelsChecked(connection)).titleChannels === undefined) return connectRefusal('slack-busy');
     const { id: present, name } = verdict.channel;
     return change(by, (secrets) => changes.shadowChannel(secrets, connection.team, { id: present, name }));
   }
 
   async function stopChannel(connection: Connection, id: string, by: AccountId): Promise<Answer<SlackView>> {
-    if ((await ensureChannelsChecked(connection)).titleChannels === undefined) return refusedFor('slack-busy');
+    if ((await ensureChannelsChecked(connection)).titleChannels === undefined) return connectRefusal('slack-busy');
     return change(by, (secrets) => changes.stopChannel(secrets, connection.team, id));
   }
 
@@ -75,7 +75,7 @@ export function createChannelCalls(deps: SlackCallDeps) {
     /** `complete` is false if there are more channels than can be shown. */
     'slack/channels': slackCall({
       access: 'admin',
-      input: z.object({ teamId, query: text(300) }),
+      input: z.object({ teamId, query: textUpTo(300) }),
       run: ({ teamId: team, query }): Promise<Answer<{ channels: readonly SlackChannelView[]; complete: boolean }>> =>
         withConnection(team, async (found) => {
           const { channels, complete } = await searchChannels({ store, clock, client: clientOf(found), team }, query);

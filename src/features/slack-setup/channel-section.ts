@@ -5,7 +5,7 @@ import { toSlackTeamId } from '../../base/shared/brand';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { ItemName, SiteItem } from '../site-file/file-schema';
 import { channelNote, postingIn } from '../site-file/references';
-import { accepted, type ImportPlan, type PlanContext, type Section } from '../site-file/section';
+import { type ImportPlan, type PlanContext, type Section, unwrapAnswer } from '../site-file/section';
 import type { SlackCalls } from './calls';
 import type { ChannelUseView } from './contract';
 
@@ -60,7 +60,7 @@ function marksOn(
 /** Exports the switches of Slack channels in the given positions. Any position can be imported. */
 export function channelSection(calls: SlackCalls, positions: readonly ChannelPosition[]): Section {
   const inUse = async (caller: Administrator): Promise<readonly ChannelUseView[]> =>
-    accepted(await calls['slack/channels-in-use'](caller, {}));
+    unwrapAnswer(await calls['slack/channels-in-use'](caller, {}));
 
   async function plan({ value }: SiteItem, { caller, references, earlier }: PlanContext): Promise<Answer<ImportPlan>> {
     const { posting: position, ...wanted } = parseOrThrow(exported, value, 'channel');

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { toSlackTeamId } from '../../base/shared/brand';
 
-export const text = (maxChars: number) =>
+export const textUpTo = (maxChars: number) =>
   z.string().check(z.maxLength(maxChars, `must be at most ${maxChars} characters`));
 export const matching = (pattern: RegExp, problem: string) => z.string().check(z.trim(), z.regex(pattern, problem));
 

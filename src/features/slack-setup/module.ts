@@ -5,7 +5,7 @@ import type { ChannelPosition } from './channel-section';
 export const openSlackSetup = async (services: Services) =>
   services.once((await import('./services')).createSlackSetup);
 
-const channelSectionOf = async (services: Services, positions: readonly ChannelPosition[]) =>
+const openChannelSection = async (services: Services, positions: readonly ChannelPosition[]) =>
   (await import('./channel-section')).channelSection((await openSlackSetup(services)).calls, positions);
 
 /** Connects and maintains Slack workspaces, and runs the bridge's queued work. */
@@ -14,10 +14,10 @@ export const slackSetup = {
   calls: async (services) => [(await openSlackSetup(services)).calls],
   // Importing a setting or a definition turns on its channel, unless the channel is already in shadow mode.
   sections: async (services) => [
-    await channelSectionOf(services, ['shadow', 'on']),
+    await openChannelSection(services, ['shadow', 'on']),
     (await import('./site-file')).slackSection((await openSlackSetup(services)).calls),
   ],
-  lastSections: async (services) => [await channelSectionOf(services, ['off'])],
+  lastSections: async (services) => [await openChannelSection(services, ['off'])],
   changeWords: async () => [(await import('./change-words')).slackChangeWords],
   async tasks({ bridge }) {
     const { slackTask } = await import('../../messaging/bridge/requests/tasks');

@@ -78,14 +78,14 @@ export function createAttempts({ store, clock, ids }: { store: Store; clock: Clo
   }
 
   /** Returns the attempt only if the request comes from the admin who began it, in the same browser. */
-  async function own(id: string, account: AccountId, token: string): Promise<OAuthAttempt | undefined> {
+  async function loadOwn(id: string, account: AccountId, token: string): Promise<OAuthAttempt | undefined> {
     const attempt = await load(id);
     const [expected, given] = [Buffer.from(attempt?.browser ?? ''), Buffer.from(idOf(token))];
     const isOwn = attempt?.account === account && expected.length === given.length && timingSafeEqual(expected, given);
     return isOwn ? attempt : undefined;
   }
 
-  return { begin, put, own, byState: (state: string) => load(idOf(state)) };
+  return { begin, put, loadOwn, loadByState: (state: string) => load(idOf(state)) };
 }
 
 const sha256Of = (text: string): Buffer => createHash('sha256').update(text).digest();

@@ -112,7 +112,7 @@ export function createOAuth(deps: OAuthDeps) {
     let redeemed: OAuthAttempt | 'unknown' | 'used' = 'unknown';
     await retryWhileBusy(wait, () =>
       connections.exclusively(async () => {
-        const found = await attempts.byState(state);
+        const found = await attempts.loadByState(state);
         if (found === undefined) return;
         redeemed = found.progress.type === 'begun' ? { ...found, progress: { type: 'called-back' } } : 'used';
         if (redeemed !== 'used') await attempts.put(redeemed);
@@ -134,7 +134,7 @@ export function createOAuth(deps: OAuthDeps) {
     if (client === undefined) return err({ reason: 'not-configured' });
     const { id: clientId, secret: clientSecret } = client;
     const redirectUri = await redirectUrl();
-    const exchanged = await resultOf(() => exchange({ clientId, clientSecret, code, redirectUri }));
+    const exchanged = await tryInstallCall(() => exchange({ clientId, clientSecret, code, redirectUri }));
     return exchanged.ok ? parkOrRevoke(attempt, exchanged.value, clientId) : exchanged;
   }
 
@@ -160,7 +160,7 @@ export function createOAuth(deps: OAuthDeps) {
     const reason = refusalOf(installation, expected, (await connections.all()).connections);
     if (reason !== undefined) return err({ reason });
     const { botToken, botUser, scopes, team, enterprise, installedBy: authorizedBy } = installation;
-    const identity = await resultOf(() => clientOf(botToken).whoAmI());
+    const identity = await tryInstallCall(() => clientOf(botToken).whoAmI());
     if (!identity.ok) return identity;
     const given = { botToken, scopes, enterprise: enterprise?.id, authorizedBy, clientId };
     const installed = toInstalled(identity.value, { ...given, installedAt: clock.now(), installedBy: account });
@@ -188,7 +188,7 @@ export function createOAuth(deps: OAuthDeps) {
 
   /** Connects the parked installation. Repeating the call returns the same result. */
   async function claim(id: string, account: AccountId, token: string): Promise<Result<true, ClaimRefusal>> {
-    const attempt = await attempts.own(id, account, token);
+    const attempt = await attempts.loadOwn(id, account, token);
     if (attempt === undefined) return err('attempt-over');
     if (attempt.progress.type === 'connected') return ok(true);
     if (attempt.progress.type !== 'ready') return err('not-ready');
@@ -247,7 +247,7 @@ export function createOAuth(deps: OAuthDeps) {
     }
   }
 
-  return { begin, callback, look: attempts.own, claim, revokeExpired };
+  return { begin, callback, loadAttempt: attempts.loadOwn, claim, revokeExpired };
 }
 
 export type OAuth = ReturnType<typeof createOAuth>;
@@ -304,7 +304,7 @@ const REASONS: Readonly<Record<string, InstallRefusal>> = {
   code_expired: 'code-refused',
 };
 
-async function resultOf<T>(call: () => Promise<T>): Promise<Result<T, InstallFailure>> {
+async function tryInstallCall<T>(call: () => Promise<T>): Promise<Result<T, InstallFailure>> {
   try {
     return ok(await call());
   } catch (error) {

@@ -42,14 +42,14 @@ const REFUSALS = {
   'slack-busy': ['Baton can’t reach Slack, so nothing changed. Try again in a minute.'],
 } as const satisfies Record<string, readonly [error: string, field?: string]>;
 
-export function refusedFor(refusal: ConnectRefusal): RefusedAnswer {
+export function connectRefusal(refusal: ConnectRefusal): RefusedAnswer {
   const [error, field]: readonly string[] = REFUSALS[refusal];
   return refused(error ?? '', field);
 }
 
 function toRefused(error: unknown): RefusedAnswer {
-  if (error instanceof ConflictError) return refusedFor('busy');
-  if (error instanceof TransientError || error instanceof UnknownOutcomeError) return refusedFor('slack-busy');
+  if (error instanceof ConflictError) return connectRefusal('busy');
+  if (error instanceof TransientError || error instanceof UnknownOutcomeError) return connectRefusal('slack-busy');
   const code = codeOfRefusal(error);
   const remedy = remedyFor(code);
   return refused(`Slack refused (${code}).${remedy === undefined ? '' : ` ${remedy}`}`);

@@ -17,7 +17,7 @@ import type { SlackLookup } from '../../site/people/core/model';
 import type { Directory } from '../../site/people/directory';
 import { missingScopes } from './app-manifest';
 import type { SlackCheckLine, SlackCheckView } from './contract';
-import { describeRefusal } from './settings-view';
+import { describeInboundRefusal } from './settings-view';
 
 type Client = Pick<SlackClient, 'whoAmI' | 'fetchChannel' | 'joinChannel' | 'post' | 'update'>;
 type Deps = {
@@ -70,12 +70,12 @@ export function createSelfCheck({ clientOf, find, reasonText, ids, inboundCheck 
     const user = userIn(team, reach);
     await inboundCheck.begin();
     const check = ids.next('check');
-    const arrival = await roundTrip(client, connection, { user, check });
+    const arrival = await sendTestMessage(client, connection, { user, check });
     const hasArrived = arrival.state === 'ok';
     const lines = [
       line('token', 'ok', `Baton is signed in to ${connection.teamName}.`),
       scopeLine(scopes.length > 0 ? scopes : connection.scopes),
-      await channelLine(client, connection),
+      await checkDefaultChannel(client, connection),
       mappingLine(user, reach),
       arrival,
       hasArrived
@@ -109,7 +109,7 @@ function scopeLine(scopes: readonly string[]): SlackCheckLine {
   return line('scopes', 'problem', `These scopes are missing: ${missing.join(', ')}.`, remedyOf('missing_scope'));
 }
 
-async function channelLine(client: Client, { defaultChannel }: Connection): Promise<SlackCheckLine> {
+async function checkDefaultChannel(client: Client, { defaultChannel }: Connection): Promise<SlackCheckLine> {
   if (defaultChannel === undefined) return line('channel', 'skipped', 'No default channel is chosen.');
   const checked = await attempt(() => checkChannel(client, defaultChannel.id));
   if (!checked.ok) return failed('channel', `#${defaultChannel.name} could not be checked`, checked.error);
@@ -122,7 +122,7 @@ async function channelLine(client: Client, { defaultChannel }: Connection): Prom
  * Posts and then updates a test message, like a real request. The message goes to the admin or, failing that, to the
  * default channel.
  */
-async function roundTrip(
+async function sendTestMessage(
   client: Client,
   { defaultChannel }: Connection,
   { user, check }: { user: string | undefined; check: string },
@@ -145,7 +145,7 @@ export function inboundLine(checkState: InboundCheckState): SlackCheckLine {
     case 'arrived':
       return line('way-back', 'ok', 'Slack’s answer arrived.');
     case 'refused':
-      return { check: 'way-back', state: 'problem', ...describeRefusal(checkState.refusal) };
+      return { check: 'way-back', state: 'problem', ...describeInboundRefusal(checkState.refusal) };
   }
 }
 

@@ -140,11 +140,13 @@ function refusedRequest(
 ): readonly SlackWarning[] {
   const since = signingSecrets.at(-1)?.since ?? 0;
   if (refused === undefined || refused.at < since || connections.length === 0) return [];
-  return [{ about: 'Clicks in Slack', ...describeRefusal(refused), since: refused.at, isAboutClicks: true }];
+  return [{ about: 'Clicks in Slack', ...describeInboundRefusal(refused), since: refused.at, isAboutClicks: true }];
 }
 
 /** The text doesn't claim that Slack sent the request, because anyone can send a request that gets refused. */
-export function describeRefusal({ reason }: Pick<InboundRefusal, 'reason'>): Pick<SlackWarning, 'text' | 'remedy'> {
+export function describeInboundRefusal({
+  reason,
+}: Pick<InboundRefusal, 'reason'>): Pick<SlackWarning, 'text' | 'remedy'> {
   if (reason === 'timestamp-stale') {
     const text = 'A request in Slack’s name was refused: it was more than five minutes old.';
     return { text, remedy: 'Send a test message and select its button. If that works, you’re done.' };

@@ -11,7 +11,7 @@ import type { SlackSecrets } from '../../messaging/workspaces/model';
 import type { SlackAddresses } from './app-manifest';
 import type { SlackView } from './contract';
 import type { OAuth, OAuthDeps } from './oauth';
-import { type ConnectRefusal, refusedFor } from './refusals';
+import { type ConnectRefusal, connectRefusal } from './refusals';
 import type { SelfCheck } from './self-check';
 import { type NamedChannel, toSlackView } from './settings-view';
 
@@ -21,7 +21,7 @@ export type SlackCallDeps = {
   wait: OAuthDeps['wait'];
   web: SlackWeb;
   connections: Connections;
-  oauth: Pick<OAuth, 'begin' | 'look' | 'claim'>;
+  oauth: Pick<OAuth, 'begin' | 'loadAttempt' | 'claim'>;
   /** The URLs that Slack uses to call this site. */
   addresses: () => Promise<SlackAddresses>;
   whoAmI: (token: string) => ReturnType<SlackClient['whoAmI']>;
@@ -53,7 +53,7 @@ export function createSlackSettings({ clock, connections, addresses, inboundChec
     decide: (present: SlackSecrets, at: Instant) => Result<SlackSecrets, ConnectRefusal>,
   ): Promise<Answer<SlackView>> {
     const changed = await connections.change(decide, by);
-    return changed.ok ? view() : refusedFor(changed.error);
+    return changed.ok ? view() : connectRefusal(changed.error);
   }
 
   async function withConnection<T>(
@@ -61,7 +61,7 @@ export function createSlackSettings({ clock, connections, addresses, inboundChec
     work: (found: Connection) => Promise<Answer<T>>,
   ): Promise<Answer<T>> {
     const found = await connections.findByTeam(team);
-    return found === undefined ? refusedFor('not-connected') : work(found);
+    return found === undefined ? connectRefusal('not-connected') : work(found);
   }
 
   return { view, change, withConnection };

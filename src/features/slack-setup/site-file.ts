@@ -4,7 +4,7 @@ import type { Administrator } from '../../base/shared/brand';
 import { parseOrThrow } from '../../base/shared/parse';
 import { requiredSettings, settingsWithDefaults } from '../../messaging/workspaces/settings';
 import { channelNote } from '../site-file/references';
-import { accepted, type Section } from '../site-file/section';
+import { type Section, unwrapAnswer } from '../site-file/section';
 import type { SlackCalls } from './calls';
 
 // These three settings are required: every exported file has them, and defaulting a missing one could turn the buttons
@@ -22,7 +22,7 @@ type MessageSettings = z.output<typeof messageSettings>;
 
 export function slackSection(calls: SlackCalls): Section {
   async function read(caller: Administrator): Promise<MessageSettings> {
-    const { settings, connections } = accepted(await calls['slack/get'](caller, {}));
+    const { settings, connections } = unwrapAnswer(await calls['slack/get'](caller, {}));
     return messageSettings.parse({
       ...settings,
       channel: connections.find(({ isDefault }) => isDefault)?.defaultChannel,
@@ -51,7 +51,7 @@ export function slackSection(calls: SlackCalls): Section {
         present,
         wanted,
         notes: [buttons, ...comments, ...(channel ? [channelNote(channel)] : [])],
-        alsoTurnsOn: await references.turnedOnBy([byDefault]),
+        alsoTurnsOn: await references.listChannelsTurnedOn([byDefault]),
         save,
       });
     },

@@ -84,7 +84,7 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
   const viewsOf = (texts: SiteTexts): readonly TemplateView[] => listed.map((each) => toView(each, texts, clock.now()));
   const find = (id: string): Slot | undefined => listed.flatMap(slotsOf).find((each) => each.id === id);
 
-  async function draftIn(
+  async function buildDraft(
     { siteUrl }: Administrator,
     input: z.output<typeof previewInput>,
   ): Promise<Answer<TemplateDraft>> {
@@ -132,7 +132,7 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
       access: 'admin',
       input: previewInput,
       async run(input, caller): Promise<Answer<TemplatePreview>> {
-        const draft = await draftIn(caller, input);
+        const draft = await buildDraft(caller, input);
         return draft.ok ? answered(previewOf(draft.value)) : draft;
       },
     }),
@@ -142,7 +142,7 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
       access: 'admin',
       input: previewInput,
       async run(input, caller): Promise<Answer<readonly TestResult[]>> {
-        const draft = await draftIn(caller, input);
+        const draft = await buildDraft(caller, input);
         return draft.ok ? answered(await sendTest(senders, caller.accountId, draft.value)) : draft;
       },
     }),
@@ -274,10 +274,10 @@ function sendTest(
     email: () => senders.byEmail(to, renderMail(content, reading), 'template'),
   };
   const surfaces = surfacesOf(template).filter((surface) => surface !== 'comment');
-  return Promise.all(surfaces.map(async (surface) => ({ surface, result: await resultOf(prepare[surface]()) })));
+  return Promise.all(surfaces.map(async (surface) => ({ surface, result: await trySend(prepare[surface]()) })));
 }
 
-async function resultOf(prepared: Promise<Send | undefined>): Promise<TestResult['result']> {
+async function trySend(prepared: Promise<Send | undefined>): Promise<TestResult['result']> {
   try {
     const send = await prepared;
     if (send === undefined) return 'unreachable';

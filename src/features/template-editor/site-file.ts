@@ -1,11 +1,11 @@
 import { answered } from '../../base/shared/answer';
-import { accepted, type Section } from '../site-file/section';
+import { type Section, unwrapAnswer } from '../site-file/section';
 import type { TemplateCalls } from './calls';
 
 export const templateSection = (calls: TemplateCalls): Section => ({
   kind: 'templates',
   async items(caller) {
-    const changed = accepted(await calls['templates/list'](caller, {}))
+    const changed = unwrapAnswer(await calls['templates/list'](caller, {}))
       .flatMap((each) => [each, each.confluence ?? []].flat())
       .filter(({ custom }) => custom !== undefined);
     const value = Object.fromEntries(changed.map(({ id, custom }) => [id, custom]));

@@ -7,7 +7,7 @@ import { EXAMPLE_PAGE, exampleOf, exampleRowOf, surfacesOf } from './preview';
 import { listTemplates } from './services';
 
 /** Every type of Slack message, with the site's texts. */
-export async function exampleMessages(services: Services): Promise<readonly SlackExample[]> {
+export async function buildExampleMessages(services: Services): Promise<readonly SlackExample[]> {
   const wording = wordingIn(await services.store.getMany([WORDING]), services.log);
 
   function example(template: Template, isPage: boolean): SlackExample {

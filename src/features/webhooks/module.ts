@@ -4,15 +4,17 @@ import type { PublishingEngine } from './engine';
 
 /** Sends the engines' events to other systems. */
 export function webhooks(engines: readonly PublishingEngine[]) {
-  async function adminCalls(services: Services) {
+  async function openAdminCalls(services: Services) {
     const groups = await Promise.all(engines.map((engine) => engine.webhookEvents(services)));
     return (await import('./calls')).createWebhookCalls(services, groups, services.ownerCheck);
   }
 
   return {
     callPrefixes: ['webhooks/'],
-    calls: async (services) => [await adminCalls(services)],
-    sections: async (services) => [(await import('./site-file')).webhookSection(services, await adminCalls(services))],
+    calls: async (services) => [await openAdminCalls(services)],
+    sections: async (services) => [
+      (await import('./site-file')).webhookSection(services, await openAdminCalls(services)),
+    ],
     async tasks(services) {
       const { webhooksTask } = await import('./tasks');
       return [

@@ -13,7 +13,7 @@ function given(view: MailView = { configured: false }) {
       save: async () => ({ ok: true, value: view }),
       test: async (to) => ({ ok: true, value: { sentTo: to } }),
     },
-    needingMail: async () => ['Supplier contract'],
+    listNeedingMail: async () => ['Supplier contract'],
   });
 }
 

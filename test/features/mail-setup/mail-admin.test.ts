@@ -28,8 +28,8 @@ function given({ address = 'ada@lighthouse.example', refuses }: { address?: stri
       sent.push(each);
     },
   };
-  const admin = createMailAdmin({ settings, mail, addressOf: async () => address, correlation: 'c-1' });
-  const calls = createMailCalls({ mail: admin, needingMail: async () => [], logChange: async () => {} });
+  const admin = createMailAdmin({ settings, mail, fetchAddress: async () => address, correlation: 'c-1' });
+  const calls = createMailCalls({ mail: admin, listNeedingMail: async () => [], logChange: async () => {} });
   const save = (payload: unknown) => calls['mail/save'](ADMIN, payload);
   return { admin: { ...admin, save }, sent, settings, again: () => createMailSettings({ store, clock }) };
 }

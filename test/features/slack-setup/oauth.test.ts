@@ -73,7 +73,7 @@ describe('an authorization that returns to the callback', () => {
     const { page, attempt, token, open, oauth } = await givenDecision();
 
     const before = (await open().all()).connections;
-    const looked = await oauth().look(attempt, AMY, token);
+    const looked = await oauth().loadAttempt(attempt, AMY, token);
     const claimed = await oauth().claim(attempt, AMY, token);
     const repeated = await oauth().claim(attempt, AMY, token);
 
@@ -107,7 +107,7 @@ describe('an authorization that returns to the callback', () => {
     const { attempt, token, open, oauth } = await givenDecision();
 
     const claimed = await oauth().claim(attempt, account, otherToken ?? token);
-    const looked = await oauth().look(attempt, account, otherToken ?? token);
+    const looked = await oauth().loadAttempt(attempt, account, otherToken ?? token);
 
     expect([claimed, looked]).toEqual([{ ok: false, error: 'attempt-over' }, undefined]);
     expect((await open().all()).connections).toEqual([]);
@@ -161,7 +161,7 @@ describe('an authorization that returns to the callback', () => {
     const { url, attempt, token } = await given.begin(team('T3'));
 
     await given.decide(url);
-    const looked = await given.oauth().look(attempt, AMY, token);
+    const looked = await given.oauth().loadAttempt(attempt, AMY, token);
     await given.oauth().claim(attempt, AMY, token);
 
     expect(new URL(url).searchParams.get('team')).toBe('T3');
@@ -188,7 +188,9 @@ describe('handling a failed installation', () => {
     const page = await decide(url, { ...FAY, allow: false });
 
     expect(page).toMatchObject({ status: 200, body: expect.stringContaining('You cancelled in Slack') });
-    expect((await oauth().look(attempt, AMY, token))?.progress).toMatchObject({ title: 'Slack was not connected' });
+    expect((await oauth().loadAttempt(attempt, AMY, token))?.progress).toMatchObject({
+      title: 'Slack was not connected',
+    });
     expect(slack.counts()['oauth.v2.access']).toBeUndefined();
   });
 
@@ -262,7 +264,7 @@ describe('handling a failed installation', () => {
       return exchangeCode(given.web, code);
     };
     const page = await given.visitCallback(given.slack.authorize(url, FAY), 'GET', { exchange });
-    return { ...given, page, progress: (await given.oauth().look(attempt, AMY, token))?.progress };
+    return { ...given, page, progress: (await given.oauth().loadAttempt(attempt, AMY, token))?.progress };
   }
 
   it('waits for a concurrent change to the settings', async () => {
@@ -311,7 +313,9 @@ it('reads a refused attempt stored by an earlier version of the app', async () =
   const kept = z.looseObject({}).parse((await store.getMany([{ key }])).get(key));
   await store.setMany([{ key, value: { ...kept, progress: { type: 'refused', why: { reason: 'busy' } } } }], 60);
 
-  expect((await oauth().look(attempt, AMY, token))?.progress).toMatchObject({ title: 'Slack was not connected' });
+  expect((await oauth().loadAttempt(attempt, AMY, token))?.progress).toMatchObject({
+    title: 'Slack was not connected',
+  });
 });
 
 describe('an unconfirmed installation', () => {

@@ -7,7 +7,7 @@ import { parseOrThrow } from '../../../base/shared/parse';
 import { loadWallClock } from '../../../base/time/wall-clock';
 import { loadZones } from '../../../base/time/zone';
 import type { SiteItem } from '../../../features/site-file/file-schema';
-import { isPlanned, type PlanContext, type Section } from '../../../features/site-file/section';
+import { isImportedEarlier, type PlanContext, type Section } from '../../../features/site-file/section';
 import { continueRotation, lineUpOf } from '../../core/on-call/layer';
 import type { Pools } from '../../definition/pools';
 import type { ScheduleChanges } from '../../on-call/schedule-changes';
@@ -96,8 +96,8 @@ export async function findCrew(
 ): Promise<Answer<{ pool: Pool | undefined; active: readonly { id: AccountId }[] }>> {
   const listed = (await pools.listed()).find((each) => isSameName(each.name, name));
   const pool = listed && (await pools.load(listed.id));
-  const active = await references.members([...new Set(people)].map((id) => ({ id })));
-  if (isPlanned(earlier, POOL, name)) return answered({ pool, active });
+  const active = await references.keepActiveMembers([...new Set(people)].map((id) => ({ id })));
+  if (isImportedEarlier(earlier, POOL, name)) return answered({ pool, active });
   if (pool === undefined) references.missing.push({ kind: 'pool', name });
   const outside = active.filter(({ id }) => pool?.members.every((each) => each.id !== id));
   if (outside.length === 0) return answered({ pool, active });

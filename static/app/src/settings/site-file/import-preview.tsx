@@ -18,7 +18,10 @@ const APPEARANCES = { new: 'new', changed: 'moved', same: 'default', blocked: 'r
 const kindOf = ({ item }: ImportRow): string => texts.kinds.get(item.kind) ?? texts.setting;
 
 /** What gets turned on if this row is imported along with the selected rows. */
-const turnedOnBy = ({ turnsOn, alsoTurnsOn = [] }: ImportRow, chosen: readonly ImportRow[]): readonly string[] => [
+const listChannelsTurnedOn = (
+  { turnsOn, alsoTurnsOn = [] }: ImportRow,
+  chosen: readonly ImportRow[],
+): readonly string[] => [
   ...(turnsOn === undefined ? [] : [turnsOn]),
   ...alsoTurnsOn.filter((what) => !chosen.some(({ keepsOff }) => keepsOff === what)),
 ];
@@ -30,7 +33,7 @@ const columnsFor = (chosen: readonly ImportRow[]): readonly Column<ImportRow>[] 
     cell: (row) => (
       <div className={styles.outcome}>
         <Lozenge appearance={APPEARANCES[row.outcome]}>{texts.outcomes[row.outcome]}</Lozenge>
-        {isImportable(row) && turnedOnBy(row, chosen).length > 0 ? (
+        {isImportable(row) && listChannelsTurnedOn(row, chosen).length > 0 ? (
           <Lozenge appearance="moved">{texts.turnsOnMark}</Lozenge>
         ) : null}
       </div>
@@ -51,7 +54,7 @@ export function ImportPreview({ name, items }: { name: string; items: readonly S
   const isImporting = progress?.of === 'importing';
   useUnsaved(isImporting);
   const chosen = rows.filter((row) => isImportable(row) && !skipped[row.index]);
-  const turnedOn = [...new Set(chosen.flatMap((row) => turnedOnBy(row, chosen)))];
+  const turnedOn = [...new Set(chosen.flatMap((row) => listChannelsTurnedOn(row, chosen)))];
   const absent = new Set([
     ...Object.keys(replacements),
     ...rows.flatMap(({ missing }) => missing.flatMap(({ id }) => id ?? [])),
