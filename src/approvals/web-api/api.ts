@@ -49,10 +49,10 @@ export function createApprovalsApi(deps: Deps): { routes: readonly ApiRoute[]; u
       },
     };
   }
-  const writer = (token: ApiToken): ScriptCaller => callerOf(token, (subject) => visibility.now(token, subject));
+  const writer = (token: ApiToken): ScriptCaller => callerOf(token, (subject) => visibility.checkNow(token, subject));
   /** Only reads return comments, because a write's response is stored for repeated calls. */
   const reader = (token: ApiToken): ScriptCaller => ({
-    ...callerOf(token, async (subject) => (await visibility.cached(token, [subject])).includes(true)),
+    ...callerOf(token, async (subject) => (await visibility.checkCached(token, [subject])).includes(true)),
     commentsOf: token.scopes.includes('approvals:comments') ? commentsOf : undefined,
   });
 

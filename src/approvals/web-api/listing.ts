@@ -144,7 +144,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
       maxChecked: MAX_CHECKED,
       async open(approvals) {
         const subjects = approvals.map(({ subject }) => subject);
-        const isVisible = await visibility.cached(token, subjects);
+        const isVisible = await visibility.checkCached(token, subjects);
         return subjects.map((subject, index) => (isVisible[index] ? subject : undefined));
       },
     });

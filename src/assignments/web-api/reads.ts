@@ -32,7 +32,7 @@ export function createReadRoutes(deps: Deps): readonly ApiRoute[] {
 
   async function visibleTo(token: ApiToken, all: readonly StoredAssignment[]): Promise<readonly AssignmentAnswer[]> {
     const states = all.map(({ state }) => state);
-    const isVisible = await visibility.cached(token, states.map(subjectOf));
+    const isVisible = await visibility.checkCached(token, states.map(subjectOf));
     return states.filter((_, index) => isVisible[index]).map((each) => toAssignmentAnswer(assignmentView(each, 'yes')));
   }
 

@@ -4,7 +4,7 @@ import { resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { Connection } from '../../messaging/workspaces/connections';
 import { isUsable } from '../../messaging/workspaces/model';
 import type { Services } from '../module';
-import { webhookAlert } from '../webhooks/alert';
+import { buildWebhookAlert } from '../webhooks/alert';
 import { createFailures } from './failures';
 import { createFigures, type HealthFigures } from './figures';
 import { createSlackRefusals, type SlackRefusals } from './refusals';
@@ -27,7 +27,7 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
     prepareAlert: createAlerts({ ...services, outages: slackOutages }),
     contacts: async () => (await workspaceMaintenance.contacts()).accounts,
     zoneOf: (reader) => resolveReaderZone(services, reader, 'find'),
-    webhooks: { outages: createOutages(services, 'webhooks'), alert: () => webhookAlert(services) },
+    webhooks: { outages: createOutages(services, 'webhooks'), alert: () => buildWebhookAlert(services) },
     failures: createFailures({
       ...services,
       loadSnapshot: services.delivery.loadSnapshot,

@@ -5,7 +5,7 @@ import { type ApiTokens, isStopped, labelOf } from './tokens';
 const STOPPED = 'stopped: its creator is no longer an admin';
 
 /** A token with `seesAll` is never stopped. It is still listed, so that Health can name its creator. */
-export const tokenGrants = async (ports: ChangeLogPorts, tokens: ApiTokens): Promise<readonly Grant[]> =>
+export const loadTokenGrants = async (ports: ChangeLogPorts, tokens: ApiTokens): Promise<readonly Grant[]> =>
   (await tokens.list()).map((token) => ({
     owner: token.createdBy,
     isStopped: isStopped(token),

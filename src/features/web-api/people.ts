@@ -19,7 +19,7 @@ type AllowedPeople = {
 } & ({ readonly members: readonly AccountId[] } | { readonly includes: (id: AccountId) => Promise<boolean> });
 
 /** Turns an email address or a Slack ID into an account ID. An account ID is returned without a check. */
-export type FindPerson = (given: string, circle: AllowedPeople) => Promise<ApiOutcome<AccountId>>;
+export type FindPerson = (given: string, allowed: AllowedPeople) => Promise<ApiOutcome<AccountId>>;
 
 type Deps = {
   jira: Pick<Jira, 'fetchEmails' | 'searchAccounts'>;
@@ -30,7 +30,7 @@ type Deps = {
 const SLACK_ID = /^(?:(?<team>T[A-Z0-9]{8,30}):)?(?<user>[UW][A-Z0-9]{8,30})$/;
 
 export function createPersonFinder({ jira, people }: Deps): FindPerson {
-  async function withEmail(address: string, known: readonly AccountId[] | undefined): Promise<readonly AccountId[]> {
+  async function findByEmail(address: string, known: readonly AccountId[] | undefined): Promise<readonly AccountId[]> {
     if (known !== undefined) {
       const addresses = await jira.fetchEmails(known);
       return known.filter((id) => normalizeEmail(addresses?.get(id) ?? '') === address);
@@ -43,7 +43,10 @@ export function createPersonFinder({ jira, people }: Deps): FindPerson {
   }
 
   /** A Slack user counts only if their match is trusted enough to act from Slack. */
-  async function accountsOf({ team, user }: SlackPair, known: readonly AccountId[] | undefined): Promise<AccountId[]> {
+  async function findTrustedAccounts(
+    { team, user }: SlackPair,
+    known: readonly AccountId[] | undefined,
+  ): Promise<AccountId[]> {
     const found = await people.trust.resolveAccount(team, user, known);
     if (!found.ok && found.error === 'still-looking') throw new TransientError('slack-user-unresolved');
     if (!found.ok) return [];
@@ -51,28 +54,28 @@ export function createPersonFinder({ jira, people }: Deps): FindPerson {
     return trust !== undefined && mayAct.includes(trust) ? [found.value] : [];
   }
 
-  async function withSlackId(given: string, known: readonly AccountId[] | undefined): Promise<readonly AccountId[]> {
+  async function findBySlackId(given: string, known: readonly AccountId[] | undefined): Promise<readonly AccountId[]> {
     const { team: wanted, user = '' } = SLACK_ID.exec(given)?.groups ?? {};
     const teams = [...(await people.workspaceNames()).keys()].filter((team) => (wanted ?? team) === team);
     const pairs = teams.map((team) => ({ team: toSlackTeamId(team), user: toSlackUserId(user) }));
-    return (await Promise.all(pairs.map((pair) => accountsOf(pair, known)))).flat();
+    return (await Promise.all(pairs.map((pair) => findTrustedAccounts(pair, known)))).flat();
   }
 
-  return async (given, circle) => {
+  return async (given, allowed) => {
     const isSlackId = SLACK_ID.test(given);
     if (!isSlackId && ACCOUNT_ID.test(given)) return ok(toAccountId(given));
 
-    const known = 'members' in circle ? circle.members : undefined;
-    const found = await (isSlackId ? withSlackId(given, known) : withEmail(normalizeEmail(given), known));
-    const [person, another] = await filterAllowed(circle, [...new Set(found)]);
-    if (person === undefined) return unknown(circle, isSlackId);
-    return another === undefined ? ok(person) : ambiguous(circle, isSlackId);
+    const known = 'members' in allowed ? allowed.members : undefined;
+    const found = await (isSlackId ? findBySlackId(given, known) : findByEmail(normalizeEmail(given), known));
+    const [person, another] = await filterAllowed(allowed, [...new Set(found)]);
+    if (person === undefined) return unknown(allowed, isSlackId);
+    return another === undefined ? ok(person) : ambiguous(allowed, isSlackId);
   };
 }
 
-async function filterAllowed(circle: AllowedPeople, found: readonly AccountId[]): Promise<readonly AccountId[]> {
-  if ('members' in circle) return found.filter((id) => circle.members.includes(id));
-  const isIncluded = await Promise.all(found.map(circle.includes));
+async function filterAllowed(allowed: AllowedPeople, found: readonly AccountId[]): Promise<readonly AccountId[]> {
+  if ('members' in allowed) return found.filter((id) => allowed.members.includes(id));
+  const isIncluded = await Promise.all(found.map(allowed.includes));
   return found.filter((_, index) => isIncluded[index]);
 }
 

@@ -8,9 +8,9 @@ import type { ApiToken } from './tokens';
 /** A token can see only what its creator can see in Jira and Confluence. */
 export type TokenVisibility = {
   /** Asks the product directly, without a cache. Every write uses this. */
-  now(token: ApiToken, subject: Subject): Promise<boolean>;
+  checkNow(token: ApiToken, subject: Subject): Promise<boolean>;
   /** Used for reads. Returns one result per subject, in order, and caches a positive result for a few minutes. */
-  cached(token: ApiToken, subjects: readonly Subject[]): Promise<readonly boolean[]>;
+  checkCached(token: ApiToken, subjects: readonly Subject[]): Promise<readonly boolean[]>;
 };
 
 type Deps = Pick<Ports, 'store' | 'clock'> & { access: Pick<SubjectAccess, 'fetchAccess'> };
@@ -18,16 +18,16 @@ type Deps = Pick<Ports, 'store' | 'clock'> & { access: Pick<SubjectAccess, 'fetc
 const MAX_CONCURRENT = 8;
 
 export function createVisibility({ store, clock, access }: Deps): TokenVisibility {
-  const now: TokenVisibility['now'] = async ({ createdBy }, subject) =>
+  const checkNow: TokenVisibility['checkNow'] = async ({ createdBy }, subject) =>
     (await access.fetchAccess(subject, createdBy)) === 'yes';
 
   const polled = createPolledAccess({ store, clock });
-  const cached: TokenVisibility['cached'] = (token, subjects) =>
+  const checkCached: TokenVisibility['checkCached'] = (token, subjects) =>
     polled(
       token.createdBy,
       subjects.map((subject) => ({ subject })),
-      (unknown) => inParallel(MAX_CONCURRENT, unknown, (each) => now(token, each)),
+      (unknown) => inParallel(MAX_CONCURRENT, unknown, (each) => checkNow(token, each)),
     );
 
-  return { now, cached };
+  return { checkNow, checkCached };
 }

@@ -15,8 +15,11 @@ const troubleText = ({ name, since, reason }: Trouble, timeZone: string | undefi
   `The webhook “${name}” has been failing since ${dayAndTime(since, timeZone)}. ${webhookReason(reason) ?? reason}`;
 
 /** Returns one alert for all webhooks that keep failing. A single refused event or test doesn't cause an alert. */
-export async function webhookAlert({ store, clock }: Pick<Ports, 'store' | 'clock'>): Promise<TimedAlert | undefined> {
-  async function troubleOf({ id, name, isPaused }: Webhook): Promise<readonly Trouble[]> {
+export async function buildWebhookAlert({
+  store,
+  clock,
+}: Pick<Ports, 'store' | 'clock'>): Promise<TimedAlert | undefined> {
+  async function loadTrouble({ id, name, isPaused }: Webhook): Promise<readonly Trouble[]> {
     const { failure } = await loadReceiver(store, id);
     if (isPaused || failure === undefined) return [];
     const { since, lastAt = since, reason } = failure;
@@ -24,7 +27,7 @@ export async function webhookAlert({ store, clock }: Pick<Ports, 'store' | 'cloc
     return [{ name, since, reason }];
   }
 
-  const troubles = (await Promise.all((await loadWebhooks(store)).map(troubleOf))).flat();
+  const troubles = (await Promise.all((await loadWebhooks(store)).map(loadTrouble))).flat();
   if (troubles.length === 0) return undefined;
   return (timeZone) => ({
     key: 'outage-webhooks',

@@ -35,7 +35,7 @@ export function createBodyBuilder(store: Store, { access, profiles }: Parts): Bo
   }
 
   /** Returns the events with the same record and webhook as the given event. */
-  async function relatedEvents({ record, topic }: Notification): Promise<readonly Notification[]> {
+  async function loadRelatedEvents({ record, topic }: Notification): Promise<readonly Notification[]> {
     const search: NotificationSearch = { records: [record], narrow: (each) => each.topic === topic };
     return (await searchRows({ store, notifications: createNotificationStore(store) }, search)).rows;
   }
@@ -54,7 +54,7 @@ export function createBodyBuilder(store: Store, { access, profiles }: Parts): Bo
     const ownerAccess = await checkAccess({ ...webhook.subject, key, title: '', url: '' }, owner);
     if (ownerAccess === 'yes') return ok(bodyWith({ subject, ...webhook.data, correlation: cause.correlation }));
     if (ownerAccess === 'owner-gone') return err(ownerAccess);
-    const all = [row, ...(await relatedEvents(row))];
+    const all = [row, ...(await loadRelatedEvents(row))];
     if (!all.some((each) => each.webhook?.isDeleted)) return err(ownerAccess);
     return all.some(isWithheld) ? err('no') : ok(bodyWith({ hidden: true }));
   };

@@ -10,13 +10,13 @@ import type { OwnerCheck } from '../../site/people/former-admins';
 import { call } from '../call';
 import type { EventGroup, WebhookDraft, WebhooksView, WebhookView } from './contract';
 import { afterAttempt } from './core/outcome';
-import { checkDraft, draftInput, named } from './draft';
-import { outboxOf } from './outbox';
+import { checkDraft, draftInput, webhookIdInput } from './draft';
+import { loadWebhookOutbox } from './outbox';
 import { loadReceiver, saveReceiver } from './receivers';
-import { eraseSecrets, replaceSecret, secretsOf } from './secrets';
+import { eraseSigningSecrets, loadSigningSecrets, replaceSecret } from './secrets';
 import { changeWebhook, loadWebhooks, type Webhook, type WebhookChange } from './store';
 import { webhooksTask } from './tasks';
-import { eraseUrl, fullUrlOf, loadWithFullUrls, storeUrl } from './urls';
+import { eraseUrl, loadFullUrl, loadWithFullUrls, storeUrl } from './urls';
 import { webhookReason } from './words';
 
 /** Forge lets admins allow at most ten groups of hosts. */
@@ -33,7 +33,7 @@ const LACKS_PATH = 'The import brought only the host. Select Edit, save the full
  */
 const saveInput = z.extend(draftInput, { lacksPath: z._default(z.boolean(), false) });
 const createInput = z.extend(saveInput, { isPaused: z._default(z.boolean(), false) });
-const pauseInput = z.extend(named, { isPaused: z.boolean() });
+const pauseInput = z.extend(webhookIdInput, { isPaused: z.boolean() });
 const reasonText = (reason: string): string => webhookReason(reason) ?? reason;
 
 export function createWebhookCalls(
@@ -45,10 +45,10 @@ export function createWebhookCalls(
   const alarm = createAlarm(ports, webhooksTask, 'webhooks');
   const known = groups.flatMap(({ events }) => Object.keys(events));
 
-  async function toView({ lacksPath: _, stoppedAt, ...webhook }: Webhook): Promise<WebhookView> {
+  async function buildView({ lacksPath: _, stoppedAt, ...webhook }: Webhook): Promise<WebhookView> {
     const [{ sentAt, withheldAt = 0, failure: last }, { rows, isCut }] = await Promise.all([
       loadReceiver(store, webhook.id),
-      outboxOf(store, webhook.id),
+      loadWebhookOutbox(store, webhook.id),
     ]);
     const isExplained = stoppedAt === undefined || last?.reason === 'webhook-owner-gone';
     const failure = isExplained ? last : { since: stoppedAt, reason: 'webhook-owner-not-admin' };
@@ -102,7 +102,7 @@ export function createWebhookCalls(
       access: 'admin',
       async run(): Promise<Answer<WebhooksView>> {
         await ownerCheck.checkOwners();
-        const webhooks = await Promise.all((await loadWithFullUrls(ports)).map(toView));
+        const webhooks = await Promise.all((await loadWithFullUrls(ports)).map(buildView));
         return answered({
           webhooks: webhooks.sort((one, other) => one.name.localeCompare(other.name)),
           groups,
@@ -143,7 +143,7 @@ export function createWebhookCalls(
       run: (draft, { accountId }) =>
         ifValid(draft, () =>
           withWebhook(draft.id, async (present) => {
-            const url = draft.url === (await fullUrlOf(ports, present)) ? undefined : draft.url;
+            const url = draft.url === (await loadFullUrl(ports, present)) ? undefined : draft.url;
             return update(draft.id, accountId, { ...draft, url, owner: accountId, stoppedAt: undefined });
           }),
         ),
@@ -157,7 +157,7 @@ export function createWebhookCalls(
 
     'webhooks/replace-secret': call({
       access: 'admin',
-      input: named,
+      input: webhookIdInput,
       run: ({ id }, { accountId }) =>
         withWebhook(id, async ({ name }) => {
           const secret = await replaceSecret(ports, id);
@@ -169,13 +169,18 @@ export function createWebhookCalls(
     /** Sends a test event. If it doesn't arrive, returns a refusal with the reason. */
     'webhooks/test': call({
       access: 'admin',
-      input: named,
+      input: webhookIdInput,
       run: ({ id }) =>
         withWebhook(id, async (webhook) => {
-          const url = await fullUrlOf(ports, webhook);
+          const url = await loadFullUrl(ports, webhook);
           const { post } = await import('./post');
           const body = { type: 'webhook.tested', timestamp: new Date(clock.now()).toISOString(), data: { id } };
-          const failure = await post(ports, { url, secrets: await secretsOf(ports, id), id: ids.next('test'), body });
+          const failure = await post(ports, {
+            url,
+            secrets: await loadSigningSecrets(ports, id),
+            id: ids.next('test'),
+            body,
+          });
           await saveReceiver(store, id, afterAttempt(await loadReceiver(store, id), failure, clock.now()));
           if (failure !== undefined) return refused(reasonText(failure.reason));
           await alarm.now([]);
@@ -185,10 +190,10 @@ export function createWebhookCalls(
 
     'webhooks/delete': call({
       access: 'admin',
-      input: named,
+      input: webhookIdInput,
       async run({ id }, { accountId }) {
         await save(id, accountId, undefined, () => ok(undefined));
-        await eraseSecrets(ports, id);
+        await eraseSigningSecrets(ports, id);
         await alarm.now([id]);
         return answered(null);
       },

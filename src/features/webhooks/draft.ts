@@ -15,9 +15,11 @@ const MAX_URL_CHARS = 1_000;
 /** Matches a public DNS name, but not a wildcard or an IP address. */
 const HOST = /^([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+[a-z][a-z0-9-]+$/;
 
-export const named = z.object({ id: z.string().check(z.regex(/^hook-[a-z0-9-]{1,40}$/, 'must name a webhook')) });
+export const webhookIdInput = z.object({
+  id: z.string().check(z.regex(/^hook-[a-z0-9-]{1,40}$/, 'must name a webhook')),
+});
 const trimmed = z.string().check(z.trim());
-export const draftInput = z.extend(named, {
+export const draftInput = z.extend(webhookIdInput, {
   name: trimmed.check(z.overwrite<string>(normalizeUnicode)),
   url: trimmed,
   events: z.array(z.string()).check(z.maxLength(100)),

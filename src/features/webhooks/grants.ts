@@ -5,7 +5,7 @@ import type { Grant } from '../../site/people/former-admins';
 import { changeWebhook, loadWebhooks } from './store';
 import { webhooksTask } from './tasks';
 
-export const webhookGrants = async (ports: Host): Promise<readonly Grant[]> =>
+export const loadWebhookGrants = async (ports: Host): Promise<readonly Grant[]> =>
   (await loadWebhooks(ports.store)).map(({ id, owner, stoppedAt }) => ({
     owner,
     isStopped: stoppedAt !== undefined,

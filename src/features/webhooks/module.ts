@@ -33,6 +33,6 @@ export function webhooks(engines: readonly PublishingEngine[]) {
         run: async (services) => (await import('./secrets')).eraseAllSecrets(services),
       },
     ],
-    grants: async (services) => (await import('./grants')).webhookGrants(services),
+    grants: async (services) => (await import('./grants')).loadWebhookGrants(services),
   } satisfies Module & ExportedModule;
 }

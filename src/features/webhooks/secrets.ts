@@ -20,14 +20,14 @@ const stored = z._default(
 );
 
 /** Returns the secrets currently used to sign a webhook's events, newest first. */
-export async function secretsOf({ store, clock }: Deps, id: string): Promise<readonly string[]> {
+export async function loadSigningSecrets({ store, clock }: Deps, id: string): Promise<readonly string[]> {
   const { current, former } = readOrThrow(stored, await store.getSecret(id), 'secret of a webhook');
   return [current ?? [], former && clock.now() < former.until ? former.secret : []].flat();
 }
 
 export async function replaceSecret(deps: Deps, id: string): Promise<string> {
   const { store, clock, ids } = deps;
-  const [secret] = await secretsOf(deps, id);
+  const [secret] = await loadSigningSecrets(deps, id);
   const current = `whsec_${createHash('sha256')
     .update(ids.next('secret') + ids.next('secret'))
     .digest('base64')}`;
@@ -35,14 +35,14 @@ export async function replaceSecret(deps: Deps, id: string): Promise<string> {
   return current;
 }
 
-export const eraseSecrets = ({ store }: Deps, id: string): Promise<void> => store.setSecret(id, { v: 1 });
+export const eraseSigningSecrets = ({ store }: Deps, id: string): Promise<void> => store.setSecret(id, { v: 1 });
 
 /**
  * Erases all signing secrets and URLs, because Forge keeps the store for weeks after an uninstall and receivers still
  * trust them.
  */
 export async function eraseAllSecrets(deps: Deps): Promise<void> {
-  for (const { id } of await loadWebhooks(deps.store)) await eraseSecrets(deps, id);
+  for (const { id } of await loadWebhooks(deps.store)) await eraseSigningSecrets(deps, id);
   await movePlainUrls(deps);
   for (const each of await loadWebhooks(deps.store)) await eraseUrl(deps, each);
 }

@@ -17,13 +17,13 @@ import {
   markFailed,
   type WebhookAttempt,
 } from './core/outcome';
-import { outboxOf } from './outbox';
+import { loadWebhookOutbox } from './outbox';
 import { type Post, post } from './post';
 import { loadReceiver, saveReceiver } from './receivers';
-import { secretsOf } from './secrets';
+import { loadSigningSecrets } from './secrets';
 import { loadWebhooks, type Webhook } from './store';
 import { webhooksTask } from './tasks';
-import { fullUrlOf } from './urls';
+import { loadFullUrl } from './urls';
 
 /** `ids` may include deleted webhooks that still have waiting events. */
 export type WebhookSender = { run(ids?: readonly string[]): Promise<void> };
@@ -42,7 +42,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
   const { store, clock, log } = ports;
   const notifications = createNotificationStore(store);
   const hold = createLease(ports);
-  const bodyOf = createBodyBuilder(store, parts);
+  const buildBody = createBodyBuilder(store, parts);
 
   async function run(ids: readonly string[] = []): Promise<void> {
     const webhooks = await loadWebhooks(store);
@@ -53,7 +53,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
   }
 
   async function discard(id: string): Promise<void> {
-    const outbox = await outboxOf(store, id);
+    const outbox = await loadWebhookOutbox(store, id);
     await inParallel(MAX_CONCURRENT, outbox.rows, (row) => notifications.replace(suppress(row, 'webhook-deleted')));
     if (outbox.isCut) await ports.queue.push('commands', webhooksTask.of({ type: 'webhooks', ids: [id] }), 10);
   }
@@ -73,7 +73,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
   async function serve(webhook: Webhook, share: number): Promise<Instant> {
     const { pausedUntil } = await loadReceiver(store, webhook.id);
     if (clock.now() < pausedUntil) return pausedUntil;
-    const outbox = await outboxOf(store, webhook.id);
+    const outbox = await loadWebhookOutbox(store, webhook.id);
     const overdue = outbox.rows.filter((row) => isOverdue(row, clock.now()));
     await inParallel(MAX_CONCURRENT, overdue, (row) => notifications.replace(markFailed(row, 'webhook-gave-up')));
 
@@ -86,7 +86,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
 
   async function sendAll(webhook: Webhook, listed: readonly Notification[], nextAt: Instant): Promise<Instant> {
     const startDeadline = clock.now() + START_WINDOW_MS;
-    const [url, secrets] = await Promise.all([fullUrlOf(ports, webhook), secretsOf(ports, webhook.id)]);
+    const [url, secrets] = await Promise.all([loadFullUrl(ports, webhook), loadSigningSecrets(ports, webhook.id)]);
     const exact = await notifications.loadAll(listed.map(({ key }) => key));
     const due = exact.filter(({ progress, retryAt }) => progress.status === 'pending' && retryAt <= clock.now());
     let receiver = await loadReceiver(store, webhook.id);
@@ -108,7 +108,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
     before: WebhookAttempt,
   ): Promise<WebhookAttempt> {
     try {
-      const body = await bodyOf(before.row, owner);
+      const body = await buildBody(before.row, owner);
       if (!body.ok) return afterAccessProblem(before, body.error, clock.now());
       const failure = await post(ports, { url, secrets, id: before.row.key, body: body.value });
       return failure ? afterFailure(before, failure, clock.now()) : afterSuccess(before, body.value, clock.now());

@@ -18,7 +18,7 @@ export async function storeUrl({ store, ids }: Deps, url: string): Promise<Store
 }
 
 /** Undefined if the URL was erased, by an uninstall or by a save since the row was read. */
-export const fullUrlOf = async ({ store }: Deps, { url, urlKey }: StoredUrl): Promise<string | undefined> =>
+export const loadFullUrl = async ({ store }: Deps, { url, urlKey }: StoredUrl): Promise<string | undefined> =>
   urlKey === undefined ? url : readOrThrow(secret, await store.getSecret(urlKey), 'URL of a webhook')?.url;
 
 export async function eraseUrl({ store }: Deps, stored: StoredUrl | undefined): Promise<void> {
@@ -30,7 +30,7 @@ export const loadWithFullUrls = async (deps: Deps): Promise<readonly Webhook[]> 
   Promise.all(
     (await loadWebhooks(deps.store)).map(async (each) => ({
       ...each,
-      url: (await fullUrlOf(deps, each)) ?? each.url,
+      url: (await loadFullUrl(deps, each)) ?? each.url,
       urlKey: undefined,
     })),
   );
