@@ -2,7 +2,7 @@ import { asRecord } from '../base/shared/parse';
 import { chargeTo } from '../clients/atlassian/usage';
 import { type Handler, toResolvers } from '../features/call';
 import type { Module, Services } from '../features/module';
-import { causeOf } from './usage';
+import { usageCauseOf } from './usage';
 
 /** Each resolver finds the handler of a call by its name, and loads only the modules whose prefixes match. */
 export function createResolvers(services: Services) {
@@ -25,7 +25,7 @@ export function createResolvers(services: Services) {
     <Caller>(module: Module, handler: Handler<Caller>): Handler<Caller> =>
     async (caller, payload) => {
       // Only an action, such as a decision, has a request ID. All other calls load a view.
-      const cause = asRecord(payload).requestId === undefined ? 'panels' : causeOf(module);
+      const cause = asRecord(payload).requestId === undefined ? 'panels' : usageCauseOf(module);
       const answer = await chargeTo(cause, () => handler(caller, payload));
       return services.withAppNames(answer);
     };

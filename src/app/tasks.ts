@@ -10,7 +10,7 @@ import { chargeTo } from '../clients/atlassian/usage';
 import { gather, type Services } from '../features/module';
 import { byPrefix } from '../messaging/bridge/engine';
 import { createJobs } from './jobs';
-import { causeOf, causeOfRecord } from './usage';
+import { usageCauseOf, usageCauseOfRecord } from './usage';
 
 /**
  * A task queued by the sweep lists several records, and the next sweep picks up any that fail. A task for a single
@@ -37,7 +37,7 @@ export function createDispatch(services: Services) {
       if (event.type === 'unsupported') return log.info('event-ignored', { eventType: event.eventType });
       const plans = await gather(modules, async (each) => {
         const listener = await each.productEvents?.(services);
-        return listener ? [{ ...(await listener(event, payload)), cause: causeOf(each) }] : [];
+        return listener ? [{ ...(await listener(event, payload)), cause: usageCauseOf(each) }] : [];
       });
       const rows = await store.getMany(plans.flatMap(({ refs }) => refs));
       await inParallel(plans.length, plans, ({ handle, cause }) => chargeTo(cause, () => handle(rows)));
@@ -50,7 +50,7 @@ export function createDispatch(services: Services) {
       for (const each of modules) {
         const work = (await each.tasks?.(services))?.map((handler) => handler(task)).find(Boolean);
         if (work === undefined) continue;
-        return chargeTo(causeOf(each), async () => {
+        return chargeTo(usageCauseOf(each), async () => {
           const wait = work.bulk && (await services.quota.admitBulk());
           if (wait === undefined) return work.run();
           if (work.bulk === 'routine') throw wait;
@@ -72,7 +72,7 @@ export function createDispatch(services: Services) {
       async function relay(record: string): Promise<void> {
         const run = await byPrefix(relays, record)?.load();
         if (run === undefined) return log.error('relay-without-engine', { record });
-        await chargeTo(causeOfRecord(modules, record), async () => {
+        await chargeTo(usageCauseOfRecord(modules, record), async () => {
           await run(record);
           if (clicked !== undefined) await redraw(record, clicked);
         });
@@ -82,7 +82,7 @@ export function createDispatch(services: Services) {
 
     async runDelivery(task: unknown): Promise<void> {
       const { runTask } = services.delivery;
-      await chargeTo(causeOfRecord(modules, String(asRecord(task).record)), () => runTask(task));
+      await chargeTo(usageCauseOfRecord(modules, String(asRecord(task).record)), () => runTask(task));
     },
 
     runJobs: jobs.start,

@@ -12,10 +12,10 @@ const withUsageCause =
   (...input: Input): Promise<Output> =>
     chargeTo(cause, () => run(...input));
 
-export const causeOf = (module: Module | undefined): UsageCause => module?.usageCause ?? 'background';
+export const usageCauseOf = (module: Module | undefined): UsageCause => module?.usageCause ?? 'background';
 
-export const causeOfRecord = (modules: readonly Module[], record: string): UsageCause =>
-  causeOf(modules.find(({ records = [] }) => byPrefix(records, record) !== undefined));
+export const usageCauseOfRecord = (modules: readonly Module[], record: string): UsageCause =>
+  usageCauseOf(modules.find(({ records = [] }) => byPrefix(records, record) !== undefined));
 
 export const openChargedWebApi = async (services: Services, engines: readonly Engine[]) =>
   withUsageCause('background', await openWebApi(services, engines));

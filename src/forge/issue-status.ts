@@ -19,7 +19,7 @@ export async function approvalStatus(payload: unknown, runtime?: unknown) {
     const { issue } = parseOrThrow(request, payload, 'work item').extension;
     const subject = { kind: 'work-item', id: issue.id } as const;
     if (!admitView('status', subject)) return {};
-    const value = await app.statusOf(subject, readerIn(runtime));
+    const value = await app.loadLozenge(subject, readerIn(runtime));
     return value === undefined ? {} : { status: { type: 'lozenge', value } };
   } catch (error) {
     log.error('status-failed', describeError(error));
@@ -36,7 +36,7 @@ export async function bylineTitle(payload: unknown, runtime?: unknown): Promise<
   try {
     const { content } = parseOrThrow(bylineRequest, payload, 'page').extension;
     if (!admitView('status', { kind: 'page', id: content.id })) return {};
-    return await app.bylineOf(content.id, readerIn(runtime));
+    return await app.loadByline(content.id, readerIn(runtime));
   } catch (error) {
     log.error('status-failed', describeError(error));
     return {};

@@ -32,7 +32,7 @@ function toFault(code: string, errors: readonly { message?: string; status?: num
   return isBusy ? new TransientError(code) : new PermanentError(code);
 }
 
-function inTime<T>(call: Promise<T>): Promise<T> {
+function withTimeout<T>(call: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new TransientError('realtime: TIMEOUT')), TIMEOUT_MS);
     void call.then(resolve, reject).finally(() => clearTimeout(timer));
@@ -40,6 +40,6 @@ function inTime<T>(call: Promise<T>): Promise<T> {
 }
 
 export const realtime: Realtime = {
-  allowListening: (channel) => inTime(sign(channel, 'subscribe')),
-  signal: (channel) => inTime(publish(channel)),
+  allowListening: (channel) => withTimeout(sign(channel, 'subscribe')),
+  signal: (channel) => withTimeout(publish(channel)),
 };
