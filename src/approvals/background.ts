@@ -32,7 +32,7 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
     waitingStartsTask.handledBy(waitingStarts.run),
     urgentStartsTask.handledBy(({ ids }) => waitingStarts.runUrgent(ids)),
     upkeepTask.handledBy((task) => runEach(log, 'upkeep', [task.upkeep].flat(), upkeep.run)),
-    readTask.handledBy(({ approvals }) => readSubjectOf(services, approvals)),
+    readTask.handledBy(({ approvals }) => refreshFromSubject(services, approvals)),
     searchTask.handledBy(async (task) =>
       task.kind === 'page' ? (await openPageSearch(services)).resume(task) : (await openWorkItemSearch(services))(task),
     ),
@@ -54,7 +54,7 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
 }
 
 /** All of the approvals have the same subject. */
-async function readSubjectOf(
+async function refreshFromSubject(
   { queries, subjects, upkeep }: ApprovalServices,
   ids: readonly ApprovalId[],
 ): Promise<void> {
@@ -98,7 +98,7 @@ export const openPageSearch = async (services: ApprovalServices) =>
   (await import('./events/missed-page-events')).createMissedPageSearch(services);
 
 /** Makes up for product events and backlog tasks that were lost. */
-export async function catchUp(services: ApprovalServices): Promise<void> {
+export async function recoverLostEvents(services: ApprovalServices): Promise<void> {
   const waiting = await services.waitingRows.review();
   await services.backlog.resume(waiting.events);
   if (waiting.starts) await services.waitingStarts.ensureRun();

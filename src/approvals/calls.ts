@@ -53,7 +53,7 @@ function depsOf(services: ApprovalServices) {
     previewDelivery: createDeliveryPreview({
       siteMode: async () => (await connections.all()).settings.delivery,
       isEmailSite: async () => isEmailSite((await connections.all()).mechanism),
-      emailReadersAmong: (accounts) => emailReadersAmong(services, accounts),
+      findEmailReaders: (accounts) => findEmailReaders(services, accounts),
       targetOf: deliveryTargets.describe,
       find: directory.find,
       reachesExternals: mail.isConfigured,
@@ -90,7 +90,7 @@ export function createApprovalCalls(services: ApprovalServices) {
 }
 
 /** The people who get email instead of Slack messages, because of their own preference or the site's setting. */
-async function emailReadersAmong(
+async function findEmailReaders(
   services: ApprovalServices,
   accounts: readonly AccountId[],
 ): Promise<readonly AccountId[]> {

@@ -17,12 +17,12 @@ import { createGate } from './workflow/gate';
  */
 export function createIntegrations(services: ApprovalServices) {
   const { clock, correlation, log, jira, profiles, subjects, rights } = services;
-  const { approvals, definitions, storedOn, currentOn, upkeep, linkKey } = services;
+  const { approvals, definitions, loadApprovals, refreshApprovals, upkeep, linkKey } = services;
 
   /** Bypasses the cache, because the account may have changed. */
   const isActive = async (id: AccountId): Promise<boolean> =>
     (await jira.fetchProfiles([id])).some(({ accountId, active }) => accountId === id && active);
-  const namesOf = async (ids: readonly AccountId[]) =>
+  const fetchNames = async (ids: readonly AccountId[]) =>
     new Map([...(await profiles.fetchByIds(ids))].map(([id, { name }]) => [id, name]));
 
   const findPerson = createPersonFinder(services);
@@ -36,8 +36,8 @@ export function createIntegrations(services: ApprovalServices) {
     definitions,
     approvals,
     upkeep,
-    storedOn,
-    currentOn,
+    loadApprovals,
+    refreshApprovals,
     subjects,
     isActive,
     findPerson,
@@ -53,7 +53,7 @@ export function createIntegrations(services: ApprovalServices) {
       subjects,
       reading: services.reading,
       shown: services.shown,
-      names: namesOf,
+      names: fetchNames,
       fetchSiteTitle: jira.fetchSiteTitle,
       mayOpen: async ({ subject }, person) => (await rights.checkRights(subject, person)).ok,
       async isWithheld(approval, outsider) {
@@ -94,9 +94,9 @@ export function createIntegrations(services: ApprovalServices) {
     gate: createGate({
       now: clock.now,
       readWorkItem: (key, edits) => subjects.read({ kind: 'work-item', id: key, edits }),
-      storedOn,
-      currentOn,
-      nameOf: async (id) => (await definitions.load(id))?.name,
+      loadApprovals,
+      refreshApprovals,
+      loadDefinitionName: async (id) => (await definitions.load(id))?.name,
     }),
   };
 }

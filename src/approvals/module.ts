@@ -9,8 +9,8 @@ import { APPROVAL_SCOPES, UNNAMED_SCOPES } from './web-api/scopes';
 
 const own = async (services: Services) => services.once((await import('./services')).createApprovalServices);
 const openCalls = async (services: Services) => (await import('./calls')).createApprovalCalls(await own(services));
-const approvalsOn = async (services: Services, subject: SubjectKey) =>
-  (await (await own(services)).storedOn(subject)).map(({ state }) => state);
+const loadApprovalStates = async (services: Services, subject: SubjectKey) =>
+  (await (await own(services)).loadApprovals(subject)).map(({ state }) => state);
 
 /**
  * The external approver's page, the automation actions and the workflow rule, which run as separate Forge functions.
@@ -35,10 +35,10 @@ export const existingPages = {
 } satisfies Module;
 
 /** The lozenge that Jira shows beside the approvals of a work item. Undefined if there are no approvals. */
-export const lozengeOf = async (services: Services, subject: SubjectKey, reader?: AccountId) =>
+export const loadIssueLozenge = async (services: Services, subject: SubjectKey, reader?: AccountId) =>
   (await import('./panel/lozenge')).lozengeFor(await own(services), subject, reader);
 
-export const bylineOf = async (services: Services, pageId: string, reader?: AccountId) =>
+export const loadPageByline = async (services: Services, pageId: string, reader?: AccountId) =>
   (await import('./panel/lozenge')).bylineFor(await own(services), pageId, reader);
 
 /** What a visitor of the portal can do on the request with this key. */
@@ -72,7 +72,7 @@ const approval: EngineRecordType = {
   notifier: async (services) => (await import('./notifier')).createApprovalNotifier(await own(services), services),
   history: async (services) => (await import('./history/notifications')).openApprovalHistory(await own(services)),
   auditWords: async (services) => (await import('./history/audit')).approvalAuditWords(await own(services)),
-  closedAt: async (services, record) => (await import('./notifier')).closedAt(await own(services), record),
+  closedAt: async (services, record) => (await import('./notifier')).loadClosingTime(await own(services), record),
   onStaleMessage: null,
 };
 
@@ -138,7 +138,7 @@ export const approvals = {
     {
       name: 'missed-events',
       when: 'hourly',
-      run: async (services) => (await import('./background')).catchUp(await own(services)),
+      run: async (services) => (await import('./background')).recoverLostEvents(await own(services)),
     },
     {
       name: 'missed-copies',
@@ -170,7 +170,7 @@ export const approvals = {
   // Changes to a definition are already stored as readable text.
   changeWords: async () => [],
   loadTrail: async (services, subject, person) =>
-    (await import('./history/trail')).approvalTrail(subject, await approvalsOn(services, subject), person),
+    (await import('./history/trail')).approvalTrail(subject, await loadApprovalStates(services, subject), person),
 
   listLaterRequests: async (services, search) =>
     (await import('./history/later-requests')).findLaterRequests(await own(services), search),

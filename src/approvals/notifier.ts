@@ -32,7 +32,7 @@ const statesOf = (stored: readonly StoredApproval[]): readonly Approval[] => sto
 export async function createApprovalNotifier(services: ApprovalServices, shared: Services): Promise<RecordNotifier> {
   const { delivery } = services;
   const { clock, jira, connections, people, directory, subjects } = services;
-  const { approvals, storedOn, remarks, linkKey } = services;
+  const { approvals, loadApprovals, remarks, linkKey } = services;
   const listeners = await Promise.all(services.modules.flatMap((each) => each.approvalChanges?.(shared) ?? []));
 
   const textDeps = {
@@ -52,19 +52,20 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
 
   const contacts = lazily(async () => (await services.workspaceMaintenance.contacts()).accounts);
 
-  function snapshot({ state: stored, sequence, submitted }: StoredApproval, read = storedOn): Snapshot {
+  function snapshot({ state: stored, sequence, submitted }: StoredApproval, read = loadApprovals): Snapshot {
     // A message that was held up can go out after a delegation has ended, and before the lookup that notices it.
     const state = withDelegationsAt(stored, clock.now());
-    const quoteOf = async (approval: Approval, reader: PersonId): Promise<Quote | undefined> =>
+    const fetchOutsiderQuote = async (approval: Approval, reader: PersonId): Promise<Quote | undefined> =>
       (await import('./external/quote')).readQuote(services, approval, reader).catch((error: unknown) => {
         // A message has to say that its click is delayed while Jira is down.
         if (error instanceof TransientError && submitted?.length) return undefined;
         throw error;
       });
-    const texts = createTexts({ ...textDeps, quoteOf, approvalsOf: async (subject) => statesOf(await read(subject)) })(
-      state,
-      sequence,
-    );
+    const texts = createTexts({
+      ...textDeps,
+      fetchOutsiderQuote,
+      approvalsOf: async (subject) => statesOf(await read(subject)),
+    })(state, sequence);
     return {
       ...snapshotOf(state, sequence, texts),
       submitted,
@@ -113,7 +114,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
   };
 }
 
-export async function closedAt({ approvals }: ApprovalServices, record: string): Promise<Instant> {
+export async function loadClosingTime({ approvals }: ApprovalServices, record: string): Promise<Instant> {
   const stored = await approvals.load(toApprovalId(record));
   if (stored === undefined) return 0;
   const { state, outbox } = stored;

@@ -51,18 +51,18 @@ export async function relayApproval({ load, process, announce }: Steps, id: stri
 /** The price of an automatic start covers a few messages. Each further one costs an access check. */
 const START = { messages: 3, pointsPerMessage: 3 };
 
-async function countLargeStart({ quota }: Pick<ApprovalServices, 'quota'>, messages: number): Promise<void> {
+async function chargeForLargeStart({ quota }: Pick<ApprovalServices, 'quota'>, messages: number): Promise<void> {
   if (messages > START.messages) await quota.spend({ points: (messages - START.messages) * START.pointsPerMessage });
 }
 
 type Audience = {
   readonly listeners: readonly ApprovalListener[];
   readonly notify: Notify;
-  snapshot(stored: StoredApproval, read?: ApprovalServices['storedOn']): Snapshot;
+  snapshot(stored: StoredApproval, read?: ApprovalServices['loadApprovals']): Snapshot;
 };
 
 export function createApprovalRelay(services: ApprovalServices, { listeners, notify, snapshot }: Audience) {
-  const { clock, log, approvals, storedOn, upkeep, answers, delegations } = services;
+  const { clock, log, approvals, loadApprovals, upkeep, answers, delegations } = services;
   const publish = createPublisher(services);
 
   /** Turns events into notifications and webhook events. The ledger then writes their audit entries. */
@@ -74,7 +74,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     // The subject's property needs all of its approvals anyway, so reuse that read.
     let lastRead: readonly StoredApproval[] | undefined;
     const read = async () => {
-      lastRead = await storedOn(subject);
+      lastRead = await loadApprovals(subject);
       return lastRead;
     };
     const present = withCause(stored.outbox, snapshot(stored, read));
@@ -93,7 +93,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
       await notePagesInUse(services.store);
     await followVerdict(stored, outbox, { onSubject, present });
     if (stored.state.automatic && outbox.some(({ event }) => event.type === 'approval.started'))
-      await countLargeStart(services, planned.created.length);
+      await chargeForLargeStart(services, planned.created.length);
   }
 
   /** Archiving, deleting, and removing quotes change all messages, also those that no plan covers. */
@@ -152,7 +152,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const isStarting = stored.outbox.some(({ event }) => event.type === 'approval.started');
     const isOutdating = isDirect(stored.state.definition) && stored.outbox.some(({ event }) => outdates(event));
     if (!isStarting && !isOutdating && !awaitsRevision(stored.state)) return stored;
-    const all = statesOf(await storedOn(stored.state.subject));
+    const all = statesOf(await loadApprovals(stored.state.subject));
     if (!isListedWrongly(all)) return stored;
     await markSeries(services, all, stored.state.id);
     return (await approvals.load(stored.state.id)) ?? stored;

@@ -134,7 +134,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       },
       delegations: { loadRules: async () => rulesBy(world.rules) },
     });
-    const storedOn = async (subject: SubjectKey) => queries.byIds((await subjectIndex.load(subject)).approvals);
+    const loadApprovals = async (subject: SubjectKey) => queries.byIds((await subjectIndex.load(subject)).approvals);
     return upkeepWith({
       clock,
       log,
@@ -146,7 +146,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       answers,
       // Treats every request as delivered.
       notifications: { loadAll: async (keys) => delivered.filter(({ key }) => keys.includes(key)) },
-      storedOn,
+      loadApprovals,
       subjects: { read: readSubject, areEditsMinor: async ({ content }) => content.minor === true },
       ...more,
     });

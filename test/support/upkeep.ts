@@ -48,7 +48,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     notifications: { loadAll: async () => [] },
     delegations: { loadRules: async () => new Map() },
     queue: { push: async () => {}, pushAll: async () => {} },
-    storedOn: async () => [],
+    loadApprovals: async () => [],
     people: { trust: { resolveAccount: async () => err('not-linked') } },
     answers: { applied: async () => {}, delayed: async () => {} },
     quota: { lowUntil: async () => undefined, loadLastPause: async () => undefined },

@@ -69,7 +69,7 @@ type Portion = { spaceId: string; run: ExistingRun; definition: Definition; isBu
 
 /** Starts a page's approval if the page still qualifies. Returns true if this run has started it, now or earlier. */
 async function startPage(
-  { clock, correlation, storedOn, subjects, access, approvals }: ApprovalServices,
+  { clock, correlation, loadApprovals, subjects, access, approvals }: ApprovalServices,
   { spaceId, run: { by, startedAt }, definition, isBulk }: Portion,
   id: string,
 ): Promise<boolean> {
@@ -84,7 +84,7 @@ async function startPage(
     meetsCondition(definition, state.facts) &&
     (isCheckedAtStart || (await access.fetchAccess(state.subject, by)) === 'yes');
   // Read last, so that a request that was made during the checks counts.
-  const onPage = await storedOn(page);
+  const onPage = await loadApprovals(page);
   if (onPage.some((each) => each.id === approvalId(page, definition, requestId))) return true;
   if (!qualifies || !needsApproval(definition, onPage, clock.now())) return false;
   const request = { state, requester: by, runBy: by, requestId, automatic: true, isBulk };

@@ -15,12 +15,12 @@ import type { StoredApproval } from '../store/store';
 type Deps = Parameters<typeof createAudit>[0] &
   Parameters<typeof createCache>[0] & {
     log: Log;
-    storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+    loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   };
 
 type Showing = { readonly reader: PersonId; readonly subject: SubjectKey; readonly digest: string };
 
-const KEEP_MS = 365 * DAY_MS;
+const MS = 365 * DAY_MS;
 
 const keyOf = ({ reader, subject, digest }: Showing): string =>
   `shown:${createHash('sha256')
@@ -29,13 +29,13 @@ const keyOf = ({ reader, subject, digest }: Showing): string =>
 
 /** Remembers which content an external approver or outsider was shown. They see changes only from that. */
 export function createShownContent(deps: Deps) {
-  const { clock, log, storedOn } = deps;
-  const cache = createCache(deps, z.object({}), KEEP_MS);
+  const { clock, log, loadApprovals } = deps;
+  const cache = createCache(deps, z.object({}), MS);
 
   /** Reads the history, because a new round removes decisions from the record. */
   async function hasDecidedIn(stored: StoredApproval, { reader, digest }: Showing): Promise<boolean> {
     const isProof = ({ at, event }: HistoryEntry): boolean =>
-      event.type === 'decision.made' && event.by === reader && event.basis === digest && clock.now() < at + KEEP_MS;
+      event.type === 'decision.made' && event.by === reader && event.basis === digest && clock.now() < at + MS;
     for (let from: number | undefined = 1; from !== undefined; ) {
       const page: HistoryPage = await readHistory(stored, createAudit(deps).read, from);
       if (page.entries.some(isProof)) return true;
@@ -52,7 +52,7 @@ export function createShownContent(deps: Deps) {
     async wasShown(showing: Showing): Promise<boolean> {
       const [known] = await cache.get([keyOf(showing)]);
       if (known !== undefined) return true;
-      for (const stored of await storedOn(showing.subject)) {
+      for (const stored of await loadApprovals(showing.subject)) {
         const { steps, terms } = stored.state;
         // An approval that ignores edits doesn't know what its quotes showed.
         const mayProve =

@@ -12,7 +12,7 @@ import { historyText, quoteIn, remarkIn } from '../views/history-view';
 
 type Deps = {
   queries: Pick<ApprovalQueries, 'byIds'>;
-  storedOn(subject: SubjectKey): Promise<readonly StoredApproval[]>;
+  loadApprovals(subject: SubjectKey): Promise<readonly StoredApproval[]>;
 };
 
 export const approvalAuditWords =
@@ -26,9 +26,9 @@ export const approvalAuditWords =
     };
   };
 
-export const createApprovalAudit = ({ storedOn }: Deps): EngineAudit => ({
+export const createApprovalAudit = ({ loadApprovals }: Deps): EngineAudit => ({
   loadAuditedRecords: async (subject) =>
-    (await storedOn(subject)).map((stored) => ({
+    (await loadApprovals(subject)).map((stored) => ({
       ...stored,
       outbox: stored.outbox.map((each) => toAuditEntry(stored, each)),
     })),

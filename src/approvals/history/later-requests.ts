@@ -6,15 +6,16 @@ import type { Approval, Step } from '../core/model';
 import { currentApprovers, exclusionReason, groupsOf, isPassed, readersOf } from '../core/steps/steps';
 import type { ApprovalServices } from '../services';
 
-type Deps = Pick<ApprovalServices, 'storedOn' | 'personReferences'>;
+type Deps = Pick<ApprovalServices, 'loadApprovals' | 'personReferences'>;
 
 /** Finds the steps that haven't opened yet. A search for a person finds only the steps that name them. */
 export async function findLaterRequests(
-  { storedOn, personReferences }: Deps,
+  { loadApprovals, personReferences }: Deps,
   { subject, person }: LaterSearch,
 ): Promise<LaterRequests> {
   const requestsIn = (approval: Approval): readonly LaterRequest[] => laterRequestsIn(approval, person);
-  if (subject !== undefined) return { requests: (await storedOn(subject)).flatMap(({ state }) => requestsIn(state)) };
+  if (subject !== undefined)
+    return { requests: (await loadApprovals(subject)).flatMap(({ state }) => requestsIn(state)) };
   if (person === undefined || isExternal(person)) return { requests: [] };
   const { approvals, cursor } = await personReferences.openOf(person, undefined, (each) => requestsIn(each).length > 0);
   return { requests: approvals.flatMap(requestsIn), isCut: cursor !== undefined };

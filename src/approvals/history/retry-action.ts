@@ -11,7 +11,7 @@ import type { ApprovalServices } from '../services';
 
 export type RetryDeps = Pick<
   ApprovalServices,
-  'clock' | 'correlation' | 'queue' | 'notifications' | 'access' | 'storedOn'
+  'clock' | 'correlation' | 'queue' | 'notifications' | 'access' | 'loadApprovals'
 >;
 
 /** `index` is the action's position in the outcome's list of actions. */
@@ -32,13 +32,13 @@ export async function retryFailedAction(
   approval: Approval,
   { by, index }: Retry,
 ): Promise<RetryOutcome> {
-  const { clock, correlation, queue, notifications, access, storedOn } = deps;
+  const { clock, correlation, queue, notifications, access, loadApprovals } = deps;
   const { id: record, subject } = approval;
   const row = await notifications.load(notificationKey(record, actionKey(index)));
   if (row?.progress.status === 'sent') return ok('done');
   if (row?.progress.status === 'pending') return ok('running');
 
-  const all = (await storedOn(subject)).map(({ state }) => state);
+  const all = (await loadApprovals(subject)).map(({ state }) => state);
   const counts =
     approval.status === 'approved' ? holdsIn(all, approval, clock.now()) : approval.outdatedAt === undefined;
   if (row?.progress.status !== 'dead' || successorsOf(approval, all).length > 0 || !counts) return TOO_LATE;

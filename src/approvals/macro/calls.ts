@@ -59,7 +59,7 @@ export function createSignOffCalls(services: ApprovalServices) {
         const { place, space, accountId } = viewer;
         if (place.kind !== 'page') return answered({ view: { signOffs: [outsidePages(place)], names: {} } });
         const watched = await watch.loadOrPoll<SignOffsView>(viewer, asked, {
-          snapshots: async () => [snapshotOf(await services.storedOn(place), accountId)],
+          snapshots: async () => [snapshotOf(await services.loadApprovals(place), accountId)],
           async open() {
             const read = await readSignOffs({
               page: place,

@@ -26,7 +26,7 @@ const UNCHECKED = statement(
 
 /** The macro for cases where Forge can't make calls as the reader: exports, guests, and anonymous readers. */
 export function createOutsideSignOffs(services: ApprovalServices) {
-  const { clock, log, quota, profiles, confluence, storedOn } = services;
+  const { clock, log, quota, profiles, confluence, loadApprovals } = services;
   const readSignOffs = createReadSignOffs(services);
 
   async function signOffsAt(
@@ -34,7 +34,7 @@ export function createOutsideSignOffs(services: ApprovalServices) {
     how: { readonly hidesPeople: boolean; readonly isVersionKnown: boolean; readonly exporter?: AccountId },
   ): Promise<readonly SignOff[]> {
     if (place.kind !== 'page') return [outsidePages(place)];
-    const all = statesOf(await storedOn(place));
+    const all = statesOf(await loadApprovals(place));
     if (currentAmong(all).length === 0) return [NO_APPROVAL];
     if (!how.isVersionKnown) return toUncheckedSignOffs(all, { at: clock.now(), hidesPeople: how.hidesPeople });
     // Anyone on the internet can load a public page, and must not use up the points that approvers need.

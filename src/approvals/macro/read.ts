@@ -25,7 +25,7 @@ import {
 type SignOffDeps = ReaderZoneDeps &
   Pick<
     ApprovalServices,
-    'clock' | 'log' | 'confluence' | 'subjects' | 'approvals' | 'upkeep' | 'storedOn' | 'checkVersions'
+    'clock' | 'log' | 'confluence' | 'subjects' | 'approvals' | 'upkeep' | 'loadApprovals' | 'checkVersions'
   >;
 
 type SignOffRequest = {
@@ -53,7 +53,7 @@ type SignOffsResult = { readonly view: SignOffsView; readonly container: string;
  * definition ignores edits. The result is undefined if the reader can't open the page.
  */
 export function createReadSignOffs(deps: SignOffDeps) {
-  const { clock, log, confluence, subjects, upkeep, storedOn } = deps;
+  const { clock, log, confluence, subjects, upkeep, loadApprovals } = deps;
 
   const readPage = ({ page, reader, version, space }: SignOffRequest): Promise<ConfluencePage | undefined> =>
     confluence.fetchPageAtVersion(reader, page.id, { version, space });
@@ -81,7 +81,7 @@ export function createReadSignOffs(deps: SignOffDeps) {
     loaded: StoredApprovals,
   ): Promise<CompiledSignOffs> {
     const state = await fetchShownState(confluence, latest, request.reader);
-    const stored = (await catchUp(request.page, currentOf(loaded), state)) ? await storedOn(request.page) : loaded;
+    const stored = (await catchUp(request.page, currentOf(loaded), state)) ? await loadApprovals(request.page) : loaded;
     const { compare, withPage } = await import('./compare');
     // Only Baton's own read may advance a pending approval.
     const current = currentOf(stored).map((each) =>
@@ -123,7 +123,7 @@ export function createReadSignOffs(deps: SignOffDeps) {
 
   return async function readSignOffs(request: SignOffRequest): Promise<SignOffsResult | undefined> {
     // The records are loaded first, so that the page is never older than what they have seen.
-    const loaded = await storedOn(request.page);
+    const loaded = await loadApprovals(request.page);
     const latest = await readPage({ ...request, version: undefined });
     if (latest === undefined) {
       // The page may be hidden from Baton rather than from the reader.

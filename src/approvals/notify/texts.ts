@@ -61,7 +61,7 @@ type Deps = {
   linkFor: (about: { approval: Approval; row: Notification }, recipient: PersonId) => Promise<PersonalLink>;
   definitions: Pick<Definitions, 'find'>;
   /** The watched content for an outsider's direct message. Undefined if they have to read it through their link. */
-  quoteOf: (approval: Approval, reader: PersonId) => Promise<Quote | undefined>;
+  fetchOutsiderQuote: (approval: Approval, reader: PersonId) => Promise<Quote | undefined>;
   /** Whether the Slack user of an outsider's message may decide. If not, it must not carry their link. */
   isTrusted: (row: Notification) => Promise<boolean>;
   approvalsOf: (subject: SubjectKey) => Promise<readonly Approval[]>;
@@ -77,7 +77,7 @@ export const createTexts =
     definitions,
     approvalsOf,
     fetchSiteTitle,
-    quoteOf,
+    fetchOutsiderQuote,
     isTrusted,
     portalReplyAt,
   }: Deps) =>
@@ -123,7 +123,7 @@ export const createTexts =
     }
 
     async function quoteFor({ row, afterArrival }: RenderContext): Promise<string | undefined> {
-      const quote = row.outside && row.recipient && (await quoteOf(approval, row.recipient));
+      const quote = row.outside && row.recipient && (await fetchOutsiderQuote(approval, row.recipient));
       if (quote) afterArrival?.(quote.remember);
       return quote?.text;
     }

@@ -35,7 +35,7 @@ export type PanelDeps = RequestDeps & {
   correlation: string;
   words: ReasonTexts;
   approvals: Pick<Approvals, 'load' | 'begin' | 'refusalToStart' | 'noteRefused'>;
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   definitions: Pick<Definitions, 'load' | 'list' | 'offeredOn'>;
   dryRun: DryRunner;
   inboxOf: ApprovalInboxLoader;

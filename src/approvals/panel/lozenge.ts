@@ -10,8 +10,8 @@ import type { ApprovalServices } from '../services';
  * The stored state is still accurate during a pause, unless a decision or a deadline is waiting for the pause to end.
  */
 export async function lozengeFor(services: ApprovalServices, subject: SubjectKey, reader?: AccountId) {
-  const { clock, quota, definitions, storedOn } = services;
-  const all = await storedOn(subject);
+  const { clock, quota, definitions, loadApprovals } = services;
+  const all = await loadApprovals(subject);
   const isWaiting = all.some(({ state, pausedUntil }) => state.status === 'pending' && pausedUntil !== undefined);
   const until = isWaiting ? await quota.pausedUntil() : undefined;
   if (until !== undefined) {
@@ -27,8 +27,8 @@ export async function lozengeFor(services: ApprovalServices, subject: SubjectKey
 
 /** Runs at every view of a page, so it reads only the store. */
 export async function bylineFor(services: ApprovalServices, id: string, reader?: AccountId): Promise<Byline> {
-  const { clock, definitions, storedOn } = services;
-  const approvals = (await storedOn({ kind: 'page', id })).map(({ state }) => state);
+  const { clock, definitions, loadApprovals } = services;
+  const approvals = (await loadApprovals({ kind: 'page', id })).map(({ state }) => state);
   const archived = await archivedAmong(definitions, approvals);
   const byline = toByline(approvals, clock.now(), archived);
   const finalAt = shownFinalAt(approvals, clock.now(), archived);

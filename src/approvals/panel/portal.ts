@@ -50,7 +50,7 @@ export async function replyInPortal(
   if (text.length > MAX_COMMENT_CHARS)
     return refused(`Shorten your reply to ${MAX_COMMENT_CHARS.toLocaleString('en-US')} characters.`, 'text');
 
-  const stored = (await services.storedOn(request.subject)).find(({ state }) => id.startsWith(`${state.id}:`));
+  const stored = (await services.loadApprovals(request.subject)).find(({ state }) => id.startsWith(`${state.id}:`));
   if (stored === undefined || !isShown(stored.state, request)) return refused(LATE);
   const commandId = `portal:${visit.viewer}:${id}:${requestId}`;
   if (!stored.commands.includes(commandId)) {

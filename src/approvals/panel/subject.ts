@@ -36,7 +36,7 @@ export function createSubjectCalls(deps: PanelContext) {
     { subject, version, versionAt }: ShownSubject,
     { accountId }: Viewer,
   ): Promise<readonly StoredApproval[]> =>
-    inParallel(1, await deps.checkVersions(await deps.storedOn(subject), { version, versionAt }), (each) =>
+    inParallel(1, await deps.checkVersions(await deps.loadApprovals(subject), { version, versionAt }), (each) =>
       deps.upkeep.visit(each, accountId, version),
     );
 
@@ -87,7 +87,7 @@ export function createSubjectCalls(deps: PanelContext) {
     'approvals/visit': call({
       access: 'user',
       async run(_input, { accountId, place }): Promise<Answer<null>> {
-        const stored = 'id' in place ? await deps.storedOn(place) : [];
+        const stored = 'id' in place ? await deps.loadApprovals(place) : [];
         const readable = stored.filter(({ state }) => state.unreadable === undefined);
         await inParallel(1, readable, (each) => deps.upkeep.visit(each, accountId));
         return answered(null);

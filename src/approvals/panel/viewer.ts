@@ -52,9 +52,9 @@ export function createViewerAccess({
   clock,
   subjects,
   approvals,
-  storedOn,
+  loadApprovals,
   checkVersions,
-}: Pick<PanelDeps, 'storedOn' | 'checkVersions' | 'clock' | 'subjects' | 'approvals'>) {
+}: Pick<PanelDeps, 'loadApprovals' | 'checkVersions' | 'clock' | 'subjects' | 'approvals'>) {
   async function subject(viewer: Viewer): Promise<Result<ShownSubject, RefusedAnswer>> {
     const { place, siteUrl } = viewer;
     const state = 'id' in place ? await subjects.readAsViewer(place, siteUrl) : undefined;
@@ -83,7 +83,7 @@ export function createViewerAccess({
 
   async function toVisible(stored: StoredApproval, state: ShownSubject): Promise<VisibleApproval> {
     if (!hasUncheckedVersion(stored.state, state)) return { stored, state };
-    const checked = await checkVersions(await storedOn(state.subject), state);
+    const checked = await checkVersions(await loadApprovals(state.subject), state);
     return { stored: checked.find(({ id }) => id === stored.id) ?? stored, state };
   }
 

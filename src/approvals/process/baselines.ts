@@ -36,7 +36,7 @@ export function createBaselines(deps: Deps) {
   /** Adds to a new approval what has changed since the earlier ones, and who changed it. */
   async function atStart(approval: Approval, state: SubjectState): Promise<Approval> {
     const read = { state, content: approval.basis };
-    const [onSubject] = await Promise.all([deps.storedOn(approval.subject), keepCopies(approval, read)]);
+    const [onSubject] = await Promise.all([deps.loadApprovals(approval.subject), keepCopies(approval, read)]);
     const { onPage, checked } = await checkVersions(deps, onSubject, state.content);
     const others = onPage.map((each) => each.state).filter(({ id }) => id !== approval.id);
     const found = await inParallel(1, earlierApprovals(approval, others), async ({ approval: earlier, approved }) => {
@@ -144,7 +144,7 @@ export function createBaselines(deps: Deps) {
   /** Deletes the copies of a deleted work item. */
   async function forget(subject: SubjectKey): Promise<void> {
     if (subject.kind !== 'work-item') return;
-    const known = (await deps.storedOn(subject)).flatMap(({ state }) => knownContents(state));
+    const known = (await deps.loadApprovals(subject)).flatMap(({ state }) => knownContents(state));
     await deleteCopies(deps.store, subject.id, known);
   }
 

@@ -60,7 +60,7 @@ function toFault(error: unknown): EditRenewalFault {
 
 /** Lets the approval know of a request that has just started, before its notices are planned. */
 export async function updateListing(deps: EditRenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
-  const onSubject = (await deps.storedOn(stored.state.subject)).map(({ state }) => state);
+  const onSubject = (await deps.loadApprovals(stored.state.subject)).map(({ state }) => state);
   if (isListedWrongly(onSubject)) await markSeries(deps, onSubject);
   return (await deps.approvals.load(stored.state.id)) ?? stored;
 }
@@ -73,7 +73,7 @@ async function startRenewal(
   const definition = await deps.definitions.load(approval.definition.id);
   if (definition === undefined) return 'definition-archived';
   if (!renewsEdits(definition)) return 'switched-off';
-  const onSubject = (await deps.storedOn(approval.subject)).map((each) => each.state);
+  const onSubject = (await deps.loadApprovals(approval.subject)).map((each) => each.state);
   const failed = onSubject.find(({ id }) => id === approval.listing?.failed?.id);
   const carried = renewalOf(withPeopleOf(failed, approval), definition, state, deps.clock.now());
   if (!carried.ok) return carried.error;

@@ -37,7 +37,7 @@ type Deps = {
   access: Pick<SubjectAccess, 'fetchAccess'>;
   outsiders: Pick<Outsiders, 'among'>;
   managers: Pick<Managers, 'fetchManager'>;
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
 };
 /** The step asks `named` only if there is no `problem`. */
 export type Naming = { readonly named?: Step['named']; readonly problem?: NamingProblem };
@@ -55,11 +55,11 @@ const matchesIn = ({ steps, addressOwners = [] }: Approval) => [
 
 /** Finds the one person whom a text field or a Slack profile names. */
 export function createNamedPeople(deps: Deps) {
-  const { clock, store, jira, profiles, people, access, outsiders, managers, storedOn } = deps;
+  const { clock, store, jira, profiles, people, access, outsiders, managers, loadApprovals } = deps;
 
   /** Older approvals hold the only record of the accounts that they found. */
   async function earlierOwnerOf(key: string, approval: Approval): Promise<PersonId | undefined> {
-    const others = (await storedOn(approval.subject)).map(({ state }) => state).toReversed();
+    const others = (await loadApprovals(approval.subject)).map(({ state }) => state).toReversed();
     return [approval, ...others].flatMap(matchesIn).find((match) => match.key === key && !isExternal(match.id))?.id;
   }
 

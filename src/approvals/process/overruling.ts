@@ -98,10 +98,10 @@ async function followTurnChange({ approvals, queue, correlation }: MarkDeps, id:
  */
 export function unlessOverruled<S extends Pick<Surfaces, 'effect' | 'comment'>>(
   surface: S,
-  { storedOn }: { storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]> },
+  { loadApprovals }: { loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]> },
 ): S {
   async function check({ snapshot, row }: DeliveryContext): Promise<void> {
-    const onSubject = snapshot.subject ? (await storedOn(snapshot.subject)).map(({ state }) => state) : [];
+    const onSubject = snapshot.subject ? (await loadApprovals(snapshot.subject)).map(({ state }) => state) : [];
     const approval = onSubject.find(({ id }) => id === row.record);
     const actions = approval && actionsOf(approval, onSubject);
     if (actions === 'never') throw new PermanentError(OVERRULED);

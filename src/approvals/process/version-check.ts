@@ -21,7 +21,7 @@ import { ignoreRefusal } from './page-editors';
 export type VersionCheckDeps = Pick<Ports, 'clock' | 'log' | 'correlation'> & {
   confluence: Pick<Confluence, 'fetchPageVersions' | 'fetchPageVersionTime'>;
   approvals: Pick<Approvals, 'records' | 'queueRelay'>;
-  storedOn(subject: SubjectKey): Promise<readonly StoredApproval[]>;
+  loadApprovals(subject: SubjectKey): Promise<readonly StoredApproval[]>;
 };
 
 type OnPage = readonly StoredApproval[];
@@ -47,7 +47,7 @@ export async function checkVersions(
   const deletion = await readDeletion(deps, furthest.subject.id, { known, latest });
   // The furthest approval comes last, so that the next read finishes a run that was interrupted.
   await inParallel(1, ordered, (stored) => recordDeletion(deps, stored, deletion));
-  return { onPage: await deps.storedOn(furthest.subject), checked: latest };
+  return { onPage: await deps.loadApprovals(furthest.subject), checked: latest };
 }
 
 export type VisitCheck = (loaded: OnPage, read: ReadVersion) => Promise<OnPage>;

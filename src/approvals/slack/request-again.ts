@@ -36,7 +36,7 @@ export async function requestAgain(
   const { state: approval } = stored;
   const state = await services.subjects.read(approval.subject);
   if (state === undefined || !(await services.rights.checkRights(state.subject, by)).ok) return refuseAs('no-access');
-  const onSubject = (await services.storedOn(approval.subject)).map((each) => each.state);
+  const onSubject = (await services.loadApprovals(approval.subject)).map((each) => each.state);
   // The stored listing can be a few seconds behind.
   const listed = { ...approval, listing: listingsInSeries(onSubject)(approval) };
   const isReplaced = listed.listing.replacedBy !== undefined;

@@ -18,7 +18,7 @@ export type PreviewDelivery = (people: readonly PersonId[], delivery: Delivery |
 type Deps = {
   siteMode: () => Promise<DeliveryMode>;
   isEmailSite: () => Promise<boolean>;
-  emailReadersAmong: (accounts: readonly AccountId[]) => Promise<readonly AccountId[]>;
+  findEmailReaders: (accounts: readonly AccountId[]) => Promise<readonly AccountId[]>;
   targetOf: DeliveryTargets['describe'];
   find: Directory['find'];
   /** Whether a mail service is configured, which is the only way to reach people without an account. */
@@ -29,7 +29,7 @@ type Deps = {
 export function createDeliveryPreview({
   siteMode,
   isEmailSite,
-  emailReadersAmong,
+  findEmailReaders,
   targetOf,
   find,
   reachesExternals,
@@ -43,7 +43,7 @@ export function createDeliveryPreview({
     const [known, mails, emailReaders] = await Promise.all([
       find(accounts, prefer),
       reachesExternals(),
-      emailReadersAmong(accounts),
+      findEmailReaders(accounts),
     ]);
     const channelTeam = wanted.mode === 'channel' && place.channel !== undefined ? place.workspace?.team : undefined;
     const contactMethodOf = (id: PersonId): ContactMethod => {

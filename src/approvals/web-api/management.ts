@@ -27,7 +27,7 @@ import { NO_APPROVAL, type Operations, REQUESTER_SHUT_OUT, type ScriptCaller } f
 type Deps = RestartDeps & {
   operations: Pick<Operations, 'findVisible' | 'isShutOut' | 'answerOf'>;
   access: Pick<SubjectAccess, 'fetchAccess'>;
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   isActive: (accountId: AccountId) => Promise<boolean>;
   findPerson: FindPerson;
   jira: Pick<Jira, 'fetchEmails'>;
@@ -45,7 +45,8 @@ export type Management = ReturnType<typeof createManagement>;
 
 /** Reminds, reassigns and restarts for a token, with the rights of the admin who created it. */
 export function createManagement(deps: Deps) {
-  const { operations, upkeep, access, storedOn, isActive, findPerson, jira, people, outsiders, correlation } = deps;
+  const { operations, upkeep, access, loadApprovals, isActive, findPerson, jira, people, outsiders, correlation } =
+    deps;
 
   const causeOf = ({ caller: { token, proof }, commandId }: Write, part = ''): RestartCause => ({
     id: `api:${commandId}${part}`,
@@ -156,7 +157,7 @@ export function createManagement(deps: Deps) {
     const state = stored && (await write.caller.read(stored.state.subject));
     if (stored === undefined || state === undefined) return NO_APPROVAL;
 
-    const onSubject = (await storedOn(state.subject)).map((each) => each.state);
+    const onSubject = (await loadApprovals(state.subject)).map((each) => each.state);
     const ids = successorIds(stored.state, write.commandId);
     const own = onSubject.find((each) => ids.includes(each.id) && each.status === 'pending');
     if (own !== undefined) return ok(await operations.answerOf(own));

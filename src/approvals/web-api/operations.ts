@@ -54,13 +54,13 @@ export type ScriptCaller = {
 };
 
 type Deps = RequestDeps & {
-  currentOn: RefreshApprovals;
+  refreshApprovals: RefreshApprovals;
   subjects: Pick<Subjects, 'read'>;
   definitions: Pick<Definitions, 'load' | 'list' | 'resolve'>;
   approvals: Pick<Approvals, 'begin' | 'load'>;
   upkeep: Pick<ApprovalUpkeep, 'handle'>;
   /** Oldest first. */
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   access: Pick<SubjectAccess, 'fetchAccess'>;
   isActive: (accountId: AccountId) => Promise<boolean>;
   findPerson: FindPerson;
@@ -72,7 +72,7 @@ export type Operations = ReturnType<typeof createOperations>;
 
 /** The operations available to automation rules and scripts. Each one parses its own input. */
 export function createOperations(deps: Deps) {
-  const { definitions, approvals, upkeep, storedOn, isActive, findPerson, hasConfluence, correlation } = deps;
+  const { definitions, approvals, upkeep, loadApprovals, isActive, findPerson, hasConfluence, correlation } = deps;
 
   async function noSubject({ kind }: SubjectInput): Promise<ApiOutcome<never>> {
     if (kind === 'work-item') return NO_WORK_ITEM;
@@ -209,7 +209,7 @@ export function createOperations(deps: Deps) {
     const { subject } = input.data;
     const state = await caller.read(toKey(subject));
     if (state === undefined) return noSubject(subject);
-    const stored = await storedOn(state.subject);
+    const stored = await loadApprovals(state.subject);
     const isShown = (each: Approval) => !isDeleted(each) && !isTrial(each);
     // A rule's read falls back to what its person sees if the subject is hidden from Baton.
     const all = await confirmed(stored, isShown, caller.token && state);
@@ -226,7 +226,7 @@ export function createOperations(deps: Deps) {
     toApprovalAnswer(approvalView(approval, 'yes'), forScripts(approval, onSubject, deps.clock.now()), comments);
 
   async function answerOf(approval: Approval, comments?: Comments): Promise<ApprovalAnswer> {
-    const all = await confirmed(await storedOn(approval.subject), ({ id }) => id === approval.id);
+    const all = await confirmed(await loadApprovals(approval.subject), ({ id }) => id === approval.id);
     const isOver = approval.status !== 'pending';
     return storedAnswerOf((isOver && all.find(({ id }) => id === approval.id)) || approval, all, comments);
   }
@@ -248,7 +248,7 @@ export function createOperations(deps: Deps) {
     });
     if (holding === undefined) return all;
     const state = known ?? (await deps.subjects.read(holding.subject));
-    if (state !== undefined) return deps.currentOn(state, stored);
+    if (state !== undefined) return deps.refreshApprovals(state, stored);
     return all.map((each) => (each.status === 'approved' ? { ...each, outdatedAt: each.outdatedAt ?? at } : each));
   }
 

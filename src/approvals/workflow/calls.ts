@@ -12,7 +12,7 @@ const MAX_CONCURRENT = 4;
 /** The call for the workflow rule's form, which the admin of a team-managed space can open too. */
 export function createGateCalls({ jira, definitions }: Pick<ApprovalServices, 'jira' | 'definitions'>) {
   /** The site's definitions, and those of the spaces that the caller administers. */
-  async function forSpaceAdmin(all: readonly Definition[]): Promise<readonly Definition[]> {
+  async function filterForSpaceAdmin(all: readonly Definition[]): Promise<readonly Definition[]> {
     const spaces = [...new Set(all.flatMap(({ space }) => space?.id ?? []))];
     const own = await inParallel(MAX_CONCURRENT, spaces, async (id) =>
       (await jira.isProjectAdmin(id)) ? id : undefined,
@@ -29,7 +29,7 @@ export function createGateCalls({ jira, definitions }: Pick<ApprovalServices, 'j
         if (!isAdmin && !(await jira.isProjectAdmin())) return NOT_ADMIN;
         const active = await definitions.list();
         const inJira = active.filter(({ space }) => space?.product !== 'confluence');
-        const offered = isAdmin ? inJira : await forSpaceAdmin(inJira);
+        const offered = isAdmin ? inJira : await filterForSpaceAdmin(inJira);
 
         // Anyone can list the names. A description or a space's key can reveal a space that the caller can't open.
         function toChoice(definition: Definition): GateChoice {

@@ -14,14 +14,14 @@ const DEFINITION_ID = /^[\w-]{1,100}$/;
 
 /** Reports a work item's approval status to other modules. */
 export function createApprovalFacts(services: ApprovalServices): ApprovalFacts {
-  const { clock, log, subjects, definitions, storedOn, currentOn } = services;
+  const { clock, log, subjects, definitions, loadApprovals, refreshApprovals } = services;
   // The store refuses a malformed key instead of finding nothing.
   const find = async (id: DefinitionId) => (DEFINITION_ID.test(id) ? definitions.find(id) : undefined);
-  const nameOf = lazilyFor(async (id: DefinitionId) => (await find(id))?.definition.name);
+  const loadDefinitionName = lazilyFor(async (id: DefinitionId) => (await find(id))?.definition.name);
 
-  async function storedIfReadable(workItemId: string) {
+  async function loadIfReadable(workItemId: string) {
     try {
-      return await storedOn({ kind: 'work-item', id: workItemId });
+      return await loadApprovals({ kind: 'work-item', id: workItemId });
     } catch (error) {
       if (!(error instanceof UnreadableError)) throw error;
       log.warn('approval-fact-unreadable', { workItem: workItemId, ...describeError(error) });
@@ -31,10 +31,10 @@ export function createApprovalFacts(services: ApprovalServices): ApprovalFacts {
 
   return {
     async on(workItemId, wanted) {
-      const stored = await storedIfReadable(workItemId);
+      const stored = await loadIfReadable(workItemId);
       const read = lazily(() => subjects.read({ kind: 'work-item', id: workItemId }));
 
-      async function stateFor(definition: DefinitionId): Promise<Pick<ApprovalFact, 'state' | 'recheckAt'>> {
+      async function resolveState(definition: DefinitionId): Promise<Pick<ApprovalFact, 'state' | 'recheckAt'>> {
         const recheckAt = clock.now() + RECHECK_MS;
         if (stored === undefined) return { state: 'unreadable', recheckAt };
         const series = stored.map(({ state }) => state).filter((each) => seriesIdOf(each) === definition);
@@ -43,14 +43,18 @@ export function createApprovalFacts(services: ApprovalServices): ApprovalFacts {
         if (!series.some(({ status }) => status === 'approved')) return { state: recorded };
         const subject = await read();
         if (subject === undefined) return { state: 'unreadable', recheckAt };
-        const { state } = verdictOf(await currentOn(subject, stored, definition), clock.now());
+        const { state } = verdictOf(await refreshApprovals(subject, stored, definition), clock.now());
         return { state, recheckAt: state === recorded ? undefined : recheckAt };
       }
 
       const facts: ApprovalFact[] = [];
       for (const definition of wanted) {
-        const found = await stateFor(definition);
-        facts.push({ definition, name: found.state === 'approved' ? undefined : await nameOf(definition), ...found });
+        const found = await resolveState(definition);
+        facts.push({
+          definition,
+          name: found.state === 'approved' ? undefined : await loadDefinitionName(definition),
+          ...found,
+        });
       }
       return facts;
     },

@@ -22,22 +22,22 @@ type GateAnswer = { readonly result: true } | { readonly result: false; readonly
 type Edits = Readonly<Record<string, unknown>>;
 
 type Deps = {
-  currentOn: RefreshApprovals;
+  refreshApprovals: RefreshApprovals;
   now: () => Instant;
   /**
    * Reads the work item as the app and applies the edits from the transition screen. Undefined if Jira doesn't return
    * the work item.
    */
   readWorkItem: (key: string, edits: Edits) => Promise<SubjectState | undefined>;
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
-  nameOf: (definition: DefinitionId) => Promise<string | undefined>;
+  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  loadDefinitionName: (definition: DefinitionId) => Promise<string | undefined>;
 };
 
 /**
  * Allows a transition only while the verdict of the chosen definition holds for the work item's current
  * content. Reads Baton's records rather than the work item's properties, which anyone who can edit it can write.
  */
-export function createGate({ now, readWorkItem, storedOn, currentOn, nameOf }: Deps) {
+export function createGate({ now, readWorkItem, loadApprovals, refreshApprovals, loadDefinitionName }: Deps) {
   return async function gate(issueKey: string, configured: unknown, edits: Edits = {}): Promise<GateAnswer> {
     const chosen = parseSettings(configured);
     if (!chosen.success)
@@ -54,14 +54,17 @@ export function createGate({ now, readWorkItem, storedOn, currentOn, nameOf }: D
     if (read === undefined)
       return refuse('Baton cannot read this work item, so it cannot tell whether it is approved.');
 
-    const deciding = decidingApprovalIn(await currentOn(read, await storedOn(read.subject), definitionId), now());
+    const deciding = decidingApprovalIn(
+      await refreshApprovals(read, await loadApprovals(read.subject), definitionId),
+      now(),
+    );
     const state = deciding?.state ?? 'not-started';
     return state === 'approved' ? { result: true } : explain(state, deciding?.approval, definitionId);
   };
 
   async function explain(state: ClosedState, deciding: Approval | undefined, id: DefinitionId): Promise<GateAnswer> {
     const approval = deciding && !isDeleted(deciding) ? deciding : undefined;
-    const name = approval?.definition.name ?? (await nameOf(id)) ?? 'chosen for this transition';
+    const name = approval?.definition.name ?? (await loadDefinitionName(id)) ?? 'chosen for this transition';
     return refuse(
       `The approval “${name}” ${state === 'outdated' ? outdatedReason(approval) : REASONS[state]}. ${HINT}`,
     );

@@ -106,7 +106,7 @@ export function given(scenario: Scenario = {}) {
         return scenario.startRefusal === undefined ? ok(storedOf(HERE)) : err(scenario.startRefusal);
       },
     },
-    storedOn: async (subject) =>
+    loadApprovals: async (subject) =>
       approvals.filter((each) => subjectRef(each.subject) === subjectRef(subject)).map(storedOf),
     roles,
     notifications: { loadRequests: async () => () => undefined },

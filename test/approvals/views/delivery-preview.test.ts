@@ -21,7 +21,7 @@ function given({ site = 'direct' as DeliveryMode, place = RELEASES as object, ma
   const previewDelivery = createDeliveryPreview({
     siteMode: async () => site,
     isEmailSite: async () => false,
-    emailReadersAmong: async () => [],
+    findEmailReaders: async () => [],
     targetOf: async ({ mode }) => (mode === 'direct' ? { ...place, channel: undefined } : place),
     async find(_ids, prefer) {
       preferred.push(prefer);

@@ -11,9 +11,9 @@ async function given() {
   const gate = createGate({
     now: engine.clock.now,
     readWorkItem: async () => subjectState(),
-    storedOn: async () => [await engine.load(id)],
-    currentOn: async (_state, stored) => stored.map(({ state }) => state),
-    nameOf: async () => 'Release',
+    loadApprovals: async () => [await engine.load(id)],
+    refreshApprovals: async (_state, stored) => stored.map(({ state }) => state),
+    loadDefinitionName: async () => 'Release',
   });
   return { relay: () => engine.relay(id), gate };
 }

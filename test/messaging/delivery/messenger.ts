@@ -175,7 +175,7 @@ const textsOf = createTexts({
   commentsOf: async () => new Map(),
   linkFor: async ({ row }, recipient) => ({ url: `https://hook.example/page?t=${row.key}-${recipient}`, until: START }),
   approvalsOf: async () => [],
-  quoteOf: async () => undefined,
+  fetchOutsiderQuote: async () => undefined,
   isTrusted: async () => true,
 });
 

@@ -20,7 +20,7 @@ type Deps = Services & {
   approvals: Pick<Approvals, 'note' | 'queueRelay'>;
   definitions: Pick<Definitions, 'find'>;
   marks: Pick<Marks, 'update'>;
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
 };
 
 /** If this is a subject's only approval, its state is the same as before verdicts were introduced. */
@@ -33,8 +33,8 @@ const isPlain = (approval: Approval): boolean =>
  */
 export async function followVerdicts(services: Deps, approval: Approval): Promise<PassResult | undefined> {
   const { id, subject } = approval;
-  const { jira, confluence, subjects, definitions, marks, storedOn } = services;
-  const stored = await storedOn(subject);
+  const { jira, confluence, subjects, definitions, marks, loadApprovals } = services;
+  const stored = await loadApprovals(subject);
   const all = stored.map(({ state }) => state);
   const isItsTurn = all.at(-1)?.id === id || isCancelledAfterObjection(approval);
   if (!isItsTurn || (all.length === 1 && all.every(isPlain))) return 'needless';
@@ -44,7 +44,7 @@ export async function followVerdicts(services: Deps, approval: Approval): Promis
   await cancelNeedless(services, stored);
 
   async function wanted() {
-    const approvals = (await storedOn(subject)).map(({ state }) => state);
+    const approvals = (await loadApprovals(subject)).map(({ state }) => state);
     return toSubjectProperties(subject.kind, approvals, await archivedAmong(definitions, approvals));
   }
   const found = asRecord(

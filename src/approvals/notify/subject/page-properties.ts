@@ -13,7 +13,7 @@ import { PROPERTY, SEARCH_PROPERTY, toSearchProperty } from './state-property';
 
 type Deps = CopyDeps & {
   confluence: Pick<Confluence, 'fetchPageProperty'>;
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
 };
 
 export const PAGES_IN_USE = { key: 'pages:approved' } as const;
@@ -25,9 +25,9 @@ export const notePagesInUse = (store: Deps['store']): Promise<void> =>
 
 /** Writes the properties of pages that no approval event will update. */
 export function createPageProperties(deps: Deps) {
-  const { store, log, confluence, subjects, storedOn } = deps;
+  const { store, log, confluence, subjects, loadApprovals } = deps;
   const approvalsOn = async (page: SubjectKey): Promise<readonly Approval[]> =>
-    (await storedOn(page)).map(({ state }) => state);
+    (await loadApprovals(page)).map(({ state }) => state);
 
   return {
     /**

@@ -21,7 +21,7 @@ type Deps = Pick<Ports, 'clock'> & {
   confluence: Pick<Confluence, 'fetchPageProperty'>;
   notifications: Pick<NotificationStore, 'loadAll'>;
   subjectIndex: Pick<SubjectIndex, 'load'>;
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
 };
 
 type Properties = Readonly<Record<string, unknown>>;
@@ -41,7 +41,7 @@ export async function describeWrongMark(
 ): Promise<string | undefined> {
   const { approval } = written;
   if (failed.kind !== 'state-property' || approval.subjectDeleted) return undefined;
-  const onSubject = (await deps.storedOn(approval.subject)).map(({ state }) => state);
+  const onSubject = (await deps.loadApprovals(approval.subject)).map(({ state }) => state);
   const mark = await (failed.topic === LABELS ? wrongLabels : wrongProperties)(deps, written, onSubject);
   const others = onSubject.filter(({ id }) => id !== approval.id).map(({ id }) => notificationKey(id, failed));
   if (mark === undefined || others.length === 0) return mark;

@@ -15,7 +15,7 @@ import type { ViewerVisibility } from '../search/visibility';
 export type ListRowDeps = {
   store: Pick<Store, 'query'>;
   queries: Pick<ApprovalQueries, 'byIds'>;
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   names: Pick<ViewerNames, 'find'>;
   spaces: Pick<ViewerSpaces, 'ask'>;
   visibility: Pick<ViewerVisibility, 'read'>;
@@ -31,7 +31,7 @@ const BY_CURRENT_NAME = 'current:';
 const WORK_ITEM_KEY = /^[a-z]\w*-\d+$/i;
 
 /** Finds the rows that the viewer may see. Create one instance per call. */
-export function createRowSearch({ store, queries, storedOn, names, spaces, visibility, catchUp }: ListRowDeps) {
+export function createRowSearch({ store, queries, loadApprovals, names, spaces, visibility, catchUp }: ListRowDeps) {
   const exact = new Map<ApprovalId, Approval>();
 
   async function byIds(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
@@ -55,7 +55,7 @@ export function createRowSearch({ store, queries, storedOn, names, spaces, visib
   /** A complete key finds its work item directly, however far down the list its approvals are. */
   async function findByKey(filter: ListFilter, key: string): Promise<readonly Hit<ViewedSubject>[]> {
     const subject = await spaces.ask('jira', names.find(key));
-    const approvals = (subject === undefined ? [] : await storedOn(subject))
+    const approvals = (subject === undefined ? [] : await loadApprovals(subject))
       .map(({ state }) => state)
       .filter((each) => matchesRecord(filter, each))
       .sort((one, other) => (positionOf(one) < positionOf(other) === (filter.order === 'oldest') ? -1 : 1));

@@ -17,7 +17,7 @@ type Deps = {
   log: Log;
   quota: Pick<Quota, 'lowUntil'>;
   subjects: Pick<Subjects, 'read'>;
-  storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   upkeep: Pick<ApprovalUpkeep, 'refresh'>;
   marks: Pick<Marks, 'update'>;
 };
@@ -36,11 +36,11 @@ const SUBJECTS_PER_CALL = 3;
  * Applies an edit or move discovered by a list. Events can get lost, and none are sent for restricted pages, the
  * children of a moved page, or a changed space key.
  */
-export function createCatchUp({ log, quota, subjects, storedOn, upkeep, marks }: Deps): CatchUp {
+export function createCatchUp({ log, quota, subjects, loadApprovals, upkeep, marks }: Deps): CatchUp {
   const handled = new Set<string>();
 
   async function catchUp(subject: SubjectKey, version = 0): Promise<readonly Approval[]> {
-    const stored = await storedOn(subject);
+    const stored = await loadApprovals(subject);
     const state = await subjects.read(subject);
     const hasMoved = (each: Approval): boolean => state === undefined || hasOtherSpace(each.subject, state.subject);
     const live = stored.filter(

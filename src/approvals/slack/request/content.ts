@@ -16,7 +16,7 @@ import { asksText, dueText, quorumText } from '../../views/words';
 import type { AccessibleSubject } from './checks';
 import type { FormContent, StepLine } from './view';
 
-type Deps = Pick<ApprovalServices, 'definitions' | 'storedOn' | 'dryRun' | 'profiles'>;
+type Deps = Pick<ApprovalServices, 'definitions' | 'loadApprovals' | 'dryRun' | 'profiles'>;
 
 type Reader = { readonly timeZone: () => Promise<string | undefined> };
 
@@ -35,7 +35,7 @@ export async function loadContent(
   const { subject } = admitted.state;
   const [{ definitions, allowsDirect }, stored] = await Promise.all([
     deps.definitions.offeredOn(subject),
-    deps.storedOn(subject),
+    deps.loadApprovals(subject),
   ]);
   const earlier = stored.map(({ state }) => state).sort(newestFirst);
   const [known] = [wanted, ...earlier.map(({ definition }) => definition.id)].flatMap((id) =>
