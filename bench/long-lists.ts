@@ -49,7 +49,7 @@ const searchFor =
       queue: { push: async (_: string, task: unknown) => void tasks.push(task), pushAll: async () => {} },
       quota: { admitBulk: async () => undefined },
       definitions: { automaticFor: async () => [automatic] },
-      queries: { byIds: async () => [], hasAny: async () => false },
+      queries: { loadMany: async () => [], hasAny: async () => false },
       pageProperties: { correctIfCopy: async () => false },
       backlog: { addAll: async () => {} },
     };

@@ -58,7 +58,7 @@ async function refreshFromSubject(
   { queries, subjects, upkeep }: ApprovalServices,
   ids: readonly ApprovalId[],
 ): Promise<void> {
-  const stored = await queries.byIds(ids);
+  const stored = await queries.loadMany(ids);
   const state = stored[0] && (await subjects.read(stored[0].state.subject));
   if (state === undefined) await upkeep.noteUnreadable(stored);
   else await inParallel(1, stored, (each) => upkeep.refresh(each, state));

@@ -63,7 +63,7 @@ const approval: EngineRecordType = {
       const [{ createApprovalClicks }, deps] = await Promise.all([import('./slack/engine'), own(services)]);
       return createApprovalClicks({
         ...deps,
-        commentsOf: deps.remarks.commentsIn,
+        commentsOf: deps.remarks.loadComments,
         retryAction: async (...retry) => (await import('./slack/retry-action')).retryAction(deps, ...retry),
         requestAgain: async (...click) => (await import('./slack/request-again')).requestAgain(deps, ...click),
       });
@@ -196,7 +196,7 @@ export const approvals = {
   countWaitingForShare: async (services, most) => ({
     starts: await (await own(services)).waitingRows.countStarts(most),
   }),
-  listDelayedWork: async (services) => (await import('./store/delayed')).delayedDecisions(services),
+  listDelayedWork: async (services) => (await import('./store/delayed')).listDelayedDecisions(services),
   listNeedingMail: async (services) => (await import('./definition/usage')).definitionsNeedingMail(await own(services)),
   unmatchedNames: async (services) => (await import('./definition/usage')).unmatchedNames(await own(services)),
 } satisfies Engine;

@@ -39,8 +39,8 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
     loadFieldNames: lazily(() => fetchReadableFields(services)),
     directory,
     fetchSiteTitle: lazily(() => jira.fetchSiteTitle()),
-    commentsOf: remarks.commentsIn,
-    portalReplyAt: remarks.portalReplyAt,
+    commentsOf: remarks.loadComments,
+    loadPortalReply: remarks.loadPortalReply,
     linkFor: createLinks({ key: linkKey.load, pageUrl: () => services.webTriggerUrl('external-approval') }),
     definitions: services.definitions,
     async isTrusted({ recipient, slack }: Notification): Promise<boolean> {

@@ -134,7 +134,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       },
       delegations: { loadRules: async () => rulesBy(world.rules) },
     });
-    const loadApprovals = async (subject: SubjectKey) => queries.byIds((await subjectIndex.load(subject)).approvals);
+    const loadApprovals = async (subject: SubjectKey) => queries.loadMany((await subjectIndex.load(subject)).approvals);
     return upkeepWith({
       clock,
       log,

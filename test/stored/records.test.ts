@@ -161,7 +161,7 @@ it('keeps the approvals and handled changes of every stored subject', async () =
     const [kind, id = ''] = key.split(':');
 
     const subject = { kind: kind === 'page' ? ('page' as const) : ('work-item' as const), id };
-    await createSubjectIndex({ store, wait: noWait }).enter(subject, toApprovalId('apr-new'));
+    await createSubjectIndex({ store, wait: noWait }).register(subject, toApprovalId('apr-new'));
 
     const { approvals, ...data } = Object(value.data);
     expect(stored(), key).toMatchObject({ data: { ...data, approvals: [...approvals, 'apr-new'] } });

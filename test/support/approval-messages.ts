@@ -98,7 +98,7 @@ const textsOf = (approval: Approval, shown: Shown): Texts =>
     loadFieldNames: async () => ({}),
     directory: { find: async () => new Map() },
     definitions: { find: async () => undefined },
-    portalReplyAt: async () => undefined,
+    loadPortalReply: async () => undefined,
     commentsOf: async () => commentsOf(approval, shown),
     linkFor: async () => ({ url: DECISION_PAGE, until: START }),
     approvalsOf: async () => [],

@@ -10,7 +10,7 @@ import { deletedProjectTask } from '../store/tasks';
 import type { SubjectChanges } from './subject-changes';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
-  queries: Pick<ApprovalQueries, 'byIds'>;
+  queries: Pick<ApprovalQueries, 'loadMany'>;
   changes: Pick<SubjectChanges, 'cancelAll'>;
   baselines: Pick<Baselines, 'forget'>;
 };
@@ -28,7 +28,7 @@ export function followDeletedProject(deps: Deps, progress: Progress): Promise<vo
   return runChainStep(deps, { kind: 'deleted-project', id: projectId, queuedAt }, async () => {
     const { found, next } = await findPortion(store, progress);
     // The index lags, and a work item may have been moved just before the deletion.
-    const stored = await queries.byIds(found.map(({ id }) => id));
+    const stored = await queries.loadMany(found.map(({ id }) => id));
     const affected = stored.map(({ state }) => state).filter((each) => isInProject(each, progress));
     // The texts go first, because a retry doesn't find an approval that is already canceled.
     await inParallel(1, affected, ({ subject }) => baselines.forget(subject));

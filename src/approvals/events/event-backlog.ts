@@ -11,7 +11,7 @@ import { readOrThrow } from '../../base/shared/parse';
 import type { KnownSubjectEvent, SubjectKey } from '../../site/subjects/core/model';
 import { subjectTask } from '../../site/subjects/events/product-event';
 import { backlogTask } from '../store/tasks';
-import { type Waiting, waitingRef } from '../store/waiting-row';
+import { type WaitingWork, waitingRef } from '../store/waiting-row';
 import type { SubjectChanges } from './subject-changes';
 import { causedBy, nextSerial, resting, type WaitingRows, without } from './waiting-rows';
 
@@ -62,13 +62,13 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
 
   async function add(
     event: KnownSubjectEvent,
-    { finish = (waiting) => waiting, rows }: { finish?: (waiting: Waiting) => Waiting; rows?: Rows } = {},
+    { finish = (waiting) => waiting, rows }: { finish?: (waiting: WaitingWork) => WaitingWork; rows?: Rows } = {},
   ): Promise<void> {
     if (event.type === 'project-deleted') return;
     await waitingRows.change(event.subject, (waiting) => finish(withEvent(waiting, event, clock.now())), rows);
   }
 
-  const strike = (subject: SubjectKey, done: Waiting['events']): Promise<void> =>
+  const strike = (subject: SubjectKey, done: WaitingWork['events']): Promise<void> =>
     waitingRows.change(subject, (waiting) => ({
       ...waiting,
       events: without(waiting.events, done),
@@ -100,7 +100,10 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
   }
 
   /** Handles a subject's waiting events in order. Returns how often the subject had to be read. */
-  async function handleNow({ subject, events }: Pick<Waiting, 'subject' | 'events'>, until?: Instant): Promise<number> {
+  async function handleNow(
+    { subject, events }: Pick<WaitingWork, 'subject' | 'events'>,
+    until?: Instant,
+  ): Promise<number> {
     const reads = await inParallel(1, events, ({ event, since }) =>
       changes.onEvent(event, { until, waitingSince: since }),
     );
@@ -185,7 +188,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
 export type EventBacklog = ReturnType<typeof createEventBacklog>;
 
 /** Many edits of one subject become a single edit of anything, so that its row stays small. */
-function withEvent(waiting: Waiting, event: KnownSubjectEvent, now: Instant): Waiting {
+function withEvent(waiting: WaitingWork, event: KnownSubjectEvent, now: Instant): WaitingWork {
   const edits = waiting.events.filter((each) => isEdit(each.event));
   const isFull = isEdit(event) && edits.length >= EDITS_PER_ROW;
   const replaced = isFull ? edits : waiting.events.filter((each) => isSame(each.event, event));

@@ -22,7 +22,7 @@ import { type Clause, createClauseSearch, type SearchDeps, type SearchTask } fro
 type Deps = SearchDeps & {
   jira: Pick<Jira, 'searchWorkItems' | 'countProjects'>;
   definitions: Pick<Definitions, 'automaticFor'>;
-  queries: Pick<ApprovalQueries, 'byIds' | 'hasAny'>;
+  queries: Pick<ApprovalQueries, 'loadMany' | 'hasAny'>;
   backlog: Pick<EventBacklog, 'addAll'>;
 };
 
@@ -89,7 +89,7 @@ export function createMissedEventSearch(deps: Deps) {
     const refOf = ({ id }: FoundWorkItem) => entryRef({ kind: 'work-item', id });
     const rows = await store.getMany(items.map(refOf));
     const entryOf = (item: FoundWorkItem) => parseEntry(rows.get(refOf(item).key));
-    const stored = await queries.byIds(items.flatMap((item) => entryOf(item).approvals));
+    const stored = await queries.loadMany(items.flatMap((item) => entryOf(item).approvals));
 
     return items.flatMap((item): readonly KnownSubjectEvent[] => {
       const { history = { isComplete: false, changes: [] } } = item;

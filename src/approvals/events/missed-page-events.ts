@@ -29,7 +29,7 @@ import { type Clause, createClauseSearch, type SearchDeps, type SearchTask } fro
 type Deps = SearchDeps & {
   confluence: Pick<Confluence, 'searchPages' | 'fetchPageAttachments'>;
   definitions: Pick<Definitions, 'automaticFor'>;
-  queries: Pick<ApprovalQueries, 'byIds'>;
+  queries: Pick<ApprovalQueries, 'loadMany'>;
   pageProperties: Pick<PageProperties, 'correctIfCopy'>;
   backlog: Pick<EventBacklog, 'addAll'>;
 };
@@ -115,7 +115,7 @@ export function createMissedPageSearch(deps: Deps) {
     if (found === undefined) return undefined;
     const refOf = ({ id }: FoundPage) => entryRef({ kind: 'page', id });
     const rows = await store.getMany(found.pages.map(refOf));
-    const stored = await queries.byIds([...rows.values()].flatMap((each) => parseEntry(each).approvals));
+    const stored = await queries.loadMany([...rows.values()].flatMap((each) => parseEntry(each).approvals));
     const pages = found.pages.map((page) => ({
       ...page,
       entry: parseEntry(rows.get(refOf(page).key)),

@@ -7,7 +7,7 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { inParallel } from '../../base/shared/parallel';
 import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
-import { parseWaiting, WAITING_PREFIX, type Waiting, type WaitingRow, waitingRef } from '../store/waiting-row';
+import { parseWaiting, WAITING_PREFIX, type WaitingRow, type WaitingWork, waitingRef } from '../store/waiting-row';
 
 /** A row waits for the backlog while it has events, and then for the site's share. */
 type Stage = 'events' | 'starts';
@@ -38,7 +38,7 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
    */
   async function change(
     { kind, id }: SubjectKey,
-    to: (waiting: Waiting) => Waiting,
+    to: (waiting: WaitingWork) => WaitingWork,
     rows?: ReadonlyMap<string, unknown>,
   ): Promise<void> {
     const ref = waitingRef({ kind, id });
@@ -129,9 +129,9 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
 
 export type WaitingRows = ReturnType<typeof createWaitingRows>;
 
-const stageOf = ({ events }: Waiting): Stage => (events.length > 0 ? 'events' : 'starts');
+const stageOf = ({ events }: WaitingWork): Stage => (events.length > 0 ? 'events' : 'starts');
 
-function turnOf(waiting: Waiting): string {
+function turnOf(waiting: WaitingWork): string {
   const { lane = NO_PERSON, queuedAt, subject, restsUntil } = waiting;
   return restsUntil === undefined
     ? `${stageOf(waiting)}:${lane}:${queuedAt}:${subjectRef(subject)}`
@@ -139,19 +139,19 @@ function turnOf(waiting: Waiting): string {
 }
 
 /** A row takes the turns of the person who caused its first start, or else its last event. */
-export function causedBy(waiting: Waiting, by: AccountId | undefined): Waiting {
+export function causedBy(waiting: WaitingWork, by: AccountId | undefined): WaitingWork {
   const isKept = by === undefined || waiting.starts.length > 0;
   const lane = isKept ? waiting.lane : createHash('sha256').update(by).digest('hex').slice(0, 8);
   return { ...waiting, lane, restsUntil: undefined };
 }
 
 /** A row rests as long as it has already waited, and a day at most. */
-export function resting(waiting: Waiting, now: Instant): Waiting {
+export function resting(waiting: WaitingWork, now: Instant): WaitingWork {
   const since = Math.min(...[...waiting.events, ...waiting.starts].map((each) => each.since));
   return { ...waiting, restsUntil: now + Math.min(now - since, DAY_MS) };
 }
 
-export const nextSerial = ({ events, starts }: Waiting): number =>
+export const nextSerial = ({ events, starts }: WaitingWork): number =>
   Math.max(0, ...[...events, ...starts].map(({ serial = 0 }) => serial)) + 1;
 
 /** Compares by value, because a row is read again before it is changed. */

@@ -48,7 +48,7 @@ export async function previewPages(
   });
   const matching = found.pages.filter((page) => meetsCondition(definition, pageFacts(page)));
   const entries = await store.getMany(matching.map(({ id }) => entryRef({ kind: 'page', id })));
-  const approvals = await queries.byIds([...entries.values()].flatMap((each) => parseEntry(each).approvals));
+  const approvals = await queries.loadMany([...entries.values()].flatMap((each) => parseEntry(each).approvals));
   const pages = matching.filter(({ id }) => {
     const onPage = approvals.filter(({ state }) => state.subject.id === id);
     return needsApproval(definition, onPage, clock.now());

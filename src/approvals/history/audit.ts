@@ -11,7 +11,7 @@ import type { ApprovalQueries, StoredApproval } from '../store/store';
 import { historyText, quoteIn, remarkIn } from '../views/history-view';
 
 type Deps = {
-  queries: Pick<ApprovalQueries, 'byIds'>;
+  queries: Pick<ApprovalQueries, 'loadMany'>;
   loadApprovals(subject: SubjectKey): Promise<readonly StoredApproval[]>;
 };
 
@@ -19,7 +19,7 @@ export const approvalAuditWords =
   ({ queries }: Deps): DescriberFor =>
   async (entries) => {
     const ids = new Set(entries.map(({ record }) => record).filter((id) => id.startsWith(approvalButtons.prefix)));
-    const approvals = new Map((await queries.byIds([...ids].map(toApprovalId))).map(({ id, state }) => [id, state]));
+    const approvals = new Map((await queries.loadMany([...ids].map(toApprovalId))).map(({ id, state }) => [id, state]));
     return (entry) => {
       const approval = approvals.get(entry.record);
       return approval && describe(approval, entry);

@@ -17,7 +17,11 @@ export async function findLaterRequests(
   if (subject !== undefined)
     return { requests: (await loadApprovals(subject)).flatMap(({ state }) => requestsIn(state)) };
   if (person === undefined || isExternal(person)) return { requests: [] };
-  const { approvals, cursor } = await personReferences.openOf(person, undefined, (each) => requestsIn(each).length > 0);
+  const { approvals, cursor } = await personReferences.findOpenApprovals(
+    person,
+    undefined,
+    (each) => requestsIn(each).length > 0,
+  );
   return { requests: approvals.flatMap(requestsIn), isCut: cursor !== undefined };
 }
 

@@ -16,7 +16,7 @@ export type MessageHistoryLoader = (
 ) => Promise<Pick<HistoryView, 'messages' | 'areMessagesCut'>>;
 
 export const createMessageHistoryLoader =
-  (deps: MessageDeps & { queries: Pick<ApprovalQueries, 'byIds'> }): MessageHistoryLoader =>
+  (deps: MessageDeps & { queries: Pick<ApprovalQueries, 'loadMany'> }): MessageHistoryLoader =>
   async (id, which) => {
     const { entries, next } = await readMessages(deps, [id]);
     const shown = entries.filter((entry) => {

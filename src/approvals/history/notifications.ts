@@ -10,12 +10,12 @@ import type { ApprovalQueries } from '../store/store';
 import { effectText } from '../views/words';
 import { type RetryDeps, retryFailedAction, TOO_LATE } from './retry-action';
 
-type Parts = { queries: Pick<ApprovalQueries, 'byIds'> };
+type Parts = { queries: Pick<ApprovalQueries, 'loadMany'> };
 
 export const createApprovalHistory = ({ queries }: Parts): RecordHistory => ({
   async describe(notifications) {
     const ids = [...new Set(notifications.map(({ record }) => toApprovalId(record)))];
-    const found = await queries.byIds(ids);
+    const found = await queries.loadMany(ids);
     const approvals = new Map(found.map(({ state }) => [state.id, state]));
     return new Map(notifications.map((each) => [each.key, describe(each, approvals.get(toApprovalId(each.record)))]));
   },
@@ -26,7 +26,7 @@ export const createApprovalHistory = ({ queries }: Parts): RecordHistory => ({
 export const openApprovalHistory = (deps: Parts & RetryDeps): RecordHistory => ({
   ...createApprovalHistory(deps),
   async retryAction(row, by) {
-    const [stored] = await deps.queries.byIds([toApprovalId(row.record)]);
+    const [stored] = await deps.queries.loadMany([toApprovalId(row.record)]);
     return stored === undefined ? TOO_LATE : retryFailedAction(deps, stored.state, { by, index: actionIndex(row) });
   },
 });

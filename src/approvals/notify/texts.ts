@@ -56,7 +56,7 @@ type Deps = {
   directory: Pick<Directory, 'find'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
-  portalReplyAt: (id: ApprovalId, sequence: number) => Promise<PortalReply | undefined>;
+  loadPortalReply: (id: ApprovalId, sequence: number) => Promise<PortalReply | undefined>;
   /** The link to an external approver's decision page. */
   linkFor: (about: { approval: Approval; row: Notification }, recipient: PersonId) => Promise<PersonalLink>;
   definitions: Pick<Definitions, 'find'>;
@@ -79,7 +79,7 @@ export const createTexts =
     fetchSiteTitle,
     fetchOutsiderQuote,
     isTrusted,
-    portalReplyAt,
+    loadPortalReply,
   }: Deps) =>
   (approval: Approval, sequence: number): Texts => {
     const { subject } = approval;
@@ -170,7 +170,7 @@ export const createTexts =
         if (!type?.isReply)
           return type && renderCustomerComment(type, { approval, comments: await loadComments() }, context);
         const { row } = context;
-        const reply = await portalReplyAt(approval.id, eventSequence(row));
+        const reply = await loadPortalReply(approval.id, eventSequence(row));
         const source = { approval, reply, comments: new Map([[eventSequence(row), reply?.text ?? '']]) };
         return renderCustomerComment(
           type,

@@ -22,7 +22,7 @@ import type { ListedApproval } from '../views/contract';
 import { toRowSubject } from './viewer';
 
 type Deps = {
-  queries: Pick<ApprovalQueries, 'openOf' | 'byIds'>;
+  queries: Pick<ApprovalQueries, 'listOpenRequests' | 'loadMany'>;
   notifications: Pick<NotificationStore, 'listDoneRecords'>;
   names: Pick<ViewerNames, 'fetchVisible'>;
   accessToUnread: MissingSubjectAccessCheck;
@@ -54,7 +54,7 @@ export function createOwnListCalls({ queries, notifications, names, accessToUnre
       access: 'user',
       input: pageInput,
       async run({ cursor }, viewer): Promise<Answer<{ rows: readonly ListedApproval[]; cursor?: string }>> {
-        const open = await queries.openOf(viewer.accountId);
+        const open = await queries.listOpenRequests(viewer.accountId);
         // If the approval at the cursor has since closed, the list starts over, so that no approval is skipped.
         const rest = open.slice(open.findIndex(({ id }) => id === cursor) + 1);
         const [page = [], next] = inChunks(PAGE_SIZE, rest);
@@ -74,7 +74,7 @@ export function createOwnListCalls({ queries, notifications, names, accessToUnre
         const done = new Map<string, Approval>();
         for (let asked = 0; asked < MAX_QUERIES && done.size < PAGE_SIZE; asked += 1) {
           const page = await notifications.listDoneRecords(viewer.accountId, PAGE_SIZE, cursor);
-          const stored = await queries.byIds([...new Set(page.records)].map(toApprovalId));
+          const stored = await queries.loadMany([...new Set(page.records)].map(toApprovalId));
           const own = stored.filter(({ state }) => isDoneFor(state, viewer.accountId));
           for (const { state } of own) done.set(state.id, state);
           cursor = page.cursor;

@@ -93,7 +93,7 @@ async function statusOf(services: ApprovalServices, request: OwnRequest): Promis
   const { subject, shown } = request;
   const rows = await store.getMany([entryRef(subject), waitingRef(subject)]);
   const entry = parseEntry(rows.get(entryRef(subject).key));
-  const stored = await queries.byIds(entry.approvals);
+  const stored = await queries.loadMany(entry.approvals);
   const all = stored.map(({ state }) => state);
   const decidingApprovals = decidingApprovalsPerSeries(all, clock.now()).filter(({ approval }) =>
     isShown(approval, request),
@@ -150,7 +150,7 @@ async function entryOf(
   const [ask] = open === undefined ? [] : customerAsksOf(open);
   if (open === undefined || ask === undefined)
     return { name, state, isStuck: awaitsTeam({ approval, state }) || undefined };
-  const text = (await remarks.commentsIn(open.id)).get(ask.sequence) ?? '';
+  const text = (await remarks.loadComments(open.id)).get(ask.sequence) ?? '';
   return { name, state, asks: { id: idOf(open, ask), type: ask.type, text } };
 }
 

@@ -26,7 +26,7 @@ import { noSubject } from './viewer';
 type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections' | 'checkVersions'> & {
   store: Pick<Store, 'getMany'>;
   reads: Pick<Reads, 'endView'>;
-  queries: Pick<ApprovalQueries, 'byIds'>;
+  queries: Pick<ApprovalQueries, 'loadMany'>;
   definitions: Pick<Definitions, 'idsForSubject' | 'findAllActive'>;
   directSettings: Pick<DirectSettingsStore, 'isStoredAsOn'>;
   upkeep: Pick<ApprovalUpkeep, 'catchUp'>;
@@ -66,7 +66,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
       connections.loadDefault(),
     ]);
     const entry = parseEntry(rows.get(entryRef(subject).key));
-    const stored = await prepare(await queries.byIds(entry.approvals));
+    const stored = await prepare(await queries.loadMany(entry.approvals));
     const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));
     const approvals = shown.length === 0 ? [] : (await deps.presentUnchecked(shown, viewer)).map(withoutRoutineNotices);
     const isStartWaiting = waitingToStart(subject, rows, stored).length > 0 || undefined;

@@ -96,7 +96,7 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
     check,
 
     async find(person, from) {
-      const { approvals: found, cursor } = await personReferences.openOf(person, from, (each) =>
+      const { approvals: found, cursor } = await personReferences.findOpenApprovals(person, from, (each) =>
         dependsOn(each, person),
       );
       const names = await namesOf(found);
@@ -107,7 +107,7 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
       return { places: shown, hidden: found.length - shown.length, cursor };
     },
 
-    findNames: async (ids) => namesOf((await queries.byIds(ids.map(toApprovalId))).map(({ state }) => state)),
+    findNames: async (ids) => namesOf((await queries.loadMany(ids.map(toApprovalId))).map(({ state }) => state)),
 
     async apply(place, { id, by, from, to, reason, isBulk }) {
       const stored = await approvals.load(place);

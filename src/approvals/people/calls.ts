@@ -58,7 +58,7 @@ export function createPersonApprovalCalls({
       input: z.object({ accountId, cursor }),
       async run(input): Promise<Answer<{ rows: readonly ApprovalPlaceView[]; cursor?: string }>> {
         const awaits = (approval: Approval): boolean => openRolesIn(approval, input.accountId).length > 0;
-        const found = await personReferences.openOf(input.accountId, input.cursor, awaits);
+        const found = await personReferences.findOpenApprovals(input.accountId, input.cursor, awaits);
         const shown = await fetchVisibleSubjects(
           names,
           found.approvals.map(({ subject }) => subject),

@@ -77,7 +77,7 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
     kind: 'definition',
 
     find: async (person) => ({
-      places: (await personReferences.definitionsOf(person)).map((each) => ({ id: each.id, ...nameOf(each) })),
+      places: (await personReferences.findDefinitions(person)).map((each) => ({ id: each.id, ...nameOf(each) })),
     }),
 
     async findNames(ids) {

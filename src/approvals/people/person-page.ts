@@ -21,11 +21,11 @@ export const createPersonPage = ({
   definitions,
 }: Pick<ApprovalServices, 'personReferences' | 'definitions'>): PersonReferences => ({
   findForPerson: async (person) => ({
-    definitions: (await personReferences.definitionsOf(person)).map((each) => toView(each, person)),
+    definitions: (await personReferences.findDefinitions(person)).map((each) => toView(each, person)),
   }),
 
   async listMentions() {
-    const [open, active] = await Promise.all([personReferences.open(), definitions.list()]);
+    const [open, active] = await Promise.all([personReferences.listOpen(), definitions.list()]);
     return {
       mentions: [...open.approvals.flatMap(approvalMentions), ...active.flatMap(definitionMentions)],
       isCut: open.cursor !== undefined,

@@ -27,7 +27,7 @@ type Warnings = Pick<DefinitionActivity, 'deactivated' | 'problems'>;
 type Deps = WarningDeps &
   ActivityDeps & {
     definitions: Pick<Definitions, 'list'>;
-    queries: Pick<ApprovalQueries, 'pending'>;
+    queries: Pick<ApprovalQueries, 'scanPending'>;
   };
 
 /** No index lists approvals by definition, so counting them means reading every open approval. */
@@ -71,7 +71,7 @@ export function createActivityCalls(deps: Deps) {
 
   async function readOpen(): Promise<OpenApprovals> {
     const open = new Map<string, Approval>();
-    for await (const page of queries.pending()) {
+    for await (const page of queries.scanPending()) {
       // The index lags behind, so it may list an approval twice or after it has closed.
       for (const each of page.filter(({ status }) => status === 'pending')) open.set(each.id, each);
       if (open.size >= MAX_COUNTED) return { approvals: [...open.values()], isCut: true };

@@ -36,12 +36,15 @@ async function followPage(services: ApprovalServices, progress: Progress): Promi
   if (name === undefined) return undefined;
   const isArchived = (await definitions.load(definition)) === undefined;
   const all = positionsBetween();
-  const page = await listed.inStage(name, undefined, { range: { ...all, from: from ?? all.from }, limit: PAGE_SIZE });
+  const page = await listed.listByStage(name, undefined, {
+    range: { ...all, from: from ?? all.from },
+    limit: PAGE_SIZE,
+  });
   const own = page.approvals.filter((each) => each.definition.id === definition && !each.listing?.isRetired);
   const affected = own.filter((each) =>
     isArchived ? (each.outdatedAt ?? each.edited ?? each.unreadable) : each.isDormant,
   );
-  await inParallel(1, await queries.byIds(affected.map(({ id }) => id)), async (stored) => {
+  await inParallel(1, await queries.loadMany(affected.map(({ id }) => id)), async (stored) => {
     // The page may be archived too, which only a read shows.
     if (!isArchived) return approvals.queueRead([stored.state.id]);
     await approvals.note(stored, { type: 'make-dormant' });

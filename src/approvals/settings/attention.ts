@@ -21,7 +21,7 @@ import { historyInput, toHistoryView } from '../views/history-view';
 export type AttentionDeps = {
   approvals: Pick<Approvals, 'load' | 'note' | 'queueRelay'>;
   upkeep: Pick<ApprovalUpkeep, 'readCurrent'>;
-  queries: Pick<ApprovalQueries, 'inList'>;
+  queries: Pick<ApprovalQueries, 'loadListPage'>;
   audit: Pick<Audit, 'read'>;
   messagesOf: MessageHistoryLoader;
   names: Pick<ViewerNames, 'fetchVisible'>;
@@ -37,7 +37,7 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
     cursor?: string,
     withoutTitles = false,
   ): Promise<{ rows: readonly AttentionEntry[]; cursor?: string }> {
-    const page = await queries.inList('stuck', cursor);
+    const page = await queries.loadListPage('stuck', cursor);
     const visible = await names.fetchVisible(withoutTitles ? [] : page.approvals.map(({ state }) => state.subject));
     const rows = page.approvals.flatMap(({ state }) => {
       const lookUp = withoutTitles ? { kind: state.subject.kind, id: state.subject.id } : undefined;

@@ -19,7 +19,7 @@ import { headingOf, pageInput } from './attention';
 
 type Deps = {
   store: Store;
-  queries: Pick<ApprovalQueries, 'byIds'>;
+  queries: Pick<ApprovalQueries, 'loadMany'>;
   access: AccessDiagnosis;
   profiles: Pick<Profiles, 'fetchByIds'>;
   names: Pick<ViewerNames, 'fetchVisible'>;
@@ -73,7 +73,7 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
       input: pageInput,
       async run(input): Promise<Answer<{ rows: readonly AttentionEntry[]; cursor?: string }>> {
         const { rows, cursor } = await loadHiddenRequests(store, input.cursor);
-        const stored = await queries.byIds([...new Set(rows.map(({ record }) => toApprovalId(record)))]);
+        const stored = await queries.loadMany([...new Set(rows.map(({ record }) => toApprovalId(record)))]);
         const checks = stored.flatMap(({ state }) => accessChecksFor(state, rows));
         const visible = await names.fetchVisible(checks.map(({ approval }) => approval.subject));
         const entries = await inParallel(MAX_CONCURRENT, checks, async ({ approval, step, people }) => {

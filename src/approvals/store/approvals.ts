@@ -24,7 +24,7 @@ import type { SubjectIndex } from './subject-index';
 import type { readTask } from './tasks';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'isLicensed' | 'correlation'> & {
-  subjectIndex: Pick<SubjectIndex, 'enter'>;
+  subjectIndex: Pick<SubjectIndex, 'register'>;
   baselines: { atStart(approval: Approval, state: SubjectState): Promise<Approval> };
   markMissing: MarkMissing;
   confinement: Pick<Confinement, 'refusalToStart'>;
@@ -96,7 +96,7 @@ export function createApprovals(deps: Deps) {
     if (refusal !== undefined && (await records.load(id)) === undefined) return err(refusal);
 
     const next = await deps.baselines.atStart(started.value.next, state);
-    await subjectIndex.enter(subject, id);
+    await subjectIndex.register(subject, id);
     const { stored, repeated } = await records.create(
       id,
       { id: requestId, correlation, token, isBulk },

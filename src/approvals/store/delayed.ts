@@ -4,7 +4,7 @@ import type { DelayedWork } from '../../features/health/engine';
 import { approvalCodec } from './store';
 
 /** The stored decisions whose check has failed at least once. */
-export async function* delayedDecisions({
+export async function* listDelayedDecisions({
   store,
   clock,
 }: Pick<Ports, 'store' | 'clock'>): AsyncGenerator<readonly DelayedWork[]> {

@@ -10,7 +10,7 @@ import { type ApprovalQueries, approvalCodec } from './store';
 
 type Deps = {
   store: Pick<Store, 'query'>;
-  queries: Pick<ApprovalQueries, 'byIds'>;
+  queries: Pick<ApprovalQueries, 'loadMany'>;
   definitions: Pick<Definitions, 'list'>;
 };
 
@@ -68,21 +68,21 @@ export function createApprovalReferences({ store, queries, definitions }: Deps) 
      * Each approval is reread by key, because the index lags. An approval that changes during a search may appear on
      * two pages.
      */
-    async openOf(
+    async findOpenApprovals(
       person: AccountId,
       from?: string,
       concerns: ApprovalPredicate = (approval) => heldRolesIn(approval, person).length > 0,
     ): Promise<ApprovalPage> {
       const { approvals, cursor } = await search(concerns, from, ENOUGH);
-      const exact = (await queries.byIds(approvals.map(({ id }) => id))).map(({ state }) => state);
+      const exact = (await queries.loadMany(approvals.map(({ id }) => id))).map(({ state }) => state);
       return { approvals: exact.filter((each) => each.status === 'pending' && concerns(each)), cursor };
     },
 
     /** Open approvals straight from the index, up to the limit of one search. */
-    open: (): Promise<ApprovalPage> => search(() => true, undefined, Number.POSITIVE_INFINITY),
+    listOpen: (): Promise<ApprovalPage> => search(() => true, undefined, Number.POSITIVE_INFINITY),
 
     /** The active site and space definitions, sorted by name. */
-    definitionsOf: async (person: AccountId): Promise<readonly Definition[]> =>
+    findDefinitions: async (person: AccountId): Promise<readonly Definition[]> =>
       (await definitions.list()).filter((each) => rolesInDefinition(each, person).length > 0),
   };
 }

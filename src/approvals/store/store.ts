@@ -31,7 +31,7 @@ export const approvalCodec: Codec<Approval, ApprovalEvent, SlackCommand> = {
     const { state, sequence, outbox, pausedUntil, commands } = stored;
     const submitted = stored.submitted?.length ? stored.submitted : undefined;
     return {
-      state: listOf(state),
+      state: listNameOf(state),
       requester: actingRequester(state),
       startedAt: state.startedAt,
       dueAt: Math.max(nextTickAt(state) ?? NEVER, pausedUntil ?? 0),
@@ -53,7 +53,7 @@ export const approvalCodec: Codec<Approval, ApprovalEvent, SlackCommand> = {
 /** The partition in which an approval is listed. */
 export type ApprovalListName = 'open' | 'stuck' | 'closed' | 'archived' | 'deleted';
 
-function listOf(approval: Approval): ApprovalListName {
+function listNameOf(approval: Approval): ApprovalListName {
   if (approval.status !== 'pending') return approval.shelved?.as ?? 'closed';
   return isStuck(approval) ? 'stuck' : 'open';
 }
@@ -65,15 +65,15 @@ export const PENDING_LISTS = ['open', 'stuck'] as const satisfies readonly Appro
 
 export function createApprovalQueries(store: Store) {
   /** Reads by key, in the order of the IDs. Missing approvals are left out. */
-  async function byIds(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
+  async function loadMany(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
     const exact = await store.getMany(ids.map((key) => ({ entity: 'approval', key })));
     return ids.flatMap((id) => (exact.has(id) ? [approvalCodec.parse(exact.get(id))] : []));
   }
 
-  const exactly = async (rows: EntityPage['rows']) => byIds(rows.map(({ key }) => toApprovalId(key)));
+  const reloadByKey = async (rows: EntityPage['rows']) => loadMany(rows.map(({ key }) => toApprovalId(key)));
 
   /** Newest first. */
-  async function startedIn(list: ApprovalListName, requester: AccountId): Promise<readonly Approval[]> {
+  async function listByRequester(list: ApprovalListName, requester: AccountId): Promise<readonly Approval[]> {
     const found: Approval[] = [];
     const newest = {
       entity: 'approval',
@@ -82,21 +82,21 @@ export function createApprovalQueries(store: Store) {
       descending: true,
     } as const;
     for await (const rows of queryPages(store, newest)) {
-      found.push(...(await exactly(rows)).map(({ state }) => state).filter(({ status }) => status === 'pending'));
+      found.push(...(await reloadByKey(rows)).map(({ state }) => state).filter(({ status }) => status === 'pending'));
       if (found.length >= MAX_LISTED) break;
     }
     return found;
   }
 
   return {
-    byIds,
+    loadMany,
 
     /**
      * A person's open approvals, newest first. Each is reread by key, because the index lags and may list an approval
      * twice or after it has closed.
      */
-    async openOf(requester: AccountId): Promise<readonly Approval[]> {
-      const lists = await Promise.all(PENDING_LISTS.map((list) => startedIn(list, requester)));
+    async listOpenRequests(requester: AccountId): Promise<readonly Approval[]> {
+      const lists = await Promise.all(PENDING_LISTS.map((list) => listByRequester(list, requester)));
       return [...new Map(lists.flat().map((each) => [each.id, each])).values()].sort(newestFirst);
     },
 
@@ -110,16 +110,16 @@ export function createApprovalQueries(store: Store) {
     },
 
     /** All pending approvals, page by page. */
-    async *pending(): AsyncGenerator<readonly Approval[]> {
+    async *scanPending(): AsyncGenerator<readonly Approval[]> {
       for (const list of PENDING_LISTS) {
         for await (const rows of queryPages(store, { entity: 'approval', index: 'by-state', partition: [list] })) {
-          yield (await exactly(rows)).map(({ state }) => state);
+          yield (await reloadByKey(rows)).map(({ state }) => state);
         }
       }
     },
 
     /** One page of approvals, newest first. Each is reread by key, because the index lags. */
-    async inList(list: ApprovalListName, cursor?: string) {
+    async loadListPage(list: ApprovalListName, cursor?: string) {
       const page = await store.query({
         entity: 'approval',
         index: 'by-state',
@@ -128,8 +128,8 @@ export function createApprovalQueries(store: Store) {
         limit: 50,
         cursor,
       });
-      const found = await exactly(page.rows);
-      return { approvals: found.filter(({ state }) => listOf(state) === list), cursor: page.cursor };
+      const found = await reloadByKey(page.rows);
+      return { approvals: found.filter(({ state }) => listNameOf(state) === list), cursor: page.cursor };
     },
   };
 }

@@ -88,12 +88,12 @@ export function parseEntry(value: unknown): SubjectEntry {
  * index would lag, and an event arriving in that gap could miss the approval.
  */
 export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }) {
-  const { byIds } = createApprovalQueries(store);
+  const { loadMany } = createApprovalQueries(store);
 
   const load = async (subject: SubjectKey) => parseEntry(await store.getEntity('subject', subjectRef(subject)));
 
   /** Call this before storing the approval itself. Registering the same approval twice has no effect. */
-  async function enter(subject: SubjectKey, id: ApprovalId): Promise<void> {
+  async function register(subject: SubjectKey, id: ApprovalId): Promise<void> {
     await change(subject, async (entry) =>
       entry.approvals.includes(id) ? entry : { ...entry, approvals: [...(await makeRoom(entry.approvals)), id] },
     );
@@ -107,14 +107,14 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
   async function makeRoom(ids: SubjectEntry['approvals']): Promise<SubjectEntry['approvals']> {
     const tooMany = ids.length + 1 - MAX_SETTLED;
     if (tooMany <= 0) return ids;
-    const approvals = (await byIds(ids)).map(({ state }) => state);
+    const approvals = (await loadMany(ids)).map(({ state }) => state);
     const kept = new Set(approvalsToKeep(approvals).map(({ id }) => id));
     const dropped = new Set(ids.filter((each) => !kept.has(each)).slice(0, tooMany));
     return ids.filter((each) => !dropped.has(each));
   }
 
   /** Records a handled change. Keeps the newer one if an older one is written late. */
-  async function remember(subject: SubjectKey, handled: HandledChange): Promise<void> {
+  async function noteHandled(subject: SubjectKey, handled: HandledChange): Promise<void> {
     await change(subject, async (entry) => {
       const others = entry.starts.filter((each) => each.definition !== handled.definition);
       const before = entry.starts.find((each) => each.definition === handled.definition);
@@ -170,7 +170,7 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     await retryOnConflict(`subject ${key}`, attempt, { attempts: ATTEMPTS, pause });
   }
 
-  return { load, enter, remember, noteEnded, noteLabel, noteTouch, noteReported };
+  return { load, register, noteHandled, noteEnded, noteLabel, noteTouch, noteReported };
 }
 
 export const isHandled = (

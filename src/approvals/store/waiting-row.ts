@@ -39,7 +39,7 @@ const row = z.object({
 
 export type WaitingRow = DeepReadonly<z.output<typeof row>>;
 /** All that Baton has yet to do about one subject. */
-export type Waiting = WaitingRow['data'];
+export type WaitingWork = WaitingRow['data'];
 
 export const WAITING_PREFIX = 'start:';
 

@@ -31,7 +31,7 @@ import { type FilterInput, PAGE_SIZE } from './inputs';
 import type { Operations, ScriptCaller } from './operations';
 
 type Deps = Pick<Ports, 'store' | 'ids' | 'clock'> & {
-  queries: Pick<ApprovalQueries, 'byIds'>;
+  queries: Pick<ApprovalQueries, 'loadMany'>;
   definitions: Pick<Definitions, 'find'>;
   operations: Pick<Operations, 'findDefinition' | 'storedAnswerOf'>;
   spaces: Pick<Spaces, 'byKey'>;
@@ -115,13 +115,13 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
   ): Promise<readonly ApprovalAnswer[]> {
     const entries = await deps.store.getMany(approvals.map(({ subject }) => entryRef(subject)));
     // A new comment is still in the record's outbox.
-    const records = commentsOf === undefined ? [] : await queries.byIds(approvals.map(({ id }) => id));
+    const records = commentsOf === undefined ? [] : await queries.loadMany(approvals.map(({ id }) => id));
     return inParallel(MAX_CONCURRENT, approvals, async (listed) => {
       const stored = records.find(({ id }) => id === listed.id);
       const approval = stored?.state ?? listed;
       const ids = parseEntry(entries.get(entryRef(approval.subject).key)).approvals;
       const isAlone = ids.length === 1 && ids[0] === approval.id;
-      const onSubject = isAlone ? [approval] : (await queries.byIds(ids)).map(({ state }) => state);
+      const onSubject = isAlone ? [approval] : (await queries.loadMany(ids)).map(({ state }) => state);
       return operations.storedAnswerOf(approval, onSubject, stored && (await commentsOf?.(stored)));
     });
   }

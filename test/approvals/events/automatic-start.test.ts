@@ -53,7 +53,7 @@ async function givenStart(...args: Parameters<typeof givenReview>) {
 }
 
 async function startedOn({ subjectIndex, queries }: Engine) {
-  return (await queries.byIds((await subjectIndex.load(SUBJECT)).approvals)).map(({ state }) => state);
+  return (await queries.loadMany((await subjectIndex.load(SUBJECT)).approvals)).map(({ state }) => state);
 }
 
 async function decideAll(engine: Engine) {

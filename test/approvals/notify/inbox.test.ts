@@ -20,10 +20,11 @@ const given = (account: AccountId, { approval, rows = [{}] }: World) =>
         rows.map((each) => notification({ record: approval.id, recipient: account, ...each })),
     },
     queries: {
-      byIds: async () => [storedOf(approval)],
-      openOf: async (whose) => (approval.requester === whose && approval.status === 'pending' ? [approval] : []),
+      loadMany: async () => [storedOf(approval)],
+      listOpenRequests: async (whose) =>
+        approval.requester === whose && approval.status === 'pending' ? [approval] : [],
     },
-    remarks: { changesAsked: async () => 'Name the owner.' },
+    remarks: { loadChangeRequestComment: async () => 'Name the owner.' },
   });
 
 /** Summarizes each item that is waiting for a person. */

@@ -157,7 +157,7 @@ describe('a renewal', () => {
     engine.clock.advance(9 * DAY_MS);
     await engine.upkeep().run(id);
     await engine.relay(id);
-    return (await engine.queries.byIds((await engine.subjectIndex.load(subjectState().subject)).approvals)).map(
+    return (await engine.queries.loadMany((await engine.subjectIndex.load(subjectState().subject)).approvals)).map(
       ({ state }) => state,
     );
   }

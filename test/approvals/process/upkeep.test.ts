@@ -458,7 +458,7 @@ describe('a renewal', () => {
       engine.relay(id),
     ]);
 
-    const [, ...others] = await engine.queries.byIds(
+    const [, ...others] = await engine.queries.loadMany(
       (await engine.subjectIndex.load(subjectState().subject)).approvals,
     );
     expect(others.map(({ state }) => [state.follows, state.requester, state.status])).toEqual([[id, RITA, 'pending']]);

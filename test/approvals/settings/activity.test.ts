@@ -14,7 +14,7 @@ it.each([
   [350, 200, true],
 ])('reports %i open approvals as %i, and says whether the count was cut off', async (length, count, isCut) => {
   const approval = pendingApproval();
-  async function* pending(): AsyncGenerator<readonly Approval[]> {
+  async function* scanPending(): AsyncGenerator<readonly Approval[]> {
     yield* inChunks(
       100,
       Array.from({ length }, (_, n) => ({ ...approval, id: toApprovalId(`apr-${n}`) })),
@@ -25,7 +25,7 @@ it.each([
     clock: fakeClock(),
     profiles: { fetchByIds: async () => new Map(), fetchActiveStatus: async () => new Map() },
     definitions: { list: async () => [] },
-    queries: { pending },
+    queries: { scanPending },
     visibilityFor: () => ({ shownAmong: async (all) => ({ shown: new Set(all.map(subjectRef)), isComplete: true }) }),
   });
 

@@ -107,7 +107,10 @@ export function givenAdmin(scenario: Scenario = {}) {
     },
     approvals: { load: async (id) => approvals.filter((each) => each.id === id).map(storedOf)[0] },
     queries: {
-      inList: async (_list, cursor) => ({ approvals: approvals.map(storedOf), cursor: cursor && `after ${cursor}` }),
+      loadListPage: async (_list, cursor) => ({
+        approvals: approvals.map(storedOf),
+        cursor: cursor && `after ${cursor}`,
+      }),
     },
     names: { fetchVisible: async () => new Map() },
     audit: { read: async () => new Map() },

@@ -155,7 +155,7 @@ it('lists a space’s open approvals, and distinguishes Jira and Confluence spac
   const stuck = { ...PENDING, unreadable: { since: 1, checkedAt: 1 } };
   for (const [n, each] of [PENDING, stuck, APPROVED].entries()) await save(numbered(n, each, String(n)));
   await save({ ...numbered(3, PENDING), subject: workItem({ container: PAGE.container }) });
-  const { approvals, isCut } = await createListQueries({ store }).openIn(PAGE);
+  const { approvals, isCut } = await createListQueries({ store }).listOpenInSpace(PAGE);
 
   expect([approvals.map(({ subject }) => subject.id).sort(), isCut]).toEqual([['0', '1'], false]);
 });

@@ -26,12 +26,12 @@ it('searches a bounded number of pages, continues where it stopped, and rereads 
   }
   const places = createApprovalReferences({
     store: { query },
-    queries: { byIds: async (ids) => ids.map((id) => storedFor(id === 'apr-reassigned' ? BEN : ADA, id)) },
+    queries: { loadMany: async (ids) => ids.map((id) => storedFor(id === 'apr-reassigned' ? BEN : ADA, id)) },
     definitions: { list: async () => [] },
   });
 
-  const first = await places.openOf(ADA);
-  const second = await places.openOf(ADA, first.cursor);
+  const first = await places.findOpenApprovals(ADA);
+  const second = await places.findOpenApprovals(ADA, first.cursor);
 
   expect([first, second].map(({ approvals }) => approvals.map(({ id }) => id))).toEqual([['apr-stuck'], ['apr-last']]);
   expect(second.cursor).toBeUndefined();

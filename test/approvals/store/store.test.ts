@@ -210,16 +210,16 @@ describe('approval queries', () => {
       over: storedAfter(alone, decision(ADA)),
     });
 
-    expect(idsOf((await queries.inList('open')).approvals)).toEqual(['b', 'c', 'a']);
-    expect(idsOf((await queries.inList('closed')).approvals)).toEqual(['over']);
+    expect(idsOf((await queries.loadListPage('open')).approvals)).toEqual(['b', 'c', 'a']);
+    expect(idsOf((await queries.loadListPage('closed')).approvals)).toEqual(['over']);
   });
 
   it('return a long list in pages', async () => {
     const all = Array.from({ length: 120 }, (_, n) => [`a-${n}`, from(START + n)] as const);
     const { queries } = await given(Object.fromEntries(all));
-    const pages = [await queries.inList('open')];
+    const pages = [await queries.loadListPage('open')];
     for (let cursor = pages[0]?.cursor; cursor !== undefined; cursor = pages.at(-1)?.cursor) {
-      pages.push(await queries.inList('open', cursor));
+      pages.push(await queries.loadListPage('open', cursor));
     }
 
     expect(pages.map(({ approvals }) => approvals.length)).toEqual([50, 50, 20]);
@@ -232,7 +232,7 @@ describe('approval queries', () => {
     const over = { ...storedAfter(alone, decision(ADA)), id: 'a', version: 5 };
     await store.commit([{ entity: 'approval', key: 'a', value: written(over), ifVersion: 4 }]);
 
-    expect((await queries.inList('open')).approvals).toEqual([]);
+    expect((await queries.loadListPage('open')).approvals).toEqual([]);
   });
 
   it('return a requester’s open and stuck approvals, even if another requester has many', async () => {
@@ -247,8 +247,8 @@ describe('approval queries', () => {
       last: mine(START + 200),
     });
 
-    expect((await queries.openOf(BEN)).map(({ id }) => id)).toEqual(['last', 'stuck', 'first']);
-    expect(await queries.openOf(RITA)).toHaveLength(120);
+    expect((await queries.listOpenRequests(BEN)).map(({ id }) => id)).toEqual(['last', 'stuck', 'first']);
+    expect(await queries.listOpenRequests(RITA)).toHaveLength(120);
   });
 
   it('read more pages if a lagging index still lists closed approvals', async () => {
@@ -264,7 +264,7 @@ describe('approval queries', () => {
       await store.commit([{ entity: 'approval', key: id, value: written(over), ifVersion: 4 }]);
     }
 
-    expect((await queries.openOf(RITA)).map(({ id }) => id)).toEqual(['old']);
+    expect((await queries.listOpenRequests(RITA)).map(({ id }) => id)).toEqual(['old']);
   });
 
   it('return an approval once if it has just become stuck', async () => {
@@ -274,14 +274,14 @@ describe('approval queries', () => {
     const stuck = { ...storedOf({ ...state, id: toApprovalId('a') }), id: 'a', version: 5 };
     await store.commit([{ entity: 'approval', key: 'a', value: written(stuck), ifVersion: 4 }]);
 
-    expect((await queries.openOf(RITA)).map(({ id }) => id)).toEqual(['a']);
+    expect((await queries.listOpenRequests(RITA)).map(({ id }) => id)).toEqual(['a']);
   });
 
   it('return approvals in the order of the IDs, without missing ones', async () => {
     const { queries } = await given({ a: from(START), b: from(START) });
 
-    expect(idsOf(await queries.byIds(['b', 'none', 'a'].map(toApprovalId)))).toEqual(['b', 'a']);
-    expect(await queries.byIds([])).toEqual([]);
+    expect(idsOf(await queries.loadMany(['b', 'none', 'a'].map(toApprovalId)))).toEqual(['b', 'a']);
+    expect(await queries.loadMany([])).toEqual([]);
   });
 
   it('return approvals with events in the outbox since before a given time', async () => {

@@ -35,14 +35,14 @@ describe('the subject index', () => {
 
   it('lists each approval once, oldest first', async () => {
     const { subjectIndex } = given();
-    for (const n of [1, 2, 1]) await subjectIndex.enter(SUBJECT, approval(n));
+    for (const n of [1, 2, 1]) await subjectIndex.register(SUBJECT, approval(n));
 
     expect((await subjectIndex.load(SUBJECT)).approvals).toEqual(['apr-1', 'apr-2']);
   });
 
   it('keeps pages and work items with the same ID apart', async () => {
     const { subjectIndex } = given();
-    await subjectIndex.enter(SUBJECT, approval(1));
+    await subjectIndex.register(SUBJECT, approval(1));
 
     expect((await subjectIndex.load(page({ id: SUBJECT.id }))).approvals).toEqual([]);
   });
@@ -57,7 +57,7 @@ describe('the subject index', () => {
         if (operation === 'getEntity') await rounds.meet();
         return answer;
       });
-      await createSubjectIndex({ store, wait: noWait }).enter(SUBJECT, id);
+      await createSubjectIndex({ store, wait: noWait }).register(SUBJECT, id);
       rounds.leave();
     });
 
@@ -73,12 +73,12 @@ describe('the subject index', () => {
     let n = 0;
     const store = memory.through(async ({ operation }, effect) => {
       n += 1;
-      if (operation !== 'getEntity') await quiet.enter(SUBJECT, approval(n));
+      if (operation !== 'getEntity') await quiet.register(SUBJECT, approval(n));
       return effect();
     });
     const subjectIndex = createSubjectIndex({ store, wait: async (maxMs) => void waits.push(maxMs) });
 
-    await expect(subjectIndex.enter(SUBJECT, approval(99))).rejects.toBeInstanceOf(ConflictError);
+    await expect(subjectIndex.register(SUBJECT, approval(99))).rejects.toBeInstanceOf(ConflictError);
 
     expect(waits.slice(0, 6)).toEqual([50, 100, 200, 400, 800, 800]);
     expect(waits.reduce((all, each) => all + each, 0)).toBeLessThan(15_000);
@@ -86,7 +86,7 @@ describe('the subject index', () => {
 
   it('keeps the last 100 approvals', async () => {
     const { subjectIndex } = given();
-    for (let n = 0; n <= 100; n += 1) await subjectIndex.enter(SUBJECT, approval(n));
+    for (let n = 0; n <= 100; n += 1) await subjectIndex.register(SUBJECT, approval(n));
 
     const { approvals } = await subjectIndex.load(SUBJECT);
 
@@ -102,7 +102,7 @@ describe('the subject index', () => {
       const { memory, subjectIndex } = given();
       for (let n = 0; n < 100; n += 1) {
         const state = others.find(({ id }) => id === approval(n)) ?? over(n, true);
-        await subjectIndex.enter(SUBJECT, state.id);
+        await subjectIndex.register(SUBJECT, state.id);
         const stored = { id: state.id, version: 1, sequence: 1, state, outbox: [], commands: [] };
         await memory.createEntity('approval', state.id, { ...approvalCodec.write(stored), version: 1 });
       }
@@ -111,8 +111,8 @@ describe('the subject index', () => {
 
     it('drops the oldest settled approval', async () => {
       const subjectIndex = await full(running(0), over(1, false), running(3));
-      await subjectIndex.enter(SUBJECT, approval(100));
-      await subjectIndex.enter(SUBJECT, approval(101));
+      await subjectIndex.register(SUBJECT, approval(100));
+      await subjectIndex.register(SUBJECT, approval(101));
 
       const { approvals } = await subjectIndex.load(SUBJECT);
 
@@ -125,8 +125,8 @@ describe('the subject index', () => {
         { ...over(0, true), definition: signOff },
         { ...over(1, true), definition: signOff },
       );
-      await subjectIndex.enter(SUBJECT, approval(100));
-      await subjectIndex.enter(SUBJECT, approval(101));
+      await subjectIndex.register(SUBJECT, approval(100));
+      await subjectIndex.register(SUBJECT, approval(101));
 
       expect((await subjectIndex.load(SUBJECT)).approvals.slice(0, 2)).toEqual(['apr-1', 'apr-3']);
     });
@@ -136,14 +136,14 @@ describe('the subject index', () => {
         closedDirect(0, { id: approval(0) }),
         closedDirect(1, { id: approval(1), status: 'rejected' }),
       );
-      await subjectIndex.enter(SUBJECT, approval(100));
+      await subjectIndex.register(SUBJECT, approval(100));
 
       expect((await subjectIndex.load(SUBJECT)).approvals.slice(0, 2)).toEqual(['apr-0', 'apr-2']);
     });
 
     it('grows if all approvals are pending', async () => {
       const subjectIndex = await full(...Array.from({ length: 100 }, (_, n) => running(n)));
-      await subjectIndex.enter(SUBJECT, approval(100));
+      await subjectIndex.register(SUBJECT, approval(100));
 
       expect((await subjectIndex.load(SUBJECT)).approvals).toHaveLength(101);
     });
@@ -151,11 +151,11 @@ describe('the subject index', () => {
 
   it('keeps the latest handled change per definition, even if an older one is written later', async () => {
     const { subjectIndex } = given();
-    await subjectIndex.enter(SUBJECT, approval(1));
-    await subjectIndex.remember(SUBJECT, answered(1));
-    await subjectIndex.remember(SUBJECT, answered(1, 'def-2'));
-    await subjectIndex.remember(SUBJECT, answered(2));
-    await subjectIndex.remember(SUBJECT, answered(1));
+    await subjectIndex.register(SUBJECT, approval(1));
+    await subjectIndex.noteHandled(SUBJECT, answered(1));
+    await subjectIndex.noteHandled(SUBJECT, answered(1, 'def-2'));
+    await subjectIndex.noteHandled(SUBJECT, answered(2));
+    await subjectIndex.noteHandled(SUBJECT, answered(1));
 
     expect(await subjectIndex.load(SUBJECT)).toMatchObject({
       approvals: ['apr-1'],
@@ -176,12 +176,12 @@ describe('the subject index', () => {
     const { subjectIndex, quiet } = given(async ({ operation }, effect) => {
       if (operation === 'commit' || operation === 'createEntity') {
         n += 1;
-        await quiet.enter(SUBJECT, approval(n));
+        await quiet.register(SUBJECT, approval(n));
       }
       return effect();
     });
 
-    await expect(subjectIndex.enter(SUBJECT, approval(99))).rejects.toBeInstanceOf(ConflictError);
+    await expect(subjectIndex.register(SUBJECT, approval(99))).rejects.toBeInstanceOf(ConflictError);
     expect(n).toBe(20);
   });
 
@@ -190,7 +190,7 @@ describe('the subject index', () => {
     const value = { version: 1, data: { v: 2, approvals: 'all' } };
     memory.seed('subject', 'work-item:10001', value);
 
-    await expect(subjectIndex.enter(SUBJECT, approval(1))).rejects.toBeInstanceOf(UnreadableError);
+    await expect(subjectIndex.register(SUBJECT, approval(1))).rejects.toBeInstanceOf(UnreadableError);
     expect(await memory.getEntity('subject', 'work-item:10001')).toEqual(value);
   });
 });

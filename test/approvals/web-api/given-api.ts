@@ -66,7 +66,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
     },
     approvals,
     upkeep: upkeepWith({ clock, log, approvals }),
-    loadApprovals: async (subject) => queries.byIds((await subjectIndex.load(subject)).approvals),
+    loadApprovals: async (subject) => queries.loadMany((await subjectIndex.load(subject)).approvals),
     isActive: async (accountId) => accountId !== CLEO,
     findPerson: async (given) => ok(toAccountId(given)),
     correlation: 'c-1',

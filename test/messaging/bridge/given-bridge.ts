@@ -225,13 +225,13 @@ export function givenBridge(setting: Setting = {}) {
     clock,
     notifications: { loadOpenRequests: async () => setting.inbox ?? [row] },
     queries: {
-      byIds: async (ids) =>
+      loadMany: async (ids) =>
         [present.state, ...(setting.others ?? [])]
           .filter((each) => ids.includes(each.id))
           .map((each) => storedOf(each)),
-      openOf: async () => setting.started ?? [],
+      listOpenRequests: async () => setting.started ?? [],
     },
-    remarks: { changesAsked: async () => undefined, commentsIn: async () => new Map() },
+    remarks: { loadChangeRequestComment: async () => undefined, loadComments: async () => new Map() },
   });
   const noDialog = () => Promise.reject(new Error('the journeys test the dialog'));
   const clicks = createApprovalClicks({

@@ -171,7 +171,7 @@ const textsOf = createTexts({
   loadFieldNames: async () => ({}),
   directory: { find: async () => new Map() },
   definitions: { find: async () => undefined },
-  portalReplyAt: async () => undefined,
+  loadPortalReply: async () => undefined,
   commentsOf: async () => new Map(),
   linkFor: async ({ row }, recipient) => ({ url: `https://hook.example/page?t=${row.key}-${recipient}`, until: START }),
   approvalsOf: async () => [],

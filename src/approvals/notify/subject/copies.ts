@@ -23,8 +23,8 @@ type Origin = { readonly approval: unknown; readonly copyOf?: string };
 /** The products copy labels and properties along with the subject, so a copy would otherwise appear approved. */
 export async function correctCopy(deps: CopyDeps, copy: SubjectKey, { approval, copyOf }: Origin): Promise<void> {
   const { store, log, jira, subjects } = deps;
-  const { byIds } = createApprovalQueries(store);
-  const [named] = typeof approval === 'string' ? await byIds([toApprovalId(approval)]) : [];
+  const { loadMany } = createApprovalQueries(store);
+  const [named] = typeof approval === 'string' ? await loadMany([toApprovalId(approval)]) : [];
   const original = named?.state.subject ?? (copyOf === undefined ? copy : { kind: copy.kind, id: copyOf });
   // The labels come first, because the property is how a later attempt finds the copy and its original.
   try {
@@ -36,7 +36,7 @@ export async function correctCopy(deps: CopyDeps, copy: SubjectKey, { approval, 
     await observeRefusal(deps, 'copy-correction', error);
   }
   await writeProperties(subjects, copy, async () => {
-    const stored = await byIds((await createSubjectIndex(deps).load(copy)).approvals);
+    const stored = await loadMany((await createSubjectIndex(deps).load(copy)).approvals);
     return toSubjectProperties(
       copy.kind,
       stored.map(({ state }) => state),

@@ -46,12 +46,12 @@ const createOtherApprovalsLoader =
   (deps: Pick<Ports, 'store' | 'wait'>) =>
   async ({ id, subject }: Approval): Promise<readonly Approval[]> => {
     const ids = (await createSubjectIndex(deps).load(subject)).approvals.filter((each) => each !== id);
-    return ids.length === 0 ? [] : (await createApprovalQueries(deps.store).byIds(ids)).map(({ state }) => state);
+    return ids.length === 0 ? [] : (await createApprovalQueries(deps.store).loadMany(ids)).map(({ state }) => state);
   };
 
 /** Wraps the writes to a subject, so that the labels of approvals are recorded and follow the verdict. */
 export function withLabels<S extends Pick<Surfaces, 'effect' | 'property'>>(surface: S, deps: LabelDeps): S {
-  const { byIds } = createApprovalQueries(deps.store);
+  const { loadMany } = createApprovalQueries(deps.store);
   const othersOn = createOtherApprovalsLoader(deps);
   const withLeasedLabel = createLabelLease(deps);
 
@@ -71,7 +71,7 @@ export function withLabels<S extends Pick<Surfaces, 'effect' | 'property'>>(surf
   };
 
   async function load(record: string): Promise<Approval> {
-    const [stored] = await byIds([toApprovalId(record)]);
+    const [stored] = await loadMany([toApprovalId(record)]);
     if (stored === undefined) throw new TypeError(`approval ${record} has a notification but no record`);
     return stored.state;
   }
@@ -98,7 +98,7 @@ export async function removeInheritedLabels(deps: LabelDeps, copy: SubjectKey, o
   const { store, clock, subjects, fetchOwnAccount } = deps;
   const subjectIndex = createSubjectIndex(deps);
   const [entry, { labels: handled = [] }] = await Promise.all([subjectIndex.load(original), subjectIndex.load(copy)]);
-  const stored = await createApprovalQueries(store).byIds(entry.approvals);
+  const stored = await createApprovalQueries(store).loadMany(entry.approvals);
   const names = new Set(
     stored.flatMap(({ state }) => (state.status === 'approved' ? [...labelsOf(state).keys()] : [])),
   );
@@ -117,7 +117,7 @@ export async function removeInheritedLabels(deps: LabelDeps, copy: SubjectKey, o
 
 function createLabelLease(deps: LabelDeps) {
   const { store, clock, subjects, fetchOwnAccount } = deps;
-  const { byIds } = createApprovalQueries(store);
+  const { loadMany } = createApprovalQueries(store);
   const subjectIndex = createSubjectIndex(deps);
   const hold = createLease(deps);
 
@@ -134,7 +134,7 @@ function createLabelLease(deps: LabelDeps) {
     const { id, subject } = approval;
     return hold(keyPart(`label:${subjectRef(subject)}:${name}`), async ({ assertHeld }) => {
       const entry = await subjectIndex.load(subject);
-      const stored = await byIds([...new Set([...entry.approvals, id])]);
+      const stored = await loadMany([...new Set([...entry.approvals, id])]);
       const all = stored.map(({ state }) => state);
       let record = entry.labels?.find((each) => each.name === name) ?? (await inferRecord(deps, stored, name));
       let isWritten = false;

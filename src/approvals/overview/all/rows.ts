@@ -14,7 +14,7 @@ import type { ViewerVisibility } from '../search/visibility';
 
 export type ListRowDeps = {
   store: Pick<Store, 'query'>;
-  queries: Pick<ApprovalQueries, 'byIds'>;
+  queries: Pick<ApprovalQueries, 'loadMany'>;
   loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   names: Pick<ViewerNames, 'find'>;
   spaces: Pick<ViewerSpaces, 'ask'>;
@@ -34,12 +34,12 @@ const WORK_ITEM_KEY = /^[a-z]\w*-\d+$/i;
 export function createRowSearch({ store, queries, loadApprovals, names, spaces, visibility, catchUp }: ListRowDeps) {
   const exact = new Map<ApprovalId, Approval>();
 
-  async function byIds(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
-    const stored = await queries.byIds(ids);
+  async function loadMany(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
+    const stored = await queries.loadMany(ids);
     for (const { state } of stored) exact.set(state.id, state);
     return stored;
   }
-  const deps = { store, queries: { byIds } };
+  const deps = { store, queries: { loadMany } };
 
   const openFor =
     (filter: ListFilter) =>

@@ -6,7 +6,7 @@ import type { ApprovalQueries } from '../../store/store';
 import { type ListFilter, matchesName, matchesRecord } from './filter';
 import { createScan, type Scan } from './scan';
 
-type Deps = { store: Pick<Store, 'query'>; queries: Pick<ApprovalQueries, 'byIds'> };
+type Deps = { store: Pick<Store, 'query'>; queries: Pick<ApprovalQueries, 'loadMany'> };
 
 /** Checks the reader's access. Returns each approval's subject in the same order, or undefined if it is hidden. */
 type SubjectOpener<Shown> = (approvals: readonly Approval[]) => Promise<readonly (Shown | undefined)[]>;
@@ -80,7 +80,7 @@ export async function confirmListed<Shown extends SubjectName>(
     const subject = subjects[index];
     return subject !== undefined && matchesName(filter, subject) ? [{ listed, subject }] : [];
   });
-  const stored = await queries.byIds(shown.map(({ listed }) => listed.id));
+  const stored = await queries.loadMany(shown.map(({ listed }) => listed.id));
   const current = new Map(stored.map(({ state }) => [state.id, state]));
   return shown.flatMap(({ listed, subject }) => {
     const approval = current.get(listed.id);

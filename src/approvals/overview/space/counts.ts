@@ -7,7 +7,7 @@ import { MAX_COUNTED, toCount, type ViewerVisibility } from '../search/visibilit
 import type { Count, SpaceCount } from './contract';
 import { isIn, RANGES, type RankRange } from './filter';
 
-type Deps = { listed: Pick<ListQueries, 'byRank'>; visibility: Pick<ViewerVisibility, 'countShown'> };
+type Deps = { listed: Pick<ListQueries, 'listByRank'>; visibility: Pick<ViewerVisibility, 'countShown'> };
 
 /** Further queries are needed only to make up for hidden pages. */
 const MAX_QUERIES = 3;
@@ -31,7 +31,7 @@ export async function countRows(
     let [value, asked] = [0, 0];
     let cursor: string | undefined;
     do {
-      const page = await listed.byRank(space, range, { limit: MAX_COUNTED, cursor });
+      const page = await listed.listByRank(space, range, { limit: MAX_COUNTED, cursor });
       const subjects = [...known, ...page.approvals.filter(({ id }) => !isExact.has(id))].map(listedSubject);
       for (const subject of subjects) pages.set(subject.id, subject);
       value += await countShown(subjects);

@@ -11,7 +11,7 @@ import type { OtherPages } from './contract';
 
 export type OtherPageDeps = {
   store: Pick<Store, 'getMany'>;
-  queries: Pick<ApprovalQueries, 'byIds'>;
+  queries: Pick<ApprovalQueries, 'loadMany'>;
   confluence: Pick<Confluence, 'fetchSpacePagesAsUser' | 'findPagesAsUser'>;
   catchUp: CatchUp;
 };
@@ -26,7 +26,7 @@ const ENOUGH = 15;
 /** Lists a space's pages that the viewer can open and that aren't in the list of pages with approvals. */
 export function createOtherPages({ store, queries, confluence, catchUp }: OtherPageDeps, space: ConfluenceSpace) {
   const rowsAmong = async (ids: readonly ApprovalId[]): Promise<readonly Approval[]> =>
-    (await queries.byIds(ids)).map(({ state }) => state).filter((each) => rankedStageOf(each) !== undefined);
+    (await queries.loadMany(ids)).map(({ state }) => state).filter((each) => rankedStageOf(each) !== undefined);
 
   /** The newest approval of a page nearly always has a row, so older ones are read only if it doesn't. */
   async function rowsOn(pages: readonly PageLink[]): Promise<readonly Approval[]> {

@@ -15,8 +15,8 @@ import { toSpaceRow } from './row-view';
 
 type Deps = {
   clock: Clock;
-  listed: Pick<ListQueries, 'byRank'>;
-  queries: Pick<ApprovalQueries, 'byIds'>;
+  listed: Pick<ListQueries, 'listByRank'>;
+  queries: Pick<ApprovalQueries, 'loadMany'>;
   visibility: Pick<ViewerVisibility, 'read'>;
   catchUp: CatchUp;
 };
@@ -44,7 +44,7 @@ export function createRowSearch({ clock, listed, queries, visibility, catchUp }:
 
     async function takeFirst(): Promise<Approval | undefined> {
       while (unread.length === 0 && hasMore() && asked < MAX_QUERIES) {
-        const page = await listed.byRank(space, range, { limit, cursor });
+        const page = await listed.listByRank(space, range, { limit, cursor });
         unread.push(...page.approvals);
         [cursor, asked] = [page.cursor, asked + 1];
       }
@@ -69,7 +69,7 @@ export function createRowSearch({ clock, listed, queries, visibility, catchUp }:
   async function confirm(batch: readonly Approval[], filter: RowFilter): Promise<readonly RankedRow[]> {
     const ids = batch.flatMap(({ id, listing }) => [id, ...(listing?.earlier ? [listing.earlier.id] : [])]);
     const [stored, subjects] = await Promise.all([
-      queries.byIds([...new Set(ids)]),
+      queries.loadMany([...new Set(ids)]),
       visibility.read(batch.map(listedSubject)),
     ]);
     remember(stored.map(({ state }) => state));

@@ -44,14 +44,14 @@ export function givenLists() {
 
     /** Stores an approval as the engine does, over any earlier state of it. */
     async save(state: Approval): Promise<void> {
-      await subjectIndex.enter(state.subject, state.id);
+      await subjectIndex.register(state.subject, state.id);
       const version = Number(Object(store.all('approval').get(state.id)).version ?? 0) + 1;
       await store.commit([{ entity: 'approval', key: state.id, value: encode(state, version) }]);
     },
 
     /** Stores an approval as versions without the lists' indexes did. */
     async saveOld(state: Approval, { isRegistered = true } = {}): Promise<void> {
-      if (isRegistered) await subjectIndex.enter(state.subject, state.id);
+      if (isRegistered) await subjectIndex.register(state.subject, state.id);
       const { space, stage, position, rank, ...value }: ReturnType<typeof approvalCodec.write> = encode(state, 1);
       store.seed('approval', state.id, value);
     },

@@ -19,7 +19,7 @@ function given(...states: readonly (readonly Approval[])[]) {
     loadFieldNames: async () => ({}),
     directory: { find: async () => new Map() },
     definitions: { find: async () => undefined },
-    portalReplyAt: async () => undefined,
+    loadPortalReply: async () => undefined,
     commentsOf: async () => new Map(),
     linkFor: () => Promise.reject(new Error('no email is sent')),
     async approvalsOf() {
