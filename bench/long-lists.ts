@@ -48,7 +48,7 @@ const searchFor =
       log: fakeLog(),
       queue: { push: async (_: string, task: unknown) => void tasks.push(task), pushAll: async () => {} },
       quota: { admitBulk: async () => undefined },
-      definitions: { automaticFor: async () => [automatic] },
+      definitions: { listAutomatic: async () => [automatic] },
       queries: { loadMany: async () => [], hasAny: async () => false },
       pageProperties: { correctIfCopy: async () => false },
       backlog: { addAll: async () => {} },

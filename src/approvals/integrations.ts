@@ -59,7 +59,7 @@ export function createIntegrations(services: ApprovalServices) {
       async isWithheld(approval, outsider) {
         if (outsider !== undefined)
           return !['yes', 'outside'].includes(await services.outsiders.fetchAccess(approval, outsider));
-        return (await services.confinement.refusalOn(approval.definition, approval.subject)) !== undefined;
+        return (await services.confinement.findRefusal(approval.definition, approval.subject)) !== undefined;
       },
       commentsOf,
       now: clock.now,

@@ -191,14 +191,15 @@ export const approvals = {
   owners: async (services) =>
     (await (await own(services)).definitions.list()).flatMap(({ owner, space }) => (space ? [] : [owner])),
   channels: async (services, connection) =>
-    (await import('./definition/usage')).channelsIn(await own(services), connection),
+    (await import('./definition/usage')).listUsedChannels(await own(services), connection),
   personReferences: async (services) => (await import('./people/person-page')).createPersonPage(await own(services)),
   countWaitingForShare: async (services, most) => ({
     starts: await (await own(services)).waitingRows.countStarts(most),
   }),
   listDelayedWork: async (services) => (await import('./store/delayed')).listDelayedDecisions(services),
-  listNeedingMail: async (services) => (await import('./definition/usage')).definitionsNeedingMail(await own(services)),
-  unmatchedNames: async (services) => (await import('./definition/usage')).unmatchedNames(await own(services)),
+  listNeedingMail: async (services) =>
+    (await import('./definition/usage')).listDefinitionsNeedingMail(await own(services)),
+  unmatchedNames: async (services) => (await import('./definition/usage')).findUnmatchedNames(await own(services)),
 } satisfies Engine;
 
 export const deferredSignOffs = async () => [(await import('./macro/view')).DEFERRED];

@@ -86,7 +86,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
             : hasOutsideSeat(state, recipient, step);
         return recipient && isAsked ? () => services.outsiders.fetchAccess(state, recipient) : undefined;
       },
-      findRestriction: state.definition.space && ((row) => services.confinement.refusalToDeliver(state, row)),
+      findRestriction: state.definition.space && ((row) => services.confinement.findDeliveryRefusal(state, row)),
     };
   }
 

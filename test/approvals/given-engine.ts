@@ -161,7 +161,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       correlation,
       subjectIndex,
       approvals,
-      definitions: { ...definitions, startedBy: automatic },
+      definitions: { ...definitions, listByStartMode: automatic },
       upkeep: upkeep(),
       marks: createMarks({ store, subjectIndex }),
       queries,

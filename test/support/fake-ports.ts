@@ -99,4 +99,4 @@ export const NO_VOCABULARY: Pick<Vocabulary, 'resolve' | 'resolveDraft' | 'resol
 };
 
 /** For tests in which no definition belongs to a space. */
-export const NO_CONFINEMENT = { refusalToStart: async () => undefined, bansExternal: async () => false };
+export const NO_CONFINEMENT = { findStartRefusal: async () => undefined, bansExternal: async () => false };

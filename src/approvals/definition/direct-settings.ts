@@ -46,7 +46,7 @@ export function createDirectSettings(ports: ChangeLogPorts) {
     data.isOn ?? !(await hasHadDefinitions());
 
   /** Stores the default "on", so that it survives the site's first definition. */
-  async function keepDefault(): Promise<void> {
+  async function persistDefault(): Promise<void> {
     const present = await document.load(store);
     if (present.data.isOn !== undefined || !(await isOn(present))) return;
     // A lost race means that another write has stored a choice.
@@ -54,7 +54,7 @@ export function createDirectSettings(ports: ChangeLogPorts) {
   }
 
   return {
-    keepDefault,
+    persistDefault,
     isStoredAsOn: async (): Promise<boolean> => (await document.load(store)).data.isOn === true,
 
     async load(): Promise<DirectSettings & { readonly version: number }> {
@@ -70,7 +70,7 @@ export function createDirectSettings(ports: ChangeLogPorts) {
     },
 
     async save(change: Partial<DirectSettings>, by: AccountId): Promise<void> {
-      await keepDefault();
+      await persistDefault();
       await document.update(ports, by, (present) => ({
         v: 1,
         isOn: change.isOn ?? present.isOn ?? false,

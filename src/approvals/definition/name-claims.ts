@@ -30,7 +30,7 @@ const foldName = (name: string): string =>
  * "rn" and "m". Letters are replaced both before and after folding, because some look alike in only one letter case.
  * The first form is the folded name. https://www.unicode.org/reports/tr39/#Confusable_Detection
  */
-async function formsOf(name: string): Promise<readonly string[]> {
+async function buildNameForms(name: string): Promise<readonly string[]> {
   // Imported on demand: the table is large, and only an admin's save needs it.
   const { default: unhomoglyph } = await import('unhomoglyph');
   const skeleton = (text: string): string => foldName(unhomoglyph(normalizeUnicode(text, 'NFKD')));
@@ -56,20 +56,20 @@ export function createNameClaims({ store, find, list: listNow }: Deps) {
   // Each list is read only once per invocation, because any name taken in the meantime has its own row.
   const list = lazilyFor(listNow);
 
-  async function claimsOn(name: string) {
-    const rows = (await formsOf(name)).map(claimOn);
+  async function loadClaims(name: string) {
+    const rows = (await buildNameForms(name)).map(claimOn);
     const values = await store.getMany(rows.map(({ ref }) => ref));
     return rows.map((row) => ({ row, ...row.from(values) }));
   }
 
-  type Claims = Awaited<ReturnType<typeof claimsOn>>;
+  type Claims = Awaited<ReturnType<typeof loadClaims>>;
 
   async function isTaken({ id, name, space }: Claimant, claims: Claims): Promise<boolean> {
     // Earlier versions of Baton allowed names that only look alike, and both definitions must stay editable.
     const keepsName = (await list('active')).some((each) => each.id === id && each.name === name);
-    const forms = keepsName ? [foldName(name)] : await formsOf(name);
+    const forms = keepsName ? [foldName(name)] : await buildNameForms(name);
     const hasName = async (other: string): Promise<boolean> =>
-      (keepsName ? [foldName(other)] : await formsOf(other)).some((form) => forms.includes(form));
+      (keepsName ? [foldName(other)] : await buildNameForms(other)).some((form) => forms.includes(form));
     if (space !== undefined && ((await hasName(DIRECT_NAME)) || forms.some(looksLikeId))) return true;
 
     const listed = [...(await list('active')), ...(space === undefined ? [] : await list('archived'))];
@@ -106,19 +106,19 @@ export function createNameClaims({ store, find, list: listNow }: Deps) {
   }
 
   return {
-    isTaken: async (claimant: Claimant): Promise<boolean> => isTaken(claimant, await claimsOn(claimant.name)),
+    isTaken: async (claimant: Claimant): Promise<boolean> => isTaken(claimant, await loadClaims(claimant.name)),
 
     /** Must run before a rename, because a definition that an earlier version of Baton saved has no rows yet. */
-    async remember({ id, name }: Definition): Promise<void> {
+    async reserve({ id, name }: Definition): Promise<void> {
       await retryOnConflict(`name of ${id}`, async () => {
-        const others = (await claimsOn(name)).filter(({ data }) => data.holder !== id);
+        const others = (await loadClaims(name)).filter(({ data }) => data.holder !== id);
         return others.length === 0 || (await saveClaims(others, id)) || undefined;
       });
     },
 
     /** Commits the writes together with the claims. */
     async commit(claimant: Definition, writes: readonly EntityWrite[]): Promise<'committed' | 'conflict' | 'taken'> {
-      const claims = await claimsOn(claimant.name);
+      const claims = await loadClaims(claimant.name);
       if (await isTaken(claimant, claims)) return 'taken';
       return (await saveClaims(claims, claimant.id, writes)) ? 'committed' : 'conflict';
     },

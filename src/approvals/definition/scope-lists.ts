@@ -65,11 +65,11 @@ const startModeOf = ({ startWhen }: Pick<Definition, 'startWhen'>): StartMode =>
  */
 export function createScopeLists({
   store,
-  startedBy,
+  listByStartMode,
 }: {
   store: Pick<Store, 'getEntity' | 'getMany' | 'createEntity' | 'commit'>;
   /** Returns all active definitions with the given start mode. */
-  startedBy: (starts: StartMode) => Promise<readonly Definition[]>;
+  listByStartMode: (starts: StartMode) => Promise<readonly Definition[]>;
 }) {
   const parse = (value: unknown): ScopeList => {
     const { version, data } = readOrThrow(row, value, 'stored scopes');
@@ -80,7 +80,7 @@ export function createScopeLists({
     const { entity, key } = refOf(starts);
     const value = await store.getEntity(entity, key);
     if (value !== undefined) return parse(value);
-    const first = { version: 1, entries: (await startedBy(starts)).map(toEntry) };
+    const first = { version: 1, entries: (await listByStartMode(starts)).map(toEntry) };
     await store.createEntity(entity, key, toValue(first));
     const list = parse((await store.getEntity(entity, key)) ?? toValue(first));
     // Otherwise each event of the site's first bulk change would try to create the summary.
@@ -94,7 +94,7 @@ export function createScopeLists({
    */
   async function createSummary(): Promise<Summary> {
     const { version, entries: stored } = await load('automatic');
-    const current = stored.every(isComplete) ? [] : (await startedBy('automatic')).map(toEntry);
+    const current = stored.every(isComplete) ? [] : (await listByStartMode('automatic')).map(toEntry);
     const entries = stored.map((old) => (isComplete(old) ? old : (current.find(({ id }) => id === old.id) ?? old)));
     await store.commit(writesFor('automatic', { version, entries }));
     return summaryOf(entries);
@@ -111,7 +111,7 @@ export function createScopeLists({
       ),
 
     /** The definitions that show their verdicts in the portal. */
-    async inPortal(): Promise<readonly DefinitionId[]> {
+    async listShownInPortal(): Promise<readonly DefinitionId[]> {
       const lists = await Promise.all(START_MODES.map(load));
       return lists.flatMap(({ entries }) => entries.filter(({ portal }) => portal).map(({ id }) => id));
     },
@@ -124,7 +124,7 @@ export function createScopeLists({
     },
 
     /** The definitions that may apply to a subject. `values` can hold a list that was read with `refs`. */
-    async listedFor(
+    async listInScope(
       place: ScopeLocation,
       starts: StartMode,
       values?: ReadonlyMap<string, unknown>,
@@ -135,7 +135,7 @@ export function createScopeLists({
     },
 
     /** The definitions that are missing from their list, or listed with a different scope or condition. */
-    async mismatchedIds(starts: StartMode, active: readonly Definition[]): Promise<readonly DefinitionId[]> {
+    async findStaleIds(starts: StartMode, active: readonly Definition[]): Promise<readonly DefinitionId[]> {
       const { entries } = await load(starts);
       const listed = new Map(entries.map((each) => [each.id, each]));
       return active.filter((each) => !isSame(listed.get(each.id), toEntry(each))).map(({ id }) => id);
@@ -145,7 +145,7 @@ export function createScopeLists({
      * The writes that list these definitions as `read` returns them, and remove those that it leaves out. The lists
      * are loaded first, so that the commit fails if one of the definitions is saved in the meantime.
      */
-    async changesFor(
+    async planWrites(
       ids: readonly DefinitionId[],
       read: () => Promise<readonly Definition[]>,
     ): Promise<readonly EntityWrite[]> {

@@ -8,7 +8,7 @@ import { listFieldWarnings } from '../../site/subjects/fields/field-problems';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { hasExternalApprovers } from '../core/owning-space';
 import type { Definitions } from './definitions';
-import { problemsOf } from './space/problems';
+import { findStartProblems } from './space/problems';
 import { fieldUsageOf } from './used-fields';
 
 /** Finds the channels, mail service and names that active definitions depend on, for Health and the settings. */
@@ -17,7 +17,7 @@ type Deps = { definitions: Pick<Definitions, 'list'> };
 
 const MAX_CONCURRENT = 4;
 
-export async function channelsIn(
+export async function listUsedChannels(
   { definitions }: Deps,
   { team, isDefault }: Connection,
 ): Promise<readonly ChannelUse[]> {
@@ -32,17 +32,17 @@ export async function channelsIn(
   });
 }
 
-export async function definitionsNeedingMail({ definitions }: Deps): Promise<readonly string[]> {
+export async function listDefinitionsNeedingMail({ definitions }: Deps): Promise<readonly string[]> {
   const active = await definitions.list('active');
   return active.filter(hasExternalApprovers).map(({ name }) => name);
 }
 
 type HealthDeps = Deps &
-  Parameters<typeof problemsOf>[0] & { vocabulary: Pick<Vocabulary, 'findUnmatched'>; fieldList: FieldList };
+  Parameters<typeof findStartProblems>[0] & { vocabulary: Pick<Vocabulary, 'findUnmatched'>; fieldList: FieldList };
 
-export async function unmatchedNames(deps: HealthDeps): Promise<readonly UnmatchedNamesView[]> {
+export async function findUnmatchedNames(deps: HealthDeps): Promise<readonly UnmatchedNamesView[]> {
   const active = await deps.definitions.list();
-  const problems = await problemsOf(deps, active);
+  const problems = await findStartProblems(deps, active);
   return inParallel(MAX_CONCURRENT, active, async (definition) => {
     const { id, name, owner } = definition;
     const unmatched = await deps.vocabulary.findUnmatched(definition, mapDefinitionIds, owner);

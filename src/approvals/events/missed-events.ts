@@ -21,7 +21,7 @@ import { type Clause, createClauseSearch, type SearchDeps, type SearchTask } fro
 
 type Deps = SearchDeps & {
   jira: Pick<Jira, 'searchWorkItems' | 'countProjects'>;
-  definitions: Pick<Definitions, 'automaticFor'>;
+  definitions: Pick<Definitions, 'listAutomatic'>;
   queries: Pick<ApprovalQueries, 'loadMany' | 'hasAny'>;
   backlog: Pick<EventBacklog, 'addAll'>;
 };
@@ -43,7 +43,7 @@ export function createMissedEventSearch(deps: Deps) {
   const search = createClauseSearch(deps, { kind: 'work-item', perQuery: CLAUSES_PER_SEARCH, readPage });
 
   return async function searchForMissedEvents(task?: SearchTask): Promise<void> {
-    const automatic = await definitions.automaticFor({ kind: 'work-item' });
+    const automatic = await definitions.listAutomatic({ kind: 'work-item' });
     const hasApprovals = await queries.hasAny();
     const clauses = [
       ...(hasApprovals ? [{ key: `${SHARED_MARK.key}:approvals`, forms: WITH_APPROVAL }] : []),

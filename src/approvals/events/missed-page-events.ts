@@ -28,7 +28,7 @@ import { type Clause, createClauseSearch, type SearchDeps, type SearchTask } fro
 
 type Deps = SearchDeps & {
   confluence: Pick<Confluence, 'searchPages' | 'fetchPageAttachments'>;
-  definitions: Pick<Definitions, 'automaticFor'>;
+  definitions: Pick<Definitions, 'listAutomatic'>;
   queries: Pick<ApprovalQueries, 'loadMany'>;
   pageProperties: Pick<PageProperties, 'correctIfCopy'>;
   backlog: Pick<EventBacklog, 'addAll'>;
@@ -183,7 +183,7 @@ export function createMissedPageSearch(deps: Deps) {
 
   /** Finds lost starts and edits. */
   async function searchRecent(rows: ReadonlyMap<string, unknown>, task?: SearchTask): Promise<void> {
-    const automatic = await definitions.automaticFor({ kind: 'page' }, rows);
+    const automatic = await definitions.listAutomatic({ kind: 'page' }, rows);
     const mark = rows.get(SHARED_MARK.key);
     const starts = automatic
       .filter((each) => startCql(each) !== false)

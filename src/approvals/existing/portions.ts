@@ -39,7 +39,7 @@ async function startSome(services: ApprovalServices, spaceId: string, run: Exist
   // Waiting for room for the whole portion keeps its requests in one list.
   const wait = await quota.admitBulk({ needed: portion.length * POINTS.all });
   if (wait !== undefined) throw wait;
-  const definition = await checkOrStop(run, await spaces.byId({ product: 'confluence', id: spaceId }));
+  const definition = await checkOrStop(run, await spaces.fetchById({ product: 'confluence', id: spaceId }));
   if (definition === undefined) return;
 
   const ids = portion.slice(0, PER_TASK);

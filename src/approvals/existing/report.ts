@@ -15,7 +15,7 @@ export const namesOf = async (
   id: string,
   { definitionId }: ExistingRun,
 ): Promise<Names> => ({
-  space: (await spaces.byId({ product: 'confluence', id }))?.name ?? `the space ${id}`,
+  space: (await spaces.fetchById({ product: 'confluence', id }))?.name ?? `the space ${id}`,
   definition: (await definitions.find(definitionId))?.definition.name ?? definitionId,
 });
 

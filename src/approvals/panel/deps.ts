@@ -34,9 +34,9 @@ export type PanelDeps = RequestDeps & {
   clock: Clock;
   correlation: string;
   words: ReasonTexts;
-  approvals: Pick<Approvals, 'load' | 'begin' | 'refusalToStart' | 'noteRefused'>;
+  approvals: Pick<Approvals, 'load' | 'begin' | 'findStartRefusal' | 'noteRefused'>;
   loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
-  definitions: Pick<Definitions, 'load' | 'list' | 'offeredOn'>;
+  definitions: Pick<Definitions, 'load' | 'list' | 'listOffered'>;
   dryRun: DryRunner;
   inboxOf: ApprovalInboxLoader;
   names: Pick<ViewerNames, 'fetchVisible'>;

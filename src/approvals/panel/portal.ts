@@ -81,7 +81,7 @@ async function ownRequest(
   { jira, portalSection }: ApprovalServices,
   { key, viewer }: PortalVisit,
 ): Promise<OwnRequest | undefined> {
-  const shown = (await portalSection.shownDefinitions()) ?? [];
+  const shown = (await portalSection.listShownDefinitions()) ?? [];
   if (shown.length === 0) return undefined;
   const item = await jira.fetchWorkItemAsApp(key);
   if (item === undefined || asRecord(item.fields.reporter).accountId !== viewer) return undefined;

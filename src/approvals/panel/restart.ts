@@ -19,7 +19,7 @@ import { refusedText } from '../views/words';
 export type RestartCause = Parameters<ApprovalUpkeep['handle']>[2];
 
 export type RestartDeps = RequestDeps & {
-  approvals: Pick<Approvals, 'refusalToStart'>;
+  approvals: Pick<Approvals, 'findStartRefusal'>;
   roles: Pick<Roles, 'roleOf'>;
   upkeep: Pick<ApprovalUpkeep, 'handle'>;
 };
@@ -102,7 +102,7 @@ export async function restart(
     clock.now(),
   );
   if (!tried.ok) return refuse(tried.error);
-  const refusal = await approvals.refusalToStart(definition, state.subject);
+  const refusal = await approvals.findStartRefusal(definition, state.subject);
   if (refusal !== undefined) return refuse(refusal);
   const closed = approval.status === 'pending' ? await deps.upkeep.handle(stored, cancellation, command) : ok(stored);
   if (!closed.ok) return refuse(closed.error.code);

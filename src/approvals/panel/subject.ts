@@ -61,7 +61,7 @@ export function createSubjectCalls(deps: PanelContext) {
         const { subject, version } = found.value;
         const [stored, { definitions: offered, allowsDirect }, connection] = await Promise.all([
           approvalsOn(found.value, viewer),
-          definitions.offeredOn(subject),
+          definitions.listOffered(subject),
           deps.connections.loadDefault(),
         ]);
         const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));

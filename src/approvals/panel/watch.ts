@@ -27,7 +27,7 @@ type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections' | 'c
   store: Pick<Store, 'getMany'>;
   reads: Pick<Reads, 'endView'>;
   queries: Pick<ApprovalQueries, 'loadMany'>;
-  definitions: Pick<Definitions, 'idsForSubject' | 'findAllActive'>;
+  definitions: Pick<Definitions, 'listOfferedIds' | 'findAllActive'>;
   directSettings: Pick<DirectSettingsStore, 'isStoredAsOn'>;
   upkeep: Pick<ApprovalUpkeep, 'catchUp'>;
   approvals: Pick<Approvals, 'queueRead'>;
@@ -52,7 +52,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
   const offerOn = async (subject: LocatedSubject, { isBrief }: PanelOptions) =>
     isBrief && (await deps.directSettings.isStoredAsOn())
       ? { ids: [], allowsDirect: true }
-      : definitions.idsForSubject(subject);
+      : definitions.listOfferedIds(subject);
 
   async function read(
     viewer: AccountId,

@@ -37,7 +37,7 @@ export function createDryRun({
   clock: Clock;
   approverLookup: ApproverLookup;
   access: Pick<SubjectAccess, 'fetchAccess'>;
-  confinement: Pick<Confinement, 'refusalToStart'>;
+  confinement: Pick<Confinement, 'findStartRefusal'>;
 }) {
   return async function dryRun(
     definition: Definition,
@@ -53,7 +53,7 @@ export function createDryRun({
       applies: startWhen !== undefined && holds(startWhen, read.facts),
     };
     if (!inScope(scope, subject)) return { refused: 'out-of-scope', automatic, steps: [] };
-    const refused = definition.space && (await confinement.refusalToStart(definition, subject));
+    const refused = definition.space && (await confinement.findStartRefusal(definition, subject));
     if (refused !== undefined) return { refused, automatic, steps: [] };
 
     const basis = fingerprintOf(content, definition.terms.changes);

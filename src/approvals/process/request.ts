@@ -28,7 +28,7 @@ export type RequestDeps = {
   correlation: string;
   approvals: Pick<Approvals, 'begin' | 'load'>;
   definitions: Pick<Definitions, 'load'>;
-  directSettings: Pick<DirectSettingsStore, 'load' | 'keepDefault'>;
+  directSettings: Pick<DirectSettingsStore, 'load' | 'persistDefault'>;
   profiles: Pick<Profiles, 'fetchByIds'>;
 };
 
@@ -83,7 +83,7 @@ export async function requestApproval(
   const [first, ...others] = refusals;
   if (first !== undefined) return refuse([first, ...others]);
 
-  if (isDirect(definition)) await deps.directSettings.keepDefault();
+  if (isDirect(definition)) await deps.directSettings.persistDefault();
   const begun = await deps.approvals.begin(definition, { ...about, ...choices }, deps.correlation);
   return begun.ok ? begun : refuse([definitionRefusal(begun.error, subject)]);
 }

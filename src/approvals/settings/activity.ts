@@ -9,7 +9,7 @@ import type { Viewer } from '../../site/subjects/viewer';
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
 import type { Definitions } from '../definition/definitions';
-import { problemsOf } from '../definition/space/problems';
+import { findStartProblems } from '../definition/space/problems';
 import { unlessRefused } from '../definition/space/spaces';
 import type { ViewerVisibility } from '../overview/search/visibility';
 import type { OpenApprovals } from '../store/list-queries';
@@ -48,7 +48,7 @@ export async function warningsOn(deps: WarningDeps, definitions: readonly Defini
     });
     return names.length === 0 ? [] : [[each.id, names] as const];
   });
-  return { deactivated: Object.fromEntries(deactivated), problems: await problemsOf(deps, definitions) };
+  return { deactivated: Object.fromEntries(deactivated), problems: await findStartProblems(deps, definitions) };
 }
 
 /** Counts the open approvals that the viewer would see in All approvals, which each count links to. */

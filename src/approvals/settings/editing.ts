@@ -39,7 +39,7 @@ import { type CheckedDraft, readDraft, undefinedIfUnanswered } from './read-draf
 export type EditingDeps = DeliveryCheckDeps &
   SpaceRuleDeps & {
     definitions: Pick<Definitions, 'list' | 'find' | 'save' | 'archive' | 'restore' | 'isNameTaken'>;
-    spaces: Pick<Spaces, 'byId' | 'byKey'>;
+    spaces: Pick<Spaces, 'fetchById' | 'fetchByKey'>;
     profiles: Pick<Profiles, 'fetchActiveStatus' | 'fetchByIds'>;
     subjects: Pick<Subjects, 'readIfVisible'>;
     confluence: Pick<Confluence, 'isConnected'>;
@@ -112,12 +112,12 @@ export function createEditing(deps: EditingDeps) {
     if (input.id !== undefined && stored === undefined) return err(GONE);
     if (admin !== undefined) return ok({ space: admin.space, stored, admin });
     if (stored === undefined) return newTarget(input.space);
-    return ok({ stored, space: stored.space && ((await spaces.byId(stored.space)) ?? stored.space) });
+    return ok({ stored, space: stored.space && ((await spaces.fetchById(stored.space)) ?? stored.space) });
   }
 
   async function newTarget(wanted: z.output<typeof target.space>): Promise<Result<Target, Refusal>> {
     if (wanted === undefined) return ok({});
-    const space = await spaces.byKey(wanted);
+    const space = await spaces.fetchByKey(wanted);
     return space ? ok({ space }) : err(refused(`Baton can’t find the ${spaceText(wanted)}.`, 'space'));
   }
 

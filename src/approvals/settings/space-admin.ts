@@ -10,7 +10,7 @@ import type { Author } from './editing';
 export type SpaceAdminDeps = {
   jira: Pick<Jira, 'fetchProjectPermissions'>;
   confluence: Pick<Confluence, 'administers'>;
-  spaces: Pick<Spaces, 'byId'>;
+  spaces: Pick<Spaces, 'fetchById'>;
 };
 
 export type SpaceAuthor = Author & { readonly admin: SpaceAdmin };
@@ -29,7 +29,7 @@ export function createSpaceAdminGuard({ jira, confluence, spaces }: SpaceAdminDe
     const permissions = product === 'jira' ? await jira.fetchProjectPermissions(id) : undefined;
     const isAdmin = permissions?.some((each) => each.startsWith('ADMINISTER')) ?? (await confluence.administers(id));
     if (!isAdmin) return err(NOT_ADMIN);
-    const found = await spaces.byId({ product, id });
+    const found = await spaces.fetchById({ product, id });
     return found === undefined ? err(HIDDEN) : ok({ space: found, permissions });
   }
 

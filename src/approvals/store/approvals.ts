@@ -27,7 +27,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'isLicensed' | 'co
   subjectIndex: Pick<SubjectIndex, 'register'>;
   baselines: { atStart(approval: Approval, state: SubjectState): Promise<Approval> };
   markMissing: MarkMissing;
-  confinement: Pick<Confinement, 'refusalToStart'>;
+  confinement: Pick<Confinement, 'findStartRefusal'>;
 };
 
 /** Repeating a request with the same `requestId` returns the same approval. */
@@ -92,7 +92,7 @@ export function createApprovals(deps: Deps) {
     const approval = { ...about, id, subject, facts, content, basis, automatic, isClosed, owner };
     const started = start(definition, approval, clock.now());
     if (!started.ok) return started;
-    const refusal = await refusalToStart(definition, subject);
+    const refusal = await findStartRefusal(definition, subject);
     if (refusal !== undefined && (await records.load(id)) === undefined) return err(refusal);
 
     const next = await deps.baselines.atStart(started.value.next, state);
@@ -108,8 +108,8 @@ export function createApprovals(deps: Deps) {
     return ok(stored);
   }
 
-  const refusalToStart = async (definition: Definition, subject: Subject): Promise<StartRefusal | undefined> =>
-    (await isLicensed()) ? definition.space && deps.confinement.refusalToStart(definition, subject) : 'not-licensed';
+  const findStartRefusal = async (definition: Definition, subject: Subject): Promise<StartRefusal | undefined> =>
+    (await isLicensed()) ? definition.space && deps.confinement.findStartRefusal(definition, subject) : 'not-licensed';
 
   /** Stores a click. The caller queues its check. */
   async function submitClick(loaded: StoredApproval, click: ApprovalClick, attempts?: number): Promise<SubmitResult> {
@@ -175,7 +175,7 @@ export function createApprovals(deps: Deps) {
   return {
     queueRead,
     begin,
-    refusalToStart,
+    findStartRefusal,
     submit: submitClick,
     queueCheck: (id: ApprovalId, clicked?: ClickedRow): Promise<void> => queue.push('relay', { id, clicked }),
     note,

@@ -34,7 +34,7 @@ type Deps = Pick<Ports, 'store' | 'ids' | 'clock'> & {
   queries: Pick<ApprovalQueries, 'loadMany'>;
   definitions: Pick<Definitions, 'find'>;
   operations: Pick<Operations, 'findDefinition' | 'storedAnswerOf'>;
-  spaces: Pick<Spaces, 'byKey'>;
+  spaces: Pick<Spaces, 'fetchByKey'>;
   backfill: { percentOf(pass: string): Promise<number | undefined> };
   access: AccessDiagnosis;
   isActive: (accountId: AccountId) => Promise<boolean>;
@@ -81,7 +81,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
   /** A former key still finds its space, until another space takes that key. */
   async function withId(space: Space | undefined): Promise<Space | undefined> {
     if (space === undefined) return undefined;
-    const found = await deps.spaces.byKey({
+    const found = await deps.spaces.fetchByKey({
       product: space.kind === 'page' ? 'confluence' : 'jira',
       key: space.container,
     });

@@ -122,14 +122,14 @@ describe('an archived definition', () => {
 
     expect(await definitions.load(id)).toBeUndefined();
     expect(await definitions.list()).toEqual([]);
-    expect(await definitions.automaticFor({ kind: 'work-item' })).toEqual([]);
-    expect(await definitions.forSubject({ kind: 'page', container: 'DOCS' })).toEqual([]);
+    expect(await definitions.listAutomatic({ kind: 'work-item' })).toEqual([]);
+    expect(await definitions.listForSubject({ kind: 'page', container: 'DOCS' })).toEqual([]);
     expect(namesOf(await definitions.list('archived'))).toEqual(['Change']);
 
     expect(await definitions.restore(id, ADA)).toMatchObject({ ok: true });
 
     expect(await definitions.load(id)).toMatchObject({ version: 3 });
-    expect(namesOf(await definitions.automaticFor({ kind: 'work-item' }))).toEqual(['Change']);
+    expect(namesOf(await definitions.listAutomatic({ kind: 'work-item' }))).toEqual(['Change']);
     expect(await definitions.list('archived')).toEqual([]);
   });
 
@@ -168,11 +168,11 @@ describe('queries', () => {
     await saved({ name: 'By hand' });
     await saved({ name: 'By label', startWhen: { op: 'exists', fact: 'label' } });
 
-    expect(namesOf(await definitions.automaticFor({ kind: 'work-item' }))).toEqual(['By label', 'Changed later']);
+    expect(namesOf(await definitions.listAutomatic({ kind: 'work-item' }))).toEqual(['By label', 'Changed later']);
 
     await definitions.save({ ...draft({ name: 'Changed later' }), id }, ADA);
 
-    expect(namesOf(await definitions.automaticFor({ kind: 'work-item' }))).toEqual(['By label']);
+    expect(namesOf(await definitions.listAutomatic({ kind: 'work-item' }))).toEqual(['By label']);
   });
 
   it.each([
@@ -186,7 +186,7 @@ describe('queries', () => {
     await saved({ name: 'Documents', scope: chosen([], ['DOCS']) });
     await saved({ name: 'Two', scope: chosen(['SHOP', 'OPS'], ['HR', 'DOCS']) });
 
-    expect(namesOf(await definitions.forSubject(subject))).toEqual(names);
+    expect(namesOf(await definitions.listForSubject(subject))).toEqual(names);
   });
 
   it('read only the definitions in scope', async () => {
@@ -205,7 +205,7 @@ describe('queries', () => {
       vocabulary: NO_VOCABULARY,
     });
 
-    expect(namesOf(await watched.forSubject({ kind: 'work-item', container: 'SHOP' }))).toEqual(['Shop']);
+    expect(namesOf(await watched.listForSubject({ kind: 'work-item', container: 'SHOP' }))).toEqual(['Shop']);
     expect(read).toEqual(['definitions:manual', 'definitions:automatic', 'def-2']);
   });
 
@@ -225,7 +225,7 @@ describe('queries', () => {
 
     await saved({ name: 'New' });
 
-    expect(namesOf(await definitions.forSubject({ kind: 'page' }))).toEqual(['By hand', 'By label', 'New']);
+    expect(namesOf(await definitions.listForSubject({ kind: 'page' }))).toEqual(['By hand', 'By label', 'New']);
   });
 
   it('return definitions that an earlier app version saved, once the scope lists are rebuilt', async () => {
@@ -237,7 +237,7 @@ describe('queries', () => {
       { entity: 'definition', key: id, value },
       { entity: 'definition', key: 'def-9', value: other },
     ]);
-    const inShop = () => definitions.forSubject({ kind: 'work-item', container: 'SHOP' });
+    const inShop = () => definitions.listForSubject({ kind: 'work-item', container: 'SHOP' });
     expect(await inShop()).toEqual([]);
 
     await definitions.relist();
@@ -248,7 +248,7 @@ describe('queries', () => {
   it('return definitions that were saved at the same time', async () => {
     await Promise.all(['A', 'B', 'C'].map((name) => saved({ name })));
 
-    expect(namesOf(await definitions.forSubject({ kind: 'page' }))).toEqual(['A', 'B', 'C']);
+    expect(namesOf(await definitions.listForSubject({ kind: 'page' }))).toEqual(['A', 'B', 'C']);
   });
 
   it('fail on data written by a newer app version', async () => {

@@ -28,7 +28,7 @@ async function givenSite(state?: DefinitionState) {
   /** As a start sees it, and as the panel does. */
   const isOn = async () => [
     (await settings.load()).isOn,
-    (await definitions.offeredOn({ kind: 'page', container: 'HR' })).allowsDirect,
+    (await definitions.listOffered({ kind: 'page', container: 'HR' })).allowsDirect,
   ];
   return { definitions, settings, faultsOf, isOn };
 }

@@ -4,8 +4,8 @@ import { nameInSpace, type OwningSpace } from '../../../src/approvals/core/ownin
 import { toStored } from '../../../src/approvals/definition/definition-codec';
 import { createDefinitions, type Definitions } from '../../../src/approvals/definition/definitions';
 import {
-  type Allowance,
   checkSpaceRights,
+  type SpaceRights,
   withoutPrivateChannels,
 } from '../../../src/approvals/definition/space/check-rights';
 import { createConfinement } from '../../../src/approvals/definition/space/confinement';
@@ -164,9 +164,9 @@ describe('the name of a space’s definition', () => {
 
 describe('the space of a definition', () => {
   const offeredIn = async (container: string) =>
-    (await definitions.forSubject({ kind: 'work-item', container })).length;
+    (await definitions.listForSubject({ kind: 'work-item', container })).length;
   const follow = (byId: OwningSpace | undefined, byKey: OwningSpace | undefined) =>
-    followSpaces({ definitions, spaces: { byId: async () => byId, byKey: async () => byKey } });
+    followSpaces({ definitions, spaces: { fetchById: async () => byId, fetchByKey: async () => byKey } });
 
   it.each([undefined, WIKI, { ...SHOP, id: '2' }])('never changes to %j', async (other) => {
     const { id } = await saved('Review', SHOP);
@@ -201,13 +201,13 @@ describe('the space of a definition', () => {
   ] as const)(
     'is enforced at the start (space: %j, work item in: %s, owner’s access: %s, refusal: %s)',
     async (space, id, access, refusal) => {
-      const { refusalToStart } = createConfinement({
+      const { findStartRefusal } = createConfinement({
         store,
         access: { fetchAccess: async () => access },
-        spaces: { idAround: async () => id },
+        spaces: { fetchCurrentSpaceId: async () => id },
       });
 
-      expect(await refusalToStart(definition({ space }), subjectState().subject)).toBe(refusal);
+      expect(await findStartRefusal(definition({ space }), subjectState().subject)).toBe(refusal);
     },
   );
 });
@@ -219,7 +219,7 @@ describe('the rights of a space’s admin', () => {
     { id: 'C2', name: 'board', kind: 'private', isDefault: true },
   ] as const;
   const confirmed = [{ team, name: 'Shop', isDefault: true, channels }];
-  const allowance: Allowance = {
+  const allowance: SpaceRights = {
     allowsExternal: false,
     fieldTypes: new Map(
       Object.entries({ security: 'securitylevel', reporter: 'user', team: 'group[]', fixVersions: 'version[]' }),

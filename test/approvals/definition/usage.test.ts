@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { definitionsNeedingMail } from '../../../src/approvals/definition/usage';
+import { listDefinitionsNeedingMail } from '../../../src/approvals/definition/usage';
 import { BEN, definition, externalStep, userStep } from '../../support/builders';
 
 it('lists the active definitions that ask people without an account', async () => {
@@ -9,5 +9,5 @@ it('lists the active definitions that ask people without an account', async () =
   ];
   const definitions = { list: async (state = 'active') => (state === 'active' ? active : []) };
 
-  expect(await definitionsNeedingMail({ definitions })).toEqual(['Supplier contract']);
+  expect(await listDefinitionsNeedingMail({ definitions })).toEqual(['Supplier contract']);
 });

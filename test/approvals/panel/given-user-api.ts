@@ -99,7 +99,7 @@ export function given(scenario: Scenario = {}) {
     },
     approvals: {
       noteRefused: async () => {},
-      refusalToStart: async () => scenario.startRefusal,
+      findStartRefusal: async () => scenario.startRefusal,
       load: async (id) => [find(id)].flatMap((each) => (each === undefined ? [] : [storedOf(each)]))[0],
       async begin(_definition, about) {
         began.push(about);
@@ -123,11 +123,11 @@ export function given(scenario: Scenario = {}) {
     definitions: {
       load: async (id) => definitions.find((each) => each.id === id),
       list: async () => definitions,
-      offeredOn: async () => ({ definitions, allowsDirect: false }),
+      listOffered: async () => ({ definitions, allowsDirect: false }),
     },
     directSettings: {
       load: async () => ({ isOn: false, details: [], watched: [], version: 1 }),
-      keepDefault: async () => {},
+      persistDefault: async () => {},
     },
     profiles: { fetchByIds: async () => new Map() },
     dryRun: async () => ({ automatic: { defined: false, applies: false }, steps: [], refused: 'no-step-applies' }),

@@ -24,7 +24,7 @@ function given(first: Partial<World> = {}) {
     correlation: 'c-1',
     approvals,
     definitions: { load: async (id) => world.definitions.find((each) => each.id === id) },
-    directSettings: { load: async () => site, keepDefault: async () => {} },
+    directSettings: { load: async () => site, persistDefault: async () => {} },
     profiles: {
       async fetchByIds(ids) {
         site.lookups += 1;

@@ -61,7 +61,7 @@ export function givenAdmin(scenario: Scenario = {}) {
     },
     store: { getEntity: async () => undefined, getMany: async () => new Map(), setMany: async () => {} },
     clock: fakeClock(),
-    spaces: { byId: async () => undefined, byKey: async () => undefined },
+    spaces: { fetchById: async () => undefined, fetchByKey: async () => undefined },
     profiles: { fetchActiveStatus: async () => new Map() },
     vocabulary: NO_VOCABULARY,
     queue: { push: async () => {} },

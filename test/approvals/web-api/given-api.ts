@@ -53,7 +53,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
     clock,
     directSettings: {
       load: async () => ({ isOn: true, details: [], watched: [], version: 1 }),
-      keepDefault: async () => {},
+      persistDefault: async () => {},
     },
     profiles: {
       fetchByIds: async (people) => new Map(people.map((id) => [id, { accountId: id, name: id, active: id !== CLEO }])),

@@ -11,7 +11,7 @@ import type { ApproverSource, DefinitionDraft } from '../../core/definition';
 type Parts = Pick<DefinitionDraft, 'steps' | 'startWhen' | 'terms'>;
 
 /** The facts that determine what a space's definition may contain. */
-export type Allowance = {
+export type SpaceRights = {
   readonly allowsExternal: boolean;
   /** The types of Jira's fields, by ID. Undefined in Confluence, where the scope already rules fields out. */
   readonly fieldTypes?: ReadonlyMap<string, string>;
@@ -33,7 +33,7 @@ export const EXTERNAL_NOT_ALLOWED =
   'must not be email addresses: a Jira admin hasn’t allowed external approvers in the definitions of spaces';
 
 /** Refuses anything that would let a space admin do or see more through Baton than they could on their own. */
-export function checkSpaceRights({ steps, startWhen, terms }: Parts, allowance: Allowance): DefinitionFaults {
+export function checkSpaceRights({ steps, startWhen, terms }: Parts, allowance: SpaceRights): DefinitionFaults {
   const checkAction = (path: string, effect: Effect): DefinitionFaults => checkEffect(path, effect, allowance);
   return [
     ...checkEach('steps', steps, (path, { asks, outsiders, when, delivery }) => [
@@ -54,7 +54,7 @@ export function checkSpaceRights({ steps, startWhen, terms }: Parts, allowance: 
 function checkAsked(
   path: string,
   asks: ApproverSource,
-  { allowsExternal, fieldTypes, permissions }: Allowance,
+  { allowsExternal, fieldTypes, permissions }: SpaceRights,
 ): DefinitionFaults {
   if (asks.type === 'external') return faultIf(!allowsExternal, path, EXTERNAL_NOT_ALLOWED);
   const isGroupField = asks.type === 'field' && !/^(user|string$)/.test(fieldTypes?.get(asks.field.id) ?? '');
@@ -106,7 +106,7 @@ function permissionFor(effect: Effect): keyof typeof PERMISSION_NAMES {
   }
 }
 
-function checkEffect(path: string, effect: Effect, { fieldTypes, permissions }: Allowance): DefinitionFaults {
+function checkEffect(path: string, effect: Effect, { fieldTypes, permissions }: SpaceRights): DefinitionFaults {
   const needed = permissionFor(effect);
   const isSettable = (field: string): boolean =>
     field === 'assignee' || SETTABLE_TYPES.includes(fieldTypes?.get(field)?.replace('[]', '') ?? '');
@@ -125,7 +125,7 @@ function checkEffect(path: string, effect: Effect, { fieldTypes, permissions }: 
 }
 
 /** Private and unknown channels get the same response, so that it reveals nothing about either. */
-function checkChannel(path: string, delivery: Delivery | undefined, { workspaces }: Allowance): DefinitionFaults {
+function checkChannel(path: string, delivery: Delivery | undefined, { workspaces }: SpaceRights): DefinitionFaults {
   return faultIf(
     delivery !== undefined && workspaces !== undefined && !isOffered(delivery, workspaces),
     `${path}.channel`,

@@ -12,7 +12,7 @@ import type { Spaces } from './spaces';
 type Deps = {
   store: Pick<Store, 'getEntity'>;
   access: Pick<SubjectAccess, 'fetchAccess'>;
-  spaces: Pick<Spaces, 'idAround'>;
+  spaces: Pick<Spaces, 'fetchCurrentSpaceId'>;
 };
 
 type DefinitionOwnership = Pick<Definition, 'owner' | 'space'>;
@@ -24,10 +24,13 @@ export type Confinement = ReturnType<typeof createConfinement>;
  * that its owner can open. They are never cached, and cost nothing for a site definition.
  */
 export function createConfinement({ store, access, spaces }: Deps) {
-  async function refusalOn({ owner, space }: DefinitionOwnership, subject: Subject): Promise<SpaceRefusal | undefined> {
+  async function findRefusal(
+    { owner, space }: DefinitionOwnership,
+    subject: Subject,
+  ): Promise<SpaceRefusal | undefined> {
     if (space === undefined) return undefined;
     if (subject.kind !== subjectKindOf(space)) return 'outside-space';
-    const around = await spaces.idAround(subject);
+    const around = await spaces.fetchCurrentSpaceId(subject);
     if (around === undefined) return 'owner-without-access';
     if (around !== space.id) return 'outside-space';
     return (await access.fetchAccess(subject, owner)) === 'yes' ? undefined : 'owner-without-access';
@@ -37,11 +40,11 @@ export function createConfinement({ store, access, spaces }: Deps) {
     space !== undefined && !(await allowsExternal(store));
 
   return {
-    refusalOn,
+    findRefusal,
     bansExternal,
 
-    async refusalToStart(definition: Definition, subject: Subject): Promise<SpaceRefusal | undefined> {
-      const refusal = await refusalOn(definition, subject);
+    async findStartRefusal(definition: Definition, subject: Subject): Promise<SpaceRefusal | undefined> {
+      const refusal = await findRefusal(definition, subject);
       if (refusal !== undefined) return refusal;
       return hasExternalApprovers(definition) && (await bansExternal(definition)) ? 'external-not-allowed' : undefined;
     },
@@ -50,13 +53,13 @@ export function createConfinement({ store, access, spaces }: Deps) {
      * For an action, or a message to a channel or an external approver. Every email to such an approver carries their
      * link, except the closing one.
      */
-    async refusalToDeliver(
+    async findDeliveryRefusal(
       { definition, subject }: Approval,
       { topic, recipient }: Pick<PlannedNotification, 'topic' | 'recipient'>,
     ): Promise<SpaceRefusal | undefined> {
       const sendsLink = recipient !== undefined && isExternal(recipient) && topic !== CLOSING_EMAIL;
       if (sendsLink && (await bansExternal(definition))) return 'external-not-allowed';
-      return refusalOn(definition, subject);
+      return findRefusal(definition, subject);
     },
   };
 }

@@ -8,7 +8,7 @@ import type { Spaces } from './spaces';
 
 type Deps = {
   definitions: Pick<Definitions, 'list' | 'updateSpace' | 'refreshSpaces' | 'archive'>;
-  spaces: Pick<Spaces, 'byId' | 'byKey'>;
+  spaces: Pick<Spaces, 'fetchById' | 'fetchByKey'>;
 };
 
 export const hasOldName = ({ space }: Definition, present: OwningSpace): boolean =>
@@ -19,15 +19,15 @@ export const hasOldName = ({ space }: Definition, present: OwningSpace): boolean
  * one has taken its key, the definition is archived.
  */
 export async function followSpaces({ definitions, spaces }: Deps): Promise<void> {
-  const byId = lazilyFor((product: OwningSpace['product'], id: string) => spaces.byId({ product, id }));
+  const fetchById = lazilyFor((product: OwningSpace['product'], id: string) => spaces.fetchById({ product, id }));
 
   async function followOwnSpace(definition: Definition, space: OwningSpace): Promise<void> {
-    const present = await byId(space.product, space.id);
+    const present = await fetchById(space.product, space.id);
     if (present !== undefined) {
       if (hasOldName(definition, present)) await definitions.updateSpace(definition.id, present);
       return;
     }
-    const successor = await spaces.byKey(space);
+    const successor = await spaces.fetchByKey(space);
     if (successor !== undefined && !isSameSpace(successor, space)) await definitions.archive(definition.id, 'system');
   }
 

@@ -45,8 +45,8 @@ export async function noteMissedStart(
   });
 }
 
-/** Whether the page is one of the day's first few that are too large. A repeated call gets the same answer. */
-export async function isAmongFirstLargePages(
+/** Records a page that is too large, and returns whether it is one of the day's first few. Safe to repeat. */
+export async function claimLargePageNotice(
   deps: ChangeLogPorts,
   definition: Definition,
   { id }: SubjectKey,
@@ -61,7 +61,7 @@ export async function isAmongFirstLargePages(
 }
 
 /** The refusals of the last week, by definition ID. Saving a definition clears its entry. */
-export async function recentMissedStarts(
+export async function loadRecentMissedStarts(
   store: Pick<Store, 'getMany'>,
   definitions: readonly Definition[],
   now: Instant,

@@ -2,7 +2,7 @@ import type { Ports } from '../../../base/ports';
 import type { Profiles } from '../../../site/people/profiles';
 import type { Definition } from '../../core/definition';
 import { hasExternalApprovers } from '../../core/owning-space';
-import { missedStartText, recentMissedStarts } from './missed-starts';
+import { loadRecentMissedStarts, missedStartText } from './missed-starts';
 import { allowsExternal } from './policy';
 import { unlessRefused } from './spaces';
 
@@ -12,7 +12,7 @@ const OWNER_GONE = 'Can’t start, because its owner is deactivated. Open it and
 const EXTERNAL = 'Can’t start, because it names external approvers. Remove them, or ask a Jira admin to allow them.';
 
 /** Returns why space definitions can't start, by definition ID. Ignores site definitions. */
-export async function problemsOf(
+export async function findStartProblems(
   { store, clock, profiles }: Deps,
   definitions: readonly Definition[],
 ): Promise<Readonly<Record<string, string>>> {
@@ -21,7 +21,7 @@ export async function problemsOf(
   const [active, isExternalAllowed, missed] = await Promise.all([
     unlessRefused(profiles.fetchActiveStatus(owned.map(({ owner }) => owner))),
     allowsExternal(store),
-    recentMissedStarts(store, owned, clock.now()),
+    loadRecentMissedStarts(store, owned, clock.now()),
   ]);
 
   function problemOf(definition: Definition): string | undefined {

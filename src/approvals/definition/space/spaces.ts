@@ -22,17 +22,17 @@ export function createSpaces({ jira, confluence }: Deps) {
     return found && { product, id: found.id, key: found.key, name: found.name };
   }
 
-  async function projectIdOf(workItem: string): Promise<string | undefined> {
+  async function fetchProjectId(workItem: string): Promise<string | undefined> {
     const { id } = asRecord((await jira.fetchWorkItemAsApp(workItem, ['project']))?.fields.project);
     return id === undefined ? undefined : String(id);
   }
 
   return {
-    byId: ({ product, id }: SpaceSelector<'id'>): Promise<OwningSpace | undefined> => find(product, 'id', id),
-    byKey: ({ product, key }: SpaceSelector<'key'>): Promise<OwningSpace | undefined> => find(product, 'key', key),
+    fetchById: ({ product, id }: SpaceSelector<'id'>): Promise<OwningSpace | undefined> => find(product, 'id', id),
+    fetchByKey: ({ product, key }: SpaceSelector<'key'>): Promise<OwningSpace | undefined> => find(product, 'key', key),
     /** The ID of the space that the subject is in now. */
-    idAround: ({ kind, id }: SubjectKey): Promise<string | undefined> =>
-      unlessRefused(kind === 'page' ? confluence.fetchSpaceId(id) : projectIdOf(id)),
+    fetchCurrentSpaceId: ({ kind, id }: SubjectKey): Promise<string | undefined> =>
+      unlessRefused(kind === 'page' ? confluence.fetchSpaceId(id) : fetchProjectId(id)),
   };
 }
 

@@ -8,7 +8,7 @@ import { OVER_PAGE_LIMITS, type Subject } from '../../../site/subjects/core/mode
 import type { StartRefusal } from '../../core/commands/start';
 import type { Definition } from '../../core/definition';
 import { spaceText } from '../../core/owning-space';
-import { isAmongFirstLargePages, missedStartText, noteMissedStart } from '../../definition/space/missed-starts';
+import { claimLargePageNotice, missedStartText, noteMissedStart } from '../../definition/space/missed-starts';
 import { ROLES, refusedStartKey } from '../keys';
 import { pageOf, refusalsOn, UNNAMED_REFUSALS } from './ids';
 import { type StartNote, type StartNoticeDeps, startNoticeHistory, startNoticeSnapshot, topicOf } from './notices';
@@ -47,7 +47,7 @@ export function createRefusedStarts(deps: Deps): Notifier & { report: ReportRefu
       const at = clock.now();
       const day = Math.floor(at / DAY_MS);
       const isLarge = refusal === 'page-too-large';
-      const page = isLarge && (await isAmongFirstLargePages(deps, definition, subject, day)) ? subject : undefined;
+      const page = isLarge && (await claimLargePageNotice(deps, definition, subject, day)) ? subject : undefined;
       if (!isLarge && refusal !== 'not-licensed') await noteMissedStart(deps, definition, refusal);
 
       const to = isLarge

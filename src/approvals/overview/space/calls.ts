@@ -74,7 +74,7 @@ export function createSpaceCalls(services: ApprovalServices) {
   }
 
   async function summaryOf(space: ConfluenceSpace, counting: ReturnType<typeof countRows>): Promise<SpaceOverview> {
-    const [counts, offer] = await Promise.all([counting, definitions.offeredOn(locationOf(space))]);
+    const [counts, offer] = await Promise.all([counting, definitions.listOffered(locationOf(space))]);
     const named = offer.definitions.map(({ id, name, steps }) => ({ id, name, firstStep: firstStepOf(steps) }));
     return {
       space,

@@ -34,7 +34,7 @@ export async function loadContent(
 ): Promise<FormContent | undefined> {
   const { subject } = admitted.state;
   const [{ definitions, allowsDirect }, stored] = await Promise.all([
-    deps.definitions.offeredOn(subject),
+    deps.definitions.listOffered(subject),
     deps.loadApprovals(subject),
   ]);
   const earlier = stored.map(({ state }) => state).sort(newestFirst);
