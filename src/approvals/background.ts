@@ -71,7 +71,7 @@ async function refreshFromSubject(
 export const listenToProducts =
   (services: ApprovalServices): ProductListener =>
   async (event) => ({
-    refs: [...(await services.changes.refsOf(event)), ...backlogRefsOf(event)],
+    refs: [...(await services.changes.listRefs(event)), ...backlogRefsOf(event)],
     async handle(rows) {
       const { queue, changes, backlog, waitingStarts } = services;
       await recheckUrgency(services, event, rows);

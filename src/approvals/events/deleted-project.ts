@@ -45,7 +45,7 @@ export function followDeletedProject(deps: Deps, progress: Progress): Promise<vo
 async function findPortion(store: Store, progress: Progress): Promise<Portion> {
   const found: Approval[] = [];
   let rows = 0;
-  for await (const { list, approval } of pendingFrom(store, progress)) {
+  for await (const { list, approval } of scanPending(store, progress)) {
     const hasAdvanced = list > progress.list || approval.startedAt > progress.from;
     const isFull = rows >= STEP.rows || found.length >= STEP.found;
     if (isFull && hasAdvanced) return { found, next: { list, from: approval.startedAt } };
@@ -56,7 +56,7 @@ async function findPortion(store: Store, progress: Progress): Promise<Portion> {
 }
 
 /** Leaves out what started after the deletion, because a project can be restored. */
-async function* pendingFrom(store: Store, progress: Progress): AsyncGenerator<{ list: number; approval: Approval }> {
+async function* scanPending(store: Store, progress: Progress): AsyncGenerator<{ list: number; approval: Approval }> {
   for (const [list, name] of [...PENDING_LISTS.entries()].slice(progress.list)) {
     const range = { from: list === progress.list ? progress.from : 0, to: progress.deletedAt };
     for await (const rows of queryPages(store, { entity: 'approval', index: 'by-state', partition: [name], range }))

@@ -13,10 +13,10 @@ import { subjectTask } from '../../site/subjects/events/product-event';
 import { backlogTask } from '../store/tasks';
 import { type WaitingWork, waitingRef } from '../store/waiting-row';
 import type { SubjectChanges } from './subject-changes';
-import { causedBy, nextSerial, resting, type WaitingRows, without } from './waiting-rows';
+import { nextSerial, type WaitingRows, withBackoff, withLane, without } from './waiting-rows';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & {
-  waitingRows: Pick<WaitingRows, 'load' | 'change' | 'inTurns'>;
+  waitingRows: Pick<WaitingRows, 'load' | 'change' | 'loadNextTurns'>;
   changes: Pick<SubjectChanges, 'onEvent'>;
 };
 
@@ -68,7 +68,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
     await waitingRows.change(event.subject, (waiting) => finish(withEvent(waiting, event, clock.now())), rows);
   }
 
-  const strike = (subject: SubjectKey, done: WaitingWork['events']): Promise<void> =>
+  const removeHandled = (subject: SubjectKey, done: WaitingWork['events']): Promise<void> =>
     waitingRows.change(subject, (waiting) => ({
       ...waiting,
       events: without(waiting.events, done),
@@ -94,7 +94,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
   async function postpone(event: KnownSubjectEvent, error: unknown): Promise<void> {
     const warn = (cause: unknown) => log.warn('event-postponed', { eventType: event.type, ...describeError(cause) });
     warn(error);
-    await add(event, { finish: (waiting) => resting(waiting, clock.now()) }).catch(warn);
+    await add(event, { finish: (waiting) => withBackoff(waiting, clock.now()) }).catch(warn);
     const delaySeconds = taskDelaySeconds(error, POSTPONED_SECONDS, { isBackground: true });
     await queue.push('commands', subjectTask.of(event), delaySeconds);
   }
@@ -107,7 +107,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
     const reads = await inParallel(1, events, ({ event, since }) =>
       changes.onEvent(event, { until, waitingSince: since }),
     );
-    if (events.length > 0) await strike(subject, events);
+    if (events.length > 0) await removeHandled(subject, events);
     return reads.filter(Boolean).length;
   }
 
@@ -167,7 +167,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
       // Each minute of a bulk change queues a run. A run that arrives during the pause leaves the work to the next one.
       if (clock.now() < Number((await store.getMany([PAUSE_REF])).get(PAUSE_REF.key) ?? 0)) return;
       const hasAdopted = await adoptEarlierRows();
-      const turns = await waitingRows.inTurns('events', EVENTS_PER_RUN, after);
+      const turns = await waitingRows.loadNextTurns('events', EVENTS_PER_RUN, after);
       if (turns.length === 0 && !hasAdopted) return;
       const used = { events: 0, reads: 0 };
       let last = after;
@@ -198,7 +198,7 @@ function withEvent(waiting: WaitingWork, event: KnownSubjectEvent, now: Instant)
     serial: nextSerial(waiting),
   };
   const by = event.type === 'subject-changed' ? event.by : undefined;
-  return { ...causedBy(waiting, by), events: [...without(waiting.events, replaced), added] };
+  return { ...withLane(waiting, by), events: [...without(waiting.events, replaced), added] };
 }
 
 /** Whether the event says nothing that the subject's state and history don't. */

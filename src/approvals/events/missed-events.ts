@@ -16,7 +16,7 @@ import type { ApprovalQueries } from '../store/store';
 import { entryRef, parseEntry } from '../store/subject-index';
 import { mayBeDue } from './automatic-start';
 import type { EventBacklog } from './event-backlog';
-import { countSpaces, regainedSpaces } from './regained-spaces';
+import { detectRegainedSpaces, loadRegainedSearch } from './regained-spaces';
 import { type Clause, createClauseSearch, type SearchDeps, type SearchTask } from './search-clauses';
 
 type Deps = SearchDeps & {
@@ -57,7 +57,7 @@ export function createMissedEventSearch(deps: Deps) {
       task,
     );
     if (!hasApprovals) return;
-    const regained = await (task === undefined ? countSpaces(deps) : regainedSpaces(deps));
+    const regained = await (task === undefined ? detectRegainedSpaces(deps) : loadRegainedSearch(deps));
     if (regained !== undefined) await search([{ ...regained, forms: WITH_APPROVAL }], task);
   };
 
@@ -75,13 +75,13 @@ export function createMissedEventSearch(deps: Deps) {
       limit: PAGE,
       cursor: window.cursor,
     });
-    await backlog.addAll(await eventsFor(items, automatic, from - OVERLAP_MS));
+    await backlog.addAll(await findMissedEvents(items, automatic, from - OVERLAP_MS));
     const last = items.at(-1);
     return { cursor, createdAt: last && Date.parse(String(last.fields.created)) };
   }
 
   /** Search results can be stale, so they only select the work items to read again. */
-  async function eventsFor(
+  async function findMissedEvents(
     items: readonly FoundWorkItem[],
     automatic: readonly Definition[],
     missedSince: Instant,
@@ -92,15 +92,15 @@ export function createMissedEventSearch(deps: Deps) {
     const stored = await queries.loadMany(items.flatMap((item) => entryOf(item).approvals));
 
     return items.flatMap((item): readonly KnownSubjectEvent[] => {
-      const { history = { isComplete: false, changes: [] } } = item;
+      const { history: changelog = { isComplete: false, changes: [] } } = item;
       const state = toWorkItemState(item, '');
-      const story = { state, past: workItemHistory({ ...item, history }, state.facts), owners: [] };
-      const about = { story, entry: entryOf(item), lookedAt: clock.now(), missedSince };
+      const history = { state, past: workItemHistory({ ...item, history: changelog }, state.facts), owners: [] };
+      const about = { history, entry: entryOf(item), lookedAt: clock.now(), missedSince };
       const isDue = automatic.some((definition) => mayBeDue(definition, about));
       const isEdited = stored.some(
         ({ state: approval }) =>
           approval.subject.id === item.id &&
-          history.changes.some(
+          changelog.changes.some(
             ({ at, items: entries }) =>
               at >= Math.max(missedSince, approval.startedAt) &&
               isConcernedBy(approval, { fields: changedFields(entries.map(({ logged }) => logged)) }),

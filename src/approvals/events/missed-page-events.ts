@@ -129,8 +129,8 @@ export function createMissedPageSearch(deps: Deps) {
     const events = found?.pages.flatMap((page) => {
       const facts = pageFacts(page);
       const state = { subject: { kind: 'page' }, facts } as const;
-      const story = { state, past: pageHistory(page, facts, undefined) };
-      const about = { story, entry: page.entry, lookedAt: clock.now(), missedSince: 0 };
+      const history = { state, past: pageHistory(page, facts, undefined) };
+      const about = { history, entry: page.entry, lookedAt: clock.now(), missedSince: 0 };
       if (automatic.some((each) => mayBeDue(each, about))) return [eventOf(page, false)];
       return isBehind(page, clock.now()) ? [eventOf(page, true)] : [];
     });

@@ -24,13 +24,13 @@ const seenSchema = z.object({
 const load = async (store: Deps['store']) => seenSchema.safeParse((await store.getMany([{ key: KEY }])).get(KEY)).data;
 
 /** What is left to search since a space came back. */
-export const regainedSpaces = async ({ store }: Deps): Promise<SearchPart | undefined> => (await load(store))?.back;
+export const loadRegainedSearch = async ({ store }: Deps): Promise<SearchPart | undefined> => (await load(store))?.back;
 
 /**
  * Jira sends no events for a space that is hidden from Baton, and none when it is back. So Baton counts the spaces. A
  * count can't tell a new space from a returning one, so every increase calls for a search back to the oldest loss.
  */
-export async function countSpaces({ store, clock, jira }: Deps): Promise<SearchPart | undefined> {
+export async function detectRegainedSpaces({ store, clock, jira }: Deps): Promise<SearchPart | undefined> {
   const at = clock.now();
   const stored = await load(store);
   const count = await jira.countProjects();

@@ -56,7 +56,7 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
   }
 
   /** The oldest rows of up to `most` people, beginning after the lane `after`: first one of each, then their second. */
-  async function inTurns(stage: Stage, most: number, after = ''): Promise<readonly Turn[]> {
+  async function loadNextTurns(stage: Stage, most: number, after = ''): Promise<readonly Turn[]> {
     const lanes = new Map<string, Turn[]>();
     await collect(lanes, `${stage}:${after}${after && END}`, `${stage}:${END}`, most);
     if (after !== '') await collect(lanes, `${stage}:`, `${stage}:${after}${END}`, most);
@@ -124,7 +124,7 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
     return Math.min(count, most);
   }
 
-  return { load, change, inTurns, review, countStarts };
+  return { load, change, loadNextTurns, review, countStarts };
 }
 
 export type WaitingRows = ReturnType<typeof createWaitingRows>;
@@ -139,14 +139,14 @@ function turnOf(waiting: WaitingWork): string {
 }
 
 /** A row takes the turns of the person who caused its first start, or else its last event. */
-export function causedBy(waiting: WaitingWork, by: AccountId | undefined): WaitingWork {
+export function withLane(waiting: WaitingWork, by: AccountId | undefined): WaitingWork {
   const isKept = by === undefined || waiting.starts.length > 0;
   const lane = isKept ? waiting.lane : createHash('sha256').update(by).digest('hex').slice(0, 8);
   return { ...waiting, lane, restsUntil: undefined };
 }
 
 /** A row rests as long as it has already waited, and a day at most. */
-export function resting(waiting: WaitingWork, now: Instant): WaitingWork {
+export function withBackoff(waiting: WaitingWork, now: Instant): WaitingWork {
   const since = Math.min(...[...waiting.events, ...waiting.starts].map((each) => each.since));
   return { ...waiting, restsUntil: now + Math.min(now - since, DAY_MS) };
 }

@@ -13,7 +13,7 @@ export const createCorrectedCalls = ({ clock, backfill }: Pick<ApprovalServices,
   'approvals/corrected': call({
     access: 'admin',
     async run(): Promise<Answer<{ subjects: number; isRunning: boolean }>> {
-      const reports = await Promise.all(VERDICT_PASSES.map((pass) => backfill.reportOf(pass)));
+      const reports = await Promise.all(VERDICT_PASSES.map((pass) => backfill.loadReport(pass)));
       const recent = reports.filter(
         ({ completeAt }) => completeAt === undefined || clock.now() <= completeAt + SHOWN_MS,
       );

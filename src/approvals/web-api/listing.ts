@@ -35,7 +35,7 @@ type Deps = Pick<Ports, 'store' | 'ids' | 'clock'> & {
   definitions: Pick<Definitions, 'find'>;
   operations: Pick<Operations, 'findDefinition' | 'storedAnswerOf'>;
   spaces: Pick<Spaces, 'fetchByKey'>;
-  backfill: { percentOf(pass: string): Promise<number | undefined> };
+  backfill: { resumeAndGetPercent(pass: string): Promise<number | undefined> };
   access: AccessDiagnosis;
   isActive: (accountId: AccountId) => Promise<boolean>;
   findPerson: FindPerson;
@@ -134,7 +134,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
     const opened = input.cursor === undefined ? undefined : await cursors.open(input.cursor);
     if (input.cursor !== undefined && !opened?.startsWith(mark)) return BAD_CURSOR;
 
-    const percent = await backfill.percentOf(LISTS_PASS);
+    const percent = await backfill.resumeAndGetPercent(LISTS_PASS);
     const { visibility, hasUnchecked } = createListVisibility(deps);
     // Responses use the stored keys and titles, so a subject needs no check if those don't match.
     const asAnswered: ListFilter = { ...filter.value, trustsNamesOf: 'all' };

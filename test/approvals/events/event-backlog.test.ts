@@ -81,8 +81,8 @@ it('gives everyone a turn before anyone gets a second, although a run has room f
   for (const person of [0, 1, 2, 3, 4, 5]) await backlog.addAll(many(5, toAccountId(`person-${person}`), person * 10));
   clock.advance(60_000);
 
-  const first = await waitingRows.inTurns('events', 4);
-  const second = await waitingRows.inTurns('events', 4, first.at(-1)?.lane);
+  const first = await waitingRows.loadNextTurns('events', 4);
+  const second = await waitingRows.loadNextTurns('events', 4, first.at(-1)?.lane);
 
   expect(new Set([...first, ...second.slice(0, 2)].map(({ lane }) => lane)).size).toBe(6);
   expect(second.slice(2)).toEqual(first.slice(0, 2));

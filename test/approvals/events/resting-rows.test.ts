@@ -16,11 +16,11 @@ it.each([
   const rows = createWaitingRows({ store, clock });
   const data = { v: 1, subject, starts: [{ definition: 'def-1', since: 0 }], restsUntil: clock.now() };
   await store[write]('subject', waitingRef(subject).key, { version: 1, data });
-  expect(await rows.inTurns('starts', 5)).toEqual([]);
+  expect(await rows.loadNextTurns('starts', 5)).toEqual([]);
 
   await rows.review();
 
-  expect(await rows.inTurns('starts', 5)).toMatchObject([{ subject }]);
+  expect(await rows.loadNextTurns('starts', 5)).toMatchObject([{ subject }]);
 });
 
 it('finds a rested row behind many that still rest, without reading them all', async () => {
@@ -37,5 +37,5 @@ it('finds a rested row behind many that still rest, without reading them all', a
   expect(await rows.review()).toEqual({ events: false, starts: true, revived: true });
 
   expect(query).toHaveBeenCalledTimes(8);
-  expect(await rows.inTurns('starts', 5)).toMatchObject([{ subject: { id: '9' } }]);
+  expect(await rows.loadNextTurns('starts', 5)).toMatchObject([{ subject: { id: '9' } }]);
 });

@@ -307,5 +307,5 @@ describe('a subject deletion', () => {
 });
 
 async function isConcerned({ changes, store }: ReturnType<typeof givenEngine>, event: KnownSubjectEvent) {
-  return changes().isConcerned(event, await store.getMany(await changes().refsOf(event)));
+  return changes().isConcerned(event, await store.getMany(await changes().listRefs(event)));
 }

@@ -58,11 +58,11 @@ export const hasLabel = ({ label = [] }: SubjectFacts, name: string): boolean =>
 /** Compares the record with the subject. The label is `released` if anyone but Baton has set or removed it since. */
 export function observedState(
   { name, state, at }: LabelRecord,
-  story: SubjectWithHistory,
+  history: SubjectWithHistory,
   baton: AccountId,
 ): LabelState {
-  const isPresent = hasLabel(story.state.facts, name);
-  const last = story.past.find(({ facts }) => facts !== undefined && hasLabel(facts, name) !== isPresent);
+  const isPresent = hasLabel(history.state.facts, name);
+  const last = history.past.find(({ facts }) => facts !== undefined && hasLabel(facts, name) !== isPresent);
   if (last !== undefined && last.at >= at && last.by !== baton) return 'released';
   const found = isPresent ? 'added' : 'removed';
   return state === 'changing' || state === found ? found : 'released';

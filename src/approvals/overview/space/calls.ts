@@ -57,7 +57,7 @@ function firstStepOf(steps: readonly StepDefinition[]): FirstStepView | undefine
 
 /** Undefined once older approvals are in the lists. */
 export async function backfillViewOf(backfill: ApprovalServices['backfill']): Promise<BackfillView | undefined> {
-  const percent = await backfill.percentOf(LISTS_PASS);
+  const percent = await backfill.resumeAndGetPercent(LISTS_PASS);
   return percent === undefined ? undefined : { percent };
 }
 

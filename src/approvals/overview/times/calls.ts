@@ -34,7 +34,7 @@ export function createTimesCalls(deps: ApprovalServices) {
       async run({ days, ...scope }, viewer): Promise<Answer<StepTimesView>> {
         const since = clock.now() - days * DAY_MS;
         // Read this first, so that the results don't look complete if the backfill ends during the scan.
-        const percent = await backfill.percentOf(LISTS_PASS);
+        const percent = await backfill.resumeAndGetPercent(LISTS_PASS);
         const spaces = createViewerSpaces(deps, viewer);
         const space = scope.space && (await spaces.find(scope.space));
         // Even a truncated report would reveal that a hidden space has approvals.

@@ -47,7 +47,7 @@ async function given(approvals: number) {
 
   const stages = () => Array.from({ length: approvals }, (_, n) => lists.rowOf(n).stage);
   const expected = Array.from({ length: approvals }, (_, n) => (n % 2 === 0 ? 'replaced' : 'approved'));
-  return { ...lists, tasks, on, runAll, stages, expected, percent: () => on().percentOf(LISTS_PASS) };
+  return { ...lists, tasks, on, runAll, stages, expected, percent: () => on().resumeAndGetPercent(LISTS_PASS) };
 }
 
 describe('the backfill', () => {
@@ -81,7 +81,7 @@ describe('the backfill', () => {
       await backfill.resume();
       await runAll(backfill);
 
-      expect(await backfill.percentOf('later')).toBe(percent);
+      expect(await backfill.resumeAndGetPercent('later')).toBe(percent);
     },
   );
 
