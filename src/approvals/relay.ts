@@ -26,7 +26,7 @@ import { withUncheckedNotices } from './notify/planning/unchecked-notices';
 import { leftOutBy } from './notify/planning/unsent';
 import { notePagesInUse } from './notify/subject/page-properties';
 import { approvalPublication } from './notify/webhook-events';
-import { cancelNeedless, hasTurnChange, markSeries } from './process/overruling';
+import { cancelOverruledOrUndone, hasTurnChange, markSeries } from './process/overruling';
 import type { ApprovalServices } from './services';
 import { toAuditEntry } from './store/entries';
 import type { StoredApproval } from './store/store';
@@ -140,7 +140,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const movesInLists = isListedWrongly(all);
     const toTell = subject.kind === 'work-item' && (movesInLists || outbox.some(mayChangeState)) ? listeners : [];
     for (const each of toTell) await each.handle({ workItemId: subject.id, definition: definition.id }, services.store);
-    await cancelNeedless(services, onSubject);
+    await cancelOverruledOrUndone(services, onSubject);
     if (movesInLists || all.some(hasTurnChange)) await markSeries(services, all);
   }
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { overdueSince } from '../../src/approvals/core/deadlines/overdue';
 import { decide } from '../../src/approvals/core/decide';
 import { parseStored } from '../../src/approvals/definition/definition-codec';
-import { clockOf } from '../../src/approvals/process/deadline-times';
+import { computeClock } from '../../src/approvals/process/deadline-times';
 import { parseDraftFile } from '../../src/approvals/schema/definition-draft';
 import { approvalCodec } from '../../src/approvals/store/store';
 import { loadWorkingTime } from '../../src/base/time/calendar';
@@ -25,7 +25,7 @@ it('calculates deadlines for released definitions as before', async () => {
 
   for (const { definition, deadline } of timed) {
     const { next } = startedApproval({ ...definition, steps: [step({ deadline })] }, { at: FRIDAY_EVENING });
-    const [clock] = await Promise.all(next.steps.map((each) => clockOf(next, each, FRIDAY_EVENING)));
+    const [clock] = await Promise.all(next.steps.map((each) => computeClock(next, each, FRIDAY_EVENING)));
     expect(clock?.dueAt).toBe(time.after(definition.terms.calendar, FRIDAY_EVENING, deadline.dueInMinutes));
     expect(clock?.onExpiry).not.toBe('wait');
   }

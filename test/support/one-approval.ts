@@ -3,7 +3,7 @@ import type { ApprovalCommand } from '../../src/approvals/core/command';
 import type { Definition } from '../../src/approvals/core/definition';
 import type { Approval } from '../../src/approvals/core/model';
 import { applyAll, eventsOf, startRun } from '../../src/approvals/core/run';
-import { clockOf } from '../../src/approvals/process/deadline-times';
+import { computeClock } from '../../src/approvals/process/deadline-times';
 import type { PersonId } from '../../src/base/shared/brand';
 import { fingerprintOf } from '../../src/site/subjects/content/fingerprint';
 import type { SubjectState } from '../../src/site/subjects/core/model';
@@ -48,7 +48,7 @@ export function oneApproval(definition: Definition, first: SubjectState = subjec
     },
     async lookUp(people: Parameters<typeof staffing>[0], step = 0) {
       const open = run.approval.steps[step];
-      run = applyAll(run, [staffing(people, { step, clock: open && (await clockOf(run.approval, open, now())) })]);
+      run = applyAll(run, [staffing(people, { step, clock: open && (await computeClock(run.approval, open, now())) })]);
       return this;
     },
     /** The people who have a seat in a step. */

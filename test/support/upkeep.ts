@@ -19,8 +19,8 @@ const noOne = async () => ({ users: [], groups: [] });
 
 /** For tests that don't look at changed words. */
 export const NO_BASELINES = {
-  atStart: async (approval) => ({ ...approval, baselines: [] }),
-  afterEdit: async () => [],
+  initialize: async (approval) => ({ ...approval, baselines: [] }),
+  rebuildAfterEdit: async () => [],
   refresh: async () => undefined,
   forget: async () => {},
 };
@@ -37,7 +37,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     definitions: { load: async () => undefined },
     subjects: { read: async () => subjectState(), areEditsMinor: async () => false },
     rights: createRights({ access: { fetchAccess: async () => 'yes' }, profiles }),
-    roles: { roleOf: async (_approval, { token }) => token && { type: 'token' } },
+    roles: { fetchRole: async (_approval, { token }) => token && { type: 'token' } },
     approverLookup: createApproverLookup({
       jira: { fetchEmails: async () => undefined },
       clock: given.clock,

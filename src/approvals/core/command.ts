@@ -185,7 +185,7 @@ export type ApprovalCommand =
       readonly isGone: boolean;
       readonly away: NonNullable<Staffing['away']>;
     }
-  /** Records why Baton could not start the renewal. If `because` is missing, the renewal did start after all. */
+  /** Records the result of any attempt to renew. `because` says why it failed. The type is stored in command IDs. */
   | { readonly type: 'give-up-renewal'; readonly because?: RenewalFault }
   /** The renewal that was planned for `renewAt` has started or isn't needed, unless `because` says why it failed. */
   | { readonly type: 'end-edit-renewal'; readonly renewAt?: Instant; readonly because?: EditRenewalFault }

@@ -14,7 +14,7 @@ import { moveDueDate } from './commands/move-due-date';
 import { observe } from './commands/observe';
 import { answerQuestion, askQuestion } from './commands/questions';
 import { removeApprover } from './commands/remove-approver';
-import { giveUpRenewal } from './commands/renewal';
+import { noteRenewalResult } from './commands/renewal';
 import { replace } from './commands/replace';
 import { planPrompts, resubmit } from './commands/resubmit';
 import { separateDuties } from './commands/separate-duties';
@@ -84,7 +84,7 @@ function dispatch(
     case 'shelve':
       return shelve(approval, command, at);
     case 'give-up-renewal':
-      return giveUpRenewal(approval, command);
+      return noteRenewalResult(approval, command);
     case 'end-edit-renewal':
       return endEditRenewal(approval, command, at);
     case 'make-dormant':

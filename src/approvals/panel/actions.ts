@@ -13,7 +13,7 @@ import type { Approval, ExcludedPerson } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { exclusionReason } from '../core/steps/steps';
 import { staleText } from '../notify/words/refusals';
-import { dueOf } from '../process/request';
+import { parseDueDate } from '../process/request';
 import type { RefusedCall } from '../process/upkeep';
 import { DECISION_KINDS } from '../schema/submission-schema';
 import type { ApprovalView } from '../views/contract';
@@ -116,7 +116,7 @@ export function createActionCalls(deps: PanelContext) {
     visible: VisibleApproval,
     input: Extract<Action, { type: 'move-due-date' }> & { readonly requestId: string },
   ): Promise<Answer<ApprovalView>> {
-    const due = await dueOf(input, clock.now());
+    const due = await parseDueDate(input, clock.now());
     if (!due.ok) return refused(due.error, 'dueOn');
     return run(viewer, visible, { type: input.type, by: { id: viewer.accountId }, due: due.value }, input);
   }

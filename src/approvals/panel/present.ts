@@ -46,7 +46,7 @@ function createPresentation({
           each.state.steps.map((step) => ({ readers: readersOf(step) })),
         ),
         readComments(each, audit.read),
-        checksRights && dependsOnRole ? roles.shownRoleOf(each.state, each.state.subject) : undefined,
+        checksRights && dependsOnRole ? roles.fetchViewerRole(each.state, each.state.subject) : undefined,
         failedActionsOf(notifications, each.state, viewer),
       ]);
       const may = role === undefined ? plain : allowedActionsOf(each.state, { id: viewer, role }, at);

@@ -8,7 +8,7 @@ import { carriedOver } from '../core/steps/chosen';
 import { hasSharedTurn, restartedBy, turnRequestIdOf, withPeopleOf } from '../core/turns/next-request';
 import { restartsOnce } from '../core/verdict/follow-up';
 import type { RefusalReason } from '../notify/words/refusals';
-import { roleFor } from '../process/read-fresh';
+import { resolveCommandRole } from '../process/read-fresh';
 import { checkRestart, type RequestDeps } from '../process/request';
 import type { Roles } from '../process/roles';
 import type { ApprovalUpkeep } from '../process/upkeep';
@@ -20,7 +20,7 @@ export type RestartCause = Parameters<ApprovalUpkeep['handle']>[2];
 
 export type RestartDeps = RequestDeps & {
   approvals: Pick<Approvals, 'findStartRefusal'>;
-  roles: Pick<Roles, 'roleOf'>;
+  roles: Pick<Roles, 'fetchRole'>;
   upkeep: Pick<ApprovalUpkeep, 'handle'>;
 };
 
@@ -83,7 +83,7 @@ export async function restart(
   const { requester } = next;
   const refuse = (code: RefusalReason) => err({ code, message: refusedText(code, state.subject.kind) });
   const cancellation = { type: 'cancel', by: { id: by }, reason: 'restarted', comment: reason } as const;
-  const role = await roleFor(deps.roles, approval, { ...command, command: cancellation });
+  const role = await resolveCommandRole(deps.roles, approval, { ...command, command: cancellation });
   const { requestId, successor } = await findSuccessor(deps, approval, request);
   // An editor's right ends with their own request, which they may send twice.
   const isRepeated = successor?.state.restart?.by === by;

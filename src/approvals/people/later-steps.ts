@@ -25,7 +25,7 @@ export function createLaterSteps({ approverLookup, lists, subjects }: Deps) {
   async function names(approval: Approval, step: Step, person: AccountId): Promise<boolean | undefined> {
     const isOnSubject = step.asks.type === 'field' || step.asks.type === 'page-owner';
     const state = isOnSubject ? await stateOf(approval) : emptyStateOf(approval);
-    const named = state && (await unlessRefused(approverLookup.principalsOf(approval, step, state, 0)));
+    const named = state && (await unlessRefused(approverLookup.fetchPrincipals(approval, step, state, 0)));
     if (named === undefined || named.isCut) return undefined;
     if (named.users.includes(person)) return true;
     return named.groups.length > 0 && (await groupsOf(person))?.some((id) => named.groups.includes(id));

@@ -9,7 +9,7 @@ import type { Approval } from '../core/model';
 import { isUndecided, readersOf, roundOf } from '../core/steps/steps';
 
 /** When this round's request first reached each of a step's readers. Omits readers who haven't received it. */
-export async function arrivalsIn(
+export async function loadArrivals(
   notifications: Pick<NotificationStore, 'loadAll'>,
   approval: Approval,
   index: number,

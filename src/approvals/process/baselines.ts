@@ -34,13 +34,13 @@ const loadEarlierContent = () => import('../../site/subjects/earlier/earlier-con
 /** Compares an approval's content with earlier content, so that drawing a request needs no read. */
 export function createBaselines(deps: Deps) {
   /** Adds to a new approval what has changed since the earlier ones, and who changed it. */
-  async function atStart(approval: Approval, state: SubjectState): Promise<Approval> {
+  async function initialize(approval: Approval, state: SubjectState): Promise<Approval> {
     const read = { state, content: approval.basis };
     const [onSubject] = await Promise.all([deps.loadApprovals(approval.subject), keepCopies(approval, read)]);
     const { onPage, checked } = await checkVersions(deps, onSubject, state.content);
     const others = onPage.map((each) => each.state).filter(({ id }) => id !== approval.id);
     const found = await inParallel(1, earlierApprovals(approval, others), async ({ approval: earlier, approved }) => {
-      const source = await sourceOf(earlier, closingContent(earlier).digest, state);
+      const source = await findSource(earlier, closingContent(earlier).digest, state);
       return source ? [(await compare(approval, { ...source, approved }, read)).baseline] : [];
     });
     const started = {
@@ -54,10 +54,10 @@ export function createBaselines(deps: Deps) {
   }
 
   /** `after` is the approval with the edit applied. One comparison at a time, because each takes much memory. */
-  async function afterEdit(before: Approval, after: Approval, read: ReadContent): Promise<readonly Baseline[]> {
+  async function rebuildAfterEdit(before: Approval, after: Approval, read: ReadContent): Promise<readonly Baseline[]> {
     await keepCopies(before, read);
     const found = await inParallel(1, baselinesAfterEdit(before, after), async (wanted) => {
-      const source = typeof wanted === 'string' ? await sourceOf(before, wanted, read.state) : wanted;
+      const source = typeof wanted === 'string' ? await findSource(before, wanted, read.state) : wanted;
       return source ? [(await compare(before, source, read)).baseline] : [];
     });
     return fitted(found.flat());
@@ -82,7 +82,7 @@ export function createBaselines(deps: Deps) {
   }
 
   /** Finds content that the approval once had. Of some, the record has only the digest and the page's version. */
-  async function sourceOf(
+  async function findSource(
     approval: Approval,
     digest: string,
     state: SubjectState,
@@ -148,7 +148,7 @@ export function createBaselines(deps: Deps) {
     await deleteCopies(deps.store, subject.id, known);
   }
 
-  return { atStart, afterEdit, refresh, sourceOf, compare, forget };
+  return { initialize, rebuildAfterEdit, refresh, findSource, compare, forget };
 }
 
 /** Four baselines of 50 long fields would leave a record too little room for its decisions. */

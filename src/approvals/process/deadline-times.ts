@@ -9,7 +9,7 @@ import type { Approval, OpenStep, Step, StepClock } from '../core/model';
 const workingHoursOf = ({ terms, due }: Approval, { deadline }: Step): Calendar =>
   terms.calendar ?? officeHoursIn(due?.timeZone ?? deadline?.timeZone ?? 'UTC');
 
-export const clockOf = async (approval: Approval, step: Step, now: Instant): Promise<StepClock | undefined> =>
+export const computeClock = async (approval: Approval, step: Step, now: Instant): Promise<StepClock | undefined> =>
   fixedClockOf(approval, step) ?? (step.deadline && newClockOf(await loadWorkingTime(), approval, step, now));
 
 const isAsked = (step: Step): step is OpenStep => step.status === 'open' && step.nextRequest === undefined;
@@ -38,7 +38,7 @@ export function newClockOf(time: WorkingTime, approval: Approval, step: Step, no
 }
 
 /** The current day, for each step whose overdue reminder is due. Time zones are loaded only if there is such a step. */
-export async function workdaysOf(approval: Approval, at: Instant): Promise<ReadonlyMap<number, Workday>> {
+export async function computeWorkdays(approval: Approval, at: Instant): Promise<ReadonlyMap<number, Workday>> {
   const due = [...approval.steps.entries()].filter(
     ([, step]) => at >= (nextOverdueReminderAt(approval, step) ?? Number.POSITIVE_INFINITY),
   );
@@ -52,7 +52,7 @@ export async function workdaysOf(approval: Approval, at: Instant): Promise<Reado
   return new Map(due.map(([index, step]) => [index, workdayIn(withoutWholeDays(workingHoursOf(approval, step)))]));
 }
 
-export async function workdayAfter(approval: Approval, step: Step, at: Instant): Promise<Instant> {
+export async function addWorkday(approval: Approval, step: Step, at: Instant): Promise<Instant> {
   const time = await loadWorkingTime();
   return time.after(withWholeDays(workingHoursOf(approval, step)), Math.floor(at), DAY_MS / MINUTE_MS);
 }

@@ -64,12 +64,12 @@ export function createDryRun({
     const approval = begun.value.next;
     const groups = groupsOf(approval.steps);
     const steps = await inParallel(MAX_CONCURRENT, [...approval.steps.keys()], (index) =>
-      dryStep(approval, index, state, groups.findIndex((each) => each.includes(index)) + 1),
+      simulateStep(approval, index, state, groups.findIndex((each) => each.includes(index)) + 1),
     );
     return { automatic, steps: steps.flatMap((each) => each ?? []) };
   };
 
-  async function dryStep(
+  async function simulateStep(
     approval: Approval,
     index: number,
     state: SubjectState,
@@ -92,21 +92,21 @@ export function createDryRun({
       awayUntil: awayUntil({ ...approval, away }, each.id, stepSeats),
     }));
     const needAccess = people.filter(({ id }) => approval.sharing?.isStopped || !staffing.outside?.includes(id));
-    const cannotOpen = await withoutAccess(needAccess, state.subject);
-    const problem = problemOf(step, staffing) ?? (await warningFor(approval, step, state));
+    const cannotOpen = await findPeopleWithoutAccess(needAccess, state.subject);
+    const problem = problemOf(step, staffing) ?? (await findWarning(approval, step, state));
     return { ...known, people, cannotOpen, excluded, problem, clock: staffed.clock };
   }
 
-  async function warningFor(approval: Approval, step: Step, state: SubjectState): Promise<DryRunProblem | undefined> {
+  async function findWarning(approval: Approval, step: Step, state: SubjectState): Promise<DryRunProblem | undefined> {
     if (step.asks.type !== 'space-permission') return undefined;
-    const { others = [] } = await approverLookup.principalsOf(approval, step, state, CACHED_ONLY);
+    const { others = [] } = await approverLookup.fetchPrincipals(approval, step, state, CACHED_ONLY);
     return others.length > 0 ? 'holders-unlisted' : undefined;
   }
 
   /**
    * Each check counts toward a rate limit shared by all customers, so only the first people in a long list are checked.
    */
-  async function withoutAccess(people: Staffing['people'], subject: Subject): Promise<readonly AccountId[]> {
+  async function findPeopleWithoutAccess(people: Staffing['people'], subject: Subject): Promise<readonly AccountId[]> {
     const accounts = people.flatMap(({ id }) => (isExternal(id) ? [] : [id])).slice(0, MAX_CHECKED);
     const found = await inParallel(MAX_CONCURRENT, accounts, async (id) =>
       (await access.fetchAccess(subject, id)) === 'no' ? [id] : [],

@@ -25,7 +25,7 @@ import { barredBy } from '../core/steps/staffing';
 import { currentApprovers } from '../core/steps/steps';
 import { unlessRefused } from '../definition/space/spaces';
 import type { StoredApproval } from '../store/store';
-import { addressesOfPeople, type Outsiders } from './outsiders';
+import { fetchEmailAddresses, type Outsiders } from './outsiders';
 import { addressIn } from './typed-address';
 
 type Deps = {
@@ -35,12 +35,12 @@ type Deps = {
   profiles: Pick<Profiles, 'fetchActiveStatus'>;
   people: { resolvePerson: ResolvePerson };
   access: Pick<SubjectAccess, 'fetchAccess'>;
-  outsiders: Pick<Outsiders, 'among'>;
+  outsiders: Pick<Outsiders, 'findEligible'>;
   managers: Pick<Managers, 'fetchManager'>;
   loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
 };
 /** The step asks `named` only if there is no `problem`. */
-export type Naming = { readonly named?: Step['named']; readonly problem?: NamingProblem };
+export type NamedPersonResult = { readonly named?: Step['named']; readonly problem?: NamingProblem };
 export type NamedPeople = ReturnType<typeof createNamedPeople>;
 
 const WITH_CUSTOMERS = { withCustomers: true };
@@ -58,7 +58,7 @@ export function createNamedPeople(deps: Deps) {
   const { clock, store, jira, profiles, people, access, outsiders, managers, loadApprovals } = deps;
 
   /** Older approvals hold the only record of the accounts that they found. */
-  async function earlierOwnerOf(key: string, approval: Approval): Promise<PersonId | undefined> {
+  async function loadEarlierOwner(key: string, approval: Approval): Promise<PersonId | undefined> {
     const others = (await loadApprovals(approval.subject)).map(({ state }) => state).toReversed();
     return [approval, ...others].flatMap(matchesIn).find((match) => match.key === key && !isExternal(match.id))?.id;
   }
@@ -70,7 +70,7 @@ export function createNamedPeople(deps: Deps) {
   }
 
   /** Searches once for each address. Jira finds only active accounts, so an account that was found earlier stays. */
-  async function personAt(
+  async function resolveAddress(
     address: string,
     approval: Approval,
     { named }: Step,
@@ -80,39 +80,39 @@ export function createNamedPeople(deps: Deps) {
     if (named?.key === key) return named;
     if (account !== undefined) await saveAddressOwner(store, key, account);
     const found = account ?? (await people.resolvePerson(toExternalId(address), WITH_CUSTOMERS)).id;
-    const known = isExternal(found) ? await earlierOwnerOf(key, approval) : undefined;
+    const known = isExternal(found) ? await loadEarlierOwner(key, approval) : undefined;
     return { id: known ?? found, key, at: clock.now() };
   }
 
-  async function inField(address: string, approval: Approval, step: Step): Promise<Naming> {
+  async function findInField(address: string, approval: Approval, step: Step): Promise<NamedPersonResult> {
     return checkEmail('', address).length > 0
       ? { problem: 'not-one-address' }
-      : { named: await personAt(address, approval, step) };
+      : { named: await resolveAddress(address, approval, step) };
   }
 
   const isRecent = ({ status }: Step, at: Instant): boolean =>
     status !== 'resolving' && clock.now() < at + APPROVER_LOOKUP_INTERVAL_MS;
 
-  async function inProfile(
+  async function findInProfile(
     approval: Approval,
     step: Step,
     { label, requester }: { label: string; requester: AccountId | undefined },
     isDaily: boolean,
-  ): Promise<Naming> {
+  ): Promise<NamedPersonResult> {
     if (requester === undefined) return { problem: 'no-manager' };
     const kept = managerFoundFor(requester, step);
     if (kept && !isDaily && isRecent(step, kept.at)) return { named: kept };
     const found = await managers.fetchManager(requester, label);
     if (!found.ok) return kept && found.error === 'manager-unknown' ? { named: kept } : { problem: found.error };
     const { address, account } = found.value;
-    return { named: { ...(await personAt(address, approval, step, account)), requester, at: clock.now() } };
+    return { named: { ...(await resolveAddress(address, approval, step, account)), requester, at: clock.now() } };
   }
 
   /** Compares addresses too, because Jira's search can miss an account, and a `+tag` makes a new address. */
-  async function exclusionOf(person: PersonId, barred: readonly PersonId[]): Promise<NamingProblem | undefined> {
+  async function checkExclusion(person: PersonId, barred: readonly PersonId[]): Promise<NamingProblem | undefined> {
     if (barred.includes(person)) return 'named-excluded';
     const all = [...new Set([person, ...barred])];
-    const addresses = await addressesOfPeople(jira, all);
+    const addresses = await fetchEmailAddresses(jira, all);
     if (addresses === undefined) return 'named-unchecked';
     const [own, ...others] = all.map((id) => withoutPlusTag(addresses.get(id) ?? id).toLowerCase());
     if (others.some((each) => each === own)) return 'named-excluded';
@@ -124,8 +124,8 @@ export function createNamedPeople(deps: Deps) {
   }
 
   /** A deactivated account is left to the step, which lists it as inactive. */
-  async function accessProblem(approval: Approval, step: Step, person: PersonId): Promise<NamingProblem | undefined> {
-    if (isExternal(person) || (step.outsiders && (await outsiders.among(approval, step, [person])).length > 0))
+  async function checkAccess(approval: Approval, step: Step, person: PersonId): Promise<NamingProblem | undefined> {
+    if (isExternal(person) || (step.outsiders && (await outsiders.findEligible(approval, step, [person])).length > 0))
       return undefined;
     if ((await access.fetchAccess(approval.subject, person)) !== 'no') return undefined;
     return (await profiles.fetchActiveStatus([person], undefined, WITH_CUSTOMERS)).get(person)
@@ -133,11 +133,16 @@ export function createNamedPeople(deps: Deps) {
       : undefined;
   }
 
-  async function find(approval: Approval, step: Step, state: SubjectState, isDaily = false): Promise<Naming> {
+  async function find(
+    approval: Approval,
+    step: Step,
+    state: SubjectState,
+    isDaily = false,
+  ): Promise<NamedPersonResult> {
     const { asks, exclude } = step;
     const { named, problem } = await (asks.type === 'manager'
-      ? inProfile(approval, step, { label: asks.field, requester: requestedFor(approval, state) }, isDaily)
-      : inField(addressIn(step, state), approval, step));
+      ? findInProfile(approval, step, { label: asks.field, requester: requestedFor(approval, state) }, isDaily)
+      : findInField(addressIn(step, state), approval, step));
     await keepMatch(step, named);
     if (named === undefined) return { problem };
     const barred = [
@@ -147,13 +152,13 @@ export function createNamedPeople(deps: Deps) {
     // An approver who loses access keeps their seat. Addresses cost points, and each decision compares them anyway.
     const isAsked = currentApprovers(step).some(({ id }) => id === named.id);
     const exclusion =
-      isAsked && isDaily && !barred.includes(named.id) ? undefined : await exclusionOf(named.id, barred);
+      isAsked && isDaily && !barred.includes(named.id) ? undefined : await checkExclusion(named.id, barred);
     const found = exclusion ?? addressProblem(approval, step, named.id);
-    return { named, problem: found || isAsked ? found : await accessProblem(approval, step, named.id) };
+    return { named, problem: found || isAsked ? found : await checkAccess(approval, step, named.id) };
   }
 
   return {
-    find: async (approval: Approval, step: Step, state: SubjectState, isDaily?: boolean): Promise<Naming> =>
+    find: async (approval: Approval, step: Step, state: SubjectState, isDaily?: boolean): Promise<NamedPersonResult> =>
       (await unlessRefused(find(approval, step, state, isDaily))) ?? { named: step.named, problem: 'named-unchecked' },
   };
 }

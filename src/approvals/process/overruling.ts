@@ -29,7 +29,7 @@ const ASK_AGAIN_MS = 60_000;
  * Cancels the open approvals that are overruled, or whose edit was undone. Runs while one of the subject's approvals
  * still has an event in its outbox, so a failure here is retried.
  */
-export async function cancelNeedless(
+export async function cancelOverruledOrUndone(
   { approvals }: { approvals: Pick<Approvals, 'note' | 'queueRelay'> },
   onSubject: readonly StoredApproval[],
 ): Promise<void> {

@@ -27,7 +27,7 @@ export type EditorDeps = {
 const MAX_CONCURRENT = 4;
 
 /** Reads who has edited a page, and whether its definition sends it back to the approvers. */
-export async function withEditFacts(
+export async function addEditFacts(
   deps: EditorDeps,
   approval: Approval,
   reading: SubjectReading,

@@ -27,8 +27,8 @@ import type { ClickAnswers } from '../notify/slack/click-answers';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { emptyStateOf } from './approver-lookup';
-import { clockOf, lacksClock, workdaysOf } from './deadline-times';
-import { type CommandCall, createReadFresh, type FreshDeps, roleFor } from './read-fresh';
+import { computeClock, computeWorkdays, lacksClock } from './deadline-times';
+import { type CommandCall, createReadFresh, type FreshDeps, resolveCommandRole } from './read-fresh';
 
 export type ProcessDeps = FreshDeps & {
   clock: Clock;
@@ -77,7 +77,7 @@ export async function extendForPause(deps: ProcessDeps, stored: StoredApproval):
 export async function startClocks(deps: ProcessDeps, stored: StoredApproval): Promise<StoredApproval | undefined> {
   let run = startRun(stored, deps.clock.now());
   for (const [index, step] of stored.state.steps.entries()) {
-    const clock = lacksClock(step) ? await clockOf(stored.state, step, run.now.at) : undefined;
+    const clock = lacksClock(step) ? await computeClock(stored.state, step, run.now.at) : undefined;
     if (clock !== undefined) run = append(run, startClock(run.approval, index, clock, run.now.at));
   }
   return saveRun(deps, stored, run);
@@ -106,7 +106,7 @@ export function createProcess(deps: ProcessDeps) {
       const extended = await extendForPause(deps, stored);
       if (extended === undefined) return undefined;
       stored = extended;
-      const plan = await planFor(stored, request, kept).catch((error: unknown) => giveUp(stored, request, error));
+      const plan = await buildPlan(stored, request, kept).catch((error: unknown) => giveUp(stored, request, error));
       kept = plan.read;
       const saved = await write(stored, plan, given);
       return saved && { stored: saved, refusal: plan.refusal, state: plan.read?.fresh.reading?.state };
@@ -125,7 +125,7 @@ export function createProcess(deps: ProcessDeps) {
     return retryOnConflict(`approval ${loaded.id}`, attempt, { pause: reload, attempts: given.call && CALL_ATTEMPTS });
   };
 
-  async function planFor(
+  async function buildPlan(
     stored: StoredApproval,
     request: ProcessRequest,
     kept: FactsWithClicks | undefined,
@@ -168,7 +168,7 @@ export function createProcess(deps: ProcessDeps) {
     const { command, proof } = call;
     if (!isHousekeeping(command)) return undefined;
     const found = await rights.checkRights(stored.state.subject, actorIdOf(command), proof);
-    const role = found.ok ? await roleFor(roles, stored.state, call) : undefined;
+    const role = found.ok ? await resolveCommandRole(roles, stored.state, call) : undefined;
     return doHousekeeping(startRun(stored, clock.now()), { ...call, command }, found, role);
   }
 
@@ -186,7 +186,7 @@ export function createProcess(deps: ProcessDeps) {
 
     const found = await inParallel(1, due, ([index]) => approverLookup.lookUp(approval, index, emptyStateOf(approval)));
     const lookups = found.filter((each) => each !== undefined);
-    const run = runRoutineWork(startRun(stored, clock.now()), lookups, at, await workdaysOf(approval, at));
+    const run = runRoutineWork(startRun(stored, clock.now()), lookups, at, await computeWorkdays(approval, at));
     return run && { run };
   }
 

@@ -47,7 +47,7 @@ export type Reading = {
 };
 
 /** Compares anew, because a record keeps only five lines of each baseline. The caller checks the reader's access. */
-export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourceOf' | 'compare'> }) {
+export function createReading({ baselines }: { baselines: Pick<Baselines, 'findSource' | 'compare'> }) {
   async function read(approval: Approval, state: SubjectState, reader: Reader): Promise<Reading> {
     const content = fingerprintWithSameScheme(approval.basis, state.content, approval.terms.changes);
     const asked = await compareAsked(approval, { state, content }, reader);
@@ -69,8 +69,8 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'sourc
     const { id, seat, outside } = reader;
     const change = changeIn(approval, read, reader);
     if (change === undefined) return undefined;
-    const from = outside ? await firstShown(approval, change, read, outside) : change.from;
-    const source = from === undefined ? undefined : await baselines.sourceOf(approval, from, read.state);
+    const from = outside ? await findFirstShown(approval, change, read, outside) : change.from;
+    const source = from === undefined ? undefined : await baselines.findSource(approval, from, read.state);
     // An edit that the record ignores may be older than the reader's request.
     if (source === undefined && outside && !(seat && changeFor(approval, seat, id, true)?.isSinceAsked))
       return undefined;
@@ -137,7 +137,7 @@ function changeIn(
 }
 
 /** An outside reader may have first opened their link after some of the edits. */
-async function firstShown(
+async function findFirstShown(
   approval: Approval,
   { from }: ShownChange,
   { content }: ReadContent,

@@ -106,7 +106,7 @@ export async function checkRequest(
   );
   const accounts = await loadAccounts(deps, [...new Set(chosen.flatMap(({ people }) => people))]);
   const comment = noteIn(input);
-  const due = await requestedDueOf(input, deps.clock.now());
+  const due = await parseRequestedDueDate(input, deps.clock.now());
   return ok({
     definition,
     choices: {
@@ -201,7 +201,7 @@ const noteIn = ({ note = '' }: RequestInput): string | undefined =>
 
 const MAX_DUE_MS = 367 * DAY_MS;
 
-export async function dueOf(
+export async function parseDueDate(
   { dueOn: on = '', timeZone = 'UTC' }: Pick<RequestInput, 'dueOn' | 'timeZone'>,
   now: Instant,
 ): Promise<Result<RequesterChoices['due'], string>> {
@@ -215,5 +215,7 @@ export async function dueOf(
   return at - now > MAX_DUE_MS ? err('Choose a date within a year.') : ok({ at, timeZone });
 }
 
-const requestedDueOf = async (input: RequestInput, now: Instant): ReturnType<typeof dueOf> =>
-  input.dueOn && !isDirect({ id: input.definitionId }) ? err('The definition sets the due date.') : dueOf(input, now);
+const parseRequestedDueDate = async (input: RequestInput, now: Instant): ReturnType<typeof parseDueDate> =>
+  input.dueOn && !isDirect({ id: input.definitionId })
+    ? err('The definition sets the due date.')
+    : parseDueDate(input, now);

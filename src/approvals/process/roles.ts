@@ -36,7 +36,7 @@ export function createRoles({ store, jira, confluence, definitions }: Deps) {
     (space) => `${spaceRef(space)}:${space.containerId}`,
   );
 
-  async function roleOf(approval: Approval, { token, present }: Origin): Promise<AdminRole | undefined> {
+  async function fetchRole(approval: Approval, { token, present }: Origin): Promise<AdminRole | undefined> {
     if (token !== undefined) return { type: 'token' };
     if (present === undefined) return undefined;
     if (await isJiraAdmin()) return JIRA_ADMIN;
@@ -50,8 +50,8 @@ export function createRoles({ store, jira, confluence, definitions }: Deps) {
   }
 
   /** For menus. Most viewers aren't admins, so they need one lookup instead of two. */
-  const shownRoleOf = async (approval: Approval, present: Subject): Promise<AdminRole | undefined> =>
-    (await administers(present)) ? roleOf(approval, { present }) : undefined;
+  const fetchViewerRole = async (approval: Approval, present: Subject): Promise<AdminRole | undefined> =>
+    (await administers(present)) ? fetchRole(approval, { present }) : undefined;
 
-  return { administers, roleOf, shownRoleOf };
+  return { administers, fetchRole, fetchViewerRole };
 }

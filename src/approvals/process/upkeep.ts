@@ -29,7 +29,7 @@ import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { upkeepTask } from '../store/tasks';
 import type { ApproverLookup } from './approver-lookup';
-import { workdayAfter } from './deadline-times';
+import { addWorkday } from './deadline-times';
 import { type EditRenewalDeps, renewAfterEdit, updateListing } from './edit-renewal';
 import { readDefinitionState } from './page-editors';
 import {
@@ -41,7 +41,7 @@ import {
   startClocks,
 } from './process';
 import type { CommandCall } from './read-fresh';
-import { isRenewing, renew } from './renewal';
+import { isRenewalDue, renew } from './renewal';
 
 type Deps = ProcessDeps &
   EditRenewalDeps & {
@@ -149,7 +149,7 @@ export function createApprovalUpkeep(deps: Deps) {
     await queueNextRequest(current);
     if (current.outbox.some(({ event }) => SETS_UNDO_TIME.includes(event.type))) await queueUndoEnd(current.state);
     try {
-      return isRenewing(current) ? await updateListing(deps, await renew(deps, current)) : current;
+      return isRenewalDue(current) ? await updateListing(deps, await renew(deps, current)) : current;
     } catch (error) {
       if (!(error instanceof PermanentError)) throw error;
       log.warn('upkeep-failed', { record: stored.id, ...describeError(error) });
@@ -171,7 +171,7 @@ export function createApprovalUpkeep(deps: Deps) {
     const outcome = await checkRequester(stored)
       .then((checked) => process(checked, request))
       .catch((error: unknown) => ({ error }));
-    if ('error' in outcome) return afterFailure(stored, outcome.error);
+    if ('error' in outcome) return scheduleRetry(stored, outcome.error);
     const { stored: after, state } = outcome;
     if (after === stored || runs === MAX_RUNS) return after;
     // A click that arrived after the subject was read needs a new read.
@@ -201,7 +201,7 @@ export function createApprovalUpkeep(deps: Deps) {
   const followPause = (stored: StoredApproval): Promise<StoredApproval> =>
     approvals.records.retryUntilSaved(stored, (current) => extendForPause(deps, current));
 
-  async function afterFailure(before: StoredApproval, error: unknown): Promise<StoredApproval> {
+  async function scheduleRetry(before: StoredApproval, error: unknown): Promise<StoredApproval> {
     log.warn('upkeep-failed', { record: before.id, ...describeError(error) });
     const loaded = (await approvals.load(before.state.id)) ?? before;
     // This failure may be the first sign of a pause.
@@ -233,7 +233,7 @@ export function createApprovalUpkeep(deps: Deps) {
     for (let from = returned.returnedAt; at.length < MAX_REQUESTER_REMINDERS; from = at.at(-1) ?? from) {
       at.push(
         asksCustomerForChanges(returned)
-          ? await workdayAfter(stored.state, returned, from)
+          ? await addWorkday(stored.state, returned, from)
           : time.after(terms.calendar, from + DAY_MS, 0),
       );
     }
@@ -246,7 +246,7 @@ export function createApprovalUpkeep(deps: Deps) {
     for (const { step, sequence, at, promptAt } of unpromptedQuestions(stored.state)) {
       const asking = stored.state.steps[step];
       if (promptAt !== undefined || asking === undefined) continue;
-      const dueAt = await workdayAfter(stored.state, asking, at);
+      const dueAt = await addWorkday(stored.state, asking, at);
       current = await approvals.note(current, { type: 'plan-prompts', step, at: [dueAt], question: sequence });
     }
     return current;
@@ -262,12 +262,12 @@ export function createApprovalUpkeep(deps: Deps) {
     const unaware = onSubject.filter(({ state }) => trustsItsAccess(state));
     await inParallel(1, unaware, async (stored) => {
       const isArchived = (await readDefinitionState(deps, stored.state)) === 'archived';
-      await readCurrent(isArchived ? await approvals.note(stored, { type: 'make-dormant' }) : stored);
+      await readAndRefresh(isArchived ? await approvals.note(stored, { type: 'make-dormant' }) : stored);
     });
   }
 
   /** Reads the subject, and returns it with an approval that is up to date with exactly that read. */
-  const readCurrent = (stored: StoredApproval): ReturnType<Process> => processAndRelay(stored, { reads: true });
+  const readAndRefresh = (stored: StoredApproval): ReturnType<Process> => processAndRelay(stored, { reads: true });
 
   /** Called when accounts or delegations have changed. */
   async function refreshApprovers(
@@ -306,7 +306,7 @@ export function createApprovalUpkeep(deps: Deps) {
     processWaiting,
     refresh,
     noteUnreadable,
-    readCurrent,
+    readAndRefresh,
     refreshApprovers,
     visit,
     catchUp,

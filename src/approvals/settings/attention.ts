@@ -20,7 +20,7 @@ import { historyInput, toHistoryView } from '../views/history-view';
 
 export type AttentionDeps = {
   approvals: Pick<Approvals, 'load' | 'note' | 'queueRelay'>;
-  upkeep: Pick<ApprovalUpkeep, 'readCurrent'>;
+  upkeep: Pick<ApprovalUpkeep, 'readAndRefresh'>;
   queries: Pick<ApprovalQueries, 'loadListPage'>;
   audit: Pick<Audit, 'read'>;
   messagesOf: MessageHistoryLoader;
@@ -69,7 +69,7 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
         const loaded = await approvals.load(approvalId);
         if (loaded === undefined) return NO_APPROVAL;
         if (loaded.state.status !== 'pending') return answered(undefined);
-        const { stored, state } = await upkeep.readCurrent(loaded);
+        const { stored, state } = await upkeep.readAndRefresh(loaded);
         if (state !== undefined || (await names.fetchVisible([stored.state.subject])).size > 0) return STILL_THERE;
         await approvals.note(stored, {
           type: 'cancel',

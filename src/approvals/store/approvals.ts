@@ -25,7 +25,7 @@ import type { readTask } from './tasks';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'isLicensed' | 'correlation'> & {
   subjectIndex: Pick<SubjectIndex, 'register'>;
-  baselines: { atStart(approval: Approval, state: SubjectState): Promise<Approval> };
+  baselines: { initialize(approval: Approval, state: SubjectState): Promise<Approval> };
   markMissing: MarkMissing;
   confinement: Pick<Confinement, 'findStartRefusal'>;
 };
@@ -95,7 +95,7 @@ export function createApprovals(deps: Deps) {
     const refusal = await findStartRefusal(definition, subject);
     if (refusal !== undefined && (await records.load(id)) === undefined) return err(refusal);
 
-    const next = await deps.baselines.atStart(started.value.next, state);
+    const next = await deps.baselines.initialize(started.value.next, state);
     await subjectIndex.register(subject, id);
     const { stored, repeated } = await records.create(
       id,

@@ -32,7 +32,7 @@ type Deps = RestartDeps & {
   findPerson: FindPerson;
   jira: Pick<Jira, 'fetchEmails'>;
   people: { resolvePerson: ResolvePerson };
-  outsiders: Pick<Outsiders, 'among' | 'fetchAccess'>;
+  outsiders: Pick<Outsiders, 'findEligible' | 'fetchAccess'>;
 };
 
 /** `commandId` stays the same when a write is retried. */
@@ -139,7 +139,7 @@ export function createManagement(deps: Deps) {
     const step = approval.steps[seat.step];
     if (person === undefined || !step?.outsiders) return undefined;
     const { id } = await people.resolvePerson(person, { withCustomers: true });
-    const isAllowed = (await outsiders.among(approval, step, [id])).includes(id);
+    const isAllowed = (await outsiders.findEligible(approval, step, [id])).includes(id);
     return isAllowed && (await outsiders.fetchAccess(approval, id)) === 'outside' ? id : undefined;
   }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { arrivalsIn } from '../../../src/approvals/process/arrivals';
+import { loadArrivals } from '../../../src/approvals/process/arrivals';
 import { toSlackTeamId, toSlackUserId } from '../../../src/base/shared/brand';
 import type { Notification } from '../../../src/messaging/core/model';
 import { notificationKey } from '../../../src/messaging/delivery/store';
@@ -28,7 +28,7 @@ async function reached(given: readonly Row[], commands: readonly Dated[] = []) {
   const { next } = played([userStep([ADA, BEN])], asked, reminder(asker(RITA)), ...commands);
   const rows = given.map((each) => notification(each));
   const loadAll = async (keys: readonly string[]) => rows.filter((row) => keys.includes(notificationKey(next.id, row)));
-  return Object.fromEntries(await arrivalsIn({ loadAll }, next, 0));
+  return Object.fromEntries(await loadArrivals({ loadAll }, next, 0));
 }
 
 it.each<[string, readonly Row[]]>([

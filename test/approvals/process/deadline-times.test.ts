@@ -7,7 +7,7 @@ import type { Deadline, StepDefinition, Terms } from '../../../src/approvals/cor
 import type { Approval } from '../../../src/approvals/core/model';
 import { applyAll, startRun } from '../../../src/approvals/core/run';
 import { obsoleteReason } from '../../../src/approvals/notify/planning/obsolete';
-import { clockOf, workdaysOf } from '../../../src/approvals/process/deadline-times';
+import { computeClock, computeWorkdays } from '../../../src/approvals/process/deadline-times';
 import { officeHoursIn, withWholeDays } from '../../../src/base/time/office-hours';
 import {
   ADA,
@@ -68,8 +68,8 @@ async function waiting({ from = '12 10:00', due, ...given }: Given = {}) {
     run = applyAll(run, commands, at);
     const [open] = run.approval.steps;
     if (open?.status === 'open' && (open.clock === undefined || open.nextRequest))
-      run = applyAll(run, [staffing([ADA, BEN], { clock: await clockOf(run.approval, open, at) })], at);
-    run = applyAll(run, [{ type: 'tick', workdays: await workdaysOf(run.approval, at) }], at);
+      run = applyAll(run, [staffing([ADA, BEN], { clock: await computeClock(run.approval, open, at) })], at);
+    run = applyAll(run, [{ type: 'tick', workdays: await computeWorkdays(run.approval, at) }], at);
     log.push(...run.transitions.slice(before).flatMap(({ events }) => events.map(({ type }) => ({ type, at }))));
   }
 

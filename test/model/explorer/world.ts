@@ -30,7 +30,7 @@ import { renewedByValidity, takenOverBy } from '../../../src/approvals/core/turn
 import { needsRenewal, renewalOf, restartsOnce } from '../../../src/approvals/core/verdict/follow-up';
 import { listingsInSeries } from '../../../src/approvals/core/verdict/series';
 import { successorsOf } from '../../../src/approvals/core/verdict/verdict';
-import { isRenewing } from '../../../src/approvals/process/renewal';
+import { isRenewalDue } from '../../../src/approvals/process/renewal';
 import type { StoredApproval } from '../../../src/approvals/store/store';
 import {
   type AccountId,
@@ -207,7 +207,7 @@ export function createWorld(played: Played, core: Core) {
     const { requests, asked } = sendRequests(facts, before, state);
     const stored = toStored(before.site, state, done.now.sequence - 1, requests);
     const outbox = eventsOf(done).map((event) => ({ event })) as unknown as StoredApproval['outbox'];
-    const renews = state.status === 'approved' && isRenewing({ state, outbox } as StoredApproval);
+    const renews = state.status === 'approved' && isRenewalDue({ state, outbox } as StoredApproval);
     if (!state.steps.some((step) => isLookupDue(step, facts.at))) return { stored, asked, renews };
     const next = settle(facts, stored, run(facts, stored, {}).run);
     return { ...next, asked: [...asked, ...next.asked] };

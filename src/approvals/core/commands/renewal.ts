@@ -25,7 +25,7 @@ export const isDeferred = (because: RenewalFault | undefined): boolean =>
   because === 'succeeded' || because === 'page-archived';
 
 /** Records why the renewal did not start. A fault is reported in a notice, so it can't change later. */
-export function giveUpRenewal(
+export function noteRenewalResult(
   approval: Approval,
   { because }: Extract<ApprovalCommand, { type: 'give-up-renewal' }>,
 ): Result<ApprovalTransition, ApprovalRefusal> {

@@ -10,7 +10,7 @@ import type { Definitions } from '../../definition/definitions';
 import { archivedAmong } from '../../notify/archived';
 import { removeUnfoundedLabels } from '../../notify/subject/labels';
 import { PROPERTY, toSubjectProperties } from '../../notify/subject/state-property';
-import { cancelNeedless } from '../../process/overruling';
+import { cancelOverruledOrUndone } from '../../process/overruling';
 import type { Approvals } from '../../store/approvals';
 import type { Marks } from '../../store/marks';
 import type { StoredApproval } from '../../store/store';
@@ -41,7 +41,7 @@ export async function followVerdicts(services: Deps, approval: Approval): Promis
 
   const marked = await marks.update(subject);
   const hasMoved = marked.some((each) => all.some((was) => was.id === each.id && stageOf(was) !== stageOf(each)));
-  await cancelNeedless(services, stored);
+  await cancelOverruledOrUndone(services, stored);
 
   async function wanted() {
     const approvals = (await loadApprovals(subject)).map(({ state }) => state);

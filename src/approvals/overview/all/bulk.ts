@@ -16,7 +16,7 @@ import type { Approval } from '../../core/model';
 import { exclusionReason } from '../../core/steps/steps';
 import { heldOrVacatedSeat } from '../../core/steps/vacancies';
 import { stageOf } from '../../core/verdict/listing';
-import { roleFor } from '../../process/read-fresh';
+import { resolveCommandRole } from '../../process/read-fresh';
 import type { Roles } from '../../process/roles';
 import type { ApprovalUpkeep } from '../../process/upkeep';
 import type { Approvals } from '../../store/approvals';
@@ -34,7 +34,7 @@ export type BulkDeps = ReaderZoneDeps & {
   subjects: Pick<Subjects, 'readAsViewer'>;
   access: Pick<SubjectAccess, 'fetchAccess'>;
   upkeep: Pick<ApprovalUpkeep, 'handle'>;
-  roles: Pick<Roles, 'roleOf'>;
+  roles: Pick<Roles, 'fetchRole'>;
 };
 
 type Action = {
@@ -89,7 +89,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
 
     /** Avoids reading the facts for a command that is sure to be refused. Checks the new approver last. */
     async function check(approval: Approval, command: StepCommand): Promise<ApprovalRefusal | undefined> {
-      const role = await roleFor(roles, approval, { command: { ...command, by: { id } }, present: subject });
+      const role = await resolveCommandRole(roles, approval, { command: { ...command, by: { id } }, present: subject });
       const refusal = refusalOf(approval, { ...command, by: { id, role } }, clock.now());
       // If the person may not fill an empty seat, the rules report that there is no such approver.
       if (refusal === 'not-an-approver' && isEmptySeat(approval, command)) return 'not-allowed';

@@ -34,7 +34,7 @@ import { type DialogContent, type DialogPosition, dialogPart, namedInDialog, ren
 
 export type DialogServices = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   approvals: Pick<ApprovalServices['approvals'], 'noteRefused'>;
-  upkeep: Pick<ApprovalServices['upkeep'], 'readCurrent'>;
+  upkeep: Pick<ApprovalServices['upkeep'], 'readAndRefresh'>;
   reading: ApprovalServices['reading'];
   directory: Pick<ApprovalServices['directory'], 'find'>;
 };
@@ -48,7 +48,7 @@ export async function loadDialog(
 ): Promise<Result<ModalView, RefusedClick>> {
   const allowed = await detailsView(stored.state, click, deps.access);
   if (!allowed.ok) return allowed;
-  const current = await deps.upkeep.readCurrent(stored).catch((error: unknown) => {
+  const current = await deps.upkeep.readAndRefresh(stored).catch((error: unknown) => {
     if (!(error instanceof TransientError)) throw error;
   });
   if (current?.state === undefined) return err(unreadable(stored.state));
