@@ -44,7 +44,7 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
       (await import('./settings/archived-definition')).followArchiving(services, task),
     ),
     deletedProjectTask.handledBy(async (task) =>
-      (await import('./events/deleted-project')).followDeletedProject(services, task),
+      (await import('./events/deleted-project')).cancelInDeletedProject(services, task),
     ),
     existingTask.handledBy(async ({ spaceId }) => (await import('./existing/portions')).continueRun(services, spaceId)),
     fillRequestTask.handledBy(async (task) => (await openRequestForm()).runFill(task)),

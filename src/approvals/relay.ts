@@ -85,19 +85,19 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     // Delivery resolves notices along with other rows, and this event may have planned none.
     if (outbox.some(({ event }) => event.type === 'turns.changed'))
       await services.queue.push('delivery', { record: stored.id, rows: [] });
-    await followRemoval(outbox, present);
+    await redrawAfterRemoval(outbox, present);
     await noteLeftOut(services, present, leftOutBy(stored.state, outbox));
     const onSubject = lastRead ?? (await read());
     await publish(approvalPublication(stored, outbox, forScripts(stored.state, statesOf(onSubject), clock.now())));
     if (subject.kind === 'page' && outbox.some((each) => each.event.type === 'approval.started' || isApproval(each)))
       await notePagesInUse(services.store);
-    await followVerdict(stored, outbox, { onSubject, present });
+    await propagateVerdict(stored, outbox, { onSubject, present });
     if (stored.state.automatic && outbox.some(({ event }) => event.type === 'approval.started'))
       await chargeForLargeStart(services, planned.created.length);
   }
 
   /** Archiving, deleting, and removing quotes change all messages, also those that no plan covers. */
-  async function followRemoval(outbox: StoredApproval['outbox'], present: Snapshot): Promise<void> {
+  async function redrawAfterRemoval(outbox: StoredApproval['outbox'], present: Snapshot): Promise<void> {
     const types = outbox.map(({ event }) => event.type);
     if (types.includes('quotes.removed')) await forgetMessageTexts(services, present.record);
     if (types.includes('quotes.removed') || types.includes('approval.shelved')) await redrawAll(services, present);
@@ -126,7 +126,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
    * Updates everything that depends on several approvals: labels, routing, lists, and open approvals that are
    * overruled.
    */
-  async function followVerdict(
+  async function propagateVerdict(
     { state: approval }: StoredApproval,
     outbox: StoredApproval['outbox'],
     { onSubject, present }: { readonly onSubject: readonly StoredApproval[]; readonly present: Snapshot },

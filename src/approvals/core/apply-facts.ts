@@ -1,6 +1,6 @@
 import type { ApprovalCommand } from './command';
-import { contentIn, followFiles, listedMark, watchFiles } from './content/attachments';
-import { followIgnoredEdit } from './content/baselines';
+import { contentIn, listedMark, syncFiles, watchFiles } from './content/attachments';
+import { syncBaselinesAfterIgnoredEdit } from './content/baselines';
 import { withDisplay } from './content/display';
 import { writtenFields } from './content/own-writes';
 import { withQuotedPeople } from './content/quoted-people';
@@ -10,8 +10,8 @@ import type { Approval } from './model';
 import { type ApprovalRun, append, applyAll, eventsOf } from './run';
 import { mustStartOver } from './steps/foreign-seats';
 import { withUnnamedSeats } from './steps/outsiders';
-import { followOpenEdits } from './turns/editors';
-import { followTurns } from './turns/follow-read';
+import { recordEditsWhileOpen } from './turns/editors';
+import { syncTurns } from './turns/follow-read';
 
 /**
  * Updates an approval with what was read. Facts that can block a step are applied first, and facts that can unblock one
@@ -28,15 +28,15 @@ export function applyFacts(
     observationOf(run.approval, reading),
     { type: 'note-access', isReadable: true },
   ]);
-  const after = append(observed, followIgnoredEdit(observed.approval, reading, observed.now.sequence));
+  const after = append(observed, syncBaselinesAfterIgnoredEdit(observed.approval, reading, observed.now.sequence));
   const events = eventsOf(after).slice(eventsOf(run).length);
   const edited = withEdit(run.approval, after.approval, events);
   const named = reading.addressKeys ? withUnnamedSeats(edited, reading.state, reading.addressKeys) : edited;
   const shown = withDisplay(named, reading.state, run.now.sequence);
-  const listed = followFiles(shown, reading, after.now.sequence);
+  const listed = syncFiles(shown, reading, after.now.sequence);
   const isNewRound = events.some((each) => each.type === 'content.changed' && each.meaning === 'ask-again');
   const next = isNewRound ? watchFiles(listed.next, listedMark(listed.next), reading) : listed.next;
-  return followTurns(run, append(after, { ...listed, next: withQuoteSources(next, reading) }), reading);
+  return syncTurns(run, append(after, { ...listed, next: withQuoteSources(next, reading) }), reading);
 }
 
 const withQuoteSources = (approval: Approval, { checkedVersion, state }: SubjectReading): Approval =>
@@ -46,22 +46,20 @@ const withQuoteSources = (approval: Approval, { checkedVersion, state }: Subject
 export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReading): ApprovalRun {
   const { subject, facts, content, involved, isClosed, closedSince } = reading.state;
   const { definedSteps: steps } = reading;
-  const followConditions = { type: 'follow-conditions', facts, content } as const;
-  const withAuthors = append(run, { next: followOpenEdits(run.approval, reading, run.now.at), events: [] });
+  const syncConditions = { type: 'sync-conditions', facts, content } as const;
+  const withAuthors = append(run, { next: recordEditsWhileOpen(run.approval, reading, run.now.at), events: [] });
   const observed = applyAll(withAuthors, [
     ...(steps === undefined ? [] : [{ type: 'adopt-conditions', steps } as const]),
-    { type: 'follow-subject', subject },
-    { type: 'follow-sharing', subject, facts },
-    { type: 'follow-reporter', involved, content },
-    followConditions,
+    { type: 'sync-subject', subject },
+    { type: 'sync-sharing', subject, facts },
+    { type: 'sync-reporter', involved, content },
+    syncConditions,
     { type: 'note-closed', isClosed, closedSince },
     ...(mayBeRestored(run.approval) ? [] : [observationOf(run.approval, reading)]),
   ]);
   // A seat from another space is kept only for its objection, which an edit can clear.
   const { approval } = observed;
-  return approval.steps.some((step) => mustStartOver(approval, step))
-    ? applyAll(observed, [followConditions])
-    : observed;
+  return approval.steps.some((step) => mustStartOver(approval, step)) ? applyAll(observed, [syncConditions]) : observed;
 }
 
 /** An outdated approval's content may have been restored, which would unblock its steps. */

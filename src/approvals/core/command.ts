@@ -159,12 +159,12 @@ export type ApprovalCommand =
       readonly written?: readonly string[];
     }
   /** Baton read the subject's current key, title and space. */
-  | { readonly type: 'follow-subject'; readonly subject: Subject }
-  | ({ readonly type: 'follow-reporter' } & Pick<SubjectState, 'involved' | 'content'>)
+  | { readonly type: 'sync-subject'; readonly subject: Subject }
+  | ({ readonly type: 'sync-reporter' } & Pick<SubjectState, 'involved' | 'content'>)
   /** Baton read the facts that decide whether outsiders may see the work item. */
-  | ({ readonly type: 'follow-sharing' } & Pick<SubjectState, 'subject' | 'facts'>)
+  | ({ readonly type: 'sync-sharing' } & Pick<SubjectState, 'subject' | 'facts'>)
   /** Baton read the facts that conditions test. */
-  | ({ readonly type: 'follow-conditions' } & FieldSource)
+  | ({ readonly type: 'sync-conditions' } & FieldSource)
   /** `steps` holds the current definition's steps, and is empty if the definition is gone. */
   | { readonly type: 'adopt-conditions'; readonly steps: readonly StepDefinition[] }
   /** Records whether Baton can read the subject. */

@@ -4,11 +4,11 @@ import { adoptConditions } from './commands/adopt-conditions';
 import { cancel, cancelIfDeleted, shelve } from './commands/cancel';
 import { castDecision } from './commands/cast-decision';
 import { closeVote } from './commands/close-vote';
-import { followConditions } from './commands/follow-conditions';
-import { followAbsences, noteRequester } from './commands/follow-people';
-import { followReporter } from './commands/follow-reporter';
-import { followSharing } from './commands/follow-sharing';
-import { followSubject, noteAccess, noteClosed } from './commands/follow-subject';
+import { syncConditions } from './commands/follow-conditions';
+import { noteRequester, syncAbsences } from './commands/follow-people';
+import { syncReporter } from './commands/follow-reporter';
+import { syncSharing } from './commands/follow-sharing';
+import { noteAccess, noteClosed, syncSubject } from './commands/follow-subject';
 import { addApprover, reassign, remind } from './commands/manage-approvers';
 import { moveDueDate } from './commands/move-due-date';
 import { observe } from './commands/observe';
@@ -22,7 +22,7 @@ import { staff } from './commands/staff';
 import { withdraw } from './commands/withdraw';
 import { tick } from './deadlines/tick';
 import type { Approval, ClosedApproval, PendingApproval } from './model';
-import { followSilences } from './steps/round';
+import { updateSilencePeriods } from './steps/round';
 import type { ApprovalCommandTime, ApprovalTransition } from './transition';
 import { endEditRenewal, makeDormant } from './turns/commands';
 
@@ -35,7 +35,7 @@ export function decide(
   const decided = dispatch(approval, command, now);
   if (!decided.ok) return decided;
   if (approval.status === 'pending' || !approval.settled) {
-    const next = followSilences(approval, decided.value.next, now.at);
+    const next = updateSilencePeriods(approval, decided.value.next, now.at);
     return ok(separateDuties(approval, { ...decided.value, next }, now.at));
   }
   return ok({ ...decided.value, next: annotate(approval, decided.value.next) });
@@ -71,14 +71,14 @@ function dispatch(
       return noteAccess(approval, command, at);
     case 'observe':
       return observe(approval, command, now);
-    case 'follow-subject':
-      return followSubject(approval, command, now);
-    case 'follow-sharing':
-      return followSharing(approval, command);
-    case 'follow-reporter':
-      return followReporter(approval, command, at);
-    case 'follow-conditions':
-      return followConditions(approval, command, now);
+    case 'sync-subject':
+      return syncSubject(approval, command, now);
+    case 'sync-sharing':
+      return syncSharing(approval, command);
+    case 'sync-reporter':
+      return syncReporter(approval, command, at);
+    case 'sync-conditions':
+      return syncConditions(approval, command, now);
     case 'adopt-conditions':
       return adoptConditions(approval, command);
     case 'shelve':
@@ -160,7 +160,7 @@ function decidePending(
     case 'close-vote':
       return closeVote(approval, command, receivedAt);
     case 'staff':
-      return followAbsences(approval, staff(approval, command, at), command, at);
+      return syncAbsences(approval, staff(approval, command, at), command, at);
     case 'plan-prompts':
       return planPrompts(approval, command);
   }

@@ -22,7 +22,7 @@ const STEP = { rows: 200, found: 10 };
 const PAUSE_SECONDS = 10;
 
 /** Cancels the next few pending approvals of a deleted project. */
-export function followDeletedProject(deps: Deps, progress: Progress): Promise<void> {
+export function cancelInDeletedProject(deps: Deps, progress: Progress): Promise<void> {
   const { store, queries, changes, baselines } = deps;
   const { project, projectId = project, queuedAt } = progress;
   return runChainStep(deps, { kind: 'deleted-project', id: projectId, queuedAt }, async () => {

@@ -10,7 +10,7 @@ import { isInSpace } from '../../site/subjects/core/spaces';
 import type { SearchPage, SearchWindow } from '../../site/subjects/events/lost-event-search';
 import { pageFacts, pageHistory } from '../../site/subjects/reading/confluence-page';
 import { awaitsUnarchiving, lastComparedVersion } from '../core/approval';
-import { followConditions } from '../core/commands/follow-conditions';
+import { syncConditions } from '../core/commands/follow-conditions';
 import { isConcernedBy } from '../core/content/concern';
 import { type Jql, join, startCql } from '../core/content/condition-jql';
 import { firstStartsSince } from '../core/content/trigger';
@@ -237,7 +237,7 @@ const isWatching = (approval: Approval): boolean =>
 /** Whether the search result shows an edit, a move, or labels that an approval hasn't taken into account. */
 function isBehind(page: KnownPage, at: Instant): boolean {
   const { title, version = 0, spaceKey: container, spaceId: containerId } = page;
-  const conditions = { type: 'follow-conditions', facts: pageFacts(page), content: { parts: {} } } as const;
+  const conditions = { type: 'sync-conditions', facts: pageFacts(page), content: { parts: {} } } as const;
   return page.approvals
     .filter((each) => isConcernedBy(each, {}))
     .some(
@@ -247,6 +247,6 @@ function isBehind(page: KnownPage, at: Instant): boolean {
         title !== each.subject.title ||
         (isWatching(each) && version !== lastComparedVersion(each)) ||
         !isInSpace(each.subject, { kind: 'page', container, containerId }) ||
-        followConditions(each, conditions, { at, sequence: 0 }).ok,
+        syncConditions(each, conditions, { at, sequence: 0 }).ok,
     );
 }

@@ -8,7 +8,7 @@ import { needsVersionCheck } from '../core/content/deleted-versions';
 import { withQuotedPeople } from '../core/content/quoted-people';
 import type { Approval } from '../core/model';
 import { startRun } from '../core/run';
-import { followsSubject } from '../core/verdict/listing';
+import { tracksSubject } from '../core/verdict/listing';
 import type { StoredApproval } from '../store/store';
 
 export type MinorEdits = Pick<Subjects, 'areEditsMinor'>;
@@ -36,7 +36,7 @@ export async function compareWithSubject(
 ): Promise<Comparison> {
   const { state: recorded } = stored;
   const lacksMentions = withQuotedPeople(recorded, state.content) !== recorded;
-  if (!followsSubject(recorded) || isDeleted(recorded)) return { approval: recorded, differs: lacksMentions };
+  if (!tracksSubject(recorded) || isDeleted(recorded)) return { approval: recorded, differs: lacksMentions };
   const content = fingerprintWithSameScheme(recorded.basis, state.content, recorded.terms.changes);
   const isMinor = await isMinorEdit(subjects, recorded, state, content);
   const { approval } = applyFacts(startRun(stored, at), { state, content, isMinor });

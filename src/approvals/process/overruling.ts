@@ -72,13 +72,13 @@ export async function markSeries(deps: MarkDeps, before: readonly Approval[], st
     });
     await approvals.queueRelay(id);
   });
-  await inParallel(1, after.filter(hasTurnChange), ({ id }) => followTurnChange(deps, id));
+  await inParallel(1, after.filter(hasTurnChange), ({ id }) => announceTurnChange(deps, id));
 }
 
 export const hasTurnChange = ({ listing }: Approval): boolean => listing?.turnChange !== undefined;
 
 /** A mark adds no event, so delivery has to be asked to resolve the notices that it ends, and the relay to plan new ones. */
-async function followTurnChange({ approvals, queue, correlation }: MarkDeps, id: ApprovalId): Promise<void> {
+async function announceTurnChange({ approvals, queue, correlation }: MarkDeps, id: ApprovalId): Promise<void> {
   await queue.push('delivery', { record: id, rows: [] });
   const current = await approvals.load(id);
   const clear = (state: Approval) =>

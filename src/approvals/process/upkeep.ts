@@ -17,7 +17,7 @@ import type { ApprovalRefusal } from '../core/command';
 import { trustsItsAccess } from '../core/commands/follow-subject';
 import { asksCustomerForChanges, unpromptedQuestions } from '../core/customer';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
-import { followsEdits, needsReadAtVisit } from '../core/deadlines/due';
+import { isAffectedByEdits, needsReadAtVisit } from '../core/deadlines/due';
 import { endUndoTime, undoEndsAt } from '../core/deadlines/undo-time';
 import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
@@ -100,12 +100,12 @@ export function createApprovalUpkeep(deps: Deps) {
   async function run(id: ApprovalId): Promise<void> {
     const stored = await approvals.load(id);
     if (stored === undefined || (await deferRoutineLookups(stored))) return;
-    const { state, outbox } = await followUndoTime(await renewAfterEdit(deps, process, await advance(stored)));
+    const { state, outbox } = await endUndoTimeIfDue(await renewAfterEdit(deps, process, await advance(stored)));
     if (outbox.length > 0) await approvals.queueRelay(id);
     await queueUndoEnd(state);
   }
 
-  const followUndoTime = (stored: StoredApproval): Promise<StoredApproval> =>
+  const endUndoTimeIfDue = (stored: StoredApproval): Promise<StoredApproval> =>
     approvals.records.retryUntilSaved(stored, async (current) => {
       const ended = endUndoTime(current.state, clock.now());
       if (ended === undefined) return current;
@@ -140,10 +140,11 @@ export function createApprovalUpkeep(deps: Deps) {
   async function processWaiting(stored: StoredApproval): Promise<StoredApproval> {
     // Read the subject again: an edit made while the approval was starting is missed, because its event finds no
     // approval yet.
-    const reads = followsEdits(stored.state) && stored.outbox.some(({ event }) => event.type === 'approval.started');
+    const reads =
+      isAffectedByEdits(stored.state) && stored.outbox.some(({ event }) => event.type === 'approval.started');
     const advanced = await planQuestionPrompts(await planPrompts(await advance(stored, { reads })));
     // A request must show its due date. If this write fails, the events stay in the outbox, and no request goes out.
-    const current = await approvals.records.retryUntilSaved(await followUndoTime(advanced), (each) =>
+    const current = await approvals.records.retryUntilSaved(await endUndoTimeIfDue(advanced), (each) =>
       startClocks(deps, each),
     );
     await queueNextRequest(current);
@@ -194,18 +195,18 @@ export function createApprovalUpkeep(deps: Deps) {
   async function keepWaiting(stored: StoredApproval, until: Instant): Promise<StoredApproval> {
     if (stored.submitted?.length && until - clock.now() <= LOOK_AHEAD_MS)
       await approvals.queueRelay(stored.state.id, until);
-    return postpone(await followPause(stored), until);
+    return postpone(await extendLimitsForPause(stored), until);
   }
 
   /** Moves the time limits for a pause that Baton knows of. It calls no product. */
-  const followPause = (stored: StoredApproval): Promise<StoredApproval> =>
+  const extendLimitsForPause = (stored: StoredApproval): Promise<StoredApproval> =>
     approvals.records.retryUntilSaved(stored, (current) => extendForPause(deps, current));
 
   async function scheduleRetry(before: StoredApproval, error: unknown): Promise<StoredApproval> {
     log.warn('upkeep-failed', { record: before.id, ...describeError(error) });
     const loaded = (await approvals.load(before.state.id)) ?? before;
     // This failure may be the first sign of a pause.
-    const stored = await followPause(loaded);
+    const stored = await extendLimitsForPause(loaded);
     const since = stored.submitted?.[0]?.receivedAt;
     const againAt = retryAt(since ?? clock.now(), clock.now(), { error, longestMs: LONGEST_WAIT_MS });
     const isAskedToWait = waitEndOf(error, againAt) !== undefined;
@@ -310,7 +311,7 @@ export function createApprovalUpkeep(deps: Deps) {
     refreshApprovers,
     visit,
     catchUp,
-    followPause,
+    extendLimitsForPause,
   };
 }
 

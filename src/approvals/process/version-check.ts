@@ -5,8 +5,8 @@ import { ok } from '../../base/shared/result';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import {
+  applyVersionDeletion,
   checkedVersionOf,
-  followDeletion,
   isStillLatest,
   type ReadVersion,
   toStamp,
@@ -106,8 +106,13 @@ async function recordDeletion(
   deletion: VersionDeletion,
 ): Promise<void> {
   const cause = { id: `deleted-version:${deletion.known.number}:${deletion.known.at}`, correlation };
-  await approvals.records.change(current.id, cause, (state, now) => ok(followDeletion(state, deletion, now.sequence)), {
-    current,
-  });
+  await approvals.records.change(
+    current.id,
+    cause,
+    (state, now) => ok(applyVersionDeletion(state, deletion, now.sequence)),
+    {
+      current,
+    },
+  );
   await approvals.queueRelay(current.state.id);
 }

@@ -20,7 +20,7 @@ import type { DialogServices } from './reading/load';
 
 type Deps = DialogServices & {
   approvals: Pick<Approvals, 'load' | 'submit' | 'queueCheck'>;
-  upkeep: Pick<ApprovalUpkeep, 'followPause'>;
+  upkeep: Pick<ApprovalUpkeep, 'extendLimitsForPause'>;
   access: Pick<SubjectAccess, 'fetchAccess'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
@@ -39,7 +39,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
   const store: Approvals['submit'] = async (stored, ...click) => {
     const result = await approvals.submit(stored, ...click);
     const isLate = result.refusal === 'step-expired' || result.refusal === 'too-late-to-withdraw';
-    const extended = isLate ? await deps.upkeep.followPause(stored) : stored;
+    const extended = isLate ? await deps.upkeep.extendLimitsForPause(stored) : stored;
     return extended === stored ? result : approvals.submit(extended, ...click);
   };
 

@@ -9,7 +9,7 @@ import {
   withoutPrivateChannels,
 } from '../../../src/approvals/definition/space/check-rights';
 import { createConfinement } from '../../../src/approvals/definition/space/confinement';
-import { followSpaces } from '../../../src/approvals/definition/space/follow-spaces';
+import { syncSpaces } from '../../../src/approvals/definition/space/follow-spaces';
 import { toDefinitionId, toSlackTeamId } from '../../../src/base/shared/brand';
 import type { Effect } from '../../../src/site/subjects/core/model';
 import { ADA, definition, subjectState } from '../../support/builders';
@@ -166,7 +166,7 @@ describe('the space of a definition', () => {
   const offeredIn = async (container: string) =>
     (await definitions.listForSubject({ kind: 'work-item', container })).length;
   const follow = (byId: OwningSpace | undefined, byKey: OwningSpace | undefined) =>
-    followSpaces({ definitions, spaces: { fetchById: async () => byId, fetchByKey: async () => byKey } });
+    syncSpaces({ definitions, spaces: { fetchById: async () => byId, fetchByKey: async () => byKey } });
 
   it.each([undefined, WIKI, { ...SHOP, id: '2' }])('never changes to %j', async (other) => {
     const { id } = await saved('Review', SHOP);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Definition } from '../../../src/approvals/core/definition';
-import { followDeletedProject } from '../../../src/approvals/events/deleted-project';
+import { cancelInDeletedProject } from '../../../src/approvals/events/deleted-project';
 import { createApprovalQueries } from '../../../src/approvals/store/store';
 import { deletedProjectTask } from '../../../src/approvals/store/tasks';
 import { TransientError } from '../../../src/base/shared/errors';
@@ -273,7 +273,7 @@ describe('a subject deletion', () => {
     const deps = { ...engine, changes, queries: createApprovalQueries(engine.store), baselines: NO_BASELINES };
     async function deleteProject(key: string): Promise<void> {
       await changes.onProjectDeleted(key);
-      await followDeletedProject(deps, deletedProjectTask.schema.parse(engine.queue.tasks.at(-1)?.task));
+      await cancelInDeletedProject(deps, deletedProjectTask.schema.parse(engine.queue.tasks.at(-1)?.task));
     }
 
     await deleteProject('OTHER');

@@ -119,7 +119,7 @@ function askerOf(command: ApprovalCommand): CommandCaller | undefined {
       return 'id' in command.by ? command.by : undefined;
     case 'replace':
     case 'note-access':
-    case 'follow-conditions':
+    case 'sync-conditions':
     case 'adopt-conditions':
     case 'plan-prompts':
     case 'staff':
@@ -130,9 +130,9 @@ function askerOf(command: ApprovalCommand): CommandCaller | undefined {
     case 'stop-loop':
     case 'note-closed':
     case 'note-requester':
-    case 'follow-subject':
-    case 'follow-sharing':
-    case 'follow-reporter':
+    case 'sync-subject':
+    case 'sync-sharing':
+    case 'sync-reporter':
     case 'tick':
       return undefined;
     case 'resubmit':
@@ -179,7 +179,7 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
     case 'ask':
     case 'replace':
     case 'note-access':
-    case 'follow-conditions':
+    case 'sync-conditions':
     case 'adopt-conditions':
     case 'plan-prompts':
     case 'staff':
@@ -190,9 +190,9 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
     case 'stop-loop':
     case 'note-closed':
     case 'note-requester':
-    case 'follow-subject':
-    case 'follow-sharing':
-    case 'follow-reporter':
+    case 'sync-subject':
+    case 'sync-sharing':
+    case 'sync-reporter':
     case 'tick':
       return true;
   }

@@ -235,7 +235,7 @@ export function givenBridge(setting: Setting = {}) {
   });
   const noDialog = () => Promise.reject(new Error('the journeys test the dialog'));
   const clicks = createApprovalClicks({
-    upkeep: { readAndRefresh: noDialog, followPause: async (record) => record },
+    upkeep: { readAndRefresh: noDialog, extendLimitsForPause: async (record) => record },
     reading: { read: noDialog },
     directory: { find: noDialog },
     retryAction: () => Promise.reject(new Error('no action has failed')),

@@ -372,7 +372,7 @@ export function createWorld(played: Played, core: Core) {
     if (played.isAutomatic)
       play.past = [{ id: `${play.at}`, at: play.at, facts: first.read(play).state.facts }, ...play.past];
     Object.assign(play, changed);
-    return processAll(play, followsSubject);
+    return processAll(play, tracksSubject);
   }
 
   /** The record stays as it is until Baton next reads the subject. */
@@ -543,7 +543,7 @@ function sendRequests({ at: now }: Facts, before: Stored, { steps }: Approval) {
 }
 
 const isPending = ({ status }: Approval): boolean => status === 'pending';
-const followsSubject = ({ status }: Approval): boolean => status === 'pending' || status === 'approved';
+const tracksSubject = ({ status }: Approval): boolean => status === 'pending' || status === 'approved';
 
 /** Daily lookups find nothing here, so they don't count as a clock. */
 const clockOf = (approval: Approval): number =>

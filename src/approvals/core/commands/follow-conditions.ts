@@ -24,9 +24,9 @@ import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 import { andThen } from '../transition';
 
 /** Updates the approval with the facts that it tests or shows, and with its subject's space. Never removes a step or closes anything. */
-export function followConditions(
+export function syncConditions(
   approval: Approval,
-  command: Extract<ApprovalCommand, { type: 'follow-conditions' }>,
+  command: Extract<ApprovalCommand, { type: 'sync-conditions' }>,
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const isPending = approval.status === 'pending';

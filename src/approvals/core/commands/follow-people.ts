@@ -12,7 +12,7 @@ type StaffCommand = Extract<ApprovalCommand, { type: 'staff' }>;
 type FoundAbsences = NonNullable<Staffing['away']>;
 
 /** Adds absences and returns to the result of a step's lookup, which is passed as `staffed`. */
-export function followAbsences(
+export function syncAbsences(
   before: PendingApproval,
   staffed: Result<ApprovalTransition, ApprovalRefusal>,
   { step: index, staffing }: StaffCommand,

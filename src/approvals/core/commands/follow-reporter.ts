@@ -9,12 +9,12 @@ import { currentApprovers, indexesOf } from '../steps/steps';
 import type { ApprovalTransition } from '../transition';
 import { startOver } from './follow-conditions';
 
-type FollowCommand = Extract<ApprovalCommand, { type: 'follow-reporter' }>;
+type SyncReporterCommand = Extract<ApprovalCommand, { type: 'sync-reporter' }>;
 
-/** Notes a change of reporter. `follow-conditions` then starts the managers' steps over, or outdates the approval. */
-export function followReporter(
+/** Notes a change of reporter. `sync-conditions` then starts the managers' steps over, or outdates the approval. */
+export function syncReporter(
   approval: Approval,
-  read: FollowCommand,
+  read: SyncReporterCommand,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const next =
@@ -36,20 +36,20 @@ const reporterAskedFor = ({ reporter, requester }: Approval, { named }: Step): A
   reporter === undefined ? (named?.requester ?? requester) : reporter;
 
 /** An approval that closed without a noted reporter stays as it is. */
-function withComparison(approval: Approval, read: FollowCommand): Approval {
+function withComparison(approval: Approval, read: SyncReporterCommand): Approval {
   if (approval.status !== 'approved' || approval.reporter === undefined || !asksManager(approval)) return approval;
   const hasOtherReporter = !isCurrent(approval.reporter, read) || undefined;
   return hasOtherReporter === approval.hasOtherReporter ? approval : { ...approval, hasOtherReporter };
 }
 
 /** Older records lack them, and a field shows that it is for an address only once it has one. */
-function withExclusions(approval: Approval, read: FollowCommand): Approval {
+function withExclusions(approval: Approval, read: SyncReporterCommand): Approval {
   const steps = approval.steps.map((step) => withImpliedExclusions(approval, step, read));
   return steps.every((step, index) => step === approval.steps[index]) ? approval : { ...approval, steps };
 }
 
 /** Marks the seats that were given for another reporter. */
-function withReporter(approval: Approval, read: FollowCommand): Approval {
+function withReporter(approval: Approval, read: SyncReporterCommand): Approval {
   const { reporter: noted } = approval;
   if (!isShownToCustomer(approval) || (noted !== undefined && isCurrent(noted, read))) return approval;
 
@@ -62,12 +62,12 @@ function withReporter(approval: Approval, read: FollowCommand): Approval {
 }
 
 /** Whoever has handed their seat on is marked too, because a step that starts over would give it back to them. */
-function withMark(approver: Approver, former: AccountId | null, read: FollowCommand): Approver {
+function withMark(approver: Approver, former: AccountId | null, read: SyncReporterCommand): Approver {
   const { left, formerReporter = former } = approver;
   if (left !== undefined && left.reason !== 'reassigned') return approver;
   return { ...approver, formerReporter: isCurrent(formerReporter, read) ? undefined : formerReporter };
 }
 
 /** Erasing the reporter doesn't change who it is. */
-const isCurrent = (reporter: AccountId | null, { involved, content }: FollowCommand): boolean =>
+const isCurrent = (reporter: AccountId | null, { involved, content }: SyncReporterCommand): boolean =>
   withoutCodes(withoutErased(reporter ?? '', content.erased)) === withoutCodes(involved.reporter ?? '');

@@ -14,7 +14,7 @@ export const sharingOf = (scope: Scope, { subject, facts }: Placement): NonNulla
   isStopped: facts['field:security'] !== undefined || !inScope(scope, subject) || undefined,
 });
 
-export function followSharing(approval: Approval, placement: Placement): Result<ApprovalTransition, ApprovalRefusal> {
+export function syncSharing(approval: Approval, placement: Placement): Result<ApprovalTransition, ApprovalRefusal> {
   const sharing = approval.sharing && sharingOf(approval.sharing.scope, placement);
   if (sharing?.isStopped === approval.sharing?.isStopped) return err('unchanged');
   return ok({

@@ -12,9 +12,9 @@ import { withoutEndedAbsences } from './follow-people';
  * Updates the subject, so that later notifications use its current name and space. Skips closed approvals, which send
  * no more notifications, except approved ones, which may still lapse.
  */
-export function followSubject(
+export function syncSubject(
   approval: Approval,
-  { subject: current }: Extract<ApprovalCommand, { type: 'follow-subject' }>,
+  { subject: current }: Extract<ApprovalCommand, { type: 'sync-subject' }>,
   { sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const { subject, status } = approval;

@@ -36,7 +36,7 @@ export const isListBehind = (approval: Approval, { attachments = [] }: SubjectCo
   (approval.status === 'pending' || !approval.settled) && markOf(attachments) !== listedMark(approval);
 
 /** Updates the files that requests list, or those that an approved approval doesn't cover. Neither is a change. */
-export function followFiles(
+export function syncFiles(
   approval: Approval,
   { state, baselines = approval.baselines }: SubjectReading,
   sequence: number,

@@ -60,7 +60,7 @@ export const isComparisonBehind = ({ status, baselines = [] }: Approval, { diges
   status === 'pending' && baselines.some(({ approved, read }) => approved !== undefined && read !== digest);
 
 /** Even a minor edit must not leave "Same text", or an old number, in a request. */
-export function followIgnoredEdit(
+export function syncBaselinesAfterIgnoredEdit(
   approval: Approval,
   { content, baselines }: { readonly content: Fingerprint; readonly baselines?: readonly Baseline[] },
   sequence: number,

@@ -30,7 +30,7 @@ const fieldsOf = (approval: Approval): readonly string[] => [
   ...RECORD_FIELDS,
   // A security level may have hidden other edits from Baton.
   'security',
-  ...(followsReporter(approval) ? ['reporter'] : []),
+  ...(tracksReporter(approval) ? ['reporter'] : []),
   ...watchedFields(approval),
   ...detailFields(approval),
   ...(approval.status === 'pending' || isWatchingFiles(approval) ? ['attachment'] : []),
@@ -38,7 +38,7 @@ const fieldsOf = (approval: Approval): readonly string[] => [
   ...(approval.status === 'pending' ? approval.steps.flatMap(lookupFields) : []),
 ];
 
-const followsReporter = (approval: Approval): boolean =>
+const tracksReporter = (approval: Approval): boolean =>
   approval.status === 'pending'
     ? isShownToCustomer(approval)
     : approval.reporter !== undefined && asksManager(approval);

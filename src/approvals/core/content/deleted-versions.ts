@@ -52,7 +52,11 @@ export const needsVersionCheck = (approval: Approval, read: ReadVersion): boolea
   !approval.listing?.isRetired && hasUncheckedVersion(approval, read);
 
 /** Baton can't tell which version was deleted, so only the excerpt of the latest one stays. */
-export function followDeletion(approval: Approval, deletion: VersionDeletion, sequence: number): ApprovalTransition {
+export function applyVersionDeletion(
+  approval: Approval,
+  deletion: VersionDeletion,
+  sequence: number,
+): ApprovalTransition {
   // An older record may have started after a deletion that no one noticed at the time.
   const isInOldNumbering = checkedVersionOf(approval).at <= deletion.known.at || approval.checkedVersion !== undefined;
   const current = isInOldNumbering ? renumber(approval, deletion) : approval;

@@ -24,7 +24,7 @@ export const needsSubject = ({ asks, exclude }: Step): boolean =>
   exclude.some((each) => each === 'assignee' || each === 'reporter' || each === 'last-editor');
 
 /** Whether an edit of the subject can change what requests show, or the approvers. */
-export const followsEdits = (approval: Approval): boolean =>
+export const isAffectedByEdits = (approval: Approval): boolean =>
   checksSeen(approval) || approval.steps.some(({ when }) => when !== undefined);
 
 /** Whether the subject is due to be read even though no one has acted. */
@@ -33,7 +33,7 @@ export function isReadDue(approval: Approval, at: Instant): boolean {
   if (status !== 'pending') return at >= (nextAccessRetryAt(approval) ?? Number.POSITIVE_INFINITY);
   if (unreadable !== undefined) return at >= readAgainAt(unreadable);
   // Even if edits don't matter, a deletion does.
-  const isDaily = subject.kind === 'page' && followsEdits(approval);
+  const isDaily = subject.kind === 'page' && isAffectedByEdits(approval);
   return steps.some((step) => mayHaveMissedEvent(step, isDaily, at));
 }
 

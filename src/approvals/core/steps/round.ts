@@ -120,7 +120,7 @@ export function withRequestsSent(step: OpenStep, clock: StepClock | undefined, a
  * Updates each open step's period of silence after a command. The period restarts if the content has changed since it
  * began, and excludes any time when no one could decide.
  */
-export function followSilences(before: Approval, after: Approval, at: Instant): Approval {
+export function updateSilencePeriods(before: Approval, after: Approval, at: Instant): Approval {
   const blockedSince = [
     after.outdatedAt === undefined ? before.outdatedAt : undefined,
     after.unreadable === undefined ? before.unreadable?.since : undefined,

@@ -18,7 +18,7 @@ export function authorsKnownTo(approval: Approval): number {
 }
 
 /** Adds new authors to an open approval. It must run before the approvers are looked up, because it can exclude some. */
-export function followOpenEdits(approval: Approval, reading: SubjectReading, at: Instant): Approval {
+export function recordEditsWhileOpen(approval: Approval, reading: SubjectReading, at: Instant): Approval {
   const { authors, content } = reading;
   if (approval.status !== 'pending') return approval;
   const owned = approval.pageOwner ? withPageOwner(approval, reading, at) : approval;
@@ -64,7 +64,7 @@ function withPageOwner<A extends Approval>(approval: A, { state: { owner } }: Su
 }
 
 /** Records what a read found about an approved subject. `approval` has been compared with it, and `before` hasn't. */
-export function followApprovedEdits(
+export function recordEditsAfterApproval(
   before: Approval,
   approval: Approval,
   reading: SubjectReading,

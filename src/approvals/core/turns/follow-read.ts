@@ -4,15 +4,15 @@ import type { Approval } from '../model';
 import { type ApprovalRun, append, eventsOf } from '../run';
 import { subjectTurnsOf, turnEvents } from './closed-turns';
 import { editNewsAfter } from './edit-news';
-import { followApprovedEdits } from './editors';
+import { recordEditsAfterApproval } from './editors';
 import { turnsOf } from './turns';
 
 /** Works out whom a read concerns. `start` is the run before its facts were applied, and `run` the one after. */
-export function followTurns(start: ApprovalRun, run: ApprovalRun, reading: SubjectReading): ApprovalRun {
+export function syncTurns(start: ApprovalRun, run: ApprovalRun, reading: SubjectReading): ApprovalRun {
   const before = start.approval;
   const { at } = run.now;
   const events = eventsOf(run).slice(eventsOf(start).length);
-  const next = withOngoingDeadlocks(before, followApprovedEdits(before, run.approval, reading, at));
+  const next = withOngoingDeadlocks(before, recordEditsAfterApproval(before, run.approval, reading, at));
 
   const edit = events.filter((each) => each.type === 'content.changed').find(({ changes }) => changes.length > 0);
   const passed = hasTurnPassed(before, next, at) ? [{ type: 'turns.changed', isBack: true } as const] : [];

@@ -50,12 +50,12 @@ export const partitionOf = (space: Space): string =>
   spaceRef(space.containerId === undefined ? space : { ...space, container: `#${space.containerId}` });
 
 /** Only pending and approved approvals read their subject again. */
-export const followsSubject = ({ status }: Approval): boolean => status === 'pending' || status === 'approved';
+export const tracksSubject = ({ status }: Approval): boolean => status === 'pending' || status === 'approved';
 
 /** The subject, with the space that it is listed under. */
 export function listedSubject(approval: Approval): Subject {
   const { subject, listing } = approval;
-  if (followsSubject(approval) || listing?.movedTo === undefined) return subject;
+  if (tracksSubject(approval) || listing?.movedTo === undefined) return subject;
   return { ...subject, container: listing.movedTo, containerId: listing.movedToId };
 }
 
@@ -66,13 +66,13 @@ export const hasOtherSpace = (stored: Space, present: Space): boolean =>
 /** Whether an approval that doesn't follow its subject needs a `moveNote`. An event may not name the space. */
 export const isListedElsewhere = (approval: Approval, { container, containerId }: Partial<Space>): boolean =>
   container !== undefined &&
-  !followsSubject(approval) &&
+  !tracksSubject(approval) &&
   hasOtherSpace(listedSubject(approval), { kind: approval.subject.kind, container, containerId });
 
 /** For an approval that doesn't follow its subject, returns the note that lists it in the subject's current space. */
 export function moveNote(approval: Approval, space: Space): { movedTo?: string; movedToId?: string } {
   const { container, containerId } = approval.subject;
-  const isNeeded = !followsSubject(approval) && (container !== space.container || containerId !== space.containerId);
+  const isNeeded = !tracksSubject(approval) && (container !== space.container || containerId !== space.containerId);
   return { movedTo: isNeeded ? space.container : undefined, movedToId: isNeeded ? space.containerId : undefined };
 }
 

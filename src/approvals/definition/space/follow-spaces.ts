@@ -18,10 +18,10 @@ export const hasOldName = ({ space }: Definition, present: OwningSpace): boolean
  * Keeps the keys in definitions current, and adds the IDs that are missing. If a definition's own space is gone and another
  * one has taken its key, the definition is archived.
  */
-export async function followSpaces({ definitions, spaces }: Deps): Promise<void> {
+export async function syncSpaces({ definitions, spaces }: Deps): Promise<void> {
   const fetchById = lazilyFor((product: OwningSpace['product'], id: string) => spaces.fetchById({ product, id }));
 
-  async function followOwnSpace(definition: Definition, space: OwningSpace): Promise<void> {
+  async function syncOwnSpace(definition: Definition, space: OwningSpace): Promise<void> {
     const present = await fetchById(space.product, space.id);
     if (present !== undefined) {
       if (hasOldName(definition, present)) await definitions.updateSpace(definition.id, present);
@@ -32,7 +32,7 @@ export async function followSpaces({ definitions, spaces }: Deps): Promise<void>
   }
 
   for (const definition of await definitions.list()) {
-    if (definition.space !== undefined) await followOwnSpace(definition, definition.space);
+    if (definition.space !== undefined) await syncOwnSpace(definition, definition.space);
     if (namedSpacesIn(definition, mapDefinitionIds).length > 0) await definitions.refreshSpaces(definition.id);
   }
 }

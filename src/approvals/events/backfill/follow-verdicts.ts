@@ -31,7 +31,7 @@ const isPlain = (approval: Approval): boolean =>
  * Corrects what an earlier version of Baton wrote about a subject. One visit corrects the whole subject, so it runs only
  * for the newest approval, and for one that was cancelled after an objection.
  */
-export async function followVerdicts(services: Deps, approval: Approval): Promise<PassResult | undefined> {
+export async function repairVerdicts(services: Deps, approval: Approval): Promise<PassResult | undefined> {
   const { id, subject } = approval;
   const { jira, confluence, subjects, definitions, marks, loadApprovals } = services;
   const stored = await loadApprovals(subject);

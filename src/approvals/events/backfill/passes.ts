@@ -9,7 +9,7 @@ import { lacksSpaceIds } from './space-ids';
 type Deps = {
   marks: Pick<Marks, 'update'>;
   pageProperties: Pick<PageProperties, 'addSearchProperty'>;
-  followVerdicts: Pass['visit'];
+  repairVerdicts: Pass['visit'];
   /** Returns whether any IDs were added. */
   addSpaceIds: (approval: Approval) => Promise<boolean>;
   /** Writes the approval again, so that the sweep finds it when it is due by today's rules. */
@@ -27,7 +27,7 @@ const OVERDUE_PASS = 'overdue-stages';
 const WITH_REST_POINTS = { isBulk: true, pace: { visits: 25, pauseSeconds: 450 } } as const;
 
 /** The passes of the backfill, in the order in which they run. A pass with a new name runs once on every site. */
-export const passesOf = ({ marks, pageProperties, followVerdicts, addSpaceIds, reindex }: Deps): readonly Pass[] => [
+export const passesOf = ({ marks, pageProperties, repairVerdicts, addSpaceIds, reindex }: Deps): readonly Pass[] => [
   {
     name: LISTS_PASS,
     covers: OVERDUE_PASS,
@@ -58,13 +58,13 @@ export const passesOf = ({ marks, pageProperties, followVerdicts, addSpaceIds, r
     covers: OBJECTION_PASS,
     ...WITH_REST_POINTS,
     concerns: ({ subjectDeleted }) => !subjectDeleted,
-    visit: followVerdicts,
+    visit: repairVerdicts,
   },
   {
     name: OBJECTION_PASS,
     ...WITH_REST_POINTS,
     concerns: (approval) => !approval.subjectDeleted && isCancelledAfterObjection(approval),
-    visit: followVerdicts,
+    visit: repairVerdicts,
   },
   {
     name: 'renewal-days',

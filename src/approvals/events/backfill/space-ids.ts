@@ -6,7 +6,7 @@ import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
 import { type MapIds, mapConditionIds, mapSpaces, namedSpacesIn } from '../../../site/subjects/core/naming';
 import { idOfKey, kindOfSpaceFact, type NamedSpaces } from '../../../site/subjects/core/spaces';
 import type { Approval, FieldValue } from '../../core/model';
-import { followsSubject, listAttributesOf } from '../../core/verdict/listing';
+import { listAttributesOf, tracksSubject } from '../../core/verdict/listing';
 import { approvalCodec } from '../../store/store';
 
 type Deps = { store: Pick<Store, 'getEntity' | 'commit'>; vocabulary: Pick<Vocabulary, 'resolveSpaces'> };
@@ -23,7 +23,7 @@ const mapApprovalSpaces: MapIds<Approval> = (approval, toIds, toSpaces = (named)
       ? { ...listing, movedToId: idOf(subject.kind, listing.movedTo, listing.movedToId) }
       : listing,
   };
-  if (!followsSubject(approval)) return located;
+  if (!tracksSubject(approval)) return located;
 
   const withIds = (values: readonly FieldValue[]) =>
     values.map((value) => {

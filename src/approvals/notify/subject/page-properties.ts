@@ -6,7 +6,7 @@ import type { Confluence } from '../../../clients/atlassian/confluence/confluenc
 import type { SubjectKey } from '../../../site/subjects/core/model';
 import { writeProperties } from '../../../site/subjects/properties';
 import type { Approval } from '../../core/model';
-import { followsSubject } from '../../core/verdict/listing';
+import { tracksSubject } from '../../core/verdict/listing';
 import type { StoredApproval } from '../../store/store';
 import { type CopyDeps, correctCopy } from './copies';
 import { PROPERTY, SEARCH_PROPERTY, toSearchProperty } from './state-property';
@@ -37,7 +37,7 @@ export function createPageProperties(deps: Deps) {
     async addSearchProperty({ id, subject }: Approval): Promise<void> {
       const all = await approvalsOn(subject);
       if (all.at(-1)?.id !== id) return;
-      if (all.some(followsSubject)) await notePagesInUse(store);
+      if (all.some(tracksSubject)) await notePagesInUse(store);
       await writeProperties(subjects, subject, async () => ({
         [SEARCH_PROPERTY]: toSearchProperty(await approvalsOn(subject)),
       }));

@@ -8,7 +8,7 @@ import type { Subjects } from '../../../site/subjects/subjects';
 import { isClosingText } from '../../core/content/approved-text';
 import { hasNewerPageVersion } from '../../core/deadlines/due';
 import type { Approval } from '../../core/model';
-import { followsSubject, hasOtherSpace, moveNote, rankedStageOf } from '../../core/verdict/listing';
+import { hasOtherSpace, moveNote, rankedStageOf, tracksSubject } from '../../core/verdict/listing';
 import type { ApprovalUpkeep } from '../../process/upkeep';
 import type { Marks } from '../../store/marks';
 import type { StoredApproval } from '../../store/store';
@@ -44,7 +44,7 @@ export function createCatchUp({ log, quota, subjects, loadApprovals, upkeep, mar
     const state = await subjects.read(subject);
     const hasMoved = (each: Approval): boolean => state === undefined || hasOtherSpace(each.subject, state.subject);
     const live = stored.filter(
-      ({ state: each }) => followsSubject(each) && (rankedStageOf(each) !== undefined || hasMoved(each)),
+      ({ state: each }) => tracksSubject(each) && (rankedStageOf(each) !== undefined || hasMoved(each)),
     );
     if (state !== undefined) await inParallel(1, live, (each) => upkeep.refresh(each, state));
     return marks.update(subject, {

@@ -1,7 +1,7 @@
 import type { Store } from '../../../base/ports';
 import type { ApprovalId } from '../../../base/shared/brand';
 import type { Approval } from '../../core/model';
-import { followsSubject, positionOf, positionsBetween } from '../../core/verdict/listing';
+import { positionOf, positionsBetween, tracksSubject } from '../../core/verdict/listing';
 import { type ListFilter, matchesName, matchesRecord } from './filter';
 import { createStageReader, type StageReader } from './stage-reader';
 
@@ -96,6 +96,6 @@ export function createScan(store: Pick<Store, 'query'>, filter: ListFilter, limi
 
 function mayMatch(filter: ListFilter, approval: Approval): boolean {
   // The subject may have been renamed since an approval stopped following it.
-  const isNameTrusted = filter.trustsNamesOf === undefined ? followsSubject(approval) : filter.trustsNamesOf === 'all';
+  const isNameTrusted = filter.trustsNamesOf === undefined ? tracksSubject(approval) : filter.trustsNamesOf === 'all';
   return matchesRecord(filter, approval) && (!isNameTrusted || matchesName(filter, approval.subject));
 }

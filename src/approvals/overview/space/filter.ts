@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import type { Approval } from '../../core/model';
-import { followsSubject, listedValidUntil, type RankedStage, rankOf, rankPrefix } from '../../core/verdict/listing';
+import { listedValidUntil, type RankedStage, rankOf, rankPrefix, tracksSubject } from '../../core/verdict/listing';
 import { definitionId } from '../../views/inputs';
 import { hasWords } from '../search/filter';
 import type { SpaceCount, SpaceRow } from './contract';
@@ -71,7 +71,7 @@ export function toRowFilter(
       (definitionId === undefined || approval.definition.id === definitionId) &&
       hasDate(listedValidUntil(approval) ?? 'never') &&
       // The page may have been renamed since an approval stopped following it.
-      (hasWords(approval.subject.title, search) || !followsSubject(approval)),
+      (hasWords(approval.subject.title, search) || !tracksSubject(approval)),
     matches: (row) => hasWords(row.page.title, search) && hasDate(row.validUntil),
   };
 }

@@ -32,7 +32,7 @@ const director = userStep([CLEO], ALL, 'Director');
 const board = userStep([DEV], ALL, 'Board');
 
 const read = (facts: SubjectFacts): ApprovalCommand => ({
-  type: 'follow-conditions',
+  type: 'sync-conditions',
   facts,
   content: { parts: facts.priority ? { priority: facts.priority.join() } : {} },
 });

@@ -218,8 +218,7 @@ describe('a change when the policy is "ask-again"', () => {
 });
 
 describe('the subject’s key and title', () => {
-  const named = (key: string, title: string) =>
-    ({ type: 'follow-subject', subject: workItem({ key, title }) }) as const;
+  const named = (key: string, title: string) => ({ type: 'sync-subject', subject: workItem({ key, title }) }) as const;
   const renamed = (onChange: ChangePolicy['onChange']) => played(under(onChange), named('NEW-7', 'Open it later'));
 
   it.each(['ignore', 'tell', 'mark', 'ask-again'] as const)(
