@@ -133,7 +133,7 @@ export const approvals = {
     {
       name: 'follow-spaces',
       when: 'daily',
-      run: async (services) => (await import('./definition/space/follow-spaces')).syncSpaces(await own(services)),
+      run: async (services) => (await import('./definition/space/sync-spaces')).syncSpaces(await own(services)),
     },
     {
       name: 'missed-events',

@@ -11,7 +11,7 @@ import { type ApprovalRun, append, applyAll, eventsOf } from './run';
 import { mustStartOver } from './steps/foreign-seats';
 import { withUnnamedSeats } from './steps/outsiders';
 import { recordEditsWhileOpen } from './turns/editors';
-import { syncTurns } from './turns/follow-read';
+import { syncTurns } from './turns/sync-turns';
 
 /**
  * Updates an approval with what was read. Facts that can block a step are applied first, and facts that can unblock one

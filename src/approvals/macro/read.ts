@@ -7,7 +7,7 @@ import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { fetchShownState } from '../../site/subjects/reading/confluence-page';
 import type { Viewer } from '../../site/subjects/viewer';
 import { currentContent } from '../core/approval';
-import { trustsItsAccess } from '../core/commands/follow-subject';
+import { trustsItsAccess } from '../core/commands/sync-subject';
 import type { Approval } from '../core/model';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';

@@ -22,7 +22,7 @@ import {
   runRoutineWork,
 } from '../core/process';
 import { type ApprovalRun, append, eventsOf, startRun } from '../core/run';
-import { withEndedTurns } from '../core/turns/follow-read';
+import { withEndedTurns } from '../core/turns/sync-turns';
 import type { ClickAnswers } from '../notify/slack/click-answers';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';

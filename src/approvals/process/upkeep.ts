@@ -14,7 +14,7 @@ import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
-import { trustsItsAccess } from '../core/commands/follow-subject';
+import { trustsItsAccess } from '../core/commands/sync-subject';
 import { asksCustomerForChanges, unpromptedQuestions } from '../core/customer';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
 import { isAffectedByEdits, needsReadAtVisit } from '../core/deadlines/due';

@@ -9,7 +9,7 @@ import {
   withoutPrivateChannels,
 } from '../../../src/approvals/definition/space/check-rights';
 import { createConfinement } from '../../../src/approvals/definition/space/confinement';
-import { syncSpaces } from '../../../src/approvals/definition/space/follow-spaces';
+import { syncSpaces } from '../../../src/approvals/definition/space/sync-spaces';
 import { toDefinitionId, toSlackTeamId } from '../../../src/base/shared/brand';
 import type { Effect } from '../../../src/site/subjects/core/model';
 import { ADA, definition, subjectState } from '../../support/builders';

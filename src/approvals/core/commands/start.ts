@@ -15,7 +15,7 @@ import { type CarriedOver, chosenFor } from '../steps/chosen';
 import { withImpliedExclusions } from '../steps/reporter';
 import { indexesOf } from '../steps/steps';
 import { type ApprovalTransition, advance, andThen, reevaluateSteps, SYSTEM } from '../transition';
-import { sharingOf } from './follow-sharing';
+import { sharingOf } from './sync-sharing';
 
 export type NewApproval = FieldSource &
   CarriedOver & {

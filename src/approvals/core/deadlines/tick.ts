@@ -13,7 +13,7 @@ import { isRequesterPresent } from '../turns/requester-turns';
 import { requesterRemindersOf } from './clock';
 import { isExpired } from './due';
 import { escalate } from './escalate';
-import { markOverdue, remindOverdue } from './follow-overdue';
+import { markOverdue, remindOverdue } from './overdue-reminders';
 import { deadlineResult } from './silence';
 
 type Tick = Extract<ApprovalCommand, { type: 'tick' }>;

@@ -7,7 +7,7 @@ import type { Approval, Approver, Step } from '../model';
 import { asksManager, withImpliedExclusions } from '../steps/reporter';
 import { currentApprovers, indexesOf } from '../steps/steps';
 import type { ApprovalTransition } from '../transition';
-import { startOver } from './follow-conditions';
+import { startOver } from './sync-conditions';
 
 type SyncReporterCommand = Extract<ApprovalCommand, { type: 'sync-reporter' }>;
 

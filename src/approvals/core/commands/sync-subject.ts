@@ -6,7 +6,7 @@ import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval } from '../model';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 import { reevaluateSteps, SYSTEM } from '../transition';
-import { withoutEndedAbsences } from './follow-people';
+import { withoutEndedAbsences } from './sync-people';
 
 /**
  * Updates the subject, so that later notifications use its current name and space. Skips closed approvals, which send
