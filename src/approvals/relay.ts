@@ -14,9 +14,9 @@ import { isDirect } from './core/direct';
 import type { ApprovalEvent } from './core/event';
 import type { Approval } from './core/model';
 import { awaitsRevision } from './core/turns/edit-state';
-import { forScripts } from './core/verdict/for-scripts';
+import { scriptVerdictOf } from './core/verdict/for-scripts';
 import { labelsOfSeries } from './core/verdict/label-state';
-import { isListedWrongly } from './core/verdict/series';
+import { hasStaleListings } from './core/verdict/series';
 import { LABELS_WRITE } from './notify/keys';
 import { withAddressNotices } from './notify/planning/address-notices';
 import { withDelegateNotices } from './notify/planning/delegate-notices';
@@ -88,7 +88,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     await redrawAfterRemoval(outbox, present);
     await noteLeftOut(services, present, leftOutBy(stored.state, outbox));
     const onSubject = lastRead ?? (await read());
-    await publish(approvalPublication(stored, outbox, forScripts(stored.state, statesOf(onSubject), clock.now())));
+    await publish(approvalPublication(stored, outbox, scriptVerdictOf(stored.state, statesOf(onSubject), clock.now())));
     if (subject.kind === 'page' && outbox.some((each) => each.event.type === 'approval.started' || isApproval(each)))
       await notePagesInUse(services.store);
     await propagateVerdict(stored, outbox, { onSubject, present });
@@ -137,7 +137,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     if (hasOthersLabels(approval, all) && outbox.some((each) => mayChangeOthersLabels(approval, each)))
       await notify(present, { created: [LABELS_WRITE], updated: [] });
     // A decision within a step can lift an overruling, which shows up as a change in the lists.
-    const movesInLists = isListedWrongly(all);
+    const movesInLists = hasStaleListings(all);
     const toTell = subject.kind === 'work-item' && (movesInLists || outbox.some(mayChangeState)) ? listeners : [];
     for (const each of toTell) await each.handle({ workItemId: subject.id, definition: definition.id }, services.store);
     await cancelOverruledOrUndone(services, onSubject);
@@ -153,7 +153,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const isOutdating = isDirect(stored.state.definition) && stored.outbox.some(({ event }) => outdates(event));
     if (!isStarting && !isOutdating && !awaitsRevision(stored.state)) return stored;
     const all = statesOf(await loadApprovals(stored.state.subject));
-    if (!isListedWrongly(all)) return stored;
+    if (!hasStaleListings(all)) return stored;
     await markSeries(services, all, stored.state.id);
     return (await approvals.load(stored.state.id)) ?? stored;
   }

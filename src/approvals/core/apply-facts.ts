@@ -1,5 +1,5 @@
 import type { ApprovalCommand } from './command';
-import { contentIn, listedMark, syncFiles, watchFiles } from './content/attachments';
+import { contentIn, listedFilesMark, syncFiles, watchFiles } from './content/attachments';
 import { syncBaselinesAfterIgnoredEdit } from './content/baselines';
 import { withDisplay } from './content/display';
 import { writtenFields } from './content/own-writes';
@@ -35,7 +35,7 @@ export function applyFacts(
   const shown = withDisplay(named, reading.state, run.now.sequence);
   const listed = syncFiles(shown, reading, after.now.sequence);
   const isNewRound = events.some((each) => each.type === 'content.changed' && each.meaning === 'ask-again');
-  const next = isNewRound ? watchFiles(listed.next, listedMark(listed.next), reading) : listed.next;
+  const next = isNewRound ? watchFiles(listed.next, listedFilesMark(listed.next), reading) : listed.next;
   return syncTurns(run, append(after, { ...listed, next: withQuoteSources(next, reading) }), reading);
 }
 

@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../base/shared/result';
 import type { VerifiedActor } from '../../site/subjects/core/rights';
 import type { ApprovalCommand, ApprovalRefusal } from './command';
 import { giverRoleOf } from './commands/manage-approvers';
-import { areFilesIntact, contentIn, listedMark, watchFiles } from './content/attachments';
+import { areFilesIntact, contentIn, listedFilesMark, watchFiles } from './content/attachments';
 import { withFilesOfDecision } from './content/late-files';
 import { hasSeen, seenFiles } from './content/seen';
 import { customerAsksOf } from './customer-asks';
@@ -14,7 +14,7 @@ import type { Approval, CommandCaller } from './model';
 import { type ApprovalPersonCommand, actorIdOf, asksFirst, type DirectCall } from './person-command';
 import type { ApprovalRun } from './run';
 import { hasSayIn } from './steps/replaceable';
-import { areHidden, isConsent, isEscalatedTo } from './steps/steps';
+import { areApproversHidden, isConsent, isEscalatedTo } from './steps/steps';
 import type { ApprovalTransition } from './transition';
 
 /** Applies a person's command. The approval must already be up to date with `fresh`. */
@@ -60,7 +60,7 @@ function portalRefusal(
 }
 
 function filesInView(approval: Approval, command: ApprovalPersonCommand): string {
-  if (command.type === 'resubmit') return listedMark(approval);
+  if (command.type === 'resubmit') return listedFilesMark(approval);
   return command.type === 'decide' ? seenFiles(approval, command) : '';
 }
 
@@ -188,7 +188,7 @@ function seatRefusal(
   if (step === undefined || approver === undefined || staffing === undefined) return undefined;
   const clock = 'clock' in step ? step.clock : undefined;
   if (approver.added !== undefined || isEscalatedTo({ clock }, approver)) return undefined;
-  if (areHidden(staffing.problem)) return 'membership-unknown';
+  if (areApproversHidden(staffing.problem)) return 'membership-unknown';
   return [...staffing.people, ...staffing.excluded].some(({ id }) => id === approver.id)
     ? undefined
     : 'no-longer-asked';

@@ -3,7 +3,7 @@ import { quotedStepLabel } from '../../base/shared/steps/step-names';
 import type { Trail } from '../../messaging/delivery/describe';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
-import { areHidden, exclusionReason, readersOf } from '../core/steps/steps';
+import { areApproversHidden, exclusionReason, readersOf } from '../core/steps/steps';
 import { excludedText } from '../core/words';
 import { refusalsOn } from '../notify/starts/ids';
 
@@ -47,7 +47,10 @@ const hasOpened = (step: Step): boolean => 'openedAt' in step && step.openedAt !
 /** One person can be both an account and an address, and Baton can't always tell that they belong together. */
 function whyNotAmongApprovers(step: Step, person: PersonId): string {
   const problem = 'deadlock' in step ? step.deadlock?.reason : undefined;
-  if (problem !== undefined && (step.approvers.length === 0 || areHidden(problem) || step.named?.id === person))
+  if (
+    problem !== undefined &&
+    (step.approvers.length === 0 || areApproversHidden(problem) || step.named?.id === person)
+  )
     return 'The step is stuck, and couldn’t ask its approvers. The work item or page says why.';
   if (isExternal(person))
     return 'No external approver has this address. If it belongs to an account, search for the person’s name.';

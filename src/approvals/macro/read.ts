@@ -7,7 +7,7 @@ import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { fetchShownState } from '../../site/subjects/reading/confluence-page';
 import type { Viewer } from '../../site/subjects/viewer';
 import { currentContent } from '../core/approval';
-import { trustsItsAccess } from '../core/commands/sync-subject';
+import { assumesSubjectIsReadable } from '../core/commands/sync-subject';
 import type { Approval } from '../core/model';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
@@ -129,7 +129,7 @@ export function createReadSignOffs(deps: SignOffDeps) {
       // The page may be hidden from Baton rather than from the reader.
       await deps.approvals.queueRead(
         statesOf(loaded)
-          .filter(trustsItsAccess)
+          .filter(assumesSubjectIsReadable)
           .map(({ id }) => id),
       );
       return undefined;

@@ -12,7 +12,7 @@ import {
   mayStillBeAttached,
 } from '../core/content/late-files';
 import type { Approval } from '../core/model';
-import { standingDecisionsOf } from '../core/steps/decisions';
+import { currentDecisionsOf } from '../core/steps/decisions';
 import { keyOfEarlierComment, type RemarkRef, rejectionsIn, remarksBefore } from '../core/steps/remarks';
 import type { Seat } from '../core/steps/seat';
 import { isConsent } from '../core/steps/steps';
@@ -146,7 +146,7 @@ function lateFileRemarks(approval: Approval, reader: PersonId | undefined): read
 
 function lateFilesFor(approval: Approval, reader: PersonId | undefined): readonly LateFile[] {
   const ofEarlierApproval = (reader && approvedBaselineFor(approval, reader)?.approved?.lateFiles) || [];
-  const consents = standingDecisionsOf(approval, isConsent);
+  const consents = currentDecisionsOf(approval, isConsent);
   const isApprovedSince = ({ after, id }: LateFile) =>
     consents.some(({ by, lastFile = 0 }) => by === after && lastFile >= id);
   return [

@@ -7,7 +7,7 @@ import type { Approval, EditRenewalFault } from '../core/model';
 import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf, renewsEdits } from '../core/turns/edit-renewal';
 import { takenOverBy, turnRequestIdOf, withPeopleOf } from '../core/turns/next-request';
 import { renewalOf } from '../core/verdict/follow-up';
-import { isListedWrongly } from '../core/verdict/series';
+import { hasStaleListings } from '../core/verdict/series';
 import { seriesOf } from '../core/verdict/verdict';
 import type { StoredApproval } from '../store/store';
 import { type MarkDeps, markSeries } from './overruling';
@@ -61,7 +61,7 @@ function toFault(error: unknown): EditRenewalFault {
 /** Lets the approval know of a request that has just started, before its notices are planned. */
 export async function updateListing(deps: EditRenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
   const onSubject = (await deps.loadApprovals(stored.state.subject)).map(({ state }) => state);
-  if (isListedWrongly(onSubject)) await markSeries(deps, onSubject);
+  if (hasStaleListings(onSubject)) await markSeries(deps, onSubject);
   return (await deps.approvals.load(stored.state.id)) ?? stored;
 }
 

@@ -9,7 +9,7 @@ import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval } from '../core/model';
 import { undoneAmong } from '../core/verdict/after-edit';
 import { earlierApprovalsKey } from '../core/verdict/earlier-approvals';
-import { actionsOf, overruledAmong } from '../core/verdict/verdict';
+import { actionClearanceOf, overruledAmong } from '../core/verdict/verdict';
 import { CUSTOMER_OUTCOME } from '../notify/keys';
 import type { Approvals } from '../store/approvals';
 import type { Marks } from '../store/marks';
@@ -103,7 +103,7 @@ export function unlessOverruled<S extends Pick<Surfaces, 'effect' | 'comment'>>(
   async function check({ snapshot, row }: DeliveryContext): Promise<void> {
     const onSubject = snapshot.subject ? (await loadApprovals(snapshot.subject)).map(({ state }) => state) : [];
     const approval = onSubject.find(({ id }) => id === row.record);
-    const actions = approval && actionsOf(approval, onSubject);
+    const actions = approval && actionClearanceOf(approval, onSubject);
     if (actions === 'never') throw new PermanentError(OVERRULED);
     if (actions === 'wait') throw new TransientError(OVERRULED, { retryAfterMs: ASK_AGAIN_MS });
   }

@@ -14,7 +14,7 @@ import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
-import { trustsItsAccess } from '../core/commands/sync-subject';
+import { assumesSubjectIsReadable } from '../core/commands/sync-subject';
 import { asksCustomerForChanges, unpromptedQuestions } from '../core/customer';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
 import { isAffectedByEdits, needsReadAtVisit } from '../core/deadlines/due';
@@ -260,7 +260,7 @@ export function createApprovalUpkeep(deps: Deps) {
 
   /** Called if Baton couldn't read the subject of these approvals. An open one finds out through its regular reads. */
   async function noteUnreadable(onSubject: readonly StoredApproval[]): Promise<void> {
-    const unaware = onSubject.filter(({ state }) => trustsItsAccess(state));
+    const unaware = onSubject.filter(({ state }) => assumesSubjectIsReadable(state));
     await inParallel(1, unaware, async (stored) => {
       const isArchived = (await readDefinitionState(deps, stored.state)) === 'archived';
       await readAndRefresh(isArchived ? await approvals.note(stored, { type: 'make-dormant' }) : stored);

@@ -19,7 +19,7 @@ import { type Definition, looksLikeId, MAX_PEOPLE } from '../core/definition';
 import { DIRECT, isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { inScope } from '../core/scope';
-import { forScripts } from '../core/verdict/for-scripts';
+import { scriptVerdictOf } from '../core/verdict/for-scripts';
 import type { Definitions } from '../definition/definitions';
 import type { RefreshApprovals } from '../events/current-approvals';
 import { approvalView } from '../notify/hidden';
@@ -223,7 +223,7 @@ export function createOperations(deps: Deps) {
 
   /** Nothing needs to be hidden here, because a caller without access is told that the approval doesn't exist. */
   const storedAnswerOf = (approval: Approval, onSubject: readonly Approval[], comments?: Comments): ApprovalAnswer =>
-    toApprovalAnswer(approvalView(approval, 'yes'), forScripts(approval, onSubject, deps.clock.now()), comments);
+    toApprovalAnswer(approvalView(approval, 'yes'), scriptVerdictOf(approval, onSubject, deps.clock.now()), comments);
 
   async function answerOf(approval: Approval, comments?: Comments): Promise<ApprovalAnswer> {
     const all = await confirmed(await loadApprovals(approval.subject), ({ id }) => id === approval.id);
@@ -243,7 +243,7 @@ export function createOperations(deps: Deps) {
     const all = stored.map(({ state }) => state);
     const at = deps.clock.now();
     const holding = all.filter(isAsked).find((each) => {
-      const { holds, verdict } = forScripts(each, all, at);
+      const { holds, verdict } = scriptVerdictOf(each, all, at);
       return holds || verdict.holds;
     });
     if (holding === undefined) return all;

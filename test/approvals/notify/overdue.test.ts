@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Approval } from '../../../src/approvals/core/model';
-import { forScripts } from '../../../src/approvals/core/verdict/for-scripts';
+import { scriptVerdictOf } from '../../../src/approvals/core/verdict/for-scripts';
 import { createLinks } from '../../../src/approvals/notify/link';
 import { snapshotOf } from '../../../src/approvals/notify/snapshot';
 import { toLozenge, toSubjectProperty } from '../../../src/approvals/notify/subject/state-property';
@@ -37,8 +37,10 @@ it('marks an overdue approval in the lists of its approvers and its requester', 
 it('tells scripts and webhooks that a step is overdue', () => {
   const entry = { sequence: 3, at: DUE_AT, correlation: 'c-1', event: { type: 'step.overdue', step: 0 } } as const;
 
-  expect(toApprovalAnswer(inFull(inTime), forScripts(inTime, [inTime], DUE_AT))).not.toHaveProperty('overdueSince');
-  expect(toApprovalAnswer(inFull(overdue), forScripts(overdue, [overdue], DUE_AT)).overdueSince).toBe(
+  expect(toApprovalAnswer(inFull(inTime), scriptVerdictOf(inTime, [inTime], DUE_AT))).not.toHaveProperty(
+    'overdueSince',
+  );
+  expect(toApprovalAnswer(inFull(overdue), scriptVerdictOf(overdue, [overdue], DUE_AT)).overdueSince).toBe(
     new Date(DUE_AT).toISOString(),
   );
   expect(approvalPublication(storedOf(overdue), [entry]).events).toMatchObject([{ event: entry.event }]);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DIRECT } from '../../../src/approvals/core/direct';
 import type { Approval } from '../../../src/approvals/core/model';
 import { rankedStageOf, stageOf } from '../../../src/approvals/core/verdict/listing';
-import { isListedWrongly } from '../../../src/approvals/core/verdict/series';
+import { hasStaleListings } from '../../../src/approvals/core/verdict/series';
 import { createListQueries } from '../../../src/approvals/store/list-queries';
 import { ADA, cancelBy, decision, page, RITA, workItem } from '../../support/builders';
 import { ADMIN, shelving } from '../../support/commands';
@@ -145,8 +145,8 @@ describe('marking a subject’s approvals', () => {
     const series = [numbered(0, APPROVED), numbered(1, PENDING)];
     for (const each of series) await save(each);
 
-    expect([isListedWrongly(series.slice(0, 1)), isListedWrongly(series)]).toEqual([false, true]);
-    expect(isListedWrongly(await marksOn().update(PAGE))).toBe(false);
+    expect([hasStaleListings(series.slice(0, 1)), hasStaleListings(series)]).toEqual([false, true]);
+    expect(hasStaleListings(await marksOn().update(PAGE))).toBe(false);
   });
 });
 

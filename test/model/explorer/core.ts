@@ -8,7 +8,7 @@ import { carriedOver } from '../../../src/approvals/core/steps/chosen';
 import { restartedBy, withInheritedEditors } from '../../../src/approvals/core/turns/next-request';
 import { turnsOf } from '../../../src/approvals/core/turns/turns';
 import { undoneAmong } from '../../../src/approvals/core/verdict/after-edit';
-import { forScripts } from '../../../src/approvals/core/verdict/for-scripts';
+import { scriptVerdictOf } from '../../../src/approvals/core/verdict/for-scripts';
 import { wantedState } from '../../../src/approvals/core/verdict/label-state';
 import { overruledAmong, verdictOf } from '../../../src/approvals/core/verdict/verdict';
 import {
@@ -32,7 +32,7 @@ export const CORE = {
   changedSinceAsked,
   verdictOf,
   overruledAmong,
-  forScripts,
+  scriptVerdictOf,
   wantedState,
   toStateProperty,
   toSearchProperty,

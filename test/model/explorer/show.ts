@@ -2,7 +2,7 @@
 import type { Approval, Step } from '../../../src/approvals/core/model';
 import { currentApprovers, isUndecided } from '../../../src/approvals/core/steps/steps';
 import { labelsOf } from '../../../src/approvals/core/verdict/label-state';
-import { actionsOf } from '../../../src/approvals/core/verdict/verdict';
+import { actionClearanceOf } from '../../../src/approvals/core/verdict/verdict';
 import type { DefinitionId, PersonId } from '../../../src/base/shared/brand';
 import type { Shown, ShownApproval, ShownStep, ShownVerdict } from '../story';
 import type { Core } from './core';
@@ -73,9 +73,10 @@ export function showSubject(
     };
   }
 
-  const addsRejectionLabel = (each: Approval) => labelsOf(each).has(REJECTION_LABEL) && actionsOf(each, all) === 'run';
+  const addsRejectionLabel = (each: Approval) =>
+    labelsOf(each).has(REJECTION_LABEL) && actionClearanceOf(each, all) === 'run';
   return {
-    holds: all.map((each) => each.status === 'approved' && core.forScripts(each, all, at).holds),
+    holds: all.map((each) => each.status === 'approved' && core.scriptVerdictOf(each, all, at).holds),
     verdicts: sites.map(showVerdict),
     states: hasApproved ? showStates() : {},
     hasLabel: wanted === undefined ? hasLabel : wanted === 'added',

@@ -16,7 +16,7 @@ import {
 } from '../steps/replaceable';
 import { stepRefusal } from '../steps/seat';
 import { actingRequester, withRequester } from '../steps/stand-in';
-import { substituteId, withAsked, withLevels, withModerator } from '../steps/substitute';
+import { substituteId, substituteInApprovers, substituteInEscalations, substituteModerator } from '../steps/substitute';
 import { firstRoundOf, handOver, heirOf } from '../steps/succession';
 import { type ApprovalTransition, reevaluateSteps, SYSTEM, withStep } from '../transition';
 
@@ -97,7 +97,7 @@ function replaceAt(
   const chosen = approval.chosen?.map((each) =>
     each.step === heldRole.step ? { ...each, people: each.people.map((id) => substituteId(id, command)) } : each,
   );
-  return withStep({ ...approval, chosen }, heldRole.step, { ...withAsked(step, command), approvers });
+  return withStep({ ...approval, chosen }, heldRole.step, { ...substituteInApprovers(step, command), approvers });
 }
 
 /** If a step lists the person but hasn't asked anyone yet, it can simply list someone else. */
@@ -117,9 +117,9 @@ function replaceIn(step: Step, { role, when }: ReplaceableRole, command: Replace
 
   switch (role) {
     case 'moderator':
-      return withModerator(step, command);
+      return substituteModerator(step, command);
     case 'escalation':
-      return withClockLevels(withLevels(step, command), command);
+      return withClockLevels(substituteInEscalations(step, command), command);
     case 'heir':
       return { ...step, approvers: withHeir((each) => heirOf(each) === from) };
     case 'approver': {

@@ -9,7 +9,7 @@ import { eligibleStaffing } from '../steps/eligibility';
 import { countSeats, seatsOnOpening } from '../steps/quorum';
 import { withRequestsSent } from '../steps/round';
 import { stepRefusal } from '../steps/seat';
-import { areHidden, currentApprovers, isUndecided, toOpenStep } from '../steps/steps';
+import { areApproversHidden, currentApprovers, isUndecided, toOpenStep } from '../steps/steps';
 import {
   type ApprovalTransition,
   andThen,
@@ -38,7 +38,7 @@ export function staff(
   if (step.nextRequest !== undefined && at >= step.nextRequest.at)
     return ok(sendRequests(approval, step, { ...found, clock }, at));
   // Keep the current approvers, because a refused lookup doesn't mean that they have left.
-  if (areHidden(command.staffing.problem) && currentApprovers(step).length > 0) {
+  if (areApproversHidden(command.staffing.problem) && currentApprovers(step).length > 0) {
     if (at < nextApproverLookupAt(step)) return err('unchanged');
     return ok({ next: withStep(approval, command.step, { ...step, staffedAt: at }), events: [] });
   }

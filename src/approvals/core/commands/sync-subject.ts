@@ -56,7 +56,7 @@ export function noteAccess(
 }
 
 /** Whether an approved approval has yet to learn that Baton can't read its subject. */
-export const trustsItsAccess = (approval: Approval): boolean =>
+export const assumesSubjectIsReadable = (approval: Approval): boolean =>
   approval.status === 'approved' && approval.unreadable === undefined && needsAccess(approval);
 
 /** Whether it matters that Baton can't read the subject: the approval is open, or says that the content is approved. */

@@ -22,7 +22,7 @@ const MAX_NAMED = 5;
 export const listOf = (files: readonly AttachedFile[] = []): FileList | undefined =>
   files.length === 0 ? undefined : { mark: markOf(files), count: files.length, named: files.slice(-MAX_NAMED) };
 
-export const listedMark = ({ attachments }: Approval): string => attachments?.mark ?? '';
+export const listedFilesMark = ({ attachments }: Approval): string => attachments?.mark ?? '';
 
 export const isWatchingFiles = ({ subject, terms: { changes } }: Approval): boolean =>
   subject.kind === 'work-item' && changes.onChange !== 'ignore' && watchesFiles(changes);
@@ -32,8 +32,8 @@ export const contentIn = (approval: Approval, { state, content }: SubjectReading
   isWatchingFiles(approval) ? withFiles(content, state.content.attachments ?? [], approval.basis) : content;
 
 /** Until the outcome is final, an undo can bring the requests back. */
-export const isListBehind = (approval: Approval, { attachments = [] }: SubjectContent): boolean =>
-  (approval.status === 'pending' || !approval.settled) && markOf(attachments) !== listedMark(approval);
+export const isFileListStale = (approval: Approval, { attachments = [] }: SubjectContent): boolean =>
+  (approval.status === 'pending' || !approval.settled) && markOf(attachments) !== listedFilesMark(approval);
 
 /** Updates the files that requests list, or those that an approved approval doesn't cover. Neither is a change. */
 export function syncFiles(
@@ -43,7 +43,7 @@ export function syncFiles(
 ): ApprovalTransition {
   const { attachments: files = [] } = state.content;
   if (approval.status !== 'pending') return { next: withAddedFiles(approval, files), events: [] };
-  if (!isListBehind(approval, state.content)) return { next: approval, events: [] };
+  if (!isFileListStale(approval, state.content)) return { next: approval, events: [] };
   return {
     next: { ...approval, attachments: listOf(files), baselines, changedFrom: sequence },
     events: [{ type: 'attachments.listed' }],
@@ -59,7 +59,7 @@ export function withAddedFiles(approval: Approval, files: readonly AttachedFile[
 
 /** Without a reading, only the record's own list is known. */
 export const areFilesIntact = (approval: Approval, mark: string, reading: SubjectReading | undefined): boolean =>
-  reading ? isIntact(mark, reading.state.content.attachments ?? []) : mark === '' || mark === listedMark(approval);
+  reading ? isIntact(mark, reading.state.content.attachments ?? []) : mark === '' || mark === listedFilesMark(approval);
 
 /** Watches the files of `mark` from now on, because someone approved them or a round began with them. */
 export function watchFiles(approval: Approval, mark: string, reading: SubjectReading | undefined): Approval {
@@ -71,7 +71,11 @@ export function watchFiles(approval: Approval, mark: string, reading: SubjectRea
 
 /** Whether a rejection was about the files of an approval. Files that were added in between don't lift it. */
 export function rejectsFilesOf(rejected: Approval, approved: Approval): boolean {
-  if (!isWatchingFiles(rejected) || !isWatchingFiles(approved) || listedMark(rejected) === listedMark(approved))
+  if (
+    !isWatchingFiles(rejected) ||
+    !isWatchingFiles(approved) ||
+    listedFilesMark(rejected) === listedFilesMark(approved)
+  )
     return true;
   const isLater = 'closedAt' in rejected && 'closedAt' in approved && rejected.closedAt > approved.closedAt;
   return isLater && !approved.changed?.changes.some(({ part }) => part === ATTACHMENT);

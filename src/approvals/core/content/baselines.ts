@@ -56,7 +56,7 @@ export function baselinesAfterEdit(before: Approval, after: Approval): readonly 
 }
 
 /** Whether an edit that the approval ignores has overtaken its comparison with an earlier approval. */
-export const isComparisonBehind = ({ status, baselines = [] }: Approval, { digest }: Fingerprint): boolean =>
+export const isComparisonStale = ({ status, baselines = [] }: Approval, { digest }: Fingerprint): boolean =>
   status === 'pending' && baselines.some(({ approved, read }) => approved !== undefined && read !== digest);
 
 /** Even a minor edit must not leave "Same text", or an old number, in a request. */
@@ -66,7 +66,7 @@ export function syncBaselinesAfterIgnoredEdit(
   sequence: number,
 ): ApprovalTransition {
   const isCurrent = baselines?.every(({ to }) => to === currentContent(approval).digest);
-  if (!isCurrent || !isComparisonBehind(approval, content)) return { next: approval, events: [] };
+  if (!isCurrent || !isComparisonStale(approval, content)) return { next: approval, events: [] };
   return {
     next: { ...approval, baselines, changedFrom: sequence },
     events: [{ type: 'line.changed', endsOthers: approval.listing?.ends !== undefined, isBaseline: true }],

@@ -1,9 +1,9 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { lastIdIn, watchedMark } from '../../../site/subjects/core/attachments';
 import type { Approval } from '../../schema/approval-schema';
-import { standingDecisionsOf } from '../steps/decisions';
+import { currentDecisionsOf } from '../steps/decisions';
 import { isConsent } from '../steps/steps';
-import { isWatchingFiles, listedMark } from './attachments';
+import { isWatchingFiles, listedFilesMark } from './attachments';
 import type { Baseline } from './baselines';
 
 /** A file that was attached after a person's approval. That person hasn't approved it, although their decision stands. */
@@ -14,7 +14,9 @@ export function withFilesOfDecision(approval: Approval, sequence: number, seenMa
   if (approval.subject.kind !== 'work-item') return approval;
   // A button says which files it stood beside only if they are watched.
   // A call that names none is about the watched ones.
-  const lastFile = lastIdIn(isWatchingFiles(approval) ? seenMark || watchedMark(approval.basis) : listedMark(approval));
+  const lastFile = lastIdIn(
+    isWatchingFiles(approval) ? seenMark || watchedMark(approval.basis) : listedFilesMark(approval),
+  );
   const steps = approval.steps.map((step) => ({
     ...step,
     approvers: step.approvers.map((each) =>
@@ -32,11 +34,11 @@ export const lateFilesOf = (approval: Approval): readonly LateFile[] =>
   });
 
 export const lastToApproveWithoutNewestFile = (approval: Approval): PersonId | undefined =>
-  lastToApproveWithout(approval, lastIdIn(listedMark(approval)));
+  lastToApproveWithout(approval, lastIdIn(listedFilesMark(approval)));
 
 /** An older decision doesn't name its last file, so nothing is said about it. */
 const lastToApproveWithout = (approval: Approval, fileId: number): PersonId | undefined =>
-  standingDecisionsOf(approval, isConsent).findLast(({ lastFile }) => lastFile !== undefined && lastFile < fileId)?.by;
+  currentDecisionsOf(approval, isConsent).findLast(({ lastFile }) => lastFile !== undefined && lastFile < fileId)?.by;
 
 /** The record names only the newest files, so an older one may be among the rest. */
 export function mayStillBeAttached({ attachments }: Approval, { id }: LateFile): boolean {

@@ -6,7 +6,7 @@ import { currentContent } from '../approval';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, DecisionSurface, Step } from '../model';
 import { isUndecided } from '../steps/steps';
-import { isWatchingFiles, listedMark } from './attachments';
+import { isWatchingFiles, listedFilesMark } from './attachments';
 import { baselineBetween, digestIn } from './baselines';
 import { detailFields, fieldsRevision } from './fields';
 
@@ -27,8 +27,8 @@ export function seenOf(approval: Approval): string {
 
 /** What the buttons of a request carry. Approving it makes the files that it lists watched. */
 export function seenInRequest(approval: Approval): string {
-  const hasLateFiles = isWatchingFiles(approval) && listedMark(approval) !== watchedMark(approval.basis);
-  return withSeenFiles(seenOf(approval), hasLateFiles ? listedMark(approval) : '');
+  const hasLateFiles = isWatchingFiles(approval) && listedFilesMark(approval) !== watchedMark(approval.basis);
+  return withSeenFiles(seenOf(approval), hasLateFiles ? listedFilesMark(approval) : '');
 }
 
 /** Whether a decision must be made on current values. Detail fields require this even if changes are ignored. */
@@ -46,7 +46,7 @@ const isFromOutside = ({ by, seen, via }: Sighting): boolean => isExternal(by) |
 
 /** The mark of the files that the person had in view. A reader from outside is told the number of all files. */
 export const seenFiles = (approval: Approval, sighting: Sighting): string =>
-  isFromOutside(sighting) ? listedMark(approval) : splitSeen(sighting.seen).files;
+  isFromOutside(sighting) ? listedFilesMark(approval) : splitSeen(sighting.seen).files;
 
 /** Whether the person was shown the current content. External approvers and outsiders aren't shown the fields. */
 export function hasSeen(approval: Approval, sighting: Sighting): boolean {

@@ -14,7 +14,7 @@ import {
   type StepClock,
 } from '../model';
 import { actingRequester, isPortalRequest } from '../steps/stand-in';
-import { areHidden } from '../steps/steps';
+import { areApproversHidden } from '../steps/steps';
 import { editRenewalAt } from '../turns/edit-renewal';
 import { isRequesterPresent, latestStartOf, requesterTurnsOf } from '../turns/requester-turns';
 import { expiryOf, nextOverdueReminderAt } from './overdue';
@@ -131,7 +131,8 @@ export const nextApproverLookupAt = (step: OpenStep, routineAfter: Instant = 0):
  */
 function lookupIntervalOf({ deadlock, staffedAt }: OpenStep): number {
   const lacksPermission =
-    deadlock && (areHidden(deadlock.reason) || ['manager-unknown', 'named-without-access'].includes(deadlock.reason));
+    deadlock &&
+    (areApproversHidden(deadlock.reason) || ['manager-unknown', 'named-without-access'].includes(deadlock.reason));
   if (!lacksPermission) return APPROVER_LOOKUP_INTERVAL_MS;
   return Math.min(APPROVER_LOOKUP_INTERVAL_MS, Math.max(FIRST_READ_AGAIN_MS, staffedAt - deadlock.since));
 }

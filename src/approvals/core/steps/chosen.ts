@@ -6,7 +6,7 @@ import type { Approval } from '../model';
 import { canHold, scopeOfOne } from '../scope';
 import { seriesIdOf } from '../verdict/verdict';
 import { isObjection } from './steps';
-import { latestOf } from './succession';
+import { latestSuccessorOf } from './succession';
 
 /** What the requester adds to a definition at the start. */
 export type RequesterChoices = Pick<Approval, 'chosen' | 'note' | 'due'>;
@@ -55,7 +55,7 @@ export function objectorsOf({ objectors = [], steps }: Approval): readonly Perso
 /** If a chosen person was replaced, their successor is asked. */
 function stillChosenFor(former: Approval, index: number): readonly AccountId[] {
   const step = former.steps[index] ?? { approvers: [] };
-  return [...new Set(chosenFor(former, index).map((id) => latestOf(step, id)))];
+  return [...new Set(chosenFor(former, index).map((id) => latestSuccessorOf(step, id)))];
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { Approval, DecisionKind } from '../model';
-import { standingDecisionsOf } from './decisions';
+import { currentDecisionsOf } from './decisions';
 
 /** A comment, whose text is in the audit entry with this `sequence`. */
 export type RemarkRef = {
@@ -18,9 +18,9 @@ export type RemarkRef = {
 
 /** The rejections of all steps and rounds, with or without a comment, oldest first. Every approver reads them at once. */
 export const rejectionsIn = (approval: Approval): readonly RemarkRef[] => {
-  const standing = standingDecisionsOf(approval);
-  const hasDecidedAgain = ({ by, step }: RemarkRef) => standing.some((each) => each.by === by && each.step === step);
-  return [...standing, ...remarksOfPastRounds(approval).filter((each) => !hasDecidedAgain(each))]
+  const current = currentDecisionsOf(approval);
+  const hasDecidedAgain = ({ by, step }: RemarkRef) => current.some((each) => each.by === by && each.step === step);
+  return [...current, ...remarksOfPastRounds(approval).filter((each) => !hasDecidedAgain(each))]
     .filter(({ kind }) => kind === 'reject')
     .sort(oldestFirst);
 };
@@ -32,7 +32,7 @@ export const rejectionsIn = (approval: Approval): readonly RemarkRef[] => {
 export function remarksBefore(approval: Approval, index: number): readonly RemarkRef[] {
   const asking = approval.steps[index];
   if (asking?.status !== 'open') return [];
-  const ofClosedSteps = standingDecisionsOf(
+  const ofClosedSteps = currentDecisionsOf(
     approval,
     (step, { commented }) => commented && 'closedAt' in step && step.closedAt <= asking.openedAt,
   );

@@ -213,7 +213,7 @@ export function readersOf({ approvers }: Pick<Step, 'approvers'>): ReadonlyMap<P
 export const roundOf = (step: Pick<Step, 'approvers'>): number => Math.max(0, ...readersOf(step).values());
 
 /** Whether the product refused the approver lookup, so that the approvers are unknown. */
-export const areHidden = (problem: DeadlockReason | undefined): boolean =>
+export const areApproversHidden = (problem: DeadlockReason | undefined): boolean =>
   problem === 'group-hidden' || problem === 'role-hidden' || problem === 'too-many-permissions';
 
 export type DecidedApprover = Approver & { readonly decision: Decision };

@@ -9,7 +9,7 @@ import { requiredBy } from './vacancies';
 export const substituteId = <Id extends string>(id: Id, { from, to }: Substitution): Id | AccountId =>
   (id as string) === from ? to : id;
 
-export const withAsked = <S extends StepDefinition>(step: S, swap: Substitution): S => ({
+export const substituteInApprovers = <S extends StepDefinition>(step: S, swap: Substitution): S => ({
   ...step,
   asks:
     step.asks.type === 'user'
@@ -18,7 +18,7 @@ export const withAsked = <S extends StepDefinition>(step: S, swap: Substitution)
   quorum: replaceInQuorum(step.quorum, swap.from, swap.to),
 });
 
-export const withLevels = <S extends StepDefinition>(step: S, swap: Substitution): S => ({
+export const substituteInEscalations = <S extends StepDefinition>(step: S, swap: Substitution): S => ({
   ...step,
   deadline: step.deadline && {
     ...step.deadline,
@@ -26,7 +26,7 @@ export const withLevels = <S extends StepDefinition>(step: S, swap: Substitution
   },
 });
 
-export const withModerator = <S extends StepDefinition>(step: S, swap: Substitution): S => ({
+export const substituteModerator = <S extends StepDefinition>(step: S, swap: Substitution): S => ({
   ...step,
   vote: step.vote && { ...step.vote, moderator: step.vote.moderator && substituteId(step.vote.moderator, swap) },
 });
@@ -34,7 +34,9 @@ export const withModerator = <S extends StepDefinition>(step: S, swap: Substitut
 export const substituteInDefinition = (definition: Definition, swap: Substitution): Definition => ({
   ...definition,
   owner: substituteId(definition.owner, swap),
-  steps: definition.steps.map((step) => withModerator(withLevels(withAsked(step, swap), swap), swap)),
+  steps: definition.steps.map((step) =>
+    substituteModerator(substituteInEscalations(substituteInApprovers(step, swap), swap), swap),
+  ),
 });
 
 const approves = ({ asks, quorum }: StepDefinition, person: AccountId): boolean =>

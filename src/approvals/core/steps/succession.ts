@@ -118,11 +118,11 @@ export const isReplacedIn = ({ approvers }: Pick<StepSeats, 'approvers'>, person
   );
 
 /** Follows the chain of replacements from a person named by the step to their current successor. */
-export function latestOf(
+export function latestSuccessorOf(
   step: Pick<StepSeats, 'approvers'>,
   person: AccountId,
   hops = step.approvers.length,
 ): AccountId {
   const next = step.approvers.find(({ id }) => id === person)?.successor?.to;
-  return next === undefined || hops === 0 ? person : latestOf(step, next, hops - 1);
+  return next === undefined || hops === 0 ? person : latestSuccessorOf(step, next, hops - 1);
 }

@@ -5,7 +5,7 @@ import { withOwner } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval } from '../model';
 import { actingRequester } from '../steps/stand-in';
-import { awaitsRequest, awaitsRevision, contactOf, isPutAway, mayTakeOver } from './edit-state';
+import { awaitsRequest, awaitsRevision, contactOf, isShelvedOrDormant, mayTakeOver } from './edit-state';
 import { requesterAndPortalOwner, requesterTurnsOf, turnsFor } from './requester-turns';
 import type { ApprovalTurn, TurnTask } from './turn';
 
@@ -15,7 +15,7 @@ export const closedTurnsOf = (approval: ClosedApproval): readonly ApprovalTurn[]
 
 /** The turns about an edit, or about a subject that Baton can't read. */
 export function subjectTurnsOf(approval: Approval): readonly ApprovalTurn[] {
-  if (approval.status === 'pending' || isPutAway(approval)) return [];
+  if (approval.status === 'pending' || isShelvedOrDormant(approval)) return [];
   if (awaitsRevision(approval)) return firstPerPerson(revisionTurns(approval));
   if (!awaitsRequest(approval)) return accessTurns(approval);
   return approval.edited?.renewAt === undefined
@@ -45,7 +45,7 @@ const validityContactOf = (approval: Approval): AccountId =>
   approval.firstRequester === undefined ? actingRequester(approval) : contactOf(approval);
 
 /** Who hears of a request's problems. */
-export const caretakerOf = (approval: Approval): AccountId =>
+export const problemContactOf = (approval: Approval): AccountId =>
   isRenewal(approval) ? validityContactOf(approval) : actingRequester(approval);
 
 const editorTurns = ({ edited, resumedAt = 0 }: ClosedApproval, task: TurnTask): readonly ApprovalTurn[] =>
@@ -113,7 +113,7 @@ function accessTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
 function expiryTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { status, afterEdit, listing, closedAt } = approval;
   if (status !== 'expired' || afterEdit !== undefined || listing?.isRequestedAgain) return [];
-  return turnsFor(approval, withOwner(approval, caretakerOf(approval)), {
+  return turnsFor(approval, withOwner(approval, problemContactOf(approval)), {
     task: 'replace-expired',
     step: 0,
     since: closedAt,

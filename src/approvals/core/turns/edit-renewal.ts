@@ -3,7 +3,7 @@ import { HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { canRenewEdits } from '../../../base/shared/steps/edit-renewal';
 import type { Definition } from '../definition';
 import type { Approval, ClosedApproval, PageEdits } from '../model';
-import { awaitsRequest, isPutAway } from './edit-state';
+import { awaitsRequest, isShelvedOrDormant } from './edit-state';
 
 /** When an edited page goes back to its approvers by itself, and in whose name. */
 
@@ -42,7 +42,7 @@ export const editRenewalAt = ({ edited, routineAfter = 0 }: Approval): Instant |
 export const awaitsEditRenewal = (approval: Approval): boolean =>
   approval.status === 'approved' &&
   approval.edited?.renewAt !== undefined &&
-  !isPutAway(approval) &&
+  !isShelvedOrDormant(approval) &&
   awaitsRequest(approval);
 
 /** The people in whose name the renewal can start, in order of preference. Restored text is not its editor's work. */

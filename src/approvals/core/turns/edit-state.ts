@@ -1,7 +1,7 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { isOutdatedByEdits } from '../approval';
 import type { Approval, ClosedApproval, PageEditor } from '../model';
-import { latestOf } from '../steps/succession';
+import { latestSuccessorOf } from '../steps/succession';
 
 /** Where a subject stands on its way back to approval after an edit, and who may take the next step. */
 
@@ -26,7 +26,7 @@ export const awaitsRevision = (approval: Approval): boolean =>
   approval.afterEdit !== undefined && hasFailed(approval) && !approval.listing?.isFollowedUp;
 
 /** Whether the approval, its subject, or its definition was put away, so that edits are no one's turn. */
-export const isPutAway = ({ shelved, isDormant }: ClosedApproval): boolean =>
+export const isShelvedOrDormant = ({ shelved, isDormant }: ClosedApproval): boolean =>
   shelved?.as === 'deleted' || shelved?.endsTurns === true || isDormant === true;
 
 /** The people who edited the page since its approved content. The last editor comes last. */
@@ -54,7 +54,7 @@ function wouldLoseApprover(approval: Approval, requester: AccountId): boolean {
   return (approval.chosen ?? []).some(({ step: index, people }) => {
     const step = approval.steps[index];
     const lost = step && excludesEditors(step) ? [requester, ...editors] : [requester];
-    return step !== undefined && people.some((id) => lost.includes(latestOf(step, id)));
+    return step !== undefined && people.some((id) => lost.includes(latestSuccessorOf(step, id)));
   });
 }
 

@@ -3,7 +3,7 @@ import { awaitsAnswer } from '../commands/questions';
 import { isEscalationExhausted } from '../deadlines/escalate';
 import type { Approval, OpenStep, PendingApproval } from '../model';
 import { awaitedIn, awaitsModerator, lastAnswerAt, lastAnswerIn } from '../steps/vote';
-import { caretakerOf, closedTurnsOf } from './closed-turns';
+import { closedTurnsOf, problemContactOf } from './closed-turns';
 import { requesterTurnsOf, responseTurns, turnsFor } from './requester-turns';
 import type { ApprovalTurn } from './turn';
 
@@ -24,7 +24,7 @@ const stepTurns = (approval: PendingApproval, step: OpenStep, index: number): re
 function holdTurns(approval: PendingApproval): readonly ApprovalTurn[] {
   const { unreadable, definition } = approval;
   if (unreadable === undefined) return [];
-  return turnsFor(approval, [caretakerOf(approval), definition.owner], {
+  return turnsFor(approval, [problemContactOf(approval), definition.owner], {
     task: 'lift-hold',
     step: 0,
     since: unreadable.since,
@@ -35,7 +35,7 @@ function stuckTurns(approval: PendingApproval, step: OpenStep, index: number): r
   const exhaustedAt = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.at : undefined;
   const since = step.deadlock?.since ?? exhaustedAt;
   if (since === undefined) return [];
-  return turnsFor(approval, [caretakerOf(approval), approval.definition.owner], {
+  return turnsFor(approval, [problemContactOf(approval), approval.definition.owner], {
     task: 'unblock',
     step: index,
     since,
@@ -58,7 +58,7 @@ function overdueTurns(
 ): readonly ApprovalTurn[] {
   if (clock?.overdue === undefined || clock.overdue.nextAt !== undefined) return [];
   const since = Math.max(clock.dueAt, autoRemindedAt);
-  return turnsFor(approval, [caretakerOf(approval)], { task: 'chase', step: index, since });
+  return turnsFor(approval, [problemContactOf(approval)], { task: 'chase', step: index, since });
 }
 
 /** An absence gets one notice, even if several steps wait for that person. */
@@ -68,7 +68,7 @@ function absenceTurns(approval: PendingApproval, step: OpenStep, index: number):
     .flatMap((each) => (each.status === 'open' ? longAbsencesIn(approval, each) : []));
   return longAbsencesIn(approval, step).flatMap((since) => {
     const isSilent = inOtherSteps.includes(since) || Math.max(since, approval.requesterSince ?? 0) < step.openedAt;
-    return turnsFor(approval, [caretakerOf(approval)], {
+    return turnsFor(approval, [problemContactOf(approval)], {
       task: 'cover-absence',
       step: index,
       since,

@@ -8,7 +8,7 @@ import { ownLabels } from '../content/own-writes';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval } from '../model';
-import { standingDecisionsOf } from '../steps/decisions';
+import { currentDecisionsOf } from '../steps/decisions';
 import { rejectionsIn } from '../steps/remarks';
 import { isObjection } from '../steps/steps';
 import { overrulerOf, seriesOf } from './verdict';
@@ -116,7 +116,7 @@ function lastFailedAmong(some: readonly Approval[], onSubject: readonly Approval
 /** A vote counts as a rejection only if it rejected its step. */
 const rejectionsOfFailed = (approval: Approval): NonNullable<EarlierRejection>['decisions'] => [
   ...rejectionsIn(approval).map((each) => ({ ...each, kind: 'reject' as const })),
-  ...standingDecisionsOf(
+  ...currentDecisionsOf(
     approval,
     (step, decision) => decision.kind === 'vote' && step.status === 'rejected' && isObjection(step, decision),
   ),

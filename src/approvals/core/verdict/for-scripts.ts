@@ -6,7 +6,7 @@ import { holdsIn, overrulerOf, seriesOf, type Verdict, verdictOf } from './verdi
 export type ScriptVerdict = { readonly holds: boolean; readonly outdated: boolean; readonly verdict: Verdict };
 
 /** Older scripts test for approved, final and not outdated, so that must mean the same as `holds`. */
-export function forScripts(approval: Approval, onSubject: readonly Approval[], at: Instant): ScriptVerdict {
+export function scriptVerdictOf(approval: Approval, onSubject: readonly Approval[], at: Instant): ScriptVerdict {
   const series = seriesOf(onSubject, approval).map((each) => (each.id === approval.id ? approval : each));
   const holds = holdsIn(series, approval, at);
   const isOverruled = overrulerOf(approval, series) !== undefined;

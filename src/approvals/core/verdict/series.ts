@@ -104,7 +104,7 @@ export function isRetracted(approval: Approval, onSubject: readonly Approval[]):
 }
 
 /** Whether the stored listings of a subject's approvals are out of date. */
-export function isListedWrongly(onSubject: readonly Approval[]): boolean {
+export function hasStaleListings(onSubject: readonly Approval[]): boolean {
   const listingFor = listingsInSeries(onSubject);
   return onSubject.some((each) => listingKey(listingFor(each)) !== listingKey(each.listing));
 }

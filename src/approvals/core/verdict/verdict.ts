@@ -176,7 +176,7 @@ export const overruledAmong = (onSubject: readonly Approval[]): readonly Approva
   onSubject.filter((each) => isOpen(each) && overrulerOf(each, onSubject)?.settled === true);
 
 /** Whether the actions of an outcome may run. They wait while an overruling rejection can still be undone. */
-export function actionsOf(approval: Approval, onSubject: readonly Approval[]): 'run' | 'wait' | 'never' {
+export function actionClearanceOf(approval: Approval, onSubject: readonly Approval[]): 'run' | 'wait' | 'never' {
   const rejection = overrulerOf(approval, onSubject);
   if (rejection === undefined) return 'run';
   return rejection.settled ? 'never' : 'wait';

@@ -13,7 +13,7 @@ import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import { isDirect } from '../../core/direct';
 import type { Approval, ClosedApproval, DeadlockReason, ExcludedPerson, Step } from '../../core/model';
-import { standingDecisionsOf } from '../../core/steps/decisions';
+import { currentDecisionsOf } from '../../core/steps/decisions';
 import { isNamingProblem } from '../../core/steps/naming-problems';
 import { type RemarkRef, remarksOfPastRounds } from '../../core/steps/remarks';
 import type { ApproverAbsence } from '../../core/steps/stand-in';
@@ -114,7 +114,7 @@ export function changesRequested(source: MessageSource, step: Step): ApprovalMes
 
 /** The rejection that a notice reports, unless it was undone. */
 export const rejectionReportedBy = (approval: Approval, row: MessageSource['row']): RemarkRef | undefined =>
-  [...standingDecisionsOf(approval), ...remarksOfPastRounds(approval)].find(
+  [...currentDecisionsOf(approval), ...remarksOfPastRounds(approval)].find(
     ({ sequence }) => sequence === eventSequence(row),
   );
 

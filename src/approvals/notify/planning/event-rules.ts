@@ -4,7 +4,7 @@ import { isApprovedQuietly, olderContentOf } from '../../core/approval';
 import { withOwner } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
-import { caretakerOf } from '../../core/turns/closed-turns';
+import { problemContactOf } from '../../core/turns/closed-turns';
 import { awaitsRevision } from '../../core/turns/edit-state';
 import { turnsOf } from '../../core/turns/turns';
 import type { Topic } from '../keys';
@@ -216,7 +216,7 @@ const seatTaken = (step: number, holder: PersonId, by: PersonId): Notice | undef
 
 /** The owner stands in only where someone has to act. */
 const outcomeReaderOf = (approval: Approval): PersonId =>
-  approval.ownerStandsIn ? approval.requester : caretakerOf(approval);
+  approval.ownerStandsIn ? approval.requester : problemContactOf(approval);
 
 function toldOfOutcome(
   { by, outcome }: Extract<ApprovalEvent, { type: 'approval.closed' }>,

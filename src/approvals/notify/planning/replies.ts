@@ -2,7 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { range } from '../../../base/shared/range';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { Step } from '../../core/model';
-import { closingDecisionOf, standingDecisionsOf } from '../../core/steps/decisions';
+import { closingDecisionOf, currentDecisionsOf } from '../../core/steps/decisions';
 import { roundOf } from '../../core/steps/steps';
 import type { Approval } from '../../schema/approval-schema';
 import type { ApprovalEvent } from '../../schema/record-schema';
@@ -25,7 +25,7 @@ export function planReplies(approval: Approval, events: readonly TimedEvent[]): 
 const decisionReplies = (approval: Approval, events: readonly TimedEvent[]): readonly PlannedNotification[] =>
   events.flatMap(({ sequence, at, event }, position) => {
     if (event.type === 'decision.made') {
-      const made = standingDecisionsOf(approval).find((each) => each.sequence === sequence);
+      const made = currentDecisionsOf(approval).find((each) => each.sequence === sequence);
       return made === undefined ? [] : repliesInStep(approval, event.step, decidedTopic(made.at));
     }
     if (event.type !== 'decision.withdrawn' || at === undefined) return [];

@@ -4,9 +4,9 @@ import type { Definition } from '../../../../src/approvals/core/definition';
 import { DIRECT } from '../../../../src/approvals/core/direct';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { needsRenewal } from '../../../../src/approvals/core/verdict/follow-up';
-import { forScripts } from '../../../../src/approvals/core/verdict/for-scripts';
+import { scriptVerdictOf } from '../../../../src/approvals/core/verdict/for-scripts';
 import {
-  actionsOf,
+  actionClearanceOf,
   approvalsToKeep,
   endedByRejecting,
   overallVerdictOf,
@@ -191,8 +191,8 @@ describe('a rejection', () => {
       const series = [older, rejected, consented, untouched];
 
       expect(idsOf(overruledAmong(series))).toBe(cancelled);
-      expect(actionsOf(APPROVED, [APPROVED, rejected])).toBe(actions);
-      expect(actionsOf(rejected, series)).toBe('run');
+      expect(actionClearanceOf(APPROVED, [APPROVED, rejected])).toBe(actions);
+      expect(actionClearanceOf(rejected, series)).toBe('run');
     },
   );
 
@@ -228,11 +228,11 @@ it.each<[string, readonly Approval[], number, object]>([
   ['overruled', [APPROVED, run(3, { 4: NO })], NOW, { holds: false, outdated: true }],
   ['overruled before a later one passed', [APPROVED, run(3, { 4: NO }), run(5, { 6: YES })], NOW, { holds: false }],
 ])('tells scripts the state of an approval that is %s', (_what, [first = APPROVED, ...others], at, expected) => {
-  expect(forScripts(first, [first, ...others], at)).toMatchObject(expected);
+  expect(scriptVerdictOf(first, [first, ...others], at)).toMatchObject(expected);
 });
 
 it('reports to scripts that an approval doesn’t hold once its subject no longer lists it', () => {
-  expect(forScripts(APPROVED, [run(5, { 6: YES })], NOW)).toMatchObject({ holds: false, outdated: true });
+  expect(scriptVerdictOf(APPROVED, [run(5, { 6: YES })], NOW)).toMatchObject({ holds: false, outdated: true });
 });
 
 it.each<[string, readonly Approval[], string]>([
