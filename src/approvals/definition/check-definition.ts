@@ -14,7 +14,7 @@ import { DIRECT_NAME } from '../core/direct';
 import { MAX_STEPS } from '../schema/definition-contract';
 import type { DraftParts } from '../schema/definition-draft';
 import { checkScope, checkWithinScope } from './check/scope';
-import { checkStep, MAX_NAME_CHARS, peopleIn } from './check/step';
+import { approverCountOf, checkStep, MAX_NAME_CHARS } from './check/step';
 import { checkTerms } from './check/terms';
 
 export type { DefinitionFault } from '../../base/shared/faults';
@@ -68,7 +68,7 @@ export const checkReservedName = (name: string, formerName = ''): DefinitionFaul
 
 function checkSteps(steps: readonly StepDefinition[]): DefinitionFaults {
   const people = steps.reduce(
-    (sum, step) => sum + (peopleIn(step.asks) ?? 0) + (step.deadline?.escalate.length ?? 0),
+    (sum, step) => sum + (approverCountOf(step.asks) ?? 0) + (step.deadline?.escalate.length ?? 0),
     0,
   );
   return [

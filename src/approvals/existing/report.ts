@@ -4,7 +4,7 @@ import type { Notifier, Snapshot } from '../../messaging/core/notifier';
 import type { RecordHistory } from '../../messaging/delivery/describe';
 import { runEndKey, runStartedAt } from '../notify/keys';
 import { RUN_PREFIX } from '../notify/starts/ids';
-import { type StartNote, startNoticeHistory, startNoticeSnapshot, topicOf } from '../notify/starts/notices';
+import { type StartNote, startNoticeHistory, startNoticeSnapshot, startNoticeTopic } from '../notify/starts/notices';
 import type { ApprovalServices } from '../services';
 import { type ExistingRun, isUnderWay, progressOf, runDocumentOf, runIn } from './stored-run';
 
@@ -55,7 +55,7 @@ const snapshotOf = (services: ApprovalServices, spaceId: string, run: ExistingRu
 /** Tells the admin who started the run. Safe to repeat, and throws unless the notification is stored. */
 export async function notifyOfEnd(services: ApprovalServices, spaceId: string, run: ExistingRun): Promise<void> {
   const { clock, correlation } = services;
-  const topic = topicOf(run.isStopped ? 'stopped' : 'finished', { id: run.definitionId });
+  const topic = startNoticeTopic(run.isStopped ? 'stopped' : 'finished', { id: run.definitionId });
   const { notify } = services.delivery;
   await notify(
     { ...snapshotOf(services, spaceId, run), cause: { at: clock.now(), correlation } },

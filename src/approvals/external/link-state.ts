@@ -1,6 +1,6 @@
 import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { isDeleted } from '../core/approval';
-import { isOffered } from '../core/commands/checks';
+import { isDecisionOffered } from '../core/commands/checks';
 import { keepsWaiting } from '../core/deadlines/overdue';
 import { decide } from '../core/decide';
 import type { Approval, ApprovalOutcome, Decision, DecisionKind, OpenStep, Step } from '../core/model';
@@ -103,7 +103,7 @@ function undecidedState(
     type: 'open',
     person,
     step,
-    kinds: KINDS.filter((kind) => isOffered(step, kind)),
+    kinds: KINDS.filter((kind) => isDecisionOffered(step, kind)),
     oneOption: step.vote?.choice === 'single' || isEscalatedTo(step, approver),
     seat: seat.value,
     isChanged: cardOf(approval, { id: person, seat: seat.value, outside: true }).offers.isChanged,

@@ -9,7 +9,7 @@ import type { Viewer } from '../../site/subjects/viewer';
 import { currentContent } from '../core/approval';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
-import { expiryOf } from '../views/expiry';
+import { viewExpiryOf } from '../views/expiry';
 import { NO_BLOG_POSTS } from '../views/words';
 import type { SignOff, SignOffsView } from './contract';
 import { createReadSignOffs, statesOf } from './read';
@@ -48,7 +48,7 @@ export function createSignOffCalls(services: ApprovalServices) {
       const { digest, version = 0 } = currentContent(approval);
       return { approval, digest, version };
     });
-    return { content: toSignOffs(current, all, { at, viewer }), expiresAt: expiryOf(all, at) };
+    return { content: toSignOffs(current, all, { at, viewer }), expiresAt: viewExpiryOf(all, at) };
   }
 
   return {

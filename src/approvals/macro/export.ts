@@ -19,7 +19,7 @@ type ExportContext = { readonly names: Names; readonly timeZone?: string };
 
 const COLUMNS = ['Step', 'Approver', 'Decision', 'Date'];
 
-export const peopleIn = (signOffs: readonly SignOff[]): readonly string[] =>
+export const peopleInSignOffs = (signOffs: readonly SignOff[]): readonly string[] =>
   signOffs.flatMap(({ rows, notes, origin }) => [
     ...rows.flatMap(({ person, inPlaceOf }) => [person ?? [], inPlaceOf ?? []].flat()),
     ...[...notes.flat(), ...origin].flatMap((part) =>

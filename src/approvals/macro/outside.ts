@@ -5,7 +5,7 @@ import type { Viewer } from '../../site/subjects/viewer';
 import type { ApprovalServices } from '../services';
 import { outsidePages, UNREADABLE } from './calls';
 import type { SignOff, SignOffsView } from './contract';
-import { type ExportedMacro, peopleIn, toAdf } from './export';
+import { type ExportedMacro, peopleInSignOffs, toAdf } from './export';
 import { createReadSignOffs, statesOf } from './read';
 import { currentAmong, NO_APPROVAL, statement, toUncheckedSignOffs } from './view';
 
@@ -55,7 +55,9 @@ export function createOutsideSignOffs(services: ApprovalServices) {
     const exporter = hidesPeople ? undefined : request.accountId;
     const timeZone = await resolveReaderZone(services, exporter, 'find');
     const signOffs = await signOffsAt(request, { hidesPeople, isVersionKnown, exporter });
-    const accounts = peopleIn(signOffs).filter((id) => !isExternal(toPersonId(id)) && !id.startsWith('former:'));
+    const accounts = peopleInSignOffs(signOffs).filter(
+      (id) => !isExternal(toPersonId(id)) && !id.startsWith('former:'),
+    );
     const found = await profiles.fetchByIds(accounts.map(toAccountId));
     const names = new Map([...found].map(([id, { name }]) => [id, name]));
     return toAdf(signOffs, { names, timeZone }, clock.now());

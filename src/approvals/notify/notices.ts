@@ -326,7 +326,7 @@ const NOTICES = {
 } satisfies Record<Topic, NoticeType>;
 
 /** Undefined for a turn that a request or the outcome announces. */
-export const topicOf = (task: TurnTask): Topic | undefined =>
+export const topicOfTask = (task: TurnTask): Topic | undefined =>
   (Object.keys(NOTICES) as Topic[]).find((topic) => noticeTypeOf({ topic })?.task === task);
 
 export const isForwarded = ({ topic }: Pick<PlannedNotification, 'topic'>): boolean =>

@@ -25,7 +25,7 @@ import { dueDateOf } from '../notify/words/due';
 import { toVoteView } from '../views/approval-view';
 import { toCardView, toDecideView, toRemarkViews } from '../views/card-view';
 import type { InboxEntry, InboxTask } from '../views/contract';
-import { expiryOf } from '../views/expiry';
+import { viewExpiryOf } from '../views/expiry';
 import { tiedOptions } from '../views/may-view';
 import type { PanelContext } from './present';
 import { toRowSubject } from './viewer';
@@ -82,7 +82,7 @@ const textOf = ({ approval, index }: WaitingApproval): string | undefined =>
 export function toInboxSnapshot({ waiting, started }: ApprovalInbox, viewer: Viewer, at: Instant): InboxSnapshot {
   const content = waiting.map((each) => toEntry(waitingView(each, 'yes'), viewer));
   const approvals = waiting.map(({ approval }) => approval);
-  return { content, size: waiting.length + started.length, expiresAt: expiryOf(approvals, at) };
+  return { content, size: waiting.length + started.length, expiresAt: viewExpiryOf(approvals, at) };
 }
 
 function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {

@@ -19,7 +19,7 @@ import { waitingRef, waitingToStart } from '../store/waiting-row';
 import type { ApprovalView, SubjectView } from '../views/contract';
 import { toDefinitionSummary } from '../views/definition-view';
 import { earlierAmong } from '../views/earlier';
-import { expiryOf } from '../views/expiry';
+import { viewExpiryOf } from '../views/expiry';
 import type { PanelContext } from './present';
 import { noSubject } from './viewer';
 
@@ -83,7 +83,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
       slackConnected: connection !== undefined,
     };
     const states = shown.map(({ state }) => state);
-    return { stored, content, expiresAt: expiryOf(states, deps.clock.now()) };
+    return { stored, content, expiresAt: viewExpiryOf(states, deps.clock.now()) };
   }
 
   function catchUp(stored: StoredApproval, pageVersion: number | undefined): Promise<StoredApproval> {

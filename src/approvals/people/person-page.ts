@@ -8,7 +8,7 @@ import {
   isNeeded,
   isNeededByDefinition,
   openRolesIn,
-  peopleIn,
+  peopleInApproval,
   peopleInDefinition,
   rolesInDefinition,
 } from '../core/steps/person-references';
@@ -34,7 +34,7 @@ export const createPersonPage = ({
 });
 
 const approvalMentions = (approval: Approval): readonly Mention[] =>
-  peopleIn(approval).flatMap((person) => {
+  peopleInApproval(approval).flatMap((person) => {
     const awaited = openRolesIn(approval, person);
     const isEssential = awaited.some(({ step: index, role }) => {
       const step = approval.steps[index];

@@ -98,7 +98,7 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
 }
 
 /** `isVisible` says whether the admin can open the subject. */
-export function headingOf(
+export function attentionHeadingOf(
   { id, definition, subject }: Approval,
   isVisible: boolean,
 ): Pick<AttentionEntry, 'approvalId' | 'definitionName' | 'subject'> {
@@ -110,7 +110,7 @@ export function headingOf(
 
 function toEntries(approval: Approval, isVisible: boolean): readonly AttentionEntry[] {
   const { kind } = approval.subject;
-  const entry = headingOf(approval, isVisible);
+  const entry = attentionHeadingOf(approval, isVisible);
   if (approval.unreadable !== undefined) {
     const waiting = approval.steps.find(({ status }) => status === 'open' || status === 'resolving');
     const { since } = approval.unreadable;

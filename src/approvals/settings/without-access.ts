@@ -15,7 +15,7 @@ import type { Approval, OpenStep } from '../core/model';
 import { isUndecided } from '../core/steps/steps';
 import type { ApprovalQueries } from '../store/store';
 import type { AttentionEntry } from '../views/contract';
-import { headingOf, pageInput } from './attention';
+import { attentionHeadingOf, pageInput } from './attention';
 
 type Deps = {
   store: Store;
@@ -78,7 +78,7 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
         const visible = await names.fetchVisible(checks.map(({ approval }) => approval.subject));
         const entries = await inParallel(MAX_CONCURRENT, checks, async ({ approval, step, people }) => {
           const problem = await problemOf(approval.subject, people);
-          const heading = headingOf(approval, visible.has(subjectRef(approval.subject)));
+          const heading = attentionHeadingOf(approval, visible.has(subjectRef(approval.subject)));
           return problem === undefined ? [] : [{ ...heading, step: step.name, ...problem, since: step.openedAt }];
         });
         return answered({ rows: entries.flat(), cursor });

@@ -2,7 +2,7 @@ import { approvedBy, editedByPhrase } from '../../messaging/templates/changes';
 import { plainPassage } from '../../site/subjects/core/comparison/changed-lines';
 import { captionOf } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
-import { isOffered, needsComment } from '../core/commands/checks';
+import { isDecisionOffered, needsComment } from '../core/commands/checks';
 import { seenInRequest } from '../core/content/seen';
 import { customerOf, isForCustomer } from '../core/customer';
 import type { Approval, DecisionKind } from '../core/model';
@@ -44,7 +44,7 @@ export function toDecideView(
   { step, approver }: Seat,
   card: ApprovalCard,
 ): Omit<NonNullable<AllowedActionsView['decide']>, 'step'> {
-  const kinds = KINDS.filter((kind) => isOffered(step, kind));
+  const kinds = KINDS.filter((kind) => isDecisionOffered(step, kind));
   const reads = kinds.filter((kind) => isForCustomer(approval, kind));
   return {
     content: seenInRequest(approval),

@@ -2,7 +2,7 @@ import type { Instant } from '../../base/shared/brand';
 import { type Approval, REMINDER_INTERVAL_MS } from '../core/model';
 
 /** When a view of these approvals will change although their records may not. Undefined if it won't. */
-export function expiryOf(approvals: readonly Approval[], at: Instant): Instant | undefined {
+export function viewExpiryOf(approvals: readonly Approval[], at: Instant): Instant | undefined {
   const ahead = approvals.flatMap(timesOf).flatMap((each) => (each !== undefined && each > at ? [each] : []));
   return ahead.length === 0 ? undefined : Math.min(...ahead);
 }

@@ -54,7 +54,7 @@ function refuseInvalid(
   approver: Approver,
   { kind, comment, options }: DecideCommand,
 ): ApprovalRefusal | undefined {
-  if (!isOffered(step, kind)) return 'kind-not-offered';
+  if (!isDecisionOffered(step, kind)) return 'kind-not-offered';
   if (comment !== undefined && comment.length > MAX_COMMENT_CHARS) return 'comment-too-long';
   if (needsComment(step, kind) && isBlank(comment)) return 'comment-required';
   return kind === 'vote' ? refuseOptions(step, approver, options ?? []) : undefined;
@@ -62,7 +62,7 @@ function refuseInvalid(
 
 export const isBlank = (comment: string | undefined): boolean => comment === undefined || comment.trim() === '';
 
-export function isOffered({ vote, allow }: Pick<OpenStep, 'vote' | 'allow'>, kind: DecisionKind): boolean {
+export function isDecisionOffered({ vote, allow }: Pick<OpenStep, 'vote' | 'allow'>, kind: DecisionKind): boolean {
   switch (kind) {
     case 'approve':
     case 'reject':

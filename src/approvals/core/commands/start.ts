@@ -2,7 +2,7 @@ import { type AccountId, type ApprovalId, type Instant, toListedPerson } from '.
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isNeeded } from '../../../site/subjects/core/edit';
 import type { Fingerprint, Subject, SubjectFacts } from '../../../site/subjects/core/model';
-import { listOf } from '../content/attachments';
+import { toFileList } from '../content/attachments';
 import { readDisplay } from '../content/display';
 import { type FieldSource, fieldsReadBySteps, readFields } from '../content/fields';
 import { noteUnchecked } from '../content/unchecked';
@@ -80,7 +80,7 @@ export function start(
     startedClosed: about.isClosed || undefined,
     basis,
     fields: readFields({ steps, subject, terms: definition.terms }, about),
-    attachments: listOf(about.content.attachments),
+    attachments: toFileList(about.content.attachments),
     display: readDisplay(about),
     steps,
     automatic: automatic || undefined,

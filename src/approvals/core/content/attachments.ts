@@ -19,7 +19,7 @@ export type FileList = NonNullable<Approval['attachments']>;
 const MAX_NAMED = 5;
 
 /** Names the newest files, so that a late one is always in view. */
-export const listOf = (files: readonly AttachedFile[] = []): FileList | undefined =>
+export const toFileList = (files: readonly AttachedFile[] = []): FileList | undefined =>
   files.length === 0 ? undefined : { mark: markOf(files), count: files.length, named: files.slice(-MAX_NAMED) };
 
 export const listedFilesMark = ({ attachments }: Approval): string => attachments?.mark ?? '';
@@ -45,7 +45,7 @@ export function syncFiles(
   if (approval.status !== 'pending') return { next: withAddedFiles(approval, files), events: [] };
   if (!isFileListStale(approval, state.content)) return { next: approval, events: [] };
   return {
-    next: { ...approval, attachments: listOf(files), baselines, changedFrom: sequence },
+    next: { ...approval, attachments: toFileList(files), baselines, changedFrom: sequence },
     events: [{ type: 'attachments.listed' }],
   };
 }
@@ -53,7 +53,7 @@ export function syncFiles(
 export function withAddedFiles(approval: Approval, files: readonly AttachedFile[]): Approval {
   if (approval.status !== 'approved' || !isWatchingFiles(approval)) return approval;
   const covered = new Set(coveredBy(watchedMark(approval.basis), files));
-  const addedFiles = listOf(files.filter((file) => !covered.has(file)));
+  const addedFiles = toFileList(files.filter((file) => !covered.has(file)));
   return addedFiles?.mark === approval.addedFiles?.mark ? approval : { ...approval, addedFiles };
 }
 

@@ -49,7 +49,7 @@ export function openRolesIn(approval: Approval, person: AccountId): readonly Rol
 }
 
 /** Everyone who may have an open role. */
-export const peopleIn = (approval: Approval): readonly AccountId[] =>
+export const peopleInApproval = (approval: Approval): readonly AccountId[] =>
   accountsAmong([
     ...allRolesIn(approval),
     ...approval.steps.flatMap(everyoneIn),

@@ -98,7 +98,7 @@ const checkPeople = (field: string, people: readonly string[]): DefinitionFaults
 ];
 
 /** The number of people that the step asks. Undefined if the definition doesn't specify it. */
-export function peopleIn(asks: ApproverSource): number | undefined {
+export function approverCountOf(asks: ApproverSource): number | undefined {
   if (asks.type === 'user') return asks.people.length;
   if (asks.type === 'page-owner' || asks.type === 'manager') return 1;
   return asks.type === 'external' ? asks.emails.length : undefined;
@@ -154,7 +154,7 @@ function checkRule(field: string, rule: QuorumRule, asks: ApproverSource): Defin
 
 function checkNumber(field: string, value: number, asks: ApproverSource): DefinitionFaults {
   const faults = checkInteger(field, value, 1, MAX_PEOPLE);
-  const people = peopleIn(asks);
+  const people = approverCountOf(asks);
   if (faults.length > 0 || people === undefined || people === 0) return faults;
   return faultIf(value > people, field, `must be at most ${people}, since the step asks no more people`);
 }

@@ -127,13 +127,13 @@ function checkEffect(path: string, effect: Effect, { fieldTypes, permissions }: 
 /** Private and unknown channels get the same response, so that it reveals nothing about either. */
 function checkChannel(path: string, delivery: Delivery | undefined, { workspaces }: SpaceRights): DefinitionFaults {
   return faultIf(
-    delivery !== undefined && workspaces !== undefined && !isOffered(delivery, workspaces),
+    delivery !== undefined && workspaces !== undefined && !isDeliveryAllowed(delivery, workspaces),
     `${path}.channel`,
     'must be a public channel that a Jira admin has confirmed. Choose one from the list, or ask them to confirm yours',
   );
 }
 
-export function isOffered({ mode, workspace, channel }: Delivery, all: readonly ConfirmedWorkspace[]): boolean {
+export function isDeliveryAllowed({ mode, workspace, channel }: Delivery, all: readonly ConfirmedWorkspace[]): boolean {
   if (mode === 'direct') return true;
   const found = all.find(({ team, isDefault }) => (workspace === undefined ? isDefault : team === workspace));
   return found?.channels.some(({ id, isDefault }) => (channel === undefined ? isDefault : id === channel.id)) === true;

@@ -12,7 +12,7 @@ import { changeForAll } from '../words/changed';
 import { includedNotes } from '../words/included';
 import { sectionsFor } from '../words/sections';
 import { decisionCounts, itemOf } from '../words/status';
-import { type ApprovalMessage, decisionsIn, listOf, type MessageSource, namesFor, say, stepFacts } from './message';
+import { type ApprovalMessage, decisionsIn, listPhrase, type MessageSource, namesFor, say, stepFacts } from './message';
 import { briefStepResult, stepResult } from './outcome';
 import { closureNotes, decisionsSoFar, overdueNotes, sharedState } from './request';
 import { cardIn } from './review';
@@ -61,8 +61,8 @@ function stepState(source: MessageSource, step: Step): ApprovalMessage {
     again: row.round > 0,
     automatic: approval.automatic,
     options: step.vote?.options.map(({ name }) => name),
-    waiting: listOf(entriesFor(waiting, row.audience), Number.POSITIVE_INFINITY),
-    delegates: listOf(entriesFor(delegates), MAX_NAMED),
+    waiting: listPhrase(entriesFor(waiting, row.audience), Number.POSITIVE_INFINITY),
+    delegates: listPhrase(entriesFor(delegates), MAX_NAMED),
   });
   // Offer no decision if only external approvers remain, because they decide by email.
   const decide = [...waiting, ...delegates].every(isExternal) ? undefined : step;

@@ -110,7 +110,7 @@ export function stepFacts({ approval, row, isEmail }: MessageSource): readonly s
 const MAX_LISTED = 3;
 
 /** "A, B and C", or "A, B, C and 4 others". */
-export function listOf(all: readonly Phrase[], most = MAX_LISTED): Phrase {
+export function listPhrase(all: readonly Phrase[], most = MAX_LISTED): Phrase {
   const shown = all.length > most + 1 ? [...all.slice(0, most), [`${all.length - most} others`]] : all;
   return listParts(shown, { serialComma: false }).flat();
 }
@@ -119,7 +119,7 @@ export const nameFor = (reader: PersonId | undefined, person: PersonId, you = 'y
   person === reader ? [you] : [{ person }];
 
 export const namesFor = (reader: PersonId | undefined, people: readonly PersonId[], most?: number): Phrase =>
-  listOf(
+  listPhrase(
     [...new Set(people)].map((person) => nameFor(reader, person)),
     most,
   );
@@ -129,7 +129,7 @@ export const byName = (parts: Phrase): Phrase =>
   parts.map((part) => (typeof part === 'object' && 'person' in part ? { ...part, isByName: true } : part));
 
 export const changedParts = (changes: readonly ContentChange[] = []): Phrase =>
-  listOf(changes.map((change) => [partName(change)]));
+  listPhrase(changes.map((change) => [partName(change)]));
 
 /** A message that names the changed parts, and shows the changes as approvers get them. */
 export function sayChanged(source: MessageSource, type: MessageType, values: Values = {}): ApprovalMessage {

@@ -24,7 +24,7 @@ import { CUSTOMERS, deadlockCauseText, emptyFieldText, REMEDY } from '../../core
 import type { Values } from '../catalog';
 import { absenceReportedAt, eventSequence } from '../keys';
 import { NOT_RENEWED } from '../words/renewal';
-import { type ApprovalMessage, definitionFact, listOf, type MessageSource, namesFor, say } from './message';
+import { type ApprovalMessage, definitionFact, listPhrase, type MessageSource, namesFor, say } from './message';
 import { outcomeMessage, quoted, stepResult, tiedOptionNames } from './outcome';
 
 /**
@@ -82,7 +82,7 @@ export function outcome(source: MessageSource): ApprovalMessage {
   const message = outcomeMessage(source, approval);
   if (approval.finalAt <= approval.closedAt) return message;
   const effects = expectedEffects(approval);
-  const then = listOf([...new Set(effects.map(effectText))].map((each) => [each]));
+  const then = listPhrase([...new Set(effects.map(effectText))].map((each) => [each]));
   const final = phrase`Final as of ${{ at: approval.finalAt }}`;
   return {
     ...message,

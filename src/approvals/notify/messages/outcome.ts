@@ -15,7 +15,7 @@ import {
   type ApprovalMessage,
   decisionLines,
   decisionsIn,
-  listOf,
+  listPhrase,
   type MessageSource,
   nameFor,
   namesFor,
@@ -192,7 +192,7 @@ function resultWithoutWinner(step: ClosedStep, reader: Reader): Phrase {
   });
   // There may be no names, because older records don't indicate when a step was closed by its deadline.
   if (names.length === 0) return [`${verdict}.`];
-  return phrase`${verdict} by ${listOf(names)}${step.because === 'escalation' ? ' after escalation' : ''}.`;
+  return phrase`${verdict} by ${listPhrase(names)}${step.because === 'escalation' ? ' after escalation' : ''}.`;
 }
 
 function missedDeadline(step: ClosedStep, reader: Reader, [none, only]: readonly [string, string]): Phrase {
@@ -221,7 +221,7 @@ export function tiedOptionNames({ vote, approvers }: Step): readonly string[] {
   return result?.type === 'tie' ? result.options.map((option) => vote?.options[option]?.name ?? '') : [];
 }
 
-export const quoted = (names: readonly string[]): Phrase => listOf(names.map((name) => [`“${name}”`]));
+export const quoted = (names: readonly string[]): Phrase => listPhrase(names.map((name) => [`“${name}”`]));
 
 /** Lists the options with the most votes first, and omits options with no votes. */
 const tallyOf = ({ approvers }: Step, vote: Vote): string =>

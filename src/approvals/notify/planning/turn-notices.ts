@@ -9,7 +9,7 @@ import { subjectTurnsOf } from '../../core/turns/closed-turns';
 import type { ApprovalTurn } from '../../core/turns/turn';
 import { turnsOf } from '../../core/turns/turns';
 import { firstUnusedTurnKey, passedOnKey, turnKeyOf, turnNoticeKey } from '../keys';
-import { noticeTypeOf, topicOf } from '../notices';
+import { noticeTypeOf, topicOfTask } from '../notices';
 import { standsFor } from '../turn-notice';
 
 type TimedEvent = { readonly at?: number; readonly event: ApprovalEvent };
@@ -19,7 +19,7 @@ type TurnNotice = { readonly turn: ApprovalTurn; readonly notice: PlannedNotific
 export const turnNoticesOf = (approval: Approval): readonly TurnNotice[] =>
   turnsOf(approval).flatMap((turn) => {
     const { task, isSilent } = turn;
-    const topic = topicOf(task);
+    const topic = topicOfTask(task);
     if (topic === undefined || isSilent) return [];
     return [{ turn, notice: turnNoticeKey(topic, turn) }];
   });

@@ -7,7 +7,7 @@ import type { ButtonType } from '../../../messaging/bridge/engine';
 import { canDecideInSlack, type SlackBehavior } from '../../../messaging/core/delivery';
 import { DEFAULT_BEHAVIOR } from '../../../messaging/workspaces/model';
 import type { Subject } from '../../../site/subjects/core/model';
-import { isOffered, needsComment } from '../../core/commands/checks';
+import { isDecisionOffered, needsComment } from '../../core/commands/checks';
 import type { DecisionKind, Step } from '../../core/model';
 import { DECISION_LABEL } from '../../core/verdict/labels';
 import type { Listing } from '../../core/verdict/series';
@@ -75,7 +75,7 @@ export function messageButtons(
   if (!behavior.actionButtons) return [approvalLink(subject)];
   if (isLinkOnly) return [openButton(subject)];
   const details = button('view', token, `View the approval of ${shortNameOf(subject)}`);
-  const offered = DECISIONS.filter((kind) => step !== undefined && isOffered(step, kind));
+  const offered = DECISIONS.filter((kind) => step !== undefined && isDecisionOffered(step, kind));
   if (!canDecideInSlack(behavior))
     return [...offered.map((kind) => decisionLink(subject, kind)), openButton(subject), details];
 
@@ -126,7 +126,7 @@ export function readButtons(
 /** If a comment is required, the decision's own button opens the form. */
 const commentButtons = (step: Step | undefined, token: string): readonly Button[] =>
   (['approve', 'reject'] as const)
-    .filter((kind) => step && isOffered(step, kind) && !needsForm(step, kind))
+    .filter((kind) => step && isDecisionOffered(step, kind) && !needsForm(step, kind))
     .map((kind) => button(`${kind}-with-comment`, token));
 
 /** Renders a button handled by the approval engine. Screen readers announce `description`. */

@@ -44,11 +44,11 @@ export function doneText(done: CompletedAction, context: AnswerContext): Sentenc
       return () =>
         `Your decision on ${name} is undone. ${approval.status === 'pending' ? 'You can decide again.' : OUTCOME_TEXTS[approval.status]}`;
     case 'decide':
-      return () => [decidedText(done.kind, approval), ...consequencesOf(done.kind, context)].join(' ');
+      return () => [decisionConfirmationText(done.kind, approval), ...consequencesOf(done.kind, context)].join(' ');
   }
 }
 
-export const decidedText = (kind: DecisionKind, approval: Approval): string =>
+export const decisionConfirmationText = (kind: DecisionKind, approval: Approval): string =>
   `${DECISION_TEXTS[kind]} ${subjectName(approval)}.`;
 
 /** An answer is never updated, so it doesn't say who has yet to decide. The request above it does. */

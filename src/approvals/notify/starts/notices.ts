@@ -27,8 +27,10 @@ export type StartNote = { readonly title: string; readonly text: string; readonl
 type Topic = { readonly what: string; readonly definition: Definition | undefined };
 
 /** With the version in the key, an owner who has saved the definition hears whether that helped. */
-export const topicOf = (what: string, { id, version }: Pick<Definition, 'id'> & { version?: number }): string =>
-  [what, id, version ?? ''].join(':');
+export const startNoticeTopic = (
+  what: string,
+  { id, version }: Pick<Definition, 'id'> & { version?: number },
+): string => [what, id, version ?? ''].join(':');
 
 const topicReader = ({ definitions }: Pick<StartNoticeDeps, 'definitions'>) =>
   lazilyFor(async (topic: string | undefined): Promise<Topic> => {

@@ -11,7 +11,13 @@ import { spaceText } from '../../core/owning-space';
 import { claimLargePageNotice, missedStartText, noteMissedStart } from '../../definition/space/missed-starts';
 import { ROLES, refusedStartKey } from '../keys';
 import { pageOf, refusalsOn, UNNAMED_REFUSALS } from './ids';
-import { type StartNote, type StartNoticeDeps, startNoticeHistory, startNoticeSnapshot, topicOf } from './notices';
+import {
+  type StartNote,
+  type StartNoticeDeps,
+  startNoticeHistory,
+  startNoticeSnapshot,
+  startNoticeTopic,
+} from './notices';
 
 type Deps = StartNoticeDeps & Pick<Services, 'store' | 'clock' | 'ids' | 'correlation' | 'subjects' | 'delivery'>;
 
@@ -57,7 +63,7 @@ export function createRefusedStarts(deps: Deps): Notifier & { report: ReportRefu
       const { notify } = deps.delivery;
       await notify(
         { ...snapshot, cause: { at, correlation } },
-        { created: [refusedStartKey(topicOf(refusal, definition), { ...to, day })], updated: [] },
+        { created: [refusedStartKey(startNoticeTopic(refusal, definition), { ...to, day })], updated: [] },
       );
     },
 

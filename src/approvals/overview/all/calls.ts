@@ -30,7 +30,7 @@ import {
   toListFilter,
 } from './inputs';
 import { toApprovalRow } from './row-view';
-import { createRowSearch } from './rows';
+import { createSiteRowSearch } from './rows';
 
 type Deps = ApprovalServices & { names: ViewerNames };
 
@@ -77,7 +77,7 @@ export function createListCalls(deps: Deps) {
     const visibility = createVisibility(deps, viewer, { spaces, space });
     const filter = toListFilter({ ...input, space: located }, clock.now());
     const { size, check } = pagingOf(input);
-    const search = createRowSearch({
+    const search = createSiteRowSearch({
       ...deps,
       spaces,
       visibility: { read: visibility[check] },

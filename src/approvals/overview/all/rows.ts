@@ -31,7 +31,15 @@ const BY_CURRENT_NAME = 'current:';
 const WORK_ITEM_KEY = /^[a-z]\w*-\d+$/i;
 
 /** Finds the rows that the viewer may see. Create one instance per call. */
-export function createRowSearch({ store, queries, loadApprovals, names, spaces, visibility, catchUp }: ListRowDeps) {
+export function createSiteRowSearch({
+  store,
+  queries,
+  loadApprovals,
+  names,
+  spaces,
+  visibility,
+  catchUp,
+}: ListRowDeps) {
   const exact = new Map<ApprovalId, Approval>();
 
   async function loadMany(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {

@@ -19,7 +19,7 @@ import type { BackfillView, FirstStepView, OtherPages, SpaceOverview, SpaceRows 
 import { countRows } from './counts';
 import { filterShape, searchText, toRowFilter } from './filter';
 import { createOtherPages } from './other-pages';
-import { createRowSearch } from './rows';
+import { createSpaceRowSearch } from './rows';
 
 const PAGE_SIZE = 25;
 /** Leaves room in one query of 100 rows for a few hidden pages. */
@@ -104,7 +104,7 @@ export function createSpaceCalls(services: ApprovalServices) {
           visibility: createVisibility(services, viewer, { spaces: STRICT, space: known }),
         };
         const located = locationOf(space.value);
-        const { find, exact } = createRowSearch(deps, located);
+        const { find, exact } = createSpaceRowSearch(deps, located);
         const found = await find(toRowFilter(input, clock.now()), input.isExport ? EXPORT_SIZE : PAGE_SIZE, after);
         return answered({
           rows: found.found,

@@ -30,7 +30,7 @@ const MAX_PER_QUERY = 100;
 const MAX_CHECKED = 100;
 
 /** Finds the rows that the viewer may see in one space. Create one instance per call. */
-export function createRowSearch({ clock, listed, queries, visibility, catchUp }: Deps, space: Space) {
+export function createSpaceRowSearch({ clock, listed, queries, visibility, catchUp }: Deps, space: Space) {
   const exact = new Map<ApprovalId, Approval>();
   const remember = (found: readonly Approval[]) => {
     for (const each of found) exact.set(each.id, each);

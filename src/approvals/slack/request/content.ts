@@ -46,7 +46,7 @@ export async function loadContent(
   if (selected === undefined && !allowsDirect) return undefined;
   const open = openAmong(earlier).find(({ definition }) => definition.id === selected?.id);
   return {
-    heading: headingOf(admitted.state),
+    heading: subjectHeadingOf(admitted.state),
     allowsDirect,
     definitions,
     selected: selected && {
@@ -57,7 +57,7 @@ export async function loadContent(
   };
 }
 
-export const headingOf = ({ subject, content: { version } }: SubjectState): string =>
+export const subjectHeadingOf = ({ subject, content: { version } }: SubjectState): string =>
   version === undefined ? fullNameOf(subject) : `${subject.title}, version ${version}`;
 
 const MAX_NAMED = 5;

@@ -26,7 +26,7 @@ import { checkRequest } from '../../process/request';
 import type { ApprovalServices } from '../../services';
 import { type AccessibleSubject, accountsOfChosen, admit, type ChosenLookup } from './checks';
 import { ANY_DEFINITION, absenceLines, loadContent } from './content';
-import { chosenIn, prepare, type RequestFormRefusal, start } from './start';
+import { chosenIn, prepare, type RequestFormRefusal, startFromForm } from './start';
 import {
   type FormToFill,
   fillRequestTask,
@@ -187,7 +187,7 @@ export function createRequestForm(services: ApprovalServices) {
     const leftMs = deadline - clock.now();
     const prepared = leftMs > 0 ? await withTimeout(leftMs, prepare(services, client, form, deadline)) : undefined;
     if (prepared?.ok === false) return prepared;
-    if (prepared !== undefined && clock.now() < deadline) return start(services, prepared.value, form);
+    if (prepared !== undefined && clock.now() < deadline) return startFromForm(services, prepared.value, form);
     await queue.push('commands', submitRequestTask.of({ type: 'submit-request', ...form }));
     return 'queued';
   }
@@ -206,7 +206,7 @@ export function createRequestForm(services: ApprovalServices) {
     const outcome = await orFailure(
       form,
       prepare(services, client, form, clock.now() + LOOKUP_MS).then((found) =>
-        found.ok ? start(services, found.value, form) : found,
+        found.ok ? startFromForm(services, found.value, form) : found,
       ),
     );
     if (outcome === 'queued') return;

@@ -8,7 +8,7 @@ import { isDirect, MUST_APPROVE } from '../../core/direct';
 import { checkRequest, type RequestInput, type RequestRefusal, requestApproval } from '../../process/request';
 import type { ApprovalServices } from '../../services';
 import { type AccessibleSubject, accountsOfChosen, admit } from './checks';
-import { headingOf, loadNames, namesText } from './content';
+import { loadNames, namesText, subjectHeadingOf } from './content';
 import type { SlackRequestDraft, SubmittedForm } from './tasks';
 import { chosenField, FIELD } from './view';
 
@@ -62,7 +62,7 @@ const toFaults = (refusals: readonly RequestRefusal[]): FormFaults =>
   Object.fromEntries(refusals.map(({ field, message }) => [field, message]));
 
 /** Returns the confirmation, in mrkdwn. The modal identifies the request, so submitting it again starts nothing new. */
-export async function start(
+export async function startFromForm(
   services: ApprovalServices,
   prepared: PreparedRequest,
   { sender, view }: SubmittedForm,
@@ -71,7 +71,7 @@ export async function start(
   if (!begun.ok) return err({ faults: toFaults(begun.error) });
 
   const { definition, subject, chosen = [] } = begun.value.state;
-  const name = escapeMrkdwn(headingOf(prepared.state), 200).replaceAll('|', '¦');
+  const name = escapeMrkdwn(subjectHeadingOf(prepared.state), 200).replaceAll('|', '¦');
   const people = chosen.flatMap((each) => each.people);
   const next = isDirect(definition)
     ? `Baton is asking ${namesText(people, await loadNames(services, people))}`
