@@ -21,7 +21,7 @@ type Forecast = Omit<ExistingForecast, 'ids'>;
 const MAX_CONCURRENT = 4;
 
 /** Starts each page's approval without storing it, and looks up its approvers as a real start does. */
-export async function forecastsFor(
+export async function forecastStarts(
   { clock, profiles, approverLookup }: ApprovalServices,
   definition: Definition,
   requester: AccountId,

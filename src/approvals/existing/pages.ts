@@ -14,7 +14,7 @@ import { approvalId } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { entryRef, parseEntry } from '../store/subject-index';
 import type { ExistingPreview } from './contract';
-import { forecastsFor } from './forecast';
+import { forecastStarts } from './forecast';
 import type { ExistingRun } from './stored-run';
 
 const PREVIEW_SIZE = 250;
@@ -55,7 +55,7 @@ export async function previewPages(
   });
   return {
     pages: pages.map(({ id, title, url, owner }) => ({ id, title, url, owner })),
-    forecasts: await forecastsFor(
+    forecasts: await forecastStarts(
       services,
       definition,
       viewer,

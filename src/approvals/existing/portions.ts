@@ -28,10 +28,10 @@ const isDue = (run: ExistingRun | undefined, at: Instant): run is ExistingRun =>
 /** Does the next piece of a space's run. Safe to repeat, because the run gives each page's approval a fixed ID. */
 export async function continueRun(services: ApprovalServices, spaceId: string): Promise<void> {
   const run = await createSpaceRun(services, spaceId).load();
-  if (isDue(run, services.clock.now())) await (isUnderWay(run) ? startSome : reportEnd)(services, spaceId, run);
+  if (isDue(run, services.clock.now())) await (isUnderWay(run) ? startNextPages : reportEnd)(services, spaceId, run);
 }
 
-async function startSome(services: ApprovalServices, spaceId: string, run: ExistingRun): Promise<void> {
+async function startNextPages(services: ApprovalServices, spaceId: string, run: ExistingRun): Promise<void> {
   const { clock, quota, spaces } = services;
   const { checkOrStop, changeAndContinue } = createSpaceRun(services, spaceId);
   const handled = (run.started + run.skipped) % run.perDay;
@@ -51,7 +51,8 @@ async function startSome(services: ApprovalServices, spaceId: string, run: Exist
 
   const left = run.left.slice(ids.length);
   const counts = { left, started: run.started + started, skipped: run.skipped + ids.length - started };
-  const nextAt = ids.length === portion.length && left.length > 0 ? await nextPortionAt(run, clock.now()) : clock.now();
+  const nextAt =
+    ids.length === portion.length && left.length > 0 ? await findNextPortionTime(run, clock.now()) : clock.now();
   await changeAndContinue('system', (present) => {
     if (present?.startedAt !== run.startedAt || present.left.length !== run.left.length) return undefined;
     return present.isStopped ? { ...present, ...counts } : { ...present, ...counts, nextAt };
@@ -59,7 +60,7 @@ async function startSome(services: ApprovalServices, spaceId: string, run: Exist
 }
 
 /** On the hour, because the hourly job can run at any minute. */
-async function nextPortionAt({ startedAt, timeZone }: ExistingRun, after: Instant): Promise<Instant> {
+async function findNextPortionTime({ startedAt, timeZone }: ExistingRun, after: Instant): Promise<Instant> {
   const hour = new Intl.DateTimeFormat('en-US', { timeZone, hour: '2-digit', hourCycle: 'h23' }).format(startedAt);
   return (await loadWallClock()).nextAfter({ at: `${hour}:00`, days: WEEKDAYS }, timeZone, after);
 }
@@ -78,7 +79,7 @@ export async function queueDueRuns(
 ): Promise<void> {
   const hour = hourOf(clock.now());
   if (last.hour === hour) return;
-  const due = await dueRuns(store, clock.now());
+  const due = await loadDueRuns(store, clock.now());
   const running = due.flatMap(({ spaceId, run }) => (isUnderWay(run) ? [spaceId] : []));
   const next = running.find((each) => each > last.spaceId) ?? running[0];
   for (const { spaceId } of due.filter((each) => each.spaceId === next || !isUnderWay(each.run)))
@@ -87,7 +88,7 @@ export async function queueDueRuns(
 }
 
 /** Sorted by space ID. */
-async function dueRuns(store: Store, at: Instant): Promise<readonly { spaceId: string; run: ExistingRun }[]> {
+async function loadDueRuns(store: Store, at: Instant): Promise<readonly { spaceId: string; run: ExistingRun }[]> {
   const found = new Map<string, unknown>();
   for await (const rows of queryPages(store, { entity: 'definition', index: 'by-state', partition: [RUN_STATE] }))
     for (const { key, value } of rows) found.set(key, value);

@@ -10,7 +10,7 @@ import { type ExistingRun, isUnderWay, progressOf, runDocumentOf, runIn } from '
 
 type Names = { readonly space: string; readonly definition: string };
 
-export const namesOf = async (
+export const fetchRunNames = async (
   { spaces, definitions }: ApprovalServices,
   id: string,
   { definitionId }: ExistingRun,
@@ -47,7 +47,7 @@ function endNoteOf(run: ExistingRun, names: Names): StartNote {
 /** A space keeps only its latest run, so the next one makes a waiting notice obsolete. */
 const snapshotOf = (services: ApprovalServices, spaceId: string, run: ExistingRun): Snapshot => ({
   ...startNoticeSnapshot(services, { record: `${RUN_PREFIX}${spaceId}` }, async () =>
-    endNoteOf(run, await namesOf(services, spaceId, run)),
+    endNoteOf(run, await fetchRunNames(services, spaceId, run)),
   ),
   obsoleteReason: (row) => (runStartedAt(row) === run.startedAt ? undefined : 'settled-before-sent'),
 });

@@ -8,14 +8,14 @@ import type { OwningSpace } from '../core/owning-space';
 import { inScope } from '../core/scope';
 import type { ApprovalServices } from '../services';
 import { existingTask } from '../store/tasks';
-import { auditLineOf, namesOf } from './report';
+import { auditLineOf, fetchRunNames } from './report';
 import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn } from './stored-run';
 
 type Actor = AccountId | 'system';
 type NewRun = Pick<ExistingRun, 'definitionId' | 'by' | 'perDay' | 'timeZone' | 'left'>;
 
 /** Fails with the reason why a run can't use the definition. */
-export async function usableDefinition(
+export async function loadUsableDefinition(
   { definitions }: ApprovalServices,
   id: DefinitionId,
   space: OwningSpace,
@@ -44,7 +44,7 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
       const next = to(present);
       if (next === undefined) return {};
       const isAudited = present === undefined || isUnderWay(present) !== isUnderWay(next);
-      const lines = isAudited ? [auditLineOf(next, await namesOf(services, spaceId, next))] : [];
+      const lines = isAudited ? [auditLineOf(next, await fetchRunNames(services, spaceId, next))] : [];
       const isSaved = await document.save(store, { version, data: next }, changeWrites(services, by, lines));
       return isSaved ? { saved: next } : undefined;
     });
@@ -89,7 +89,7 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
 
     /** Returns the run's definition, or stops a run that can't go on. `space` is undefined if Baton can't open it. */
     async checkOrStop(run: ExistingRun, space: OwningSpace | undefined): Promise<Definition | undefined> {
-      const definition = space && (await usableDefinition(services, run.definitionId, space));
+      const definition = space && (await loadUsableDefinition(services, run.definitionId, space));
       if (definition?.ok && (await isLicensed()) && (await profiles.fetchActiveStatus([run.by], 0)).get(run.by))
         return definition.value;
       await stop(run, 'system');

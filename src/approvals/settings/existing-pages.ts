@@ -7,7 +7,7 @@ import type { Viewer } from '../../site/subjects/viewer';
 import type { OwningSpace } from '../core/owning-space';
 import type { ExistingPreview, ExistingProgress } from '../existing/contract';
 import { previewPages } from '../existing/pages';
-import { createSpaceRun, usableDefinition } from '../existing/runs';
+import { createSpaceRun, loadUsableDefinition } from '../existing/runs';
 import { isUnderWay, progressOf } from '../existing/stored-run';
 import { refusalText } from '../notify/words/refusals';
 import type { ApprovalServices } from '../services';
@@ -48,7 +48,7 @@ export function createExistingPageCalls(services: ApprovalServices) {
       access: 'user',
       input: previewInput,
       run: forAdmins(async (input, { accountId, admin: { space } }): Promise<Answer<ExistingPreview>> => {
-        const definition = await usableDefinition(services, input.definitionId, space);
+        const definition = await loadUsableDefinition(services, input.definitionId, space);
         if (!definition.ok) return refused(definition.error, 'definitionId');
         return answered(await previewPages(services, definition.value, space, accountId, input.cursor));
       }),
@@ -63,7 +63,7 @@ export function createExistingPageCalls(services: ApprovalServices) {
         if (!(await loadWallClock()).isTimeZone(timeZone))
           return refused('Baton doesn’t know this time zone.', 'timeZone');
         if (!(await services.isLicensed())) return refused(refusalText('not-licensed', 'this page'));
-        const definition = await usableDefinition(services, input.definitionId, space);
+        const definition = await loadUsableDefinition(services, input.definitionId, space);
         if (!definition.ok) return refused(definition.error, 'definitionId');
         if ((await progressIn(space))?.state === 'running') return UNDER_WAY;
         const run = await createSpaceRun(services, space.id).start({ ...terms, by, timeZone, left: [...new Set(ids)] });
