@@ -54,7 +54,7 @@ const textIn = (fields: URLSearchParams, name: string): string =>
 /** A form that cannot be accepted. */
 export type RejectedForm = { readonly fault: ExternalFormFault; readonly sent: FormInput };
 
-export const hidden = ({ approval, sequence, content }: ExternalPageContext): Html =>
+export const hiddenFields = ({ approval, sequence, content }: ExternalPageContext): Html =>
   html`<input type="hidden" name="seen" value="${sequence}"><input type="hidden" name="basis" value="${(content ?? currentContent(approval)).digest}">`;
 
 /** Goes into a form along with the sentence that says who can read its words. */

@@ -86,7 +86,7 @@ export function createExternalPage(deps: Deps) {
       return toNoticePage(NOTICE.forged, NOTHING);
     }
     if (body.length > MAX_BODY_CHARS) return toNoticePage(TOO_LARGE, NOTHING);
-    const visit = await afterTimeLimits(await visitOf({ link, token, isHead: method === 'HEAD' }));
+    const visit = await applyPassedTimeLimits(await loadVisit({ link, token, isHead: method === 'HEAD' }));
     return respondTo(visit, request).catch(async (error: unknown) => {
       if (!(error instanceof PausedError) || visit === undefined) throw error;
       // The deadline may pass during the pause, and a person who tried to object wasn't silent.
@@ -98,23 +98,23 @@ export function createExternalPage(deps: Deps) {
   }
 
   /** Does the sweep's work first if a time limit has just passed, because a pause may move it. */
-  async function afterTimeLimits(visit: ExternalVisit | undefined): Promise<ExternalVisit | undefined> {
+  async function applyPassedTimeLimits(visit: ExternalVisit | undefined): Promise<ExternalVisit | undefined> {
     if (visit === undefined || !isPastMovableLimit(visit.stored.state, now())) return visit;
     await deps.upkeep.run(visit.link.approval);
-    return visitOf(visit);
+    return loadVisit(visit);
   }
 
   async function respondTo(visit: ExternalVisit | undefined, request: PageRequest): Promise<PageAnswer> {
     const input = inputOf(request);
     if (visit === undefined) return toNoticePage(NOTICE['not-found'], renderTypedText(input));
-    const denial = await denialOf(visit);
+    const denial = await findDenial(visit);
     if (denial === undefined) return request.method === 'POST' ? submit(visit, input) : show(visit, {});
     await noteRefused(visit, input);
     return toNoticePage(denial, renderTypedText(input));
   }
 
-  async function denialOf(visit: ExternalVisit): Promise<ExternalNotice | undefined> {
-    if (await deps.isWithheld(visit.stored.state, await outsiderIn(visit))) return WITHHELD;
+  async function findDenial(visit: ExternalVisit): Promise<ExternalNotice | undefined> {
+    if (await deps.isWithheld(visit.stored.state, await findOutsider(visit))) return WITHHELD;
     return (await hasNoPrincipalWithAccess(visit)) ? NO_PRINCIPAL : undefined;
   }
 
@@ -128,18 +128,18 @@ export function createExternalPage(deps: Deps) {
     const state = linkState.type === 'open' ? await readSubject(stored.state) : undefined;
     if (state === undefined || isRecorded(stored.state, state)) return render(visit, result, state);
     await deps.upkeep.refresh(stored, state);
-    const after = await visitOf(visit);
+    const after = await loadVisit(visit);
     if (after === undefined) return toNoticePage(NOTICE['not-found'], NOTHING);
-    const denial = await denialOf(after);
+    const denial = await findDenial(after);
     return denial ? toNoticePage(denial, renderTypedText(result.sent)) : render(after, result, state);
   }
 
-  async function outsiderIn(visit: ExternalVisit): Promise<PersonId | undefined> {
-    const holder = visit.stored.state.sharing && (await holderIn(visit));
+  async function findOutsider(visit: ExternalVisit): Promise<PersonId | undefined> {
+    const holder = visit.stored.state.sharing && (await findLinkHolder(visit));
     return hasOutsideSeat(visit.stored.state, holder, visit.link.step) ? holder : undefined;
   }
 
-  async function holderIn({ link, stored }: ExternalVisit): Promise<PersonId | undefined> {
+  async function findLinkHolder({ link, stored }: ExternalVisit): Promise<PersonId | undefined> {
     const secret = await key();
     return holderOf(stored.state, link, (person) => toPersonMark(secret, person));
   }
@@ -150,19 +150,19 @@ export function createExternalPage(deps: Deps) {
    */
   async function hasNoPrincipalWithAccess(visit: ExternalVisit): Promise<boolean> {
     const { state } = visit.stored;
-    const holder = await holderIn(visit);
+    const holder = await findLinkHolder(visit);
     const principals = holder === undefined ? [] : principalsOf(state, visit.link.step, holder);
     const answers = await Promise.all(principals.map((each) => deps.mayOpen(state, each)));
     return answers.length > 0 && !answers.includes(true);
   }
 
   async function noteRefused(visit: ExternalVisit, { decision: kind, options }: FormInput): Promise<void> {
-    const by = await holderIn(visit);
+    const by = await findLinkHolder(visit);
     if (by === undefined || kind === undefined || kind === 'withdraw' || kind === 'ask') return;
     await approvals.noteRefused(visit.stored, { by, kind, options, step: visit.link.step }, now());
   }
 
-  async function visitOf(
+  async function loadVisit(
     { link, token, isHead }: Omit<ExternalVisit, 'stored' | 'linkState'>,
     known?: StoredApproval,
   ): Promise<ExternalVisit | undefined> {
@@ -187,7 +187,7 @@ export function createExternalPage(deps: Deps) {
     const isAsked = command.type === 'ask';
     const id = toCommandId(token, command.type, isAsked ? `${seen} ${input.question}` : seen);
     const result = await deps.upkeep.handle(stored, command, { id, correlation });
-    const after = await visitOf(visit, result.ok ? result.value : undefined);
+    const after = await loadVisit(visit, result.ok ? result.value : undefined);
     if (after === undefined) return toNoticePage(NOTICE['not-found'], NOTHING);
     return show(after, result.ok ? { justNow: !isAsked, isAsked } : resultOfRefusal(command, result.error.code, input));
   }

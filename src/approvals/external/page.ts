@@ -25,11 +25,11 @@ import { deadlineZoneOf, dueDayOf } from '../notify/words/due';
 import type { Reading, ReadingService } from '../process/reading';
 import type { StoredApproval } from '../store/store';
 import { mentionedIn, renderContent } from './content';
-import { faultAt, hidden, PUBLIC_MARK, type RejectedForm, renderTypedText } from './form';
+import { faultAt, hiddenFields, PUBLIC_MARK, type RejectedForm, renderTypedText } from './form';
 import { type ExternalPageContext, letterhead, toNoticePage, toPage } from './layout';
 import type { LinkState } from './link-state';
 import type { ShownContent } from './shown';
-import { backgroundOf, decisionsOf, ownEarlierComment, portalNote } from './so-far';
+import { ownEarlierComment, portalNote, renderBackground, renderDecisions } from './so-far';
 import { AFTER, commentHint, type ExternalNotice, NOTICE, OUTCOME } from './words';
 
 type OpenLinkState = Extract<LinkState, { type: 'open' }>;
@@ -59,8 +59,8 @@ ${portalNote(context, open.step)}
 ${ownQuestions(context, open.person)}
 ${questionForm(context, open.person, rejected)}
 ${fault === undefined || content === undefined ? renderTypedText(sent) : NOTHING}
-${decisionsOf(context, open.person)}
-${backgroundOf(context, open)}
+${renderDecisions(context, open.person)}
+${renderBackground(context, open)}
 ${content === undefined ? NOTHING : decisionForm(open, context, rejected)}
 ${versionFooter(content)}`,
   );
@@ -70,7 +70,7 @@ function decisionForm(open: OpenLinkState, context: ExternalPageContext, rejecte
   const { approval } = context;
   return html`<h2 id="answer">Your decision</h2>
 <form method="post" aria-labelledby="answer">
-${hidden(context)}
+${hiddenFields(context)}
 ${optionsOf(open, rejected)}
 ${commentField(open, rejected)}
 ${commentAudience(open, context)}
@@ -190,7 +190,7 @@ ${changedSince(approval)}
 ${facts(context, step, decision.version)}
 ${renderTypedText(sent)}
 ${ownQuestions(context, used.person)}
-${decisionsOf(context, used.person)}
+${renderDecisions(context, used.person)}
 ${mayWithdraw ? withdrawForm(context) : html`<p>You can close this page.</p>`}
 ${isKnown ? versionFooter({ digest: decision.basis, version: decision.version }) : NOTHING}`,
   );
@@ -207,7 +207,7 @@ const changedSince = (approval: Approval): Html =>
 const withdrawForm = (context: ExternalPageContext): Html => html`<h2 id="back">Changed your mind?</h2>
 <p>You can undo your decision for now, and decide again.</p>
 <form method="post" aria-labelledby="back">
-${hidden(context)}
+${hiddenFields(context)}
 <div class="buttons"><button name="decision" value="withdraw">Undo</button></div>
 </form>`;
 
@@ -248,9 +248,13 @@ export function createRenderer({ reading, shown, names, fetchSiteTitle, comments
       );
     switch (linkState.type) {
       case 'open':
-        return renderForm(linkState, await (state ? withContent(visit, linkState, state) : contextOf(stored)), result);
+        return renderForm(
+          linkState,
+          await (state ? showContent(visit, linkState, state) : buildContext(stored)),
+          result,
+        );
       case 'used':
-        return renderUsed(linkState, await contextOf(stored), result);
+        return renderUsed(linkState, await buildContext(stored), result);
       case 'closed':
         return about(OUTCOME[linkState.outcome]);
       case 'not-found':
@@ -268,7 +272,7 @@ export function createRenderer({ reading, shown, names, fetchSiteTitle, comments
     }
   }
 
-  async function withContent(
+  async function showContent(
     { stored, isHead }: ExternalVisit,
     { person: reader, seat }: OpenLinkState,
     state: SubjectState,
@@ -276,13 +280,13 @@ export function createRenderer({ reading, shown, names, fetchSiteTitle, comments
     const { subject } = state;
     const outside = { wasShown: (digest: string) => shown.wasShown({ reader, subject, digest }) };
     const read = await reading.read(stored.state, state, { id: reader, seat, outside });
-    const context = await contextOf(stored, read);
+    const context = await buildContext(stored, read);
     const content = renderContent(state, read, { nameOf: context.nameOf, contact: actingRequester(stored.state) });
     if (content.isWhole && !isHead) await shown.remember({ reader, subject, digest: content.digest });
     return { ...context, content };
   }
 
-  async function contextOf(stored: StoredApproval, read?: Reading): Promise<ExternalPageContext> {
+  async function buildContext(stored: StoredApproval, read?: Reading): Promise<ExternalPageContext> {
     const { state, sequence } = stored;
     const [title, comments] = await Promise.all([fetchSiteTitle(), commentsOf(stored)]);
     const mentioned = [...new Set(read && mentionedIn(read))].slice(0, MAX_MENTIONED);
@@ -346,7 +350,7 @@ function questionForm(context: ExternalPageContext, person: PersonId, rejected: 
   const { attributes, message } = faultAt('question', rejected);
   return html`<details${rejected?.fault.at === 'question' ? html` open` : NOTHING}><summary>Ask <bdi>${askedName(context)}</bdi> a question</summary>
 <form method="post">
-${hidden(context)}
+${hiddenFields(context)}
 <label for="question">Question</label>
 <p class="hint" id="question-hint">You get the answer by email. At most ${MAX_QUESTION_CHARS} characters. Questions left: ${left}.</p>${message}
 <textarea id="question" name="question" rows="3"${attributes}>

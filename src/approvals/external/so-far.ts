@@ -22,7 +22,7 @@ const namesShownTo =
     isExternal(id) && id !== reader ? 'Another external approver' : nameOf(id);
 
 /** The decisions of all steps, without their comments. */
-export function decisionsOf(context: ExternalPageContext, reader: PersonId): Html {
+export function renderDecisions(context: ExternalPageContext, reader: PersonId): Html {
   const { approval } = context;
   const { steps } = approval;
   const shownAs = namesShownTo(context, reader);
@@ -35,7 +35,7 @@ export function decisionsOf(context: ExternalPageContext, reader: PersonId): Htm
 }
 
 /** Rejections in earlier rounds and requests, and files that came after someone's approval. */
-export function backgroundOf(context: ExternalPageContext, { step, person }: OpenLinkState): readonly Html[] {
+export function renderBackground(context: ExternalPageContext, { step, person }: OpenLinkState): readonly Html[] {
   const { approval } = context;
   const time = (at: Instant) => mailTime(at, deadlineZoneOf(approval, step));
   const format = { text: String, person: namesShownTo(context, person), time };
