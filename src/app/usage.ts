@@ -21,8 +21,11 @@ export const openChargedWebApi = async (services: Services, engines: readonly En
   withUsageCause('background', await openWebApi(services, engines));
 
 export async function openChargedMacro(services: Services) {
-  const { forVisitor, forExport } = await openMacro(services);
-  return { forVisitor: withUsageCause('panels', forVisitor), forExport: withUsageCause('panels', forExport) };
+  const { readForVisitor, readForExport } = await openMacro(services);
+  return {
+    readForVisitor: withUsageCause('panels', readForVisitor),
+    readForExport: withUsageCause('panels', readForExport),
+  };
 }
 
 export async function openChargedIntegrations(services: Services) {

@@ -55,7 +55,7 @@ export async function answerVisitor(app: App, context: unknown, payload: unknown
   const shown = placeIn(context);
   const { deferredAt } = macroInput.parse(asRecord(payload));
   return loadUnlessCrowded(shown.place, payload, async () => {
-    const view = await (await app.macro()).forVisitor({ ...shown, deferredAt });
+    const view = await (await app.macro()).readForVisitor({ ...shown, deferredAt });
     return answered({ view: { ...view, names: {} } });
   });
 }
@@ -68,7 +68,7 @@ export async function exportMacro(payload: unknown, runtime?: { principal?: { ac
   const { exportType, context } = asRecord(payload);
   const { accountId = runtime?.principal?.accountId, accountType } = asRecord(context);
   const isSignedIn = typeof accountId === 'string' && accountId !== ANONYMOUS && !isUnlicensed(accountType);
-  return (await openInvocation().app.macro()).forExport({
+  return (await openInvocation().app.macro()).readForExport({
     ...placeIn(context),
     accountId: isSignedIn ? toAccountId(accountId) : undefined,
     isCurrent: exportType === 'pdf' || exportType === 'word',

@@ -13,16 +13,16 @@ import { viewExpiryOf } from '../views/expiry';
 import { NO_BLOG_POSTS } from '../views/words';
 import type { SignOff, SignOffsView } from './contract';
 import { createReadSignOffs, statesOf } from './read';
-import { currentAmong, statement, toSignOffs } from './view';
+import { currentAmong, pageStatement, toSignOffs } from './view';
 
-export const UNREADABLE = statement(
+export const UNREADABLE = pageStatement(
   'Baton can’t check this page',
   'The page may be a draft, or restricted. Don’t take its text as approved.',
 );
 
 /** For a macro in a blog post or a template. */
 export const outsidePages = ({ kind }: Viewer['place']): SignOff =>
-  kind === 'blog-post' ? statement('Not approved', NO_BLOG_POSTS) : UNREADABLE;
+  kind === 'blog-post' ? pageStatement('Not approved', NO_BLOG_POSTS) : UNREADABLE;
 
 const input = z.extend(watchInput, {
   /** The version on screen, which doesn't change with later edits. Defaults to the current version. */

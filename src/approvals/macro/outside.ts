@@ -7,7 +7,7 @@ import { outsidePages, UNREADABLE } from './calls';
 import type { SignOff, SignOffsView } from './contract';
 import { type ExportedMacro, peopleInSignOffs, toAdf } from './export';
 import { createReadSignOffs, statesOf } from './read';
-import { currentAmong, NO_APPROVAL, statement, toUncheckedSignOffs } from './view';
+import { currentAmong, NO_APPROVAL, pageStatement, toUncheckedSignOffs } from './view';
 
 /** Where the macro is, according to the platform. Confluence shows a macro only to people who can open its page. */
 type MacroPlace = Pick<Viewer, 'place' | 'space'> & { readonly version?: number; readonly deferredAt?: number };
@@ -19,7 +19,7 @@ type ExportRequest = MacroPlace & {
   readonly isCurrent: boolean;
 };
 
-const UNCHECKED = statement(
+const UNCHECKED = pageStatement(
   'Baton couldn’t check the approval',
   'Don’t take this text as approved. Open the page again later.',
 );
@@ -29,7 +29,7 @@ export function createOutsideSignOffs(services: ApprovalServices) {
   const { clock, log, quota, profiles, confluence, loadApprovals } = services;
   const readSignOffs = createReadSignOffs(services);
 
-  async function signOffsAt(
+  async function buildSignOffs(
     { place, space, version, deferredAt }: MacroPlace,
     how: { readonly hidesPeople: boolean; readonly isVersionKnown: boolean; readonly exporter?: AccountId },
   ): Promise<readonly SignOff[]> {
@@ -49,12 +49,12 @@ export function createOutsideSignOffs(services: ApprovalServices) {
     return license !== 'guest' && license !== 'none';
   }
 
-  async function exportOf(request: ExportRequest): Promise<ExportedMacro> {
+  async function renderExport(request: ExportRequest): Promise<ExportedMacro> {
     const hidesPeople = !(await isMember(request.accountId));
     const isVersionKnown = request.isCurrent || request.version !== undefined;
     const exporter = hidesPeople ? undefined : request.accountId;
     const timeZone = await resolveReaderZone(services, exporter, 'find');
-    const signOffs = await signOffsAt(request, { hidesPeople, isVersionKnown, exporter });
+    const signOffs = await buildSignOffs(request, { hidesPeople, isVersionKnown, exporter });
     const accounts = peopleInSignOffs(signOffs).filter(
       (id) => !isExternal(toPersonId(id)) && !id.startsWith('former:'),
     );
@@ -64,14 +64,14 @@ export function createOutsideSignOffs(services: ApprovalServices) {
   }
 
   return {
-    forVisitor: async (place: MacroPlace): Promise<SignOffsView> => ({
-      signOffs: await signOffsAt(place, { hidesPeople: true, isVersionKnown: true }),
+    readForVisitor: async (place: MacroPlace): Promise<SignOffsView> => ({
+      signOffs: await buildSignOffs(place, { hidesPeople: true, isVersionKnown: true }),
     }),
 
     /** Never fails, because Confluence would then leave the macro out, and the reader would learn nothing. */
-    async forExport(request: ExportRequest): Promise<ExportedMacro> {
+    async readForExport(request: ExportRequest): Promise<ExportedMacro> {
       try {
-        return await exportOf(request);
+        return await renderExport(request);
       } catch (error) {
         log.warn('macro-not-exported', describeError(error));
         const timeZone = await resolveReaderZone(services, request.accountId, 'cached');

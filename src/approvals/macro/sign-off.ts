@@ -44,11 +44,11 @@ export function toSignOff(compared: PageComparison, context: SignOffContext): Si
     approval.status === 'pending'
       ? pendingVerdict({ approval, version, digest }, context)
       : closedVerdict({ approval, version, digest }, context);
-  return { ...recordOf(approval, digest), ...verdict };
+  return { ...baseSignOff(approval, digest), ...verdict };
 }
 
 /** The parts that every verdict shares. `digest` is the content that the rows are compared with. */
-export const recordOf = (approval: Approval, digest: string): Omit<SignOff, 'tone' | 'headline'> => ({
+export const baseSignOff = (approval: Approval, digest: string): Omit<SignOff, 'tone' | 'headline'> => ({
   id: approval.id,
   notes: [],
   rows: rowsOf(approval, digest),

@@ -17,12 +17,12 @@ import {
 } from '../core/verdict/verdict';
 import { includedSentence } from '../notify/words/included';
 import type { SignOff } from './contract';
-import { approvedBy, isSameText, type PageComparison, recordOf, type SignOffContext, toSignOff } from './sign-off';
+import { approvedBy, baseSignOff, isSameText, type PageComparison, type SignOffContext, toSignOff } from './sign-off';
 
 export type SignOffReader = Pick<SignOffContext, 'at' | 'viewer' | 'hidesPeople' | 'timeZone'>;
 
 /** An entry that is about the page rather than one approval. */
-export const statement = (headline: string, note?: string): SignOff => ({
+export const pageStatement = (headline: string, note?: string): SignOff => ({
   id: 'page',
   tone: 'quiet',
   headline,
@@ -34,15 +34,15 @@ export const statement = (headline: string, note?: string): SignOff => ({
   isAwaiting: false,
 });
 
-export const NO_APPROVAL = statement('No approval yet');
+export const NO_APPROVAL = pageStatement('No approval yet');
 
 /** Pages of earlier versions show this. Newer ones replace it with a button. */
-export const DEFERRED = statement(
+export const DEFERRED = pageStatement(
   'Many people are reading this page',
   'To see whether it’s approved, reload the page in a minute.',
 );
 
-export const EDITED_SINCE_OPENED = statement(
+export const EDITED_SINCE_OPENED = pageStatement(
   'This page was edited after you opened it',
   'Reload the page to see whether it’s approved.',
 );
@@ -67,7 +67,7 @@ export const approvedAmong = (all: readonly Approval[]): readonly ClosedApproval
 /** A deleted approval still decides its series, but only its state is shown. */
 function withoutDetails({ id, status }: Approval): SignOff {
   const shown = {
-    ...statement(status === 'expired' ? 'Approval expired' : 'Approval cancelled'),
+    ...pageStatement(status === 'expired' ? 'Approval expired' : 'Approval cancelled'),
     id,
     action: 'request',
   } as const;
@@ -133,9 +133,9 @@ export function toEarlierSignOffs(
     .filter((each) => isSameText(each) && !hasEarlierDecisions(each.approval))
     .map(({ approval, digest }): SignOff => {
       const headline = `Version ${closingContent(approval).version} was approved`;
-      return { ...recordOf(approval, digest), tone: 'quiet', headline, notes: [[note]], links };
+      return { ...baseSignOff(approval, digest), tone: 'quiet', headline, notes: [[note]], links };
     });
-  const none = { ...statement(`Version ${version} isn’t approved`, note), links };
+  const none = { ...pageStatement(`Version ${version} isn’t approved`, note), links };
   return forReader(signOffs.length === 0 ? [none] : signOffs, reader);
 }
 
@@ -143,14 +143,14 @@ export function toEarlierSignOffs(
 export function toUncheckedSignOffs(all: readonly Approval[], reader: SignOffReader): readonly SignOff[] {
   const approved = approvedAmong(all).filter((each) => !hasEarlierDecisions(each));
   const latest = approved.filter((each) => approved.find((other) => seriesIdOf(other) === seriesIdOf(each)) === each);
-  const unknown = statement(
+  const unknown = pageStatement(
     'Baton can’t check this version',
     'Confluence doesn’t tell Baton which version is shown here. Open the page to see whether its text is approved.',
   );
   const records = latest.map((approval): SignOff => {
     const { digest, version } = closingContent(approval);
     const headline = `Sign-offs of version ${version}`;
-    return { ...recordOf(approval, digest), tone: 'quiet', headline, notes: [approvedBy(approval, reader)] };
+    return { ...baseSignOff(approval, digest), tone: 'quiet', headline, notes: [approvedBy(approval, reader)] };
   });
   const included = latest.map(({ basis }) => basis.parts.body?.included).find(Boolean);
   return forReader([unknown, ...withIncludedNote(records, included, reader)], reader);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { toAdf } from '../../../src/approvals/macro/export';
 import { rowsOf } from '../../../src/approvals/macro/rows';
-import { statement } from '../../../src/approvals/macro/view';
+import { pageStatement } from '../../../src/approvals/macro/view';
 import { type PersonId, toAccountId, toExternalId } from '../../../src/base/shared/brand';
 import { range } from '../../../src/base/shared/range';
 import { ADA, userStep } from '../../support/builders';
@@ -22,7 +22,7 @@ it('counts the undecided people of a large group instead of listing them', () =>
 it('exports an external approver by address, and never an account ID in place of a name', () => {
   const rows = rowsAsking([toExternalId('eve@supplier.example'), toAccountId('former:1'), ADA]);
 
-  const exported = JSON.stringify(toAdf([{ ...statement('Waiting'), rows }], { names: new Map() }, 0));
+  const exported = JSON.stringify(toAdf([{ ...pageStatement('Waiting'), rows }], { names: new Map() }, 0));
 
   expect(exported).toMatch(/"eve@supplier.example".*"Former user".*"Unknown person"/);
 });
