@@ -41,7 +41,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
     fetchSiteTitle: lazily(() => jira.fetchSiteTitle()),
     commentsOf: remarks.loadComments,
     loadPortalReply: remarks.loadPortalReply,
-    linkFor: createLinks({ key: linkKey.load, pageUrl: () => services.webTriggerUrl('external-approval') }),
+    buildDecisionLink: createLinks({ key: linkKey.load, pageUrl: () => services.webTriggerUrl('external-approval') }),
     definitions: services.definitions,
     async isTrusted({ recipient, slack }: Notification): Promise<boolean> {
       if (recipient === undefined || slack?.user === undefined) return false;

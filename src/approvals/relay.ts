@@ -18,11 +18,11 @@ import { scriptVerdictOf } from './core/verdict/for-scripts';
 import { labelsOfSeries } from './core/verdict/label-state';
 import { hasStaleListings } from './core/verdict/series';
 import { LABELS_WRITE } from './notify/keys';
-import { withAddressNotices } from './notify/planning/address-notices';
-import { withDelegateNotices } from './notify/planning/delegate-notices';
+import { claimAddressNotices } from './notify/planning/address-notices';
+import { claimDelegateNotices } from './notify/planning/delegate-notices';
 import { plan } from './notify/planning/plan';
 import { concernsStoredNotices, turnNoticesOf } from './notify/planning/turn-notices';
-import { withUncheckedNotices } from './notify/planning/unchecked-notices';
+import { claimUncheckedNotices } from './notify/planning/unchecked-notices';
 import { leftOutBy } from './notify/planning/unsent';
 import { notePagesInUse } from './notify/subject/page-properties';
 import { approvalPublication } from './notify/webhook-events';
@@ -69,7 +69,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   async function dispatchEvents(stored: StoredApproval, outbox: StoredApproval['outbox']): Promise<void> {
     // Not with the record: a rule that is saved before the events are stored must hear of them.
     services.reads.expect([WEBHOOKS, ...listeners.flatMap(({ refs }) => refs)]);
-    await answers.refusals(stored.state, outbox);
+    await answers.sendRefusals(stored.state, outbox);
     const { subject } = stored.state;
     // The subject's property needs all of its approvals anyway, so reuse that read.
     let lastRead: readonly StoredApproval[] | undefined;
@@ -79,9 +79,9 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     };
     const present = withCause(stored.outbox, snapshot(stored, read));
     const notices = await loadNotices(stored.state, outbox);
-    const own = await withUncheckedNotices(plan(stored.state, outbox, notices), stored.state, outbox, services.store);
-    const planned = await withAddressNotices(own, stored.state, outbox, delegations);
-    await notify(present, await withDelegateNotices(planned, stored.state, outbox, delegations));
+    const own = await claimUncheckedNotices(plan(stored.state, outbox, notices), stored.state, outbox, services.store);
+    const planned = await claimAddressNotices(own, stored.state, outbox, delegations);
+    await notify(present, await claimDelegateNotices(planned, stored.state, outbox, delegations));
     // Delivery resolves notices along with other rows, and this event may have planned none.
     if (outbox.some(({ event }) => event.type === 'turns.changed'))
       await services.queue.push('delivery', { record: stored.id, rows: [] });

@@ -189,7 +189,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
         delivered.unshift(
           ...requests.map((each) => notification({ ...each, ...sent, key: notificationKey(state.id, each) })),
         );
-        await answers.refusals(state, events);
+        await answers.sendRefusals(state, events);
         relayed.push(...events.map(({ event }) => event));
       },
       explain: ({ id }, entry) => toEntry(id, entry, 'system'),

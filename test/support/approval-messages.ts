@@ -100,7 +100,7 @@ const textsOf = (approval: Approval, shown: Shown): Texts =>
     definitions: { find: async () => undefined },
     loadPortalReply: async () => undefined,
     commentsOf: async () => commentsOf(approval, shown),
-    linkFor: async () => ({ url: DECISION_PAGE, until: START }),
+    buildDecisionLink: async () => ({ url: DECISION_PAGE, until: START }),
     approvalsOf: async () => [],
   })(approval, 2);
 

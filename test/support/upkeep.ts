@@ -50,7 +50,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     queue: { push: async () => {}, pushAll: async () => {} },
     loadApprovals: async () => [],
     people: { trust: { resolveAccount: async () => err('not-linked') } },
-    answers: { applied: async () => {}, delayed: async () => {} },
+    answers: { confirmApplied: async () => {}, reportDelay: async () => {} },
     quota: { lowUntil: async () => undefined, loadLastPause: async () => undefined },
     ...given,
   });

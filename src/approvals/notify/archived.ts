@@ -6,7 +6,7 @@ import { AS_RECORDED, decidingApprovalsPerSeries, openAmong } from '../core/verd
 import type { Definitions } from '../definition/definitions';
 
 /** The archived definitions among a subject's approvals. Reads nothing unless they can change its overall state. */
-export async function archivedAmong(
+export async function findArchivedDefinitions(
   definitions: Pick<Definitions, 'find'>,
   onSubject: readonly Approval[],
 ): Promise<readonly DefinitionId[]> {

@@ -74,7 +74,10 @@ const LIFE_MS = 30 * 24 * 3_600_000;
 
 export function createLinks({ key, pageUrl }: Deps) {
   /** A retry gets the same link, so that the email stays identical. */
-  return async function linkFor(context: LinkContext, recipient: PersonId): Promise<{ url: string; until?: Instant }> {
+  return async function buildDecisionLink(
+    context: LinkContext,
+    recipient: PersonId,
+  ): Promise<{ url: string; until?: Instant }> {
     const [secret, base] = await Promise.all([key(), pageUrl()]);
     const url = new URL(base);
     const terms = termsOf(context, recipient);

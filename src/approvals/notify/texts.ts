@@ -18,7 +18,7 @@ import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
 import type { Definitions } from '../definition/definitions';
-import { archivedAmong } from './archived';
+import { findArchivedDefinitions } from './archived';
 import { customerCommentOf, renderCustomerComment } from './customer-comments';
 import { approvalView, forReaderOf, isShutOut } from './hidden';
 import { actionIndex, eventSequence } from './keys';
@@ -58,7 +58,7 @@ type Deps = {
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
   loadPortalReply: (id: ApprovalId, sequence: number) => Promise<PortalReply | undefined>;
   /** The link to an external approver's decision page. */
-  linkFor: (about: { approval: Approval; row: Notification }, recipient: PersonId) => Promise<PersonalLink>;
+  buildDecisionLink: (about: { approval: Approval; row: Notification }, recipient: PersonId) => Promise<PersonalLink>;
   definitions: Pick<Definitions, 'find'>;
   /** The watched content for an outsider's direct message. Undefined if they have to read it through their link. */
   fetchOutsiderQuote: (approval: Approval, reader: PersonId) => Promise<Quote | undefined>;
@@ -73,7 +73,7 @@ export const createTexts =
     directory,
     loadFieldNames,
     commentsOf,
-    linkFor,
+    buildDecisionLink,
     definitions,
     approvalsOf,
     fetchSiteTitle,
@@ -84,9 +84,9 @@ export const createTexts =
   (approval: Approval, sequence: number): Texts => {
     const { subject } = approval;
     const loadComments = lazily(() => commentsOf(approval.id));
-    const remarksFor = async (row: Notification) => (showsRemarks(approval, row) ? loadComments() : undefined);
+    const loadShownRemarks = async (row: Notification) => (showsRemarks(approval, row) ? loadComments() : undefined);
     const shownTo = (row: Notification): View<Approval> => approvalView(forReaderOf(approval, row), accessIn(row));
-    const commentsFor = async (row: Notification, inChannels = false) =>
+    const loadShownComments = async (row: Notification, inChannels = false) =>
       (row.recipient !== undefined || inChannels) && hasComments(approval, row) ? loadComments() : undefined;
 
     async function prepare(
@@ -96,10 +96,10 @@ export const createTexts =
     ): Promise<{ message: ApprovalMessage; reading: RenderContext } & ExternalMailOptions> {
       const { row } = context;
       const { recipient } = row;
-      const comments = await commentsFor(row, commentsInChannels);
-      const remarks = await remarksFor(row);
+      const comments = await loadShownComments(row, commentsInChannels);
+      const remarks = await loadShownRemarks(row);
       const fieldNames = recipient !== undefined && needsFieldNames(approval) ? await loadFieldNames() : undefined;
-      const { link, company } = await forExternal(row);
+      const { link, company } = await buildExternalOptions(row);
       const source = {
         approval: shownTo(row),
         row,
@@ -115,14 +115,14 @@ export const createTexts =
     }
 
     /** Empty unless the reader is an external approver or an outsider. */
-    async function forExternal(row: Notification): Promise<ExternalMailOptions> {
+    async function buildExternalOptions(row: Notification): Promise<ExternalMailOptions> {
       const { recipient, topic } = row;
       if (recipient === undefined || !readsFromOutside(row)) return {};
-      const link = topic === CLOSING_EMAIL ? undefined : await linkFor({ approval, row }, recipient);
+      const link = topic === CLOSING_EMAIL ? undefined : await buildDecisionLink({ approval, row }, recipient);
       return { link, company: companyFromUrl(subject.url, await fetchSiteTitle()).name };
     }
 
-    async function quoteFor({ row, afterArrival }: RenderContext): Promise<string | undefined> {
+    async function fetchQuote({ row, afterArrival }: RenderContext): Promise<string | undefined> {
       const quote = row.outside && row.recipient && (await fetchOutsiderQuote(approval, row.recipient));
       if (quote) afterArrival?.(quote.remember);
       return quote?.text;
@@ -132,7 +132,7 @@ export const createTexts =
       async slack(context, behavior) {
         const { message, reading, link } = await prepare(context, false, behavior.commentsInChannels);
         const { row } = context;
-        const quote = message.offers?.decide && (await quoteFor(context));
+        const quote = message.offers?.decide && (await fetchQuote(context));
         const isDistrusted = row.outside && !(await isTrusted(row));
         return renderMessage({ ...message, excerpt: quote ?? message.excerpt }, reading, {
           subject: shownTo(context.row).subject,
@@ -148,7 +148,7 @@ export const createTexts =
         const view = shownTo(row);
         if (!row.hidden && !row.isResolved && listEntryIn(approval, context.row))
           return openLine(view.subject, row, behavior);
-        const source = { approval: view, row, comments: row.hidden ? undefined : await commentsFor(row) };
+        const source = { approval: view, row, comments: row.hidden ? undefined : await loadShownComments(row) };
         return closedLine(view.subject, unlessShelved(messageOf(source), source), { ...context, row }, behavior);
       },
       async email(context) {
@@ -180,7 +180,7 @@ export const createTexts =
       },
       async properties() {
         const onSubject = await approvalsOf(subject);
-        return toSubjectProperties(subject.kind, onSubject, await archivedAmong(definitions, onSubject));
+        return toSubjectProperties(subject.kind, onSubject, await findArchivedDefinitions(definitions, onSubject));
       },
       effect: ({ row }) => effectsOf(approval)[actionIndex(row)],
     };

@@ -2,7 +2,7 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { clockTime } from '../../base/time/instant';
 import { resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey } from '../../site/subjects/core/model';
-import { archivedAmong } from '../notify/archived';
+import { findArchivedDefinitions } from '../notify/archived';
 import { type Byline, shownFinalAt, toByline, toLozenge } from '../notify/subject/state-property';
 import type { ApprovalServices } from '../services';
 
@@ -19,7 +19,7 @@ export async function lozengeFor(services: ApprovalServices, subject: SubjectKey
     return { label: `Paused until ${clockTime(until, timeZone)}`, type: 'moved' };
   }
   const approvals = all.map(({ state }) => state);
-  const archived = await archivedAmong(definitions, approvals);
+  const archived = await findArchivedDefinitions(definitions, approvals);
   const lozenge = toLozenge(approvals, clock.now(), archived);
   const finalAt = shownFinalAt(approvals, clock.now(), archived);
   return lozenge && finalAt ? { ...lozenge, label: await finalAtLabel(services, finalAt, reader) } : lozenge;
@@ -29,7 +29,7 @@ export async function lozengeFor(services: ApprovalServices, subject: SubjectKey
 export async function bylineFor(services: ApprovalServices, id: string, reader?: AccountId): Promise<Byline> {
   const { clock, definitions, loadApprovals } = services;
   const approvals = (await loadApprovals({ kind: 'page', id })).map(({ state }) => state);
-  const archived = await archivedAmong(definitions, approvals);
+  const archived = await findArchivedDefinitions(definitions, approvals);
   const byline = toByline(approvals, clock.now(), archived);
   const finalAt = shownFinalAt(approvals, clock.now(), archived);
   return finalAt ? { ...byline, title: await finalAtLabel(services, finalAt, reader) } : byline;

@@ -35,7 +35,7 @@ export type ProcessDeps = FreshDeps & {
   log: Log;
   correlation: string;
   approvals: Pick<Approvals, 'records'>;
-  answers: Pick<ClickAnswers, 'applied'>;
+  answers: Pick<ClickAnswers, 'confirmApplied'>;
   quota: Pick<Quota, 'loadLastPause'>;
 };
 
@@ -227,7 +227,7 @@ export function createProcess(deps: ProcessDeps) {
       const about = { id: each.id, correlation: each.correlation, token: 'token' in each ? each.token?.id : undefined };
       log.info('command-applied', { record: run.approval.id, command: each.command.type, ...about });
     }
-    await inParallel(MAX_CONCURRENT, applied, (click) => answers.applied(click, run.approval));
+    await inParallel(MAX_CONCURRENT, applied, (click) => answers.confirmApplied(click, run.approval));
   }
 }
 

@@ -48,7 +48,7 @@ type Deps = ProcessDeps &
     approvals: Pick<Approvals, 'load' | 'queueRelay'>;
     approverLookup: Pick<ApproverLookup, 'isNewcomer' | 'lookUpRequester'>;
     access: Pick<SubjectAccess, 'fetchAccess'>;
-    answers: Pick<ClickAnswers, 'delayed'>;
+    answers: Pick<ClickAnswers, 'reportDelay'>;
     quota: Pick<Quota, 'lowUntil'>;
     queue: TaskQueue;
   };
@@ -219,7 +219,7 @@ export function createApprovalUpkeep(deps: Deps) {
   /** Makes each clicked message say that its click is delayed. */
   async function postpone(stored: StoredApproval, pausedUntil: Instant | undefined): Promise<StoredApproval> {
     const paused = await delayClicks({ records: approvals.records, clock }, stored, pausedUntil);
-    await inParallel(MAX_CONCURRENT, paused?.delayed ?? [], (click) => answers.delayed(click));
+    await inParallel(MAX_CONCURRENT, paused?.delayed ?? [], (click) => answers.reportDelay(click));
     return paused?.stored ?? stored;
   }
 

@@ -77,13 +77,13 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
     correlation: 'c-2',
     log,
   });
-  const linkFor = createLinks({ key: async () => KEY, pageUrl: async () => 'https://hook.example/x1/abc' });
+  const buildDecisionLink = createLinks({ key: async () => KEY, pageUrl: async () => 'https://hook.example/x1/abc' });
 
   async function tokenFor(round = 0, recipient = EVE): Promise<string> {
     const stored = await approvals.load(id);
     if (stored === undefined) throw new Error('no such approval');
     const row = { ...notification(), kind: 'request' as const, step: 0, round };
-    const { url } = await linkFor({ approval: stored.state, row }, recipient);
+    const { url } = await buildDecisionLink({ approval: stored.state, row }, recipient);
     return new URL(url).searchParams.get('t') ?? '';
   }
   const token = await tokenFor();

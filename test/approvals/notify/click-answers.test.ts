@@ -28,7 +28,7 @@ it.each([
   const submission = { by: BEN, command: { type: 'decide', kind: 'approve', step: 0, seen: 'earlier' } };
   const event = { type: 'command.refused', step: 0, by: BEN, because: 'content-changed', submission };
 
-  await answers.refusals(closedApproval({ changed }), [{ at: START, event }]);
+  await answers.sendRefusals(closedApproval({ changed }), [{ at: START, event }]);
 
   expect(told).toEqual([expect.stringContaining('Read the new version')]);
   expect(told.join().includes('Secret kettle')).toBe(isQuoted);

@@ -54,8 +54,11 @@ it('doesn’t interrupt quiet hours for a step that keeps waiting', () => {
 });
 
 it('shows no expiry for the link to a step that keeps waiting', async () => {
-  const linkFor = createLinks({ key: async () => 'key', pageUrl: async () => 'https://baton.example/decide' });
+  const buildDecisionLink = createLinks({
+    key: async () => 'key',
+    pageUrl: async () => 'https://baton.example/decide',
+  });
   const row = { kind: 'request', step: 0, round: 0, createdAt: START } as const;
 
-  expect((await linkFor({ approval: inTime, row }, EVE)).until).toBeUndefined();
+  expect((await buildDecisionLink({ approval: inTime, row }, EVE)).until).toBeUndefined();
 });

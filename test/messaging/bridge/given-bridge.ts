@@ -429,7 +429,7 @@ export function givenBridge(setting: Setting = {}) {
       const decided = decide(present.state, each.command, now);
       if (!decided.ok) throw new Error(decided.error);
       present = { ...present, state: decided.value.next };
-      await answers.applied(each, present.state);
+      await answers.confirmApplied(each, present.state);
     }
   }
   const seen = { did, handled, tasks, written, told, opened, shown, homes, posts, readOut, saved, events };

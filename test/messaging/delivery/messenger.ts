@@ -173,7 +173,10 @@ const textsOf = createTexts({
   definitions: { find: async () => undefined },
   loadPortalReply: async () => undefined,
   commentsOf: async () => new Map(),
-  linkFor: async ({ row }, recipient) => ({ url: `https://hook.example/page?t=${row.key}-${recipient}`, until: START }),
+  buildDecisionLink: async ({ row }, recipient) => ({
+    url: `https://hook.example/page?t=${row.key}-${recipient}`,
+    until: START,
+  }),
   approvalsOf: async () => [],
   fetchOutsiderQuote: async () => undefined,
   isTrusted: async () => true,

@@ -7,7 +7,7 @@ import type { Approval } from '../../core/model';
 import { stageOf } from '../../core/verdict/listing';
 import { isCancelledAfterObjection } from '../../core/verdict/verdict';
 import type { Definitions } from '../../definition/definitions';
-import { archivedAmong } from '../../notify/archived';
+import { findArchivedDefinitions } from '../../notify/archived';
 import { removeUnfoundedLabels } from '../../notify/subject/labels';
 import { PROPERTY, toSubjectProperties } from '../../notify/subject/state-property';
 import { cancelOverruledOrUndone } from '../../process/overruling';
@@ -45,7 +45,7 @@ export async function repairVerdicts(services: Deps, approval: Approval): Promis
 
   async function wanted() {
     const approvals = (await loadApprovals(subject)).map(({ state }) => state);
-    return toSubjectProperties(subject.kind, approvals, await archivedAmong(definitions, approvals));
+    return toSubjectProperties(subject.kind, approvals, await findArchivedDefinitions(definitions, approvals));
   }
   const found = asRecord(
     subject.kind === 'page'

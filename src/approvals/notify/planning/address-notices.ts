@@ -12,7 +12,7 @@ const MAX_CONCURRENT = 4;
  * Tells a person that their delegation to an email address was ignored. Only the first affected approval sends this
  * notice.
  */
-export async function withAddressNotices(
+export async function claimAddressNotices(
   plan: NotificationPlan,
   { id, steps }: Approval,
   events: readonly { readonly event: ApprovalEvent }[],

@@ -7,7 +7,7 @@ import { eventNoticeKey } from '../keys';
 import type { NumberedEvent } from './plan';
 
 /** Tells a person that an admin has named a delegate for them, the first time that this delegate can decide. */
-export async function withDelegateNotices(
+export async function claimDelegateNotices(
   plan: NotificationPlan,
   { id, steps }: Approval,
   events: readonly NumberedEvent[],

@@ -19,7 +19,7 @@ export function forwardingOf(
   approval: Approval,
 ): Pick<Snapshot, 'findReasonToDrop' | 'planForwarding'> {
   /** If Jira refuses the lookup, no one counts as gone. */
-  async function goneAmong(people: readonly PersonId[]): Promise<readonly PersonId[]> {
+  async function findDeactivated(people: readonly PersonId[]): Promise<readonly PersonId[]> {
     const accounts = people.flatMap((id) => (isExternal(id) ? [] : [id]));
     try {
       const active = await profiles.fetchActiveStatus(accounts, 0);
@@ -34,7 +34,7 @@ export function forwardingOf(
     async findReasonToDrop({ kind, recipient }) {
       if (isPortalRequest(approval) && recipient === approval.requester) return ONLY_PORTAL;
       if (kind !== 'notice' || recipient === undefined) return undefined;
-      return (await goneAmong([recipient])).length > 0 ? DEACTIVATED : undefined;
+      return (await findDeactivated([recipient])).length > 0 ? DEACTIVATED : undefined;
     },
 
     async planForwarding(dropped): Promise<readonly PlannedNotification[]> {
@@ -45,7 +45,7 @@ export function forwardingOf(
       const asked = noticeTypeOf(dropped)?.asks?.(asPlanned, dropped) ?? [];
       if (recipient === undefined || !asked.includes(recipient)) return [];
       const { owner } = approval.definition;
-      const gone = [recipient, ...(recipient === owner ? [] : await goneAmong([owner]))];
+      const gone = [recipient, ...(recipient === owner ? [] : await findDeactivated([owner]))];
       const standIns = standInsFor(approval, recipient, {
         gone,
         contacts: gone.includes(owner) ? await contacts() : [],

@@ -13,7 +13,7 @@ const firstStep = z.object({ v: z.literal(1), approval: z.string(), step: z.numb
  * Tells a definition's owner that a condition can't be checked. For each version and field, the first affected step
  * claims the notice, so a repeated relay plans it again and no other step does.
  */
-export async function withUncheckedNotices(
+export async function claimUncheckedNotices(
   plan: NotificationPlan,
   { id, definition }: Approval,
   events: readonly { readonly event: ApprovalEvent }[],

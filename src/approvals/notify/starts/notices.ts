@@ -46,7 +46,7 @@ export function startNoticeSnapshot(
 ): Snapshot {
   const readTopic = topicReader(deps);
 
-  async function noteFor(row: Notification) {
+  async function buildNote(row: Notification) {
     const { topic, hidden } = row;
     const shown = hidden ? undefined : page;
     const { title, text, actor } = await write(await readTopic(topic), shown);
@@ -55,7 +55,7 @@ export function startNoticeSnapshot(
     return { title, lines: note === undefined ? [text] : [text, note], link, because };
   }
 
-  async function successorsOf(dropped: PlannedNotification): Promise<readonly AccountId[]> {
+  async function findNextRecipients(dropped: PlannedNotification): Promise<readonly AccountId[]> {
     const role = readerRole(dropped);
     if (role === ROLES.actor) return [(await readTopic(dropped.topic)).definition?.owner ?? []].flat();
     return role === ROLES.owner ? (await deps.workspaceMaintenance.contacts()).accounts : [];
@@ -79,17 +79,17 @@ export function startNoticeSnapshot(
     },
 
     async planForwarding(dropped) {
-      return (await successorsOf(dropped)).map((recipient) => nextRoleKey(dropped, recipient));
+      return (await findNextRecipients(dropped)).map((recipient) => nextRoleKey(dropped, recipient));
     },
 
     texts: {
       async slack({ row }) {
-        const { lines, link } = await noteFor(row);
+        const { lines, link } = await buildNote(row);
         const blocks = context(link ? [mrkdwn(`<${escapeUrl(link.url)}|${link.text}>`)] : []);
         return renderNote(lines.join('\n'), { blocks });
       },
       async email({ row }) {
-        const { title, lines, link, because } = await noteFor(row);
+        const { title, lines, link, because } = await buildNote(row);
         const parts = [...lines.flatMap((each) => each.split('\n')).map(paragraph), ...(link ? [button(link)] : [])];
         return frameMail({
           subject: title,

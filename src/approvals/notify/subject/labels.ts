@@ -52,7 +52,7 @@ const createOtherApprovalsLoader =
 /** Wraps the writes to a subject, so that the labels of approvals are recorded and follow the verdict. */
 export function withLabels<S extends Pick<Surfaces, 'effect' | 'property'>>(surface: S, deps: LabelDeps): S {
   const { loadMany } = createApprovalQueries(deps.store);
-  const othersOn = createOtherApprovalsLoader(deps);
+  const loadOtherApprovals = createOtherApprovalsLoader(deps);
   const withLeasedLabel = createLabelLease(deps);
 
   const effect: Surfaces['effect'] = async (telling) => {
@@ -66,8 +66,8 @@ export function withLabels<S extends Pick<Surfaces, 'effect' | 'property'>>(surf
   const property: Surfaces['property'] = async (telling) => {
     if (telling.row.topic !== LABELS) return surface.property(telling);
     const approval = await load(telling.row.record);
-    const names = labelsOfSeries(approval, [approval, ...(await othersOn(approval))]);
-    await inParallel(1, names, (name) => withLeasedLabel(approval, name, follow, telling));
+    const names = labelsOfSeries(approval, [approval, ...(await loadOtherApprovals(approval))]);
+    await inParallel(1, names, (name) => withLeasedLabel(approval, name, syncLabel, telling));
   };
 
   async function load(record: string): Promise<Approval> {
@@ -85,7 +85,7 @@ export async function removeUnfoundedLabels(deps: LabelDeps, onSubject: readonly
   const labeled = new Map(onSubject.flatMap((each) => labelsOfSeries(each, onSubject).map((name) => [name, each])));
   const unfounded = [...labeled].filter(([name]) => wantedState(name, onSubject, deps.clock.now()) === 'removed');
   const written = await inParallel(1, unfounded, ([name, approval]) =>
-    withLeasedLabel(approval, name, async (label) => (label.wanted === 'removed' ? follow(label) : label.recorded)),
+    withLeasedLabel(approval, name, async (label) => (label.wanted === 'removed' ? syncLabel(label) : label.recorded)),
   );
   return written.includes(true);
 }
@@ -212,7 +212,7 @@ async function addAndRelease({ write }: LeasedLabel): Promise<LabelState> {
   return 'released';
 }
 
-async function follow({ recorded, wanted, read, write }: LeasedLabel): Promise<LabelState> {
+async function syncLabel({ recorded, wanted, read, write }: LeasedLabel): Promise<LabelState> {
   if (wanted === undefined || recorded === wanted || recorded === 'released') return recorded;
   const { state } = await read();
   if (state === wanted || state === 'released') return state;

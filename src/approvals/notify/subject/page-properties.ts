@@ -26,7 +26,7 @@ export const notePagesInUse = (store: Deps['store']): Promise<void> =>
 /** Writes the properties of pages that no approval event will update. */
 export function createPageProperties(deps: Deps) {
   const { store, log, confluence, subjects, loadApprovals } = deps;
-  const approvalsOn = async (page: SubjectKey): Promise<readonly Approval[]> =>
+  const loadStates = async (page: SubjectKey): Promise<readonly Approval[]> =>
     (await loadApprovals(page)).map(({ state }) => state);
 
   return {
@@ -35,11 +35,11 @@ export function createPageProperties(deps: Deps) {
      * rest.
      */
     async addSearchProperty({ id, subject }: Approval): Promise<void> {
-      const all = await approvalsOn(subject);
+      const all = await loadStates(subject);
       if (all.at(-1)?.id !== id) return;
       if (all.some(tracksSubject)) await notePagesInUse(store);
       await writeProperties(subjects, subject, async () => ({
-        [SEARCH_PROPERTY]: toSearchProperty(await approvalsOn(subject)),
+        [SEARCH_PROPERTY]: toSearchProperty(await loadStates(subject)),
       }));
     },
 
@@ -50,7 +50,7 @@ export function createPageProperties(deps: Deps) {
     async correctIfCopy(page: SubjectKey): Promise<boolean> {
       try {
         const { approval } = asRecord(await confluence.fetchPageProperty(page.id, PROPERTY));
-        if ((await approvalsOn(page)).some(({ id }) => id === approval)) return false;
+        if ((await loadStates(page)).some(({ id }) => id === approval)) return false;
         await correctCopy(deps, page, { approval });
         return true;
       } catch (error) {

@@ -42,7 +42,11 @@ export async function describeWrongMark(
   const { approval } = written;
   if (failed.kind !== 'state-property' || approval.subjectDeleted) return undefined;
   const onSubject = (await deps.loadApprovals(approval.subject)).map(({ state }) => state);
-  const mark = await (failed.topic === LABELS ? wrongLabels : wrongProperties)(deps, written, onSubject);
+  const mark = await (failed.topic === LABELS ? describeWrongLabels : describeWrongProperties)(
+    deps,
+    written,
+    onSubject,
+  );
   const others = onSubject.filter(({ id }) => id !== approval.id).map(({ id }) => notificationKey(id, failed));
   if (mark === undefined || others.length === 0) return mark;
   const rows = await deps.notifications.loadAll(others);
@@ -51,7 +55,7 @@ export async function describeWrongMark(
     : mark;
 }
 
-async function wrongProperties(
+async function describeWrongProperties(
   deps: Deps,
   { approval, texts }: PropertySource,
   onSubject: readonly Approval[],
@@ -66,7 +70,7 @@ async function wrongProperties(
   return isWrong ? FOR_SEARCHES : undefined;
 }
 
-async function wrongLabels(
+async function describeWrongLabels(
   { clock, subjectIndex }: Deps,
   { approval }: PropertySource,
   onSubject: readonly Approval[],

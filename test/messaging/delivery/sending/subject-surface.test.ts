@@ -21,7 +21,7 @@ function given(...states: readonly (readonly Approval[])[]) {
     definitions: { find: async () => undefined },
     loadPortalReply: async () => undefined,
     commentsOf: async () => new Map(),
-    linkFor: () => Promise.reject(new Error('no email is sent')),
+    buildDecisionLink: () => Promise.reject(new Error('no email is sent')),
     async approvalsOf() {
       reads += 1;
       return states[Math.min(reads, states.length) - 1] ?? [];
