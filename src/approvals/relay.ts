@@ -23,7 +23,7 @@ import { claimDelegateNotices } from './notify/planning/delegate-notices';
 import { plan } from './notify/planning/plan';
 import { concernsStoredNotices, turnNoticesOf } from './notify/planning/turn-notices';
 import { claimUncheckedNotices } from './notify/planning/unchecked-notices';
-import { leftOutBy } from './notify/planning/unsent';
+import { excludedRecipientsIn } from './notify/planning/unsent';
 import { notePagesInUse } from './notify/subject/page-properties';
 import { approvalPublication } from './notify/webhook-events';
 import { cancelOverruledOrUndone, hasTurnChange, markSeries } from './process/overruling';
@@ -86,7 +86,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     if (outbox.some(({ event }) => event.type === 'turns.changed'))
       await services.queue.push('delivery', { record: stored.id, rows: [] });
     await redrawAfterRemoval(outbox, present);
-    await noteLeftOut(services, present, leftOutBy(stored.state, outbox));
+    await noteLeftOut(services, present, excludedRecipientsIn(stored.state, outbox));
     const onSubject = lastRead ?? (await read());
     await publish(approvalPublication(stored, outbox, scriptVerdictOf(stored.state, statesOf(onSubject), clock.now())));
     if (subject.kind === 'page' && outbox.some((each) => each.event.type === 'approval.started' || isApproval(each)))

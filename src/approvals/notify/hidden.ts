@@ -33,7 +33,7 @@ export const approvalView = defineView<Approval>((approval, access) => ({
  * All that a message or form may know if its reader is outside: the subject's name, and the number of its files and
  * included pages. Their quote and their page read the subject itself, so only `reading.read` can show them old text.
  */
-export function forReaderOf(approval: Approval, row: Pick<Notification, 'recipient' | 'outside'>): Approval {
+export function redactIfOutside(approval: Approval, row: Pick<Notification, 'recipient' | 'outside'>): Approval {
   if (!readsFromOutside(row)) return approval;
   const { attachments } = approval;
   const subject = subjectFromOutside(approval);
@@ -80,7 +80,7 @@ export const hasUnshownContent = (approval: Approval, row: Pick<Notification, 's
 export const viewAsShownIn = (approval: Approval, message: Notification | undefined): View<Approval> =>
   approvalView(
     message && (message.recipient === undefined || readsFromOutside(message) || lacksFields(approval, message))
-      ? { ...forReaderOf(approval, message), fields: undefined }
+      ? { ...redactIfOutside(approval, message), fields: undefined }
       : approval,
     message === undefined || message.hidden || hasChangedSinceShown(approval, message) ? 'unknown' : 'yes',
   );

@@ -8,11 +8,11 @@ import type { TurnTask } from '../core/turns/turn';
 import type { ApprovalMessage, MessageSource } from './messages/message';
 import { standInNote } from './messages/notice';
 
-export type Check = (approval: Approval, notice: PlannedNotification) => boolean;
+export type NoticePredicate = (approval: Approval, notice: PlannedNotification) => boolean;
 export type AskedPeopleSelector = (approval: Approval, notice: PlannedNotification) => readonly PersonId[];
 /** Says when a notice is resolved. Returns undefined if the notice reports no state of this approval. */
 export type NoticeEnd = (approval: Approval) => EndCheck | undefined;
-export type Content = (source: MessageSource, step: Step) => ApprovalMessage;
+export type NoticeRenderer = (source: MessageSource, step: Step) => ApprovalMessage;
 
 /**
  * A notice informs one person without asking for a decision. It stands for a turn (`planning/turn-notices.ts`), reports an
@@ -22,18 +22,18 @@ export type NoticeType = {
   /** Describes the notice in the notification history. */
   readonly label: string;
   /** Whether an unsent notice is no longer needed. */
-  readonly isObsolete: Check;
-  readonly content: Content;
+  readonly isObsolete: NoticePredicate;
+  readonly content: NoticeRenderer;
   /** Set for a notice about a state. Its message says "Resolved" once that state has ended. */
   readonly end?: NoticeEnd;
   /** Whether resending the notice after a failure would mislead the reader. */
-  readonly isStale?: Check;
+  readonly isStale?: NoticePredicate;
   /** Whether Baton itself can't open the subject, in which case "a page you can't open" would be misleading. */
-  readonly isOutOfReach?: Check;
+  readonly isOutOfReach?: NoticePredicate;
   /** Set if the notice stands for a turn. */
   readonly task?: TurnTask;
   /** Whether My work lists the notice until it is obsolete. */
-  readonly isAwaited?: Check;
+  readonly isAwaited?: NoticePredicate;
   /** The people who need to act on the notice. If one of them is deactivated, the notice goes to their stand-ins. */
   readonly asks?: AskedPeopleSelector;
   /** Identifies the cause of a notice that is repeated, so that a stand-in gets it only once. */
@@ -94,7 +94,7 @@ export function forwarded({
 }
 
 /** For a fault of delivery. Its notice also ends for a reader whom someone else has replaced. */
-export const forFault = (asks: AskedPeopleSelector, end: NoticeEnd): Pick<NoticeType, 'asks' | 'end'> => ({
+export const faultNoticeRules = (asks: AskedPeopleSelector, end: NoticeEnd): Pick<NoticeType, 'asks' | 'end'> => ({
   asks,
   end: (approval) => async (row, load) =>
     !asks(approval, row).some((each) => each === row.recipient) || (await end(approval)?.(row, load)) === true,

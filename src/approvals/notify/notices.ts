@@ -47,30 +47,31 @@ import { outcomeMessage } from './messages/outcome';
 import { withoutOwnDecision } from './messages/request';
 import {
   type AskedPeopleSelector,
-  type Check,
-  type Content,
-  forFault,
+  faultNoticeRules,
   forwarded,
+  type NoticePredicate,
+  type NoticeRenderer,
   type NoticeType,
   originalReaderOf,
 } from './notice-type';
 import { isOverFor, seatsInvolving } from './planning/closing';
 import { ENDS, isTurnOver } from './planning/notice-ends';
-import { forTurn } from './turn-notice';
+import { turnNoticeRules } from './turn-notice';
 
-const never: Check = () => false;
-const always: Check = () => true;
-const isClosed: Check = ({ status }) => status !== 'pending';
+const never: NoticePredicate = () => false;
+const always: NoticePredicate = () => true;
+const isClosed: NoticePredicate = ({ status }) => status !== 'pending';
 
 const theRequester: AskedPeopleSelector = (approval) => [actingRequester(approval)];
 const theOwner: AskedPeopleSelector = ({ definition }) => [definition.owner];
 const requesterAndOwner: AskedPeopleSelector = (approval) => [actingRequester(approval), approval.definition.owner];
 
-const isSubjectDeleted: Check = (approval) => approval.status !== 'pending' && approval.cancelled === 'subject-deleted';
+const isSubjectDeleted: NoticePredicate = (approval) =>
+  approval.status !== 'pending' && approval.cancelled === 'subject-deleted';
 
 /** Adds the name of the step below the text. */
 const withStepName =
-  (content: Content): Content =>
+  (content: NoticeRenderer): NoticeRenderer =>
   (source, step) => ({ ...content(source, step), facts: stepFacts(source).slice(0, 1) });
 
 /** Returns the approver that an access notice is about, or undefined if the notice covers the whole step. */
@@ -79,13 +80,13 @@ function approverIn({ steps }: Approval, notice: PlannedNotification): Approver 
   return index === undefined ? undefined : steps[notice.step]?.approvers[index];
 }
 
-const isApproverDone: Check = (approval, notice) => {
+const isApproverDone: NoticePredicate = (approval, notice) => {
   const approver = approverIn(approval, notice);
   return approval.steps[notice.step]?.status !== 'open' || (approver !== undefined && !isUndecided(approver));
 };
 
 /** Nothing else would keep a page in view. A work item has its workflow, and an open approval is listed anyway. */
-const isAboutClosedPage: Check = ({ status, subject }) => status !== 'pending' && subject.kind === 'page';
+const isAboutClosedPage: NoticePredicate = ({ status, subject }) => status !== 'pending' && subject.kind === 'page';
 
 /** The message says how its turn ended, such as with which answer, instead of "Resolved". */
 const SAYS_ITS_OWN_END = { end: undefined };
@@ -110,7 +111,7 @@ const NOTICES = {
   },
   'changes-requested': {
     label: 'requested changes',
-    ...forTurn('resubmit'),
+    ...turnNoticeRules('resubmit'),
     quotes: 'decisions',
     content: withStepName(changesRequested),
   },
@@ -124,7 +125,7 @@ const NOTICES = {
   },
   'vote-turn': {
     label: 'a vote that waits for its moderator',
-    ...forTurn('close-vote'),
+    ...turnNoticeRules('close-vote'),
     ...SAYS_ITS_OWN_END,
     isAwaited: always,
     hasDeadline: true,
@@ -132,7 +133,7 @@ const NOTICES = {
   },
   question: {
     label: 'a question',
-    ...forTurn('answer'),
+    ...turnNoticeRules('answer'),
     ...SAYS_ITS_OWN_END,
     // A question has one message, which must be there if its step opens again.
     isObsolete: (approval, notice) => questionAt(approval, eventSequence(notice))?.answer !== undefined,
@@ -147,29 +148,29 @@ const NOTICES = {
   },
   deadlock: {
     label: 'a stuck step',
-    ...forTurn('unblock'),
+    ...turnNoticeRules('unblock'),
     content: withStepName(deadlock),
   },
   overdue: {
     label: 'an overdue step',
-    ...forTurn('chase'),
+    ...turnNoticeRules('chase'),
     content: withStepName(overdue),
   },
   unavailable: {
     label: 'an approver who isn’t available',
-    ...forTurn('cover-absence'),
+    ...turnNoticeRules('cover-absence'),
     hasDeadline: true,
     content: withStepName(unavailable),
   },
   'no-access': {
     label: 'a work item or page that Baton can’t open',
-    ...forTurn('lift-hold'),
+    ...turnNoticeRules('lift-hold'),
     isOutOfReach: always,
     content: noAccess,
   },
   'cannot-check': {
     label: 'an approved work item or page that Baton can’t open',
-    ...forTurn('allow-check'),
+    ...turnNoticeRules('allow-check'),
     isAwaited: isAboutClosedPage,
     isOutOfReach: always,
     content: cannotCheck,
@@ -180,7 +181,7 @@ const NOTICES = {
     // Never resend this notice: the request itself may be resent, which would make the notice wrong.
     isStale: always,
     hasDeadline: true,
-    ...forFault(theRequester, ENDS.undelivered),
+    ...faultNoticeRules(theRequester, ENDS.undelivered),
     content: withStepName((source) => notDelivered(source, approverIn(source.approval, source.row)?.id)),
   },
   'moderator-not-reached': {
@@ -188,7 +189,7 @@ const NOTICES = {
     isObsolete: ({ steps }, { step }) => steps[step]?.status !== 'open',
     isStale: always,
     hasDeadline: true,
-    ...forFault(theRequester, ENDS.moderatorMissed),
+    ...faultNoticeRules(theRequester, ENDS.moderatorMissed),
     content: withStepName((source) => ({
       ...say(source, 'moderator-not-reached', { moderator: source.row.failure?.recipient }),
       ...failureLines(source.row.failure),
@@ -197,7 +198,7 @@ const NOTICES = {
   'action-failed': {
     label: 'an action that failed',
     isObsolete: never,
-    ...forFault(requesterAndOwner, ENDS.failedAction),
+    ...faultNoticeRules(requesterAndOwner, ENDS.failedAction),
     content: actionFailed,
   },
   'customer-not-told': {
@@ -215,19 +216,19 @@ const NOTICES = {
   'cannot-edit': {
     label: 'a page that Baton may not edit',
     isObsolete: never,
-    ...forFault(theRequester, ENDS.refusedEdit),
+    ...faultNoticeRules(theRequester, ENDS.refusedEdit),
     content: (source) => say(source, 'cannot-edit', {}),
   },
   'wrong-mark': {
     label: 'a label or value that wrongly says approved',
     isObsolete: never,
-    ...forFault(requesterAndOwner, ENDS.wrongMark),
+    ...faultNoticeRules(requesterAndOwner, ENDS.wrongMark),
     content: wrongMark,
   },
   'approver-no-access': {
     label: 'an approver who can’t open the work item or page',
     isObsolete: isApproverDone,
-    ...forFault(theRequester, ENDS.withoutAccess),
+    ...faultNoticeRules(theRequester, ENDS.withoutAccess),
     content: withStepName((source) =>
       say(source, 'approver-no-access', { approver: approverIn(source.approval, source.row)?.id }),
     ),
@@ -236,7 +237,7 @@ const NOTICES = {
     label: 'a moderator who can’t open the work item or page',
     isObsolete: (approval, notice) => isTurnOver(approval, { ...notice, recipient: notice.failure?.recipient }),
     hasDeadline: true,
-    ...forFault(theRequester, ENDS.moderatorWithoutAccess),
+    ...faultNoticeRules(theRequester, ENDS.moderatorWithoutAccess),
     content: withStepName((source) => say(source, 'moderator-no-access', { moderator: source.row.failure?.recipient })),
   },
   // The reader's decision was refused, and Baton has no way to reply to the click.
@@ -253,18 +254,18 @@ const NOTICES = {
   },
   'edit-waiting': {
     label: 'an edit that needs approval',
-    ...forTurn('renew'),
+    ...turnNoticeRules('renew'),
     content: withRestart(editWaiting),
   },
   outdated: {
     label: 'an outdated approval',
-    ...forTurn('replace-outdated'),
+    ...turnNoticeRules('replace-outdated'),
     isAwaited: isAboutClosedPage,
     content: withRestart(outdated),
   },
   'not-approved': {
     label: 'an edit that wasn’t approved',
-    ...forTurn('revise'),
+    ...turnNoticeRules('revise'),
     isAwaited: isAboutClosedPage,
     content: withRestart(notApproved),
   },
@@ -275,12 +276,12 @@ const NOTICES = {
   },
   renewing: {
     label: 'an approval that ends soon',
-    ...forTurn('replace-ending'),
+    ...turnNoticeRules('replace-ending'),
     content: renewing,
   },
   lapsed: {
     label: 'an approval that is no longer valid',
-    ...forTurn('replace-lapsed'),
+    ...turnNoticeRules('replace-lapsed'),
     content: withRestart(lapsed),
   },
   'loop-stopped': {
@@ -338,7 +339,7 @@ export function noticeTypeOf(row: Pick<PlannedNotification, 'topic'>): NoticeTyp
   return type && isForwarded(row) ? forwarded(type) : type;
 }
 
-export const meantFor = (approval: Approval, notice: PlannedNotification): PersonId =>
+export const intendedReaderOf = (approval: Approval, notice: PlannedNotification): PersonId =>
   originalReaderOf(noticeTypeOf({ topic: ownTopicOf(notice) }) ?? {}, approval, notice);
 
 /** The turns that the definition's owner doesn't get in the requester's place. */

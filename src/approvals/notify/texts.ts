@@ -20,7 +20,7 @@ import { chosenFor } from '../core/steps/chosen';
 import type { Definitions } from '../definition/definitions';
 import { findArchivedDefinitions } from './archived';
 import { customerCommentOf, renderCustomerComment } from './customer-comments';
-import { approvalView, forReaderOf, isShutOut } from './hidden';
+import { approvalView, isShutOut, redactIfOutside } from './hidden';
 import { actionIndex, eventSequence } from './keys';
 import { channelMessage } from './messages/channel';
 import { type PersonalLink, renderColleagueMail, renderExternalMail, withLabeledFacts } from './messages/email';
@@ -37,7 +37,7 @@ import {
 import { outcomeComment } from './messages/outcome-comment';
 import { requestMessage } from './messages/request';
 import { showsRemarks } from './messages/review';
-import { unlessShelved } from './messages/shelved';
+import { replaceIfShelved } from './messages/shelved';
 import { threadReply } from './messages/thread';
 import { noticeMessage, noticeTypeOf } from './notices';
 import { listEntryIn } from './planning/list-entry';
@@ -85,7 +85,7 @@ export const createTexts =
     const { subject } = approval;
     const loadComments = lazily(() => commentsOf(approval.id));
     const loadShownRemarks = async (row: Notification) => (showsRemarks(approval, row) ? loadComments() : undefined);
-    const shownTo = (row: Notification): View<Approval> => approvalView(forReaderOf(approval, row), accessIn(row));
+    const shownTo = (row: Notification): View<Approval> => approvalView(redactIfOutside(approval, row), accessIn(row));
     const loadShownComments = async (row: Notification, inChannels = false) =>
       (row.recipient !== undefined || inChannels) && hasComments(approval, row) ? loadComments() : undefined;
 
@@ -110,7 +110,9 @@ export const createTexts =
         company,
         knownName: nameKnownTo(approval, row),
       };
-      const message = isEmail ? withLabeledFacts(messageOf(source), source) : unlessShelved(messageOf(source), source);
+      const message = isEmail
+        ? withLabeledFacts(messageOf(source), source)
+        : replaceIfShelved(messageOf(source), source);
       return { message, link, company, reading: await withNamedPeople(directory, message, context) };
     }
 
@@ -149,7 +151,7 @@ export const createTexts =
         if (!row.hidden && !row.isResolved && listEntryIn(approval, context.row))
           return openLine(view.subject, row, behavior);
         const source = { approval: view, row, comments: row.hidden ? undefined : await loadShownComments(row) };
-        return closedLine(view.subject, unlessShelved(messageOf(source), source), { ...context, row }, behavior);
+        return closedLine(view.subject, replaceIfShelved(messageOf(source), source), { ...context, row }, behavior);
       },
       async email(context) {
         const { message, reading, link, company } = await prepare(context, true);
@@ -216,13 +218,13 @@ export function messageOf(source: MessageSource & { readonly approval: View<Appr
   if (row.kind === 'channel-request') return channelMessage(source, step);
   if (row.kind === 'channel-outcome') return threadReply(source, step);
   if (row.recipient === undefined) return (customerCommentOf(row)?.content ?? outcomeComment)(source);
-  if (isShutOut(approval, row)) return farewell(source);
+  if (isShutOut(approval, row)) return removedMessage(source);
   const message = row.kind === 'notice' ? noticeMessage(source, step) : requestMessage(source, step, row.recipient);
   return withOrigin(message, source);
 }
 
 /** It stays the same whatever happens to the approval, and names the subject only while that is as the reader knew it. */
-function farewell(source: MessageSource): ApprovalMessage {
+function removedMessage(source: MessageSource): ApprovalMessage {
   const { definition, subject, changedFrom } = source.approval;
   const about = changedFrom === undefined && !source.row.hidden ? subject : definition.name;
   return { ...say(source, 'removed'), about };

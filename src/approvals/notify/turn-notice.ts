@@ -10,13 +10,13 @@ import type { NoticeType } from './notice-type';
 type Notice = PlannedNotification & Partial<Pick<Notification, 'createdAt' | 'isResolved'>>;
 
 /** Derives from `turnsOf` whom a notice asks, and when it ends. */
-export function forTurn(
+export function turnNoticeRules(
   task: TurnTask,
 ): Required<Pick<NoticeType, 'task' | 'asks' | 'isObsolete' | 'causeOf' | 'end'>> {
   const turnsIn = (approval: Approval, { step }: Notice) =>
     turnsOf(approval).filter((turn) => turn.task === task && turn.step === step);
   const turnOf = (approval: Approval, notice: Notice) =>
-    turnsIn(approval, notice).find((turn) => standsFor(notice, turn));
+    turnsIn(approval, notice).find((turn) => isNoticeOfTurn(notice, turn));
   return {
     task,
     asks: (approval, notice) => turnsIn(approval, notice).flatMap(({ who, isShared }) => (isShared ? [] : [who])),
@@ -30,7 +30,7 @@ export function forTurn(
 }
 
 /** Whether a notice of the turn's topic is about this turn, rather than an earlier one or someone else's. */
-export function standsFor(notice: Notice, { who, step, task, key, since }: ApprovalTurn): boolean {
+export function isNoticeOfTurn(notice: Notice, { who, step, task, key, since }: ApprovalTurn): boolean {
   if (notice.recipient !== who || notice.step !== step) return false;
   if (key !== undefined) return turnKeyOf(notice) === key || (task === 'close-vote' && isModeratorReminder(notice));
   return !notice.isResolved && timeOf(notice) >= since;

@@ -25,12 +25,12 @@ export const APPROVAL_EVENTS: EventGroup = {
 export function approvalPublication(
   stored: StoredApproval,
   relayed: readonly OutboxEntry<ApprovalEvent>[],
-  standing: ScriptVerdict,
+  scriptVerdict: ScriptVerdict,
 ): Publication {
   const { subject, status, definition } = stored.state;
   const common = {
     state: status,
-    ...standing,
+    ...scriptVerdict,
     changed: hasChangedSinceDecision(stored.state),
     definition: { id: definition.id, name: definition.name, version: definition.version },
   };

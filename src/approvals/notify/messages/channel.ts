@@ -14,7 +14,7 @@ import { sectionsFor } from '../words/sections';
 import { decisionCounts, itemOf } from '../words/status';
 import { type ApprovalMessage, decisionsIn, listPhrase, type MessageSource, namesFor, say, stepFacts } from './message';
 import { briefStepResult, stepResult } from './outcome';
-import { closureNotes, decisionsSoFar, overdueNotes, sharedState } from './request';
+import { closureNotes, decisionsSoFar, messageForAllReaders, overdueNotes } from './request';
 import { cardIn } from './review';
 
 /** The limit for delegates, and for approvers outside the channel. Those left out get a direct message. */
@@ -25,7 +25,7 @@ const MAX_NAMED = 10;
  * be shown in the channel.
  */
 export function channelMessage(source: MessageSource, step: Step): ApprovalMessage {
-  const message = sharedState(source, step) ?? stepState(source, step);
+  const message = messageForAllReaders(source, step) ?? stepMessage(source, step);
   const { approval, row } = source;
   const change = message.offers === undefined ? undefined : changeForAll(approval, row.step);
   const hasChanges = listsChanges(sectionsFor(approval, change, { id: approval.requester }));
@@ -39,7 +39,7 @@ export function channelMessage(source: MessageSource, step: Step): ApprovalMessa
   };
 }
 
-function stepState(source: MessageSource, step: Step): ApprovalMessage {
+function stepMessage(source: MessageSource, step: Step): ApprovalMessage {
   const { approval, row } = source;
   if (step.status !== 'open') {
     const listsDecisions = row.round >= roundOf(step) && !row.hidden;

@@ -248,7 +248,7 @@ export const decisionsSoFar = (source: MessageSource, step: Step): ApprovalMessa
   source.isEmail ? [] : decisionLines(source, decisionsIn([step]));
 
 /** Returns the message if the current state looks the same to every reader, and undefined otherwise. */
-export function sharedState(source: MessageSource, step: Step): ApprovalMessage | undefined {
+export function messageForAllReaders(source: MessageSource, step: Step): ApprovalMessage | undefined {
   const { approval, row } = source;
   if (approval.status !== 'pending') return outcomeInRequest(source, approval);
   if (approval.outdatedAt !== undefined) {
@@ -267,7 +267,7 @@ export function sharedState(source: MessageSource, step: Step): ApprovalMessage 
 
 /** Explains why the reader has nothing to decide. */
 function noDecisionMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
-  const shared = sharedState(source, step);
+  const shared = messageForAllReaders(source, step);
   if (shared !== undefined) return shared;
   const own = decisionOf(step, reader);
   const left = step.approvers.find(({ id }) => id === reader)?.left;

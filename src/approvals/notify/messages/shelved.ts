@@ -5,7 +5,7 @@ import { type ApprovalMessage, type MessageSource, say, stepFacts } from './mess
 const EDIT_TOPICS = ['outdated', 'edit-waiting', 'content-changed'];
 
 /** Replaces a Slack message of an archived or deleted approval. Replies in a thread have no buttons, and stay. */
-export function unlessShelved(message: ApprovalMessage, source: MessageSource): ApprovalMessage {
+export function replaceIfShelved(message: ApprovalMessage, source: MessageSource): ApprovalMessage {
   const { approval, row } = source;
   const shelved = approval.status === 'pending' ? undefined : approval.shelved;
   if (shelved === undefined || row.kind === 'channel-outcome' || isShutOut(approval, row)) return message;

@@ -17,19 +17,19 @@ export function planEditNews(approval: Approval, { sequence, event }: Edit): Not
   if (event.type !== 'content.changed' || event.meaning === 'mark' || reported === undefined)
     return { created: [], updated: [] };
   const topic = event.meaning === 'tell' ? 'content-changed' : 'asked-again';
-  const readers = event.meaning === 'tell' ? toldOfChange(approval) : toldOfNewRound(approval);
+  const readers = event.meaning === 'tell' ? changeRecipients(approval) : newRoundRecipients(approval);
   const rows = [...new Set(readers)].map((recipient) => editNoticeKey(topic, recipient, reported));
   const isNews = reported === sequence && event.changes.length > 0;
   return isNews ? { created: rows, updated: [] } : { created: [], updated: rows };
 }
 
-function toldOfChange(approval: Approval): readonly PersonId[] {
+function changeRecipients(approval: Approval): readonly PersonId[] {
   if (approval.status !== 'pending') return [contactOf(approval)];
   const approvers = approval.steps.flatMap((step) => (step.status === 'open' ? currentApprovers(step) : []));
   return [approval.requester, ...approvers.map(({ id }) => id)];
 }
 
-const toldOfNewRound = (approval: Approval): readonly PersonId[] =>
+const newRoundRecipients = (approval: Approval): readonly PersonId[] =>
   isAskedAgain(approval, approval.requester) ? [] : [approval.requester];
 
 /** Whether the person gets a new request. That request describes the change, so they need no notice. */

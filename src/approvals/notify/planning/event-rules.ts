@@ -161,7 +161,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'approval.closed': {
     steps: allOpened,
     opensOrCloses: always,
-    notice: (event, approval) => ({ topic: 'outcome', step: 0, to: toldOfOutcome(event, approval) }),
+    notice: (event, approval) => ({ topic: 'outcome', step: 0, to: outcomeRecipients(event, approval) }),
   },
   // Notify the requester, because the outcome they were sent is no longer valid.
   'approval.reopened': {
@@ -218,7 +218,7 @@ const seatTaken = (step: number, holder: PersonId, by: PersonId): Notice | undef
 const outcomeReaderOf = (approval: Approval): PersonId =>
   approval.ownerStandsIn ? approval.requester : problemContactOf(approval);
 
-function toldOfOutcome(
+function outcomeRecipients(
   { by, outcome }: Extract<ApprovalEvent, { type: 'approval.closed' }>,
   approval: Approval,
 ): readonly PersonId[] {

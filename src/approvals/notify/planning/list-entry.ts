@@ -13,11 +13,11 @@ import { stuckStepText } from '../../core/words';
 import type { Approval } from '../../schema/approval-schema';
 import { approvalResult } from '../messages/outcome';
 import { isPersonalFor } from '../messages/request';
-import { isForwarded, meantFor } from '../notices';
+import { intendedReaderOf, isForwarded } from '../notices';
 import { changeFor, SINCE_ASKED } from '../words/changed';
 import { comparedParts } from '../words/compared';
 import { dueDayOf } from '../words/due';
-import { NOT_RENEWED, notRenewedText, renewedBy } from '../words/renewal';
+import { NOT_RENEWED, notRenewedText, renewedApprovalOf } from '../words/renewal';
 import { namedEditorsOf } from '../words/sections';
 
 /** How a request, a reminder or a notice appears in a list. Undefined if it has to go alone, or its line has closed. */
@@ -32,7 +32,7 @@ export function listEntryIn(approval: Approval, planned: PlannedNotification): L
   const mayJoin = kind === 'reminder' || (kind === 'request' && step?.deadline?.onExpiry !== 'approve');
   if (step?.status !== 'open' || !mayJoin || !seat.ok || approval.outdatedAt !== undefined) return undefined;
   const sinceAsked = changeFor(approval, seat.value, reader)?.isSinceAsked ? [CHANGED_SINCE_ASKED] : [];
-  const renewed = renewedBy(approval, reader);
+  const renewed = renewedApprovalOf(approval, reader);
   // A note says that the comparison has a gap.
   const isSame = renewed?.compared?.isUnchanged && renewed.compared.notes.length === 0;
   return {
@@ -50,7 +50,7 @@ export function listEntryIn(approval: Approval, planned: PlannedNotification): L
 
 const CHANGED_SINCE_ASKED: ListFact = { text: [SINCE_ASKED], forAll: ['They all changed since you were asked'] };
 
-const validityFact = ({ validUntil: at, hasEnded }: NonNullable<ReturnType<typeof renewedBy>>): ListFact =>
+const validityFact = ({ validUntil: at, hasEnded }: NonNullable<ReturnType<typeof renewedApprovalOf>>): ListFact =>
   hasEnded
     ? { text: ['No longer valid'], forAll: ['The last approvals are no longer valid'] }
     : { text: phrase`Valid until ${{ at }}`, forAll: phrase`The current approvals are valid until ${{ at }}` };
@@ -74,7 +74,7 @@ function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader:
       ? stepLine(approval, approval.steps[planned.step], topic)
       : (validityLine(approval, topic) ?? editLine(approval, topic));
   if (line === undefined) return undefined;
-  const forwarded = isForwarded(planned) ? [phrase`Meant for ${{ person: meantFor(approval, planned) }}`] : [];
+  const forwarded = isForwarded(planned) ? [phrase`Meant for ${{ person: intendedReaderOf(approval, planned) }}`] : [];
   const facts = [...(line.facts ?? []), ...toFacts(...forwarded)];
   return { ...line, facts, reader, kind: 'notice', subject: approval.subject };
 }

@@ -15,7 +15,7 @@ import {
   voteTurnKey,
 } from '../keys';
 import type { NoticeEnd } from '../notice-type';
-import { forTurn } from '../turn-notice';
+import { turnNoticeRules } from '../turn-notice';
 import { recentReminders } from './reminder-rounds';
 
 /** For a state that gets a new notice if it comes back, so that the old one stays resolved. */
@@ -47,7 +47,7 @@ const endsWithRequests =
 const isDone = ({ progress: { status } }: Notification): boolean => status !== 'pending' && status !== 'dead';
 
 /** Whether the vote no longer waits for the moderator who got this notice. */
-export const isTurnOver = forTurn('close-vote').isObsolete;
+export const isTurnOver = turnNoticeRules('close-vote').isObsolete;
 
 /** Each message to the moderator checks their access, so the latest one that was sent tells whether they have it. */
 const endsWithModeratorAccess: NoticeEnd = (approval) => async (notice, load) => {
@@ -63,7 +63,7 @@ const endsWithModeratorAccess: NoticeEnd = (approval) => async (notice, load) =>
 
 /** An expiry ends with a new request, and the deletion of a page with its restoration. Other outcomes stay. */
 const endsWithOutcome: NoticeEnd = (approval) => {
-  if (approval.status === 'expired') return forTurn('replace-expired').end(approval);
+  if (approval.status === 'expired') return turnNoticeRules('replace-expired').end(approval);
   return approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && approval.subject.kind === 'page'
     ? () => approval.subjectRestored === true
     : undefined;

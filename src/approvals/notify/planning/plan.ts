@@ -54,7 +54,7 @@ export function plan(
   // What follows from a bulk action, such as a step that is stuck from the start, is relayed along with it.
   const bulk = events.filter(({ isBulk }) => isBulk);
   const notices = events.flatMap((each) =>
-    withOthers(approval, [each, ...bulk], [...remindersOf(approval, each.event), ...noticesOf(approval, each)]),
+    markForBatching(approval, [each, ...bulk], [...remindersOf(approval, each.event), ...noticesOf(approval, each)]),
   );
   const turns = planTurns(approval, events, stored);
   const news = events.filter((each) => !isSecondCause(each, events)).map((each) => planEditNews(approval, each));
@@ -67,10 +67,10 @@ export function plan(
   const isLate = areAfterOutcome(approval, events);
   return {
     created: [
-      ...(isLate ? [] : withOthers(approval, [...renewed, ...bulk], requests)),
+      ...(isLate ? [] : markForBatching(approval, [...renewed, ...bulk], requests)),
       ...planReplies(approval, events),
       ...notices,
-      ...withOthers(approval, events, turns.created),
+      ...markForBatching(approval, events, turns.created),
       ...news.flatMap(({ created }) => created),
       ...subjectUpdates(approval, events),
       ...events.flatMap((each) => customerCommentsFor(approval, each)),
@@ -92,7 +92,7 @@ export function plan(
 }
 
 /** Marks the rows that wait for others of their kind, going by the events that caused them. */
-function withOthers(
+function markForBatching(
   approval: Approval,
   causes: readonly NumberedEvent[],
   rows: readonly PlannedNotification[],

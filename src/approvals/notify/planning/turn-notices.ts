@@ -10,7 +10,7 @@ import type { ApprovalTurn } from '../../core/turns/turn';
 import { turnsOf } from '../../core/turns/turns';
 import { firstUnusedTurnKey, passedOnKey, turnKeyOf, turnNoticeKey } from '../keys';
 import { noticeTypeOf, topicOfTask } from '../notices';
-import { standsFor } from '../turn-notice';
+import { isNoticeOfTurn } from '../turn-notice';
 
 type TimedEvent = { readonly at?: number; readonly event: ApprovalEvent };
 type TurnNotice = { readonly turn: ApprovalTurn; readonly notice: PlannedNotification };
@@ -35,7 +35,7 @@ export function planTurns(
   const isEdited = events.some(({ event }) => event.type === 'content.changed' || event.type === 'steps.missing');
   for (const { turn, notice } of turnNoticesOf(approval)) {
     const ofTopic = stored.filter((row) => ownTopicOf(row) === notice.topic && !row.isCopy);
-    const row = ofTopic.find((each) => standsFor(each, turn) && hasDoneItsJob(approval, each, turn));
+    const row = ofTopic.find((each) => isNoticeOfTurn(each, turn) && hasDoneItsJob(approval, each, turn));
     if (row === undefined) {
       if (mayCreate(approval, turn, events)) created.push(firstUnusedTurnKey(notice, ofTopic));
     } else if (isUnfinished(row, turn, events)) created.push(row);

@@ -10,7 +10,7 @@ import { noticeTypeOf } from '../notices';
  * The people excluded by these approver lookups. Skips anyone who has a request, because it already shows the
  * exclusion.
  */
-export const leftOutBy = (
+export const excludedRecipientsIn = (
   { steps }: Approval,
   events: readonly { event: ApprovalEvent }[],
 ): readonly SkippedRecipient[] =>

@@ -55,19 +55,19 @@ export function withLabels<S extends Pick<Surfaces, 'effect' | 'property'>>(surf
   const loadOtherApprovals = createOtherApprovalsLoader(deps);
   const withLeasedLabel = createLabelLease(deps);
 
-  const effect: Surfaces['effect'] = async (telling) => {
-    const action = telling.snapshot.texts.effect?.(telling);
-    if (action?.type !== 'add-label') return surface.effect(telling);
-    const approval = await load(telling.row.record);
+  const effect: Surfaces['effect'] = async (context) => {
+    const action = context.snapshot.texts.effect?.(context);
+    if (action?.type !== 'add-label') return surface.effect(context);
+    const approval = await load(context.row.record);
     const act = approval.status === 'approved' ? add : addAndRelease;
-    await withLeasedLabel(approval, labelName(approval.subject, action.label), act, telling);
+    await withLeasedLabel(approval, labelName(approval.subject, action.label), act, context);
   };
 
-  const property: Surfaces['property'] = async (telling) => {
-    if (telling.row.topic !== LABELS) return surface.property(telling);
-    const approval = await load(telling.row.record);
+  const property: Surfaces['property'] = async (context) => {
+    if (context.row.topic !== LABELS) return surface.property(context);
+    const approval = await load(context.row.record);
     const names = labelsOfSeries(approval, [approval, ...(await loadOtherApprovals(approval))]);
-    await inParallel(1, names, (name) => withLeasedLabel(approval, name, syncLabel, telling));
+    await inParallel(1, names, (name) => withLeasedLabel(approval, name, syncLabel, context));
   };
 
   async function load(record: string): Promise<Approval> {
@@ -129,7 +129,7 @@ function createLabelLease(deps: LabelDeps) {
     approval: Approval,
     name: string,
     act: (turn: LeasedLabel) => Promise<LabelState>,
-    telling?: DeliveryContext,
+    context?: DeliveryContext,
   ): Promise<boolean> {
     const { id, subject } = approval;
     return hold(keyPart(`label:${subjectRef(subject)}:${name}`), async ({ assertHeld }) => {
@@ -144,7 +144,7 @@ function createLabelLease(deps: LabelDeps) {
         read: () => read(subject, record),
         async write(isPresent) {
           // A label that is no longer accurate is removed, regardless of where the subject is.
-          if (isPresent && telling) await throwIfRestricted(telling);
+          if (isPresent && context) await throwIfRestricted(context);
           record = { name, state: 'changing', at: clock.now() };
           await subjectIndex.noteLabel(subject, record);
           assertHeld();

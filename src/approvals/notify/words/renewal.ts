@@ -5,7 +5,7 @@ import type { Approval, EditRenewalFault } from '../../core/model';
 import { sinceLastApproval } from './sections';
 
 /** The approval that an open one renews, if it was approved for a limited time. */
-export function renewedBy(approval: Approval, reader: PersonId) {
+export function renewedApprovalOf(approval: Approval, reader: PersonId) {
   const { validUntil, hasEnded, version = Number.POSITIVE_INFINITY } = approval.listing?.earlier ?? {};
   if (approval.follows === undefined || validUntil === undefined) return undefined;
   const compared = sinceLastApproval(approval, reader);
@@ -16,7 +16,7 @@ export function renewedBy(approval: Approval, reader: PersonId) {
 
 /** For a request, whose sections say what changed. */
 export function renewalSentence(approval: Approval, reader: PersonId): Phrase | undefined {
-  const renewed = renewedBy(approval, reader);
+  const renewed = renewedApprovalOf(approval, reader);
   const isAboutEdit = approval.afterEdit !== undefined && !isRenewal(approval);
   if (renewed === undefined || (isAboutEdit && renewed.compared !== undefined)) return undefined;
   const end: Phrase = renewed.hasEnded

@@ -4,7 +4,7 @@ import type { ComposedMessage, MessageContent } from '../../../messaging/templat
 import { partsOf } from '../../../messaging/templates/fill';
 import { formatPhrase, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Approval } from '../../core/model';
-import { renewedBy } from '../../notify/words/renewal';
+import { renewedApprovalOf } from '../../notify/words/renewal';
 import type { DialogContent } from './render';
 
 type DialogWords = Pick<DialogContent, 'card' | 'request' | 'facts'>;
@@ -42,7 +42,7 @@ export function withQuestionAsFacts(message: MessageContent): MessageContent {
 
 /** Undefined if the card's sentence about the renewal says more than the date. */
 function validityOf(approval: Approval, { id, timeZone }: DialogReader): Phrase | undefined {
-  const renewed = renewedBy(approval, id);
+  const renewed = renewedApprovalOf(approval, id);
   if (renewed === undefined || renewed.hasEnded || renewed.isEdited) return undefined;
   return [`Valid until ${calendarDay(renewed.validUntil, timeZone)}`];
 }
