@@ -20,7 +20,7 @@ export type WarningDeps = Pick<Ports, 'store' | 'clock'> & {
   profiles: Pick<Profiles, 'fetchByIds' | 'fetchActiveStatus'>;
 };
 
-export type ActivityDeps = { visibilityFor: (viewer: Viewer) => Pick<ViewerVisibility, 'shownAmong'> };
+export type ActivityDeps = { visibilityFor: (viewer: Viewer) => Pick<ViewerVisibility, 'findVisibleRefs'> };
 
 type Warnings = Pick<DefinitionActivity, 'deactivated' | 'problems'>;
 
@@ -58,7 +58,7 @@ export async function countByDefinition(
   { approvals, isCut }: OpenApprovals,
 ): Promise<Pick<DefinitionActivity, 'open' | 'isCut'>> {
   const visibility = visibilityFor({ ...viewer, place: { kind: 'nowhere' } });
-  const { shown, isComplete } = await visibility.shownAmong(approvals.map(({ subject }) => subject));
+  const { shown, isComplete } = await visibility.findVisibleRefs(approvals.map(({ subject }) => subject));
   const open: Record<string, number> = {};
   for (const { subject, definition } of approvals)
     if (shown.has(subjectRef(subject))) open[definition.id] = (open[definition.id] ?? 0) + 1;

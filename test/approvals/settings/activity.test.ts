@@ -26,7 +26,9 @@ it.each([
     profiles: { fetchByIds: async () => new Map(), fetchActiveStatus: async () => new Map() },
     definitions: { list: async () => [] },
     queries: { scanPending },
-    visibilityFor: () => ({ shownAmong: async (all) => ({ shown: new Set(all.map(subjectRef)), isComplete: true }) }),
+    visibilityFor: () => ({
+      findVisibleRefs: async (all) => ({ shown: new Set(all.map(subjectRef)), isComplete: true }),
+    }),
   });
 
   expect(await calls['definitions/activity'](ADMIN, undefined)).toMatchObject({

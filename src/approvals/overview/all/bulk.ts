@@ -23,7 +23,7 @@ import type { Approvals } from '../../store/approvals';
 import type { StoredApproval } from '../../store/store';
 import { refusalOf } from '../../views/may-view';
 import type { BulkResult } from './contract';
-import { reassignments, reminders, type StepCommand, type Successor } from './offers';
+import { reassignCommands, remindCommands, type StepCommand, type Successor } from './offers';
 import { toApprovalRow } from './row-view';
 import { NOT_FOUND, type Skip, skipFor } from './skips';
 
@@ -142,7 +142,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
 
   return {
     remind: (ids: readonly ApprovalId[]) =>
-      runAll(ids.map((approvalId) => ({ approvalId, type: 'remind', name: 'remind', commandsOn: reminders }))),
+      runAll(ids.map((approvalId) => ({ approvalId, type: 'remind', name: 'remind', commandsOn: remindCommands }))),
 
     /** The successor must have an active account. */
     reassign: (seats: readonly { approvalId: ApprovalId; from: PersonId }[], successor: Successor) =>
@@ -152,7 +152,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
           type: 'reassign',
           name: `reassign:${hashOf(`${from} ${successor.to}`)}`,
           to: successor.to,
-          commandsOn: (approval) => reassignments(approval, from, successor),
+          commandsOn: (approval) => reassignCommands(approval, from, successor),
         })),
       ),
   };

@@ -16,7 +16,7 @@ import { createCatchUp } from '../search/catch-up';
 import { createCursors } from '../search/cursors';
 import { createViewerSpaces, toListedSpace } from '../search/spaces';
 import { createVisibility } from '../search/visibility';
-import { backfillViewOf } from '../space/calls';
+import { loadBackfillView } from '../space/calls';
 import { createBulkActions } from './bulk';
 import type { ApprovalList, ApprovalRow, BulkResult, ListOptions } from './contract';
 import { countListed, countsOf } from './counts';
@@ -67,7 +67,7 @@ export function createListCalls(deps: Deps) {
 
   async function list(input: ListInput, viewer: Viewer, after?: string): Promise<ApprovalList> {
     // Read this first, so that the results don't look complete if the backfill ends during the search.
-    const incomplete = await backfillViewOf(backfill);
+    const incomplete = await loadBackfillView(backfill);
     const spaces = createViewerSpaces(deps, viewer);
     const space = input.space && (await spaces.find(input.space));
     // Even a truncated search would reveal that a hidden space has approvals.
@@ -89,7 +89,7 @@ export function createListCalls(deps: Deps) {
     );
     const [counts, names, mayReplace] = await Promise.all([
       input.withCounts ? countListed({ store, visibility }, located, search.exact()) : undefined,
-      cachedNamesIn(rows),
+      loadCachedNames(rows),
       rows.some(({ stuck }) => stuck?.deactivated.length) && jira.isAdmin(),
     ]);
     return {
@@ -106,7 +106,7 @@ export function createListCalls(deps: Deps) {
   }
 
   /** Each lookup would cost REST points, whereas the page's own lookups cost none. */
-  async function cachedNamesIn(rows: readonly ApprovalRow[]): Promise<ApprovalList['names']> {
+  async function loadCachedNames(rows: readonly ApprovalRow[]): Promise<ApprovalList['names']> {
     const people = rows.flatMap(({ requester, open, closed }) => [
       requester,
       ...(open?.waitingFor ?? closed?.by ?? []),
@@ -116,7 +116,7 @@ export function createListCalls(deps: Deps) {
   }
 
   /** Definition names are visible site-wide. */
-  async function definitionOptions(): Promise<ListOptions['definitions']> {
+  async function listDefinitionOptions(): Promise<ListOptions['definitions']> {
     const [active, archived] = await Promise.all([definitions.list(), definitions.list('archived')]);
     return [
       ...[{ id: DIRECT, name: DIRECT_NAME }, ...active].map(({ id, name }) => ({ id, name, isArchived: false })),
@@ -143,7 +143,7 @@ export function createListCalls(deps: Deps) {
       async run(_input, viewer): Promise<Answer<ListOptions>> {
         const [{ spaces, isCut }, named] = await Promise.all([
           createViewerSpaces(deps, viewer).list(),
-          definitionOptions(),
+          listDefinitionOptions(),
         ]);
         return answered({ spaces: spaces.map(toListedSpace), areSpacesCut: isCut, definitions: named });
       },
@@ -156,7 +156,7 @@ export function createListCalls(deps: Deps) {
         answered(await createViewerSpaces(deps, viewer).search(search.trim())),
     }),
 
-    'all/definitions': call({ access: 'user', run: async () => answered(await definitionOptions()) }),
+    'all/definitions': call({ access: 'user', run: async () => answered(await listDefinitionOptions()) }),
 
     /** Returns the given spaces that the viewer administers. Each action checks again. */
     'all/rights': call({

@@ -18,10 +18,10 @@ const ANYONE: Successor = { to: toAccountId('placeholder'), reason: 'because' };
 
 const openSteps = ({ steps }: Approval): readonly number[] => indexesOf(steps, ({ status }) => status === 'open');
 
-export const reminders = (approval: Approval): readonly StepCommand[] =>
+export const remindCommands = (approval: Approval): readonly StepCommand[] =>
   openSteps(approval).map((step) => ({ type: 'remind', step }));
 
-export const reassignments = (approval: Approval, from: PersonId, successor: Successor): readonly StepCommand[] =>
+export const reassignCommands = (approval: Approval, from: PersonId, successor: Successor): readonly StepCommand[] =>
   openSteps(approval).map((step) => ({ type: 'reassign', step, from, active: true, ...successor }));
 
 /** What a row offers the viewer. It needs no call to Jira or Confluence. */
@@ -39,9 +39,9 @@ export function offersOf(approval: Approval, viewer: AccountId, at: Instant): Pi
     .filter(({ status }) => status === 'open')
     .flatMap(({ approvers, excluded }) => [...approvers, ...excluded].map(({ id }) => id));
   return {
-    remind: offer(reminders(approval)),
+    remind: offer(remindCommands(approval)),
     reassign: [...new Set(people)].flatMap((from) => {
-      const action = offer(reassignments(approval, from, ANYONE));
+      const action = offer(reassignCommands(approval, from, ANYONE));
       return action === undefined ? [] : [{ from, ...action }];
     }),
   };

@@ -13,11 +13,11 @@ export function createCursors(ports: Pick<Ports, 'store' | 'ids'>) {
       .update(`cursor:${purpose}`)
       .digest();
   /** The initialization vector is a keyed hash of the position, so it also shows that a cursor is genuine. */
-  const ivOf = async (position: string): Promise<Buffer> => (await derive(`iv:${position}`)).subarray(0, IV_BYTES);
+  const deriveIv = async (position: string): Promise<Buffer> => (await derive(`iv:${position}`)).subarray(0, IV_BYTES);
 
   return {
     async seal(position: string): Promise<string> {
-      const iv = await ivOf(position);
+      const iv = await deriveIv(position);
       const cipher = createCipheriv(CIPHER, await derive('key'), iv);
       return Buffer.concat([iv, cipher.update(position), cipher.final()]).toString('base64url');
     },
@@ -30,7 +30,7 @@ export function createCursors(ports: Pick<Ports, 'store' | 'ids'>) {
       const position = createDecipheriv(CIPHER, await derive('key'), iv)
         .update(bytes.subarray(IV_BYTES))
         .toString();
-      return iv.equals(await ivOf(position)) ? position : undefined;
+      return iv.equals(await deriveIv(position)) ? position : undefined;
     },
   };
 }

@@ -34,7 +34,7 @@ export type SubjectReader = {
   read(subjects: readonly Subject[]): Promise<readonly ViewedSubject[]>;
   readonly maxPointsPerRead: number;
   /** Returns the subjects that must not be passed to `count`, because it could include hidden ones. */
-  uncountable?(subjects: readonly Subject[]): Promise<readonly Subject[]>;
+  findUncountable?(subjects: readonly Subject[]): Promise<readonly Subject[]>;
   /** Counts the subjects at a cost of about one point. Undefined if the product can't count them. */
   count(subjects: readonly Subject[]): Promise<CountResult | undefined>;
   readonly maxPerCount: number;
@@ -87,13 +87,13 @@ export function createReaders(
       ask('jira', jira.countWorkItems({ as: 'asUser', ids: idsOf(subjects), projectKeys: space && [space.key] })),
   };
 
-  const browsesWhole = lazilyFor(
+  const mayBrowseWhole = lazilyFor(
     async (key: string) =>
       (await mayBrowse(key)) &&
       jira.isBrowsedAsWhole(key, key === space?.key ? space : undefined, { withCustomers: true }),
   );
 
-  async function inSpaces(
+  async function filterBySpace(
     test: (key: string) => Promise<boolean>,
     subjects: readonly Subject[],
   ): Promise<readonly Subject[]> {
@@ -128,21 +128,22 @@ export function createReaders(
     maxPerCount: MAX_IN_JQL,
     maxPointsPerRead: 4,
     async read(subjects) {
-      const ids = idsOf(await inSpaces(mayBrowse, subjects));
+      const ids = idsOf(await filterBySpace(mayBrowse, subjects));
       const found = withLive(subjects, await ask('jira', jira.fetchWorkItems(ids, FIELDS)));
       const items = found.map((each) => ({ subject: toWorkItem(each), level: each.live.fields.security }));
       // Only null means that there is no level. Jira leaves out a field that is hidden.
       const unsecured = items.filter(({ level }) => level === null).map(({ subject }) => subject);
-      const open = new Set(await inSpaces(browsesWhole, unsecured));
+      const open = new Set(await filterBySpace(mayBrowseWhole, unsecured));
       const checked = await checkEach(items.filter(({ subject }) => !open.has(subject)));
       return [...unsecured.filter((each) => open.has(each)), ...checked];
     },
 
-    uncountable: (subjects) => inSpaces(async (key) => (await mayBrowse(key)) && !(await browsesWhole(key)), subjects),
+    findUncountable: (subjects) =>
+      filterBySpace(async (key) => (await mayBrowse(key)) && !(await mayBrowseWhole(key)), subjects),
 
     /** Counts work items without a security level, in spaces that the viewer can fully browse. */
     async count(subjects) {
-      const browsable = await inSpaces(browsesWhole, subjects);
+      const browsable = await filterBySpace(mayBrowseWhole, subjects);
       const projectKeys = [...new Set(browsable.map(({ container }) => container))];
       const request = { as: 'asApp', ids: idsOf(browsable), projectKeys, isUnrestricted: true } as const;
       const counted = await ask('jira', jira.countWorkItems(request));

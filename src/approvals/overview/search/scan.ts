@@ -55,16 +55,16 @@ export function createScan(store: Pick<Store, 'query'>, filter: ListFilter, limi
   let reached = after ?? (descending ? range.to : range.from);
   let queriesLeft = maxQueries;
 
-  async function fetchMore(partition: Partition): Promise<void> {
+  async function loadMore(partition: Partition): Promise<void> {
     partition.unread = [...(await partition.reader.read(partition.reader.isStarted() ? FURTHER_ROWS : FIRST_ROWS))];
   }
 
   /** The next row is known only once every partition has loaded its first row. Returns false at the limit. */
-  async function fetchMissing(): Promise<boolean> {
+  async function loadMissing(): Promise<boolean> {
     for (let empty = partitions.filter(needsQuery); empty.length > 0; empty = partitions.filter(needsQuery)) {
       queriesLeft -= empty.filter(({ reader }) => reader.isStarted()).length;
       if (queriesLeft < 0) return false;
-      await Promise.all(empty.map(fetchMore));
+      await Promise.all(empty.map(loadMore));
     }
     return true;
   }
@@ -79,7 +79,7 @@ export function createScan(store: Pick<Store, 'query'>, filter: ListFilter, limi
     const approvals: Approval[] = [];
     let isCut = false;
     while (approvals.length < wanted) {
-      isCut = !(await fetchMissing());
+      isCut = !(await loadMissing());
       const approval = isCut ? undefined : takeFirst();
       if (approval === undefined) break;
       reached = positionOf(approval);

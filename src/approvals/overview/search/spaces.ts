@@ -83,7 +83,7 @@ export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps
     return answer === true;
   });
 
-  async function inJira(wanted?: Partial<Parameters<Jira['listProjects']>[1]>): Promise<Spaces> {
+  async function fetchJiraSpaces(wanted?: Partial<Parameters<Jira['listProjects']>[1]>): Promise<Spaces> {
     const as = shownIn === 'jira' ? 'asUser' : 'asApp';
     const found = await ask('jira', jira.listProjects(as, { limit: MAX_PROJECTS[shownIn], ...wanted }));
     if (found === undefined) return NONE;
@@ -93,22 +93,22 @@ export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps
     return { spaces: spaces.flat(), isCut: found.isCut && spaces.flat().length > 0 };
   }
 
-  async function inConfluence(wanted: Parameters<Confluence['fetchSpacesAsUser']>[0]): Promise<Spaces> {
+  async function fetchConfluenceSpaces(wanted: Parameters<Confluence['fetchSpacesAsUser']>[0]): Promise<Spaces> {
     const { spaces = [], isCut = false } = (await ask('confluence', confluence.fetchSpacesAsUser(wanted))) ?? {};
     return { spaces: spaces.map((each) => ({ ...each, product: 'confluence' })), isCut };
   }
 
   async function readAll(): Promise<Spaces> {
     const lists = await Promise.all([
-      inJira(),
-      ...SPACE_TYPES.map((type) => inConfluence({ type, status: 'current' })),
+      fetchJiraSpaces(),
+      ...SPACE_TYPES.map((type) => fetchConfluenceSpaces({ type, status: 'current' })),
     ]);
     const spaces = lists.flatMap((each) => each.spaces).sort((one, other) => one.name.localeCompare(other.name, 'en'));
     return { spaces, isCut: lists.some(({ isCut }) => isCut) };
   }
 
   const lookUp = async (kind: Space['kind'], keys: string) =>
-    withKey(kind, keys, await (kind === 'page' ? inConfluence({ keys }) : inJira({ keys })));
+    withKey(kind, keys, await (kind === 'page' ? fetchConfluenceSpaces({ keys }) : fetchJiraSpaces({ keys })));
 
   return {
     ask,
@@ -122,7 +122,7 @@ export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps
     /** The first few spaces of each product that match the text. */
     async search(text: string): Promise<readonly ListedSpace[]> {
       const [projects, spaces = []] = await Promise.all([
-        inJira({ text: text || undefined, limit: MAX_FOUND }),
+        fetchJiraSpaces({ text: text || undefined, limit: MAX_FOUND }),
         ask('confluence', confluence.findSpacesAsUser(text, MAX_FOUND)),
       ]);
       return [

@@ -17,7 +17,7 @@ type Options = {
 const PER_READ = 100;
 /** The REST points to spend on reading subjects one by one, if a product can't count them. */
 const POINTS_FOR_READS = 100;
-/** The maximum number of searches that `shownAmong` runs to find hidden subjects. */
+/** The maximum number of searches that `findVisibleRefs` runs to find hidden subjects. */
 const MAX_SEARCHES = 80;
 
 /** Counts are capped at this number. */
@@ -110,7 +110,7 @@ export function createVisibility(
   async function readUncountable(subjects: readonly Subject[]): Promise<void> {
     for (const kind of SUBJECT_KINDS) {
       const unknown = unknownAmong(distinct(subjects)).filter((each) => each.kind === kind);
-      const uncountable = (await readers[kind].uncountable?.(unknown)) ?? [];
+      const uncountable = (await readers[kind].findUncountable?.(unknown)) ?? [];
       await readInstead(kind, uncountable);
       for (const each of unknownAmong(uncountable)) skipped.add(subjectRef(each));
     }
@@ -163,14 +163,14 @@ export function createVisibility(
   }
 
   /** Unlike `narrowDown`, this concludes nothing from a difference: each subject is in a group that was found in full. */
-  async function foundInFull({
+  async function confirmBySearch({
     kind,
     batch,
   }: {
     kind: Subject['kind'];
     batch: readonly Subject[];
   }): Promise<readonly Subject[]> {
-    const uncountable = (await readers[kind].uncountable?.(batch)) ?? [];
+    const uncountable = (await readers[kind].findUncountable?.(batch)) ?? [];
     const missing = new Set<string>();
     const confirmed = await confirmByCounts(
       batch.filter((each) => !uncountable.includes(each)),
@@ -188,7 +188,7 @@ export function createVisibility(
 
     /** Like `read`, but a subject that the viewer's search finds isn't read, and keeps its stored key and title. */
     async confirm(subjects: readonly Subject[]): Promise<readonly (ViewedSubject | undefined)[]> {
-      const found = await inParallel(SUBJECT_KINDS.length, batchesOf(bySpace(subjects)), foundInFull);
+      const found = await inParallel(SUBJECT_KINDS.length, batchesOf(bySpace(subjects)), confirmBySearch);
       const confirmed = new Set(found.flat().map(subjectRef));
       await read(subjects.filter((each) => !confirmed.has(subjectRef(each))));
       return subjects.map((each) =>
@@ -207,7 +207,7 @@ export function createVisibility(
     },
 
     /** The `subjectRef`s that figures may include. If `isComplete` is false, some visible subjects may be missing. */
-    async shownAmong(subjects: readonly Subject[]): Promise<{ shown: ReadonlySet<string>; isComplete: boolean }> {
+    async findVisibleRefs(subjects: readonly Subject[]): Promise<{ shown: ReadonlySet<string>; isComplete: boolean }> {
       await readUncountable(subjects);
       const all = bySpace(subjects);
       for (const { batch } of batchesOf(all)) {

@@ -56,7 +56,7 @@ function firstStepOf(steps: readonly StepDefinition[]): FirstStepView | undefine
 }
 
 /** Undefined once older approvals are in the lists. */
-export async function backfillViewOf(backfill: ApprovalServices['backfill']): Promise<BackfillView | undefined> {
+export async function loadBackfillView(backfill: ApprovalServices['backfill']): Promise<BackfillView | undefined> {
   const percent = await backfill.resumeAndGetPercent(LISTS_PASS);
   return percent === undefined ? undefined : { percent };
 }
@@ -67,13 +67,13 @@ export function createSpaceCalls(services: ApprovalServices) {
   const cursors = createCursors(services);
   const depsOfCall = () => ({ ...services, catchUp: createCatchUp(services) });
 
-  async function spaceOf({ space }: Viewer): Promise<Result<ConfluenceSpace, RefusedAnswer>> {
+  async function fetchSpace({ space }: Viewer): Promise<Result<ConfluenceSpace, RefusedAnswer>> {
     if (space === undefined) return err(refused(NO_SPACE));
     const found = await confluence.fetchSpaceAsUser(space.id);
     return found === undefined ? err(refused(HIDDEN_SPACE)) : ok(found);
   }
 
-  async function summaryOf(space: ConfluenceSpace, counting: ReturnType<typeof countRows>): Promise<SpaceOverview> {
+  async function buildSummary(space: ConfluenceSpace, counting: ReturnType<typeof countRows>): Promise<SpaceOverview> {
     const [counts, offer] = await Promise.all([counting, definitions.listOffered(locationOf(space))]);
     const named = offer.definitions.map(({ id, name, steps }) => ({ id, name, firstStep: firstStepOf(steps) }));
     return {
@@ -83,21 +83,21 @@ export function createSpaceCalls(services: ApprovalServices) {
     };
   }
 
-  const spaceToList = async (viewer: Viewer, isExport = false): ReturnType<typeof spaceOf> =>
-    isExport && (await quota.admitBulk({ isWatched: true })) ? err(refused(EXPORT_WAITS)) : spaceOf(viewer);
+  const fetchSpaceToList = async (viewer: Viewer, isExport = false): ReturnType<typeof fetchSpace> =>
+    isExport && (await quota.admitBulk({ isWatched: true })) ? err(refused(EXPORT_WAITS)) : fetchSpace(viewer);
 
   return {
     'space/approvals': call({
       access: 'user',
       input: rowsInput,
       async run(input, viewer): Promise<Answer<SpaceRows>> {
-        const space = await spaceToList(viewer, input.isExport);
+        const space = await fetchSpaceToList(viewer, input.isExport);
         if (!space.ok) return space.error;
         const after = input.cursor === undefined ? undefined : await cursors.open(input.cursor);
         if (input.cursor !== undefined && after === undefined) return refused(STALE_CURSOR);
 
         // Read this first, so that the results don't look complete if the backfill ends during the search.
-        const incomplete = await backfillViewOf(backfill);
+        const incomplete = await loadBackfillView(backfill);
         const known = { ...space.value, product: 'confluence' } as const;
         const deps = {
           ...depsOfCall(),
@@ -110,7 +110,7 @@ export function createSpaceCalls(services: ApprovalServices) {
           rows: found.found,
           cursor: found.after && (await cursors.seal(found.after)),
           isCut: found.isCut,
-          summary: input.withSummary ? await summaryOf(space.value, countRows(deps, located, exact())) : undefined,
+          summary: input.withSummary ? await buildSummary(space.value, countRows(deps, located, exact())) : undefined,
           backfill: incomplete,
         });
       },
@@ -120,7 +120,7 @@ export function createSpaceCalls(services: ApprovalServices) {
       access: 'user',
       input: othersInput,
       async run(input, viewer): Promise<Answer<OtherPages>> {
-        const space = await spaceOf(viewer);
+        const space = await fetchSpace(viewer);
         return space.ok ? answered(await createOtherPages(depsOfCall(), space.value)(input)) : space.error;
       },
     }),
@@ -128,7 +128,7 @@ export function createSpaceCalls(services: ApprovalServices) {
     /** Reveals nothing about any approval, so it can be polled without spending REST points. */
     'space/backfill': call({
       access: 'user',
-      run: async (): Promise<Answer<BackfillView | null>> => answered((await backfillViewOf(backfill)) ?? null),
+      run: async (): Promise<Answer<BackfillView | null>> => answered((await loadBackfillView(backfill)) ?? null),
     }),
   };
 }

@@ -5,7 +5,7 @@ import { listedSubject, type Space } from '../../core/verdict/listing';
 import type { ListQueries } from '../../store/list-queries';
 import { MAX_COUNTED, toCount, type ViewerVisibility } from '../search/visibility';
 import type { Count, SpaceCount } from './contract';
-import { isIn, RANGES, type RankRange } from './filter';
+import { isInRankRange, RANGES, type RankRange } from './filter';
 
 type Deps = { listed: Pick<ListQueries, 'listByRank'>; visibility: Pick<ViewerVisibility, 'countShown'> };
 
@@ -27,7 +27,7 @@ export async function countRows(
   const countShown = async (subjects: readonly Subject[]) => (await visibility.countShown([subjects]))[0]?.count ?? 0;
 
   async function countIn(range: RankRange): Promise<Count> {
-    let known = exact.filter((each) => isIn(range, each));
+    let known = exact.filter((each) => isInRankRange(range, each));
     let [value, asked] = [0, 0];
     let cursor: string | undefined;
     do {

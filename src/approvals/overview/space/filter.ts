@@ -40,7 +40,7 @@ export const RANGES: Record<SpaceCount | 'ended', RankRange> = {
   approved: between('approved'),
 };
 
-export const isIn = ({ from, to }: RankRange, approval: Approval): boolean =>
+export const isInRankRange = ({ from, to }: RankRange, approval: Approval): boolean =>
   rankOf(approval) >= from && rankOf(approval) <= to;
 
 export type RowFilter = {
@@ -67,7 +67,7 @@ export function toRowFilter(
     range,
     scans: search.trim() !== '' || definitionId !== undefined || typeof latest === 'number',
     mayMatch: (approval) =>
-      isIn(range, approval) &&
+      isInRankRange(range, approval) &&
       (definitionId === undefined || approval.definition.id === definitionId) &&
       hasDate(listedValidUntil(approval) ?? 'never') &&
       // The page may have been renamed since an approval stopped following it.

@@ -25,21 +25,21 @@ const ENOUGH = 15;
 
 /** Lists a space's pages that the viewer can open and that aren't in the list of pages with approvals. */
 export function createOtherPages({ store, queries, confluence, catchUp }: OtherPageDeps, space: ConfluenceSpace) {
-  const rowsAmong = async (ids: readonly ApprovalId[]): Promise<readonly Approval[]> =>
+  const loadListed = async (ids: readonly ApprovalId[]): Promise<readonly Approval[]> =>
     (await queries.loadMany(ids)).map(({ state }) => state).filter((each) => rankedStageOf(each) !== undefined);
 
   /** The newest approval of a page nearly always has a row, so older ones are read only if it doesn't. */
-  async function rowsOn(pages: readonly PageLink[]): Promise<readonly Approval[]> {
+  async function loadListedOnPages(pages: readonly PageLink[]): Promise<readonly Approval[]> {
     const refs = pages.map(({ id }) => entryRef({ kind: 'page', id }));
     const values = await store.getMany(refs);
     const lists = refs.map(({ key }) => parseEntry(values.get(key)).approvals);
-    const newest = await rowsAmong(lists.flatMap((ids) => ids.slice(-1)));
+    const newest = await loadListed(lists.flatMap((ids) => ids.slice(-1)));
     const undecided = lists.filter((ids) => !newest.some(({ id }) => id === ids.at(-1)));
-    return [...newest, ...(await rowsAmong(undecided.flatMap((ids) => ids.slice(0, -1))))];
+    return [...newest, ...(await loadListed(undecided.flatMap((ids) => ids.slice(0, -1))))];
   }
 
-  async function withoutRow(pages: readonly PageLink[]): Promise<readonly PageLink[]> {
-    const rows = await rowsOn(pages);
+  async function findUnlistedPages(pages: readonly PageLink[]): Promise<readonly PageLink[]> {
+    const rows = await loadListedOnPages(pages);
     const others: PageLink[] = [];
     for (const { id, title, url } of pages) {
       const own = rows.filter(({ subject }) => subject.id === id);
@@ -58,7 +58,7 @@ export function createOtherPages({ store, queries, confluence, catchUp }: OtherP
       const found = await (search.trim() === ''
         ? confluence.fetchSpacePagesAsUser(space.id, paging)
         : confluence.findPagesAsUser(space.key, search, paging));
-      pages.push(...(await withoutRow(found.pages)));
+      pages.push(...(await findUnlistedPages(found.pages)));
       [cursor, asked] = [found.cursor, asked + 1];
     } while (cursor !== undefined && pages.length < ENOUGH && asked < MAX_REQUESTS);
     return { pages, cursor, isCut: cursor !== undefined && pages.length < ENOUGH };

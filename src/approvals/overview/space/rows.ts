@@ -77,13 +77,17 @@ export function createSpaceRowSearch({ clock, listed, queries, visibility, catch
     const rows: RankedRow[] = [];
     for (const [index, each] of batch.entries()) {
       const page = subjects[index]?.page;
-      const row = page && (await rowOf(each, page, filter));
+      const row = page && (await refreshRankedRow(each, page, filter));
       if (row) rows.push(row);
     }
     return rows;
   }
 
-  async function rowOf(indexed: Approval, page: ListedPage, filter: RowFilter): Promise<RankedRow | undefined> {
+  async function refreshRankedRow(
+    indexed: Approval,
+    page: ListedPage,
+    filter: RowFilter,
+  ): Promise<RankedRow | undefined> {
     const current = () => exact.get(indexed.id) ?? indexed;
     const isMoved = page.spaceId !== space.containerId;
     if (isMoved || isBehind(current(), page)) remember(await catchUp({ ...page, kind: 'page' }));

@@ -9,7 +9,7 @@ import { createScan } from '../search/scan';
 import type { ViewerVisibility } from '../search/visibility';
 import type { StepTimesView } from './contract';
 
-type Deps = { store: Pick<Store, 'query'>; visibility: Pick<ViewerVisibility, 'shownAmong'> };
+type Deps = { store: Pick<Store, 'query'>; visibility: Pick<ViewerVisibility, 'findVisibleRefs'> };
 type Scope = Pick<ListFilter, 'space' | 'definitionId'> & { readonly since: Instant };
 type Limits = { readonly approvals: number; readonly maxQueries: number };
 
@@ -30,7 +30,7 @@ export async function reportTimes(
   ]);
   // The index can list an approval that has just closed as open too.
   const found = [...new Map([...open.approvals, ...closed.approvals].map((each) => [each.id, each])).values()];
-  const { shown, isComplete } = await visibility.shownAmong(found.map(listedSubject));
+  const { shown, isComplete } = await visibility.findVisibleRefs(found.map(listedSubject));
   const isShown = ({ subject }: Approval) => shown.has(subjectRef(subject));
 
   // No step is decided after its approval closes, so the data is complete back to the last closing time that was read.

@@ -31,8 +31,8 @@ function given(manner: Manner) {
   const api: ProductApi = { asUser, asApp: () => Promise.reject(new Error('a call as the app')) };
   const clock = fakeClock();
   const deps = { clock, store: createMemoryStore({ clock }), jira: createJira(api), confluence: createConfluence(api) };
-  const { countShown, shownAmong } = createVisibility(deps, { accountId: ADA, place: { kind: 'nowhere' } });
-  return { requests, countShown, shownAmong };
+  const { countShown, findVisibleRefs } = createVisibility(deps, { accountId: ADA, place: { kind: 'nowhere' } });
+  return { requests, countShown, findVisibleRefs };
 }
 
 describe.each<[Manner, number]>([
@@ -47,9 +47,9 @@ describe.each<[Manner, number]>([
   });
 
   it('finds the hidden work items in only a few requests', async () => {
-    const { shownAmong, requests } = given(manner);
+    const { findVisibleRefs, requests } = given(manner);
 
-    const { shown, isComplete } = await shownAmong(items(64));
+    const { shown, isComplete } = await findVisibleRefs(items(64));
 
     expect(items(64).flatMap(({ id }) => (shown.has(`work-item:${id}`) ? [] : [id]))).toEqual(HIDDEN);
     expect(isComplete).toBe(true);

@@ -17,12 +17,16 @@ async function report(
   const { store, clock, save } = givenLists();
   for (const [n, each] of hours.entries()) await save(numbered(n, timed(each), String(n)));
   clock.advance(HOUR_MS);
-  const shownAmong = async (subjects: readonly Subject[]) => ({
+  const findVisibleRefs = async (subjects: readonly Subject[]) => ({
     shown: new Set(subjects.filter(({ id }) => !hidden.includes(Number(id))).map(subjectRef)),
     isComplete,
   });
   const limits = { approvals: most, maxQueries: 1 };
-  const { definitions, ...rest } = await reportTimes({ store, visibility: { shownAmong } }, { since: START }, limits);
+  const { definitions, ...rest } = await reportTimes(
+    { store, visibility: { findVisibleRefs } },
+    { since: START },
+    limits,
+  );
   return { ...rest, steps: definitions[0]?.steps };
 }
 
