@@ -36,16 +36,16 @@ export const existingPages = {
 
 /** The lozenge that Jira shows beside the approvals of a work item. Undefined if there are no approvals. */
 export const loadIssueLozenge = async (services: Services, subject: SubjectKey, reader?: AccountId) =>
-  (await import('./panel/lozenge')).lozengeFor(await own(services), subject, reader);
+  (await import('./panel/lozenge')).loadLozenge(await own(services), subject, reader);
 
 export const loadPageByline = async (services: Services, pageId: string, reader?: AccountId) =>
-  (await import('./panel/lozenge')).bylineFor(await own(services), pageId, reader);
+  (await import('./panel/lozenge')).loadByline(await own(services), pageId, reader);
 
 /** What a visitor of the portal can do on the request with this key. */
 export async function openPortal(services: Services, key: string, viewer: AccountId) {
-  const [{ portalStatusFor, replyInPortal }, deps] = await Promise.all([import('./panel/portal'), own(services)]);
+  const [{ readPortalStatus, replyInPortal }, deps] = await Promise.all([import('./panel/portal'), own(services)]);
   return {
-    status: () => portalStatusFor(deps, { key, viewer }),
+    status: () => readPortalStatus(deps, { key, viewer }),
     reply: (payload: unknown) => replyInPortal(deps, { key, viewer }, payload),
   };
 }

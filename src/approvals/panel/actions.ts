@@ -84,7 +84,7 @@ export function createActionCalls(deps: PanelContext) {
     input: CallRef & { readonly approvalId: ApprovalId },
     commandOn: (approval: Approval) => ApprovalPersonCommand,
   ): Promise<Answer<ApprovalView>> {
-    const visible = await access.approval(viewer, input.approvalId);
+    const visible = await access.loadApproval(viewer, input.approvalId);
     if (!visible.ok) return visible.error;
     return run(viewer, visible.value, commandOn(visible.value.stored.state), input);
   }
@@ -121,7 +121,7 @@ export function createActionCalls(deps: PanelContext) {
     return run(viewer, visible, { type: input.type, by: { id: viewer.accountId }, due: due.value }, input);
   }
 
-  async function toCommand(what: PlainAction, approval: Approval, id: AccountId): Promise<ApprovalPersonCommand> {
+  async function resolveCommand(what: PlainAction, approval: Approval, id: AccountId): Promise<ApprovalPersonCommand> {
     const by = { id };
     const kindsIn = (step: number): AccountKinds => ({ withCustomers: approval.steps[step]?.outsiders !== undefined });
     switch (what.type) {
@@ -191,7 +191,7 @@ export function createActionCalls(deps: PanelContext) {
       access: 'user',
       input: retryInput,
       async run(input, viewer): Promise<Answer<ApprovalView>> {
-        const visible = await access.approval(viewer, input.approvalId);
+        const visible = await access.loadApproval(viewer, input.approvalId);
         if (!visible.ok) return visible.error;
         const { stored } = visible.value;
         if (!mayRetry(stored.state, viewer.accountId)) return refused('Ask the requester or an admin to try again.');
@@ -212,7 +212,7 @@ export function createActionCalls(deps: PanelContext) {
       access: 'user',
       input: actInput,
       async run(input, viewer): Promise<Answer<ApprovalView>> {
-        const visible = await access.approval(viewer, input.approvalId);
+        const visible = await access.loadApproval(viewer, input.approvalId);
         if (!visible.ok) return visible.error;
 
         const { stored } = visible.value;
@@ -220,7 +220,7 @@ export function createActionCalls(deps: PanelContext) {
         const { action } = input;
         if (action.type === 'move-due-date') return moveDueDate(viewer, visible.value, { ...input, ...action });
         if (action.type !== 'restart')
-          return run(viewer, visible.value, await toCommand(action, stored.state, by), input);
+          return run(viewer, visible.value, await resolveCommand(action, stored.state, by), input);
         const { subject } = visible.value.state;
         const state = await deps.subjects.readIfVisible(subject, viewer.siteUrl);
         if (state === undefined) return refused(NOT_VISIBLE[subject.kind]);

@@ -14,7 +14,7 @@ export const mayRetry = ({ requester, definition }: Approval, viewer: AccountId)
   viewer === requester || viewer === definition.owner;
 
 /** Reads nothing unless the outcome has actions, and is still the current one. */
-export async function failedActionsOf(
+export async function loadFailedActions(
   notifications: Pick<NotificationStore, 'loadAll'>,
   approval: Approval,
   viewer: AccountId,

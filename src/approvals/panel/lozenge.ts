@@ -9,7 +9,7 @@ import type { ApprovalServices } from '../services';
 /**
  * The stored state is still accurate during a pause, unless a decision or a deadline is waiting for the pause to end.
  */
-export async function lozengeFor(services: ApprovalServices, subject: SubjectKey, reader?: AccountId) {
+export async function loadLozenge(services: ApprovalServices, subject: SubjectKey, reader?: AccountId) {
   const { clock, quota, definitions, loadApprovals } = services;
   const all = await loadApprovals(subject);
   const isWaiting = all.some(({ state, pausedUntil }) => state.status === 'pending' && pausedUntil !== undefined);
@@ -22,18 +22,18 @@ export async function lozengeFor(services: ApprovalServices, subject: SubjectKey
   const archived = await findArchivedDefinitions(definitions, approvals);
   const lozenge = toLozenge(approvals, clock.now(), archived);
   const finalAt = shownFinalAt(approvals, clock.now(), archived);
-  return lozenge && finalAt ? { ...lozenge, label: await finalAtLabel(services, finalAt, reader) } : lozenge;
+  return lozenge && finalAt ? { ...lozenge, label: await buildFinalAtLabel(services, finalAt, reader) } : lozenge;
 }
 
 /** Runs at every view of a page, so it reads only the store. */
-export async function bylineFor(services: ApprovalServices, id: string, reader?: AccountId): Promise<Byline> {
+export async function loadByline(services: ApprovalServices, id: string, reader?: AccountId): Promise<Byline> {
   const { clock, definitions, loadApprovals } = services;
   const approvals = (await loadApprovals({ kind: 'page', id })).map(({ state }) => state);
   const archived = await findArchivedDefinitions(definitions, approvals);
   const byline = toByline(approvals, clock.now(), archived);
   const finalAt = shownFinalAt(approvals, clock.now(), archived);
-  return finalAt ? { ...byline, title: await finalAtLabel(services, finalAt, reader) } : byline;
+  return finalAt ? { ...byline, title: await buildFinalAtLabel(services, finalAt, reader) } : byline;
 }
 
-const finalAtLabel = async (services: ApprovalServices, finalAt: Instant, reader?: AccountId): Promise<string> =>
+const buildFinalAtLabel = async (services: ApprovalServices, finalAt: Instant, reader?: AccountId): Promise<string> =>
   `Approved, final at ${clockTime(finalAt, await resolveReaderZone(services, reader, 'cached'))}`;

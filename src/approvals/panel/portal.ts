@@ -31,9 +31,9 @@ const NOT_REPORTER = 'Only the person this request is for can reply.';
 const LATE = 'This no longer needs a reply. Reload the page to see what has changed.';
 const REFUSALS: Partial<Record<ApprovalRefusal, string>> = { 'not-allowed': NOT_REPORTER, 'no-answer-needed': LATE };
 
-export async function portalStatusFor(services: ApprovalServices, visit: PortalVisit): Promise<PortalStatus> {
-  const request = await ownRequest(services, visit);
-  return request === undefined ? NOTHING : statusOf(services, request);
+export async function readPortalStatus(services: ApprovalServices, visit: PortalVisit): Promise<PortalStatus> {
+  const request = await fetchOwnRequest(services, visit);
+  return request === undefined ? NOTHING : loadStatus(services, request);
 }
 
 /** Answers a question or submits again, and returns the status after that. */
@@ -43,7 +43,7 @@ export async function replyInPortal(
   payload: unknown,
 ): Promise<Answer<PortalStatus>> {
   const { id, text: typed, requestId } = parseOrThrow(portalReplyInput, payload, 'input');
-  const request = await ownRequest(services, visit);
+  const request = await fetchOwnRequest(services, visit);
   if (request === undefined) return refused(NOT_REPORTER);
   const text = typed.trim();
   if (!/[^\s\p{Cf}]/u.test(text)) return refused('Write your reply first.', 'text');
@@ -60,7 +60,7 @@ export async function replyInPortal(
     const result = await services.upkeep.handle(stored, toCommand(ask, visit.viewer, text), cause);
     if (!result.ok) return refused(REFUSALS[result.error.code] ?? 'Your reply can’t be sent now. Try again later.');
   }
-  return answered(await statusOf(services, request));
+  return answered(await loadStatus(services, request));
 }
 
 const idOf = ({ id }: Approval, { sequence }: OpenAsk): string => `${id}:${sequence}`;
@@ -77,7 +77,7 @@ const isShown = ({ terms, definition }: Approval, { shown }: OwnRequest): boolea
  * Undefined unless the visitor is the reporter. Reads as the app, because Forge can't make calls for an account without
  * a license.
  */
-async function ownRequest(
+async function fetchOwnRequest(
   { jira, portalSection }: ApprovalServices,
   { key, viewer }: PortalVisit,
 ): Promise<OwnRequest | undefined> {
@@ -88,7 +88,7 @@ async function ownRequest(
   return { subject: { kind: 'work-item', id: item.id }, item, shown };
 }
 
-async function statusOf(services: ApprovalServices, request: OwnRequest): Promise<PortalStatus> {
+async function loadStatus(services: ApprovalServices, request: OwnRequest): Promise<PortalStatus> {
   const { clock, store, queries } = services;
   const { subject, shown } = request;
   const rows = await store.getMany([entryRef(subject), waitingRef(subject)]);
@@ -101,11 +101,11 @@ async function statusOf(services: ApprovalServices, request: OwnRequest): Promis
   const refusals = refusedStartsIn(entry, all, decidingApprovals).filter(({ definition }) =>
     shown.includes(definition),
   );
-  const missed = (await Promise.all(refusals.map((each) => stillDue(services, request, each)))).flat();
+  const missed = (await Promise.all(refusals.map((each) => loadDefinitionIfDue(services, request, each)))).flat();
   const entries = await Promise.all(
     decidingApprovals
       .filter(({ approval }) => !missed.some(({ id }) => id === approval.definition.id))
-      .map((each) => entryOf(services, each, all)),
+      .map((each) => buildEntry(services, each, all)),
   );
   return {
     isStartWaiting: waitingToStart(subject, rows, stored).some((each) => shown.includes(each)) || undefined,
@@ -128,7 +128,7 @@ const refusedStartsIn = (
     );
 
 /** The definition of a refused start, unless it has stopped applying or the request has been closed since. */
-async function stillDue(
+async function loadDefinitionIfDue(
   { definitions }: ApprovalServices,
   { item }: OwnRequest,
   { definition: id, at }: SubjectEntry['starts'][number],
@@ -139,7 +139,7 @@ async function stillDue(
   return appliesTo(definition, 'work-item', state.facts) ? [definition] : [];
 }
 
-async function entryOf(
+async function buildEntry(
   { remarks }: ApprovalServices,
   { approval, state }: DecidingApproval,
   all: readonly Approval[],

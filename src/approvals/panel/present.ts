@@ -14,7 +14,7 @@ import type { ApprovalView } from '../views/contract';
 import { allowedActionsOf, allowedActionsWithoutRole } from '../views/may-view';
 import { refusedText } from '../views/words';
 import type { PanelDeps } from './deps';
-import { failedActionsOf } from './failed-actions';
+import { loadFailedActions } from './failed-actions';
 import { createViewerAccess, kindOf } from './viewer';
 
 const MAX_CONCURRENT = 4;
@@ -27,12 +27,12 @@ function createPresentation({
   audit,
   words,
 }: Pick<PanelDeps, 'clock' | 'roles' | 'notifications' | 'audit' | 'words'>) {
-  const present = (stored: readonly StoredApproval[], viewer: AccountId) => toViews(stored, viewer, true);
+  const present = (stored: readonly StoredApproval[], viewer: AccountId) => buildViews(stored, viewer, true);
 
   /** Makes no call to Jira or Confluence, and so offers only the actions that need no admin rights. */
-  const presentUnchecked = (stored: readonly StoredApproval[], viewer: AccountId) => toViews(stored, viewer, false);
+  const presentUnchecked = (stored: readonly StoredApproval[], viewer: AccountId) => buildViews(stored, viewer, false);
 
-  function toViews(
+  function buildViews(
     stored: readonly StoredApproval[],
     viewer: AccountId,
     checksRights: boolean,
@@ -47,7 +47,7 @@ function createPresentation({
         ),
         readComments(each, audit.read),
         checksRights && dependsOnRole ? roles.fetchViewerRole(each.state, each.state.subject) : undefined,
-        failedActionsOf(notifications, each.state, viewer),
+        loadFailedActions(notifications, each.state, viewer),
       ]);
       const may = role === undefined ? plain : allowedActionsOf(each.state, { id: viewer, role }, at);
       const view = toApprovalView(each.state, {
@@ -69,7 +69,7 @@ function createPresentation({
     viewer: Viewer,
     { checksRights = true } = {},
   ): Promise<Answer<ApprovalView>> {
-    const [view] = await toViews([stored], viewer.accountId, checksRights).catch((error: unknown) => {
+    const [view] = await buildViews([stored], viewer.accountId, checksRights).catch((error: unknown) => {
       if (!checksRights || !(error instanceof TransientError)) throw error;
       return presentUnchecked([stored], viewer.accountId);
     });

@@ -32,7 +32,7 @@ const startInput = z.extend(previewInput, { requestId, readsRightsLater: z.optio
 export function createSubjectCalls(deps: PanelContext) {
   const { access, definitions } = deps;
 
-  const approvalsOn = async (
+  const visitApprovals = async (
     { subject, version, versionAt }: ShownSubject,
     { accountId }: Viewer,
   ): Promise<readonly StoredApproval[]> =>
@@ -56,11 +56,11 @@ export function createSubjectCalls(deps: PanelContext) {
       access: 'user',
       input: listInput,
       async run(input, viewer): Promise<Answer<SubjectView>> {
-        const found = await access.subject(onPage(viewer, input?.pageId));
+        const found = await access.fetchSubject(onPage(viewer, input?.pageId));
         if (!found.ok) return found.error;
         const { subject, version } = found.value;
         const [stored, { definitions: offered, allowsDirect }, connection] = await Promise.all([
-          approvalsOn(found.value, viewer),
+          visitApprovals(found.value, viewer),
           definitions.listOffered(subject),
           deps.connections.loadDefault(),
         ]);
@@ -99,7 +99,7 @@ export function createSubjectCalls(deps: PanelContext) {
       access: 'user',
       input: getInput,
       async run({ approvalId }, viewer): Promise<Answer<{ approval: ApprovalView; text: string }>> {
-        const visible = await access.approval(viewer, approvalId);
+        const visible = await access.loadApproval(viewer, approvalId);
         if (!visible.ok) return visible.error;
         const shown = await deps.showOne(visible.value.stored, viewer);
         return shown.ok ? answered({ approval: shown.value, text: truncateText(visible.value.state.text) }) : shown;
@@ -147,7 +147,7 @@ export function createSubjectCalls(deps: PanelContext) {
       access: 'user',
       input: historyInput,
       async run(input, viewer): Promise<Answer<HistoryView>> {
-        const visible = await access.approval(viewer, input.approvalId);
+        const visible = await access.loadApproval(viewer, input.approvalId);
         if (!visible.ok) return visible.error;
         const { stored, state } = visible.value;
         const read = readHistory(stored, deps.audit.read, input.from);

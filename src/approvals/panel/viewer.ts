@@ -55,7 +55,7 @@ export function createViewerAccess({
   loadApprovals,
   checkVersions,
 }: Pick<PanelDeps, 'loadApprovals' | 'checkVersions' | 'clock' | 'subjects' | 'approvals'>) {
-  async function subject(viewer: Viewer): Promise<Result<ShownSubject, RefusedAnswer>> {
+  async function fetchSubject(viewer: Viewer): Promise<Result<ShownSubject, RefusedAnswer>> {
     const { place, siteUrl } = viewer;
     const state = 'id' in place ? await subjects.readAsViewer(place, siteUrl) : undefined;
     return state === undefined ? err(noSubject(viewer)) : ok(state);
@@ -65,23 +65,23 @@ export function createViewerAccess({
    * On a work item or page, loads an approval only if it belongs to that subject. Elsewhere, loads it only if the
    * viewer is a participant.
    */
-  async function approval(viewer: Viewer, id: ApprovalId): Promise<Result<VisibleApproval, RefusedAnswer>> {
-    if (viewer.place.kind === 'nowhere') return ownApproval(viewer, id);
-    const [state, stored] = await Promise.all([subject(viewer), find(id)]);
+  async function loadApproval(viewer: Viewer, id: ApprovalId): Promise<Result<VisibleApproval, RefusedAnswer>> {
+    if (viewer.place.kind === 'nowhere') return loadOwnApproval(viewer, id);
+    const [state, stored] = await Promise.all([fetchSubject(viewer), find(id)]);
     if (!state.ok) return state;
     if (stored === undefined || !isSameSubject(stored.state.subject, state.value.subject)) return err(notFound(viewer));
-    return ok(await toVisible(stored, state.value));
+    return ok(await checkVersion(stored, state.value));
   }
 
-  async function ownApproval(viewer: Viewer, id: ApprovalId): Promise<Result<VisibleApproval, RefusedAnswer>> {
+  async function loadOwnApproval(viewer: Viewer, id: ApprovalId): Promise<Result<VisibleApproval, RefusedAnswer>> {
     const stored = await find(id);
     if (stored === undefined || !isParticipant(stored.state, viewer.accountId, clock.now()))
       return err(notFound(viewer));
     const state = await subjects.readAsViewer(stored.state.subject, viewer.siteUrl);
-    return state === undefined ? err(notFound(viewer)) : ok(await toVisible(stored, state));
+    return state === undefined ? err(notFound(viewer)) : ok(await checkVersion(stored, state));
   }
 
-  async function toVisible(stored: StoredApproval, state: ShownSubject): Promise<VisibleApproval> {
+  async function checkVersion(stored: StoredApproval, state: ShownSubject): Promise<VisibleApproval> {
     if (!hasUncheckedVersion(stored.state, state)) return { stored, state };
     const checked = await checkVersions(await loadApprovals(state.subject), state);
     return { stored: checked.find(({ id }) => id === stored.id) ?? stored, state };
@@ -92,7 +92,7 @@ export function createViewerAccess({
     return stored === undefined || isDeleted(stored.state) ? undefined : stored;
   }
 
-  return { subject, approval };
+  return { fetchSubject, loadApproval };
 }
 
 /** The refusal for a viewer who isn't looking at a subject that they can open. */

@@ -49,7 +49,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
   const { store, queries, definitions, upkeep, connections } = deps;
 
   /** A brief panel only has to know whether anything can be requested, and the lists of definitions grow with the site. */
-  const offerOn = async (subject: LocatedSubject, { isBrief }: PanelOptions) =>
+  const loadOffer = async (subject: LocatedSubject, { isBrief }: PanelOptions) =>
     isBrief && (await deps.directSettings.isStoredAsOn())
       ? { ids: [], allowsDirect: true }
       : definitions.listOfferedIds(subject);
@@ -62,7 +62,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
   ): Promise<PanelSnapshot> {
     const [rows, { ids: offered, allowsDirect }, connection] = await Promise.all([
       store.getMany([entryRef(subject), waitingRef(subject)]),
-      offerOn(subject, options),
+      loadOffer(subject, options),
       connections.loadDefault(),
     ]);
     const entry = parseEntry(rows.get(entryRef(subject).key));
