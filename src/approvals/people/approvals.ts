@@ -43,7 +43,7 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
   const later = createLaterSteps(services);
 
   /** Leaves out the approvals whose subject the admin can't open. */
-  async function namesOf(all: readonly Approval[]): Promise<ReadonlyMap<string, PlaceName>> {
+  async function fetchVisibleNames(all: readonly Approval[]): Promise<ReadonlyMap<string, PlaceName>> {
     const visible = await viewerNames.fetchVisible(all.map(({ subject }) => subject));
     return new Map(
       all.flatMap(({ id, subject }): [string, PlaceName][] => {
@@ -55,24 +55,24 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
   }
 
   /** Reads the subject only if a step excludes people who are named there. */
-  async function involvedIn(approval: Approval): Promise<InvolvedPeople> {
+  async function fetchInvolved(approval: Approval): Promise<InvolvedPeople> {
     const isNeeded = approval.steps.some(({ exclude }) =>
       exclude.some((each) => each !== 'requester' && each !== 'earlier-deciders'),
     );
-    return (isNeeded ? (await later.stateOf(approval))?.involved : undefined) ?? {};
+    return (isNeeded ? (await later.fetchState(approval))?.involved : undefined) ?? {};
   }
 
   /** Whether a later step would find the new approver again, which would turn two signatures into one. */
   async function isAskedLater(approval: Approval, { from, to }: Handover): Promise<boolean> {
     if (!passesOnApprover(approval, from) && actingRequester(approval) !== from) return false;
-    return (await later.naming(approval, lookupsAheadOf(approval, from), to)).surely.length > 0;
+    return (await later.findStepsNaming(approval, lookupsAheadOf(approval, from), to)).surely.length > 0;
   }
 
-  async function warningsFor(approval: Approval, { from, to }: Handover): Promise<ReplacementWarnings> {
+  async function findWarnings(approval: Approval, { from, to }: Handover): Promise<ReplacementWarnings> {
     const ahead = lookupsAheadOf(approval, from);
     const [former, successor] = await Promise.all([
-      later.naming(approval, ahead, from),
-      later.naming(approval, ahead, to),
+      later.findStepsNaming(approval, ahead, from),
+      later.findStepsNaming(approval, ahead, to),
     ]);
     return {
       mayBeAskedTwice: mayShareSteps(approval, { from, to }, successor.maybe),
@@ -83,12 +83,12 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
   async function check(id: string, handover: Handover): Promise<PlaceCheck> {
     const approval = (await approvals.load(id))?.state;
     if (approval === undefined || !dependsOn(approval, handover.from)) return { obstacle: 'gone' };
-    const obstacle = obstacleIn(approval, handover, await involvedIn(approval));
+    const obstacle = obstacleIn(approval, handover, await fetchInvolved(approval));
     if (obstacle !== undefined) return { obstacle };
     if (await isAskedLater(approval, handover)) return { obstacle: 'has-place' };
     const mayOpen = await access.fetchAccess(approval.subject, handover.to);
     if (mayOpen !== 'yes') return { obstacle: mayOpen === 'no' ? 'no-access' : 'access-unknown' };
-    return warningsFor(approval, handover);
+    return findWarnings(approval, handover);
   }
 
   return {
@@ -99,7 +99,7 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
       const { approvals: found, cursor } = await personReferences.findOpenApprovals(person, from, (each) =>
         dependsOn(each, person),
       );
-      const names = await namesOf(found);
+      const names = await fetchVisibleNames(found);
       const shown = found.flatMap((each) => {
         const name = names.get(each.id);
         return name === undefined ? [] : [{ id: each.id, ...name, waits: waitsFor(each, person) }];
@@ -107,7 +107,8 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
       return { places: shown, hidden: found.length - shown.length, cursor };
     },
 
-    findNames: async (ids) => namesOf((await queries.loadMany(ids.map(toApprovalId))).map(({ state }) => state)),
+    findNames: async (ids) =>
+      fetchVisibleNames((await queries.loadMany(ids.map(toApprovalId))).map(({ state }) => state)),
 
     async apply(place, { id, by, from, to, reason, isBulk }) {
       const stored = await approvals.load(place);

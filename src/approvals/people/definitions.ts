@@ -33,15 +33,15 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
   }
 
   /** Calls Jira once per invocation. */
-  const groupsOf = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, 0)));
-  const groupsFor = async ({ steps }: Definition, person: AccountId) =>
-    steps.some(({ asks }) => asks.type === 'group') ? groupsOf(person) : [];
+  const fetchGroupsOnce = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, 0)));
+  const fetchGroupsIfNeeded = async ({ steps }: Definition, person: AccountId) =>
+    steps.some(({ asks }) => asks.type === 'group') ? fetchGroupsOnce(person) : [];
 
-  async function obstacleIn(definition: Definition, handover: Handover): Promise<ReplacementObstacle | undefined> {
+  async function findObstacle(definition: Definition, handover: Handover): Promise<ReplacementObstacle | undefined> {
     // A space's definition acts with its owner's access.
     const owned = definition.owner === handover.from ? definition.space : undefined;
     if (owned !== undefined && (await unlessRefused(isShutOut(owned, handover.to)))) return 'no-access';
-    const groups = (await groupsFor(definition, handover.to)) ?? [];
+    const groups = (await fetchGroupsIfNeeded(definition, handover.to)) ?? [];
     if (wouldHoldTwoSeats(definition, handover, groups)) return 'has-place';
     return wouldMissQuorum(definition, handover, groups) ? 'not-asked' : undefined;
   }
@@ -53,7 +53,7 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
     if (present === undefined) return 'gone';
     if (rolesInDefinition(present, from).length === 0)
       return rolesInDefinition(present, to).length > 0 ? 'replaced' : 'gone';
-    return (await obstacleIn(present, replacement)) ?? saveWith(present, replacement);
+    return (await findObstacle(present, replacement)) ?? saveWith(present, replacement);
   }
 
   async function saveWith(present: Definition, replacement: Replacement): Promise<PlaceResult | undefined> {
@@ -90,8 +90,8 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
       if (definition === undefined || rolesInDefinition(definition, handover.from).length === 0)
         return { obstacle: 'gone' };
       return {
-        obstacle: await obstacleIn(definition, handover),
-        mayBeAskedTwice: mayBeInTwoSteps(definition, handover, await groupsFor(definition, handover.to)),
+        obstacle: await findObstacle(definition, handover),
+        mayBeAskedTwice: mayBeInTwoSteps(definition, handover, await fetchGroupsIfNeeded(definition, handover.to)),
       };
     },
 

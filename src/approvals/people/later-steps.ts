@@ -15,29 +15,29 @@ type Finding = { readonly surely: readonly Step[]; readonly maybe: readonly Step
 
 /** Determines who an approval's later steps would ask now. Reads are cached for the invocation. */
 export function createLaterSteps({ approverLookup, lists, subjects }: Deps) {
-  const groupsOf = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, 0)));
-  const stateOf = lazilyFor(
+  const fetchGroupsOnce = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, 0)));
+  const fetchState = lazilyFor(
     ({ subject }: Approval): Promise<SubjectState | undefined> => unlessRefused(subjects.read(subject)),
     ({ id }) => id,
   );
 
   /** Undefined if it is unknown whether the step names the person. */
-  async function names(approval: Approval, step: Step, person: AccountId): Promise<boolean | undefined> {
+  async function isNamedInStep(approval: Approval, step: Step, person: AccountId): Promise<boolean | undefined> {
     const isOnSubject = step.asks.type === 'field' || step.asks.type === 'page-owner';
-    const state = isOnSubject ? await stateOf(approval) : emptyStateOf(approval);
+    const state = isOnSubject ? await fetchState(approval) : emptyStateOf(approval);
     const named = state && (await unlessRefused(approverLookup.fetchPrincipals(approval, step, state, 0)));
     if (named === undefined || named.isCut) return undefined;
     if (named.users.includes(person)) return true;
-    return named.groups.length > 0 && (await groupsOf(person))?.some((id) => named.groups.includes(id));
+    return named.groups.length > 0 && (await fetchGroupsOnce(person))?.some((id) => named.groups.includes(id));
   }
 
   return {
-    stateOf,
+    fetchState,
 
     /** Which of these steps name the person. */
-    async naming(approval: Approval, steps: readonly Step[], person: AccountId): Promise<Finding> {
+    async findStepsNaming(approval: Approval, steps: readonly Step[], person: AccountId): Promise<Finding> {
       const asking = steps.filter((step) => !isReplacedIn(step, person));
-      const answers = await inParallel(1, asking, (step) => names(approval, step, person));
+      const answers = await inParallel(1, asking, (step) => isNamedInStep(approval, step, person));
       return {
         surely: asking.filter((_, index) => answers[index] === true),
         maybe: asking.filter((_, index) => answers[index] !== false),
