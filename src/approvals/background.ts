@@ -41,7 +41,7 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
       ({ isBulk }) => (isBulk ? 'routine' : undefined),
     ),
     archivedTask.handledBy(async (task) =>
-      (await import('./settings/archived-definition')).followArchiving(services, task),
+      (await import('./settings/archived-definition')).syncArchiving(services, task),
     ),
     deletedProjectTask.handledBy(async (task) =>
       (await import('./events/deleted-project')).cancelInDeletedProject(services, task),

@@ -38,7 +38,7 @@ const peopleNamedIn = ({ steps }: Definition): readonly AccountId[] => [
 ];
 
 /** The warnings that a list shows beside these definitions. */
-export async function warningsOn(deps: WarningDeps, definitions: readonly Definition[]): Promise<Warnings> {
+export async function findDefinitionWarnings(deps: WarningDeps, definitions: readonly Definition[]): Promise<Warnings> {
   const profiles = await unlessRefused(deps.profiles.fetchByIds(definitions.flatMap(peopleNamedIn)));
   const deactivated = definitions.flatMap((each) => {
     const names = peopleNamedIn(each).flatMap((id) => {
@@ -79,7 +79,7 @@ export function createActivityCalls(deps: Deps) {
     return { approvals: [...open.values()], isCut: false };
   }
 
-  async function lastChanges(active: readonly Definition[]): Promise<DefinitionActivity['changedAt']> {
+  async function loadChangeTimes(active: readonly Definition[]): Promise<DefinitionActivity['changedAt']> {
     const all = [...active, ...(await definitions.list('archived'))];
     const entries = await store.getMany(
       all.map(({ id, version }) => ({ entity: 'audit', key: auditKey(id, version) })),
@@ -94,8 +94,8 @@ export function createActivityCalls(deps: Deps) {
         const active = await definitions.list('active');
         const [counted, changedAt, warnings] = await Promise.all([
           countByDefinition(deps, { ...admin, product: 'jira' }, await readOpen()),
-          lastChanges(active),
-          warningsOn(deps, active),
+          loadChangeTimes(active),
+          findDefinitionWarnings(deps, active),
         ]);
         return answered({ ...counted, ...warnings, changedAt });
       },

@@ -19,17 +19,17 @@ const MAX_WITHOUT_PAUSE = 10;
 /**
  * No one can request an archived definition again, so no notice may ask for that until it is restored.
  */
-export function followArchiving(services: ApprovalServices, progress: Progress): Promise<void> {
+export function syncArchiving(services: ApprovalServices, progress: Progress): Promise<void> {
   const { definition, changedAt = 0, queuedAt } = progress;
   return runChainStep(services, { kind: 'archived', id: `${definition}:${changedAt}`, queuedAt }, async () => {
-    const next = await followPage(services, progress);
+    const next = await syncBatch(services, progress);
     if (next === undefined) return undefined;
     return { task: (at) => archivedTask.of({ ...progress, ...next, queuedAt: at }), pauseSeconds: PAUSE_SECONDS };
   });
 }
 
 /** Handles one page of approvals, and goes on to the next stage if that was the last. Returns where to continue. */
-async function followPage(services: ApprovalServices, progress: Progress): Promise<Position | undefined> {
+async function syncBatch(services: ApprovalServices, progress: Progress): Promise<Position | undefined> {
   const { definitions, listed, queries, approvals } = services;
   const { definition, stage, from } = progress;
   const name = STAGES[stage];
@@ -54,5 +54,5 @@ async function followPage(services: ApprovalServices, progress: Progress): Promi
   const last = page.cursor === undefined ? undefined : page.approvals.at(-1);
   if (last !== undefined) return { stage, from: `${positionOf(last)}~` };
   const next = { stage: stage + 1, from: undefined };
-  return affected.length > MAX_WITHOUT_PAUSE ? next : followPage(services, { ...progress, ...next });
+  return affected.length > MAX_WITHOUT_PAUSE ? next : syncBatch(services, { ...progress, ...next });
 }

@@ -33,7 +33,7 @@ const STILL_THERE = refused('The work item or page still exists. Open it, and ca
 
 /** Calls for approvals that need an administrator, and for the history of any approval. */
 export function createAttentionCalls({ approvals, upkeep, queries, audit, messagesOf, names }: AttentionDeps) {
-  async function stuck(
+  async function listStuck(
     cursor?: string,
     withoutTitles = false,
   ): Promise<{ rows: readonly AttentionEntry[]; cursor?: string }> {
@@ -50,7 +50,7 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
     /** Returns only the newest stuck approvals. `approvals/stuck` pages through all of them. */
     'approvals/attention': call({
       access: 'admin',
-      run: async (): Promise<Answer<readonly AttentionEntry[]>> => answered((await stuck()).rows),
+      run: async (): Promise<Answer<readonly AttentionEntry[]>> => answered((await listStuck()).rows),
     }),
 
     /** Newest first. */
@@ -58,7 +58,7 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
       access: 'admin',
       input: z.extend(pageInput, { withoutTitles: z.optional(z.boolean()) }),
       run: async ({ cursor, withoutTitles }): Promise<Answer<{ rows: readonly AttentionEntry[]; cursor?: string }>> =>
-        answered(await stuck(cursor, withoutTitles)),
+        answered(await listStuck(cursor, withoutTitles)),
     }),
 
     /** A deleted subject looks the same as a hidden one, so an admin has to confirm a deletion whose event was lost. */

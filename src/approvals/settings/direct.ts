@@ -9,13 +9,13 @@ export const directInput = z.object({ isOn: z.boolean(), details: z.array(z.stri
 
 /** The settings of the built-in definition. */
 export function createDirectCalls({ directSettings }: { directSettings: Pick<DirectSettingsStore, 'load' | 'save'> }) {
-  async function view(): Promise<Answer<DirectView>> {
+  async function loadView(): Promise<Answer<DirectView>> {
     const { isOn, details, watched } = await directSettings.load();
     return answered({ isOn, details, watched });
   }
 
   return {
-    'direct/get': call({ access: 'admin', run: view }),
+    'direct/get': call({ access: 'admin', run: loadView }),
 
     /** Omitted settings stay as they are. Open requests keep the settings that they started with. */
     'direct/save': call({
@@ -25,7 +25,7 @@ export function createDirectCalls({ directSettings }: { directSettings: Pick<Dir
         const faults = checkDirectSettings(change);
         if (faults.length > 0) return refusedFor(faults);
         await directSettings.save(change, accountId);
-        return view();
+        return loadView();
       },
     }),
   };

@@ -106,16 +106,16 @@ export function createEditing(deps: EditingDeps) {
     return admin === undefined || isSameSpace(found?.definition.space, admin.space) ? found : undefined;
   }
 
-  async function targetOf(input: z.output<typeof checkInput>, author: Author): Promise<Result<Target, Refusal>> {
+  async function resolveTarget(input: z.output<typeof checkInput>, author: Author): Promise<Result<Target, Refusal>> {
     const { admin } = author;
     const stored = input.id && (await find(input.id, author))?.definition;
     if (input.id !== undefined && stored === undefined) return err(GONE);
     if (admin !== undefined) return ok({ space: admin.space, stored, admin });
-    if (stored === undefined) return newTarget(input.space);
+    if (stored === undefined) return resolveNewTarget(input.space);
     return ok({ stored, space: stored.space && ((await spaces.fetchById(stored.space)) ?? stored.space) });
   }
 
-  async function newTarget(wanted: z.output<typeof target.space>): Promise<Result<Target, Refusal>> {
+  async function resolveNewTarget(wanted: z.output<typeof target.space>): Promise<Result<Target, Refusal>> {
     if (wanted === undefined) return ok({});
     const space = await spaces.fetchByKey(wanted);
     return space ? ok({ space }) : err(refused(`Baton can’t find the ${spaceText(wanted)}.`, 'space'));
@@ -154,12 +154,12 @@ export function createEditing(deps: EditingDeps) {
     return { faults, warnings: warnings.size === 0 ? undefined : [...warnings].map(([text, id]) => ({ id, text })) };
   }
 
-  const withIds = async (draft: UnsavedDraft, { space, stored }: Target): Promise<UnsavedDraft> =>
+  const resolveIds = async (draft: UnsavedDraft, { space, stored }: Target): Promise<UnsavedDraft> =>
     space?.product === 'confluence'
       ? vocabulary.resolveDraftSpaces(draft, mapDefinitionIds)
       : vocabulary.resolveDraft(draft, mapDefinitionIds, stored?.owner);
 
-  async function nameTaken(name: string, { space, stored }: Target): Promise<Fault> {
+  async function describeTakenName(name: string, { space, stored }: Target): Promise<Fault> {
     const proposed = space && nameInSpace(name, space);
     const isFree = proposed && !(await definitions.isNameTaken({ id: stored?.id, name: proposed, space }));
     const hint = isFree ? `. Try “${proposed}”` : '';
@@ -171,7 +171,7 @@ export function createEditing(deps: EditingDeps) {
 
   const checkName = async ({ name }: UnsavedDraft, where: Target): Promise<readonly Fault[]> =>
     (await definitions.isNameTaken({ id: where.stored?.id, name, space: where.space }))
-      ? [await nameTaken(name, where)]
+      ? [await describeTakenName(name, where)]
       : [];
 
   const isFull = async (space: OwningSpace | undefined): Promise<boolean> =>
@@ -182,26 +182,31 @@ export function createEditing(deps: EditingDeps) {
    * A space's definition acts with its owner's access. Editing it in Jira's settings keeps an active owner, so that the
    * definition doesn't gain a Jira admin's access, or stop working in a space that this admin can't open.
    */
-  async function ownerFor({ space, stored, admin }: Target, { accountId }: Author): Promise<AccountId> {
+  async function resolveOwner({ space, stored, admin }: Target, { accountId }: Author): Promise<AccountId> {
     if (space === undefined || stored === undefined || admin !== undefined) return accountId;
     const active = await unlessRefused(profiles.fetchActiveStatus([stored.owner], 0));
     return active === undefined || active.get(stored.owner) ? stored.owner : accountId;
   }
 
-  async function refusalFor(refusal: SaveRefusal, name: string, where: Target, viewer: AccountId): Promise<Refusal> {
+  async function describeSaveRefusal(
+    refusal: SaveRefusal,
+    name: string,
+    where: Target,
+    viewer: AccountId,
+  ): Promise<Refusal> {
     switch (refusal.type) {
       case 'gone':
         return GONE;
       case 'changed':
         return refuseOlderVersion(profiles, { ...refusal, field: 'version', viewer });
       case 'name-taken':
-        return refusedFor([await nameTaken(name, where)]);
+        return refusedFor([await describeTakenName(name, where)]);
       case 'faults':
         return refusedFor(refusal.faults);
     }
   }
 
-  async function readToSave(
+  async function prepareToSave(
     { definition: written, isImport }: z.output<typeof saveInput>,
     where: Target,
     confirms: boolean,
@@ -222,7 +227,7 @@ export function createEditing(deps: EditingDeps) {
   }
 
   /** A space admin who restores a definition becomes its owner, so the same checks apply as when saving. */
-  async function refusalToRestore(stored: Definition, admin: SpaceAdmin): Promise<Refusal | undefined> {
+  async function checkRestore(stored: Definition, admin: SpaceAdmin): Promise<Refusal | undefined> {
     const faults = await checkInSpace(deps, stored, { space: admin.space, admin, stored });
     if (faults.length > 0) return refused(`${refusedFor(faults).error} ${DUPLICATE}`);
     return (await isFull(admin.space)) ? FULL : undefined;
@@ -235,7 +240,7 @@ export function createEditing(deps: EditingDeps) {
 
   async function restore(found: StoredDefinition, { accountId, admin }: Author): Promise<Answer<DefinitionRow>> {
     const { definition: stored, state } = found;
-    const refusal = admin && state === 'archived' ? await refusalToRestore(stored, admin) : undefined;
+    const refusal = admin && state === 'archived' ? await checkRestore(stored, admin) : undefined;
     if (refusal !== undefined) return refusal;
     const moved = await definitions.restore(stored.id, accountId, admin && accountId);
     if (moved.ok) return answered(toDefinitionRow({ definition: moved.value, state: 'active' }));
@@ -259,23 +264,23 @@ export function createEditing(deps: EditingDeps) {
     find,
 
     async save(input: z.output<typeof saveInput>, author: Author): Promise<Answer<DefinitionView>> {
-      const found = await targetOf(input, author);
+      const found = await resolveTarget(input, author);
       if (!found.ok) return found.error;
       const where = found.value;
       const confirms = input.confirmsChannels && where.admin === undefined;
-      const draft = await readToSave(input, where, confirms);
+      const draft = await prepareToSave(input, where, confirms);
       if (!draft.ok) return draft.error;
-      const resolved = { ...(await withIds(draft.value, where)), id: input.id };
+      const resolved = { ...(await resolveIds(draft.value, where)), id: input.id };
       if (confirms) await confirm(draft.value, author.accountId);
-      const ownership = { space: where.space, owner: await ownerFor(where, author) };
+      const ownership = { space: where.space, owner: await resolveOwner(where, author) };
       const saved = await definitions.save(resolved, author.accountId, input.version, ownership);
       return saved.ok
         ? answered(toDefinitionView({ definition: saved.value, state: 'active' }))
-        : refusalFor(saved.error, resolved.name, where, author.accountId);
+        : describeSaveRefusal(saved.error, resolved.name, where, author.accountId);
     },
 
     async check(input: z.output<typeof checkInput>, author: Author): Promise<Answer<DraftCheck>> {
-      const found = await targetOf(input, author);
+      const found = await resolveTarget(input, author);
       if (!found.ok) return found.error;
       const where = found.value;
       const draft = await undefinedIfUnanswered(() => read(input.definition, where, inspect));
@@ -299,7 +304,7 @@ export function createEditing(deps: EditingDeps) {
     },
 
     async dryRun(input: z.output<typeof dryRunInput>, author: Author): Promise<Answer<DryRunView>> {
-      const found = await targetOf(input, author);
+      const found = await resolveTarget(input, author);
       if (!found.ok) return found.error;
       const where = found.value;
       const { space } = where;
@@ -308,8 +313,8 @@ export function createEditing(deps: EditingDeps) {
       const state = await readSubject(input.subject, space, author);
       if (!state.ok) return refused(state.error, 'subject.id');
 
-      const owner = await ownerFor(where, author);
-      const unsaved = { ...(await withIds(draft.value, { space })), ...UNSAVED, owner, space };
+      const owner = await resolveOwner(where, author);
+      const unsaved = { ...(await resolveIds(draft.value, { space })), ...UNSAVED, owner, space };
       const run = await dryRun(unsaved, state.value, author.accountId);
       return answered(await viewDryRun(run, state.value.subject, previewDelivery));
     },

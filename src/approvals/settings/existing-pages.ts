@@ -36,7 +36,7 @@ export function createExistingPageCalls(services: ApprovalServices) {
     viewer.product === 'confluence' ? guard(run)(input, viewer) : ONLY_PAGES;
 
   /** A run that can't go on ends here, so that no one has to wait for its next portion to find out. */
-  async function progressIn(space: OwningSpace): Promise<ExistingProgress | null> {
+  async function refreshProgress(space: OwningSpace): Promise<ExistingProgress | null> {
     const { load, checkOrStop } = createSpaceRun(services, space.id);
     const found = await load();
     const run = found && isUnderWay(found) && !(await checkOrStop(found, space)) ? await load() : found;
@@ -65,7 +65,7 @@ export function createExistingPageCalls(services: ApprovalServices) {
         if (!(await services.isLicensed())) return refused(refusalText('not-licensed', 'this page'));
         const definition = await loadUsableDefinition(services, input.definitionId, space);
         if (!definition.ok) return refused(definition.error, 'definitionId');
-        if ((await progressIn(space))?.state === 'running') return UNDER_WAY;
+        if ((await refreshProgress(space))?.state === 'running') return UNDER_WAY;
         const run = await createSpaceRun(services, space.id).start({ ...terms, by, timeZone, left: [...new Set(ids)] });
         return run === undefined ? UNDER_WAY : answered(progressOf(run));
       }),
@@ -73,7 +73,7 @@ export function createExistingPageCalls(services: ApprovalServices) {
 
     'existing/progress': call({
       access: 'user',
-      run: forAdmins(async (_input, { admin: { space } }) => answered(await progressIn(space))),
+      run: forAdmins(async (_input, { admin: { space } }) => answered(await refreshProgress(space))),
     }),
 
     'existing/stop': call({
@@ -82,7 +82,7 @@ export function createExistingPageCalls(services: ApprovalServices) {
         const { load, stop } = createSpaceRun(services, space.id);
         const run = await load();
         if (run !== undefined) await stop(run, accountId);
-        return answered(await progressIn(space));
+        return answered(await refreshProgress(space));
       }),
     }),
   };

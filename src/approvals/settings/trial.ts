@@ -51,12 +51,12 @@ const definitionFor = (admin: AccountId): Definition => ({
 export function createTrialCalls(deps: Deps) {
   const { store, correlation, approvals, subjects, jira, notifications, words } = deps;
 
-  async function latest(): Promise<StoredApproval | undefined> {
+  async function loadLatest(): Promise<StoredApproval | undefined> {
     const { trial } = await loadProgress(store);
     return trial === undefined ? undefined : approvals.load(toApprovalId(trial));
   }
 
-  async function view(approval: Approval | undefined, viewer: AccountId): Promise<Answer<TrialView>> {
+  async function loadView(approval: Approval | undefined, viewer: AccountId): Promise<Answer<TrialView>> {
     if (approval === undefined) return answered({ state: 'none' });
     const { id, steps, subject, requester, status } = approval;
     const groups = steps.map((step) => ({ readers: readersOf(step) }));
@@ -73,7 +73,7 @@ export function createTrialCalls(deps: Deps) {
   return {
     'trial/get': call({
       access: 'admin',
-      run: async (_input, { accountId }) => view((await latest())?.state, accountId),
+      run: async (_input, { accountId }) => loadView((await loadLatest())?.state, accountId),
     }),
 
     /** The newest work item that the caller has reported. */
@@ -98,13 +98,13 @@ export function createTrialCalls(deps: Deps) {
         const begun = await approvals.begin(definitionFor(accountId), request, correlation);
         if (!begun.ok) return refused(refusedText(begun.error, 'work-item'));
 
-        const previous = await latest();
+        const previous = await loadLatest();
         if (previous?.state.status === 'pending' && previous.id !== begun.value.id) {
           const cause = { id: `trial:${input.requestId}`, correlation, present: previous.state.subject };
           await deps.upkeep.handle(previous, { type: 'cancel', by: { id: accountId } }, cause);
         }
         await saveProgress(deps, accountId, { trial: begun.value.id });
-        return view(begun.value.state, accountId);
+        return loadView(begun.value.state, accountId);
       },
     }),
   };

@@ -41,14 +41,14 @@ const CAUSE: Record<UnknownAccessReason, string> = {
 /** Lists open steps with approvers who can't open the subject or whose access is unknown. */
 export function createWithoutAccessCalls({ store, queries, access, profiles, names }: Deps) {
   /** Checks access again, because Jira and Confluence send no event when a person gets access. */
-  async function problemOf(subject: Subject, people: readonly AccountId[]): Promise<Problem | undefined> {
+  async function diagnoseAccess(subject: Subject, people: readonly AccountId[]): Promise<Problem | undefined> {
     const answers = await inParallel(MAX_CONCURRENT, people, (id) => access.diagnose(subject, id));
     const item = subject.kind === 'page' ? 'page' : 'work item';
     const findings = [...new Set(answers)].filter((each) => each !== 'yes');
     if (findings.length === 0) return undefined;
     const peopleWith = (finding: (typeof findings)[number]) => people.filter((_, index) => answers[index] === finding);
     const problems = await inParallel(MAX_CONCURRENT, findings, async (finding) => {
-      const who = await namesOf(peopleWith(finding));
+      const who = await describePeople(peopleWith(finding));
       return finding === 'no'
         ? `${who} can’t open this ${item}. Give them access, or choose another approver.`
         : `Baton can’t confirm that ${who} can open this ${item}, so they can’t decide in Slack. ${CAUSE[finding]}`;
@@ -59,7 +59,7 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
     return { problem: problems.join(' '), withoutAccess: peopleWith('no'), unconfirmed };
   }
 
-  async function namesOf(people: readonly AccountId[]): Promise<string> {
+  async function describePeople(people: readonly AccountId[]): Promise<string> {
     const named = people.slice(0, MAX_NAMED);
     const found = await profiles.fetchByIds(named);
     const more = people.length > MAX_NAMED ? [`${people.length - MAX_NAMED} more`] : [];
@@ -77,7 +77,7 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
         const checks = stored.flatMap(({ state }) => accessChecksFor(state, rows));
         const visible = await names.fetchVisible(checks.map(({ approval }) => approval.subject));
         const entries = await inParallel(MAX_CONCURRENT, checks, async ({ approval, step, people }) => {
-          const problem = await problemOf(approval.subject, people);
+          const problem = await diagnoseAccess(approval.subject, people);
           const heading = attentionHeadingOf(approval, visible.has(subjectRef(approval.subject)));
           return problem === undefined ? [] : [{ ...heading, step: step.name, ...problem, since: step.openedAt }];
         });
