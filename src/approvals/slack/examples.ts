@@ -16,7 +16,7 @@ import { waitingView } from '../notify/inbox';
 import { reviewButton } from '../notify/slack/buttons';
 import { DECISION_KINDS } from '../schema/submission-schema';
 import { renderDetails } from './details';
-import { answerView, decisionForm, reassignForm } from './forms';
+import { answerView, reassignForm, renderDecisionForm } from './forms';
 import { toRequest, toTask } from './inbox';
 import { type DialogContent, dialogPart, renderDialog } from './reading/render';
 import { type FormContent, formBlocks, formView } from './request/view';
@@ -68,7 +68,7 @@ export async function approvalExamples(at: Instant): Promise<readonly SlackExamp
   const seat = { index: 0, step: { ...step, vote }, approver };
   const decisions = DECISION_KINDS.map(async (kind) => ({
     name: DECISION_LABEL[kind],
-    view: await decisionForm(approval, seat, { kind, by: account, change: undefined }, async () => people),
+    view: await renderDecisionForm(approval, seat, { kind, by: account, change: undefined }, async () => people),
   }));
   return [
     ...(await Promise.all(decisions)),

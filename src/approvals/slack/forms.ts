@@ -72,7 +72,7 @@ type FormRenderer = (
 const decisionRenderer =
   (kind: DecisionKind): FormRenderer =>
   (approval, opened, formContext) =>
-    approverForm(approval, opened, formContext, kind);
+    renderApproverForm(approval, opened, formContext, kind);
 
 const RENDERERS: Record<FormId, FormRenderer> = {
   'decide-approve': decisionRenderer('approve'),
@@ -80,17 +80,17 @@ const RENDERERS: Record<FormId, FormRenderer> = {
   'decide-request-changes': decisionRenderer('request-changes'),
   'decide-abstain': decisionRenderer('abstain'),
   'decide-vote': decisionRenderer('vote'),
-  'reassign-approval': approverForm,
-  'answer-question': answerForm,
-  details: detailsFor,
+  'reassign-approval': renderApproverForm,
+  'answer-question': renderAnswerForm,
+  details: renderDetailsForm,
 };
 
 /** Shows the details modal if the requested form existed only in an earlier app version. */
 export const buildForm: FormRenderer = (approval, opened, formContext) =>
-  (entryOf(RENDERERS, opened.action) ?? detailsFor)(approval, opened, formContext);
+  (entryOf(RENDERERS, opened.action) ?? renderDetailsForm)(approval, opened, formContext);
 
 /** Renders the form for a decision or, without a `kind`, the reassignment form. */
-async function approverForm(
+async function renderApproverForm(
   approval: Approval,
   { by, message, block, step: index, isAtHome, isSlackWaiting }: UserAction,
   formContext: FormContext,
@@ -102,8 +102,8 @@ async function approverForm(
   if (!seat.ok) return err(refused(seat.error, about));
   const seen = seenIn(approval, { message, block });
   const isStale = approval.outdatedAt !== undefined || (kind !== undefined && !hasSeen(approval, { by, seen }));
-  if (isStale) return err(await staleRefusal(about, { seen, isSlackWaiting }, formContext));
-  const shown = isAtHome ? await viewFor(approval, by, formContext.access) : viewAsShownIn(approval, message);
+  if (isStale) return err(await buildStaleRefusal(about, { seen, isSlackWaiting }, formContext));
+  const shown = isAtHome ? await resolveReaderView(approval, by, formContext.access) : viewAsShownIn(approval, message);
   if (kind === undefined) return ok(reassignForm(shown));
   const isOutside = readsFromOutside({ recipient: by, outside: message?.outside });
   // A channel message doesn't quote changes, so it doesn't prove that the person may see them.
@@ -111,7 +111,7 @@ async function approverForm(
   const quoted = mayQuote ? shown : approvalView(approval, 'unknown');
   const { change, sections } = cardOf(quoted, { id: by, seat: seat.value, outside: message?.outside });
   return ok({
-    ...(await decisionForm(shown, seat.value, { kind, by, change, sections }, known)),
+    ...(await renderDecisionForm(shown, seat.value, { kind, by, change, sections }, known)),
     private_metadata: formMetadata(seen, isForCustomer(approval, kind)),
   });
 }
@@ -126,7 +126,7 @@ const endsBlocks = ({ listing }: Approval, step: Seat['step'], kind: DecisionKin
   listing?.ends && canReject(step, kind) ? [{ type: 'section', text: mrkdwn(endsText(listing.ends, slackDate)) }] : [];
 
 /** Refuses a decision on changed content. It lists the changes only if the person's access is confirmed. */
-async function staleRefusal(
+async function buildStaleRefusal(
   about: ClickContext,
   { seen, isSlackWaiting }: Pick<UserAction, 'seen' | 'isSlackWaiting'>,
   { access }: FormContext,
@@ -134,7 +134,7 @@ async function staleRefusal(
   const { approval, by } = about;
   const code = approval.outdatedAt === undefined ? 'content-changed' : 'outdated';
   if (isSlackWaiting) return { ...refused(code, about), isTemporary: true };
-  const view = await viewFor(approval, by, access);
+  const view = await resolveReaderView(approval, by, access);
   return refused(code, view.access === 'yes' ? { ...about, seen } : about);
 }
 
@@ -155,7 +155,11 @@ function provisionalSeat(
     : seat;
 }
 
-async function viewFor(approval: Approval, reader: PersonId, access: FormContext['access']): Promise<View<Approval>> {
+async function resolveReaderView(
+  approval: Approval,
+  reader: PersonId,
+  access: FormContext['access'],
+): Promise<View<Approval>> {
   if (isExternal(reader)) return approvalView(approval, 'no');
   const { subject, requester, steps } = approval;
   const isOwn = requester === reader || steps.some(({ approvers }) => approvers.some(({ id }) => id === reader));
@@ -169,23 +173,23 @@ const accessRefusal = ({ access, subject }: View<Approval>): RefusedClick =>
     : { code: 'access-unknown', text: () => unknownAccessText(subject), forEveryone: false };
 
 /** Checks whether the person may see the details and the content. */
-export async function detailsView(
+export async function checkDetailsAccess(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
   access: FormContext['access'],
 ): Promise<Result<View<Approval>, RefusedClick>> {
   if (isDeleted(approval)) return err(refused('not-found'));
   if (message?.recipient === undefined && !isParticipant(approval, by)) return err(refused('not-involved'));
-  const view = await viewFor(approval, by, access);
+  const view = await resolveReaderView(approval, by, access);
   return view.access === 'yes' ? ok(view) : err(accessRefusal(view));
 }
 
-async function detailsFor(
+async function renderDetailsForm(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
   { at, known, commentsOf, access }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
-  const allowed = await detailsView(approval, { by, message }, access);
+  const allowed = await checkDetailsAccess(approval, { by, message }, access);
   if (!allowed.ok) return allowed;
   const view = allowed.value;
   const seat = seatOf(approval, by, { at });
@@ -195,14 +199,14 @@ async function detailsFor(
   return ok(renderDetails(view, { people, comments, at }, card));
 }
 
-async function answerForm(
+async function renderAnswerForm(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
   { commentsOf, access }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
   const question = message?.topic === 'question' ? questionAt(approval, eventSequence(message)) : undefined;
   if (question === undefined || !awaitsAnswer(approval, question)) return err(refused('no-answer-needed'));
-  const view = await viewFor(approval, by, access);
+  const view = await resolveReaderView(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
   const text = (await commentsOf(approval.id)).get(question.sequence);
   return ok(answerView(text));
@@ -272,7 +276,7 @@ const COMMENT_LABEL: Record<DecisionKind, string> = {
   vote: 'Comment',
 };
 
-export async function decisionForm(
+export async function renderDecisionForm(
   approval: View<Approval>,
   seat: Seat,
   { kind, by, change, sections = [] }: { kind: DecisionKind; by: PersonId } & CardChanges,

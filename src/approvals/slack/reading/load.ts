@@ -27,7 +27,7 @@ import { itemOf } from '../../notify/words/status';
 import type { ApprovalServices } from '../../services';
 import type { StoredApproval } from '../../store/store';
 import { attemptIn } from '../commands';
-import { buildForm, detailsView, type FormContext } from '../forms';
+import { buildForm, checkDetailsAccess, type FormContext } from '../forms';
 import { withQuestionAsFacts, withSmallPrint } from './facts';
 import { countLeft, onwardButtons } from './onward';
 import { type DialogContent, type DialogPosition, dialogPart, namedInDialog, renderDialog } from './render';
@@ -46,7 +46,7 @@ export async function loadDialog(
   stored: StoredApproval,
   click: UserAction,
 ): Promise<Result<ModalView, RefusedClick>> {
-  const allowed = await detailsView(stored.state, click, deps.access);
+  const allowed = await checkDetailsAccess(stored.state, click, deps.access);
   if (!allowed.ok) return allowed;
   const current = await deps.upkeep.readAndRefresh(stored).catch((error: unknown) => {
     if (!(error instanceof TransientError)) throw error;
@@ -55,7 +55,8 @@ export async function loadDialog(
 
   const { state: approval } = current.stored;
   if (click.action === 'reassign-approval') return buildForm(approval, click, deps);
-  if (click.action === 'details') return withWayOn(await buildForm(approval, click, deps), approval, click, deps);
+  if (click.action === 'details')
+    return addOnwardButtons(await buildForm(approval, click, deps), approval, click, deps);
   const attempt = attemptIn(click);
   if (attempt !== undefined) {
     const { digest } = fingerprintWithSameScheme(approval.basis, current.state.content, approval.terms.changes);
@@ -65,10 +66,10 @@ export async function loadDialog(
     }
     await deps.approvals.noteRefused(current.stored, attempt, deps.at);
   }
-  const content = await contentOf(deps, approval, current.state, click);
+  const content = await buildContent(deps, approval, current.state, click);
   const part = dialogPart(content, positionAfter(click, content));
   const view = ok(renderDialog(content, part, await lookUp(deps, namedInDialog(content, part))));
-  return content.refusal === undefined ? view : withWayOn(view, approval, click, deps);
+  return content.refusal === undefined ? view : addOnwardButtons(view, approval, click, deps);
 }
 
 const withBookmark = (form: ModalView, { block }: UserAction): ModalView => ({
@@ -76,7 +77,7 @@ const withBookmark = (form: ModalView, { block }: UserAction): ModalView => ({
   private_metadata: block && formMetadata(block, isPublicForm(form.private_metadata)),
 });
 
-const withWayOn = (
+const addOnwardButtons = (
   view: Result<ModalView, RefusedClick>,
   approval: Approval,
   click: UserAction,
@@ -93,7 +94,7 @@ const unreadable = ({ subject }: Approval): RefusedClick => ({
 const lookUp = ({ directory }: Deps, ids: readonly PersonId[]): Promise<People> =>
   directory.find([...new Set(ids)].flatMap((id) => (isExternal(id) ? [] : [id])));
 
-async function contentOf(
+async function buildContent(
   deps: Deps,
   approval: Approval,
   state: SubjectState,
@@ -116,7 +117,7 @@ async function contentOf(
     isTooLarge: state.content.isTooLarge,
     reading,
     card: cardOf(approval, { id: by, seat, comments, maxComments: Number.POSITIVE_INFINITY }),
-    request: seat && message?.listedIn !== undefined ? await requestIn(deps, approval, seat, message) : undefined,
+    request: seat && message?.listedIn !== undefined ? await composeRequest(deps, approval, seat, message) : undefined,
     token: message?.key ?? partToken(approval.id, step),
     seen: seenInRequest(approval),
     timeZone,
@@ -126,7 +127,7 @@ async function contentOf(
 }
 
 /** What the request would say if it had gone out alone. The reader's access has just been confirmed. */
-async function requestIn(
+async function composeRequest(
   deps: Deps,
   approval: Approval,
   { step }: Seat,

@@ -43,7 +43,7 @@ export async function admit(
 ): Promise<Result<AccessibleSubject, string>> {
   const { connections, jira, subjects, rights } = deps;
   if (!(await connections.all()).settings.actWithoutLogin) return err(SIGN_IN);
-  const account = await accountOfSender(deps, sender);
+  const account = await resolveSenderAccount(deps, sender);
   if (!account.ok) return account;
   const requester = account.value;
   // The account comes first, so that this refusal doesn't reveal whether the subject exists.
@@ -58,7 +58,7 @@ export async function admit(
   return mayOpen ? ok({ requester, state }) : err(notFound(reference));
 }
 
-async function accountOfSender(deps: Deps, sender: SlackOrigin): Promise<Result<AccountId, string>> {
+async function resolveSenderAccount(deps: Deps, sender: SlackOrigin): Promise<Result<AccountId, string>> {
   const { clientOf, people } = deps;
   const { resolveLink, resolveAccount, checkTrust } = people.trust;
   const found = await resolveAccount(sender.team, sender.user);
@@ -78,7 +78,7 @@ const MAX_CONCURRENT = 5;
 export type ChosenLookup = { readonly team: SlackOrigin['team']; readonly until: Instant };
 
 /** Finds the accounts of the chosen Slack users. Fails with a plain-text message naming anyone who can't be asked. */
-export async function accountsOfChosen(
+export async function resolveChosenAccounts(
   deps: Deps,
   { team, until }: ChosenLookup,
   users: readonly string[],
@@ -87,7 +87,7 @@ export async function accountsOfChosen(
   for (const some of inChunks(MAX_CONCURRENT, users)) {
     if (deps.clock.now() > until) throw new TransientError('lookups-unfinished', { retryAfterMs: 0 });
     const pairs = some.map((user) => ({ team, user: toSlackUserId(user) }));
-    found.push(...(await inParallel(MAX_CONCURRENT, pairs, (pair) => accountOfChosen(deps, pair))));
+    found.push(...(await inParallel(MAX_CONCURRENT, pairs, (pair) => resolveChosenAccount(deps, pair))));
     if (found.filter((each) => !each.ok).length >= MAX_NAMED) break;
   }
   const problems = found.flatMap((each) => (each.ok ? [] : [each.error]));
@@ -98,7 +98,7 @@ export async function accountsOfChosen(
 const MAX_NAMED = 3;
 
 /** A person whom Baton knows costs no call to Slack. */
-async function accountOfChosen(deps: Deps, pair: SlackPair): Promise<Result<AccountId, string>> {
+async function resolveChosenAccount(deps: Deps, pair: SlackPair): Promise<Result<AccountId, string>> {
   const { team, user } = pair;
   const found = await deps.people.trust.resolveAccount(team, user);
   if (found.ok) return found;

@@ -52,7 +52,7 @@ export async function loadContent(
     selected: selected && {
       ...selected,
       open: open && { since: open.startedAt, url: subject.url },
-      steps: await stepLines(deps, selected, admitted),
+      steps: await describeSteps(deps, selected, admitted),
     },
   };
 }
@@ -62,7 +62,7 @@ export const subjectHeadingOf = ({ subject, content: { version } }: SubjectState
 
 const MAX_NAMED = 5;
 
-async function stepLines(
+async function describeSteps(
   deps: Deps,
   definition: Definition,
   admitted: AccessibleSubject & Reader,
@@ -74,8 +74,8 @@ async function stepLines(
     ...cannotOpen.slice(0, MAX_NAMED),
     ...peopleIn(condition),
   ]);
-  const nameOf = await loadNames(deps, named);
-  const absences = await absenceLines(deps, steps, admitted);
+  const nameOf = await fetchNameLookup(deps, named);
+  const absences = await describeAbsences(deps, steps, admitted);
   return definition.steps.map((step, index) => {
     const isChosen = needsPeople(step, state.subject);
     const dry = steps[index];
@@ -90,7 +90,7 @@ async function stepLines(
 }
 
 /** Lists who is unavailable in each step and when they return. Never includes the reason. */
-export async function absenceLines(
+export async function describeAbsences(
   deps: Pick<Deps, 'profiles'>,
   steps: readonly DryRunStep[],
   reader: Reader,
@@ -99,7 +99,7 @@ export async function absenceLines(
     step.status === 'left-out' ? [] : people.filter(({ awayUntil }) => awayUntil !== undefined).slice(0, MAX_NAMED),
   );
   if (away.flat().length === 0) return new Map();
-  const nameOf = await loadNames(
+  const nameOf = await fetchNameLookup(
     deps,
     away.flat().map(({ id }) => id),
   );
@@ -112,7 +112,7 @@ export async function absenceLines(
 
 type NameOf = (id: PersonId) => string;
 
-export async function loadNames({ profiles }: Pick<Deps, 'profiles'>, ids: readonly PersonId[]): Promise<NameOf> {
+export async function fetchNameLookup({ profiles }: Pick<Deps, 'profiles'>, ids: readonly PersonId[]): Promise<NameOf> {
   const found = await profiles.fetchByIds(ids.flatMap((id) => (isExternal(id) ? [] : [id])));
   return (id) => (isExternal(id) ? emailOf(id) : (found.get(id)?.name ?? 'a colleague'));
 }

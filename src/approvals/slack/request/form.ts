@@ -24,8 +24,8 @@ import { DIRECT } from '../../core/direct';
 import type { DryRunStep } from '../../core/dry-run';
 import { checkRequest } from '../../process/request';
 import type { ApprovalServices } from '../../services';
-import { type AccessibleSubject, accountsOfChosen, admit, type ChosenLookup } from './checks';
-import { ANY_DEFINITION, absenceLines, loadContent } from './content';
+import { type AccessibleSubject, admit, type ChosenLookup, resolveChosenAccounts } from './checks';
+import { ANY_DEFINITION, describeAbsences, loadContent } from './content';
 import { chosenIn, prepare, type RequestFormRefusal, startFromForm } from './start';
 import {
   type FormToFill,
@@ -55,7 +55,7 @@ const MAX_WAIT_SECONDS = 120;
 export function createRequestForm(services: ApprovalServices) {
   const { clock, log, queue, connections, clientOf, correlation } = services;
 
-  async function clientFor({ team }: SlackOrigin): Promise<SlackClient | undefined> {
+  async function loadClient({ team }: SlackOrigin): Promise<SlackClient | undefined> {
     const connection = await connections.findByTeam(team);
     if (connection === undefined) log.warn('slack-task-dropped', { reason: 'not-connected' });
     return connection && clientOf(connection);
@@ -94,9 +94,9 @@ export function createRequestForm(services: ApprovalServices) {
   }
 
   async function runFill(task: FormToFill): Promise<void> {
-    const client = await clientFor(task.sender);
+    const client = await loadClient(task.sender);
     if (client === undefined) return;
-    const content = await viewFor(client, task).catch(async (error: unknown) => {
+    const content = await buildFormView(client, task).catch(async (error: unknown) => {
       if (await retryLater(error, task, (next) => fillRequestTask.of({ ...next, type: 'fill-request' })))
         return undefined;
       const failure = await explain(error);
@@ -105,7 +105,7 @@ export function createRequestForm(services: ApprovalServices) {
     if (content !== undefined) await show(client, task.view, content);
   }
 
-  async function viewFor(client: SlackClient, { sender, reference, before }: FormToFill): Promise<ModalView> {
+  async function buildFormView(client: SlackClient, { sender, reference, before }: FormToFill): Promise<ModalView> {
     const draft = { ...before?.state.kept, ...before?.draft };
     const admitted = await admit(services, sender, reference);
     if (!admitted.ok) return textView(REQUEST_TITLE, admitted.error, noteIn(draft));
@@ -115,17 +115,21 @@ export function createRequestForm(services: ApprovalServices) {
 
     const { kind, id } = admitted.value.state.subject;
     const state = { subject: { kind, id }, definitionId: content.selected?.id ?? DIRECT, kept: inputsToKeep(draft) };
-    const steps = await chosenSteps(
+    const steps = await dryRunChosenSteps(
       { team: sender.team, until: clock.now() + LOOKUP_MS },
       reader,
       state.definitionId,
       draft,
     ).catch(noStepsForNow);
-    return formView(formBlocks({ ...content, absences: await absenceLines(services, steps, reader) }), state, draft);
+    return formView(
+      formBlocks({ ...content, absences: await describeAbsences(services, steps, reader) }),
+      state,
+      draft,
+    );
   }
 
   /** The steps with the people chosen so far. Invalid choices are reported when the form is submitted. */
-  async function chosenSteps(
+  async function dryRunChosenSteps(
     lookup: ChosenLookup,
     admitted: AccessibleSubject,
     definitionId: string,
@@ -134,7 +138,7 @@ export function createRequestForm(services: ApprovalServices) {
     const picked = chosenIn(draft).filter(({ users }) => users.length > 0);
     if (picked.length === 0) return [];
     const chosen = await inParallel(1, picked, async ({ step, users }) => {
-      const found = await accountsOfChosen(services, lookup, users);
+      const found = await resolveChosenAccounts(services, lookup, users);
       return { step, people: found.ok ? found.value : [] };
     });
     const checked = await checkRequest(services, {
@@ -158,11 +162,11 @@ export function createRequestForm(services: ApprovalServices) {
 
   async function respond(submission: FormSubmission, deadline: Instant): Promise<SlackAnswer> {
     const form = toForm(submission);
-    const client = form && (await clientFor(form.sender));
+    const client = form && (await loadClient(form.sender));
     if (form === undefined || client === undefined) return answer(200);
     if (submission.kind === 'form-change') return refill(form, submission.hash);
     if (selectedDefinitionId(form) !== form.state.definitionId) return refuseUnseen(form);
-    const outcome = await orFailure(form, startOrQueue(client, form, deadline));
+    const outcome = await retryOrExplain(form, startOrQueue(client, form, deadline));
     return outcome === 'queued' ? update(textView(REQUEST_TITLE, SENDING)) : answerWith(outcome, form);
   }
 
@@ -192,7 +196,7 @@ export function createRequestForm(services: ApprovalServices) {
     return 'queued';
   }
 
-  const orFailure = (form: SubmittedForm, work: Promise<Outcome | 'queued'>): Promise<Outcome | 'queued'> =>
+  const retryOrExplain = (form: SubmittedForm, work: Promise<Outcome | 'queued'>): Promise<Outcome | 'queued'> =>
     work.catch(async (error: unknown) => {
       const isQueued = await retryLater(error, form, (next) =>
         submitRequestTask.of({ ...next, type: 'submit-request' }),
@@ -201,9 +205,9 @@ export function createRequestForm(services: ApprovalServices) {
     });
 
   async function runSubmit(form: SubmittedForm): Promise<void> {
-    const client = await clientFor(form.sender);
+    const client = await loadClient(form.sender);
     if (client === undefined) return;
-    const outcome = await orFailure(
+    const outcome = await retryOrExplain(
       form,
       prepare(services, client, form, clock.now() + LOOKUP_MS).then((found) =>
         found.ok ? startFromForm(services, found.value, form) : found,

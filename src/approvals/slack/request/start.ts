@@ -7,8 +7,8 @@ import type { FormFaults } from '../../../messaging/bridge/views';
 import { isDirect, MUST_APPROVE } from '../../core/direct';
 import { checkRequest, type RequestInput, type RequestRefusal, requestApproval } from '../../process/request';
 import type { ApprovalServices } from '../../services';
-import { type AccessibleSubject, accountsOfChosen, admit } from './checks';
-import { loadNames, namesText, subjectHeadingOf } from './content';
+import { type AccessibleSubject, admit, resolveChosenAccounts } from './checks';
+import { fetchNameLookup, namesText, subjectHeadingOf } from './content';
 import type { SlackRequestDraft, SubmittedForm } from './tasks';
 import { chosenField, FIELD } from './view';
 
@@ -32,7 +32,7 @@ export async function prepare(
   const chosen: { step: number; people: readonly string[] }[] = [];
   const faults: Record<string, string> = {};
   for (const { step, users } of chosenIn(draft)) {
-    const found = await accountsOfChosen(services, { team: sender.team, until }, users);
+    const found = await resolveChosenAccounts(services, { team: sender.team, until }, users);
     if (found.ok) chosen.push({ step, people: found.value });
     else faults[chosenField(step)] = found.error;
   }
@@ -74,7 +74,7 @@ export async function startFromForm(
   const name = escapeMrkdwn(subjectHeadingOf(prepared.state), 200).replaceAll('|', '¦');
   const people = chosen.flatMap((each) => each.people);
   const next = isDirect(definition)
-    ? `Baton is asking ${namesText(people, await loadNames(services, people))}`
+    ? `Baton is asking ${namesText(people, await fetchNameLookup(services, people))}`
     : `Baton has started “${definition.name}”`;
   return ok(
     `Approval requested: <${escapeUrl(subject.url)}|${name}>\n${escapeMrkdwn(next)}, and will tell you the outcome.`,
