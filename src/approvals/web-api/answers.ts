@@ -127,7 +127,7 @@ export type Comments = ReadonlyMap<number, string>;
 
 export const toApprovalAnswer = (
   approval: View<Approval>,
-  standing: ScriptVerdict,
+  scriptVerdict: ScriptVerdict,
   comments?: Comments,
 ): ApprovalAnswer => ({
   approval: approval.id,
@@ -143,7 +143,7 @@ export const toApprovalAnswer = (
   startedAt: toIso(approval.startedAt),
   ...(approval.status === 'pending' ? {} : endOf(approval)),
   ...overdueOf(approval),
-  ...standing,
+  ...scriptVerdict,
   changed: hasChangedSinceDecision(approval),
   waitingFor: waitingFor(approval),
   steps: approval.steps.map((step) => toStep(step, comments)),

@@ -79,7 +79,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
     given?.startsWith('mailto:') ? ok(toExternalId(given.slice('mailto:'.length))) : findAccount(given, 'approver');
 
   /** A former key still finds its space, until another space takes that key. */
-  async function withId(space: Space | undefined): Promise<Space | undefined> {
+  async function resolveSpaceId(space: Space | undefined): Promise<Space | undefined> {
     if (space === undefined) return undefined;
     const found = await deps.spaces.fetchByKey({
       product: space.kind === 'page' ? 'confluence' : 'jira',
@@ -88,7 +88,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
     return { ...space, containerId: found?.id };
   }
 
-  async function toFilter(input: FilterInput): Promise<ApiOutcome<ListFilter>> {
+  async function resolveFilter(input: FilterInput): Promise<ApiOutcome<ListFilter>> {
     const plain = plainFilterOf(input);
     if (!plain.ok) return plain;
     const [definition, approver, requester] = await Promise.all([
@@ -101,7 +101,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
     if (!requester.ok) return requester;
     return ok({
       ...plain.value,
-      space: await withId(plain.value.space),
+      space: await resolveSpaceId(plain.value.space),
       definitionId: definition.value,
       approver: approver.value,
       requester: requester.value,
@@ -109,7 +109,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
   }
 
   /** Most subjects have only one approval. A single read of their index entries confirms that for the whole page. */
-  async function answersOf(
+  async function buildAnswers(
     approvals: readonly Approval[],
     { commentsOf }: ScriptCaller,
   ): Promise<readonly ApprovalAnswer[]> {
@@ -127,7 +127,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
   }
 
   return async (input, token, caller) => {
-    const filter = await toFilter(input);
+    const filter = await resolveFilter(input);
     if (!filter.ok) return filter;
     // A position means nothing in another list, where it would silently skip rows.
     const mark = createHash('sha256').update(JSON.stringify(filter.value)).digest('hex').slice(0, 12);
@@ -150,7 +150,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
     });
     const approvals = found.map(({ approval }) => approval);
     return ok({
-      approvals: await answersOf(approvals, caller),
+      approvals: await buildAnswers(approvals, caller),
       cursor: after === undefined ? undefined : await cursors.seal(mark + after),
       incomplete: percent !== undefined || hasUnchecked() || undefined,
     });

@@ -25,7 +25,7 @@ import type { EndInput, reassignInput, remindInput } from './inputs';
 import { NO_APPROVAL, type Operations, REQUESTER_SHUT_OUT, type ScriptCaller } from './operations';
 
 type Deps = RestartDeps & {
-  operations: Pick<Operations, 'findVisible' | 'isShutOut' | 'answerOf'>;
+  operations: Pick<Operations, 'findVisible' | 'isShutOut' | 'refreshAndAnswer'>;
   access: Pick<SubjectAccess, 'fetchAccess'>;
   loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   isActive: (accountId: AccountId) => Promise<boolean>;
@@ -62,14 +62,14 @@ export function createManagement(deps: Deps) {
     const stored = await operations.findVisible(approval, write.caller);
     if (stored === undefined) return NO_APPROVAL;
     const { state, commands } = stored;
-    if (step !== undefined) return step < state.steps.length ? remindIn(stored, [step], write) : NO_STEP;
+    if (step !== undefined) return step < state.steps.length ? remindSteps(stored, [step], write) : NO_STEP;
     // A retry also reports steps that were reminded in an earlier attempt and have since closed.
     const isWanted = (index: number): boolean =>
       state.steps[index]?.status === 'open' || commands.includes(causeOf(write, `:${index}`).id);
-    return remindIn(stored, [...state.steps.keys()].filter(isWanted), write);
+    return remindSteps(stored, [...state.steps.keys()].filter(isWanted), write);
   }
 
-  async function remindIn(
+  async function remindSteps(
     loaded: StoredApproval,
     steps: readonly number[],
     write: Write,
@@ -85,7 +85,7 @@ export function createManagement(deps: Deps) {
         reminded.push(index);
       } else refusal ??= result.error.code;
     }
-    if (reminded.length > 0) return ok({ approval: await operations.answerOf(stored.state), reminded });
+    if (reminded.length > 0) return ok({ approval: await operations.refreshAndAnswer(stored.state), reminded });
     return refuse(endpoints.remindApprovers, refusal ?? whyNoStepIsOpen(stored.state));
   }
 
@@ -93,7 +93,7 @@ export function createManagement(deps: Deps) {
     const stored = await operations.findVisible(input.approval, write.caller);
     if (stored === undefined) return NO_APPROVAL;
     const cause = causeOf(write);
-    if (stored.commands.includes(cause.id)) return ok(await operations.answerOf(stored.state));
+    if (stored.commands.includes(cause.id)) return ok(await operations.refreshAndAnswer(stored.state));
 
     const seat = await findSeat(stored.state, input);
     if (!seat.ok) return seat;
@@ -103,7 +103,7 @@ export function createManagement(deps: Deps) {
     const command = { ...seat.value, by: creatorOf(write), to: to.value, active: true, reason: input.reason };
     const result = await upkeep.handle(stored, { type: 'reassign', ...command }, cause);
     return result.ok
-      ? ok(await operations.answerOf(result.value.state))
+      ? ok(await operations.refreshAndAnswer(result.value.state))
       : refuse(endpoints.reassignApproval, result.error.code);
   }
 
@@ -127,7 +127,7 @@ export function createManagement(deps: Deps) {
   /** Scripts run unattended, so they must not reassign a request to a person who can't decide on it. */
   async function findSuccessor(approval: Approval, seat: SeatRef, given: string): Promise<ApiOutcome<PersonId>> {
     const found = await findPerson(given, { field: 'to', described: 'active account', includes: isActive });
-    const outsider = await asOutsider(approval, seat, personOrAddress(found, given));
+    const outsider = await resolveOutsider(approval, seat, personOrAddress(found, given));
     if (outsider !== undefined) return ok(outsider);
     if (!found.ok) return found;
     if ((await access.fetchAccess(approval.subject, found.value)) !== 'no') return found;
@@ -135,7 +135,7 @@ export function createManagement(deps: Deps) {
     return refuse(endpoints.reassignApproval, code);
   }
 
-  async function asOutsider(approval: Approval, seat: SeatRef, person?: PersonId): Promise<PersonId | undefined> {
+  async function resolveOutsider(approval: Approval, seat: SeatRef, person?: PersonId): Promise<PersonId | undefined> {
     const step = approval.steps[seat.step];
     if (person === undefined || !step?.outsiders) return undefined;
     const { id } = await people.resolvePerson(person, { withCustomers: true });
@@ -160,7 +160,7 @@ export function createManagement(deps: Deps) {
     const onSubject = (await loadApprovals(state.subject)).map((each) => each.state);
     const ids = successorIds(stored.state, write.commandId);
     const own = onSubject.find((each) => ids.includes(each.id) && each.status === 'pending');
-    if (own !== undefined) return ok(await operations.answerOf(own));
+    if (own !== undefined) return ok(await operations.refreshAndAnswer(own));
     // A script that restarts from an old ID would otherwise ask everyone twice.
     const newer = onSubject.filter(({ follows, status }) => follows === id && status === 'pending');
     if ([...newer, ...successorsOf(stored.state, onSubject)].some(({ status }) => status === 'pending'))
@@ -172,7 +172,7 @@ export function createManagement(deps: Deps) {
       { stored, state, by: write.caller.accountId, request: write.commandId, reason },
       causeOf(write),
     );
-    if (result.ok) return ok(await operations.answerOf(result.value.state));
+    if (result.ok) return ok(await operations.refreshAndAnswer(result.value.state));
     return fail(409, toDocumentedCode(endpoints.restartApproval, result.error.code), result.error.message);
   }
 

@@ -74,7 +74,7 @@ export type Operations = ReturnType<typeof createOperations>;
 export function createOperations(deps: Deps) {
   const { definitions, approvals, upkeep, loadApprovals, isActive, findPerson, hasConfluence, correlation } = deps;
 
-  async function noSubject({ kind }: SubjectInput): Promise<ApiOutcome<never>> {
+  async function explainMissingSubject({ kind }: SubjectInput): Promise<ApiOutcome<never>> {
     if (kind === 'work-item') return NO_WORK_ITEM;
     return (await hasConfluence()) ? NO_PAGE : NO_CONFLUENCE;
   }
@@ -90,7 +90,7 @@ export function createOperations(deps: Deps) {
     const { definition: wanted, subject, requester: named = caller.accountId, requestId, note } = input.data;
     const [found, state] = await Promise.all([findDefinition(wanted), caller.read(toKey(subject))]);
     if (!found.ok) return found;
-    if (state === undefined) return noSubject(subject);
+    if (state === undefined) return explainMissingSubject(subject);
     if (!inScope(found.value.scope, state.subject)) return OUT_OF_SCOPE;
     const people = await findPeople(named, input.data.chosen, caller, state.subject);
     if (!people.ok) return people;
@@ -105,7 +105,7 @@ export function createOperations(deps: Deps) {
       token: caller.token,
       onRepeat,
     });
-    return begun.ok ? ok(await answerOf(begun.value.state)) : err(toFailure(begun.error[0]));
+    return begun.ok ? ok(await refreshAndAnswer(begun.value.state)) : err(toFailure(begun.error[0]));
   }
 
   async function requestDirectly(
@@ -115,7 +115,7 @@ export function createOperations(deps: Deps) {
   ): Promise<ApiOutcome<ApprovalAnswer>> {
     if (rest.timeZone !== undefined && !(await loadWallClock()).isTimeZone(rest.timeZone)) return NO_TIME_ZONE;
     const state = await caller.read(toKey(subject));
-    if (state === undefined) return noSubject(subject);
+    if (state === undefined) return explainMissingSubject(subject);
     const people = await findPeople(named ?? caller.accountId, [{ step: 0, people: approvers }], caller, state.subject);
     if (!people.ok) return withApproversField(people.error);
 
@@ -126,7 +126,7 @@ export function createOperations(deps: Deps) {
       input: { ...rest, definitionId: DIRECT, chosen: people.value.chosen },
       token: caller.token,
     });
-    return begun.ok ? ok(await answerOf(begun.value.state)) : withApproversField(toFailure(begun.error[0]));
+    return begun.ok ? ok(await refreshAndAnswer(begun.value.state)) : withApproversField(toFailure(begun.error[0]));
   }
 
   async function findPeople(
@@ -175,27 +175,32 @@ export function createOperations(deps: Deps) {
     const stored = await findVisible(id, caller);
     if (stored === undefined) return NO_APPROVAL;
     const { accountId, token, proof } = caller;
-    const present = await presentFor(caller, stored.state);
+    const present = await fetchSubjectIfNeeded(caller, stored.state);
     const cause = { id: `api:cancel:${id}`, correlation, token, proof, present };
     const result = await upkeep.handle(stored, { type: 'cancel', by: { id: accountId }, comment: reason }, cause);
-    if (result.ok) return { ok: true, value: await answerOf(result.value.state) };
+    if (result.ok) return { ok: true, value: await refreshAndAnswer(result.value.state) };
     const { code, approval } = result.error;
     if (code === 'not-the-requester') return NOT_YOURS;
     if (code !== 'approval-closed') return NO_APPROVAL;
     // Canceling is idempotent: it succeeds for an approval that is already canceled.
-    if (approval.status === 'cancelled') return { ok: true, value: await answerOf(approval) };
+    if (approval.status === 'cancelled') return { ok: true, value: await refreshAndAnswer(approval) };
     return fail(409, code, 'The approval is already over, so nothing was cancelled.');
   }
 
   /** A rule runs as a person, whose role depends on the space that the subject is in now. */
-  async function presentFor(caller: ScriptCaller, { requester, subject }: Approval): Promise<Subject | undefined> {
+  async function fetchSubjectIfNeeded(
+    caller: ScriptCaller,
+    { requester, subject }: Approval,
+  ): Promise<Subject | undefined> {
     const needsRole = caller.token === undefined && caller.accountId !== requester;
     return needsRole ? (await caller.read(subject))?.subject : undefined;
   }
 
   async function readOne(id: ApprovalId, caller: ScriptCaller): Promise<ApiOutcome<ApprovalAnswer>> {
     const stored = await findVisible(id, caller);
-    return stored === undefined ? NO_APPROVAL : ok(await answerOf(stored.state, await caller.commentsOf?.(stored)));
+    return stored === undefined
+      ? NO_APPROVAL
+      : ok(await refreshAndAnswer(stored.state, await caller.commentsOf?.(stored)));
   }
 
   /** Newest first. */
@@ -208,11 +213,11 @@ export function createOperations(deps: Deps) {
     }
     const { subject } = input.data;
     const state = await caller.read(toKey(subject));
-    if (state === undefined) return noSubject(subject);
+    if (state === undefined) return explainMissingSubject(subject);
     const stored = await loadApprovals(state.subject);
     const isShown = (each: Approval) => !isDeleted(each) && !isTrial(each);
     // A rule's read falls back to what its person sees if the subject is hidden from Baton.
-    const all = await confirmed(stored, isShown, caller.token && state);
+    const all = await refreshIfHolding(stored, isShown, caller.token && state);
     return ok(
       await inParallel(MAX_CONCURRENT, all.filter(isShown).reverse(), async (each) => {
         const record = stored.find(({ id }) => id === each.id);
@@ -225,8 +230,8 @@ export function createOperations(deps: Deps) {
   const storedAnswerOf = (approval: Approval, onSubject: readonly Approval[], comments?: Comments): ApprovalAnswer =>
     toApprovalAnswer(approvalView(approval, 'yes'), scriptVerdictOf(approval, onSubject, deps.clock.now()), comments);
 
-  async function answerOf(approval: Approval, comments?: Comments): Promise<ApprovalAnswer> {
-    const all = await confirmed(await loadApprovals(approval.subject), ({ id }) => id === approval.id);
+  async function refreshAndAnswer(approval: Approval, comments?: Comments): Promise<ApprovalAnswer> {
+    const all = await refreshIfHolding(await loadApprovals(approval.subject), ({ id }) => id === approval.id);
     const isOver = approval.status !== 'pending';
     return storedAnswerOf((isOver && all.find(({ id }) => id === approval.id)) || approval, all, comments);
   }
@@ -235,7 +240,7 @@ export function createOperations(deps: Deps) {
    * Checks a subject's approvals as the workflow rule does, if an answer would say that something holds. What Baton can't
    * read counts as outdated. `known` saves a read if the caller has just read the subject as the app.
    */
-  async function confirmed(
+  async function refreshIfHolding(
     stored: readonly StoredApproval[],
     isAsked: (approval: Approval) => boolean,
     known?: SubjectState,
@@ -291,7 +296,7 @@ export function createOperations(deps: Deps) {
     findVisible,
     findDefinition,
     isShutOut,
-    answerOf,
+    refreshAndAnswer,
     storedAnswerOf,
   };
 }
