@@ -12,8 +12,8 @@ import { readHistory } from '../store/entries';
 import type { StoredApproval } from '../store/store';
 import type { ApprovalView, HistoryView, SubjectView } from '../views/contract';
 import { toDefinitionSummary } from '../views/definition-view';
-import { viewDryRun } from '../views/dry-run-view';
-import { earlierAmong } from '../views/earlier';
+import { buildDryRunView } from '../views/dry-run-view';
+import { foldedApprovalIds } from '../views/earlier';
 import type { DryRunView } from '../views/editor-contract';
 import { historyInput, toHistoryView } from '../views/history-view';
 import { approvalId, pageId, requestId, requestInput } from '../views/inputs';
@@ -69,7 +69,7 @@ export function createSubjectCalls(deps: PanelContext) {
           kind: subject.kind,
           subject: { key: subject.key, title: subject.title, version },
           approvals: await deps.present(shown, viewer.accountId),
-          earlier: earlierAmong(
+          earlier: foldedApprovalIds(
             stored.map(({ state }) => state),
             deps.clock.now(),
           ),
@@ -118,7 +118,7 @@ export function createSubjectCalls(deps: PanelContext) {
         if (!checked.ok) return refused(checked.error.message, checked.error.field);
         const { definition, choices, refusals } = checked.value;
         const run = await deps.dryRun(definition, state, viewer.accountId, choices);
-        const view = await viewDryRun(run, state.subject, deps.previewDelivery);
+        const view = await buildDryRunView(run, state.subject, deps.previewDelivery);
         return answered({ ...view, faults: refusals.length === 0 ? undefined : refusals.map(toFault) });
       },
     }),

@@ -18,7 +18,7 @@ import { entryRef, parseEntry } from '../store/subject-index';
 import { waitingRef, waitingToStart } from '../store/waiting-row';
 import type { ApprovalView, SubjectView } from '../views/contract';
 import { toDefinitionSummary } from '../views/definition-view';
-import { earlierAmong } from '../views/earlier';
+import { foldedApprovalIds } from '../views/earlier';
 import { viewExpiryOf } from '../views/expiry';
 import type { PanelContext } from './present';
 import { noSubject } from './viewer';
@@ -70,7 +70,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
     const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));
     const approvals = shown.length === 0 ? [] : (await deps.presentUnchecked(shown, viewer)).map(withoutRoutineNotices);
     const isStartWaiting = waitingToStart(subject, rows, stored).length > 0 || undefined;
-    const earlier = earlierAmong(
+    const earlier = foldedApprovalIds(
       stored.map(({ state }) => state),
       deps.clock.now(),
     );

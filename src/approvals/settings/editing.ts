@@ -28,7 +28,7 @@ import type { DryRunner } from '../process/dry-run';
 import { archivedTask } from '../store/tasks';
 import { toDefinitionRow, toDefinitionView } from '../views/definition-view';
 import type { PreviewDelivery } from '../views/delivery-preview';
-import { viewDryRun } from '../views/dry-run-view';
+import { buildDryRunView } from '../views/dry-run-view';
 import type { DefinitionRow, DefinitionView, DraftCheck, DryRunView } from '../views/editor-contract';
 import { definitionId } from '../views/inputs';
 import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
@@ -316,7 +316,7 @@ export function createEditing(deps: EditingDeps) {
       const owner = await resolveOwner(where, author);
       const unsaved = { ...(await resolveIds(draft.value, { space })), ...UNSAVED, owner, space };
       const run = await dryRun(unsaved, state.value, author.accountId);
-      return answered(await viewDryRun(run, state.value.subject, previewDelivery));
+      return answered(await buildDryRunView(run, state.value.subject, previewDelivery));
     },
   };
 }

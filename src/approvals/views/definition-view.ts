@@ -2,7 +2,7 @@ import type { Definition, StepDefinition } from '../core/definition';
 import type { GALLERY } from '../definition/gallery';
 import type { DefinitionSummary } from './contract';
 import type { DefinitionForm, DefinitionRow, DefinitionView, GalleryItem } from './editor-contract';
-import { asksText, countIn, quorumText, scopeText } from './words';
+import { approverCountIn, asksText, quorumText, scopeText } from './words';
 
 type StoredDefinition = { readonly definition: Definition; readonly state: 'active' | 'archived' };
 
@@ -34,7 +34,7 @@ export const toDefinitionRow = (stored: StoredDefinition): DefinitionRow => ({
 });
 
 const stepQuorumText = ({ quorum, vote, asks }: StepDefinition) =>
-  quorumText(quorum, { vote: vote !== undefined, ...countIn(asks) });
+  quorumText(quorum, { vote: vote !== undefined, ...approverCountIn(asks) });
 
 export const toDefinitionView = ({ definition, state }: StoredDefinition): DefinitionView => ({
   id: definition.id,

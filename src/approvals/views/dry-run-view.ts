@@ -33,7 +33,11 @@ export const dryRunProblemText = (problem: DryRunProblem, { asks }: DryRunStep['
     : PROBLEMS[problem];
 
 /** Looks up contact methods only once for all steps that have the same delivery settings. */
-export async function viewDryRun(run: DryRun, subject: Subject, previewDelivery: PreviewDelivery): Promise<DryRunView> {
+export async function buildDryRunView(
+  run: DryRun,
+  subject: Subject,
+  previewDelivery: PreviewDelivery,
+): Promise<DryRunView> {
   const { key, title, url, kind } = subject;
   const deliveries = new Map(run.steps.map(({ delivery }) => [deliveryKey(delivery), delivery]));
   const previews = await inParallel(MAX_CONCURRENT, [...deliveries], async ([place, delivery]) => {

@@ -14,7 +14,7 @@ import {
 } from '../core/verdict/verdict';
 
 /** The IDs of the approvals that the panel folds away. `onSubject` includes deleted approvals, as for a verdict. */
-export const earlierAmong = (onSubject: readonly Approval[], at: Instant): readonly string[] =>
+export const foldedApprovalIds = (onSubject: readonly Approval[], at: Instant): readonly string[] =>
   onSubject.filter((each) => !isDeleted(each) && !hasCard(each, onSubject, at)).map(({ id }) => id);
 
 /** A card is for an approval that is open, that has the next step after an edit, or that determines a verdict. */

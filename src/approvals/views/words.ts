@@ -93,7 +93,7 @@ function ruleText(rule: QuorumRule, people: number | undefined): string {
 }
 
 /** The number of approvers in a step, if the definition lists them individually. */
-export function countIn(asks: ApproverSource): { people?: number } {
+export function approverCountIn(asks: ApproverSource): { people?: number } {
   if (asks.type === 'user') return { people: asks.people.length };
   if (asks.type === 'page-owner' || asks.type === 'manager') return { people: 1 };
   return asks.type === 'external' ? { people: asks.emails.length } : {};

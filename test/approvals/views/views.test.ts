@@ -3,7 +3,7 @@ import type { Approval, ExcludedPerson } from '../../../src/approvals/core/model
 import { type ApprovalContext, toApprovalView } from '../../../src/approvals/views/approval-view';
 import { toDefinitionSummary } from '../../../src/approvals/views/definition-view';
 import type { DeliveryPreview } from '../../../src/approvals/views/delivery-preview';
-import { viewDryRun } from '../../../src/approvals/views/dry-run-view';
+import { buildDryRunView } from '../../../src/approvals/views/dry-run-view';
 import { allowedActionsOf } from '../../../src/approvals/views/may-view';
 import { type PersonId, toSlackTeamId } from '../../../src/base/shared/brand';
 import { toNoticeView, toNotificationView } from '../../../src/features/history/view';
@@ -400,7 +400,7 @@ describe('a dry run', () => {
   };
 
   it('shows approvers, delivery and times', async () => {
-    const view = await viewDryRun(run, page(), reaching([]));
+    const view = await buildDryRunView(run, page(), reaching([]));
 
     expect(view).toMatchObject({ problems: [], automatic: { defined: true, applies: false } });
     expect(view.steps).toEqual([
@@ -430,7 +430,7 @@ describe('a dry run', () => {
     const elsewhere: Delivery = { mode: 'both' };
     const steps = run.steps.flatMap((each) => [each, { ...each, delivery: elsewhere }, each]);
 
-    const view = await viewDryRun({ ...run, steps }, page(), reaching(asked));
+    const view = await buildDryRunView({ ...run, steps }, page(), reaching(asked));
 
     expect(view.steps.map(({ where }) => where)).toEqual(['direct message', 'somewhere both', 'direct message']);
     expect(asked).toEqual([
@@ -443,14 +443,14 @@ describe('a dry run', () => {
     const [outside] = approvalOf({ steps: [externalStep(['eve@partner.example'])] }).steps;
     const steps = outside === undefined ? [] : [{ step: outside, group: 1, people: [], excluded: [] }];
 
-    const view = await viewDryRun({ automatic: run.automatic, steps }, page(), reaching([]));
+    const view = await buildDryRunView({ automatic: run.automatic, steps }, page(), reaching([]));
 
     expect(view.steps.map(({ where }) => where)).toEqual(['email']);
   });
 
   it('explains why the approval cannot start', async () => {
     const nothing = { automatic: run.automatic, steps: [], refused: 'out-of-scope' as const };
-    const view = await viewDryRun(nothing, page(), reaching([]));
+    const view = await buildDryRunView(nothing, page(), reaching([]));
 
     expect(view.problems).toEqual(['This definition is not offered on this page. Choose another one.']);
   });
