@@ -20,7 +20,7 @@ import type { Pools } from './definition/pools';
 import { propertyWriteKey } from './notify/keys';
 import { type ForbiddenNoticeDeps, forbiddenNotices } from './notify/planning/forbidden-notices';
 import { type Events, plan } from './notify/planning/plan';
-import { refused } from './notify/slack/answers';
+import { toRefusedClick } from './notify/slack/answers';
 import { createSnapshots } from './notify/snapshot';
 import { changesProperty } from './notify/state-property';
 import { assignmentPublication } from './notify/webhook-events';
@@ -65,7 +65,8 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
       const { submission, because } = event;
       // The members of a bundle share one click and are relayed in parallel, so the click is answered only once.
       const answer =
-        refusals.get(submission.id) ?? deps.answers.refuse(submission, refused(because, state, submission.command));
+        refusals.get(submission.id) ??
+        deps.answers.refuse(submission, toRefusedClick(because, state, submission.command));
       refusals.set(submission.id, answer);
       await answer;
     }

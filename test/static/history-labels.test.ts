@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { NotificationView } from '../../src/app/contract';
 import { noticeTypeOf as approvalNotice } from '../../src/approvals/notify/notices';
 import { noticeTypeOf as workNotice } from '../../src/assignments/notify/notices';
-import { noticeTypeOf as onCallNotice } from '../../src/assignments/on-call/notify/notices';
+import { scheduleNoticeTypeOf as onCallNotice } from '../../src/assignments/on-call/notify/notices';
 import { CLOSING_EMAIL } from '../../src/messaging/core/model';
 import { recipientLabel, shortTypeOf } from '../../static/app/src/settings/history/labels';
 

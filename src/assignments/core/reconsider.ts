@@ -10,7 +10,7 @@ import { dropName, isPassedOn, type Resolution, resolve, wasNamedPersonAsked } f
 import { passOnAfterShift } from './choose/shift';
 import type { Workers } from './choose/team';
 import { changeOf, markMatched } from './jira/change';
-import { followRules, followSwitch, type Roster, review } from './review';
+import { followRules, followSwitch, type Roster, reviewNomineeAndHolder } from './review';
 import { poolPosition } from './switches';
 import { type AssignmentTransition, emit, recheckHolder, restoreRule, set, setSearch, withdraw } from './transition';
 import { watchAbsentHolder } from './waiting/absent-holder';
@@ -52,7 +52,7 @@ const STEPS: readonly ((t: AssignmentTransition, today: RoutingContext) => Assig
   followFacts,
   reviewPlacement,
   followLeads,
-  review,
+  reviewNomineeAndHolder,
   followDeferral,
   watchStart,
   attend,

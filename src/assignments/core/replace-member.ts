@@ -10,14 +10,16 @@ type Entry = PoolDraft['people'][number];
 export const isMember = ({ members }: Pool, person: AccountId): boolean => members.some(({ id }) => id === person);
 
 /** Undefined for someone who is in the pool only through a group, which Baton doesn't change. */
-export const entryOf = ({ people }: PoolDraft, person: AccountId): Entry | undefined =>
+export const namedEntryOf = ({ people }: PoolDraft, person: AccountId): Entry | undefined =>
   people.find(({ id, viaGroup }) => id === person && !viaGroup);
 
 const draftOf = ({ id: _id, members: _members, ...draft }: Pool): PoolDraft => draft;
 
 export const skillsToPassOn = (pool: Pool, { from, to, skills }: Swap): readonly string[] => {
   const own = pool.people.find(({ id }) => id === to)?.skills ?? [];
-  return entryOf(pool, from)?.skills.filter((skill) => !own.includes(skill) && (skills?.includes(skill) ?? true)) ?? [];
+  return (
+    namedEntryOf(pool, from)?.skills.filter((skill) => !own.includes(skill) && (skills?.includes(skill) ?? true)) ?? []
+  );
 };
 
 /** Adds the person as a named member, and keeps any settings from when they were a member through a group. */
@@ -34,7 +36,7 @@ export function withMember(pool: Pool, person: AccountId): PoolDraft {
 export function withReplacedMember(pool: Pool, swap: Swap): PoolDraft {
   const { from, to } = swap;
   const lead = pool.lead === from ? to : pool.lead;
-  if (entryOf(pool, from) === undefined) return { ...draftOf(pool), lead };
+  if (namedEntryOf(pool, from) === undefined) return { ...draftOf(pool), lead };
 
   const own = pool.people.find(({ id }) => id === to);
   const skills = [...(own?.skills ?? []), ...skillsToPassOn(pool, swap)];

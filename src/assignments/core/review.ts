@@ -49,7 +49,7 @@ export type Roster = {
 const PROFILE_AGE_MS = 86_400_000;
 
 /** Ends an expired offer or suggestion, and takes work away from people who cannot keep it. */
-export const review = (t: AssignmentTransition, roster: Roster): AssignmentTransition =>
+export const reviewNomineeAndHolder = (t: AssignmentTransition, roster: Roster): AssignmentTransition =>
   reviewHolder(reviewNominee(t, roster), roster);
 
 /** Where routing is off, offers are withdrawn and work does not count as load. */

@@ -9,13 +9,13 @@ import { workCatalog } from './catalog';
 import { type AssignmentTopic, eventSequence } from './keys';
 import type { WorkContent } from './messages/content';
 import {
+  choiceRefused,
   forbidden,
   holderGone,
   moved,
   notReleased,
   notStarted,
   reassigned,
-  refused,
   unstartedApproval,
   warned,
 } from './messages/notice';
@@ -99,7 +99,7 @@ const NOTICES = {
     label: 'Not assigned',
     isObsolete: isClosed,
     ends: true,
-    content: refused,
+    content: choiceRefused,
   },
   'not-released': {
     label: 'Assignee not removed',

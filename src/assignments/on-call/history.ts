@@ -9,7 +9,7 @@ import type { RecordHistory } from '../../messaging/delivery/describe';
 import { poolIdOf } from '../core/on-call/id';
 import type { Pools } from '../definition/pools';
 import { type ScheduleEvent, scheduleEvent, type TimeSpan } from '../schema/schedule-schema';
-import { noticeTypeOf } from './notify/notices';
+import { scheduleNoticeTypeOf } from './notify/notices';
 
 type Line = ReturnType<ChangeDescriber>[number];
 
@@ -56,7 +56,7 @@ function linesOf(event: ScheduleEvent): readonly Line[] {
 export const isEdit = (event: ScheduleEvent): boolean => linesOf(event).length > 0;
 
 /** Edits are listed in the audit log together with settings changes. */
-export function toAuditEntry(record: string, entry: OutboxEntry<ScheduleEvent>, poolName: string): AuditEntry {
+export function toScheduleAuditEntry(record: string, entry: OutboxEntry<ScheduleEvent>, poolName: string): AuditEntry {
   const event = entry.event.type === 'swap.refused' ? { ...entry.event, submission: undefined } : entry.event;
   const actor = ('by' in event && event.by) || 'system';
   return {
@@ -102,6 +102,8 @@ export const createScheduleHistory = ({ pools }: { pools: Pick<Pools, 'listed'> 
     const listed = await pools.listed();
     const nameOf = (record: string): string =>
       listed.find(({ id }) => id === poolIdOf(record))?.name ?? 'Archived pool';
-    return new Map(rows.map((row) => [row.key, { subject: nameOf(row.record), label: noticeTypeOf(row)?.label }]));
+    return new Map(
+      rows.map((row) => [row.key, { subject: nameOf(row.record), label: scheduleNoticeTypeOf(row)?.label }]),
+    );
   },
 });

@@ -14,8 +14,8 @@ import type { Profiles } from '../../site/people/profiles';
 import type { RightsCheck } from '../../site/subjects/access/rights';
 import type { ScheduleCommand, ScheduleRefusal, WorkingHours } from '../core/on-call/command';
 import type { Crew } from '../core/on-call/coverage';
-import { decide, emptySchedule, retire } from '../core/on-call/decide';
-import { execute, needsMembership } from '../core/on-call/execute';
+import { decideScheduleCommand, emptySchedule, retire } from '../core/on-call/decide';
+import { executeScheduleCommand, needsMembership } from '../core/on-call/execute';
 import { scheduleId } from '../core/on-call/id';
 import type { Membership } from '../definition/membership';
 import type { Pools } from '../definition/pools';
@@ -93,10 +93,10 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
       const { standIns } = command.type === 'review' ? await findStandIns(deps, pool, now.at) : {};
       const hours = command.type === 'review' ? await workingHoursIn(pool, schedule) : undefined;
       const context = { ...now, zones, hours, crew: { ...crew, standIns } };
-      if (!('by' in command)) return decide(schedule, command, context);
+      if (!('by' in command)) return decideScheduleCommand(schedule, command, context);
       const rights = await deps.rights.checkAccountRights(command.by);
       const hasLeftPool = needsMembership(command) && !(await membership.isMember(pool, command.by));
-      return execute(schedule, command, { rights, hasLeftPool }, context);
+      return executeScheduleCommand(schedule, command, { rights, hasLeftPool }, context);
     };
   }
 

@@ -6,7 +6,7 @@ import type { Replacement, Replacer } from '../../features/replacement/engine';
 import type { PlaceResult } from '../../features/replacement/kinds';
 import { canLeave, isScheduled, wouldServeTwice } from '../core/on-call/replace';
 import type { PoolRole } from '../core/person-references';
-import { entryOf, isMember, skillsToPassOn, withMember, withReplacedMember } from '../core/replace-member';
+import { isMember, namedEntryOf, skillsToPassOn, withMember, withReplacedMember } from '../core/replace-member';
 import type { StoredPool } from '../definition/pools';
 import { MAX_MEMBERS } from '../schema/limits';
 import type { Pool, PoolDraft } from '../schema/pool-schema';
@@ -15,7 +15,7 @@ import type { AssignmentServices } from '../services';
 const MAX_CONCURRENT = 4;
 
 const namesPerson = (pool: Pool, person: AccountId): boolean =>
-  pool.lead === person || entryOf(pool, person) !== undefined;
+  pool.lead === person || namedEntryOf(pool, person) !== undefined;
 
 /** Replaces a person in pools and in their rotations. Assigned work follows the routing rules, and isn't a place. */
 export function createAssignmentReplacers(services: AssignmentServices): readonly Replacer[] {
@@ -38,7 +38,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     draft: PoolDraft,
     person: AccountId,
   ): Promise<ReplacementObstacle | undefined> {
-    const staying = pool.members.filter(({ id }) => !entryOf(pool, id) || entryOf(draft, id));
+    const staying = pool.members.filter(({ id }) => !namedEntryOf(pool, id) || namedEntryOf(draft, id));
     if (!isMember(pool, person) && staying.length >= MAX_MEMBERS) return 'full';
     const used = (await pools.listed()).find(({ id }) => id === pool.id)?.spaces ?? [];
     const spaces = used.length === 0 ? [] : (await tables.spaces()).filter(({ id }) => used.includes(id));
@@ -50,7 +50,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
   async function save({ pool, revision }: StoredPool, draft: PoolDraft, by: AccountId): Promise<boolean> {
     const found = await pools.lookUpMembers(draft);
     // Groups over the size limit are only partly read, so the pool keeps its existing members from those groups.
-    const kept = pool.members.flatMap(({ id }) => (entryOf(pool, id) ? [] : [id]));
+    const kept = pool.members.flatMap(({ id }) => (namedEntryOf(pool, id) ? [] : [id]));
     const named = draft.people.flatMap(({ id, viaGroup }) => (viaGroup ? [] : [id]));
     const members = found ?? [...new Set([...named, ...kept])];
     return (await pools.save({ draft, members, by, opened: { id: pool.id, revision } })).ok;
@@ -64,7 +64,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
   }
 
   const obstacleInPool = (pool: Pool, { from, to }: Pick<Replacement, 'from' | 'to'>) =>
-    entryOf(pool, from) && obstacleToWork(pool, withReplacedMember(pool, { from, to }), to);
+    namedEntryOf(pool, from) && obstacleToWork(pool, withReplacedMember(pool, { from, to }), to);
 
   async function replaceInPool(id: string, replacement: Replacement): Promise<PlaceResult | undefined> {
     const stored = await pools.find(id);
@@ -113,7 +113,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
       const skills = skillsToPassOn(found, handover);
       return {
         obstacle: await obstacleInPool(found, handover),
-        joins: entryOf(found, from) !== undefined && !isMember(found, to),
+        joins: namedEntryOf(found, from) !== undefined && !isMember(found, to),
         leads: found.lead === from,
         getsSkills: skills.length > 0,
         skills,

@@ -9,7 +9,7 @@ import type { SlackIdentity } from '../../site/people/trust';
 import { logFieldsOf } from '../core/assignment';
 import { refusalOf } from '../core/decide';
 import { ASSIGNMENT_FORMS, INPUT } from '../notify/slack/actions';
-import { refused } from '../notify/slack/answers';
+import { toRefusedClick } from '../notify/slack/answers';
 import type { Assignment } from '../schema/assignment-schema';
 import type { Assignments } from '../store/assignments';
 import { assignmentCodec, type StoredAssignment } from '../store/store';
@@ -47,7 +47,7 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
     const { type, by } = what.value;
     // No person has been chosen yet, so the check uses the reader as a placeholder.
     const code = refusalOf(state, type === 'assign' ? { ...what.value, type, to: by } : what.value);
-    const refusal = code && refused(code, state, what.value);
+    const refusal = code && toRefusedClick(code, state, what.value);
     if (refusal !== undefined && refusal.input !== INPUT.reason) return err(refusal);
     return ok(await forms.forAssignment(form, state, by, refusal !== undefined));
   }

@@ -3,7 +3,7 @@ import { describeError } from '../../base/shared/errors';
 import type { LateAnswers } from '../../messaging/bridge/clicks/late-answers';
 import type { Sentence } from '../../messaging/core/inbox';
 import { assignmentId, logFieldsOf } from '../core/assignment';
-import { confirmation, refused } from '../notify/slack/answers';
+import { confirmation, toRefusedClick } from '../notify/slack/answers';
 import { workItems } from '../notify/words';
 import type { AssignmentClick } from '../schema/event-schema';
 import { createAssignmentQueries, type StoredAssignment } from '../store/store';
@@ -55,7 +55,7 @@ async function answerForBundle(deps: ResultsDeps, bundle: string, click: Assignm
   const refusals = members.flatMap(({ state, outbox }) =>
     outbox.flatMap(({ event }) =>
       event.type === 'assignment.refused' && event.submission?.id === id
-        ? [refused(event.because, state, command)]
+        ? [toRefusedClick(event.because, state, command)]
         : [],
     ),
   );

@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/ports';
 import { toAccountId } from '../../base/shared/brand';
 import { refusalOf } from '../core/decide';
-import { refused } from '../notify/slack/answers';
+import { toRefusedClick } from '../notify/slack/answers';
 import { createSubmit } from '../notify/slack/submissions';
 import type { Assignment } from '../schema/assignment-schema';
 import type { ClickCommand } from '../schema/event-schema';
@@ -19,7 +19,7 @@ export const createClickSubmit = ({ records }: Pick<Assignments, 'records'>, clo
       replaces: (later, earlier) => later.round === earlier.round,
       refusalOf(state, { command }) {
         const code = refusalOfClick(state, command);
-        return code && refused(code, state, command);
+        return code && toRefusedClick(code, state, command);
       },
     },
   );

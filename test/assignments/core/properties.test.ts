@@ -7,7 +7,7 @@ import { contextsOf } from '../../../src/assignments/core/context';
 import { decide } from '../../../src/assignments/core/decide';
 import { confirmWrite, observe } from '../../../src/assignments/core/jira/observe';
 import { needsPerson } from '../../../src/assignments/core/reconsider';
-import { review } from '../../../src/assignments/core/review';
+import { reviewNomineeAndHolder } from '../../../src/assignments/core/review';
 import { compareJobs, takeSteps } from '../../../src/assignments/core/step';
 import { type AssignmentTransition, begin, startSearch } from '../../../src/assignments/core/transition';
 import { dueAt } from '../../../src/assignments/core/waiting/due';
@@ -114,7 +114,7 @@ function play({ rule: draft, actions }: Story): readonly Moment[] {
       .map((_, n) => open(n))
       .map((t) => (t.next.unread ? observe(t, t.next.item) : t))
       .map((t) => (isUnwritten(t.next) ? confirmWrite(t) : t))
-      .map((t) => (t.next.closed ? t : followResumed(review(t, roster))))
+      .map((t) => (t.next.closed ? t : followResumed(reviewNomineeAndHolder(t, roster))))
       .map((transition) => ({ transition, roster, match: needsPerson(transition.next) ? match : undefined }));
     for (const step of takeSteps(jobs.sort(compareJobs), workers)) {
       for (const [id, worker] of step.workers) workers.set(id, worker);

@@ -95,7 +95,7 @@ function keepsRule({ matched }: Assignment, routing: Routing, { rules }: MatchCo
 
 const essentialsOf = ({ urgency, skills, excluded }: Partial<Demand> = {}): unknown => [urgency, skills, excluded];
 
-/** A person who has left the pool is dealt with by `review`. */
+/** A person who has left the pool is dealt with by `reviewNomineeAndHolder`. */
 const meetsDemand = (
   person: AccountId,
   has: ReadonlySet<string> | undefined,

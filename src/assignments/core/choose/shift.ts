@@ -74,7 +74,7 @@ function hasRelief(
   });
 }
 
-type Teams = { readonly teams: ReadonlyMap<string, Team> };
+type WithTeams = { readonly teams: ReadonlyMap<string, Team> };
 type Interruption = {
   readonly who: AccountId;
   readonly because: 'off-shift' | 'away';
@@ -85,7 +85,11 @@ type Interruption = {
  * Withdraws Baton's choice of an off-duty person. They keep their turn in the round, but don't get back the time
  * already used, so an offer can't bounce between shifts forever.
  */
-export function interrupt(t: AssignmentTransition, { teams }: Teams, interruption: Interruption): AssignmentTransition {
+export function interrupt(
+  t: AssignmentTransition,
+  { teams }: WithTeams,
+  interruption: Interruption,
+): AssignmentTransition {
   const { routing, search } = t.next;
   const ended = emit(setSearch(t, { phase: { type: 'due' } }), { type: 'assignment.rejected', ...interruption });
   const offer = offerOf(t.next);
@@ -103,7 +107,7 @@ export function interrupt(t: AssignmentTransition, { teams }: Teams, interruptio
  */
 export function passOnAfterShift<R extends AssignmentTransition>(
   t: AssignmentTransition,
-  { teams }: Teams,
+  { teams }: WithTeams,
   resolve: (t: AssignmentTransition) => R,
 ): R | AssignmentTransition {
   const offer = offerOf(t.next);

@@ -19,7 +19,7 @@ import { moveSwaps } from './move-swaps';
 import { changeNotices, withNotices } from './notices';
 import { withAnnounced } from './reminders';
 import { canLeave, isScheduled, withoutTurns, withReplaced, wouldServeTwice } from './replace';
-import { review } from './review';
+import { reviewSchedule } from './review';
 import { SHOWN_DAYS } from './rotation';
 import { daysFrom, overlap } from './spans';
 import { answerSwap, endSwaps, isOpen, outdateSwaps, requestSwap } from './swaps';
@@ -42,7 +42,11 @@ export const emptySchedule = (pool: string): Schedule => ({
  * Every change by a person triggers a review. The caller has already checked the person's rights and validated the
  * input.
  */
-export function decide(schedule: Schedule, command: ScheduleCommand, context: ScheduleContext): ScheduleResult {
+export function decideScheduleCommand(
+  schedule: Schedule,
+  command: ScheduleCommand,
+  context: ScheduleContext,
+): ScheduleResult {
   if (!('by' in command)) return apply(schedule, command, context);
   const applied = apply({ ...schedule, reviewAt: context.at }, command, context);
   return applied.ok ? ok(withAnnounced(applied.value, context.sequence)) : applied;
@@ -67,7 +71,7 @@ function apply(schedule: Schedule, command: ScheduleCommand, context: ScheduleCo
     case 'answer-swap':
       return answerSwap(schedule, command, context);
     case 'review':
-      return ok(review(schedule, context));
+      return ok(reviewSchedule(schedule, context));
     case 'report-absence':
       return ok(reportAbsence(schedule, command, context));
     case 'announce-leave':

@@ -3,7 +3,7 @@ import { err } from '../../../base/shared/result';
 import type { ActorRights } from '../../../site/subjects/core/rights';
 import type { Schedule } from '../../schema/schedule-schema';
 import type { ScheduleContext, SchedulePersonCommand, ScheduleResult } from './command';
-import { decide } from './decide';
+import { decideScheduleCommand } from './decide';
 
 /** Fresh facts from Jira about the person who issued a command. */
 export type ActorFacts = { readonly rights: ActorRights<AccountId>; readonly hasLeftPool: boolean };
@@ -13,12 +13,12 @@ export const needsMembership = (command: SchedulePersonCommand): boolean =>
   command.type === 'request-swap' || (command.type === 'answer-swap' && command.answer === 'accepted');
 
 /** Applies a person's command. This is the only way that people change schedules. */
-export function execute(
+export function executeScheduleCommand(
   schedule: Schedule,
   command: SchedulePersonCommand,
   { rights, hasLeftPool }: ActorFacts,
   context: ScheduleContext,
 ): ScheduleResult {
   if (!rights.ok) return err(rights.error === 'inactive' ? 'inactive' : 'account-unknown');
-  return hasLeftPool ? err('left-pool') : decide(schedule, { ...command, by: rights.value.id }, context);
+  return hasLeftPool ? err('left-pool') : decideScheduleCommand(schedule, { ...command, by: rights.value.id }, context);
 }

@@ -15,7 +15,7 @@ const LEAD_NOTICE_DAYS = 7;
 const GAP_WARNING_DAYS = 7;
 
 /** Brings a schedule up to date: expires swap requests, announces a new lead or shifts, and reports gaps. */
-export function review(schedule: Schedule, context: ScheduleContext): ScheduleChange {
+export function reviewSchedule(schedule: Schedule, context: ScheduleContext): ScheduleChange {
   const { at, zones, crew } = context;
   // The steps share one zone, because it remembers the times that it has computed.
   const zone = zones(schedule.timeZone);

@@ -4,7 +4,7 @@ import { hasBegun } from '../assignment';
 import { hasPool, type ItemFacts, type Match, type RulesInForce } from '../choose/match';
 import { routingOf } from '../choose/resolve';
 import { changeOf, markMatched } from '../jira/change';
-import { type Roster, review } from '../review';
+import { type Roster, reviewNomineeAndHolder } from '../review';
 import { type AssignmentTransition, emit, recheckHolder, set, setAttention } from '../transition';
 import { watchAbsentHolder } from './absent-holder';
 
@@ -72,7 +72,7 @@ export function adoptUnderRule(
   const isTimed = !match.isMisplaced && !hasBegun(t.next) && t.at - holder.since < JUST_ASSIGNED_MS;
   const startMinutes = isTimed ? match.rule.startMinutes : undefined;
   const routed = set(t, { routing: { ...routingOf(match.table, match, team), startMinutes } });
-  const reviewed = review(routed, roster);
+  const reviewed = reviewNomineeAndHolder(routed, roster);
   if (reviewed.events.length > t.events.length) return reviewed;
   const { sla } = match.demand.brief ?? {};
   const hasDueTime = match.isMisplaced || startMinutes !== undefined || (sla !== undefined && sla.dueAt > t.at);

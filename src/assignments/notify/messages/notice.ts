@@ -103,7 +103,7 @@ function lossText(assignment: Assignment, event: AssignmentEvent): Phrase | unde
   return [`Baton took this work item back${causes[event.because] ?? ''}.`];
 }
 
-export function refused(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
+export function choiceRefused(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
   if (event.type !== 'assignment.rejected') return currentStateMessage(assignment, reader);
   const { who, because, refusal } = event;
   const problems: Partial<Record<typeof because, string>> = {

@@ -36,7 +36,7 @@ const INPUT_BY_REFUSAL: Partial<Record<AssignmentRefusal, string>> = {
   'same-person': INPUT.who,
 };
 
-export function refused(
+export function toRefusedClick(
   code: AssignmentRefusal,
   assignment: Assignment | undefined,
   { by, reason, inBundle }: ClickCommand,

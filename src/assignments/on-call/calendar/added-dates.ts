@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import { isTimeZone } from '../../../base/time/wall-clock';
 import type { TimeSpan } from '../../schema/schedule-schema';
 import { endOfRepeat } from './instances';
-import { type Lines, linesNamed, quoted, split } from './normalize';
+import { type Lines, linesNamed, quotedExcerpt, split } from './normalize';
 
 /** The `RDATE` lines of an event, and the `EXDATE` lines that may cancel them. Each has one date. */
 export const listedDatesOf = (event: Lines): Lines =>
@@ -26,7 +26,7 @@ export function withAddedDates(
   const startZone = zoneNameOf(lineOf(lines, 'DTSTART'));
   const names = new Set(listed.map(zoneNameOf));
   const unknown = [...names].find((name) => name !== undefined && name !== startZone && !isTimeZone(Temporal, name));
-  if (unknown !== undefined) return err(`names the unknown time zone ${quoted(unknown)}`);
+  if (unknown !== undefined) return err(`names the unknown time zone ${quotedExcerpt(unknown)}`);
 
   function zoneOf(line: string): string {
     const name = zoneNameOf(line);

@@ -19,7 +19,7 @@ import { isDate } from '../../../base/time/check-calendar';
 /** `problem` completes a sentence that starts with "File". */
 export const unreadable = (problem: string): Error => new InvalidInputError('calendar', [{ field: 'file', problem }]);
 
-export const quoted = (text: string): string => `“${text.length > 60 ? `${text.slice(0, 60)}…` : text}”`;
+export const quotedExcerpt = (text: string): string => `“${text.length > 60 ? `${text.slice(0, 60)}…` : text}”`;
 
 const MAX_LINE_CHARS = 5_000;
 const MAX_GUESTS = 50;
@@ -167,15 +167,15 @@ export const definedZonesIn = (zones: readonly Lines[]): ReadonlySet<string> =>
 export function problemOf(event: Lines, definedZones: ReadonlySet<string>): string | undefined {
   if (linesNamed(event, 'ATTENDEE').length > MAX_GUESTS) return `has more than ${MAX_GUESTS} guests`;
   const long = event.find((line) => line.length > MAX_LINE_CHARS);
-  if (long !== undefined) return `has a line that is too long: ${quoted(long)}`;
+  if (long !== undefined) return `has a line that is too long: ${quotedExcerpt(long)}`;
   const unsupported = event.find((line) => UNSUPPORTED.test(line)) ?? linesNamed(event, 'RRULE')[1];
-  if (unsupported !== undefined) return `repeats in a way that Baton can’t read: ${quoted(unsupported)}`;
+  if (unsupported !== undefined) return `repeats in a way that Baton can’t read: ${quotedExcerpt(unsupported)}`;
   const invalid = event.find((line) => !hasValidDates(line));
-  if (invalid !== undefined) return `has an invalid date: ${quoted(invalid)}`;
+  if (invalid !== undefined) return `has an invalid date: ${quotedExcerpt(invalid)}`;
   const zone = event
     .map((line) => CUSTOM_ZONE.exec(split(line)[0])?.[1])
     .find((name) => name && !definedZones.has(name));
-  if (zone !== undefined) return `names the unknown time zone ${quoted(zone)}`;
+  if (zone !== undefined) return `names the unknown time zone ${quotedExcerpt(zone)}`;
   const hasOneSpan = linesNamed(event, 'DTSTART').length === 1 && linesNamed(event, 'DTEND').length <= 1;
   return hasOneSpan ? undefined : 'needs one start and one end';
 }

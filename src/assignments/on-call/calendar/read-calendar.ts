@@ -9,7 +9,15 @@ import { daysFrom, overlap } from '../../core/on-call/spans';
 import type { TimeSpan } from '../../schema/schedule-schema';
 import { listedDatesOf, withAddedDates } from './added-dates';
 import { namesOf, spanOfInstance, unknownZoneOf } from './instances';
-import { definedZonesIn, forLibrary, type Lines, normalizeCalendar, problemOf, quoted, unreadable } from './normalize';
+import {
+  definedZonesIn,
+  forLibrary,
+  type Lines,
+  normalizeCalendar,
+  problemOf,
+  quotedExcerpt,
+  unreadable,
+} from './normalize';
 import { effortOf } from './repeats';
 
 /** `name` is the title of the event or an attendee's email address. */
@@ -92,7 +100,7 @@ const noShifts = ([first]: readonly SkippedEvent[]): Error =>
   unreadable(
     first === undefined
       ? 'has no shifts in the next 12 months. Export a current calendar'
-      : `has no shifts that Baton can read. The event ${quoted(first.title)} ${first.problem}. Correct it, and export again`,
+      : `has no shifts that Baton can read. The event ${quotedExcerpt(first.title)} ${first.problem}. Correct it, and export again`,
   );
 
 function monthsThatFit(
@@ -152,7 +160,7 @@ function problemOfParsed(lines: Lines, event: VEvent): string | undefined {
   if (!(event.start instanceof Date && event.end instanceof Date)) return 'needs one start and one end';
   if (lineOf(lines, 'RRULE') !== undefined && event.rrule === undefined) return BAD_RULE;
   const zone = unknownZoneOf(event);
-  if (zone !== undefined) return `names the unknown time zone ${quoted(zone)}`;
+  if (zone !== undefined) return `names the unknown time zone ${quotedExcerpt(zone)}`;
   return event.end > event.start ? undefined : 'needs an end after its start';
 }
 

@@ -130,5 +130,5 @@ export function closingEmailFor({ swaps }: Schedule, row: PlannedNotification): 
 }
 
 /** Undefined for notifications that are not notices of a schedule. */
-export const noticeTypeOf = ({ topic }: Pick<PlannedNotification, 'topic'>): NoticeType | undefined =>
+export const scheduleNoticeTypeOf = ({ topic }: Pick<PlannedNotification, 'topic'>): NoticeType | undefined =>
   entryOf(NOTICES, topic);

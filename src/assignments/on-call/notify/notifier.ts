@@ -20,10 +20,10 @@ import type { Assignments } from '../../store/assignments';
 import { type StoredSchedule, scheduleCodec } from '../../store/schedule-store';
 import type { LeaveHandOver } from '../absence/going-away';
 import { goingAwayContent } from '../absence/message';
-import { isEdit, toAuditEntry } from '../history';
+import { isEdit, toScheduleAuditEntry } from '../history';
 import type { ScheduleChanges } from '../schedule-changes';
 import type { UserGroups } from '../slack/user-groups';
-import { closingEmailFor, noticeTypeOf } from './notices';
+import { closingEmailFor, scheduleNoticeTypeOf } from './notices';
 import { REFUSALS } from './refusals';
 import { OUTDATED_CONTENT, type ScheduleContent } from './words';
 
@@ -51,10 +51,10 @@ export function createScheduleNotifier(deps: Deps): Notifier {
   function snapshotOf({ id, sequence, state, submitted }: StoredSchedule, name: string): Snapshot {
     const at = clock.now();
     const said = (planned: PlannedNotification): ScheduleContent | undefined =>
-      noticeTypeOf(planned)?.content(state, planned, at);
+      scheduleNoticeTypeOf(planned)?.content(state, planned, at);
     const isAwaited = (planned: PlannedNotification): boolean => said(planned)?.buttons !== undefined;
     const isObsolete = (planned: PlannedNotification): boolean =>
-      noticeTypeOf(planned)?.isObsolete(said(planned)) ?? true;
+      scheduleNoticeTypeOf(planned)?.isObsolete(said(planned)) ?? true;
 
     async function leaveContentOf(row: PlannedNotification): Promise<ScheduleContent> {
       const notice = state.notices.find((each) => each.id === scheduleNoticeId(row));
@@ -66,7 +66,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
 
     async function contentOf(planned: PlannedNotification): Promise<ScheduleContent> {
       if (planned.topic === 'going-away') return leaveContentOf(planned);
-      const tab = noticeTypeOf(planned)?.tab ?? 'on-call';
+      const tab = scheduleNoticeTypeOf(planned)?.tab ?? 'on-call';
       return {
         ...(said(planned) ?? OUTDATED_CONTENT),
         about: name,
@@ -82,7 +82,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
       obsoleteReason: (planned) => (isObsolete(planned) ? 'settled-before-sent' : undefined),
       isAwaited,
       closingEmailFor: (notice) => closingEmailFor(state, notice),
-      isUrgent: (planned) => noticeTypeOf(planned)?.isUrgent === true,
+      isUrgent: (planned) => scheduleNoticeTypeOf(planned)?.isUrgent === true,
       accountsIn: (all) => all.flatMap(({ recipient }) => recipient ?? []).map(toAccountId),
       texts: textsOf(deps.directory, SCHEDULE_BUTTONS, contentOf),
     };
@@ -93,7 +93,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
     await createRelay({
       records,
       log,
-      explain: (stored, entry) => toAuditEntry(stored.id, entry, name),
+      explain: (stored, entry) => toScheduleAuditEntry(stored.id, entry, name),
       async dispatchEvents(stored, outbox) {
         for (const { event } of outbox) {
           if (event.type !== 'swap.refused' || event.submission === undefined) continue;

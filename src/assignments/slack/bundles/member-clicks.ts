@@ -10,7 +10,7 @@ import type { LateAnswers } from '../../../messaging/bridge/clicks/late-answers'
 import type { ClickOutcome, RefusedClick } from '../../../messaging/bridge/engine';
 import { REPLACED } from '../../../messaging/bridge/words';
 import { nomineeOf } from '../../core/assignment';
-import { refused } from '../../notify/slack/answers';
+import { toRefusedClick } from '../../notify/slack/answers';
 import { createAssignmentQueries, type StoredAssignment } from '../../store/store';
 import type { AssignmentClickDeps } from '../engine';
 import { type QueuedCommand, withAccount } from '../queued-commands';
@@ -75,7 +75,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
       return ok(given);
     });
     const stored = await createAssignmentQueries(store).byIds([...rounds.keys()]);
-    if (!named.ok) return err(refused(named.error, stored[0]?.state, given));
+    if (!named.ok) return err(toRefusedClick(named.error, stored[0]?.state, given));
     const bundleOf = await bundlesFor(named.value, stored);
     const commandFor = (id: string) => ({
       ...named.value,

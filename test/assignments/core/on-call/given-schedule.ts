@@ -1,5 +1,5 @@
 import type { ScheduleCommand, ScheduleRefusal, WorkingHours } from '../../../../src/assignments/core/on-call/command';
-import { decide, emptySchedule } from '../../../../src/assignments/core/on-call/decide';
+import { decideScheduleCommand, emptySchedule } from '../../../../src/assignments/core/on-call/decide';
 import { type Rota, toRota } from '../../../../src/assignments/core/on-call/rotation';
 import {
   type RotationInput,
@@ -53,7 +53,7 @@ export class GivenSchedule {
 
   run(command: ScheduleCommand): ScheduleRefusal | undefined {
     const crew = { lead: LEAD, members: this.members, absences: this.absences };
-    const decided = decide(this.state, command, {
+    const decided = decideScheduleCommand(this.state, command, {
       at: this.now,
       sequence: this.sequence + 1,
       zones,
