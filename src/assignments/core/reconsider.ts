@@ -3,21 +3,21 @@ import type { Pause } from '../../base/shared/pause';
 import { dueAfterPause } from '../../base/shared/pause';
 import type { Assignment } from '../schema/assignment-schema';
 import { deferralOf, isPaused, isResting, nomineeOf, offerOf, pagesIn } from './assignment';
-import { followLeads } from './choose/lead';
+import { syncLeads } from './choose/lead';
 import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce } from './choose/match';
 import { rematch } from './choose/rematch';
 import { dropName, isPassedOn, type Resolution, resolve, wasNamedPersonAsked } from './choose/resolve';
 import { passOnAfterShift } from './choose/shift';
 import type { Workers } from './choose/team';
 import { changeOf, markMatched } from './jira/change';
-import { followRules, followSwitch, type Roster, reviewNomineeAndHolder } from './review';
+import { applySpaceSwitch, type Roster, resumeIfRulesAllow, reviewNomineeAndHolder } from './review';
 import { poolPosition } from './switches';
 import { type AssignmentTransition, emit, recheckHolder, restoreRule, set, setSearch, withdraw } from './transition';
 import { watchAbsentHolder } from './waiting/absent-holder';
-import { attend, endRelief, followUrgency } from './waiting/attend';
-import { followDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
+import { attend, endRelief, syncUrgency } from './waiting/attend';
+import { applyDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
 import { reviewPlacement } from './waiting/misplaced';
-import { followResumed } from './waiting/resumed';
+import { repeatEscalationIfResumed } from './waiting/resumed';
 import { watchStart } from './waiting/start-clock';
 import { adoptStranded, adoptUnderRule, homeRuleOf, standbyRuleOf } from './waiting/stranded';
 
@@ -47,17 +47,17 @@ export const NO_ROSTER: Roster = { teams: new Map(), inactive: new Set(), away: 
 
 /** These steps run in order on open work that Baton routes. Each returns the transition unchanged if it doesn't apply. */
 const STEPS: readonly ((t: AssignmentTransition, today: RoutingContext) => AssignmentTransition)[] = [
-  followUrgency,
+  syncUrgency,
   endRelief,
-  followFacts,
+  rematchWithSkills,
   reviewPlacement,
-  followLeads,
+  syncLeads,
   reviewNomineeAndHolder,
-  followDeferral,
+  applyDeferral,
   watchStart,
   attend,
   watchAbsentHolder,
-  followResumed,
+  repeatEscalationIfResumed,
   beginNewRound,
   leaveSwitchedPool,
   stopWithoutRule,
@@ -70,7 +70,7 @@ const STEPS: readonly ((t: AssignmentTransition, today: RoutingContext) => Assig
  * each. `dueAt` of the result says when to look again.
  */
 export function reconsider(before: AssignmentTransition, facts: RoutingFacts, roster: Roster): RoutingJob {
-  const switched = adoptStranded(followSettings(before, facts), facts, roster);
+  const switched = adoptStranded(applySettings(before, facts), facts, roster);
   const { rules } = facts;
   if (rules === undefined || !isRouted(switched.next, facts)) return { transition: switched, roster: NO_ROSTER };
   const offer = offerOf(switched.next);
@@ -103,7 +103,7 @@ type RosterRequest = { pools: readonly string[]; people: readonly AccountId[]; p
 
 /** The pools, the people and the parent work item that `reconsider` needs in its roster. */
 export function rosterFor(t: AssignmentTransition, facts: RoutingFacts): RosterRequest {
-  const state = followSettings(t, facts).next;
+  const state = applySettings(t, facts).next;
   const standby = standbyRuleOf(state, facts);
   if (standby !== undefined) {
     const home = homeRuleOf(t, facts, standby);
@@ -142,12 +142,12 @@ export function needsPerson(assignment: Assignment): boolean {
 }
 
 /** Applies any pause, the space's switch, the license, and the rules' modes. None of these depends on people. */
-function followSettings(before: AssignmentTransition, facts: RoutingFacts): AssignmentTransition {
+function applySettings(before: AssignmentTransition, facts: RoutingFacts): AssignmentTransition {
   const { rules, isLicensed, pause } = facts;
-  const t = followSwitch(extendAfterPause(restoreRule(before), pause), rules !== undefined);
+  const t = applySpaceSwitch(extendAfterPause(restoreRule(before), pause), rules !== undefined);
   if (rules === undefined || !isRouted(t.next, facts)) return t;
   if (t.next.routing === undefined && !isLicensed) return withdraw(t, 'not-licensed');
-  return isPaused(t.next) ? followRules(t, rules, facts.item) : t;
+  return isPaused(t.next) ? resumeIfRulesAllow(t, rules, facts.item) : t;
 }
 
 const isRouted = ({ closed, postponed, routing, search }: Assignment, { rules }: RoutingFacts): boolean =>
@@ -173,7 +173,7 @@ function matchOf(state: Assignment, { rules, item }: RoutingFacts): Match | unde
 
 const notYetIn = ({ rules, item }: RoutingFacts): NotYet | undefined => item && rules?.switched.notYet(item);
 
-function followFacts(t: AssignmentTransition, today: RoutingContext): AssignmentTransition {
+function rematchWithSkills(t: AssignmentTransition, today: RoutingContext): AssignmentTransition {
   const skillsOf = (pool: string, person: AccountId) =>
     today.teams.get(pool)?.members.find(({ id }) => id === person)?.skills;
   return rematch(t, { ...today, skillsOf });

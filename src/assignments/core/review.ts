@@ -9,9 +9,9 @@ import type { Departure } from './codes';
 import { poolPosition } from './switches';
 import {
   type AssignmentTransition,
+  adoptJiraAssignee,
   emit,
   escalate,
-  followJira,
   recheckHolder,
   reject,
   set,
@@ -53,7 +53,7 @@ export const reviewNomineeAndHolder = (t: AssignmentTransition, roster: Roster):
   reviewHolder(reviewNominee(t, roster), roster);
 
 /** Where routing is off, offers are withdrawn and work does not count as load. */
-export function followSwitch(t: AssignmentTransition, isOn: boolean): AssignmentTransition {
+export function applySpaceSwitch(t: AssignmentTransition, isOn: boolean): AssignmentTransition {
   const { withdrawn, search, closed, holder, escalation } = t.next;
   if (closed !== undefined || isOn !== (withdrawn === 'turned-off')) return t;
   if (isOn) return resume(t);
@@ -63,7 +63,7 @@ export function followSwitch(t: AssignmentTransition, isOn: boolean): Assignment
 }
 
 /** Resumes paused work if the current rules allow routing it now. */
-export function followRules(
+export function resumeIfRulesAllow(
   t: AssignmentTransition,
   { version, switched, pools }: RulesInForce,
   item?: ItemFacts,
@@ -174,12 +174,12 @@ export function refuseHolder(
 ): AssignmentTransition {
   const { holder, search, asked: before, item, released } = t.next;
   if (holder === undefined) {
-    const kept = set(followJira(t), { released: undefined });
+    const kept = set(adoptJiraAssignee(t), { released: undefined });
     return emit(kept, { type: 'assignment.written', to: item.assignee, refusal, releasedBy: released?.by });
   }
   const gone = { who: holder.id, because };
   const asked = [...new Set([...before, holder.id])];
-  const reverted = followJira(
+  const reverted = adoptJiraAssignee(
     emit(set(t, { asked }), { type: 'assignment.rejected', ...gone, by: holder.by, refusal }),
   );
   const isHeld = reverted.next.holder !== undefined;

@@ -139,7 +139,7 @@ export function reject(t: AssignmentTransition, rejection: Rejection): Assignmen
 }
 
 /** Makes Jira's assignee the holder, so that Baton has nothing to write. */
-export function followJira(t: AssignmentTransition, by?: AccountId): AssignmentTransition {
+export function adoptJiraAssignee(t: AssignmentTransition, by?: AccountId): AssignmentTransition {
   const { assignee: id } = t.next.item;
   return set(t, { write: undefined, holder: id && { id, since: t.at, how: 'jira', by } });
 }
@@ -156,7 +156,7 @@ export const endSearchWithoutHolder = (t: AssignmentTransition): AssignmentTrans
 
 /** The current holder is rechecked, because checks pause during a search. */
 function dropSearch(t: AssignmentTransition): AssignmentTransition {
-  const ended = endSearch(t.next.holder === undefined && !isUnwritten(t.next) ? followJira(t) : t);
+  const ended = endSearch(t.next.holder === undefined && !isUnwritten(t.next) ? adoptJiraAssignee(t) : t);
   return t.next.search === undefined ? ended : recheckHolder(ended);
 }
 

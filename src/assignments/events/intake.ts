@@ -9,7 +9,7 @@ import { mayChange, RECORD_FIELDS } from '../../site/subjects/core/edit';
 import type { Edit } from '../../site/subjects/core/model';
 import { assignmentId } from '../core/assignment';
 import { fieldsTestedBy, mayChangeDemand, mayChangeRule, SHOWN_FIELDS } from '../core/choose/tested-fields';
-import { followsFacts, markUnmatched } from '../core/jira/change';
+import { dependsOnFacts, markUnmatched } from '../core/jira/change';
 import { close } from '../core/jira/observe';
 import { applyReport, type ItemReport, open, rereadSla } from '../core/jira/report';
 import { type AssignmentCommandTime, type AssignmentTransition, begin } from '../core/transition';
@@ -89,9 +89,9 @@ export function createIntake(deps: Deps): Intake {
   async function updateFor(event: WorkItemEvent, edit: Edit, state?: Assignment, space?: RoutedSpace): Promise<Update> {
     if (event.eventType === 'avi:jira:deleted:issue')
       return { change: (t) => close(t, { by: event.atlassianId ?? undefined, isDeleted: true }) };
-    const isFollowed = state !== undefined && space?.isOn === true && followsEdits(state, space);
+    const editsMatter = state !== undefined && space?.isOn === true && dependsOnEdits(state, space);
     const isEdited =
-      event.eventType === 'avi:jira:updated:issue' && isFollowed && (await needsMatch(edit, state, space));
+      event.eventType === 'avi:jira:updated:issue' && editsMatter && (await needsMatch(edit, state, space));
     const isUnrelated = !isEdited && !mayChange(edit, RECORD_FIELDS);
     const how = updateFromReport({ ...toReport(event, space), isUnrelated }, space, () => isEdited);
     return space?.slaFields?.length && event.eventType === 'avi:jira:updated:issue' ? withSlaRead(how, edit) : how;
@@ -140,13 +140,13 @@ export function createIntake(deps: Deps): Intake {
  * conflict.
  */
 function markApprovalChanged(t: AssignmentTransition, spaces: readonly string[]): AssignmentTransition | undefined {
-  return followsFacts(t.next) && spaces.includes(t.next.item.space)
+  return dependsOnFacts(t.next) && spaces.includes(t.next.item.space)
     ? markUnmatched(t, { at: t.at, what: 'approval' })
     : undefined;
 }
 
-const followsEdits = (state: Assignment, space: RoutedSpace | undefined): boolean =>
-  followsFacts(state) || (space?.isOn === true && isHeldOutsideRules(state, space.since));
+const dependsOnEdits = (state: Assignment, space: RoutedSpace | undefined): boolean =>
+  dependsOnFacts(state) || (space?.isOn === true && isHeldOutsideRules(state, space.since));
 
 /** An edit counts however old its event is, because a newer event about another field says nothing about this one. */
 const updateFromReport = (
@@ -158,7 +158,7 @@ const updateFromReport = (
   change(t) {
     const applied = applyReport(t, report);
     const latest = applied ?? t;
-    return followsEdits(latest.next, space) && isEdited(latest.next)
+    return dependsOnEdits(latest.next, space) && isEdited(latest.next)
       ? markUnmatched(latest, { at: report.item.updatedAt })
       : applied;
   },

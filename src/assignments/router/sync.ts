@@ -12,7 +12,7 @@ import { JIRA_FORBIDS } from '../../messaging/core/next-action';
 import { idOf } from '../../site/subjects/reading/field-value';
 import { holderAndNominee, isResting, isStarted, isUnwritten, isWriteRefused, spaceKeyOf } from '../core/assignment';
 import { isPassedOn } from '../core/choose/resolve';
-import { followsFacts } from '../core/jira/change';
+import { dependsOnFacts } from '../core/jira/change';
 import { confirmWrite, forbidWrite } from '../core/jira/observe';
 import { refuseHolder } from '../core/review';
 import { poolPosition } from '../core/switches';
@@ -134,7 +134,7 @@ export function createSync(run: RouterRun): Sync {
   /** Work in progress can't move by itself, so it waits for the daily comparison, which costs no further points. */
   async function hasNewTable(state: Assignment): Promise<boolean> {
     const { matched, routing, search, item } = state;
-    if (routing === undefined || !followsFacts(state) || isStarted(state) || (search && isPassedOn(search)))
+    if (routing === undefined || !dependsOnFacts(state) || isStarted(state) || (search && isPassedOn(search)))
       return false;
     const { space } = await run.tableIn(item.space);
     return space?.isOn === true && space.tableVersion !== (matched ?? routing).table;

@@ -5,7 +5,7 @@ import { inParallel } from '../../base/shared/parallel';
 import { confirmByCounts } from '../../clients/atlassian/counting';
 import { OVERLAP_MS } from '../../site/subjects/events/lost-event-search';
 import { assignmentId, isWriteRefused, nomineeOf, spaceKeyOf } from '../core/assignment';
-import { followsFacts } from '../core/jira/change';
+import { dependsOnFacts } from '../core/jira/change';
 import { isHeldOutsideRules } from '../core/waiting/stranded';
 import { hasProperty, propertyOf } from '../notify/state-property';
 import type { Assignment } from '../schema/assignment-schema';
@@ -51,7 +51,7 @@ async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean
   if (nomineeOf(state) !== undefined || search?.hiddenFrom?.length) return true;
   // The members of a security level change without an event.
   const isSecured = item.security !== undefined;
-  if (followsFacts(state)) return isSecured || space.tableVersion !== (matched ?? routing)?.table;
+  if (dependsOnFacts(state)) return isSecured || space.tableVersion !== (matched ?? routing)?.table;
   if (holder === undefined || !isHeldOutsideRules(state, space.since)) return false;
   const { isActive, leave } = await run.presenceOf(holder.id);
   return isSecured || !isActive || (leave ?? run.holderChecks.get(item.id)?.departure) !== undefined;

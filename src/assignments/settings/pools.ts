@@ -84,7 +84,7 @@ export function createPoolCalls(deps: SettingsDeps) {
     return maySee ? answered(await toPoolView(deps, caller, stored)) : NOT_MEMBER;
   }
 
-  async function followSave({ pool: { id, space }, revision }: StoredPool): Promise<void> {
+  async function reviewAfterSave({ pool: { id, space }, revision }: StoredPool): Promise<void> {
     if (revision > 1) await poolChanged(id);
     // The first review creates the schedule, which tells each new lead.
     else if (space !== undefined) await deps.changes.handle(id, { type: 'review' });
@@ -175,7 +175,7 @@ export function createPoolCalls(deps: SettingsDeps) {
         const space = target.value.space?.id;
         const saved = await pools.save({ draft, members, opened, space, by: caller.accountId, isByLead });
         if (!saved.ok) return toRefused(saved.error, caller);
-        await followSave(saved.value);
+        await reviewAfterSave(saved.value);
         return answered({ ...(await toPoolView(deps, caller, saved.value)), warnings });
       },
     }),

@@ -11,7 +11,7 @@ import { reviewNomineeAndHolder } from '../../../src/assignments/core/review';
 import { compareJobs, takeSteps } from '../../../src/assignments/core/step';
 import { type AssignmentTransition, begin, startSearch } from '../../../src/assignments/core/transition';
 import { dueAt } from '../../../src/assignments/core/waiting/due';
-import { followResumed } from '../../../src/assignments/core/waiting/resumed';
+import { repeatEscalationIfResumed } from '../../../src/assignments/core/waiting/resumed';
 import { holdingsOf } from '../../../src/assignments/history/holdings';
 import type { Assignment } from '../../../src/assignments/schema/assignment-schema';
 import type { AssignmentEvent } from '../../../src/assignments/schema/event-schema';
@@ -114,7 +114,7 @@ function play({ rule: draft, actions }: Story): readonly Moment[] {
       .map((_, n) => open(n))
       .map((t) => (t.next.unread ? observe(t, t.next.item) : t))
       .map((t) => (isUnwritten(t.next) ? confirmWrite(t) : t))
-      .map((t) => (t.next.closed ? t : followResumed(reviewNomineeAndHolder(t, roster))))
+      .map((t) => (t.next.closed ? t : repeatEscalationIfResumed(reviewNomineeAndHolder(t, roster))))
       .map((transition) => ({ transition, roster, match: needsPerson(transition.next) ? match : undefined }));
     for (const step of takeSteps(jobs.sort(compareJobs), workers)) {
       for (const [id, worker] of step.workers) workers.set(id, worker);

@@ -13,7 +13,7 @@ export const haveSameLeads = (one: Leads | undefined, other: Leads): boolean =>
   leadsOf(one).join() === leadsOf(other).join();
 
 /** Copies the pool's name, lead and stand-ins. Unanswered questions go to the people who decide now. */
-export function followLeads(t: AssignmentTransition, { teams }: Roster): AssignmentTransition {
+export function syncLeads(t: AssignmentTransition, { teams }: Roster): AssignmentTransition {
   const { routing, search, escalation } = t.next;
   if (routing === undefined) return t;
   const team = teams.get(routing.pool);

@@ -27,7 +27,7 @@ export function rematch(t: AssignmentTransition, today: RematchContext): Assignm
   if (change === undefined) return t;
   if (isPassedOn(search)) return updateDemand(t, { ...search.demand, brief: item.brief }, change);
   if (!keepsRule(t.next, routing, today, match)) return beginRound(withdrawAsks(t, change), routing, match, change);
-  return followDemand(t, routing, { ...today, match }, change);
+  return applyDemandChange(t, routing, { ...today, match }, change);
 }
 
 /** After a wait, people who had passed are skipped only if their round continues. */
@@ -44,7 +44,7 @@ type RoutingTarget = Pick<Routing, 'pool' | 'isOnCall'>;
 const hasSameTarget = (former: RoutingTarget, rule: Match['rule']): boolean =>
   rule.pool === former.pool && (rule.strategy === 'on-call') === (former.isOnCall === true);
 
-function followDemand(
+function applyDemandChange(
   t: AssignmentTransition,
   routing: Routing,
   today: RematchContext & { match: Match },

@@ -30,7 +30,7 @@ const NAMED: Readonly<Record<string, AssignmentChange['what']>> = {
 };
 
 /** Whether a change of the work item's facts can affect the assignment. */
-export const followsFacts = ({ closed, withdrawn, routing, search, holder }: Assignment): boolean =>
+export const dependsOnFacts = ({ closed, withdrawn, routing, search, holder }: Assignment): boolean =>
   closed === undefined &&
   withdrawn !== 'turned-off' &&
   (withdrawn === 'shadow' || (search ?? (routing && holder)) !== undefined);

@@ -3,9 +3,9 @@ import type { AssignedItem, Assignment, WriteRefusal } from '../../schema/assign
 import { deferralOf, hasBegun, isStarted, isUnwritten, leadsOf, nomineeOf } from '../assignment';
 import {
   type AssignmentTransition,
+  adoptJiraAssignee,
   emit,
   endSearch,
-  followJira,
   restoreRule,
   set,
   setSearch,
@@ -13,7 +13,7 @@ import {
   withdraw,
 } from '../transition';
 import { noteResumed } from '../waiting/resumed';
-import { followStatus, noteProgress } from './progress';
+import { noteProgress, syncStarted } from './progress';
 
 /** Who set the assignee in Jira and when, as far as that is known. */
 type Choice = { readonly by?: AccountId; readonly at?: Instant };
@@ -38,8 +38,9 @@ export function observe(
     unread: undefined,
     postponed: undefined,
   });
-  const seen = followStatus(updated, before, { by, isArrival: isArrival && !wasTransitioned });
-  if (item.progress === 'closed') return close(item.assignee === before.holder?.id ? seen : followJira(seen), { by });
+  const seen = syncStarted(updated, before, { by, isArrival: isArrival && !wasTransitioned });
+  if (item.progress === 'closed')
+    return close(item.assignee === before.holder?.id ? seen : adoptJiraAssignee(seen), { by });
 
   if (isArrival) return arrive(set(seen, { closed: undefined }), before, wasEmptied);
 
@@ -102,7 +103,7 @@ export function override(t: AssignmentTransition, { by, at = t.at }: Choice = {}
   const released = item.assignee === undefined ? { at: t.at, by } : undefined;
   // Work that was assigned during a rule's short wait hasn't been matched yet.
   const isUnmatched = released === undefined && deferralOf(t.next)?.until !== undefined;
-  const followed = set(endSearch(followJira(t, by)), { released, unread: isUnmatched ? {} : t.next.unread });
+  const followed = set(endSearch(adoptJiraAssignee(t, by)), { released, unread: isUnmatched ? {} : t.next.unread });
   const changedAt = t.at - at > LATE_MS ? at : undefined;
   return emit(followed, { type: 'assignment.overridden', from: holder?.id, to: item.assignee, by, changedAt });
 }
@@ -139,14 +140,14 @@ function leaveSpace(t: AssignmentTransition): AssignmentTransition {
 
 function move(t: AssignmentTransition, by: AccountId | undefined): AssignmentTransition {
   const { holder } = t.next;
-  const followed = followJira(t);
+  const followed = adoptJiraAssignee(t);
   const left = withdraw(followed, 'moved', holder?.how === 'jira' || holder?.id === by ? undefined : holder?.id);
   return isStarted(followed.next) ? left : startSearch(set(left, { holder: undefined }), { cause: 'moved', by });
 }
 
 function reopen(t: AssignmentTransition, by: AccountId | undefined): AssignmentTransition {
   const { holder, item } = t.next;
-  const reopened = startSearch(holder?.id === item.assignee ? t : followJira(t), { cause: 'reopened', by });
+  const reopened = startSearch(holder?.id === item.assignee ? t : adoptJiraAssignee(t), { cause: 'reopened', by });
   return setSearch(reopened, { formerHolder: holder?.id });
 }
 

@@ -14,7 +14,7 @@ export function markUnstarted(t: AssignmentTransition): AssignmentTransition {
 type StatusChange = { readonly by?: AccountId; readonly isArrival: boolean };
 
 /** Work starts when it is moved to an in-progress status while someone holds it. */
-export function followStatus(t: AssignmentTransition, before: Assignment, change: StatusChange): AssignmentTransition {
+export function syncStarted(t: AssignmentTransition, before: Assignment, change: StatusChange): AssignmentTransition {
   const { item } = t.next;
   // Older records have no status ID, and didn't mark work that arrived in an in-progress status.
   const isMarked = before.item.status !== undefined || (before.holder ?? before.item.assignee) !== undefined;

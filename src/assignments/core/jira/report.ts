@@ -5,14 +5,14 @@ import { isStarted, isUnwritten, isWaiting } from '../assignment';
 import {
   type AssignmentCommandTime,
   type AssignmentTransition,
+  adoptJiraAssignee,
   begin,
-  followJira,
   set,
   setSearch,
   startSearch,
   writeHolder,
 } from '../transition';
-import { followsFacts } from './change';
+import { dependsOnFacts } from './change';
 import { allowsImplicitAccept } from './implicit-accept';
 import { observe, override } from './observe';
 import { markUnstarted } from './progress';
@@ -47,7 +47,7 @@ export function tracked(
   { siteUrl }: Pick<RoutedSpace, 'siteUrl'>,
   now: AssignmentCommandTime,
 ): AssignmentTransition {
-  const t = followJira(begin({ item, siteUrl, asked: [], asks: [], counted: [], attention: {} }, now));
+  const t = adoptJiraAssignee(begin({ item, siteUrl, asked: [], asks: [], counted: [], attention: {} }, now));
   return item.assignee === undefined || item.updatedAt <= item.createdAt ? markUnstarted(t) : t;
 }
 
@@ -84,7 +84,7 @@ export function rereadSla(
   isReprioritized: boolean,
 ): AssignmentTransition | undefined {
   const { item, unread, attention } = t.next;
-  if (unread !== undefined || !followsFacts(t.next) || item.progress === 'waiting') return undefined;
+  if (unread !== undefined || !dependsOnFacts(t.next) || item.progress === 'waiting') return undefined;
   const wasRunning = before.item.progress !== 'waiting' && (attention?.sla?.dueAt ?? 0) > t.at;
   const mayDiffer = isReprioritized || (item.status !== before.item.status && !wasRunning);
   return mayDiffer ? set(t, { unread: { notBefore: t.at + SLA_DELAY_MS } }) : undefined;

@@ -16,7 +16,7 @@ export function moveSwaps(before: Schedule, after: Schedule, context: ScheduleCo
   for (const [index, side] of before.overrides.entries()) {
     // Earlier swaps apply, because a person can pass on a shift that they took.
     const old = shiftsAround(side, { ...before, overrides: before.overrides.slice(0, index) }, context);
-    overrides.push(follow(side, old, shiftsAround(side, { ...after, overrides }, context), context));
+    overrides.push(moveWithShifts(side, old, shiftsAround(side, { ...after, overrides }, context), context));
   }
   return { ...after, overrides };
 }
@@ -39,7 +39,7 @@ function shiftsAround(
     .filter((shift) => shift.place !== -1 && shift.until > at);
 }
 
-function follow(
+function moveWithShifts(
   side: Override,
   old: readonly OwnShift[],
   present: readonly OwnShift[],

@@ -66,7 +66,7 @@ export function withReplaced(
     return shift.from < at ? [{ ...shift, until: at }, rest] : [rest];
   }
   // A schedule doesn't keep past overrides, so only the remainder of a running override is needed.
-  function follow(override: Override): Override {
+  function replaceInOverride(override: Override): Override {
     const { person, replaces, until } = override;
     if (until <= at || (person !== from && replaces !== from)) return override;
     const start = person === from ? Math.max(override.from, at) : override.from;
@@ -76,7 +76,7 @@ export function withReplaced(
     ...schedule,
     layers: schedule.layers.map((layer) => ({ ...layer, people: layer.people.map(swapped) })),
     imported: schedule.imported.flatMap(split).toSorted((one, other) => one.from - other.from),
-    overrides: schedule.overrides.map(follow),
+    overrides: schedule.overrides.map(replaceInOverride),
     revision: schedule.revision + 1,
     lastSave: { revision: schedule.revision + 1, by },
   };

@@ -34,7 +34,7 @@ type WatchedWork = Readonly<{
 }>;
 
 /** Copies the work item's facts from a fresh read. Earlier answers were given for the former priority. */
-export function followUrgency(t: AssignmentTransition, { item }: AttentionContext): AssignmentTransition {
+export function syncUrgency(t: AssignmentTransition, { item }: AttentionContext): AssignmentTransition {
   const known = t.next.attention;
   if (item === undefined) return t;
   const { priority, type, reporter, sla } = item.brief ?? {};

@@ -35,10 +35,10 @@ export function reviewPlacement(t: AssignmentTransition, today: PlacementContext
   // A switch can make a later rule match, which says nothing about where the work item belongs.
   if (search !== undefined || rules.published.match(item)?.index !== match.index) return t;
   const change = changeOf(t, today);
-  return change === undefined ? t : followChange(t, { holder, routing, match, team, change }, today);
+  return change === undefined ? t : updatePlacement(t, { holder, routing, match, team, change }, today);
 }
 
-function followChange(t: AssignmentTransition, held: HeldWork, today: PlacementContext): AssignmentTransition {
+function updatePlacement(t: AssignmentTransition, held: HeldWork, today: PlacementContext): AssignmentTransition {
   const { holder, routing, match, team, change } = held;
   if (isInPlace(held, today)) return holder.belongsTo === undefined ? t : putBack(t, holder, change);
   if (team.id === (t.next.matched?.pool ?? routing.pool) || match.rule.mode === 'shadow') return t;

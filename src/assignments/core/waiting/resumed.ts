@@ -16,7 +16,7 @@ export function noteResumed(t: AssignmentTransition, before: Assignment): Assign
 }
 
 /** Repeats an open question to the lead, who may have left it because the work was waiting. */
-export function followResumed(t: AssignmentTransition): AssignmentTransition {
+export function repeatEscalationIfResumed(t: AssignmentTransition): AssignmentTransition {
   const { holder, escalation } = t.next;
   if (!holder?.isResumed) return t;
   const seen = set(t, { holder: { ...holder, isResumed: undefined } });
