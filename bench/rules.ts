@@ -1,6 +1,6 @@
 import { Engine } from 'json-rules-engine';
-import { matcherOf, tableOf } from '../src/assignments/core/choose/match';
-import { route } from '../src/assignments/core/choose/route';
+import { compileMatcher, compileTable } from '../src/assignments/core/choose/match';
+import { chooseCandidate } from '../src/assignments/core/choose/route';
 import { rule } from '../src/assignments/schema/table-schema';
 import { candidate, NOW } from '../test/assignments/core/given-assignment';
 import { counted, type Section } from './budget';
@@ -27,7 +27,7 @@ export async function raceRules(): Promise<readonly Section[]> {
       event: { type: `${n}` },
     })),
   );
-  const [matches, table] = [matcherOf(rules), tableOf(rules, PRIORITIES)];
+  const [matches, table] = [compileMatcher(rules), compileTable(rules, PRIORITIES)];
   const people = Array.from({ length: SIZE }, (_, n) =>
     candidate(`person${n}`, { open: (n * 7) % 10, turnAt: n % 13 }),
   );
@@ -50,9 +50,10 @@ export async function raceRules(): Promise<readonly Section[]> {
     const theirs = await time(({ fields }) => engine.run(fields));
     rounds.push({
       matching: theirs / (await time(({ facts }) => matches(facts))),
-      unprepared: theirs / (await time(({ facts }) => matcherOf(rules)(facts))),
+      unprepared: theirs / (await time(({ facts }) => compileMatcher(rules)(facts))),
       deciding:
-        (await time((item) => route({ ...table(item)?.demand, strategy: 'least-loaded' }, people, NOW))) / theirs,
+        (await time((item) => chooseCandidate({ ...table(item)?.demand, strategy: 'least-loaded' }, people, NOW))) /
+        theirs,
     });
   }
   const of = (name: keyof (typeof rounds)[number]): number => median(rounds.map((each) => each[name]));

@@ -62,7 +62,7 @@ export const outlastsDeadline = (assignment: Assignment): boolean =>
   assignment.search?.cause !== 'hand-over' &&
   offerOf(assignment)?.why !== 'named';
 
-export const isResting = (assignment: Assignment): boolean => offerOf(assignment)?.isResting === true;
+export const isOfferedOffDuty = (assignment: Assignment): boolean => offerOf(assignment)?.isResting === true;
 
 /** Set while a rule tells the work item to wait. */
 export const deferralOf = ({ search }: Pick<Assignment, 'search'>): DeferredPhase | undefined =>
@@ -77,7 +77,7 @@ export const nomineeOf = ({ search }: Assignment): AccountId | undefined =>
   search !== undefined && 'to' in search.phase ? search.phase.to : undefined;
 
 /** Whether the holder still has to be written to Jira as the assignee. */
-export const isUnwritten = ({ write }: Assignment): boolean => write !== undefined && write.status !== 'done';
+export const hasPendingWrite = ({ write }: Assignment): boolean => write !== undefined && write.status !== 'done';
 
 /** Jira answered 403, so only a comparison with Jira writes the assignee again. */
 export const isWriteRefused = ({ write }: Assignment): boolean =>
@@ -90,7 +90,7 @@ export const hasBegun = ({ item: { progress }, unstarted }: Assignment): boolean
 export const isStarted = (assignment: Assignment): boolean => assignment.holder !== undefined && hasBegun(assignment);
 
 /** Whether Baton assigned the work without acceptance, and it hasn't started. */
-export const movesUnasked = (assignment: Assignment): boolean =>
+export const canMoveWithoutConsent = (assignment: Assignment): boolean =>
   !hasBegun(assignment) &&
   assignment.holder?.by === undefined &&
   assignment.asks.some(({ kind, round }) => kind === 'assigned' && round === assignment.holder?.round);
@@ -151,7 +151,7 @@ export function holderAndNominee(assignment: Assignment): readonly AccountId[] {
   return [...new Set([holder?.id, nomineeOf(assignment)])].filter((id) => id !== undefined);
 }
 
-export function isCounted(assignment: Assignment): boolean {
+export function isLoadCurrent(assignment: Assignment): boolean {
   const [carriers, { counted }] = [peopleCountedFor(assignment), assignment];
   return carriers.length === counted.length && carriers.every((id) => counted.includes(id));
 }
@@ -162,7 +162,7 @@ const URGENCY_MS = 1e13;
 const SLA_LEAD_MS = 1.5e12;
 
 /** The sort key for waiting work, lowest first: by priority, then by the nearest running SLA, then by age. */
-export function placeInLine({ createdAt }: AssignedItem, demand: Demand | undefined): number {
+export function queueRankOf({ createdAt }: AssignedItem, demand: Demand | undefined): number {
   const sla = demand?.brief?.sla;
   return (demand?.urgency ?? 0) * URGENCY_MS + (sla === undefined ? createdAt : sla.dueAt - SLA_LEAD_MS);
 }

@@ -1,5 +1,5 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
-import { chooseIn, coverFor } from './choose/choose';
+import { chooseIn, coveringTeamFor } from './choose/choose';
 import type { Match } from './choose/match';
 import { IDLE, type Team, type Workers, withTurn, withWork } from './choose/team';
 import type { RoutingObstacle } from './codes';
@@ -57,7 +57,7 @@ export function replay(
     const need = { itemId: id, at, rule, workers, request: { ...demand, parentHolder } };
     const first = chooseIn(team, need);
     const fallback = first.turn || rule.fallbackPool === undefined ? undefined : teamAt(rule.fallbackPool, at);
-    const cover = coverFor(team, fallback, need);
+    const cover = coveringTeamFor(team, fallback, need);
     const { turn } = cover === undefined ? first : chooseIn(cover, need);
     if (turn === undefined) return { obstacle: obstacleOf({}, first.choice.candidates, rule.strategy) };
     workers.set(turn.person, withTurn(workers.get(turn.person) ?? IDLE, turn));

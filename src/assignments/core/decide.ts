@@ -26,9 +26,9 @@ import {
   markAnswered,
   reject,
   set,
+  setHolderWithPendingWrite,
   setSearch,
   startSearch,
-  writeHolder,
 } from './transition';
 
 type Decision = Result<AssignmentTransition, AssignmentRefusal>;
@@ -249,6 +249,8 @@ function release(t: AssignmentTransition, command: CommandOf<'release'>): Decisi
   if (holder === undefined && search === undefined && !isPaused(t.next)) return ok(t);
   if (isStarted(t.next) && reason === undefined) return err('reason-required');
   const wasUnassigned = (holder ?? t.next.item.assignee) === undefined || undefined;
-  const released = set(writeHolder(endSearch(t), undefined), { released: { at: t.at, by, wasUnassigned } });
+  const released = set(setHolderWithPendingWrite(endSearch(t), undefined), {
+    released: { at: t.at, by, wasUnassigned },
+  });
   return ok(emit(released, { type: 'assignment.released', from: holder?.id, by, reason }));
 }

@@ -48,8 +48,8 @@ function applyOrRefuse(
 ): Result<AssignmentTransition, AssignmentRefusal> {
   // Jira can't confirm access to a deleted work item.
   if (!actor.ok) return assignment.closed?.isDeleted ? err('closed') : actor;
-  const { verified, ...standing } = actor.value;
-  const decided = decide(assignment, { ...command, ...standing, by: verified.id }, now);
+  const { verified, ...poolRoles } = actor.value;
+  const decided = decide(assignment, { ...command, ...poolRoles, by: verified.id }, now);
   const isLate =
     command.type === 'accept' &&
     !outlastsDeadline(assignment) &&

@@ -2,11 +2,11 @@ import type { AccountId } from '../../base/shared/brand';
 import type { Pause } from '../../base/shared/pause';
 import { dueAfterPause } from '../../base/shared/pause';
 import type { Assignment } from '../schema/assignment-schema';
-import { deferralOf, isPaused, isResting, nomineeOf, offerOf, pagesIn } from './assignment';
+import { deferralOf, isOfferedOffDuty, isPaused, nomineeOf, offerOf, pagesIn } from './assignment';
 import { syncLeads } from './choose/lead';
 import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce } from './choose/match';
 import { rematch } from './choose/rematch';
-import { dropName, isPassedOn, type Resolution, resolve, wasNamedPersonAsked } from './choose/resolve';
+import { dropNamedPerson, isPassedOn, type Resolution, resolve, wasNamedPersonAsked } from './choose/resolve';
 import { passOnAfterShift } from './choose/shift';
 import type { Workers } from './choose/team';
 import { changeOf, markMatched } from './jira/change';
@@ -14,7 +14,7 @@ import { applySpaceSwitch, type Roster, resumeIfRulesAllow, reviewNomineeAndHold
 import { poolPosition } from './switches';
 import { type AssignmentTransition, emit, recheckHolder, restoreRule, set, setSearch, withdraw } from './transition';
 import { watchAbsentHolder } from './waiting/absent-holder';
-import { attend, endRelief, syncUrgency } from './waiting/attend';
+import { endRelief, syncUrgency, watchDueTimes } from './waiting/attend';
 import { applyDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
 import { reviewPlacement } from './waiting/misplaced';
 import { repeatEscalationIfResumed } from './waiting/resumed';
@@ -55,7 +55,7 @@ const STEPS: readonly ((t: AssignmentTransition, today: RoutingContext) => Assig
   reviewNomineeAndHolder,
   applyDeferral,
   watchStart,
-  attend,
+  watchDueTimes,
   watchAbsentHolder,
   repeatEscalationIfResumed,
   beginNewRound,
@@ -82,7 +82,7 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
   const today = { ...facts, ...roster, rules, match, notYet: notYetIn(facts) };
   const stepped = STEPS.reduce((t, step) => step(t, today), switched);
   const transition = updateEscalation(stepped, switched, today);
-  if (wasNamedPersonAsked(transition.next)) return reconsider(dropName(transition), facts, roster);
+  if (wasNamedPersonAsked(transition.next)) return reconsider(dropNamedPerson(transition), facts, roster);
   // Without a match, the search stays due, so that the router's next pass reads the work item.
   if (match === undefined || !needsPerson(transition.next))
     return { transition, roster: transition.next.search?.paging ? roster : NO_ROSTER };
@@ -93,7 +93,7 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
 export function conclude({ transition: t, roster, match }: RoutingJob, workers: Workers): Resolution {
   if (match === undefined) return t;
   const situation = { ...roster, ...match, workers };
-  const resolved: Resolution = isResting(t.next)
+  const resolved: Resolution = isOfferedOffDuty(t.next)
     ? passOnAfterShift(t, situation, (ended) => resolve(ended, situation))
     : resolve(t, situation);
   return { ...resolved, ...adoptUnderRule(resolved, match, roster) };
@@ -102,7 +102,7 @@ export function conclude({ transition: t, roster, match }: RoutingJob, workers: 
 type RosterRequest = { pools: readonly string[]; people: readonly AccountId[]; parent?: string };
 
 /** The pools, the people and the parent work item that `reconsider` needs in its roster. */
-export function rosterFor(t: AssignmentTransition, facts: RoutingFacts): RosterRequest {
+export function rosterRequestFor(t: AssignmentTransition, facts: RoutingFacts): RosterRequest {
   const state = applySettings(t, facts).next;
   const standby = standbyRuleOf(state, facts);
   if (standby !== undefined) {
@@ -137,7 +137,7 @@ export function rosterFor(t: AssignmentTransition, facts: RoutingFacts): RosterR
 
 export function needsPerson(assignment: Assignment): boolean {
   const { search, postponed } = assignment;
-  const isUnplaced = search?.phase.type === 'due' || search?.phase.type === 'waiting' || isResting(assignment);
+  const isUnplaced = search?.phase.type === 'due' || search?.phase.type === 'waiting' || isOfferedOffDuty(assignment);
   return postponed === undefined && isUnplaced;
 }
 

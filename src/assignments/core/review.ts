@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import type { Absence } from '../../site/people/core/absence';
 import type { Assignment, Holder, WriteRefusal } from '../schema/assignment-schema';
-import { deferralOf, isPaused, isStarted, isUnwritten, type Offer, outlastsDeadline } from './assignment';
+import { deferralOf, hasPendingWrite, isPaused, isStarted, type Offer, outlastsDeadline } from './assignment';
 import type { ItemFacts, RulesInForce } from './choose/match';
 import { interrupt, watchShift } from './choose/shift';
 import type { Team } from './choose/team';
@@ -148,7 +148,7 @@ const mayBeOutdated = (departure: Departure, { pool, since }: Holder, at: Instan
 function reviewHolder(t: AssignmentTransition, roster: Roster): AssignmentTransition {
   const { holder, routing, search } = t.next;
   const escalation = escalationForDeparture(t.next);
-  if (holder === undefined || routing === undefined || search !== undefined || isUnwritten(t.next)) return t;
+  if (holder === undefined || routing === undefined || search !== undefined || hasPendingWrite(t.next)) return t;
   const found = checkOf(holder, roster)?.departure;
   const departure = found ?? departureOf(holder.id, holder.pool, roster);
   if (departure === undefined) return endDeparture(t, holder, roster);

@@ -1,12 +1,12 @@
 import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import type { Assignment } from '../schema/assignment-schema';
-import { peopleCountedFor, placeInLine } from './assignment';
+import { peopleCountedFor, queueRankOf } from './assignment';
 import type { Resolution } from './choose/resolve';
 import { IDLE, type Workers, withDecline, withTurn, withWork } from './choose/team';
 import { conclude, NO_ROSTER, type RoutingJob } from './reconsider';
 import { type AssignmentTransition, set } from './transition';
-import { page } from './waiting/paging';
+import { advancePaging } from './waiting/paging';
 
 /** A change to one work item, plus the workers whose load or turn it affects. Both are stored together. */
 export type RouterStep = { readonly transition: AssignmentTransition; readonly workers: Workers };
@@ -22,26 +22,26 @@ export function compareJobs(a: RoutingJob, b: RoutingJob): number {
   const [one, other] = [a.transition.next.item, b.transition.next.item];
   return (
     stage(a) - stage(b) ||
-    placeInLine(one, a.match?.demand) - placeInLine(other, b.match?.demand) ||
+    queueRankOf(one, a.match?.demand) - queueRankOf(other, b.match?.demand) ||
     one.createdAt - other.createdAt ||
     Number(one.id) - Number(other.id)
   );
 }
 
 /** Decides the jobs in order, each based on the loads that result from the earlier jobs. */
-export function takeSteps<J extends RoutingJob>(jobs: readonly J[], before: Workers): readonly (J & RouterStep)[] {
+export function decideJobs<J extends RoutingJob>(jobs: readonly J[], before: Workers): readonly (J & RouterStep)[] {
   const workers = new Map(before);
   return jobs.map((job) => {
-    const step = countDeclines(count(conclude(job, workers), workers), job);
+    const step = countDeclines(updateLoads(conclude(job, workers), workers), job);
     for (const [id, worker] of step.workers) workers.set(id, worker);
     if (job.roster === NO_ROSTER) return { ...job, ...step };
-    const paged = page(step.transition, job.roster.teams, workers);
+    const paged = advancePaging(step.transition, job.roster.teams, workers);
     for (const [id, worker] of paged.workers) workers.set(id, worker);
     return { ...job, transition: paged.transition, workers: new Map([...step.workers, ...paged.workers]) };
   });
 }
 
-function count({ turn, ...t }: Resolution, all: Workers): RouterStep {
+function updateLoads({ turn, ...t }: Resolution, all: Workers): RouterStep {
   const { counted, item } = t.next;
   const carriers = peopleCountedFor(t.next);
   const changed = [...peopleToUncount(t.next), ...carriers.filter((id) => !counted.includes(id))];

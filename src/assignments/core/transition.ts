@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import type { Ask, Assignment, Holder, HolderSearch, Withdrawal } from '../schema/assignment-schema';
 import type { AssignmentEvent } from '../schema/event-schema';
-import { isAsking, isAwaited, isUnwritten, leadsOf, pageFor } from './assignment';
+import { hasPendingWrite, isAsking, isAwaited, leadsOf, pageFor } from './assignment';
 
 /** `sequence` is the number of the next event. */
 export type AssignmentCommandTime = { readonly at: Instant; readonly sequence: number };
@@ -151,12 +151,12 @@ export function recheckHolder(t: AssignmentTransition): AssignmentTransition {
 }
 
 /** Ends the search without a new holder. An open question needs an event, or its message would keep its buttons. */
-export const endSearchWithoutHolder = (t: AssignmentTransition): AssignmentTransition =>
+export const endSearchKeepingHolder = (t: AssignmentTransition): AssignmentTransition =>
   isAsking(t.next) ? emit(dropSearch(t), { type: 'assignment.withdrawn', because: 'kept' }) : dropSearch(t);
 
 /** The current holder is rechecked, because checks pause during a search. */
 function dropSearch(t: AssignmentTransition): AssignmentTransition {
-  const ended = endSearch(t.next.holder === undefined && !isUnwritten(t.next) ? adoptJiraAssignee(t) : t);
+  const ended = endSearch(t.next.holder === undefined && !hasPendingWrite(t.next) ? adoptJiraAssignee(t) : t);
   return t.next.search === undefined ? ended : recheckHolder(ended);
 }
 
@@ -168,10 +168,10 @@ export const withdraw = (
   emit(set(dropSearch(t), { withdrawn: because }), { type: 'assignment.withdrawn', because, formerHolder });
 
 /** Sets or removes the holder, and records a pending write to Jira. Every assignee write starts here. */
-export function writeHolder(t: AssignmentTransition, holder: Holder | undefined): AssignmentTransition {
+export function setHolderWithPendingWrite(t: AssignmentTransition, holder: Holder | undefined): AssignmentTransition {
   const { item, write, holder: former, targets = [] } = t.next;
   // An earlier write may have reached Jira even though Baton never saw the response.
-  const unconfirmed = isUnwritten(t.next) ? [...(write?.replaces ?? []), former?.id ?? null] : [];
+  const unconfirmed = hasPendingWrite(t.next) ? [...(write?.replaces ?? []), former?.id ?? null] : [];
   const target = holder?.id ?? null;
   return set(t, {
     holder,
@@ -190,7 +190,7 @@ export function assignHolder(
   const isUnasked = t.next.asks.some(({ kind, round }) => kind === 'assigned' && round === holder.round);
   const brief = isUnasked ? (t.next.search?.demand?.brief ?? former?.brief) : undefined;
   const ended = markAnswered(markAccepted(endSearch(t), holder.round), t.next, holder.id);
-  const given = writeHolder(ended, { ...holder, since: t.at, brief });
+  const given = setHolderWithPendingWrite(ended, { ...holder, since: t.at, brief });
   const { id: to, how, by } = holder;
   const from = former?.id === to ? undefined : former?.id;
   if (from === undefined && by === undefined) return given;

@@ -11,7 +11,7 @@ import { assignmentId } from '../core/assignment';
 import { fieldsTestedBy, mayChangeDemand, mayChangeRule, SHOWN_FIELDS } from '../core/choose/tested-fields';
 import { dependsOnFacts, markUnmatched } from '../core/jira/change';
 import { close } from '../core/jira/observe';
-import { applyReport, type ItemReport, open, rereadSla } from '../core/jira/report';
+import { applyReport, createFromReport, type ItemReport, scheduleSlaRead } from '../core/jira/report';
 import { type AssignmentCommandTime, type AssignmentTransition, begin } from '../core/transition';
 import { dueAt } from '../core/waiting/due';
 import { isHeldOutsideRules } from '../core/waiting/stranded';
@@ -154,7 +154,7 @@ const updateFromReport = (
   space: RoutedSpace | undefined,
   isEdited: (state: Assignment) => boolean,
 ): Update => ({
-  create: (now) => (space?.isOn ? open(report, space, now) : undefined),
+  create: (now) => (space?.isOn ? createFromReport(report, space, now) : undefined),
   change(t) {
     const applied = applyReport(t, report);
     const latest = applied ?? t;
@@ -168,7 +168,7 @@ const withSlaRead = ({ create, change }: Update, edit: Edit): Update => ({
   create,
   change(t) {
     const changed = change(t);
-    return rereadSla(changed ?? t, t.next, mayChange(edit, ['priority'])) ?? changed;
+    return scheduleSlaRead(changed ?? t, t.next, mayChange(edit, ['priority'])) ?? changed;
   },
 });
 

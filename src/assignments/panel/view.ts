@@ -18,7 +18,7 @@ import {
 } from '../core/assignment';
 import type { AssignmentActor } from '../core/command';
 import { isInCharge, refusalOf } from '../core/decide';
-import { tracked } from '../core/jira/report';
+import { mirrorItem } from '../core/jira/report';
 import { toItem } from '../events/item';
 import { assignmentCardOf, reassignmentLines } from '../notify/card';
 import { changeText } from '../notify/change-words';
@@ -266,7 +266,7 @@ export function uncheckedView(
 
 /** Describes a work item that Baton has no record of, such as one created before its space had routing. */
 export function untrackedAssignment(workItem: WorkItem, space: RoutedSpace, at: Instant): Assignment {
-  const { next } = tracked(toItem(workItem, space), space, { at, sequence: 1 });
+  const { next } = mirrorItem(toItem(workItem, space), space, { at, sequence: 1 });
   return { ...next, closed: next.item.progress === 'closed' ? { at } : undefined };
 }
 

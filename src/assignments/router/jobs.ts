@@ -6,7 +6,7 @@ import { assignmentId, spaceKeyOf } from '../core/assignment';
 import { withAppliedRule } from '../core/choose/match';
 import { isUsableIn } from '../core/choose/usable';
 import { activeHolderOf } from '../core/context';
-import { NO_ROSTER, type RoutingFacts, type RoutingJob, reconsider, rosterFor } from '../core/reconsider';
+import { NO_ROSTER, type RoutingFacts, type RoutingJob, reconsider, rosterRequestFor } from '../core/reconsider';
 import type { Roster } from '../core/review';
 import type { AssignmentTransition } from '../core/transition';
 import { toItemFacts } from '../events/item';
@@ -59,7 +59,7 @@ async function rosterOf(
   { transition, hiddenFrom = [] }: SyncedAssignment,
   facts: RoutingFacts,
 ): Promise<Roster> {
-  const needed = rosterFor(transition, facts);
+  const needed = rosterRequestFor(transition, facts);
   const spaceKey = spaceKeyOf(transition.next.item);
   const found = await inParallel(MAX_CONCURRENT, needed.pools, (id) => run.team(id, spaceKey));
   const teams = found.flatMap((team) => (team && isUsableIn(team, transition.next.item.space) ? [team] : []));

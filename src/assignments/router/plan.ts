@@ -1,7 +1,7 @@
 import type { AccountId } from '../../base/shared/brand';
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import type { Workers } from '../core/choose/team';
-import { compareJobs, type RouterStep, takeSteps } from '../core/step';
+import { compareJobs, decideJobs, type RouterStep } from '../core/step';
 import { set, setSearch } from '../core/transition';
 import { checkDelegates } from './delegate-access';
 import type { StoredJob } from './jobs';
@@ -38,7 +38,7 @@ async function checkedSteps(
   jobs: readonly StoredJob[],
   workers: Workers,
 ): Promise<readonly StoredStep[]> {
-  const steps = takeSteps(jobs, workers);
+  const steps = decideJobs(jobs, workers);
   const checked = await inParallel(CHECKED_AT_ONCE, [...jobs.entries()], async ([n, job]) => {
     const withChoice = await check(run, job, chosenIn(steps[n]));
     return withChoice === job ? checkDelegates(run, job, (steps[n] ?? job).transition) : withChoice;
@@ -46,7 +46,7 @@ async function checkedSteps(
   if (checked.every((job, n) => job === jobs[n])) return steps;
   // Denied access is stored with the work item, so the next run can resume from here.
   return run.isLate()
-    ? takeSteps(
+    ? decideJobs(
         checked.map((job) => ({ ...job, match: undefined })),
         workers,
       )
@@ -70,7 +70,7 @@ async function check(run: RouterRun, job: StoredJob, chosen: AccountId | undefin
     const access = await run.accessOf(transition.next, chosen);
     // Detect a hidden work item here: waiting work isn't reread, and Jira sends no event when Baton loses access.
     if (access === 'subject-hidden')
-      return { ...job, match: undefined, transition: run.hide(transition, stored.state.postponed?.since) };
+      return { ...job, match: undefined, transition: run.markHidden(transition, stored.state.postponed?.since) };
     if (access !== 'yes' && access !== 'no' && !transition.next.isAccessUnknown)
       return { ...job, transition: set(transition, { isAccessUnknown: true }) };
     if (access !== 'no') return job;

@@ -1,8 +1,8 @@
 import { lazily, lazilyFor } from '../../base/shared/lazily';
-import { approvalsTestedBy, type RulesInForce, type Table, tableOf } from '../core/choose/match';
+import { approvalsTestedBy, compileTable, type RulesInForce, type Table } from '../core/choose/match';
 import { fieldsTestedBy } from '../core/choose/tested-fields';
 import { applySwitches, positionOf } from '../core/switches';
-import { notYetOf } from '../core/waiting/not-yet';
+import { compileNotYet } from '../core/waiting/not-yet';
 import type { Pools } from '../definition/pools';
 import type { Tables } from '../definition/tables';
 import { fieldsFor } from '../events/item';
@@ -24,8 +24,8 @@ export function openRules({ tables, pools }: RulesDeps) {
       const switches = { space: positionOf(space), pools: await listedPools() };
       const toTable = (some: readonly RoutingRule[]): Table => ({
         rules: some,
-        match: tableOf(some, space.priorities),
-        notYet: notYetOf(some, space.priorities),
+        match: compileTable(some, space.priorities),
+        notYet: compileNotYet(some, space.priorities),
       });
       const [published, switched] = [toTable(rules), toTable(applySwitches(rules, switches))];
       return {

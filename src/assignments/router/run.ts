@@ -9,7 +9,7 @@ import type { Quota } from '../../clients/atlassian/quota';
 import type { ApprovalFacts } from '../../features/approval-facts';
 import type { AccessDiagnosis } from '../../site/subjects/access/access';
 import { logFieldsOf, subjectOf } from '../core/assignment';
-import { hide } from '../core/jira/observe';
+import { markHidden } from '../core/jira/observe';
 import type { HolderChecks } from '../core/review';
 import { type AssignmentTransition, set } from '../core/transition';
 import type { AssignabilityCheck } from '../definition/assignable';
@@ -77,8 +77,8 @@ export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()
       ({ item }, id) => `${item.key} ${item.security} ${id}`,
     ),
 
-    hide: (t: AssignmentTransition, since = at): AssignmentTransition =>
-      hide(t, retryAt(since, at, { longestMs: 30 * DAY_MS })),
+    markHidden: (t: AssignmentTransition, since = at): AssignmentTransition =>
+      markHidden(t, retryAt(since, at, { longestMs: 30 * DAY_MS })),
 
     /** Postpones only the work item that failed, so that it doesn't hold up the others. */
     postpone(t: AssignmentTransition, error: unknown, since = at): AssignmentTransition {

@@ -3,7 +3,7 @@ import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { hourOf } from '../../base/shared/durations';
 import { nextHour } from '../../clients/atlassian/share';
-import { ASSIGNMENT_PREFIX, placeInLine } from '../core/assignment';
+import { ASSIGNMENT_PREFIX, queueRankOf } from '../core/assignment';
 import { type AssignmentTransition, set } from '../core/transition';
 import { waitsForShare } from '../core/waiting/due';
 import { assignmentCodec, type StoredAssignment } from '../store/store';
@@ -24,7 +24,7 @@ export async function stillWaiting(
 ): Promise<readonly StoredAssignment[]> {
   const due = all.filter(({ state }) => waitsForShare(state) && (state.postponed?.until ?? at) <= at);
   if (due.length === 0) return [];
-  const placeOf = ({ state }: StoredAssignment): number => placeInLine(state.item, state.search?.demand);
+  const placeOf = ({ state }: StoredAssignment): number => queueRankOf(state.item, state.search?.demand);
   return due.toSorted((a, b) => placeOf(a) - placeOf(b)).slice((await quota.loadRoom('routing')).shared);
 }
 

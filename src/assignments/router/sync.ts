@@ -10,10 +10,17 @@ import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { explanationOf } from '../../messaging/core/explanation';
 import { JIRA_FORBIDS } from '../../messaging/core/next-action';
 import { idOf } from '../../site/subjects/reading/field-value';
-import { holderAndNominee, isResting, isStarted, isUnwritten, isWriteRefused, spaceKeyOf } from '../core/assignment';
+import {
+  hasPendingWrite,
+  holderAndNominee,
+  isOfferedOffDuty,
+  isStarted,
+  isWriteRefused,
+  spaceKeyOf,
+} from '../core/assignment';
 import { isPassedOn } from '../core/choose/resolve';
 import { dependsOnFacts } from '../core/jira/change';
-import { confirmWrite, forbidWrite } from '../core/jira/observe';
+import { confirmWrite, markWriteForbidden } from '../core/jira/observe';
 import { refuseHolder } from '../core/review';
 import { poolPosition } from '../core/switches';
 import { type AssignmentTransition, begin, set, setSearch } from '../core/transition';
@@ -64,7 +71,7 @@ const FRESH_READ_MS = 2_000;
 const QUOTED_NAME = /(?<=^|\s)['"“„«].*['"“”»](?=$|[\s.,])/;
 
 const needsWrite = (state: Assignment, isComparison: boolean): boolean =>
-  isUnwritten(state) && (isComparison || !isWriteRefused(state));
+  hasPendingWrite(state) && (isComparison || !isWriteRefused(state));
 
 /** While events are waiting to be relayed, the property hasn't been written yet. */
 const checksProperty = ({ outbox }: StoredAssignment, isComparison: boolean): boolean =>
@@ -128,7 +135,7 @@ export function createSync(run: RouterRun): Sync {
     if (phase.type === 'deferred') return true;
     // Jira is read before an offer moves on, because the person may have started the work.
     if (phase.type === 'due' || Math.min(phase.until, phase.checkAt ?? NEVER) <= at) return true;
-    return isResting(state) && hasLostRule(state);
+    return isOfferedOffDuty(state) && hasLostRule(state);
   }
 
   /** Work in progress can't move by itself, so it waits for the daily comparison, which costs no further points. */
@@ -186,7 +193,7 @@ export function createSync(run: RouterRun): Sync {
 
   /** Writes the assignee of accepted work. The read lacks the fields that rules need, so it isn't passed on. */
   async function writeAfterClick(stored: StoredAssignment, read: ReturnType<ClickReads['get']>): Promise<void> {
-    if (read === undefined || !isUnwritten(stored.state) || run.clock.now() - read.at > FRESH_READ_MS) return;
+    if (read === undefined || !hasPendingWrite(stored.state) || run.clock.now() - read.at > FRESH_READ_MS) return;
     const before = unchanged(stored);
     await finish(before, async () => ({ ...(await syncOne(before, read.workItem, false)), workItem: undefined }));
   }
@@ -203,7 +210,7 @@ export function createSync(run: RouterRun): Sync {
     isComparison: boolean,
   ): Promise<SyncedAssignment> {
     const { item: known, postponed } = stored.state;
-    if (workItem === undefined) return { stored, transition: run.hide(transition, postponed?.since) };
+    if (workItem === undefined) return { stored, transition: run.markHidden(transition, postponed?.since) };
     const { space } = await run.tableIn(idOf(workItem.fields.project) ?? known.space);
     const item = toItem(workItem, space, known);
     if (lagsBehind(item, stored.state)) throw new TransientError('jira lags');
@@ -259,10 +266,10 @@ export function createSync(run: RouterRun): Sync {
         return refuseHolder(t, 'not-assignable', { explanation: explanation?.replace(QUOTED_NAME, '[name]') });
       case 'forbidden': {
         const next = retryAt(pendingWrite?.since ?? at, at, { longestMs: DAY_MS });
-        return forbidWrite(t, refusal?.code === JIRA_FORBIDS ? undefined : next, { explanation });
+        return markWriteForbidden(t, refusal?.code === JIRA_FORBIDS ? undefined : next, { explanation });
       }
       case 'not-found':
-        return run.hide(t, failingSince);
+        return run.markHidden(t, failingSince);
     }
   }
 
@@ -313,11 +320,11 @@ function withAccessRecheck({ stored, transition }: SyncedAssignment): SyncedAssi
 }
 
 export const correlationOf = (stored: StoredAssignment): string | undefined =>
-  (isUnwritten(stored.state) ? stored.state.write?.correlation : undefined) ?? pendingCorrelation(stored);
+  (hasPendingWrite(stored.state) ? stored.state.write?.correlation : undefined) ?? pendingCorrelation(stored);
 
 /** A write can be retried after its event has left the record. */
 function keepCorrelation(transition: AssignmentTransition, correlation: string): AssignmentTransition {
   const { write } = transition.next;
-  if (write === undefined || write.correlation !== undefined || !isUnwritten(transition.next)) return transition;
+  if (write === undefined || write.correlation !== undefined || !hasPendingWrite(transition.next)) return transition;
   return set(transition, { write: { ...write, correlation } });
 }

@@ -8,7 +8,7 @@ import { withApprovals } from '../../site/subjects/core/approval-fact';
 import { idOf } from '../../site/subjects/reading/field-value';
 import { workItemHistory } from '../../site/subjects/reading/work-item-history';
 import { type PastItem, poolsIn, replay } from '../core/back-test';
-import { approvalsTestedBy, type ItemFacts, matcherOf, tableOf } from '../core/choose/match';
+import { approvalsTestedBy, compileMatcher, compileTable, type ItemFacts } from '../core/choose/match';
 import type { Team } from '../core/choose/team';
 import type { RoutingObstacle } from '../core/codes';
 import type { Rota } from '../core/on-call/rotation';
@@ -35,8 +35,8 @@ const OBSTACLES: Partial<Record<RoutingObstacle, string>> = {
 type Space = Pick<RoutedSpace, 'id' | 'key' | 'siteUrl' | 'statusMap'>;
 type Table = {
   readonly rules: readonly RoutingRule[];
-  readonly matches: ReturnType<typeof matcherOf>;
-  readonly matchOf: ReturnType<typeof tableOf>;
+  readonly matches: ReturnType<typeof compileMatcher>;
+  readonly matchOf: ReturnType<typeof compileTable>;
 };
 /** `isHeld` means that a rule says "not yet" to the work item, so that no one would get it. */
 type TestedItem = PastItem & { readonly shown: BackTestItem; readonly isHeld: boolean };
@@ -52,7 +52,7 @@ export async function runBackTest(
   const [space, found] = await Promise.all([deps.tables.lookUp(project), latestItems(deps, project, rules)]);
   if (found === undefined)
     return refused(`To test rules, you need the “Browse projects” permission in ${project.key}.`);
-  const table = { rules, matches: matcherOf(rules), matchOf: tableOf(rules, space.priorities) };
+  const table = { rules, matches: compileMatcher(rules), matchOf: compileTable(rules, space.priorities) };
   const tested = approvalsTestedBy(rules);
   const items = await inParallel(APPROVALS_AT_ONCE, found, async (item) => {
     const approvals = tested.length === 0 || isLate() ? [] : await deps.approvalFacts.on(item.id, tested);

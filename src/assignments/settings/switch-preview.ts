@@ -2,7 +2,7 @@ import { createAudit } from '../../base/ledger/audit';
 import { inParallel } from '../../base/shared/parallel';
 import type { FoundWorkItem } from '../../clients/atlassian/jira/routing';
 import { assignmentId } from '../core/assignment';
-import { approvalsTestedBy, tableOf } from '../core/choose/match';
+import { approvalsTestedBy, compileTable } from '../core/choose/match';
 import { POSITIONS, type SwitchPosition } from '../core/codes';
 import { applySwitches, positionOf, type Switches } from '../core/switches';
 import { toItemFacts } from '../events/item';
@@ -70,7 +70,7 @@ function destinationsOf(
         kind === 'space'
           ? { space: position, pools }
           : { space: positionOf(space), pools: pools.map((each) => (each.id === id ? { ...each, position } : each)) };
-      const match = tableOf(applySwitches(rules, switches), space.priorities);
+      const match = compileTable(applySwitches(rules, switches), space.priorities);
       // Work that is waiting for an approval is counted toward its destination after approval.
       const approvals = approvalsTestedBy(rules).map((definition) => ({ definition, state: 'approved' as const }));
       return items.map((item) => match(toItemFacts({ ...item, approvals }))?.rule);

@@ -8,12 +8,12 @@ import {
   ASSIGNMENT_PREFIX,
   assignmentId,
   deferralOf,
+  isOfferedOffDuty,
   isOfferedTo,
-  isResting,
   logFieldsOf,
   nomineeOf,
   pagesIn,
-  placeInLine,
+  queueRankOf,
 } from '../core/assignment';
 import { contextsOf } from '../core/context';
 import { dueAt, dueTimesOf, IMMEDIATELY, isWatched } from '../core/waiting/due';
@@ -78,8 +78,8 @@ export const nextLookAt = ({
 
 function sortKeyOf(state: Assignment): number {
   const isPaged = pagesIn(state).length > 0;
-  if (isResting(state)) return isPaged ? RESTING.from : RESTING.to;
-  return state.closed?.at ?? placeInLine(state.item, state.search?.demand) + (isPaged ? PAGED.from : 0);
+  if (isOfferedOffDuty(state)) return isPaged ? RESTING.from : RESTING.to;
+  return state.closed?.at ?? queueRankOf(state.item, state.search?.demand) + (isPaged ? PAGED.from : 0);
 }
 
 function listOf(assignment: Assignment): AssignmentListName {

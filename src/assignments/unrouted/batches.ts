@@ -10,7 +10,7 @@ import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import type { Quota } from '../../clients/atlassian/quota';
 import { assignmentId } from '../core/assignment';
-import { tracked } from '../core/jira/report';
+import { mirrorItem } from '../core/jira/report';
 import { positionOf } from '../core/switches';
 import { type AssignmentCommandTime, begin, startSearch } from '../core/transition';
 import { unroutedState } from '../core/unrouted';
@@ -95,7 +95,7 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
     );
     if (changed !== undefined || !isOpen) return changed?.ok === true;
     const now = { at: clock.now(), sequence: 1 };
-    const { stored } = await records.create(id, command, request(tracked(item, space, now).next, now));
+    const { stored } = await records.create(id, command, request(mirrorItem(item, space, now).next, now));
     return stored.commands.includes(command.id);
   }
 

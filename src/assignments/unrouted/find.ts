@@ -3,8 +3,8 @@ import { inParallel } from '../../base/shared/parallel';
 import type { FoundWorkItems, WorkItemSearch } from '../../clients/atlassian/jira/routing';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { withApprovals } from '../../site/subjects/core/approval-fact';
-import { assignmentId, placeInLine } from '../core/assignment';
-import { approvalsTestedBy, type Match, matcherOf, tableOf } from '../core/choose/match';
+import { assignmentId, queueRankOf } from '../core/assignment';
+import { approvalsTestedBy, compileMatcher, compileTable, type Match } from '../core/choose/match';
 import { applySwitches, positionOf } from '../core/switches';
 import { unroutedState } from '../core/unrouted';
 import { fieldsFor, toItemFacts, toReportedItem } from '../events/item';
@@ -46,7 +46,11 @@ export async function findUnrouted(
 ): Promise<{ readonly found: readonly UnroutedWorkItem[]; readonly isCut: boolean }> {
   const [published, pools] = await Promise.all([deps.tables.rules(space), deps.pools.listed()]);
   const rules = applySwitches(published, { space: positionOf(space), pools });
-  const [matches, matchOf, tested] = [matcherOf(rules), tableOf(rules, space.priorities), approvalsTestedBy(rules)];
+  const [matches, matchOf, tested] = [
+    compileMatcher(rules),
+    compileTable(rules, space.priorities),
+    approvalsTestedBy(rules),
+  ];
   const fields = fieldsFor(space, rules);
   const page = { fields, limit, as: isForApp ? undefined : ('asUser' as const) };
   const pages = await Promise.all(SEARCHES.map((clause) => search(deps, space, clause, page)));
@@ -67,7 +71,7 @@ export async function findUnrouted(
     const owner = matched.find((rule) => rule.pool !== undefined)?.pool;
     if (pool !== undefined && (owner ?? pool) !== pool) return [];
     const match = matchOf({ ...item, facts });
-    return [{ workItem, match, reason: reasonOf(state, matched[0]), place: placeInLine(reported, match?.demand) }];
+    return [{ workItem, match, reason: reasonOf(state, matched[0]), place: queueRankOf(reported, match?.demand) }];
   }
 
   return {

@@ -14,7 +14,7 @@ import { idOf } from '../../site/subjects/reading/field-value';
 import { toWorkItemState } from '../../site/subjects/reading/work-item';
 import { assignmentId, nomineeOf, spaceKeyOf, subjectOf } from '../core/assignment';
 import type { AssignmentActor, AssignmentCommand } from '../core/command';
-import { open, tracked } from '../core/jira/report';
+import { createFromReport, mirrorItem } from '../core/jira/report';
 import { assignmentView } from '../core/view';
 import type { Tables } from '../definition/tables';
 import { toItem } from '../events/item';
@@ -87,7 +87,7 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
   async function create(item: AssignedItem, space: RoutedSpace): Promise<ApiOutcome<StoredAssignment>> {
     if (item.progress === 'closed') return FAILURES.closed;
     const now = { at: clock.now(), sequence: 1 };
-    const first = open({ item }, space, now) ?? tracked(item, space, now);
+    const first = createFromReport({ item }, space, now) ?? mirrorItem(item, space, now);
     return ok((await assignments.records.create(assignmentId(item.id), { correlation }, first)).stored);
   }
 

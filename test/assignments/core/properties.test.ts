@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isStarted, isUnwritten, offerOf, peopleCountedFor } from '../../../src/assignments/core/assignment';
+import { hasPendingWrite, isStarted, offerOf, peopleCountedFor } from '../../../src/assignments/core/assignment';
 import type { Team } from '../../../src/assignments/core/choose/team';
 import { PROGRESSES, STRATEGIES } from '../../../src/assignments/core/codes';
 import { contextsOf } from '../../../src/assignments/core/context';
@@ -8,7 +8,7 @@ import { decide } from '../../../src/assignments/core/decide';
 import { confirmWrite, observe } from '../../../src/assignments/core/jira/observe';
 import { needsPerson } from '../../../src/assignments/core/reconsider';
 import { reviewNomineeAndHolder } from '../../../src/assignments/core/review';
-import { compareJobs, takeSteps } from '../../../src/assignments/core/step';
+import { compareJobs, decideJobs } from '../../../src/assignments/core/step';
 import { type AssignmentTransition, begin, startSearch } from '../../../src/assignments/core/transition';
 import { dueAt } from '../../../src/assignments/core/waiting/due';
 import { repeatEscalationIfResumed } from '../../../src/assignments/core/waiting/resumed';
@@ -113,10 +113,10 @@ function play({ rule: draft, actions }: Story): readonly Moment[] {
     const jobs = all
       .map((_, n) => open(n))
       .map((t) => (t.next.unread ? observe(t, t.next.item) : t))
-      .map((t) => (isUnwritten(t.next) ? confirmWrite(t) : t))
+      .map((t) => (hasPendingWrite(t.next) ? confirmWrite(t) : t))
       .map((t) => (t.next.closed ? t : repeatEscalationIfResumed(reviewNomineeAndHolder(t, roster))))
       .map((transition) => ({ transition, roster, match: needsPerson(transition.next) ? match : undefined }));
-    for (const step of takeSteps(jobs.sort(compareJobs), workers)) {
+    for (const step of decideJobs(jobs.sort(compareJobs), workers)) {
       for (const [id, worker] of step.workers) workers.set(id, worker);
       keep(step.transition, team);
     }
@@ -217,7 +217,7 @@ it('keeps each person’s workload accurate after a router run, and leaves only 
         peopleCountedFor(next).toSorted(),
       );
       const rechecksHolder = before.search !== undefined && next.search === undefined && next.unread !== undefined;
-      expect(isUnwritten(next) || rechecksHolder || (dueAt(next) ?? NEVER) > at).toBe(true);
+      expect(hasPendingWrite(next) || rechecksHolder || (dueAt(next) ?? NEVER) > at).toBe(true);
     },
   );
 });

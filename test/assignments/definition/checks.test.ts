@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { matcherOf } from '../../../src/assignments/core/choose/match';
+import { compileMatcher } from '../../../src/assignments/core/choose/match';
 import { endlessWaits, unreachableRules } from '../../../src/assignments/definition/check/conditions';
 import { readPool, readTable } from '../../../src/assignments/definition/check/drafts';
 import { type RoutingRule, rule } from '../../../src/assignments/schema/table-schema';
@@ -62,7 +62,7 @@ describe('the check for unreachable rules', () => {
         fc.array(item, { minLength: 20 }),
         (conditions, items) => {
           const rules = [...rulesOf(conditions), RULE];
-          const reached = items.map(matcherOf(rules)).map(([first]) => `rules[${first}].when`);
+          const reached = items.map(compileMatcher(rules)).map(([first]) => `rules[${first}].when`);
           expect(unreachableRules(rules, 'SHOP').filter(({ field }) => reached.includes(field))).toEqual([]);
         },
       ),

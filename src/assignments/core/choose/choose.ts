@@ -1,7 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import type { RoutingRule } from '../../schema/table-schema';
-import { type RoutingChoice, type RoutingRequest, route } from './route';
+import { chooseCandidate, type RoutingChoice, type RoutingRequest } from './route';
 import { candidatesOf, nextTurnAt, type Team, type Turn, type Workers } from './team';
 
 /** A work item that needs a person. Both the router and the back-test use this to choose one. */
@@ -29,9 +29,9 @@ export function chooseIn(team: Team, need: AssigneeRequest, queue = team.id): Se
   const { itemId, at, rule, workers } = need;
   const candidates = candidatesOf(team, workers, itemId, queue);
   const request = { ...need.request, strategy: rule.strategy, keepsCapacity: rule.keepsCapacity };
-  const first = route(request, candidates, at);
+  const first = chooseCandidate(request, candidates, at);
   const mayWiden = first.chosen === undefined && widensBeyondOnCall(team, need);
-  const choice = mayWiden ? route({ ...request, strategy: 'least-loaded' }, candidates, at) : first;
+  const choice = mayWiden ? chooseCandidate({ ...request, strategy: 'least-loaded' }, candidates, at) : first;
   if (choice.chosen === undefined) return { choice };
   const { id: person, lap, headStart } = choice.chosen;
   return { choice, turn: { person, queue, at: nextTurnAt(candidates, at), lap, headStart, topics: request.topics } };
@@ -42,7 +42,7 @@ export function chooseIn(team: Team, need: AssigneeRequest, queue = team.id): Se
  * time to accept. Call it only if no member of the first pool can take the work now. If the fallback pool `isCovering`
  * already, its offer passes to the next shift without waiting for the first pool.
  */
-export function coverFor(
+export function coveringTeamFor(
   first: Team,
   fallback: Team | undefined,
   need: AssigneeRequest,

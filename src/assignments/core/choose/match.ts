@@ -75,7 +75,7 @@ export function withAppliedRule(item: ItemFacts, assignment: Assignment): ItemFa
 }
 
 /** Compiles a table once for many work items. The returned function lists the indexes of all matching rules. */
-export function matcherOf(rules: readonly RoutingRule[]): (facts: SubjectFacts) => readonly number[] {
+export function compileMatcher(rules: readonly RoutingRule[]): (facts: SubjectFacts) => readonly number[] {
   const tests = rules.flatMap(({ mode, name, when }, index) =>
     mode === 'off' ? [] : [{ index, name, holds: when && compile(when) }],
   );
@@ -93,11 +93,11 @@ export const hasPool = (rule: RoutingRule | undefined): rule is PoolRule => rule
  * The first match wins. The result is undefined if no rule matches, or if the first one says "not yet". `priorities`
  * lists the most urgent first.
  */
-export function tableOf(
+export function compileTable(
   rules: readonly RoutingRule[],
   priorities: readonly string[],
 ): (item: ItemFacts) => Match | undefined {
-  const matches = matcherOf(rules);
+  const matches = compileMatcher(rules);
   return (item) => {
     const [index = -1, ...later] = matches(item.facts);
     const rule = rules[index];

@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { Assignment, HolderSearch, Routing } from '../../schema/assignment-schema';
 import type { AssignmentEvent } from '../../schema/event-schema';
-import { isStarted, movesUnasked } from '../assignment';
+import { canMoveWithoutConsent, isStarted } from '../assignment';
 import { OCCASIONS, type SearchOccasion } from '../codes';
 import { departureOf, type Roster } from '../review';
 import {
@@ -10,7 +10,7 @@ import {
   askLeads,
   assignHolder,
   emit,
-  endSearchWithoutHolder,
+  endSearchKeepingHolder,
   escalate,
   reject,
   set,
@@ -18,7 +18,7 @@ import {
   withdraw,
 } from '../transition';
 import { obstacleOf, waitingPhase } from '../waiting/waiting';
-import { type AssigneeRequest, asFallback, chooseIn, coverFor } from './choose';
+import { type AssigneeRequest, asFallback, chooseIn, coveringTeamFor } from './choose';
 import { haveSameLeads, leadsIn } from './lead';
 import type { Match } from './match';
 import type { RoutingChoice, RoutingRequest } from './route';
@@ -26,12 +26,12 @@ import { watchShift } from './shift';
 import { memberWith, type Team, type Turn, type Workers, withoutPrivateAbsences } from './team';
 
 /** Everything that the choice for one work item depends on. `table` is the version of the rules. */
-export type Situation = Roster & Match & { readonly table: number; readonly workers: Workers };
+export type ChoiceContext = Roster & Match & { readonly table: number; readonly workers: Workers };
 
 export type Resolution = AssignmentTransition & { readonly turn?: Turn };
 
 /** `formerPool` is the pool that had the work item before this attempt. */
-type Attempt = Situation & { readonly search: HolderSearch; readonly team: Team; readonly formerPool?: string };
+type Attempt = ChoiceContext & { readonly search: HolderSearch; readonly team: Team; readonly formerPool?: string };
 type ChosenCandidate = NonNullable<RoutingChoice['chosen']>;
 type RejectedEvent = Extract<AssignmentEvent, { type: 'assignment.rejected' }>;
 type ResolvedEvent = Extract<AssignmentEvent, { type: 'assignment.resolved' }>;
@@ -40,7 +40,7 @@ type ResolvedEvent = Extract<AssignmentEvent, { type: 'assignment.resolved' }>;
 const CONFIRM_MINUTES = 8 * 60;
 
 /** Advances a search by one step: to an offer, a holder, a suggestion, or waiting. */
-export function resolve(t: AssignmentTransition, situation: Situation): Resolution {
+export function resolve(t: AssignmentTransition, situation: ChoiceContext): Resolution {
   const { search } = t.next;
   if (search === undefined) return t;
   if (hasOutdatedPool(t, situation)) return resolve(setSearch(t, { pool: undefined }), situation);
@@ -49,12 +49,12 @@ export function resolve(t: AssignmentTransition, situation: Situation): Resoluti
   const attempt = { ...situation, search, team, formerPool: t.next.routing?.pool };
 
   if (modeOf(attempt) === 'shadow') return shadow(t, attempt);
-  if (keepsAssignee(t, attempt)) return set(endSearchWithoutHolder(t), { released: search.release });
+  if (keepsAssignee(t, attempt)) return set(endSearchKeepingHolder(t), { released: search.release });
   const routed = adopt(t, attempt);
   return search.to === undefined ? askPool(routed, attempt) : askNamed(routed, attempt, search.to);
 }
 
-function teamFor(search: HolderSearch, { teams, rule }: Situation): Team | undefined {
+function teamFor(search: HolderSearch, { teams, rule }: ChoiceContext): Team | undefined {
   const team = teams.get(search.pool ?? rule.pool) ?? teams.get(rule.pool);
   const isPersonsChoice = isPassedOn(search) && !search.isFallback;
   return team !== undefined && team.id === rule.fallbackPool && !isPersonsChoice ? asFallback(team, rule) : team;
@@ -70,11 +70,14 @@ export const isPassedOn = ({ cause, to, pool, by }: HolderSearch): boolean =>
 export const wasNamedPersonAsked = ({ search, asked }: Assignment): boolean =>
   search?.to !== undefined && search.cause !== 'hand-over' && asked.includes(search.to);
 
-export const dropName = (t: AssignmentTransition): AssignmentTransition =>
+export const dropNamedPerson = (t: AssignmentTransition): AssignmentTransition =>
   setSearch(t, { to: undefined, reason: undefined, writtenBy: undefined });
 
 /** A fallback pool applies only to the rule that named it, so it is outdated once the rule or table version changes. */
-function hasOutdatedPool({ next: { search, routing } }: AssignmentTransition, { table, index }: Situation): boolean {
+function hasOutdatedPool(
+  { next: { search, routing } }: AssignmentTransition,
+  { table, index }: ChoiceContext,
+): boolean {
   return search?.pool !== undefined && !isPassedOn(search) && (routing?.table !== table || routing.rule !== index);
 }
 
@@ -128,15 +131,15 @@ function adopt(t: AssignmentTransition, attempt: Attempt): AssignmentTransition 
 }
 
 function shadow(t: AssignmentTransition, attempt: Attempt): Resolution {
-  const { choice, turn } = chooseIn(attempt.team, needOf(t, attempt), `shadow:${attempt.team.id}`);
-  const explained = explain(pause(t, attempt), attempt, choice, { outcome: 'shadow' });
+  const { choice, turn } = chooseIn(attempt.team, assigneeRequestOf(t, attempt), `shadow:${attempt.team.id}`);
+  const explained = emitResolved(pause(t, attempt), attempt, choice, { outcome: 'shadow' });
   return { ...explained, turn: turn && { ...turn, topics: undefined } };
 }
 
 /** For work that was already being routed, stores the rule that paused it. For new work, just ends the search. */
 function pause(t: AssignmentTransition, { table, index, rule }: Attempt): AssignmentTransition {
   const { routing, holder } = t.next;
-  if (routing === undefined || holder !== undefined) return endSearchWithoutHolder(t);
+  if (routing === undefined || holder !== undefined) return endSearchKeepingHolder(t);
   return withdraw(set(t, { routing: { ...routing, table, rule: index, ruleName: rule.name } }), 'shadow');
 }
 
@@ -144,7 +147,7 @@ function askNamed(t: AssignmentTransition, attempt: Attempt, id: AccountId): Res
   const { search, away } = attempt;
   if (t.next.asked.includes(id)) {
     if (search.cause === 'hand-over') return withdraw(t, 'not-accepted');
-    return resolve(dropName(t), attempt);
+    return resolve(dropNamedPerson(t), attempt);
   }
   const because = departureOf(id, undefined, attempt) ?? (away.has(id) ? 'away' : undefined);
   if (because !== undefined) return resolve(reject(t, { who: id, because, by: search.by }), attempt);
@@ -153,13 +156,13 @@ function askNamed(t: AssignmentTransition, attempt: Attempt, id: AccountId): Res
 }
 
 function askPool(t: AssignmentTransition, attempt: Attempt): Resolution {
-  const { choice, turn } = chooseIn(attempt.team, needOf(t, attempt));
+  const { choice, turn } = chooseIn(attempt.team, assigneeRequestOf(t, attempt));
   const { chosen } = choice;
   if (chosen === undefined) return wait(t, attempt, choice);
   if (chosen.why === 'before') return assign(t, attempt, choice, chosen);
   if (chosen.id === t.next.holder?.id) return { ...assign(t, attempt, choice, chosen), turn };
   // Work that someone has accepted, started or been chosen for stays with them until a colleague agrees.
-  const needsConsent = attempt.search.cause === 'unattended' && !movesUnasked(t.next);
+  const needsConsent = attempt.search.cause === 'unattended' && !canMoveWithoutConsent(t.next);
   if (needsConsent || attempt.search.unconfirmed !== undefined) return { ...offer(t, attempt, choice, chosen), turn };
   if (modeOf(attempt) === 'suggest') return { ...suggest(t, attempt, choice, chosen), turn };
   const needsAcceptance = attempt.rule.needsAcceptance || isPassedOn(attempt.search);
@@ -170,7 +173,7 @@ function askPool(t: AssignmentTransition, attempt: Attempt): Resolution {
 const skillsOf = ({ team, rule, demand }: Attempt): RoutingRequest['skills'] =>
   team.id === rule.pool || team.id === rule.fallbackPool ? demand.skills : undefined;
 
-function needOf(t: AssignmentTransition, attempt: Attempt): AssigneeRequest {
+function assigneeRequestOf(t: AssignmentTransition, attempt: Attempt): AssigneeRequest {
   const { next, at } = t;
   const { team, workers, rule, demand, search } = attempt;
   const request = {
@@ -209,7 +212,7 @@ function offer(
     isByRota: (isOnCall && isInRota) || undefined,
   } as const;
   const offered = setSearch(set(ask(t, 'offer', to), { escalation: undefined }), { phase, gone: undefined });
-  return explain(watchShift(offered, team, attempt.teams), attempt, choice, {
+  return emitResolved(watchShift(offered, team, attempt.teams), attempt, choice, {
     outcome: 'offered',
     until,
     gone: attempt.search.gone,
@@ -227,7 +230,7 @@ function suggest(
     rule.strategy === 'on-call' ? t.at + rule.acceptMinutes * 60_000 : team.after(team.lead, CONFIRM_MINUTES);
   const asked = set(askLeads(t, 'suggestion'), { escalation: undefined });
   const suggested = setSearch(asked, { phase: { type: 'suggested', round: t.sequence, to, why, at: t.at, until } });
-  return explain(watchShift(suggested, team, attempt.teams), attempt, choice, { outcome: 'suggested', until });
+  return emitResolved(watchShift(suggested, team, attempt.teams), attempt, choice, { outcome: 'suggested', until });
 }
 
 function assign(
@@ -237,7 +240,10 @@ function assign(
   { id, why }: ChosenCandidate,
 ): AssignmentTransition {
   const how = t.next.search?.cause === 'take-back' ? 'taken-back' : 'automatic';
-  const told = explain(ask(t, 'assigned', id), attempt, choice, { outcome: 'assigned', gone: attempt.search.gone });
+  const told = emitResolved(ask(t, 'assigned', id), attempt, choice, {
+    outcome: 'assigned',
+    gone: attempt.search.gone,
+  });
   const isReopened = attempt.search.cause === 'reopened' || undefined;
   return assignHolder(told, { id, how, why, pool: attempt.team.id, round: t.sequence, isReopened });
 }
@@ -255,7 +261,9 @@ function wait(t: AssignmentTransition, attempt: Attempt, choice: RoutingChoice):
   if (obstacle === 'not-accepted' && search.cause === 'hand-over') return withdraw(t, 'not-accepted');
   // The search doesn't stay in a pool that is only covering, so the first pool is asked as soon as it can take the
   // work.
-  const cover = coverFor(team, fallback, needOf(t, attempt), { isCovering: endsCoveringShift(t, attempt) });
+  const cover = coveringTeamFor(team, fallback, assigneeRequestOf(t, attempt), {
+    isCovering: endsCoveringShift(t, attempt),
+  });
   if (cover !== undefined) return askPool(adopt(t, { ...attempt, team: cover }), { ...attempt, team: cover });
 
   const before = t.next.search?.phase;
@@ -277,7 +285,7 @@ function wait(t: AssignmentTransition, attempt: Attempt, choice: RoutingChoice):
   });
   const { escalation } = t.next;
   const waiting = set(setSearch(t, { phase }), { escalation: escalation && { ...escalation, because: obstacle } });
-  const explained = known === undefined ? explain(waiting, attempt, choice, { outcome: 'waiting' }) : waiting;
+  const explained = known === undefined ? emitResolved(waiting, attempt, choice, { outcome: 'waiting' }) : waiting;
   const isDue = escalation === undefined && phase.escalateAt <= t.at && search.paging?.widenAt === undefined;
   return isDue ? escalate(explained, { because: obstacle }) : explained;
 }
@@ -326,7 +334,7 @@ function endedShiftIn(t: AssignmentTransition): ResolvedEvent['endedShift'] {
   return ended?.shiftEndedAt === undefined ? undefined : { who: ended.who, at: ended.shiftEndedAt };
 }
 
-function explain(
+function emitResolved(
   t: AssignmentTransition,
   attempt: Attempt,
   { chosen, candidates, declines }: RoutingChoice,

@@ -68,7 +68,7 @@ const HEAD_START_MS = 5 * 86_400_000;
 const PREFERRED_EXTRA = 2;
 
 /** Chooses a person. The same facts always produce the same choice, regardless of the order of the pool's members. */
-export function route(request: RoutingRequest, pool: readonly Candidate[], at: Instant): RoutingChoice {
+export function chooseCandidate(request: RoutingRequest, pool: readonly Candidate[], at: Instant): RoutingChoice {
   const skills = (request.skills ?? []).map(nameKey);
   const headStartOf = headStartsIn(pool, at);
   const judged = pool.map((each) => ({ each, exclusion: exclusionOf(each, request, skills) }));

@@ -1,6 +1,6 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { AssignedItem, Assignment, WriteRefusal } from '../../schema/assignment-schema';
-import { deferralOf, hasBegun, isStarted, isUnwritten, leadsOf, nomineeOf } from '../assignment';
+import { deferralOf, hasBegun, hasPendingWrite, isStarted, leadsOf, nomineeOf } from '../assignment';
 import {
   type AssignmentTransition,
   adoptJiraAssignee,
@@ -152,7 +152,7 @@ function reopen(t: AssignmentTransition, by: AccountId | undefined): AssignmentT
 }
 
 const confirmIfWritten = (t: AssignmentTransition): AssignmentTransition =>
-  isUnwritten(t.next) && t.next.item.assignee === t.next.holder?.id ? confirmWrite(t) : t;
+  hasPendingWrite(t.next) && t.next.item.assignee === t.next.holder?.id ? confirmWrite(t) : t;
 
 /** Records that Jira shows the holder as the assignee. */
 export function confirmWrite(t: AssignmentTransition): AssignmentTransition {
@@ -165,7 +165,7 @@ export function confirmWrite(t: AssignmentTransition): AssignmentTransition {
 }
 
 /** Records that Jira does not let Baton assign. The event is emitted only once. */
-export function forbidWrite(
+export function markWriteForbidden(
   t: AssignmentTransition,
   retryAt: Instant | undefined,
   refusal: WriteRefusal,
@@ -178,7 +178,7 @@ export function forbidWrite(
 }
 
 /** Baton cannot tell a hidden work item from a deleted one. Its search pauses until Jira shows it again. */
-export function hide(t: AssignmentTransition, until: Instant): AssignmentTransition {
+export function markHidden(t: AssignmentTransition, until: Instant): AssignmentTransition {
   const { postponed, escalation, closed, search } = t.next;
   if (closed !== undefined) return set(t, { unread: undefined, postponed: undefined });
   const hidden = set(t, { postponed: { since: postponed?.since ?? t.at, until, isHidden: true } });

@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { AssignedItem, Assignment } from '../../schema/assignment-schema';
 import type { Drift } from '../codes';
-import { type AssignmentTransition, emit, set, writeHolder } from '../transition';
+import { type AssignmentTransition, emit, set, setHolderWithPendingWrite } from '../transition';
 import { type AssigneeChange, arrivalIn, assigneeChanges, type Changelog, isArrivalUnclear } from './changelog';
 import { type Arrival, isManualChange, observe } from './observe';
 
@@ -70,7 +70,7 @@ function undoWrite(
 ): AssignmentTransition {
   const assignee = choice === undefined ? t.next.item.assignee : choice.to;
   const seen = observe(withChange(t, choice), { ...item, assignee }, arrival);
-  return seen.next.closed === undefined ? writeHolder(set(seen, { item }), seen.next.holder) : seen;
+  return seen.next.closed === undefined ? setHolderWithPendingWrite(set(seen, { item }), seen.next.holder) : seen;
 }
 
 const withChange = (t: AssignmentTransition, change: AssigneeChange | undefined): AssignmentTransition =>

@@ -1,16 +1,16 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { AssignedItem, Assignment } from '../../schema/assignment-schema';
 import type { RoutedSpace } from '../../schema/table-schema';
-import { isStarted, isUnwritten, isWaiting } from '../assignment';
+import { hasPendingWrite, isStarted, isWaiting } from '../assignment';
 import {
   type AssignmentCommandTime,
   type AssignmentTransition,
   adoptJiraAssignee,
   begin,
   set,
+  setHolderWithPendingWrite,
   setSearch,
   startSearch,
-  writeHolder,
 } from '../transition';
 import { dependsOnFacts } from './change';
 import { allowsImplicitAccept } from './implicit-accept';
@@ -42,7 +42,7 @@ export type ItemReport = {
  * Creates an assignment that only mirrors the work item in Jira. Its history is unknown, so assigned work in an
  * in-progress status counts as started.
  */
-export function tracked(
+export function mirrorItem(
   item: AssignedItem,
   { siteUrl }: Pick<RoutedSpace, 'siteUrl'>,
   now: AssignmentCommandTime,
@@ -78,7 +78,7 @@ function firstRead(
  * Jira sends no event for SLAs. A new priority can shorten one, and a new status can start or resume one. An SLA that is
  * known to run is read again when it is due.
  */
-export function rereadSla(
+export function scheduleSlaRead(
   t: AssignmentTransition,
   before: Assignment,
   isReprioritized: boolean,
@@ -91,14 +91,14 @@ export function rereadSla(
 }
 
 /** Creates an assignment from the first report of a work item. Returns undefined if no assignment is needed. */
-export function open(
+export function createFromReport(
   report: ItemReport,
   space: Pick<RoutedSpace, 'siteUrl' | 'since' | 'slaFields'>,
   now: AssignmentCommandTime,
 ): AssignmentTransition | undefined {
   const { item, by, replaced, arrival } = report;
   if (item.progress === 'closed') return undefined;
-  const mirrored = tracked(item, space, now);
+  const mirrored = mirrorItem(item, space, now);
   const t = set(provesUnstarted(report) ? markUnstarted(mirrored) : mirrored, {
     unread: firstRead(report, space, now),
   });
@@ -194,7 +194,7 @@ function continuesKnownState(assignment: Assignment, { item, replaced, arrival, 
   const { item: known, unread, postponed, closed } = assignment;
   if (closed !== undefined && item.progress !== 'closed' && arrival === undefined) return false;
   if (item.updatedAt <= known.updatedAt) return false;
-  if (isIncomplete || unread !== undefined || postponed !== undefined || isUnwritten(assignment)) return false;
+  if (isIncomplete || unread !== undefined || postponed !== undefined || hasPendingWrite(assignment)) return false;
   return item.space === known.space && (replaced ?? item).assignee === known.assignee;
 }
 
@@ -216,5 +216,8 @@ function checkOwnWrite(t: AssignmentTransition, { item, replaced }: ItemReport):
   if (isUnclear) return set(t, { unread: { ...unread, overwritten: chosen ?? null } });
 
   const overridden = override(set(t, { item: { ...known, assignee: chosen } }), { by: unread?.assigned?.by });
-  return writeHolder(set(overridden, { item: { ...known, assignee: item.assignee } }), overridden.next.holder);
+  return setHolderWithPendingWrite(
+    set(overridden, { item: { ...known, assignee: item.assignee } }),
+    overridden.next.holder,
+  );
 }

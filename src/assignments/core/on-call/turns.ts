@@ -20,7 +20,7 @@ export function turnsIn(schedule: Schedule, zone: Zone, coverage: readonly Cover
   const span = { from: coverage[0]?.from ?? 0, until: coverage.at(-1)?.until ?? 0 };
   return [...seriesIn(schedule, zone, span)]
     .flatMap(([series, shifts]) =>
-      inRows(shifts).flatMap((row): readonly OnCallTurn[] => {
+      groupConsecutive(shifts).flatMap((row): readonly OnCallTurn[] => {
         const served = row.flatMap((shift) => servedPartsOf(shift, coverage));
         const [first, last] = [served[0], served.at(-1)];
         return first && last ? [{ ...first, until: last.until, series }] : [];
@@ -54,7 +54,7 @@ function shiftsOf(layer: Layer, holidays: readonly string[], zone: Zone, span: T
   return shifts;
 }
 
-function inRows(shifts: readonly Shift[]): readonly (readonly Shift[])[] {
+function groupConsecutive(shifts: readonly Shift[]): readonly (readonly Shift[])[] {
   const rows: Shift[][] = [];
   for (const shift of shifts) {
     // Several people can have the same shift, so a row goes on unless it was left out in between.

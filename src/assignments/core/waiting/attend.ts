@@ -2,7 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { NEVER } from '../../../base/time/instant';
 import type { Assignment, Holder, Routing } from '../../schema/assignment-schema';
-import { deferralOf, movesUnasked, waitsForOthers } from '../assignment';
+import { canMoveWithoutConsent, deferralOf, waitsForOthers } from '../assignment';
 import type { Match } from '../choose/match';
 import type { MatchContext } from '../jira/change';
 import type { Roster } from '../review';
@@ -18,7 +18,7 @@ import {
   startSearch,
 } from '../transition';
 import { type DueTime, dueTimesOf, isWatched, START_KEY, warningTimeFor } from './due';
-import { afterDuty, anyOf, leavesForGoodAt, poolTimetable, type Timetable, timetableOf } from './duty';
+import { addDutyMinutes, anyOf, lastDutyEndBefore, poolTimetable, type Timetable, timetableOf } from './duty';
 
 /** Held work is attended to if its holder will be on duty before it is due. Otherwise, Baton looks for someone who is. */
 
@@ -61,7 +61,7 @@ export function endRelief(t: AssignmentTransition, today: AttentionContext): Ass
   const held = search?.cause === 'unattended' ? watchedWork(t, today) : undefined;
   if (held === undefined) return t;
   const { item, rules } = today;
-  const backAt = afterDuty(held.duty, t.at, 0);
+  const backAt = addDutyMinutes(held.duty, t.at, 0);
   const isDue = held.dues.some(({ at }) => at <= backAt) || (held.warning?.at ?? NEVER) <= t.at;
   const isElsewhere = item !== undefined && rules.published.match(item)?.rule.pool !== matched?.pool;
   if (backAt > t.at && isDue && !isElsewhere) return t;
@@ -75,11 +75,11 @@ export function endRelief(t: AssignmentTransition, today: AttentionContext): Ass
 }
 
 /** Acts once for each due time that the holder will miss, and records when to look again. */
-export function attend(before: AssignmentTransition, today: AttentionContext): AssignmentTransition {
+export function watchDueTimes(before: AssignmentTransition, today: AttentionContext): AssignmentTransition {
   if (before.next.attention === undefined || !isWatched(before.next)) return before;
   const held = watchedWork(before, today);
   if (held === undefined) return lookAgainAt(before, NEVER);
-  const backAt = (): Instant => afterDuty(held.duty, before.at, 0);
+  const backAt = (): Instant => addDutyMinutes(held.duty, before.at, 0);
   if (before.next.search !== undefined) return lookAgainAt(before, backAt());
   if (held.dues.length === 0) return lookAgainAt(setAttention(before, { handled: undefined }), undefined);
 
@@ -98,7 +98,7 @@ export function attend(before: AssignmentTransition, today: AttentionContext): A
 function warningTime({ next, at }: AssignmentTransition, { warning, duty }: WatchedWork): Instant {
   if (warning === undefined) return NEVER;
   if (warning.at > at) return warning.at;
-  const backAt = afterDuty(duty, at, 0);
+  const backAt = addDutyMinutes(duty, at, 0);
   return backAt < (next.attention?.sla?.dueAt ?? NEVER) ? backAt : at;
 }
 
@@ -111,7 +111,7 @@ function deferWarning(t: AssignmentTransition, held: WatchedWork): AssignmentTra
 /** An unhandled warning that finds the holder off duty. Its key has their return, so it counts anew if that moves. */
 function missedWarning({ next, at }: AssignmentTransition, { warning, duty }: WatchedWork): DueTime | undefined {
   if (warning === undefined || warning.at > at || isHandled(next, warning) || duty(at).isOn) return undefined;
-  const missed = { ...warning, key: `${warning.key} until ${afterDuty(duty, at, 0)}` };
+  const missed = { ...warning, key: `${warning.key} until ${addDutyMinutes(duty, at, 0)}` };
   return isHandled(next, missed) ? undefined : missed;
 }
 
@@ -157,7 +157,7 @@ const markHandled = (t: AssignmentTransition, dues: readonly Pick<DueTime, 'key'
 /** A person who takes work while off duty is trusted with it until it is due. */
 function isVolunteering({ at }: AssignmentTransition, { holder, duty }: WatchedWork): boolean {
   const { id, how, by, since, belongsTo } = holder;
-  return (how === 'accepted' || by === id) && belongsTo === undefined && afterDuty(duty, since, 0) > at;
+  return (how === 'accepted' || by === id) && belongsTo === undefined && addDutyMinutes(duty, since, 0) > at;
 }
 
 /** An answer covers one time off duty. Only a due time that has passed stays handled after that. */
@@ -176,7 +176,7 @@ function reliefTime(t: AssignmentTransition, held: WatchedWork, today: Attention
   if (t.next.escalation?.because === 'holder-gone') return NEVER;
   const dueAt = Math.min(NEVER, ...dues.filter((due) => !isHandled(t.next, due)).map(({ at }) => at));
   if (dueAt > t.at && isVolunteering(t, held)) return dueAt;
-  const unattendedAt = dueAt === NEVER ? NEVER : leavesForGoodAt(duty, t.at, dueAt);
+  const unattendedAt = dueAt === NEVER ? NEVER : lastDutyEndBefore(duty, t.at, dueAt);
   if (unattendedAt > t.at && missedWarning(t, held) === undefined) return unattendedAt;
   const { item, match } = today;
   if (item === undefined) return t.at;
@@ -187,9 +187,9 @@ function reliefTime(t: AssignmentTransition, held: WatchedWork, today: Attention
 function helpTime({ next, at }: AssignmentTransition, { rule }: Match, { teams }: Roster): Instant {
   const team = teams.get(rule.pool);
   if (team === undefined) return NEVER;
-  const colleagueAt = afterDuty(poolTimetable(team), at, 0);
+  const colleagueAt = addDutyMinutes(poolTimetable(team), at, 0);
   const helpAt =
-    movesUnasked(next) && colleagueAt < NEVER ? colleagueAt : Math.min(colleagueAt, team.after(team.lead, 0));
+    canMoveWithoutConsent(next) && colleagueAt < NEVER ? colleagueAt : Math.min(colleagueAt, team.after(team.lead, 0));
   const breachAt = next.attention?.sla?.dueAt ?? NEVER;
   return rule.strategy === 'on-call' || (at < breachAt && breachAt <= helpAt) ? at : helpAt;
 }

@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { NEVER } from '../../../base/time/instant';
 import type { Assignment } from '../../schema/assignment-schema';
-import { hasBegun, isCounted, isPaused, waitsForOthers } from '../assignment';
+import { hasBegun, isLoadCurrent, isPaused, waitsForOthers } from '../assignment';
 
 /** Sorts before every real instant. */
 export const IMMEDIATELY: Instant = 1;
@@ -118,7 +118,7 @@ export function postponedUntil(assignment: Assignment): Instant | undefined {
 
 function nextStepAt(assignment: Assignment): Instant | undefined {
   const { search, unread, write, postponed, escalation } = assignment;
-  if (!isCounted(assignment)) return IMMEDIATELY;
+  if (!isLoadCurrent(assignment)) return IMMEDIATELY;
   if (postponed !== undefined) return postponedUntil(assignment);
   if (unread !== undefined) return unread.notBefore ?? IMMEDIATELY;
   if (write?.status === 'owed' && write.retryAt === undefined) return IMMEDIATELY;

@@ -54,7 +54,7 @@ export const poolTimetable = (team: Team): Timetable =>
   );
 
 /** Adds minutes on duty. With 0, returns when duty next begins. Returns `NEVER` if it doesn't. */
-export function afterDuty(timetable: Timetable, start: Instant, minutes: number): Instant {
+export function addDutyMinutes(timetable: Timetable, start: Instant, minutes: number): Instant {
   let leftMs = minutes * MINUTE_MS;
   for (const { isOn, from, until } of spansOf(timetable, start)) {
     if (!isOn) continue;
@@ -74,7 +74,7 @@ export function minutesOnDuty(timetable: Timetable, start: Instant, end: Instant
 }
 
 /** The first instant at which the person is off duty and won't be back before `dueAt`, or a time to ask again. */
-export function leavesForGoodAt(timetable: Timetable, start: Instant, dueAt: Instant): Instant {
+export function lastDutyEndBefore(timetable: Timetable, start: Instant, dueAt: Instant): Instant {
   let lastEnd = start;
   for (const { isOn, until } of spansOf(timetable, start)) {
     if (isOn) lastEnd = until;

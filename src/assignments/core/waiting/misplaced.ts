@@ -11,12 +11,12 @@ import {
   type AssignmentTransition,
   ask,
   emit,
-  endSearchWithoutHolder,
+  endSearchKeepingHolder,
   set,
   setSearch,
   startSearch,
 } from '../transition';
-import { afterDuty, poolTimetable } from './duty';
+import { addDutyMinutes, poolTimetable } from './duty';
 
 /** Work that someone holds is misplaced once a change makes the rule of another pool match it. */
 
@@ -31,7 +31,7 @@ export function reviewPlacement(t: AssignmentTransition, today: PlacementContext
   const team = match && teams.get(match.rule.pool);
   if (!holder || !routing || !item || !match || !team) return t;
   if (search?.cause === 'changed' && holder.pool === team.id)
-    return endSearchWithoutHolder(set(t, { routing: routingOf(rules.version, match, team) }));
+    return endSearchKeepingHolder(set(t, { routing: routingOf(rules.version, match, team) }));
   // A switch can make a later rule match, which says nothing about where the work item belongs.
   if (search !== undefined || rules.published.match(item)?.index !== match.index) return t;
   const change = changeOf(t, today);
@@ -75,7 +75,7 @@ function notifyHolder(
 ): AssignmentTransition {
   const { id: pool, name: poolName } = team;
   const isOnCall = rule.strategy === 'on-call' || undefined;
-  const inPoolHours = isOnCall ? NEVER : afterDuty(poolTimetable(team), t.at, rule.acceptMinutes);
+  const inPoolHours = isOnCall ? NEVER : addDutyMinutes(poolTimetable(team), t.at, rule.acceptMinutes);
   // Clock time also applies if no one in the pool will ever be at work.
   const dueAt = inPoolHours < NEVER ? inPoolHours : t.at + rule.acceptMinutes * MINUTE_MS;
   const earlier = t.next.asks.findLast((each) => each.to === holder.id && each.pool === pool);

@@ -8,7 +8,7 @@ import {
 import { factsOf } from '../../../site/subjects/core/condition';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
 import type { RoutingRule } from '../../schema/table-schema';
-import { demandOf, hasPool, type ItemFacts, matcherOf, type NotYet } from '../choose/match';
+import { compileMatcher, demandOf, hasPool, type ItemFacts, type NotYet } from '../choose/match';
 
 /** The facts as they would be if these approvals were approved. */
 const factsIfApproved = (facts: SubjectFacts, approvals: readonly Pick<ApprovalFact, 'definition'>[]): SubjectFacts =>
@@ -18,11 +18,11 @@ const factsIfApproved = (facts: SubjectFacts, approvals: readonly Pick<ApprovalF
   );
 
 /** Compiles a table once. The returned function reports what a work item under a "not yet" rule is waiting for. */
-export function notYetOf(
+export function compileNotYet(
   rules: readonly RoutingRule[],
   priorities: readonly string[],
 ): (item: ItemFacts) => NotYet | undefined {
-  const matches = matcherOf(rules);
+  const matches = compileMatcher(rules);
   const firstWithPool = rules.findIndex((rule) => rule.mode !== 'off' && hasPool(rule));
 
   function awaitedBy(index: number, { facts, approvals = [] }: ItemFacts): Pick<NotYet, 'approvals' | 'needsStart'> {

@@ -2,7 +2,7 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
 import type { Page, Paging } from '../../schema/assignment-schema';
 import { leadsOf, type Offer, offerOf } from '../assignment';
-import { route } from '../choose/route';
+import { chooseCandidate } from '../choose/route';
 import { candidatesOf, IDLE, type Team, type Workers } from '../choose/team';
 import { type AssignmentTransition, ask, emit, escalate, markRepeated, setSearch } from '../transition';
 
@@ -45,7 +45,7 @@ export function keepAsking(t: AssignmentTransition, { to, round, why, at }: Offe
 }
 
 /** Asks everyone whose time has come. Returns the workers who were asked again too. */
-export function page(
+export function advancePaging(
   before: AssignmentTransition,
   teams: Teams,
   workers: Workers,
@@ -129,7 +129,7 @@ function nextInRotation(
     asked,
     hiddenFrom: next.search?.hiddenFrom,
   } as const;
-  return route(request, candidates, at).chosen?.id;
+  return chooseCandidate(request, candidates, at).chosen?.id;
 }
 
 /** A repeat waits for the person's next one about other work, so that they get one message for all of it. */

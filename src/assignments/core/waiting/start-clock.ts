@@ -7,7 +7,7 @@ import type { Team } from '../choose/team';
 import type { Roster } from '../review';
 import { type AssignmentTransition, emit, set } from '../transition';
 import { hasTimeToStart } from './due';
-import { afterDuty, anyOf, minutesOnDuty, poolTimetable, workingHoursOf } from './duty';
+import { addDutyMinutes, anyOf, minutesOnDuty, poolTimetable, workingHoursOf } from './duty';
 import { recheckTimeOf } from './not-yet';
 
 type StartClock = NonNullable<Holder['startClock']>;
@@ -92,7 +92,7 @@ function timerOf({ next, at }: AssignmentTransition, { id, why }: Holder, team: 
   const hours = anyOf([workingHoursOf(team, id), poolTimetable(team)]);
   return {
     whenLeadIsIn: (then) => team.later(then).after(team.lead, 0),
-    after: (minutes) => afterDuty(hours, at, minutes),
+    after: (minutes) => addDutyMinutes(hours, at, minutes),
     minutesUntil: (then) => minutesOnDuty(hours, at, then),
   };
 }

@@ -4,7 +4,7 @@ import { loadZones } from '../../../base/time/zone';
 import type { FoundWorkItem, Project } from '../../../clients/atlassian/jira/routing';
 import { workItemHistory } from '../../../site/subjects/reading/work-item-history';
 import { replay } from '../../core/back-test';
-import { tableOf } from '../../core/choose/match';
+import { compileTable } from '../../core/choose/match';
 import { emptySchedule } from '../../core/on-call/decide';
 import { type Rota, SHOWN_DAYS, toRota } from '../../core/on-call/rotation';
 import { daysFrom, joinBy } from '../../core/on-call/spans';
@@ -30,7 +30,7 @@ export async function testSetup(
   const sample = isEnough ? known : await readSample(deps, space, rules);
   const rota = rotation && toRota({ ...emptySchedule(pool.id), ...rotation }, (await loadZones())(rotation.timeZone));
   const teamAt = await testedTeam(deps, pool, rota ?? (await deps.schedules.rotaOf(pool.id)), space.key);
-  const matchOf = tableOf(rules, sample.priorities);
+  const matchOf = compileTable(rules, sample.priorities);
   const items = sample.items.map(({ key, createdAt, closedAt = Number.POSITIVE_INFINITY, facts }) => ({
     id: key,
     createdAt,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type Candidate, type RoutingRequest, route } from '../../../../src/assignments/core/choose/route';
+import { type Candidate, chooseCandidate, type RoutingRequest } from '../../../../src/assignments/core/choose/route';
 import { nextTurnAt } from '../../../../src/assignments/core/choose/team';
 import { STRATEGIES } from '../../../../src/assignments/core/codes';
 import { toAccountId } from '../../../../src/base/shared/brand';
@@ -14,7 +14,7 @@ const BY_LOAD = { strategy: 'least-loaded' } as const;
 function deal(count: number, request: RoutingRequest, people: readonly Candidate[], at = NOW) {
   let pool = people;
   return Array.from({ length: count }, () => {
-    const { chosen } = route(request, pool, at);
+    const { chosen } = chooseCandidate(request, pool, at);
     const turnAt = nextTurnAt(pool, at);
     pool = pool.map((each) =>
       each.id === chosen?.id
@@ -38,7 +38,7 @@ it.each<[string, Partial<Candidate>, Partial<RoutingRequest>]>([
   ['at-capacity', { open: 10 }, { parentHolder: ANA }],
   ['at-capacity', { open: 10, layer: 0 }, { strategy: 'on-call', keepsCapacity: true }],
 ])('skips a person for the reason "%s"', (exclusion, person, request) => {
-  const { chosen, candidates } = route({ ...IN_TURN, ...request }, [candidate('ana', person)], NOW);
+  const { chosen, candidates } = chooseCandidate({ ...IN_TURN, ...request }, [candidate('ana', person)], NOW);
 
   expect([chosen, candidates[0]?.[3]]).toEqual([undefined, exclusion]);
 });
@@ -80,7 +80,7 @@ it.each<[string, RoutingRequest, Partial<Candidate>, Partial<Candidate>]>([
     { topics: { 'component:cart': 1 }, open: 2 },
   ],
 ])('prefers %s', (_what, request, ana, bert) => {
-  expect(route(request, [candidate('ana', ana), candidate('bert', bert)], NOW).chosen?.id).toBe('bert');
+  expect(chooseCandidate(request, [candidate('ana', ana), candidate('bert', bert)], NOW).chosen?.id).toBe('bert');
 });
 
 it('skips people who have left the company, even when it is their turn', () => {
@@ -149,7 +149,7 @@ it('returns the same result regardless of the order of the pool members', () => 
   fc.assert(
     fc.property(fc.array(person), fc.constantFrom(...STRATEGIES), (people, strategy) => {
       const pool = people.map((each, n) => candidate(`person${n}`, each));
-      expect(route({ strategy }, pool.toReversed(), NOW)).toEqual(route({ strategy }, pool, NOW));
+      expect(chooseCandidate({ strategy }, pool.toReversed(), NOW)).toEqual(chooseCandidate({ strategy }, pool, NOW));
     }),
   );
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { stateOf } from '../../../../src/assignments/core/assignment';
 import { observe } from '../../../../src/assignments/core/jira/observe';
-import { open } from '../../../../src/assignments/core/jira/report';
+import { createFromReport } from '../../../../src/assignments/core/jira/report';
 import { assignHolder, begin } from '../../../../src/assignments/core/transition';
 import { toAccountId } from '../../../../src/base/shared/brand';
 import { assignment, HOUR_MS, item, NOW } from '../given-assignment';
@@ -40,7 +40,11 @@ it.each([
   (_name, report, hasStarted) => {
     const reported = item({ progress: 'in-progress', status: '3', assignee: ANA, updatedAt: NOW + HOUR_MS });
 
-    const opened = open({ item: reported, ...report }, { siteUrl: 'https://lighthouse.atlassian.net', since: 0 }, now);
+    const opened = createFromReport(
+      { item: reported, ...report },
+      { siteUrl: 'https://lighthouse.atlassian.net', since: 0 },
+      now,
+    );
 
     expect(opened && stateOf(opened.next) === 'in-progress').toBe(hasStarted);
   },
