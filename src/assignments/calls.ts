@@ -33,7 +33,7 @@ export function createAssignmentCalls(services: AssignmentServices, slack: Slack
     ...deps,
     warnings: onDemand(async () => (await import('./definition/check/warnings')).createWarnings(deps)),
     async poolChanged(pool: string) {
-      await assignments.review({ pool });
+      await assignments.queueReview({ pool });
       await changes.refresh(pool);
     },
     async absenceChanged(...[pool, absence]: Parameters<SettingsDeps['absenceChanged']>) {

@@ -73,7 +73,8 @@ export const assignments = {
   approvalFacts: null,
   approvalChanges: async (services) =>
     (await import('./events/approval-changes')).listenToApprovals(() => openAssignments(services)),
-  onDelegationsChanged: async (services, person) => (await openAssignments(services)).assignments.review({ person }),
+  onDelegationsChanged: async (services, person) =>
+    (await openAssignments(services)).assignments.queueReview({ person }),
 
   inbox: async (services, account) => (await import('./slack/inbox')).workOf(await openAssignments(services), account),
   templates: async () => ({
@@ -108,7 +109,7 @@ export const assignments = {
   countWaitingForShare: async (services, most) => ({
     routing: await (await import('./router/share')).countWaiting(services, most),
   }),
-  listDelayedWork: async (services) => (await import('./store/delayed')).delayedRouting(services),
+  listDelayedWork: async (services) => (await import('./store/delayed')).listDelayedRouting(services),
   listNeedingMail: async () => [],
   unmatchedNames: async (services) =>
     (await import('./definition/usage')).unmatchedNames(await openAssignments(services)),

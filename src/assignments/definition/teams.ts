@@ -15,7 +15,7 @@ import type { Pools } from './pools';
 
 type Deps = {
   pools: Pick<Pools, 'load'>;
-  schedules: Pick<Schedules, 'rotaOf'>;
+  schedules: Pick<Schedules, 'loadRota'>;
   assignable: Pick<AssignabilityCheck, 'among'>;
   profiles: Pick<Profiles, 'fetchActiveStatus'>;
   delegations: Pick<Delegations, 'loadAbsences'>;
@@ -48,7 +48,7 @@ export function createTeams(deps: Deps): Teams {
       if (pool === undefined) return undefined;
       const ids = pool.members.map(({ id }) => id);
       const [rota, active, assignable, absences, time] = await Promise.all([
-        schedules.rotaOf(poolId),
+        schedules.loadRota(poolId),
         profiles.fetchActiveStatus([...ids, pool.lead]),
         deps.assignable.among(spaceKey, ids),
         delegations.loadAbsences([...ids, pool.lead], poolId),

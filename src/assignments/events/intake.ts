@@ -122,7 +122,7 @@ export function createIntake(deps: Deps): Intake {
     },
 
     async found(space, items) {
-      const stored = await createAssignmentQueries(store).byIds(items.map(({ id }) => assignmentId(id)));
+      const stored = await createAssignmentQueries(store).loadMany(items.map(({ id }) => assignmentId(id)));
       const known = new Map(stored.map((each) => [each.id, each]));
       const changed = await inParallel(MAX_CONCURRENT, items, async (item) => {
         const id = assignmentId(item.id);

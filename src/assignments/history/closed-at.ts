@@ -8,7 +8,7 @@ import { createAssignmentQueries } from '../store/store';
 
 /** The time at which the last of these assignments closed. */
 export async function assignmentsClosedAt({ store }: Host, ids: readonly string[]): Promise<Instant> {
-  const stored = await createAssignmentQueries(store).byIds(ids);
+  const stored = await createAssignmentQueries(store).loadMany(ids);
   return Math.max(0, ...stored.map(({ state, outbox }) => (outbox.length > 0 ? NEVER : (state.closed?.at ?? NEVER))));
 }
 

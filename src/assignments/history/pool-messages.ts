@@ -32,7 +32,7 @@ export async function messagesOfPool(
   const members = [...new Map(found.flatMap((each) => each.members).map((each) => [keyOf(each), each])).values()];
   const entries = await deps.store.getMany(members.map((each) => ({ entity: 'audit', key: keyOf(each) })));
   const withoutEvent = new Set(members.flatMap((each) => (entries.has(keyOf(each)) ? [] : [each.id])));
-  const assignments = await createAssignmentQueries(deps.store).byIds([...withoutEvent]);
+  const assignments = await createAssignmentQueries(deps.store).loadMany([...withoutEvent]);
   const currentPools = new Map(assignments.map(({ id, state }) => [id, state.routing?.pool]));
 
   function poolOf(member: Member): unknown {

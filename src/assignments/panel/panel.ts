@@ -40,7 +40,7 @@ type Deps = ReaderZoneDeps &
     assignments: Assignments;
     commands: Pick<AssignmentCommands, 'handle'>;
     rights: RightsCheck;
-    queries: Pick<AssignmentQueries, 'offeredTo' | 'heldBy'>;
+    queries: Pick<AssignmentQueries, 'loadOffers' | 'loadHeldWork'>;
     pools: Pick<Pools, 'listed'>;
     tables: Pick<Tables, 'space'>;
   };
@@ -222,7 +222,7 @@ export function createPanelCalls(deps: Deps) {
     'assignments/offers': call({
       access: 'user',
       async run(_input, { accountId }): Promise<Answer<{ offers: readonly OfferView[]; more: number }>> {
-        const all = (await queries.offeredTo(accountId))
+        const all = (await queries.loadOffers(accountId))
           .flatMap((each) => toOffer(each, accountId))
           .sort((a, b) => a.until - b.until);
         const first = all.slice(0, LISTED_OFFERS);
@@ -234,7 +234,7 @@ export function createPanelCalls(deps: Deps) {
     'assignments/accepted': call({
       access: 'user',
       async run(_input, { accountId }): Promise<Answer<readonly AcceptedWork[]>> {
-        const all = (await queries.heldBy(accountId)).flatMap(toAccepted).sort((a, b) => b.at - a.at);
+        const all = (await queries.loadHeldWork(accountId)).flatMap(toAccepted).sort((a, b) => b.at - a.at);
         return answered(await visibleAmong(all.slice(0, LISTED_OFFERS)));
       },
     }),

@@ -15,7 +15,7 @@ import type { AssignmentView } from './contract';
 
 type Deps = Pick<Ports, 'store' | 'clock'> & {
   assignments: Pick<Assignments, 'load'>;
-  queries: Pick<AssignmentQueries, 'offeredTo'>;
+  queries: Pick<AssignmentQueries, 'loadOffers'>;
   pools: Pick<Pools, 'listed'>;
   tables: Pick<Tables, 'space'>;
 };
@@ -63,7 +63,7 @@ export function createWatch(
 
     async loadInboxSnapshot({ accountId }) {
       const { toOffer } = await import('./view');
-      const content = (await queries.offeredTo(accountId)).flatMap((each) => toOffer(each, accountId));
+      const content = (await queries.loadOffers(accountId)).flatMap((each) => toOffer(each, accountId));
       return { content, size: content.length };
     },
   };

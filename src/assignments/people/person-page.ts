@@ -30,8 +30,8 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
 
   async function workOf(person: AccountId): Promise<AssignedWorkView> {
     const [offered, held, moved] = await Promise.all([
-      queries.offeredTo(person),
-      queries.heldBy(person),
+      queries.loadOffers(person),
+      queries.loadHeldWork(person),
       movedFrom(person),
     ]);
     const all = [...offered, ...held].map(({ state }) => state);

@@ -58,7 +58,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
 
   /** Also called when a step is repeated, because the first attempt may have died after its save. */
   async function wake(pool: string): Promise<'replaced'> {
-    await assignments.review({ pool });
+    await assignments.queueReview({ pool });
     await changes.refresh(pool);
     return 'replaced';
   }

@@ -69,7 +69,7 @@ async function rosterOf(
     needed.people,
     async (id) => members.find((member) => member.id === id) ?? run.presenceOf(id),
   );
-  const [parent] = needed.parent === undefined ? [] : await run.queries.byIds([assignmentId(needed.parent)]);
+  const [parent] = needed.parent === undefined ? [] : await run.queries.loadMany([assignmentId(needed.parent)]);
   return {
     parentHolder: activeHolderOf(parent?.state)?.id,
     teams: new Map(teams.map((team) => [team.id, team])),

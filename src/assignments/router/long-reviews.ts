@@ -114,7 +114,7 @@ export function createLongReviews({ store, clock, queue, log, router }: Deps) {
 
 /** Counts the assignments whose work items Jira didn't return. */
 export async function countUnreadable(store: Deps['store'], ids: readonly string[]): Promise<number> {
-  const all = await createAssignmentQueries(store).byIds(ids);
+  const all = await createAssignmentQueries(store).loadMany(ids);
   return all.filter(({ state }) => state.postponed !== undefined && !state.postponed.isForShare).length;
 }
 

@@ -104,7 +104,7 @@ export function createRouter(
   ): Promise<Instant> {
     const run = openRun(deps, holderChecks);
     const sync = createSync(run);
-    const due = await run.queries.due(run.at, run.at + LOOK_AHEAD_MS, MAX_PER_RUN);
+    const due = await run.queries.listDue(run.at, run.at + LOOK_AHEAD_MS, MAX_PER_RUN);
     let left: ReadonlySet<string> = new Set([...ids, ...(await withMostUrgent(run, due.ids))]);
 
     for (let passes = 0; passes < PASSES && left.size > 0; passes += 1) {
@@ -140,7 +140,7 @@ export function createRouter(
 
 /** Adds the most urgent work if the due list was truncated, because that list is sorted by time, not urgency. */
 const withMostUrgent = async ({ queries }: RouterRun, due: readonly string[]): Promise<readonly string[]> =>
-  due.length < MAX_PER_RUN ? due : [...due, ...(await queries.idsIn('waiting', {}, MAX_WOKEN))];
+  due.length < MAX_PER_RUN ? due : [...due, ...(await queries.listIds('waiting', {}, MAX_WOKEN))];
 
 const dueAfter = ({ stored, transition }: StoredStep): Instant => nextLookAt({ ...stored, state: transition.next });
 

@@ -25,7 +25,7 @@ type Deps = SpaceSearchDeps &
   Pick<Ports, 'queue' | 'log'> & {
     pools: Pick<Pools, 'all' | 'listed' | 'refresh'>;
     tables: Pick<Tables, 'space' | 'spaces' | 'version' | 'refresh'>;
-    queries: Pick<AssignmentQueries, 'idsIn' | 'restingIn' | 'heldBy'>;
+    queries: Pick<AssignmentQueries, 'listIds' | 'listRestingIds' | 'loadHeldWork'>;
     router: Router;
     jira: Pick<Jira, 'fetchProject'>;
   };
@@ -83,7 +83,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
    * a person who is going away includes it.
    */
   async function reviewUnrouted(person: AccountId): Promise<void> {
-    const unrouted = (await queries.heldBy(person)).filter(({ state }) => state.routing === undefined);
+    const unrouted = (await queries.loadHeldWork(person)).filter(({ state }) => state.routing === undefined);
     const [first, ...others] = reviewsOf(
       unrouted.map(({ id }) => id),
       true,
@@ -205,7 +205,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
       const routed = all.filter(({ isOn }) => isOn);
       const spaces = routed.map(({ id }) => id);
       if (spaces.length === 0) return;
-      const hasOffers = (await queries.idsIn('offered', {}, 1)).length > 0;
+      const hasOffers = (await queries.listIds('offered', {}, 1)).length > 0;
       await pushPaced([...searchesOf(spaces, 'changed'), ...(await findStalledSearches(deps, routed))]);
       if (hasOffers) await pushPaced([{ type: 'search-moved' }]);
       if (!busyLanes.includes('waiting')) await reviewLists('waiting', [{ name: 'waiting', scope: {} }]);

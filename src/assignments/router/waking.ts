@@ -10,7 +10,7 @@ import type { AssignmentQueries } from '../store/store';
 /** Finds work that may move when people free up capacity, return, or change their hours. */
 
 type Deps = {
-  queries: Pick<AssignmentQueries, 'idsIn' | 'restingIn'>;
+  queries: Pick<AssignmentQueries, 'listIds' | 'listRestingIds'>;
   pools: Pick<Pools, 'all' | 'listed'>;
   tables: Pick<Tables, 'space' | 'version'>;
 };
@@ -49,7 +49,7 @@ export async function poolsAffectedByAbsence(
 }
 
 const unplacedIn = async ({ queries }: Deps, pool: string | undefined, most: number): Promise<readonly string[]> =>
-  (await Promise.all([queries.idsIn('waiting', { pool }, most), queries.restingIn({ pool }, most)])).flat();
+  (await Promise.all([queries.listIds('waiting', { pool }, most), queries.listRestingIds({ pool }, most)])).flat();
 
 /** Work is listed under one pool, but a rule can pass it between its first pool and its fallback pool. */
 export async function withPartnerPools({ pools, tables }: Deps, ids: readonly string[]): Promise<readonly string[]> {

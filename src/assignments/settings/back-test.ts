@@ -151,7 +151,7 @@ async function loadTeam(
   spaceKey: string,
 ): Promise<((at: Instant) => Team) | undefined> {
   const stored = await deps.pools.load(poolId);
-  return stored && testedTeam(deps, stored, await deps.schedules.rotaOf(poolId), spaceKey);
+  return stored && testedTeam(deps, stored, await deps.schedules.loadRota(poolId), spaceKey);
 }
 
 /** Leaves out absences. They say nothing about the rules, and the result would reveal them to the space's admins. */

@@ -51,7 +51,7 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
   changes: Pick<ScheduleChanges, 'stage' | 'handle' | 'refresh'>;
   metrics: { ruleCounts(space: string): Promise<RuleCounts> };
   warnings: RoutingWarnings;
-  assignments: Pick<Assignments, 'review'>;
+  assignments: Pick<Assignments, 'queueReview'>;
   poolChanged(id: string): Promise<void>;
   /** `until` is omitted when the member is back. */
   absenceChanged(pool: string, absence: { who: AccountId; by: AccountId; until?: Instant }): Promise<void>;

@@ -42,7 +42,7 @@ export async function toPoolView(
   const ids = pool.members.map(({ id }) => id);
   const [summary, rota, active, absences, time, workers, known, rules] = await Promise.all([
     toPoolSummary(deps.routingRights, caller, pool),
-    deps.schedules.rotaOf(pool.id),
+    deps.schedules.loadRota(pool.id),
     deps.profiles.fetchActiveStatus(ids),
     deps.delegations.loadAbsences(ids, pool.id),
     loadWorkingTime(),

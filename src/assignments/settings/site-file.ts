@@ -242,7 +242,7 @@ async function withoutSchedule(
   const lacking = await inParallel(MAX_CONCURRENT, [...asked], async (name) => {
     const pool = listed.find((each) => isSameName(each.name, name));
     const isComing = [SCHEDULE, SHIFTS].some((kind) => isImportedEarlier(earlier, kind, name));
-    return isComing || (pool && (await schedules.rotaOf(pool.id))) ? [] : [name];
+    return isComing || (pool && (await schedules.loadRota(pool.id))) ? [] : [name];
   });
   return lacking.flat();
 }

@@ -42,7 +42,7 @@ export async function previewSwitch(deps: SwitchDeps, target: SwitchTarget): Pro
   const items = samples.flatMap((sample) => sample.items);
 
   async function countIn(list: 'offered' | 'waiting'): Promise<SwitchPreview['open'][typeof list]> {
-    const { length } = await createAssignmentQueries(deps.store).idsIn(
+    const { length } = await createAssignmentQueries(deps.store).listIds(
       list,
       { [target.kind]: target.id },
       MAX_COUNTED + 1,
@@ -94,7 +94,7 @@ async function shadowChoices(
   target: SwitchTarget,
 ): Promise<readonly ShadowChoice[]> {
   const audit = createAudit({ store });
-  const stored = await createAssignmentQueries(store).byIds(items.map(({ id }) => assignmentId(id)));
+  const stored = await createAssignmentQueries(store).loadMany(items.map(({ id }) => assignmentId(id)));
   const choices = await inParallel(MAX_CONCURRENT, stored, async ({ id, state: { explainedAt, item } }) => {
     if (explainedAt === undefined) return [];
     const { data: event } = assignmentEvent.safeParse((await audit.read(id, [explainedAt])).get(explainedAt)?.event);

@@ -54,8 +54,8 @@ export function createSwitchCalls(deps: SwitchDeps) {
       input: switchInput,
       async run({ id: pool, position }, { accountId }) {
         if (!(await pools.turn(pool, position, accountId))) return refused('This pool was archived. Reload the page.');
-        await assignments.review({ pool });
-        for (const space of await spacesThatDefer(deps, pool)) await assignments.review({ space });
+        await assignments.queueReview({ pool });
+        for (const space of await spacesThatDefer(deps, pool)) await assignments.queueReview({ space });
         return answered(null);
       },
     }),

@@ -211,7 +211,7 @@ export function createTableCalls(deps: SettingsDeps) {
           }
           // Records store the progress derived from their status, which depends on the status map.
           const isRemapped = former !== undefined && !isDeepStrictEqual(former.statusMap, table.value.statusMap);
-          await assignments.review({ space: project.id }, { reads: isRemapped || undefined });
+          await assignments.queueReview({ space: project.id }, { reads: isRemapped || undefined });
           const space = toSummary(stored.value);
           const saved = toVersionView(await tables.version(space.id, space.version));
           const proposedStatusMap = proposeStatusMap(project, statuses);
@@ -228,7 +228,7 @@ export function createTableCalls(deps: SettingsDeps) {
         if (isHidden && to.isOn) return HIDDEN;
         const stored = await tables.turn(id, to, accountId);
         if (stored === undefined) return refused(`${key} has no rules yet. Publish rules to start routing.`);
-        await assignments.review({ space: id });
+        await assignments.queueReview({ space: id });
         return answered(toSummary(stored));
       }),
     }),

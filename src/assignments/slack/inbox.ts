@@ -31,7 +31,7 @@ import type { AssignmentQueries } from '../store/store';
 import { BUNDLE_PREFIX, createBundles, membersAt } from './bundles/bundles';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
-  queries: Pick<AssignmentQueries, 'byIds' | 'waitingIn' | 'offeredIn'>;
+  queries: Pick<AssignmentQueries, 'loadMany' | 'loadWaiting' | 'loadOffered'>;
   notifications: Pick<NotificationStore, 'loadOpenRequests'>;
   pools: Pick<Pools, 'all'>;
 };
@@ -44,7 +44,7 @@ export async function workOf(deps: Deps, account: AccountId): Promise<InboxEntri
   const [rows, pools] = await Promise.all([deps.notifications.loadOpenRequests(account), deps.pools.all()]);
   const led = pools.filter(({ lead }) => lead === account);
   const bundled = await inParallel(MAX_CONCURRENT, recordsIn(rows, BUNDLE_PREFIX), (id) => askedInBundle(deps, id));
-  const stored = await deps.queries.byIds([...new Set([...recordsIn(rows, ASSIGNMENT_PREFIX), ...bundled.flat()])]);
+  const stored = await deps.queries.loadMany([...new Set([...recordsIn(rows, ASSIGNMENT_PREFIX), ...bundled.flat()])]);
   const tasks = stored.flatMap(({ state, submitted }) =>
     state.asks
       .filter((ask) => ask.to === account && isAwaited(state, ask))

@@ -47,7 +47,7 @@ async function answerForBundle(deps: ResultsDeps, bundle: string, click: Assignm
   const { id, command } = click;
   const stored = await createBundles(deps).records.load(bundle);
   const ids = stored?.state.members.map(([item]) => assignmentId(item)) ?? [];
-  const members = (await createAssignmentQueries(deps.store).byIds(ids)).filter(({ commands }) =>
+  const members = (await createAssignmentQueries(deps.store).loadMany(ids)).filter(({ commands }) =>
     commands.includes(id),
   );
   if (members.some(({ submitted = [] }) => submitted.some((each) => each.id === id))) return;

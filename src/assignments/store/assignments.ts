@@ -18,7 +18,7 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
   const alarm = createAlarm(ports, routingTask, 'route');
 
   /** Ignores a failure to queue: the change is already stored, and the sweep or the daily check picks it up. */
-  async function queued(push: Promise<void>): Promise<void> {
+  async function ignoreQueueFailure(push: Promise<void>): Promise<void> {
     try {
       await push;
     } catch (error) {
@@ -26,14 +26,16 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
     }
   }
 
-  const wakeRouter = (ids: readonly string[]): Promise<void> => queued(alarm.now(ids));
+  const wakeRouter = (ids: readonly string[]): Promise<void> => ignoreQueueFailure(alarm.now(ids));
 
   const queueCheck = (ids: readonly string[], clicked?: ClickedRow): Promise<void> =>
     queue.push('commands', routingTask.of({ type: 'route', ids, clicked }));
 
   /** Makes the router review open work after a pool, a schedule, a table or an absence has changed. With `reads`, it reads the work items from Jira again. */
-  const review = (scope: ReviewScope, { reads }: { reads?: boolean } = {}): Promise<void> =>
-    queued(queue.push('commands', routingTask.of({ type: 'review-routing', scope, reads }), INDEX_LAG_SECONDS));
+  const queueReview = (scope: ReviewScope, { reads }: { reads?: boolean } = {}): Promise<void> =>
+    ignoreQueueFailure(
+      queue.push('commands', routingTask.of({ type: 'review-routing', scope, reads }), INDEX_LAG_SECONDS),
+    );
 
   /** Records an outdated Slack message as a repair, once regardless of retries. The sweep relays the event. */
   async function noteStaleMessage({ record, key, shown }: Notification): Promise<void> {
@@ -42,7 +44,7 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
     await records.change(record, commandId, (state, now) => ok(noteRepair(begin(state, now), 'stale-message')));
   }
 
-  return { wakeRouter, queueCheck, review, noteStaleMessage, records, load: records.load };
+  return { wakeRouter, queueCheck, queueReview, noteStaleMessage, records, load: records.load };
 }
 
 export type Assignments = ReturnType<typeof createAssignments>;

@@ -6,7 +6,7 @@ import { ASSIGNMENT_PREFIX } from '../core/assignment';
 import { assignmentCodec, type StoredAssignment } from './store';
 
 /** The routing and the clicks that wait after a failed attempt. Their next attempt is due within an hour. */
-export async function* delayedRouting({
+export async function* listDelayedRouting({
   store,
   clock,
 }: Pick<Ports, 'store' | 'clock'>): AsyncGenerator<readonly DelayedWork[]> {

@@ -40,7 +40,7 @@ export async function readPage(
   for (let queries = 0; queries < MAX_QUERIES && ids.size + ROWS_PER_QUERY <= REVIEW_PAGE; queries += 1) {
     const list = rest.shift();
     if (list === undefined) break;
-    const { keys, position } = await readOn(store, list);
+    const { keys, position } = await readNextPortion(store, list);
     for (const key of keys) ids.add(key);
     reads ||= list.reads;
     if (position !== undefined) rest.unshift({ ...list, position });
@@ -52,7 +52,7 @@ export async function readPage(
  * Any number of rows can share a sort key, so only a cursor marks an exact place. If Forge no longer takes the cursor,
  * the list goes on at the sort key that it had reached.
  */
-async function readOn(
+async function readNextPortion(
   store: Pick<Store, 'query'>,
   { name, scope, position: { from, reached, cursor } = {} }: ListToRead,
 ): Promise<Portion> {

@@ -7,14 +7,14 @@ import { scheduleCodec } from './schedule-store';
 
 export type Schedules = {
   /** Undefined for a pool without a schedule. */
-  rotaOf(poolId: string): Promise<Rota | undefined>;
+  loadRota(poolId: string): Promise<Rota | undefined>;
 };
 
 /** Gives routing read access to schedules. */
 export function createSchedules({ store, clock }: Pick<Ports, 'store' | 'clock'>): Schedules {
   const records = createRecords({ store, clock, codec: scheduleCodec });
   return {
-    async rotaOf(poolId) {
+    async loadRota(poolId) {
       const schedule = (await records.load(scheduleId(poolId)))?.state;
       if (schedule === undefined || !hasShifts(schedule)) return undefined;
       return toRota(schedule, (await loadZones())(schedule.timeZone));

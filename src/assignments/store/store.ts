@@ -97,26 +97,26 @@ export function queryOf(list: AssignmentListName, { pool, space, person }: Revie
 
 export function createAssignmentQueries(store: Store) {
   /** Reads by key, in the order of the ids. Missing assignments are left out. */
-  async function byIds(ids: readonly string[]): Promise<readonly StoredAssignment[]> {
+  async function loadMany(ids: readonly string[]): Promise<readonly StoredAssignment[]> {
     const exact = await store.getMany(ids.map((key) => ({ entity: 'assignment', key })));
     return ids.flatMap((id) => (exact.has(id) ? [assignmentCodec.parse(exact.get(id))] : []));
   }
 
   /** Sorted by `sortKeyOf`. The index may be slightly out of date. */
-  const idsIn = (list: AssignmentListName, scope: ReviewScope, most: number): Promise<readonly string[]> =>
-    idsOf(queryOf(list, scope), most);
+  const listIds = (list: AssignmentListName, scope: ReviewScope, most: number): Promise<readonly string[]> =>
+    queryIds(queryOf(list, scope), most);
 
-  const restingIn = (scope: ReviewScope, most: number): Promise<readonly string[]> =>
-    idsOf({ ...queryOf('offered', scope), range: RESTING }, most);
+  const listRestingIds = (scope: ReviewScope, most: number): Promise<readonly string[]> =>
+    queryIds({ ...queryOf('offered', scope), range: RESTING }, most);
 
-  const pagedIn = (list: AssignmentListName): Promise<readonly string[]> =>
-    idsOf({ ...queryOf(list, {}), range: PAGED }, MAX_COUNTED);
+  const listPagedIds = (list: AssignmentListName): Promise<readonly string[]> =>
+    queryIds({ ...queryOf(list, {}), range: PAGED }, MAX_COUNTED);
 
-  const idsOf = async (query: Omit<EntityQuery, 'limit'>, most: number): Promise<readonly string[]> =>
-    (await rowsOf(query, most)).map(({ key }) => key);
+  const queryIds = async (query: Omit<EntityQuery, 'limit'>, most: number): Promise<readonly string[]> =>
+    (await queryRows(query, most)).map(({ key }) => key);
 
   /** An index returns whole records, so every list has a limit. `list-reader.ts` reads lists of any length. */
-  async function rowsOf(query: Omit<EntityQuery, 'limit'>, most: number): Promise<EntityPage['rows']> {
+  async function queryRows(query: Omit<EntityQuery, 'limit'>, most: number): Promise<EntityPage['rows']> {
     const found = new Map<string, EntityPage['rows'][number]>();
     for await (const rows of queryPages(store, query, most)) {
       for (const row of rows) found.set(row.key, row);
@@ -125,15 +125,15 @@ export function createAssignmentQueries(store: Store) {
     return [...found.values()].slice(0, most);
   }
 
-  const allIn = async (
+  const loadList = async (
     list: AssignmentListName,
     scope: ReviewScope,
     most = MAX_LISTED,
   ): Promise<readonly StoredAssignment[]> =>
-    (await byIds(await idsIn(list, scope, most))).filter(({ state }) => listOf(state) === list);
+    (await loadMany(await listIds(list, scope, most))).filter(({ state }) => listOf(state) === list);
 
   /** Returns a page from the index, which may be slightly out of date. */
-  async function pageOf(
+  async function loadPage(
     list: AssignmentListName,
     scope: ReviewScope,
     page: Pick<EntityQuery, 'limit' | 'cursor'>,
@@ -143,7 +143,11 @@ export function createAssignmentQueries(store: Store) {
   }
 
   /** Returns the assignments that are due at `at`, and the next due time if it is before `to`. */
-  async function due(at: Instant, to: Instant, most: number): Promise<{ ids: readonly string[]; nextAt?: Instant }> {
+  async function listDue(
+    at: Instant,
+    to: Instant,
+    most: number,
+  ): Promise<{ ids: readonly string[]; nextAt?: Instant }> {
     const ids: string[] = [];
     for await (const rows of queryPages(store, { entity: 'assignment', index: 'by-due', range: { from: 1, to } })) {
       for (const { key, value } of rows.filter((row) => row.key.startsWith(ASSIGNMENT_PREFIX))) {
@@ -156,38 +160,43 @@ export function createAssignmentQueries(store: Store) {
   }
 
   return {
-    byIds,
-    idsIn,
-    restingIn,
-    pageOf,
-    due,
-    waitingIn: (pool: string, most?: number): Promise<readonly StoredAssignment[]> => allIn('waiting', { pool }, most),
+    loadMany,
+    listIds,
+    listRestingIds,
+    loadPage,
+    listDue,
+    loadWaiting: (pool: string, most?: number): Promise<readonly StoredAssignment[]> =>
+      loadList('waiting', { pool }, most),
     /** The index may still list work as waiting that was offered a moment ago. */
-    async offeredIn(pool: string, most: number): Promise<readonly StoredAssignment[]> {
-      const ids = await Promise.all([idsIn('offered', { pool }, most), idsIn('waiting', { pool }, most)]);
-      return (await byIds([...new Set(ids.flat())])).filter(({ state }) => listOf(state) === 'offered');
+    async loadOffered(pool: string, most: number): Promise<readonly StoredAssignment[]> {
+      const ids = await Promise.all([listIds('offered', { pool }, most), listIds('waiting', { pool }, most)]);
+      return (await loadMany([...new Set(ids.flat())])).filter(({ state }) => listOf(state) === 'offered');
     },
     /** Counts the work that waits under "not yet" for this pool. Undefined if there is none. */
-    async notYetIn(pool: string): Promise<{ count: number; oldestSince: Instant; isCut: boolean } | undefined> {
-      const found = await allIn('open', { pool: deferredKey(pool) }, MAX_COUNTED);
+    async countNotYet(pool: string): Promise<{ count: number; oldestSince: Instant; isCut: boolean } | undefined> {
+      const found = await loadList('open', { pool: deferredKey(pool) }, MAX_COUNTED);
       const times = found.flatMap(({ state }) => deferralOf(state)?.at ?? []);
       return times.length === 0
         ? undefined
         : { count: times.length, oldestSince: Math.min(...times), isCut: found.length === MAX_COUNTED };
     },
-    async overdueIn(pool: string, now: Instant): Promise<{ count: number; isCut: boolean }> {
-      const found = (await rowsOf(queryOf('open', { pool }), MAX_LISTED)).map(({ value }) =>
+    async countOverdue(pool: string, now: Instant): Promise<{ count: number; isCut: boolean }> {
+      const found = (await queryRows(queryOf('open', { pool }), MAX_LISTED)).map(({ value }) =>
         assignmentCodec.parse(value),
       );
       const overdue = found.filter(({ state }) => isWatched(state) && dueTimesOf(state).some(({ at }) => at <= now));
       return { count: overdue.length, isCut: found.length === MAX_LISTED };
     },
-    heldBy: async (person: AccountId): Promise<readonly StoredAssignment[]> =>
-      (await allIn('open', { person })).filter(({ state }) => state.holder?.id === person),
+    loadHeldWork: async (person: AccountId): Promise<readonly StoredAssignment[]> =>
+      (await loadList('open', { person })).filter(({ state }) => state.holder?.id === person),
     /** The index names one person for each work item, so a person's pages are found among those of the site. */
-    async offeredTo(person: AccountId): Promise<readonly StoredAssignment[]> {
-      const ids = await Promise.all([idsIn('offered', { person }, MAX_LISTED), pagedIn('offered'), pagedIn('waiting')]);
-      return (await byIds([...new Set(ids.flat())])).filter(({ state }) => isOfferedTo(state, person));
+    async loadOffers(person: AccountId): Promise<readonly StoredAssignment[]> {
+      const ids = await Promise.all([
+        listIds('offered', { person }, MAX_LISTED),
+        listPagedIds('offered'),
+        listPagedIds('waiting'),
+      ]);
+      return (await loadMany([...new Set(ids.flat())])).filter(({ state }) => isOfferedTo(state, person));
     },
   };
 }

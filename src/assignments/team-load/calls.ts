@@ -18,7 +18,7 @@ import type { Metrics } from './metrics';
 
 type Deps = SettingsDeps & {
   jira: Pick<Jira, 'fetchWorkItemsAsUser'>;
-  queries: Pick<AssignmentQueries, 'byIds' | 'idsIn' | 'notYetIn'>;
+  queries: Pick<AssignmentQueries, 'loadMany' | 'listIds' | 'countNotYet'>;
   metrics: Metrics;
 };
 
@@ -55,7 +55,7 @@ export function createTeamLoadCalls(deps: Deps) {
     );
     const ids = new Set([...workers.values()].flatMap(({ open }) => open.map(assignmentId)));
     if (ids.size > MAX_OPEN_READ) return undefined;
-    const all = (await queries.byIds([...ids])).map(({ state }) => state);
+    const all = (await queries.loadMany([...ids])).map(({ state }) => state);
     return Object.fromEntries(
       [...workers].map(([id, { open }]) => {
         const held = all.filter(({ holder, item }) => holder?.id === id && open.includes(item.id));
@@ -70,9 +70,9 @@ export function createTeamLoadCalls(deps: Deps) {
     { id: pool }: Pool,
   ): Promise<Pick<LoadView, 'waiting' | 'isWaitingCut'>> {
     const lists = await Promise.all(
-      (['waiting', 'offered'] as const).map((list) => queries.idsIn(list, { pool }, MAX_LISTED + 1)),
+      (['waiting', 'offered'] as const).map((list) => queries.listIds(list, { pool }, MAX_LISTED + 1)),
     );
-    const found = await queries.byIds([...new Set(lists.flatMap((ids) => ids.slice(0, MAX_LISTED)))]);
+    const found = await queries.loadMany([...new Set(lists.flatMap((ids) => ids.slice(0, MAX_LISTED)))]);
     const visible = await jira.fetchWorkItemsAsUser(
       found.map(({ state }) => state.item.id),
       ['summary'],
@@ -102,7 +102,7 @@ export function createTeamLoadCalls(deps: Deps) {
             toPoolView(deps, caller, stored),
             progressIn(stored.pool),
             waitingIn(caller, stored.pool),
-            queries.notYetIn(id),
+            queries.countNotYet(id),
           ]);
           return { pool, progress, ...waiting, notYet };
         }),

@@ -13,7 +13,7 @@ import type { SettingsDeps } from '../settings/deps';
 import type { AssignmentQueries } from '../store/store';
 
 export type FindDeps = Pick<SettingsDeps, 'jira' | 'tables' | 'pools' | 'approvalFacts'> & {
-  queries: Pick<AssignmentQueries, 'byIds'>;
+  queries: Pick<AssignmentQueries, 'loadMany'>;
 };
 
 export type UnroutedWorkItem = {
@@ -55,7 +55,7 @@ export async function findUnrouted(
   const page = { fields, limit, as: isForApp ? undefined : ('asUser' as const) };
   const pages = await Promise.all(SEARCHES.map((clause) => search(deps, space, clause, page)));
   const workItems = [...new Map(pages.flatMap(({ items }) => items.map((item) => [item.id, item]))).values()];
-  const stored = await deps.queries.byIds(workItems.map(({ id }) => assignmentId(id)));
+  const stored = await deps.queries.loadMany(workItems.map(({ id }) => assignmentId(id)));
   const known = new Map(stored.map(({ state }) => [state.item.id, state]));
 
   async function classify(workItem: WorkItem): Promise<readonly UnroutedWorkItem[]> {

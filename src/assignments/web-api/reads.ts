@@ -22,7 +22,7 @@ import { findAssignment, findPool, type LookupDeps } from './lookup';
 
 type Deps = LookupDeps & {
   pools: Pick<Pools, 'all' | 'load'>;
-  queries: Pick<AssignmentQueries, 'pageOf'>;
+  queries: Pick<AssignmentQueries, 'loadPage'>;
   visibility: TokenVisibility;
 };
 
@@ -42,7 +42,7 @@ export function createReadRoutes(deps: Deps): readonly ApiRoute[] {
     cursor: string | undefined,
   ): Promise<ApiOutcome<AssignmentPage>> {
     try {
-      return ok(await queries.pageOf(list, scope, { limit: PAGE_SIZE, cursor }));
+      return ok(await queries.loadPage(list, scope, { limit: PAGE_SIZE, cursor }));
     } catch (error) {
       if (cursor === undefined || !(error instanceof PermanentError)) throw error;
       return fail(400, 'invalid', 'cursor must come from the previous page of the same list', 'cursor');

@@ -28,7 +28,7 @@ type Deps = ReaderZoneDeps &
     vocabulary: Pick<Vocabulary, 'fetchDraftDictionary'>;
     profiles: Pick<Profiles, 'fetchByIds'>;
     directory: Pick<Directory, 'find'>;
-    schedules: Pick<Schedules, 'rotaOf'>;
+    schedules: Pick<Schedules, 'loadRota'>;
     assignable: AssignabilityCheck;
     pools: Pools;
     tables: Tables;
@@ -171,7 +171,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   }
 
   async function gapTexts({ id, name }: Pool, reader: AccountId): Promise<Texts> {
-    const rota = await schedules.rotaOf(id);
+    const rota = await schedules.loadRota(id);
     if (rota === undefined) return [`${name} has no on-call schedule. Add a rotation, or choose people another way.`];
     const [gap] = rota.gaps(clock.now(), clock.now() + GAPS_WITHIN_MS);
     if (gap === undefined) return [];

@@ -11,25 +11,25 @@ export type UnroutedTally = { readonly count: number; readonly isCut: boolean };
 
 /** Tells a lead how much work is waiting in a pool. Says "nothing" only if `unrouted` rules out other work too. */
 export async function waitingText(
-  queries: Pick<AssignmentQueries, 'waitingIn' | 'offeredIn'>,
+  queries: Pick<AssignmentQueries, 'loadWaiting' | 'loadOffered'>,
   pool: string,
   { count, isCut }: UnroutedTally = { count: 0, isCut: true },
   leftOver: Phrase = [],
 ): Promise<Phrase> {
-  const waiting = await queries.waitingIn(pool, MAX_COUNTED);
+  const waiting = await queries.loadWaiting(pool, MAX_COUNTED);
   if (waiting.length === 0 && count === 0 && !isCut && leftOver.length === 0)
-    return offeredText(await queries.offeredIn(pool, MAX_COUNTED));
+    return offeredText(await queries.loadOffered(pool, MAX_COUNTED));
   const amount = `${isCut ? 'at least ' : ''}${plural(count, '# unassigned work item', '# unassigned work items')}`;
   return [...routedText(waiting), ...leftOver, ...(count === 0 ? [] : [` Baton isn’t routing ${amount}.`])];
 }
 
 /** The sentences about work that is overdue with its assignee, or waits under "not yet". Empty if there is none. */
 export async function leftOverText(
-  queries: Pick<AssignmentQueries, 'notYetIn' | 'overdueIn'>,
+  queries: Pick<AssignmentQueries, 'countNotYet' | 'countOverdue'>,
   pool: string,
   now: Instant,
 ): Promise<Phrase> {
-  const [notYet, overdue] = await Promise.all([queries.notYetIn(pool), queries.overdueIn(pool, now)]);
+  const [notYet, overdue] = await Promise.all([queries.countNotYet(pool), queries.countOverdue(pool, now)]);
   const amount = ({ count, isCut }: typeof overdue): string => `${isCut ? 'At least ' : ''}${workItems(count)}`;
   return [
     ...(notYet

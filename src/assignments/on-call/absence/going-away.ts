@@ -25,7 +25,7 @@ type Deps = Pick<Ports, 'clock'> & {
   delegations: Pick<Delegations, 'loadAbsences'>;
   schedules: Schedules;
   changes: Pick<ScheduleChanges, 'handle' | 'crewOf'>;
-  queries: Pick<AssignmentQueries, 'heldBy'>;
+  queries: Pick<AssignmentQueries, 'loadHeldWork'>;
   commands: Pick<AssignmentCommands, 'handle'>;
   rights: Pick<RightsCheck, 'checkRights'>;
 };
@@ -63,13 +63,13 @@ export function createLeaveHandOver({
   rights,
 }: Deps) {
   const unstartedOf = async (person: AccountId): Promise<readonly Assignment[]> =>
-    (await queries.heldBy(person))
+    (await queries.loadHeldWork(person))
       .map(({ state }) => state)
       .filter((each) => !isStarted(each) && each.search === undefined && each.withdrawn !== 'turned-off');
 
   async function shiftsOf(person: AccountId, pool: Pool, { from, until }: Absence): Promise<readonly TimeSpan[]> {
     const ahead = daysFrom(Math.max(from, clock.now()), LOOKAHEAD_DAYS);
-    const duties = (await schedules.rotaOf(pool.id))?.duties({ ...ahead, until: Math.min(until, ahead.until) }) ?? [];
+    const duties = (await schedules.loadRota(pool.id))?.duties({ ...ahead, until: Math.min(until, ahead.until) }) ?? [];
     return joinBy(duties.filter(({ people }) => people[0] === person).map(spanOf));
   }
 

@@ -33,7 +33,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   changes: Pick<ScheduleChanges, 'reviewIfDue'>;
   answers: LateAnswers;
   pools: Pick<Pools, 'load'>;
-  assignments: Pick<Assignments, 'review'>;
+  assignments: Pick<Assignments, 'queueReview'>;
   goingAway: Pick<LeaveHandOver, 'find'>;
   access: Pick<SubjectAccess, 'fetchAccess'>;
   userGroups: Pick<UserGroups, 'update'>;
@@ -99,7 +99,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
           if (event.type !== 'swap.refused' || event.submission === undefined) continue;
           await deps.answers.refuse(event.submission, { text: () => REFUSALS[event.because] });
         }
-        if (outbox.some(({ event }) => isEdit(event))) await assignments.review({ pool: stored.state.pool });
+        if (outbox.some(({ event }) => isEdit(event))) await assignments.queueReview({ pool: stored.state.pool });
         await notify(withCause(outbox, snapshotOf(stored, name)), plan(stored.state, outbox));
       },
     }).run(record);

@@ -89,7 +89,7 @@ export function createSetupCalls(deps: SettingsDeps) {
         const failure = checked.ok ? await save(checked.value, publication) : refusedFor(checked.error);
         const refusal = failure && (await unlessRepeated(failure, publication));
         if (refusal !== undefined) return refusal;
-        await assignments.review({ space: space.id });
+        await assignments.queueReview({ space: space.id });
         return view(space);
       }),
     }),

@@ -37,7 +37,7 @@ export async function checkSetup(deps: SettingsDeps, input: unknown, check: Chec
   if (!staff.ok) return staff;
   const { pool, rotation } = staff.value;
   const onCall = setup.rules.findIndex(({ strategy }) => strategy === 'on-call');
-  if (onCall >= 0 && (rotation ?? (await deps.schedules.rotaOf(pool.id))) === undefined) {
+  if (onCall >= 0 && (rotation ?? (await deps.schedules.loadRota(pool.id))) === undefined) {
     const problem = `can’t be the person on call, because ${pool.name} has no on-call schedule`;
     return err([{ field: `rules[${onCall}].strategy`, problem }]);
   }

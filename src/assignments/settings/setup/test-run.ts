@@ -29,7 +29,7 @@ export async function testSetup(
   const isEnough = known && fieldsFor(undefined, rules).every((field) => known.fields.includes(field));
   const sample = isEnough ? known : await readSample(deps, space, rules);
   const rota = rotation && toRota({ ...emptySchedule(pool.id), ...rotation }, (await loadZones())(rotation.timeZone));
-  const teamAt = await testedTeam(deps, pool, rota ?? (await deps.schedules.rotaOf(pool.id)), space.key);
+  const teamAt = await testedTeam(deps, pool, rota ?? (await deps.schedules.loadRota(pool.id)), space.key);
   const matchOf = compileTable(rules, sample.priorities);
   const items = sample.items.map(({ key, createdAt, closedAt = Number.POSITIVE_INFINITY, facts }) => ({
     id: key,

@@ -27,7 +27,7 @@ export async function listedIn(
   shown: readonly Member[] = currentMembers(state),
 ): Promise<readonly View<Assignment>[]> {
   const rounds = new Map(shown.slice(0, LISTED).map((each) => [each.id, each.round]));
-  const members = await createAssignmentQueries(deps.store).byIds([...rounds.keys()]);
+  const members = await createAssignmentQueries(deps.store).loadMany([...rounds.keys()]);
   const items = members.map((each) => {
     // An ask may have ended because its reader lost access, so an earlier check no longer counts.
     const hasEnded = stageOf(each.state, rounds.get(each.id) ?? 0) === 'ended';
@@ -51,7 +51,7 @@ export async function loadUntilListIsFull(
   let standing = 0;
   for (const page of inChunks(LISTED, currentMembers(state))) {
     const rounds = new Map(page.map(({ id, round }) => [id, round]));
-    const found = await createAssignmentQueries(store).byIds([...rounds.keys()]);
+    const found = await createAssignmentQueries(store).loadMany([...rounds.keys()]);
     loaded.push(...found);
     standing += found.filter((each) => stageOf(each.state, rounds.get(each.id) ?? 0) !== 'ended').length;
     if (standing >= LISTED) break;

@@ -74,7 +74,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
       log.warn('clicks-postponed', { record: inBundle, ...describeError(error) });
       return ok(given);
     });
-    const stored = await createAssignmentQueries(store).byIds([...rounds.keys()]);
+    const stored = await createAssignmentQueries(store).loadMany([...rounds.keys()]);
     if (!named.ok) return err(toRefusedClick(named.error, stored[0]?.state, given));
     const bundleOf = await bundlesFor(named.value, stored);
     const commandFor = (id: string) => ({

@@ -32,7 +32,7 @@ export type BundleNotifier = Notifier & {
 export function createBundleNotifier(deps: Deps): BundleNotifier {
   const { store, notify, directory } = deps;
   const { records, note } = createBundles(deps);
-  const { byIds } = createAssignmentQueries(store);
+  const { loadMany } = createAssignmentQueries(store);
 
   function snapshotOf(stored: StoredBundle): Snapshot {
     const { id, sequence, state } = stored;
@@ -47,7 +47,7 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
       isOverFor: () => isOver,
       isAwaited: ({ kind }) => isOpen && kind !== 'notice',
       async planFailureNotices(failed) {
-        const members = await byIds(currentMembers(state).map((each) => each.id));
+        const members = await loadMany(currentMembers(state).map((each) => each.id));
         return planFailureNotices(
           members.map((each) => each.state.routing),
           failed,
@@ -74,7 +74,7 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
   }
 
   async function withAllMembers(stored: StoredBundle): Promise<StoredBundle> {
-    return note(stored, await byIds(membersAt(stored.state, 'new').map(({ id }) => id)));
+    return note(stored, await loadMany(membersAt(stored.state, 'new').map(({ id }) => id)));
   }
 
   /**

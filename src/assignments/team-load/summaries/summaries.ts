@@ -35,7 +35,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> &
     notify: Notify;
     directory: Pick<Directory, 'find'>;
     pools: Pick<Pools, 'all' | 'load'>;
-    queries: Pick<AssignmentQueries, 'waitingIn' | 'offeredIn' | 'notYetIn' | 'overdueIn'>;
+    queries: Pick<AssignmentQueries, 'loadWaiting' | 'loadOffered' | 'countNotYet' | 'countOverdue'>;
     metrics: Pick<Metrics, 'figures' | 'timeZoneOf'>;
     pageUrl: () => Promise<string>;
   };
@@ -160,7 +160,7 @@ export function createSummaries(deps: Deps): Summaries {
     const { pool, morning, isWeek } = period;
     const { offers, toRoute } = (await figuresOf(period)).total;
     const hasNews = offers > 0 || (isWeek && toRoute !== undefined) || (await leftOverIn(pool.id)).length > 0;
-    if (!hasNews && (await queries.waitingIn(pool.id, 1)).length === 0) return;
+    if (!hasNews && (await queries.loadWaiting(pool.id, 1)).length === 0) return;
     const planned = readersOf(period).map((recipient) => poolSummaryKey(recipient, morning));
     try {
       await notify(snapshotOf(id, period), { created: planned, updated: [] });
