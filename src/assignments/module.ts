@@ -103,7 +103,7 @@ export const assignments = {
   // Leads aren't listed as owners, because they may lack the admin rights needed to fix an outage.
   owners: async () => [],
   channels: async (services, connection) =>
-    (await import('./definition/usage')).channelsIn(await openAssignments(services), connection),
+    (await import('./definition/usage')).listChannels(await openAssignments(services), connection),
   personReferences: async (services) =>
     (await import('./people/person-page')).createPersonPage(await openAssignments(services)),
   countWaitingForShare: async (services, most) => ({
@@ -112,5 +112,5 @@ export const assignments = {
   listDelayedWork: async (services) => (await import('./store/delayed')).listDelayedRouting(services),
   listNeedingMail: async () => [],
   unmatchedNames: async (services) =>
-    (await import('./definition/usage')).unmatchedNames(await openAssignments(services)),
+    (await import('./definition/usage')).findUnmatchedNames(await openAssignments(services)),
 } satisfies Engine;

@@ -17,9 +17,13 @@ type Ask = (account: AccountId) => Promise<boolean>;
 
 export type AssignabilityCheck = {
   /** Answers older than `maxAgeMs` are looked up again. */
-  among(spaceKey: string, accounts: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlySet<AccountId>>;
-  /** Like `among`, for whether people can browse the space. `ask` looks that up. */
-  readersAmong(
+  filterAssignable(
+    spaceKey: string,
+    accounts: readonly AccountId[],
+    maxAgeMs?: number,
+  ): Promise<ReadonlySet<AccountId>>;
+  /** Like `filterAssignable`, for whether people can browse the space. `ask` looks that up. */
+  filterReaders(
     spaceKey: string,
     accounts: readonly AccountId[],
     maxAgeMs: number,
@@ -80,8 +84,8 @@ export function createAssignabilityCheck({ store, clock, jira }: Deps): Assignab
   }
 
   return {
-    among: (spaceKey, accounts, maxAgeMs = YES_MS) =>
+    filterAssignable: (spaceKey, accounts, maxAgeMs = YES_MS) =>
       lookUp(spaceKey, 'answers', accounts, maxAgeMs, (id) => jira.isAssignable(spaceKey, id)),
-    readersAmong: (spaceKey, accounts, maxAgeMs, ask) => lookUp(spaceKey, 'readers', accounts, maxAgeMs, ask),
+    filterReaders: (spaceKey, accounts, maxAgeMs, ask) => lookUp(spaceKey, 'readers', accounts, maxAgeMs, ask),
   };
 }

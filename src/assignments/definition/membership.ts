@@ -13,7 +13,7 @@ type Deps = Pick<Ports, 'queue'> & { lists: Pick<PeopleLists, 'fetchMembers'> };
 /** Checks whether a person is in a pool now. The pool's stored list of members can be a day old. */
 export function createMembership({ lists, queue }: Deps) {
   /** Undefined if Jira doesn't return the whole group. */
-  async function membersOf(group: string, maxAgeMs: number): Promise<readonly AccountId[] | undefined> {
+  async function fetchGroupMembers(group: string, maxAgeMs: number): Promise<readonly AccountId[] | undefined> {
     try {
       return await lists.fetchMembers(group, MAX_MEMBERS, maxAgeMs);
     } catch (error) {
@@ -27,7 +27,7 @@ export function createMembership({ lists, queue }: Deps) {
     const isListed = members.some(({ id }) => id === person);
     // A cached list is enough to admit a person, but refusing them requires a fresh list.
     for (const maxAgeMs of [HOUR_MS, 0]) {
-      const found = await Promise.all(groups.map(({ id }) => membersOf(id, maxAgeMs)));
+      const found = await Promise.all(groups.map(({ id }) => fetchGroupMembers(id, maxAgeMs)));
       if (found.some((each) => each?.includes(person) ?? isListed)) return true;
     }
     if (isListed) await queue.push('commands', routingTask.of({ type: 'refresh-routing', scope: { pool } }));

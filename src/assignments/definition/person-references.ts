@@ -10,7 +10,7 @@ import type { Schedule, TimeSpan } from '../schema/schedule-schema';
 import { scheduleCodec } from '../store/schedule-store';
 import type { Pools } from './pools';
 
-type Deps = Pick<Ports, 'store' | 'clock'> & { pools: Pick<Pools, 'all'> };
+type Deps = Pick<Ports, 'store' | 'clock'> & { pools: Pick<Pools, 'loadAll'> };
 
 type ScheduledPool = { readonly pool: Pool; readonly schedule?: Schedule };
 
@@ -20,8 +20,8 @@ type PoolPlace = ScheduledPool & { readonly roles: readonly PoolRole[]; readonly
 /** Finds the pools and rotations that depend on people. It checks no one's access. */
 export function createPoolReferences({ store, clock, pools }: Deps) {
   /** Sorted by name. */
-  async function all(): Promise<readonly ScheduledPool[]> {
-    const found = await pools.all();
+  async function loadAll(): Promise<readonly ScheduledPool[]> {
+    const found = await pools.loadAll();
     const stored = await store.getMany(found.map(({ id }) => ({ entity: 'schedule', key: scheduleId(id) })));
     return found.map((pool) => {
       const value = stored.get(scheduleId(pool.id));
@@ -29,8 +29,8 @@ export function createPoolReferences({ store, clock, pools }: Deps) {
     });
   }
 
-  async function poolsOf(person: AccountId): Promise<readonly PoolPlace[]> {
-    const [found, zones] = await Promise.all([all(), loadZones()]);
+  async function findPools(person: AccountId): Promise<readonly PoolPlace[]> {
+    const [found, zones] = await Promise.all([loadAll(), loadZones()]);
     const now = clock.now();
     return found.flatMap(({ pool, schedule }) => {
       const roles = rolesIn(pool, schedule, person, now);
@@ -41,5 +41,5 @@ export function createPoolReferences({ store, clock, pools }: Deps) {
     });
   }
 
-  return { all, poolsOf };
+  return { loadAll, findPools };
 }

@@ -57,18 +57,18 @@ export type Pools = {
   load(id: string): Promise<Pool | undefined>;
   find(id: string): Promise<StoredPool | undefined>;
   /** Sorted by name. */
-  all(): Promise<readonly Pool[]>;
+  loadAll(): Promise<readonly Pool[]>;
   /** Lists the pools from the catalog, without reading each one. */
-  listed(): Promise<RoutingCatalog['pools']>;
+  list(): Promise<RoutingCatalog['pools']>;
   /** Returns the named people and the current members of the groups, or undefined if they are too many. */
-  lookUpMembers(draft: PoolDraft): Promise<readonly AccountId[] | undefined>;
+  fetchMembers(draft: PoolDraft): Promise<readonly AccountId[] | undefined>;
   save(save: SaveRequest): Promise<Result<StoredPool, PoolRefusal>>;
   /** Prepares a save for a caller that commits more with it. */
   stage(id: string, save: SaveRequest, catalog: RoutingCatalog): Promise<Result<StagedPool, PoolRefusal>>;
   /** If spaces still use the pool, fails with their ids. */
   archive(id: string, by: AccountId): Promise<Result<null, readonly string[]>>;
   /** False if the pool was archived. */
-  turn(id: string, position: SwitchPosition, by: AccountId): Promise<boolean>;
+  setSwitch(id: string, position: SwitchPosition, by: AccountId): Promise<boolean>;
   /** Looks up the pool's groups again. Returns true if the members changed. */
   refresh(id: string): Promise<boolean>;
 };
@@ -78,15 +78,15 @@ type Change = 'pool.created' | 'pool.changed' | 'pool.archived';
 
 export function createPools({ store, clock, ids, correlation, jira }: Deps): Pools {
   const find: Pools['find'] = async (id) => parseActive(await store.getEntity('pool', id));
-  const listed: Pools['listed'] = async () => (await loadCatalog(store)).pools;
+  const list: Pools['list'] = async () => (await loadCatalog(store)).pools;
 
-  async function all(): Promise<readonly Pool[]> {
-    const values = await store.getMany((await listed()).map(({ id }) => ({ entity: 'pool', key: id })));
+  async function loadAll(): Promise<readonly Pool[]> {
+    const values = await store.getMany((await list()).map(({ id }) => ({ entity: 'pool', key: id })));
     const pools = [...values.values()].flatMap((value) => parseActive(value)?.pool ?? []);
     return pools.sort((a, b) => a.name.localeCompare(b.name, 'en'));
   }
 
-  function lookUpMembers({ people, groups }: PoolDraft): Promise<readonly AccountId[] | undefined> {
+  function fetchMembers({ people, groups }: PoolDraft): Promise<readonly AccountId[] | undefined> {
     const users = people.filter(({ viaGroup }) => !viaGroup).map(({ id }) => id);
     const named = { users, groups: groups.map(({ id }) => id) };
     return expandGroups(named, MAX_MEMBERS, (group) => jira.fetchGroupMembers(group, MAX_MEMBERS));
@@ -132,7 +132,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
       return (await commitCatalog(store, { ...catalog, pools }, writes)) ? ok(null) : undefined;
     });
 
-  const turn: Pools['turn'] = (id, position, by) =>
+  const setSwitch: Pools['setSwitch'] = (id, position, by) =>
     retryOnConflict(`pool ${id}`, async () => {
       const catalog = await loadCatalog(store);
       const present = catalog.pools.find((each) => each.id === id);
@@ -147,7 +147,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     retryOnConflict(`pool ${id}`, async () => {
       const present = await find(id);
       if (present === undefined) return false;
-      const found = await lookUpMembers(present.pool);
+      const found = await fetchMembers(present.pool);
       if (found === undefined) return false;
       // The new members may come from a group that the lead added.
       const isByLead =
@@ -184,16 +184,16 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
   return {
     load: async (id) => (await find(id))?.pool,
     find,
-    all,
-    listed,
-    lookUpMembers,
+    loadAll,
+    list,
+    fetchMembers,
     save(save) {
       const id = save.opened?.id ?? ids.next('pool');
       return retryOnConflict(`pool ${id}`, () => saveOnce(id, save));
     },
     stage,
     archive,
-    turn,
+    setSwitch,
     refresh,
   };
 }

@@ -12,12 +12,12 @@ export type RoutingRights = {
   mayEditPool(caller: AccountId, pool: Pool): Promise<boolean>;
   maySeePool(caller: AccountId, pool: Pool): Promise<boolean>;
   /** Whether the caller administers a space whose published rules use the pool, which lets them read it. */
-  routesTo(poolId: string): Promise<boolean>;
+  isUsedByOwnSpace(poolId: string): Promise<boolean>;
   /**
    * The members whose personal absences the caller may see. Admins see all members; the lead sees those added by an
    * admin to a pool of the site.
    */
-  absencesKnownTo(caller: AccountId, pool: Pool): Promise<ReadonlySet<AccountId>>;
+  listMembersWithVisibleAbsences(caller: AccountId, pool: Pool): Promise<ReadonlySet<AccountId>>;
   /** Takes the ID or key of a project. */
   mayEditTable(space: string): Promise<boolean>;
 };
@@ -29,21 +29,21 @@ const MAX_CONCURRENT = 4;
 /** Calls Jira as the current user, so it works only in a resolver. */
 export function createRights(
   jira: Pick<Jira, 'isAdmin' | 'isProjectAdmin' | 'fetchAdministeredProjects'>,
-  pools: Pick<Pools, 'listed'>,
+  pools: Pick<Pools, 'list'>,
 ): RoutingRights {
   const isAdmin = lazily(jira.isAdmin);
   const mayEditTable = lazilyFor(async (space: string) => (await isAdmin()) || jira.isProjectAdmin(space));
   const usedByOwnSpaces = lazily(async (): Promise<ReadonlySet<string>> => {
     // Most people don't administer any space, and a single call confirms that.
     if (!(await jira.isProjectAdmin())) return new Set();
-    const listed = await pools.listed();
+    const listed = await pools.list();
     const routed = [...new Set(listed.flatMap(({ spaces }) => spaces))];
     const isOwn = await inParallel(MAX_CONCURRENT, routed, mayEditTable);
     const own = routed.filter((_, index) => isOwn[index]);
     return new Set(listed.filter(({ spaces }) => spaces.some((id) => own.includes(id))).map(({ id }) => id));
   });
   const ownSpacesWithPools = lazily(async () =>
-    jira.fetchAdministeredProjects([...new Set((await pools.listed()).flatMap(({ space }) => space ?? []))]),
+    jira.fetchAdministeredProjects([...new Set((await pools.list()).flatMap(({ space }) => space ?? []))]),
   );
 
   async function mayEditPool(caller: AccountId, { lead, isLeadSelfNamed, space }: Pool): Promise<boolean> {
@@ -56,13 +56,13 @@ export function createRights(
     mayEditPool,
     maySeePool: async (caller, pool) =>
       pool.lead === caller || pool.members.some(({ id }) => id === caller) || mayEditPool(caller, pool),
-    async absencesKnownTo(caller, pool) {
+    async listMembersWithVisibleAbsences(caller, pool) {
       const all = (await mayEditPool(caller, pool)) ? pool.members : [];
       const chosen = all.filter(({ isAddedByLead }) => !isAddedByLead);
       const known = chosen.length === all.length || (await isAdmin()) ? all : chosen;
       return new Set([caller, ...known.map(({ id }) => id)]);
     },
     mayEditTable,
-    routesTo: async (poolId) => (await usedByOwnSpaces()).has(poolId),
+    isUsedByOwnSpace: async (poolId) => (await usedByOwnSpaces()).has(poolId),
   };
 }

@@ -37,23 +37,23 @@ export async function findStandIns(
   }
 
   /** Follows delegates until it reaches people who are present. `seen` ends a loop. */
-  async function presentFor(people: readonly AccountId[], seen: readonly AccountId[]): Promise<readonly AccountId[]> {
+  async function findPresent(people: readonly AccountId[], seen: readonly AccountId[]): Promise<readonly AccountId[]> {
     const { rulesOf, present } = await lookUp(people);
     const delegates = people.flatMap((id) => runningDelegation(rulesOf(id), at)?.to.filter(isAccount) ?? []);
     const next = [...new Set(delegates)].filter((id) => !seen.includes(id));
     return present.length > 0 || next.length === 0 || seen.length > MAX_FOLLOWED
       ? present
-      : presentFor(next, [...seen, ...next]);
+      : findPresent(next, [...seen, ...next]);
   }
 
-  async function inLeadsPlace(): Promise<{ people: readonly AccountId[]; hasDelegates?: true }> {
-    const present = await presentFor([lead], [lead]);
+  async function findSubstitutes(): Promise<{ people: readonly AccountId[]; hasDelegates?: true }> {
+    const present = await findPresent([lead], [lead]);
     if (present.includes(lead)) return { people: [] };
     if (present.length > 0 && !skipsDelegates) return { people: present, hasDelegates: true };
     return { people: (await lookUp((await workspaceMaintenance.contacts()).accounts)).present };
   }
 
-  const { people, hasDelegates } = await inLeadsPlace();
+  const { people, hasDelegates } = await findSubstitutes();
   const next = Math.min(NEVER, ...changes.filter((each) => each > at));
   return {
     standIns: people.length === 0 ? undefined : people,

@@ -61,19 +61,19 @@ type SaveRequest = {
 type Switch = Pick<RoutedSpace, 'isOn' | 'isShadow'>;
 
 export type Tables = {
-  space(projectId: string): Promise<RoutedSpace | undefined>;
+  loadSpace(projectId: string): Promise<RoutedSpace | undefined>;
   /** Includes spaces where routing is turned off. */
-  spaces(): Promise<readonly RoutedSpace[]>;
+  loadSpaces(): Promise<readonly RoutedSpace[]>;
   /** Sorted by name. */
   list(): Promise<readonly StoredSpace[]>;
   /** Returns the rules ready for matching, with the IDs of all names in them. */
-  rules(space: Pick<RoutedSpace, 'id' | 'tableVersion'>): Promise<readonly RoutingRule[]>;
+  loadRules(space: Pick<RoutedSpace, 'id' | 'tableVersion'>): Promise<readonly RoutingRule[]>;
   /** Throws for a version that was never saved. */
-  version(projectId: string, version: number): Promise<TableVersion>;
-  lookUp(project: Project): Promise<SpaceFacts>;
+  loadVersion(projectId: string, loadVersion: number): Promise<TableVersion>;
+  fetchSpaceFacts(project: Project): Promise<SpaceFacts>;
   save(save: SaveRequest): Promise<Result<StoredSpace, TableRefusal>>;
   /** Undefined for a space without rules. */
-  turn(projectId: string, to: Switch, by: AccountId): Promise<StoredSpace | undefined>;
+  setSwitch(projectId: string, to: Switch, by: AccountId): Promise<StoredSpace | undefined>;
   /** Reads the key, statuses and priorities again. A space that Baton cannot see keeps its stored values. */
   refresh(projectId: string): Promise<void>;
 };
@@ -97,18 +97,20 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
   }
 
   // The meaning of a saved version never changes.
-  const version: Tables['version'] = lazilyFor(
+  const loadVersion: Tables['loadVersion'] = lazilyFor(
     async (projectId, number) =>
       readOrThrow(versionRow, await read(versionRef(projectId, number)), 'routing table').data,
   );
 
-  const ofSite = lazilyFor(() => Promise.all([jira.fetchSiteUrl(), jira.fetchPriorities(), jira.fetchRoutingFields()]));
+  const fetchSiteFacts = lazilyFor(() =>
+    Promise.all([jira.fetchSiteUrl(), jira.fetchPriorities(), jira.fetchRoutingFields()]),
+  );
 
-  async function lookUp(project: Project): Promise<SpaceFacts> {
+  async function fetchSpaceFacts(project: Project): Promise<SpaceFacts> {
     const { id, key } = project;
     const [statuses, [siteUrl, priorities, { flagField, slaFields }]] = await Promise.all([
       jira.fetchStatuses(id),
-      ofSite(),
+      fetchSiteFacts(),
     ]);
     const doneStatuses = statuses.filter(({ category }) => category === 'done').map((each) => each.id);
     return {
@@ -159,7 +161,7 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
       : undefined;
   }
 
-  async function turn(projectId: string, to: Switch, by: AccountId): Promise<StoredSpace | undefined> {
+  async function setSwitch(projectId: string, to: Switch, by: AccountId): Promise<StoredSpace | undefined> {
     const { stored } = await retryOnConflict(`space ${projectId}`, async () => {
       const present = await find(projectId);
       if (present === undefined) return { stored: present };
@@ -177,12 +179,12 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
   async function refresh(projectId: string): Promise<void> {
     const project = await jira.fetchProject(projectId);
     if (project === undefined) return;
-    const facts = await lookUp(project);
+    const facts = await fetchSpaceFacts(project);
     await retryOnConflict(`space ${projectId}`, async () => {
       const present = await find(projectId);
       if (present === undefined) return true;
       const { tableVersion: current, testedFields: known } = present.space;
-      const testedFields = known ?? fieldsTestedBy((await version(projectId, current)).table.rules);
+      const testedFields = known ?? fieldsTestedBy((await loadVersion(projectId, current)).table.rules);
       const next = { ...present, name: project.name, space: { ...present.space, ...facts, testedFields } };
       if (JSON.stringify(next) === JSON.stringify(present)) return true;
       return (await store.commit([toWrite({ ...next, version: next.version + 1 })])) === 'committed' || undefined;
@@ -194,7 +196,7 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
   async function refreshNamedSpaces(projectId: string): Promise<void> {
     const present = await find(projectId);
     if (present === undefined) return;
-    const { table, ...saved } = await version(projectId, present.space.tableVersion);
+    const { table, ...saved } = await loadVersion(projectId, present.space.tableVersion);
     const rules = await vocabulary.refreshSpaces(table.rules, mapRuleIds);
     if (isDeepStrictEqual(namedSpacesIn(rules, mapRuleIds), namedSpacesIn(table.rules, mapRuleIds))) return;
     await store.commit([{ ...toVersionWrite(projectId, { ...saved, table: { ...table, rules } }), ifVersion: 1 }]);
@@ -216,20 +218,20 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
   }
 
   return {
-    space: async (projectId) => (await find(projectId))?.space,
-    spaces: async () => (await list()).map(({ space }) => space),
+    loadSpace: async (projectId) => (await find(projectId))?.space,
+    loadSpaces: async () => (await list()).map(({ space }) => space),
     list,
-    async rules(space) {
-      const { table, savedBy } = await version(space.id, space.tableVersion);
+    async loadRules(space) {
+      const { table, savedBy } = await loadVersion(space.id, space.tableVersion);
       return vocabulary.resolve(table.rules, mapRuleIds, savedBy);
     },
-    version,
-    lookUp,
+    loadVersion,
+    fetchSpaceFacts,
     async save(save) {
-      const facts = await lookUp(save.project);
+      const facts = await fetchSpaceFacts(save.project);
       return retryOnConflict(`space ${facts.id}`, () => saveOnce(save, facts));
     },
-    turn,
+    setSwitch,
     refresh,
   };
 }

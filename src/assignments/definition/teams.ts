@@ -16,7 +16,7 @@ import type { Pools } from './pools';
 type Deps = {
   pools: Pick<Pools, 'load'>;
   schedules: Pick<Schedules, 'loadRota'>;
-  assignable: Pick<AssignabilityCheck, 'among'>;
+  assignable: Pick<AssignabilityCheck, 'filterAssignable'>;
   profiles: Pick<Profiles, 'fetchActiveStatus'>;
   delegations: Pick<Delegations, 'loadAbsences'>;
 };
@@ -27,7 +27,7 @@ export type Teams = {
   /** Returns the pool, with today's settings, as a function of time. Returns undefined if the pool doesn't exist. */
   load(poolId: string, spaceKey: string): Promise<((at: Instant) => Team) | undefined>;
   /** Looks up a person who isn't in a pool. */
-  presenceOf(id: AccountId, at: Instant): Promise<Presence>;
+  fetchPresence(id: AccountId, at: Instant): Promise<Presence>;
 };
 
 type Facts = {
@@ -50,14 +50,14 @@ export function createTeams(deps: Deps): Teams {
       const [rota, active, assignable, absences, time] = await Promise.all([
         schedules.loadRota(poolId),
         profiles.fetchActiveStatus([...ids, pool.lead]),
-        deps.assignable.among(spaceKey, ids),
+        deps.assignable.filterAssignable(spaceKey, ids),
         delegations.loadAbsences([...ids, pool.lead], poolId),
         loadWorkingTime(),
       ]);
       return (at) => teamAt({ pool, rota, active, assignable, absences, time }, at);
     },
 
-    async presenceOf(id, at) {
+    async fetchPresence(id, at) {
       const [active, absences] = await Promise.all([profiles.fetchActiveStatus([id]), delegations.loadAbsences([id])]);
       const [leave] = longAbsencesIn(absences.get(id), at);
       return { id, isActive: active.get(id) === true, isAway: absenceAt(absences.get(id), at) !== undefined, leave };

@@ -16,8 +16,8 @@ import type { Tables } from './tables';
 /** The channels and names that pools and routing rules depend on, for Health and the settings. */
 
 type Deps = {
-  pools: Pick<Pools, 'all'>;
-  tables: Pick<Tables, 'spaces' | 'version'>;
+  pools: Pick<Pools, 'loadAll'>;
+  tables: Pick<Tables, 'loadSpaces' | 'loadVersion'>;
   approvalFacts: Pick<ApprovalFacts, 'find'>;
   fieldList: FieldList;
   vocabulary: Pick<Vocabulary, 'findUnmatched'>;
@@ -25,20 +25,20 @@ type Deps = {
 
 const MAX_CONCURRENT = 4;
 
-export const channelsIn = async ({ pools }: Deps, { team }: Connection): Promise<readonly ChannelUse[]> =>
-  (await pools.all()).flatMap(({ channel, name }) =>
+export const listChannels = async ({ pools }: Deps, { team }: Connection): Promise<readonly ChannelUse[]> =>
+  (await pools.loadAll()).flatMap(({ channel, name }) =>
     channel?.workspace === team ? [{ id: channel.id, name: channel.name, usedBy: name, isByLead: true }] : [],
   );
 
-export async function unmatchedNames({
+export async function findUnmatchedNames({
   tables,
   vocabulary,
   fieldList,
   approvalFacts,
 }: Deps): Promise<readonly UnmatchedNamesView[]> {
-  const routed = (await tables.spaces()).filter(({ isOn }) => isOn);
+  const routed = (await tables.loadSpaces()).filter(({ isOn }) => isOn);
   return inParallel(MAX_CONCURRENT, routed, async ({ id, key, tableVersion, savedBy }) => {
-    const rules = (await tables.version(id, tableVersion)).table.rules.filter(({ mode }) => mode !== 'off');
+    const rules = (await tables.loadVersion(id, tableVersion)).table.rules.filter(({ mode }) => mode !== 'off');
     const unmatched = await vocabulary.findUnmatched(rules, mapRuleIds, savedBy);
     return {
       kind: 'routing',
@@ -46,12 +46,12 @@ export async function unmatchedNames({
       name: key,
       unmatched,
       fields: await listFieldWarnings(fieldList, fieldUsageOf({ id, key }, rules)),
-      lostApprovals: await lostApprovalsIn(approvalFacts, { id, key }, rules),
+      lostApprovals: await findLostApprovals(approvalFacts, { id, key }, rules),
     };
   });
 }
 
-async function lostApprovalsIn(
+async function findLostApprovals(
   approvalFacts: Deps['approvalFacts'],
   space: FoundSpace,
   rules: readonly RoutingRule[],

@@ -27,7 +27,7 @@ import { differsFromMatch, toItem, toReportedItem } from './item';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
   assignments: Pick<Assignments, 'records'>;
-  tables: Pick<Tables, 'version'>;
+  tables: Pick<Tables, 'loadVersion'>;
 };
 
 export type Intake = {
@@ -81,7 +81,7 @@ export function createIntake(deps: Deps): Intake {
     const showsFacts = isUnplaced || state.escalation !== undefined;
     if (showsFacts && mayChange(edit, SHOWN_FIELDS)) return true;
     if (space.testedFields !== undefined && !mayChange(edit, space.testedFields)) return false;
-    const { rules } = (await deps.tables.version(space.id, space.tableVersion)).table;
+    const { rules } = (await deps.tables.loadVersion(space.id, space.tableVersion)).table;
     if (!mayChange(edit, fieldsTestedBy(rules))) return false;
     return mayChangeRule(edit, rules) || (isUnplaced && mayChangeDemand(edit, rules));
   }

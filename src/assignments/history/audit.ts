@@ -12,7 +12,7 @@ import { sentenceOf } from './audit-words';
 import { holdingsOf, type LoggedEvent } from './holdings';
 import { messagesOfPool, type PoolMessageDeps } from './pool-messages';
 
-type Deps = { assignments: Pick<Assignments, 'load'>; pools: Pick<Pools, 'listed'> };
+type Deps = { assignments: Pick<Assignments, 'load'>; pools: Pick<Pools, 'list'> };
 
 const KINDS: Partial<Record<AssignmentEvent['type'], Description['kind']>> = {
   'assignment.written': 'write',
@@ -30,7 +30,7 @@ const SEEN_IN_JIRA: ReadonlySet<string> = new Set([
 export const assignmentAuditWords =
   ({ pools }: Deps): DescriberFor =>
   async () => {
-    const names = new Map((await pools.listed()).map(({ id, name }) => [id, name]));
+    const names = new Map((await pools.list()).map(({ id, name }) => [id, name]));
     return (entry) => {
       const logged = parse(entry);
       const on = { kind: 'work-item', id: entry.record.slice(ASSIGNMENT_PREFIX.length) } as const;
@@ -57,7 +57,7 @@ export const createAssignmentAudit = ({ assignments, pools, ...ports }: Deps & P
 
   pools: {
     async findPool(id) {
-      const pool = (await pools.listed()).find((each) => each.id === id);
+      const pool = (await pools.list()).find((each) => each.id === id);
       return pool && { id, name: pool.name };
     },
 

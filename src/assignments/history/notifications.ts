@@ -31,9 +31,9 @@ export const bundleHistory: RecordHistory = {
   describe: async (rows) => describeEach(rows, (row) => ({ label: labelOf(row), subject: 'Several work items' })),
 };
 
-export const createSummaryHistory = ({ pools }: { pools: Pick<Pools, 'listed'> }): RecordHistory => ({
+export const createSummaryHistory = ({ pools }: { pools: Pick<Pools, 'list'> }): RecordHistory => ({
   async describe(rows) {
-    const listed = await pools.listed();
+    const listed = await pools.list();
     return describeEach(rows, ({ record }) => ({
       label: 'Team summary',
       subject: listed.find(({ id }) => summaryId(id) === record)?.name,

@@ -97,9 +97,9 @@ export const scheduleChangeWords: ChangeDescriber = (given) => {
     : [];
 };
 
-export const createScheduleHistory = ({ pools }: { pools: Pick<Pools, 'listed'> }): RecordHistory => ({
+export const createScheduleHistory = ({ pools }: { pools: Pick<Pools, 'list'> }): RecordHistory => ({
   async describe(rows) {
-    const listed = await pools.listed();
+    const listed = await pools.list();
     const nameOf = (record: string): string =>
       listed.find(({ id }) => id === poolIdOf(record))?.name ?? 'Archived pool';
     return new Map(

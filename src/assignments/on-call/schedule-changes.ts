@@ -27,7 +27,7 @@ import { postponeClicks, processClicks, reportNewDelays, type ScheduleDecider } 
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation'> &
   StandInDeps & {
-    pools: Pick<Pools, 'load' | 'all'>;
+    pools: Pick<Pools, 'load' | 'loadAll'>;
     delegations: Pick<Delegations, 'loadAbsences'>;
     profiles: Pick<Profiles, 'fetchActiveStatus'>;
     rights: Pick<RightsCheck, 'checkAccountRights'>;
@@ -184,7 +184,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
       for (const id of poolIds) await refresh(id);
     },
     async refreshFor(person) {
-      for (const { id, members } of await pools.all()) {
+      for (const { id, members } of await pools.loadAll()) {
         if (members.some((member) => member.id === person)) await refresh(id);
       }
     },

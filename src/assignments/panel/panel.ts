@@ -41,8 +41,8 @@ type Deps = ReaderZoneDeps &
     commands: Pick<AssignmentCommands, 'handle'>;
     rights: RightsCheck;
     queries: Pick<AssignmentQueries, 'loadOffers' | 'loadHeldWork'>;
-    pools: Pick<Pools, 'listed'>;
-    tables: Pick<Tables, 'space'>;
+    pools: Pick<Pools, 'list'>;
+    tables: Pick<Tables, 'loadSpace'>;
   };
 
 /** `stored` is missing for a work item that was created before its space had routing. */
@@ -88,7 +88,7 @@ export function createPanelCalls(deps: Deps) {
   ): Promise<VisibleAssignment | undefined> {
     const id = place.kind === 'work-item' ? place.id : named;
     // Sites without pools pay no REST points for the panel.
-    if (id === undefined || (await pools.listed()).length === 0) return undefined;
+    if (id === undefined || (await pools.list()).length === 0) return undefined;
     const [workItem, stored] = await Promise.all([jira.fetchWorkItemAsUser(id), assignments.load(assignmentId(id))]);
     const untracked = workItem && (await assignmentFromJira(workItem));
     return (
@@ -102,7 +102,7 @@ export function createPanelCalls(deps: Deps) {
   }
 
   async function assignmentFromJira(workItem: WorkItem): Promise<Assignment | undefined> {
-    const space = await tables.space(idOf(workItem.fields.project) ?? 'none');
+    const space = await tables.loadSpace(idOf(workItem.fields.project) ?? 'none');
     return space?.isOn ? untrackedAssignment(workItem, space, clock.now()) : undefined;
   }
 
@@ -122,10 +122,7 @@ export function createPanelCalls(deps: Deps) {
   /** Checks the chosen person or pool up front, because the router checks them only after the call has returned. */
   async function checkTarget({ item }: Assignment, command: AssignmentCommand): Promise<Answer<never> | undefined> {
     const pool = command.type === 'reassign' ? command.pool : undefined;
-    if (
-      pool !== undefined &&
-      !(await pools.listed()).some((each) => each.id === pool && isUsableIn(each, item.space))
-    ) {
+    if (pool !== undefined && !(await pools.list()).some((each) => each.id === pool && isUsableIn(each, item.space))) {
       return refused('This pool no longer exists. Choose another.', 'pool');
     }
     if (command.type === 'take-over' && !(await jira.isAssignable(spaceKeyOf(item), command.by))) {
@@ -207,7 +204,7 @@ export function createPanelCalls(deps: Deps) {
       access: 'user',
       input: z._default(z.object({ workItemId }), {}),
       async run(input, viewer) {
-        const listed = await pools.listed();
+        const listed = await pools.list();
         const found = listed.some(({ space }) => space) ? await find(viewer, input.workItemId) : undefined;
         return answered(
           listed

@@ -16,11 +16,11 @@ import type { AssignmentView } from './contract';
 type Deps = Pick<Ports, 'store' | 'clock'> & {
   assignments: Pick<Assignments, 'load'>;
   queries: Pick<AssignmentQueries, 'loadOffers'>;
-  pools: Pick<Pools, 'listed'>;
-  tables: Pick<Tables, 'space'>;
+  pools: Pick<Pools, 'list'>;
+  tables: Pick<Tables, 'loadSpace'>;
 };
 
-/** `space` is set if the work item's space is routed, and `view` if Baton also has a record of the work item. */
+/** `loadSpace` is set if the work item's space is routed, and `view` if Baton also has a record of the work item. */
 type PanelSnapshot = ViewSnapshot & { readonly space?: RoutedSpace; readonly view?: AssignmentView };
 
 const NOT_ROUTED: PanelSnapshot = { content: null };
@@ -37,9 +37,9 @@ export function createWatch(
 
   async function read(viewer: AccountId, { id, containerId: spaceId }: LocatedSubject): Promise<PanelSnapshot> {
     if (spaceId === undefined) return NOT_ROUTED;
-    const space = await tables.space(spaceId);
+    const space = await tables.loadSpace(spaceId);
     if (!space?.isOn) return NOT_ROUTED;
-    const [listed, stored] = await Promise.all([pools.listed(), assignments.load(assignmentId(id))]);
+    const [listed, stored] = await Promise.all([pools.list(), assignments.load(assignmentId(id))]);
     if (listed.length === 0) return NOT_ROUTED;
     const [{ uncheckedView }, { loadLatestChoice }] = await Promise.all([import('./view'), import('./explanation')]);
     const view = stored && uncheckedView(stored.state, viewer, clock.now(), await loadLatestChoice(audit, stored));

@@ -20,8 +20,8 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
   const { clock, personReferences, tables, queries } = services;
 
   async function rulesOf(person: AccountId): Promise<readonly RulePlaceView[]> {
-    const found = await inParallel(MAX_CONCURRENT, await tables.spaces(), async ({ id, key, tableVersion }) =>
-      (await tables.version(id, tableVersion)).table.rules.flatMap(({ name, when }, index) =>
+    const found = await inParallel(MAX_CONCURRENT, await tables.loadSpaces(), async ({ id, key, tableVersion }) =>
+      (await tables.loadVersion(id, tableVersion)).table.rules.flatMap(({ name, when }, index) =>
         when !== undefined && mentions(when, person) ? [{ space: key, index, name }] : [],
       ),
     );
@@ -58,7 +58,7 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
   return {
     async findForPerson(person) {
       const [pools, rules, work] = await Promise.all([
-        personReferences.poolsOf(person),
+        personReferences.findPools(person),
         rulesOf(person),
         workOf(person),
       ]);
@@ -72,7 +72,7 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
     },
 
     async listMentions() {
-      const found = (await personReferences.all()).flatMap(({ pool, schedule }) => {
+      const found = (await personReferences.loadAll()).flatMap(({ pool, schedule }) => {
         const named = namedIn(pool, schedule, clock.now());
         return [...new Set([...named, ...pool.members.map(({ id }) => id)])].map(
           (person): Mention => ({ person, kind: named.includes(person) ? 'pool' : 'pool-group', id: pool.id }),

@@ -24,13 +24,13 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
   const findAs =
     (...wanted: readonly PoolRole[]): Replacer['find'] =>
     async (person) => ({
-      places: (await personReferences.poolsOf(person))
+      places: (await personReferences.findPools(person))
         .filter(({ roles }) => roles.some((role) => wanted.includes(role)))
         .map(({ pool: { id, name } }) => ({ id, name })),
     });
 
   const findNames = async (ids: readonly string[]): Promise<ReadonlyMap<string, PlaceName>> =>
-    new Map((await pools.listed()).flatMap(({ id, name }) => (ids.includes(id) ? [[id, { name }] as const] : [])));
+    new Map((await pools.list()).flatMap(({ id, name }) => (ids.includes(id) ? [[id, { name }] as const] : [])));
 
   /** A member who can't be assigned in any of the pool's spaces would never get work. */
   async function obstacleToWork(
@@ -40,15 +40,15 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
   ): Promise<ReplacementObstacle | undefined> {
     const staying = pool.members.filter(({ id }) => !namedEntryOf(pool, id) || namedEntryOf(draft, id));
     if (!isMember(pool, person) && staying.length >= MAX_MEMBERS) return 'full';
-    const used = (await pools.listed()).find(({ id }) => id === pool.id)?.spaces ?? [];
-    const spaces = used.length === 0 ? [] : (await tables.spaces()).filter(({ id }) => used.includes(id));
-    const found = await inParallel(MAX_CONCURRENT, spaces, ({ key }) => assignable.among(key, [person], 0));
+    const used = (await pools.list()).find(({ id }) => id === pool.id)?.spaces ?? [];
+    const spaces = used.length === 0 ? [] : (await tables.loadSpaces()).filter(({ id }) => used.includes(id));
+    const found = await inParallel(MAX_CONCURRENT, spaces, ({ key }) => assignable.filterAssignable(key, [person], 0));
     return spaces.length === 0 || found.some((each) => each.has(person)) ? undefined : 'no-access';
   }
 
   /** Returns false if someone else saved the pool first. */
   async function save({ pool, revision }: StoredPool, draft: PoolDraft, by: AccountId): Promise<boolean> {
-    const found = await pools.lookUpMembers(draft);
+    const found = await pools.fetchMembers(draft);
     // Groups over the size limit are only partly read, so the pool keeps its existing members from those groups.
     const kept = pool.members.flatMap(({ id }) => (namedEntryOf(pool, id) ? [] : [id]));
     const named = draft.people.flatMap(({ id, viaGroup }) => (viaGroup ? [] : [id]));
@@ -127,7 +127,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     find: findAs('rotation', 'shifts'),
     findNames,
     async check(id, handover) {
-      const place = (await personReferences.poolsOf(handover.from)).find((each) => each.pool.id === id);
+      const place = (await personReferences.findPools(handover.from)).find((each) => each.pool.id === id);
       if (place === undefined) return { obstacle: 'gone' };
       return {
         obstacle: await obstacleInRotation(place.pool, handover),

@@ -53,8 +53,8 @@ async function checkIn(
     return sample === undefined || (await run.accessOf(sample.state, id)) !== 'no';
   }
 
-  const readers = await run.assignable.readersAmong(spaceKey, people, maxAgeMs(), canBrowse);
-  const assignable = await run.assignable.among(spaceKey, [...readers], maxAgeMs());
+  const readers = await run.assignable.filterReaders(spaceKey, people, maxAgeMs(), canBrowse);
+  const assignable = await run.assignable.filterAssignable(spaceKey, [...readers], maxAgeMs());
   const others = people.filter((id) => !assignable.has(id));
   // The router then finds these profiles in the cache, so that no question goes to a deactivated person.
   const asked = all.flatMap((state) => [

@@ -67,7 +67,7 @@ async function rosterOf(
   const people = await inParallel(
     MAX_CONCURRENT,
     needed.people,
-    async (id) => members.find((member) => member.id === id) ?? run.presenceOf(id),
+    async (id) => members.find((member) => member.id === id) ?? run.fetchPresence(id),
   );
   const [parent] = needed.parent === undefined ? [] : await run.queries.loadMany([assignmentId(needed.parent)]);
   return {

@@ -8,16 +8,16 @@ import type { Tables } from '../definition/tables';
 import { fieldsFor } from '../events/item';
 import type { RoutingRule } from '../schema/table-schema';
 
-export type RulesDeps = { tables: Pick<Tables, 'space' | 'rules'>; pools: Pick<Pools, 'listed'> };
+export type RulesDeps = { tables: Pick<Tables, 'loadSpace' | 'loadRules'>; pools: Pick<Pools, 'list'> };
 
 /** Looks up each space's rules and the switches once. */
 export function openRules({ tables, pools }: RulesDeps) {
-  const listedPools = lazily(pools.listed);
+  const listedPools = lazily(pools.list);
 
   /** `fields` and `approvals` list what must be read to match a work item. */
   const tableIn = lazilyFor(async (spaceId: string) => {
-    const space = await tables.space(spaceId);
-    const rules = space?.isOn ? await tables.rules(space) : [];
+    const space = await tables.loadSpace(spaceId);
+    const rules = space?.isOn ? await tables.loadRules(space) : [];
     const approvals = approvalsTestedBy(rules);
     const inForce = lazily(async (): Promise<RulesInForce | undefined> => {
       if (!space?.isOn) return undefined;

@@ -42,8 +42,8 @@ export type RouterDeps = FreshFactsDeps &
     approvalFacts: Pick<ApprovalFacts, 'on'>;
     assignments: Pick<Assignments, 'records'>;
     queries: AssignmentQueries;
-    tables: Pick<Tables, 'space' | 'rules' | 'version'>;
-    pools: Pick<Pools, 'all' | 'listed'>;
+    tables: Pick<Tables, 'loadSpace' | 'loadRules' | 'loadVersion'>;
+    pools: Pick<Pools, 'loadAll' | 'list'>;
     assignable: AssignabilityCheck;
     teams: Teams;
   };
@@ -71,7 +71,7 @@ export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()
       return team?.isLeadOut ? { ...team, ...(await findStandIns(deps, team, at)) } : team;
     }),
     contactsFor: once((id: string, lead: AccountId) => findStandIns(deps, { id, lead }, at, { skipsDelegates: true })),
-    presenceOf: once((id: AccountId) => teams.presenceOf(id, at)),
+    fetchPresence: once((id: AccountId) => teams.fetchPresence(id, at)),
     accessOf: lazilyFor(
       (assignment: Assignment, id: AccountId) => access.diagnose(subjectOf(assignment), id),
       ({ item }, id) => `${item.key} ${item.security} ${id}`,

@@ -262,7 +262,7 @@ export function createSync(run: RouterRun): Sync {
         return confirmWrite(t);
       case 'not-assignable':
         // The refusal may apply only to this work item, so recheck whether the holder can be assigned in the space.
-        if (holder !== undefined) await run.assignable.among(spaceKeyOf(item), [holder.id], 0);
+        if (holder !== undefined) await run.assignable.filterAssignable(spaceKeyOf(item), [holder.id], 0);
         return refuseHolder(t, 'not-assignable', { explanation: explanation?.replace(QUOTED_NAME, '[name]') });
       case 'forbidden': {
         const next = retryAt(pendingWrite?.since ?? at, at, { longestMs: DAY_MS });

@@ -53,7 +53,7 @@ async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean
   const isSecured = item.security !== undefined;
   if (dependsOnFacts(state)) return isSecured || space.tableVersion !== (matched ?? routing)?.table;
   if (holder === undefined || !isHeldOutsideRules(state, space.since)) return false;
-  const { isActive, leave } = await run.presenceOf(holder.id);
+  const { isActive, leave } = await run.fetchPresence(holder.id);
   return isSecured || !isActive || (leave ?? run.holderChecks.get(item.id)?.departure) !== undefined;
 }
 

@@ -23,8 +23,8 @@ import { type LeadDeps, poolsAffectedByAbsence, poolsToWake, withPartnerPools } 
 type Deps = SpaceSearchDeps &
   LeadDeps &
   Pick<Ports, 'queue' | 'log'> & {
-    pools: Pick<Pools, 'all' | 'listed' | 'refresh'>;
-    tables: Pick<Tables, 'space' | 'spaces' | 'version' | 'refresh'>;
+    pools: Pick<Pools, 'loadAll' | 'list' | 'refresh'>;
+    tables: Pick<Tables, 'loadSpace' | 'loadSpaces' | 'loadVersion' | 'refresh'>;
     queries: Pick<AssignmentQueries, 'listIds' | 'listRestingIds' | 'loadHeldWork'>;
     router: Router;
     jira: Pick<Jira, 'fetchProject'>;
@@ -61,7 +61,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     );
 
   async function review({ scope, reads }: TaskOf<'review-routing'>): Promise<void> {
-    const space = scope.space === undefined ? undefined : await tables.space(scope.space);
+    const space = scope.space === undefined ? undefined : await tables.loadSpace(scope.space);
     if (space?.isOn && clock.now() - space.since < JUST_TURNED_ON_MS) {
       await pushPaced([{ type: 'search-space', space: space.id, what: 'assigned' }]);
     }
@@ -128,7 +128,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   /** Compares each open assignment with Jira, searches for work items that have none, and looks at each schedule. */
   async function reconcile({ startedAt }: TaskOf<'reconcile'>): Promise<void> {
     const spaces = await routedSpaces();
-    const poolIds = (await pools.listed()).map(({ id }) => id);
+    const poolIds = (await pools.list()).map(({ id }) => id);
     await progress.begin(startedAt, spaces);
     await pushPaced(
       inChunks(SCHEDULES_PER_TASK, poolIds).map((some) => ({ type: 'refresh-schedules', pools: [...some] })),
@@ -173,7 +173,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   }
 
   const routedSpaces = async (): Promise<readonly string[]> =>
-    (await tables.spaces()).filter(({ isOn }) => isOn).map(({ id }) => id);
+    (await tables.loadSpaces()).filter(({ isOn }) => isOn).map(({ id }) => id);
 
   return {
     async run(task) {
@@ -199,7 +199,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     },
 
     async hourly() {
-      const all = await tables.spaces();
+      const all = await tables.loadSpaces();
       if (all.length === 0) return;
       const busyLanes = await longReviews.resume();
       const routed = all.filter(({ isOn }) => isOn);
@@ -212,14 +212,14 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     },
 
     async daily() {
-      const withGroups = (await pools.all()).filter(({ groups }) => groups.length > 0);
+      const withGroups = (await pools.loadAll()).filter(({ groups }) => groups.length > 0);
       const ofSpace = ({ id: space, isOn }: { id: string; isOn: boolean }): readonly RoutingTask[] => [
         { type: 'refresh-routing', scope: { space } },
         ...(isOn ? [] : [{ type: 'review-routing', scope: { space } } as const]),
       ];
       await pushPaced([
         ...withGroups.map(({ id: pool }): RoutingTask => ({ type: 'refresh-routing', scope: { pool } })),
-        ...(await tables.spaces()).flatMap(ofSpace),
+        ...(await tables.loadSpaces()).flatMap(ofSpace),
         { type: 'reconcile', startedAt: clock.now() },
       ]);
     },

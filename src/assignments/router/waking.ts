@@ -11,8 +11,8 @@ import type { AssignmentQueries } from '../store/store';
 
 type Deps = {
   queries: Pick<AssignmentQueries, 'listIds' | 'listRestingIds'>;
-  pools: Pick<Pools, 'all' | 'listed'>;
-  tables: Pick<Tables, 'space' | 'version'>;
+  pools: Pick<Pools, 'loadAll' | 'list'>;
+  tables: Pick<Tables, 'loadSpace' | 'loadVersion'>;
 };
 
 export type LeadDeps = { clock: Clock; delegations: Pick<Delegations, 'loadRules'> };
@@ -30,7 +30,7 @@ export async function workFor(deps: Deps, people: ReadonlySet<AccountId>, most: 
 /** The pools whose work could be offered to these people. Empty if no work waits anywhere. */
 export async function poolsToWake(deps: Deps, people: ReadonlySet<AccountId>): Promise<readonly string[]> {
   if (people.size === 0 || (await unplacedIn(deps, undefined, 1)).length === 0) return [];
-  const theirs = (await deps.pools.all()).filter(({ members }) => members.some(({ id }) => people.has(id)));
+  const theirs = (await deps.pools.loadAll()).filter(({ members }) => members.some(({ id }) => people.has(id)));
   return withPartnerPools(
     deps,
     theirs.map(({ id }) => id),
@@ -42,7 +42,7 @@ export async function poolsAffectedByAbsence(
   { pools, delegations, clock }: Deps & LeadDeps,
   person: AccountId,
 ): Promise<readonly string[]> {
-  const all = await pools.all();
+  const all = await pools.loadAll();
   const rules = await delegations.loadRules(all.map(({ lead }) => lead));
   const isAway = (lead: AccountId): boolean => absenceAt(rules.get(lead) ?? [], clock.now()) !== undefined;
   return all.filter(({ lead }) => lead === person || isAway(lead)).map(({ id }) => id);
@@ -53,12 +53,12 @@ const unplacedIn = async ({ queries }: Deps, pool: string | undefined, most: num
 
 /** Work is listed under one pool, but a rule can pass it between its first pool and its fallback pool. */
 export async function withPartnerPools({ pools, tables }: Deps, ids: readonly string[]): Promise<readonly string[]> {
-  const listed = await pools.listed();
+  const listed = await pools.list();
   const spacesOf = (areOwn: boolean) => listed.flatMap(({ id, spaces }) => (ids.includes(id) === areOwn ? spaces : []));
   const shared = [...new Set(spacesOf(true))].filter((space) => spacesOf(false).includes(space));
   const rules = await inParallel(MAX_CONCURRENT, shared, async (id) => {
-    const space = await tables.space(id);
-    return space?.isOn ? (await tables.version(id, space.tableVersion)).table.rules : [];
+    const space = await tables.loadSpace(id);
+    return space?.isOn ? (await tables.loadVersion(id, space.tableVersion)).table.rules : [];
   });
   const pairs = rules.flat().map(({ pool, fallbackPool }) => [pool, fallbackPool].filter((id) => id !== undefined));
   return [...new Set([...ids, ...pairs.filter((pair) => pair.some((id) => ids.includes(id))).flat()])];

@@ -51,7 +51,7 @@ async function changeInOwnPools(
   change: AbsenceChange,
 ): Promise<RefusedAnswer | undefined> {
   const { who, by, until } = change;
-  const led = (await pools.all()).filter(({ lead }) => lead === by).map(({ id }) => id);
+  const led = (await pools.loadAll()).filter(({ lead }) => lead === by).map(({ id }) => id);
   const set = await (until === undefined
     ? delegations.setBack(who, by, (rule) => isLeadsEntry(rule, pool))
     : delegations.setAway(who, until, by, { pools: led }));

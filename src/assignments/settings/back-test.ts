@@ -49,7 +49,7 @@ export async function runBackTest(
 ): Promise<Answer<BackTestView>> {
   const deadline = deps.clock.now() + TIME_LIMIT_MS;
   const isLate = (): boolean => deps.clock.now() > deadline;
-  const [space, found] = await Promise.all([deps.tables.lookUp(project), latestItems(deps, project, rules)]);
+  const [space, found] = await Promise.all([deps.tables.fetchSpaceFacts(project), latestItems(deps, project, rules)]);
   if (found === undefined)
     return refused(`To test rules, you need the “Browse projects” permission in ${project.key}.`);
   const table = { rules, matches: compileMatcher(rules), matchOf: compileTable(rules, space.priorities) };
@@ -168,7 +168,7 @@ export async function testedTeam(
   const pool = { ...stored, people, members: ids.map((id) => ({ id, joinedAt: 0 })) };
   const [active, assignable, time] = await Promise.all([
     deps.profiles.fetchActiveStatus(ids),
-    deps.assignable.among(spaceKey, ids),
+    deps.assignable.filterAssignable(spaceKey, ids),
     loadWorkingTime(),
   ]);
   let latest: { readonly at: Instant; readonly team: Team } | undefined;

@@ -17,7 +17,9 @@ const NOT_ADMIN = refused(
 export function createPoolChannelCalls({ routingRights, pools, connections, slack }: SettingsDeps) {
   const mayChoose = async ({ accountId }: SettingsCaller): Promise<boolean> =>
     (await routingRights.isAdmin()) ||
-    (await Promise.all((await pools.all()).map((pool) => routingRights.mayEditPool(accountId, pool)))).includes(true);
+    (await Promise.all((await pools.loadAll()).map((pool) => routingRights.mayEditPool(accountId, pool)))).includes(
+      true,
+    );
 
   return {
     /** Lists the default workspace first. */

@@ -4,7 +4,7 @@ import { isSameName, normalizeText } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
 import { loadWorkingTime } from '../../base/time/calendar';
 import type { Project } from '../../clients/atlassian/jira/routing';
-import { checkPoolSize, readPool } from '../definition/check/drafts';
+import { checkPoolSize, parsePoolDraft } from '../definition/check/drafts';
 import type { WarningOccasion } from '../definition/check/warnings';
 import type { Pool, PoolDraft } from '../schema/pool-schema';
 import type { RoutingWarning } from '../schema/table-schema';
@@ -38,7 +38,7 @@ export async function checkPool(
   const channel = await checkChannel(deps, checked.value.draft, check);
   if (!channel.ok) return err([{ field: 'channel', problem: channel.error }]);
   const draft = { ...checked.value.draft, channel: channel.value };
-  const found = await deps.warnings.ofPool({ ...draft, id: check.present?.id }, members, check.occasion);
+  const found = await deps.warnings.findForPool({ ...draft, id: check.present?.id }, members, check.occasion);
   return ok({ draft, members, warnings: [...found, ...(await unconfirmedChannelWarnings(deps, draft))] });
 }
 
@@ -50,14 +50,14 @@ export async function checkPoolInJira(
 ): Promise<Result<Omit<CheckedPool, 'warnings'>, DefinitionFaults>> {
   const { pools, profiles } = deps;
   const { present, occasion } = check;
-  const read = readPool(input, await loadWorkingTime());
+  const read = parsePoolDraft(input, await loadWorkingTime());
   if (!read.ok) return read;
   const inSpace = await checkAdditions(deps, read.value, check);
   if (inSpace.length > 0) return err(inSpace);
   const { name, lead, people } = read.value;
   const [members, listed, active] = await Promise.all([
-    pools.lookUpMembers(read.value),
-    pools.listed(),
+    pools.fetchMembers(read.value),
+    pools.list(),
     profiles.fetchActiveStatus([lead, ...people.map(({ id }) => id)], occasion === 'save' ? 0 : undefined),
   ]);
   // A member who was deactivated after joining must not block other changes to the pool.
@@ -85,7 +85,7 @@ async function checkAdditions(
   const added = people.flatMap(({ id, viaGroup }) =>
     viaGroup || present?.members.some((each) => each.id === id) ? [] : [id],
   );
-  const allowed = await assignable.among(space.key, added, occasion === 'save' ? 0 : undefined);
+  const allowed = await assignable.filterAssignable(space.key, added, occasion === 'save' ? 0 : undefined);
   const addsGroup = groups.some(({ id }) => !present?.groups.some((each) => each.id === id));
   return [
     ...checkEach('people', people, (field, { id }) =>

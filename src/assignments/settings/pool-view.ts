@@ -47,7 +47,7 @@ export async function toPoolView(
     deps.delegations.loadAbsences(ids, pool.id),
     loadWorkingTime(),
     loadWorkers(deps.store, ids),
-    deps.routingRights.absencesKnownTo(caller.accountId, pool),
+    deps.routingRights.listMembersWithVisibleAbsences(caller.accountId, pool),
     deps.delegations.loadRules(ids),
   ]);
   const now = deps.clock.now();

@@ -73,14 +73,16 @@ export function createPoolCalls(deps: SettingsDeps) {
   /** Undefined unless the caller administers the space. */
   async function idOfOwnSpace(space: string | undefined): Promise<string | undefined> {
     if (space === undefined || !(await routingRights.mayEditTable(space))) return undefined;
-    return ((await jira.fetchProject(space)) ?? (await tables.spaces()).find(({ key }) => key === space))?.id ?? space;
+    return (
+      ((await jira.fetchProject(space)) ?? (await tables.loadSpaces()).find(({ key }) => key === space))?.id ?? space
+    );
   }
 
   async function view(caller: SettingsCaller, id: string): Promise<Answer<PoolView>> {
     const stored = await pools.find(id);
     if (stored === undefined) return GONE;
     const maySee =
-      (await routingRights.maySeePool(caller.accountId, stored.pool)) || (await routingRights.routesTo(id));
+      (await routingRights.maySeePool(caller.accountId, stored.pool)) || (await routingRights.isUsedByOwnSpace(id));
     return maySee ? answered(await toPoolView(deps, caller, stored)) : NOT_MEMBER;
   }
 
@@ -115,7 +117,7 @@ export function createPoolCalls(deps: SettingsDeps) {
         { space, includesUsed = false },
         caller,
       ): Promise<Answer<{ pools: readonly PoolSummary[]; mayCreate: boolean; isSiteEmpty?: true }>> {
-        const [own, listed, stored] = await Promise.all([idOfOwnSpace(space), pools.listed(), pools.all()]);
+        const [own, listed, stored] = await Promise.all([idOfOwnSpace(space), pools.list(), pools.loadAll()]);
         const all = await Promise.all(
           stored.map(async (pool): Promise<PoolSummary> => {
             const summary = await toPoolSummary(routingRights, caller, pool);
@@ -123,7 +125,7 @@ export function createPoolCalls(deps: SettingsDeps) {
             const maySee =
               summary.maySee ||
               spaces.some((id) => id === own) ||
-              (includesUsed && (await routingRights.routesTo(pool.id)));
+              (includesUsed && (await routingRights.isUsedByOwnSpace(pool.id)));
             const firstMembers =
               maySee && own !== undefined ? pool.members.slice(0, LISTED_MEMBERS).map(({ id }) => id) : undefined;
             return { ...summary, maySee, firstMembers, isUnused: spaces.length === 0 || undefined };
@@ -189,7 +191,9 @@ export function createPoolCalls(deps: SettingsDeps) {
         if (!present.ok) return present.error;
         const archived = await pools.archive(id, caller.accountId);
         if (!archived.ok) {
-          const keys = (await tables.spaces()).filter((each) => archived.error.includes(each.id)).map(({ key }) => key);
+          const keys = (await tables.loadSpaces())
+            .filter((each) => archived.error.includes(each.id))
+            .map(({ key }) => key);
           return refused(
             `Rules in ${keys.join(', ')} use ${present.value.pool.name}. Choose another pool there first.`,
           );
@@ -207,7 +211,7 @@ export function createPoolCalls(deps: SettingsDeps) {
         const present = await editable(caller, id);
         if (!present.ok) return present.error;
         const { pool } = present.value;
-        if (!(await pools.refresh(id)) && (await pools.lookUpMembers(pool)) === undefined) return TOO_LARGE;
+        if (!(await pools.refresh(id)) && (await pools.fetchMembers(pool)) === undefined) return TOO_LARGE;
         // Refreshes the cached profiles, which may not show a recent deactivation yet.
         await profiles.fetchByIds(
           pool.members.map((each) => each.id),

@@ -14,7 +14,7 @@ import { mapRuleIds } from '../core/choose/match';
 import { isUsableIn } from '../core/choose/usable';
 import { POSITIONS, type SwitchPosition } from '../core/codes';
 import { positionOf } from '../core/switches';
-import { readTable } from '../definition/check/drafts';
+import { parseTableDraft } from '../definition/check/drafts';
 import { fieldUsageOf } from '../definition/check/references';
 import type { Pools } from '../definition/pools';
 import { type PoolDraft, poolDraft } from '../schema/pool-schema';
@@ -71,9 +71,9 @@ export const poolSection = (
   kind: POOL,
 
   async items() {
-    const positions = new Map((await pools.listed()).map(({ id, position }) => [id, position]));
-    const keyOf = async (id: string) => ((await jira.fetchProject(id)) ?? (await tables.space(id)))?.key ?? id;
-    return inParallel(MAX_CONCURRENT, await pools.all(), async (pool) => ({
+    const positions = new Map((await pools.list()).map(({ id, position }) => [id, position]));
+    const keyOf = async (id: string) => ((await jira.fetchProject(id)) ?? (await tables.loadSpace(id)))?.key ?? id;
+    return inParallel(MAX_CONCURRENT, await pools.loadAll(), async (pool) => ({
       name: pool.name,
       value: {
         ...contentOf(pool),
@@ -121,7 +121,7 @@ async function findInSpace(
     references.missing.push({ kind: 'space', name: space });
     return HIDDEN;
   }
-  const listed = (await pools.listed()).find((each) => isSameName(each.name, name));
+  const listed = (await pools.list()).find((each) => isSameName(each.name, name));
   return listed !== undefined && listed.space !== owner?.id ? OWNED_ELSEWHERE : answered(listed ?? {});
 }
 
@@ -157,7 +157,7 @@ export const tableSection = (
   kind: 'routing',
 
   async items(caller) {
-    const listed = await pools.listed();
+    const listed = await pools.list();
     return inParallel(MAX_CONCURRENT, unwrapAnswer(await calls['routing/spaces'](caller, {})), async ({ id }) => {
       const { space, table, statuses } = unwrapAnswer(await calls['routing/get'](caller, { space: id }));
       const definitions = await approvalFacts.find(table.rules.flatMap(({ when }) => definitionsIn(when)));
@@ -182,7 +182,7 @@ export const tableSection = (
     const planned = (wanted: string) =>
       earlier.filter(({ kind }) => kind === wanted).map(({ name }) => ({ id: name, name }));
     const known = {
-      pool: [...(await pools.listed()).filter((each) => isUsableIn(each, view.value.space.id)), ...planned(POOL)],
+      pool: [...(await pools.list()).filter((each) => isUsableIn(each, view.value.space.id)), ...planned(POOL)],
       status: view.value.statuses,
       definition: [...(await approvalFacts.list()), ...planned(DEFINITION)],
     };
@@ -193,7 +193,7 @@ export const tableSection = (
       if (found.length === 0) references.missing.push({ kind, name });
       return found.map(({ id }) => id);
     });
-    const table = readTable(
+    const table = parseTableDraft(
       translated,
       known.pool.map(({ id }) => id),
     );
@@ -237,7 +237,7 @@ async function withoutSchedule(
   { rules }: TableDraft,
   earlier: readonly ItemName[],
 ): Promise<readonly string[]> {
-  const listed = await pools.listed();
+  const listed = await pools.list();
   const asked = new Set(rules.filter(({ strategy }) => strategy === 'on-call').flatMap(({ pool }) => pool ?? []));
   const lacking = await inParallel(MAX_CONCURRENT, [...asked], async (name) => {
     const pool = listed.find((each) => isSameName(each.name, name));

@@ -28,11 +28,11 @@ const MAX_CONCURRENT = 8;
 
 /** Matches the latest work items against the rules as the router would, in each position of a switch. */
 export async function previewSwitch(deps: SwitchDeps, target: SwitchTarget): Promise<SwitchPreview> {
-  const [pools, all] = await Promise.all([deps.pools.listed(), deps.tables.spaces()]);
+  const [pools, all] = await Promise.all([deps.pools.list(), deps.tables.loadSpaces()]);
   const ids = target.kind === 'space' ? [target.id] : pools.find(({ id }) => id === target.id)?.spaces;
   const spaces = all.filter(({ id }) => ids?.includes(id)).slice(0, MAX_SPACES);
   const samples = await inParallel(MAX_CONCURRENT, spaces, async (space): Promise<Sample> => {
-    const rules = await deps.tables.rules(space);
+    const rules = await deps.tables.loadRules(space);
     return {
       space,
       rules,

@@ -17,7 +17,7 @@ export function createSwitchCalls(deps: SwitchDeps) {
     'switches/list': call({
       access: 'admin',
       async run(): Promise<Answer<readonly SwitchView[]>> {
-        const [stored, listed] = await Promise.all([tables.list(), pools.listed()]);
+        const [stored, listed] = await Promise.all([tables.list(), pools.list()]);
         const spaces = stored.map(({ name, space }) => ({ id: space.id, name, position: positionOf(space) }));
         const named = listed
           .map((each) => ({ ...each, position: each.position ?? 'on' }))
@@ -53,7 +53,8 @@ export function createSwitchCalls(deps: SwitchDeps) {
       access: 'admin',
       input: switchInput,
       async run({ id: pool, position }, { accountId }) {
-        if (!(await pools.turn(pool, position, accountId))) return refused('This pool was archived. Reload the page.');
+        if (!(await pools.setSwitch(pool, position, accountId)))
+          return refused('This pool was archived. Reload the page.');
         await assignments.queueReview({ pool });
         for (const space of await spacesThatDefer(deps, pool)) await assignments.queueReview({ space });
         return answered(null);
@@ -66,10 +67,10 @@ export type SwitchCalls = ReturnType<typeof createSwitchCalls>;
 
 /** Deferred work belongs to no pool, so reviewing the pool would miss it. */
 async function spacesThatDefer({ pools, tables }: SwitchDeps, pool: string): Promise<readonly string[]> {
-  const using = (await pools.listed()).find((each) => each.id === pool)?.spaces ?? [];
+  const using = (await pools.list()).find((each) => each.id === pool)?.spaces ?? [];
   const found = await inParallel(1, using, async (spaceId) => {
-    const space = await tables.space(spaceId);
-    const saved = space && (await tables.version(spaceId, space.tableVersion));
+    const space = await tables.loadSpace(spaceId);
+    const saved = space && (await tables.loadVersion(spaceId, space.tableVersion));
     return saved?.table.rules.some(({ notYet }) => notYet) ? [spaceId] : [];
   });
   return found.flat();

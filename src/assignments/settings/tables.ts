@@ -10,7 +10,7 @@ import { refuseOlderVersion } from '../../site/people/newer-version';
 import { type FieldUsage, findNewFieldFaults } from '../../site/subjects/fields/field-problems';
 import { mapRuleIds } from '../core/choose/match';
 import { isUsableIn } from '../core/choose/usable';
-import { readTable } from '../definition/check/drafts';
+import { parseTableDraft } from '../definition/check/drafts';
 import { checkReferences, fieldUsageOf } from '../definition/check/references';
 import type { StoredSpace } from '../definition/space-row';
 import { proposeStatusMap } from '../definition/status-proposal';
@@ -58,7 +58,7 @@ type Space = Project & { readonly isHidden?: true };
 export function createTableAccess(deps: SettingsDeps) {
   const { jira, routingRights, pools, tables, vocabulary } = deps;
 
-  /** Refuses callers who don't administer the space. `space` is the ID or key of a Jira project. */
+  /** Refuses callers who don't administer the space. `loadSpace` is the ID or key of a Jira project. */
   const inSpace =
     <Input extends { space: string }, T>(
       run: (space: Space, input: Input, caller: SettingsCaller) => Promise<Answer<T>>,
@@ -75,18 +75,18 @@ export function createTableAccess(deps: SettingsDeps) {
   }
 
   async function savedUsage(id: string): Promise<FieldUsage | undefined> {
-    const space = await tables.space(id);
-    return space && fieldUsageOf(space, (await tables.version(id, space.tableVersion)).table.rules);
+    const space = await tables.loadSpace(id);
+    return space && fieldUsageOf(space, (await tables.loadVersion(id, space.tableVersion)).table.rules);
   }
 
   async function read(
     { id, key }: Space,
     input: unknown,
     { newPool, isImport }: { newPool?: string; isImport?: boolean } = {},
-  ): Promise<ReturnType<typeof readTable>> {
-    const usable = (await pools.listed()).filter((pool) => isUsableIn(pool, id));
+  ): Promise<ReturnType<typeof parseTableDraft>> {
+    const usable = (await pools.list()).filter((pool) => isUsableIn(pool, id));
     const poolIds = usable.map((pool) => pool.id).concat(newPool ?? []);
-    const table = readTable(input, poolIds);
+    const table = parseTableDraft(input, poolIds);
     if (!table.ok) return table;
     const faults = [
       ...(await checkReferences(deps, { id, key }, table.value.rules)),
@@ -95,15 +95,15 @@ export function createTableAccess(deps: SettingsDeps) {
         : await findNewFieldFaults(deps.fieldList, fieldUsageOf({ id, key }, table.value.rules), () => savedUsage(id))),
     ];
     if (faults.length > 0) return err(cutIssues(faults));
-    const rules = await vocabulary.resolveDraft(table.value.rules, mapRuleIds, (await tables.space(id))?.savedBy);
-    const resolved = readTable({ ...table.value, rules }, poolIds);
+    const rules = await vocabulary.resolveDraft(table.value.rules, mapRuleIds, (await tables.loadSpace(id))?.savedBy);
+    const resolved = parseTableDraft({ ...table.value, rules }, poolIds);
     // If adding the IDs makes the table too large, save it without them. The names are then resolved on each use.
     return resolved.ok ? resolved : table;
   }
 
   async function view(project: Space, wanted?: number): Promise<Answer<TableView>> {
     const { id, key, name } = project;
-    const [stored, statuses] = await Promise.all([tables.space(id), jira.fetchStatuses(id)]);
+    const [stored, statuses] = await Promise.all([tables.loadSpace(id), jira.fetchStatuses(id)]);
     const space = {
       id,
       key,
@@ -116,7 +116,7 @@ export function createTableAccess(deps: SettingsDeps) {
     if (shown > space.version) return refused(`The rules of ${key} have no version ${shown}.`, 'version');
     const proposedStatusMap = proposeStatusMap(project, statuses);
     if (shown === 0) return answered({ space, statuses, proposedStatusMap, table: { rules: [], statusMap: {} } });
-    const saved = await tables.version(id, shown);
+    const saved = await tables.loadVersion(id, shown);
     return answered({ space, statuses, proposedStatusMap, table: saved.table, saved: toVersionView(saved) });
   }
 
@@ -149,10 +149,10 @@ export function createTableCalls(deps: SettingsDeps) {
       input: versionsInput,
       run: inSpace(
         async ({ id }, { before = Number.POSITIVE_INFINITY }): Promise<Answer<readonly TableVersionView[]>> => {
-          const newest = Math.min((await tables.space(id))?.tableVersion ?? 0, before - 1);
+          const newest = Math.min((await tables.loadSpace(id))?.tableVersion ?? 0, before - 1);
           const numbers = Array.from({ length: Math.min(PAGE_SIZE, newest) }, (_, index) => newest - index);
           return answered(
-            (await inParallel(MAX_CONCURRENT, numbers, (each) => tables.version(id, each))).map(toVersionView),
+            (await inParallel(MAX_CONCURRENT, numbers, (each) => tables.loadVersion(id, each))).map(toVersionView),
           );
         },
       ),
@@ -176,12 +176,12 @@ export function createTableCalls(deps: SettingsDeps) {
         if (space.isHidden) return answered({ faults: [], warnings: [{ field: 'space', text: HIDDEN.error }] });
         const table = await read(space, input.table);
         if (!table.ok) return answered({ faults: table.error, warnings: [] });
-        return answered({ faults: [], warnings: await warnings.ofTable(space, table.value, 'draft', accountId) });
+        return answered({ faults: [], warnings: await warnings.findForTable(space, table.value, 'draft', accountId) });
       }),
     }),
 
     /**
-     * `version` is the space's version when the editor opened. The first save turns routing on, or starts shadow mode.
+     * `loadVersion` is the space's version when the editor opened. The first save turns routing on, or starts shadow mode.
      */
     'routing/save': call({
       access: 'shared',
@@ -194,10 +194,10 @@ export function createTableCalls(deps: SettingsDeps) {
           if (!table.ok) return refusedFor(table.error);
           // Call Jira before saving, so that a Jira failure cannot make a successful save look like a failed one.
           const [found, statuses] = await Promise.all([
-            warnings.ofTable(project, table.value, 'save', by),
+            warnings.findForTable(project, table.value, 'save', by),
             jira.fetchStatuses(project.id),
           ]);
-          const former = await tables.space(project.id);
+          const former = await tables.loadSpace(project.id);
           const stored = await tables.save({
             project,
             table: table.value,
@@ -213,7 +213,7 @@ export function createTableCalls(deps: SettingsDeps) {
           const isRemapped = former !== undefined && !isDeepStrictEqual(former.statusMap, table.value.statusMap);
           await assignments.queueReview({ space: project.id }, { reads: isRemapped || undefined });
           const space = toSummary(stored.value);
-          const saved = toVersionView(await tables.version(space.id, space.version));
+          const saved = toVersionView(await tables.loadVersion(space.id, space.version));
           const proposedStatusMap = proposeStatusMap(project, statuses);
           return answered({ space, statuses, proposedStatusMap, table: table.value, saved, warnings: found });
         },
@@ -226,7 +226,7 @@ export function createTableCalls(deps: SettingsDeps) {
       input: switchInput,
       run: inSpace(async ({ id, key, isHidden }, to, { accountId }): Promise<Answer<SpaceSummary>> => {
         if (isHidden && to.isOn) return HIDDEN;
-        const stored = await tables.turn(id, to, accountId);
+        const stored = await tables.setSwitch(id, to, accountId);
         if (stored === undefined) return refused(`${key} has no rules yet. Publish rules to start routing.`);
         await assignments.queueReview({ space: id });
         return answered(toSummary(stored));

@@ -13,7 +13,7 @@ import { loadWorkers } from '../store/workers';
 import { WHO } from './queued-commands';
 
 export type FormChoiceDeps = Pick<Ports, 'store' | 'clock'> & {
-  pools: Pick<Pools, 'listed'>;
+  pools: Pick<Pools, 'list'>;
   profiles: Pick<Profiles, 'fetchByIds'>;
   teams: Pick<Teams, 'load'>;
 };
@@ -31,7 +31,7 @@ export async function destinationsOf(
   all: readonly Assignment[],
   except: readonly (AccountId | undefined)[],
 ): Promise<PlainTextOption[]> {
-  const [people, pools] = await Promise.all([colleaguesOf(deps, all), deps.pools.listed()]);
+  const [people, pools] = await Promise.all([colleaguesOf(deps, all), deps.pools.list()]);
   const usable = pools.filter((pool) => all.every(({ item }) => isUsableIn(pool, item.space)));
   const others = usable.filter(({ id }) => all.some(({ routing }) => routing?.pool !== id)).slice(0, MAX_OPTIONS - 1);
   return [

@@ -33,7 +33,7 @@ import { BUNDLE_PREFIX, createBundles, membersAt } from './bundles/bundles';
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   queries: Pick<AssignmentQueries, 'loadMany' | 'loadWaiting' | 'loadOffered'>;
   notifications: Pick<NotificationStore, 'loadOpenRequests'>;
-  pools: Pick<Pools, 'all'>;
+  pools: Pick<Pools, 'loadAll'>;
 };
 
 const MAX_CONCURRENT = 4;
@@ -41,7 +41,7 @@ const SHOWN_POOLS = 10;
 
 /** A person's work for App Home, `/baton` and the digest: their offers, and the requests they get as a lead. */
 export async function workOf(deps: Deps, account: AccountId): Promise<InboxEntries> {
-  const [rows, pools] = await Promise.all([deps.notifications.loadOpenRequests(account), deps.pools.all()]);
+  const [rows, pools] = await Promise.all([deps.notifications.loadOpenRequests(account), deps.pools.loadAll()]);
   const led = pools.filter(({ lead }) => lead === account);
   const bundled = await inParallel(MAX_CONCURRENT, recordsIn(rows, BUNDLE_PREFIX), (id) => askedInBundle(deps, id));
   const stored = await deps.queries.loadMany([...new Set([...recordsIn(rows, ASSIGNMENT_PREFIX), ...bundled.flat()])]);

@@ -50,7 +50,7 @@ const documentOf = (space: string) =>
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
   jira: Pick<Jira, 'fetchWorkItems'>;
   quota: Pick<Quota, 'admitBulk' | 'bulkWaitsUntil'>;
-  tables: Pick<Tables, 'space' | 'spaces'>;
+  tables: Pick<Tables, 'loadSpace' | 'loadSpaces'>;
   assignments: Pick<Assignments, 'records' | 'wakeRouter'>;
 };
 
@@ -132,7 +132,7 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
     },
 
     async advance(id) {
-      const [{ version, data }, space] = await Promise.all([documentOf(id).load(store), tables.space(id)]);
+      const [{ version, data }, space] = await Promise.all([documentOf(id).load(store), tables.loadSpace(id)]);
       if (data.batch === undefined || !isRunning(data.batch)) return;
       const isOn = space !== undefined && positionOf(space) === 'on';
       if (isOn) await admit(id, version, data.batch);
@@ -144,7 +144,7 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
     },
 
     async resume() {
-      const documents = (await tables.spaces()).map(({ id }) => ({ id, ...documentOf(id) }));
+      const documents = (await tables.loadSpaces()).map(({ id }) => ({ id, ...documentOf(id) }));
       if (documents.length === 0) return;
       const rows = await store.getMany(documents.map(({ ref }) => ref));
       await inParallel(MAX_CONCURRENT, documents, async ({ id, from }) => {

@@ -38,8 +38,8 @@ export function createUnroutedCalls(deps: Deps) {
   const { tables, pools, routingRights, quota, batches } = deps;
 
   async function spacesIn({ space, pool }: Scope): Promise<readonly RoutedSpace[]> {
-    const used = pool === undefined ? undefined : ((await pools.listed()).find(({ id }) => id === pool)?.spaces ?? []);
-    return (await tables.spaces()).filter(
+    const used = pool === undefined ? undefined : ((await pools.list()).find(({ id }) => id === pool)?.spaces ?? []);
+    return (await tables.loadSpaces()).filter(
       ({ id, key }) => (space === undefined || [id, key].includes(space)) && (used?.includes(id) ?? true),
     );
   }

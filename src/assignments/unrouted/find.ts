@@ -44,7 +44,7 @@ export async function findUnrouted(
   space: RoutedSpace,
   { pool, limit, isForApp }: UnroutedQuery,
 ): Promise<{ readonly found: readonly UnroutedWorkItem[]; readonly isCut: boolean }> {
-  const [published, pools] = await Promise.all([deps.tables.rules(space), deps.pools.listed()]);
+  const [published, pools] = await Promise.all([deps.tables.loadRules(space), deps.pools.list()]);
   const rules = applySwitches(published, { space: positionOf(space), pools });
   const [matches, matchOf, tested] = [
     compileMatcher(rules),

@@ -13,7 +13,7 @@ import { FAILURES } from './failures';
 export type LookupDeps = {
   jira: Pick<Jira, 'fetchWorkItemAsApp'>;
   assignments: Assignments;
-  pools: Pick<Pools, 'listed'>;
+  pools: Pick<Pools, 'list'>;
   findPerson: FindPerson;
 };
 
@@ -34,7 +34,7 @@ export async function findPool(
   space?: string,
 ): Promise<ApiOutcome<string | undefined>> {
   if (wanted === undefined) return ok(undefined);
-  const pool = (await pools.listed()).find(({ id, name }) => id === wanted || isSameName(name, wanted));
+  const pool = (await pools.list()).find(({ id, name }) => id === wanted || isSameName(name, wanted));
   if (pool === undefined) return FAILURES['no-pool'];
   return space === undefined || isUsableIn(pool, space)
     ? ok(pool.id)

@@ -21,7 +21,7 @@ import { FAILURES } from './failures';
 import { findAssignment, findPool, type LookupDeps } from './lookup';
 
 type Deps = LookupDeps & {
-  pools: Pick<Pools, 'all' | 'load'>;
+  pools: Pick<Pools, 'loadAll' | 'load'>;
   queries: Pick<AssignmentQueries, 'loadPage'>;
   visibility: TokenVisibility;
 };
@@ -50,7 +50,7 @@ export function createReadRoutes(deps: Deps): readonly ApiRoute[] {
   }
 
   const isInPool = async (person: AccountId): Promise<boolean> =>
-    (await pools.all()).some(({ members }) => members.some(({ id }) => id === person));
+    (await pools.loadAll()).some(({ members }) => members.some(({ id }) => id === person));
 
   async function scopeOf(pool: string | undefined, person: string | undefined): Promise<ApiOutcome<ReviewScope>> {
     if (person === undefined) {
@@ -74,7 +74,7 @@ export function createReadRoutes(deps: Deps): readonly ApiRoute[] {
       return assignment === undefined ? FAILURES['not-found'] : ok({ assignment });
     }),
     route(endpoints.listPools, async ({ cursor = '' }) => {
-      const ids = (await pools.listed()).flatMap(({ id }) => (id > cursor ? [id] : [])).sort();
+      const ids = (await pools.list()).flatMap(({ id }) => (id > cursor ? [id] : [])).sort();
       const page = await Promise.all(ids.slice(0, PAGE_SIZE).map((id) => pools.load(id)));
       return ok({
         pools: page.filter((pool) => pool !== undefined).map(toPoolAnswer),

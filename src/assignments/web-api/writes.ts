@@ -31,7 +31,7 @@ type Deps = LookupDeps &
   Pick<Ports, 'clock' | 'correlation'> & {
     jira: Pick<Jira, 'isAssignable'>;
     access: Pick<SubjectAccess, 'fetchAccess'>;
-    tables: Pick<Tables, 'space'>;
+    tables: Pick<Tables, 'loadSpace'>;
     commands: Pick<AssignmentCommands, 'handle'>;
     rights: RightsCheck;
   };
@@ -74,7 +74,7 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
     const id = assignmentId(workItem.id);
     const [stored, space] = await Promise.all([
       assignments.load(id),
-      tables.space(idOf(workItem.fields.project) ?? 'none'),
+      tables.loadSpace(idOf(workItem.fields.project) ?? 'none'),
     ]);
     if (stored?.commands.includes(commandId)) return ok(stored);
     if (!space?.isOn || stored?.state.withdrawn === 'turned-off') return FAILURES['not-routed'];

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compileMatcher } from '../../../src/assignments/core/choose/match';
 import { endlessWaits, unreachableRules } from '../../../src/assignments/definition/check/conditions';
-import { readPool, readTable } from '../../../src/assignments/definition/check/drafts';
+import { parsePoolDraft, parseTableDraft } from '../../../src/assignments/definition/check/drafts';
 import { type RoutingRule, rule } from '../../../src/assignments/schema/table-schema';
 import { loadWorkingTime } from '../../../src/base/time/calendar';
 import type { Condition } from '../../../src/site/subjects/core/condition';
@@ -109,7 +109,7 @@ describe('a routing table', () => {
     ['an unknown fact', [...rulesOf([is('color', 'red')]), RULE], 'rules[0].when.fact', 'one of'],
     ['an unknown property', [{ ...RULE, weight: 2 }], 'rules[0].weight', 'not known'],
   ])('is refused with %s', (_, rules, field, problem) => {
-    expect(readTable({ rules }, ['pool-1'])).toMatchObject({
+    expect(parseTableDraft({ rules }, ['pool-1'])).toMatchObject({
       error: [{ field, problem: expect.stringContaining(problem) }],
     });
   });
@@ -128,7 +128,7 @@ describe('a pool', () => {
       'hours.timeZone',
     ],
   ])('is refused with %s', async (_, changes, field) => {
-    expect(readPool({ name: 'Checkout', lead: 'ada', ...changes }, await loadWorkingTime())).toMatchObject({
+    expect(parsePoolDraft({ name: 'Checkout', lead: 'ada', ...changes }, await loadWorkingTime())).toMatchObject({
       error: [{ field }],
     });
   });

@@ -85,7 +85,7 @@ describe('a refresh', () => {
     await tables.save(FIRST_SAVE);
     site.key = 'STORE';
     await tables.refresh('1');
-    expect(await tables.spaces()).toMatchObject([{ key: 'STORE', tableVersion: 1 }]);
+    expect(await tables.loadSpaces()).toMatchObject([{ key: 'STORE', tableVersion: 1 }]);
   });
 });
 
@@ -95,7 +95,7 @@ describe('the result of checking whether a person is assignable', () => {
     const asked: AccountId[][] = [];
     for (const days of [0, 0.5, 0.5, 6]) {
       clock.advance(days * DAY_MS);
-      expect([...(await assignable.among('SHOP', [ADA, BEN]))]).toEqual([ADA]);
+      expect([...(await assignable.filterAssignable('SHOP', [ADA, BEN]))]).toEqual([ADA]);
       asked.push(site.asked.splice(0));
     }
     expect(asked).toEqual([[ADA, BEN], [], [BEN], [ADA, BEN]]);
@@ -104,8 +104,8 @@ describe('the result of checking whether a person is assignable', () => {
   it('stays cached if Jira throttles the check for the next person', async () => {
     const { assignable, site } = await givenPool();
     site.throttled = BEN;
-    await expect(assignable.among('SHOP', [ADA, BEN])).rejects.toThrow(TransientError);
-    await assignable.among('SHOP', [ADA]);
+    await expect(assignable.filterAssignable('SHOP', [ADA, BEN])).rejects.toThrow(TransientError);
+    await assignable.filterAssignable('SHOP', [ADA]);
     expect(site.asked).toEqual([ADA]);
   });
 });

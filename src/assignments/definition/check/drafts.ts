@@ -29,7 +29,7 @@ const MAX_ACCEPT_MINUTES = 7 * 24 * 60;
 const MAX_START_MINUTES = 7 * 24 * 60;
 
 /** Runs the pool validations that need no call to Jira or Slack. */
-export function readPool(input: unknown, { isTimeZone }: WorkingTime): Result<PoolDraft, DefinitionFaults> {
+export function parsePoolDraft(input: unknown, { isTimeZone }: WorkingTime): Result<PoolDraft, DefinitionFaults> {
   const checkHours = (field: string, hours: Calendar | undefined): DefinitionFaults =>
     hours === undefined ? [] : checkCalendar(field, hours, isTimeZone);
   const checkSize = (value: unknown): DefinitionFaults =>
@@ -70,7 +70,7 @@ export const checkPoolSize = (field: string, size: number): DefinitionFaults =>
   faultIf(size > MAX_MEMBERS, field, `must add up to at most ${MAX_MEMBERS} members. Remove some, or split the pool`);
 
 /** `pools` are the ids of the active pools. */
-export function readTable(input: unknown, pools: readonly string[]): Result<TableDraft, DefinitionFaults> {
+export function parseTableDraft(input: unknown, pools: readonly string[]): Result<TableDraft, DefinitionFaults> {
   const checkSize = (value: unknown): DefinitionFaults =>
     faultIf(
       kibOf(value) > MAX_TABLE_KIB,

@@ -45,12 +45,12 @@ export type WarningOccasion = 'draft' | 'save';
 
 /** Finds problems that would keep work from reaching people, but that don't block a save. */
 export type RoutingWarnings = {
-  ofPool(
+  findForPool(
     pool: PoolDraft & { readonly id?: string },
     members: readonly AccountId[],
     occasion: WarningOccasion,
   ): Promise<WarningList>;
-  ofTable(space: Space, table: TableDraft, occasion: WarningOccasion, reader: AccountId): Promise<WarningList>;
+  findForTable(space: Space, table: TableDraft, occasion: WarningOccasion, reader: AccountId): Promise<WarningList>;
 };
 
 const PERMISSIONS: Record<RoutingPermission, string> = {
@@ -67,12 +67,12 @@ const INCOMPLETE = 'Baton couldn’t finish its checks in Jira and Slack. Check 
 export function createWarnings(deps: Deps): RoutingWarnings {
   const { clock, log, jira, profiles, directory, schedules, assignable, pools, tables } = deps;
 
-  async function activeAmong(ids: readonly AccountId[]): Promise<readonly Profile[]> {
+  async function fetchActiveProfiles(ids: readonly AccountId[]): Promise<readonly Profile[]> {
     const found = await profiles.fetchByIds(ids);
     return ids.flatMap((id) => found.get(id) ?? []).filter(({ active }) => active);
   }
 
-  async function notInSlack({ active, channel }: PoolWithMembers): Promise<readonly Profile[]> {
+  async function findUnlinked({ active, channel }: PoolWithMembers): Promise<readonly Profile[]> {
     const people = await directory.find(
       active.map(({ accountId }) => accountId),
       channel?.workspace,
@@ -80,8 +80,12 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     return active.filter(({ accountId }) => people.get(accountId)?.slack.type === 'none');
   }
 
-  async function notAssignable({ key }: Space, { active }: PoolWithMembers, occasion: WarningOccasion): Promise<Texts> {
-    const allowed = await assignable.among(
+  async function checkAssignable(
+    { key }: Space,
+    { active }: PoolWithMembers,
+    occasion: WarningOccasion,
+  ): Promise<Texts> {
+    const allowed = await assignable.filterAssignable(
       key,
       active.map(({ accountId }) => accountId),
       occasion === 'save' ? 0 : undefined,
@@ -93,7 +97,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     );
   }
 
-  async function deactivatedMembers({ people, active }: PoolWithMembers): Promise<WarningList> {
+  async function checkDeactivated({ people, active }: PoolWithMembers): Promise<WarningList> {
     const gone = people.filter(({ id, viaGroup }) => !viaGroup && !active.some(({ accountId }) => accountId === id));
     const found = await profiles.fetchByIds(gone.map(({ id }) => id));
     return gone.map((entry) => ({
@@ -103,22 +107,24 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   }
 
   async function* poolWarnings(
-    ...[draft, members, occasion]: Parameters<RoutingWarnings['ofPool']>
+    ...[draft, members, occasion]: Parameters<RoutingWarnings['findForPool']>
   ): AsyncGenerator<WarningList> {
-    const pool = { ...draft, active: await activeAmong(members) };
-    yield await deactivatedMembers(pool);
-    const unlinked = await notInSlack(pool);
+    const pool = { ...draft, active: await fetchActiveProfiles(members) };
+    yield await checkDeactivated(pool);
+    const unlinked = await findUnlinked(pool);
     yield at('people', textIf(unlinked.length > 0, slackText(namesOf(unlinked))));
-    for (const id of (await pools.listed()).find((each) => each.id === draft.id)?.spaces ?? []) {
-      const space = await tables.space(id);
+    for (const id of (await pools.list()).find((each) => each.id === draft.id)?.spaces ?? []) {
+      const space = await tables.loadSpace(id);
       if (space === undefined) continue;
-      const rules = (await tables.rules(space)).filter((rule) => usesOf(rule).some(([, used]) => used === draft.id));
+      const rules = (await tables.loadRules(space)).filter((rule) =>
+        usesOf(rule).some(([, used]) => used === draft.id),
+      );
       const skills = new Set(rules.flatMap((rule) => missingSkills(rule, pool, `the rule in ${space.key}`)));
-      yield at('people', [...skills, ...(await notAssignable(space, pool, occasion))]);
+      yield at('people', [...skills, ...(await checkAssignable(space, pool, occasion))]);
     }
   }
 
-  async function spaceWarnings(space: Space, { rules, statusMap }: TableDraft): Promise<WarningList> {
+  async function checkSpace(space: Space, { rules, statusMap }: TableDraft): Promise<WarningList> {
     const [missing, statuses, dictionary, fields] = await Promise.all([
       jira.fetchMissingPermissions(space.id),
       jira.fetchStatuses(space.id),
@@ -153,12 +159,12 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     ];
   }
 
-  const listedPools = lazilyFor(pools.listed);
+  const listedPools = lazilyFor(pools.list);
 
-  async function memberTexts(space: Space, pool: PoolWithMembers & Pool, occasion: WarningOccasion): Promise<Texts> {
+  async function checkMembers(space: Space, pool: PoolWithMembers & Pool, occasion: WarningOccasion): Promise<Texts> {
     if (pool.active.length === 0)
       return [`${pool.name} has no active members. Add people to it, or choose another pool.`];
-    const isUnreachable = (await notInSlack(pool)).length === pool.active.length;
+    const isUnreachable = (await findUnlinked(pool)).length === pool.active.length;
     const position = poolPosition(await listedPools(), pool.id);
     return [
       ...textIf(
@@ -166,11 +172,11 @@ export function createWarnings(deps: Deps): RoutingWarnings {
         `${pool.name} is ${position === 'off' ? 'turned off' : 'in shadow mode'} and gets no new work. A Jira admin can turn it on under Site settings, in Switches.`,
       ),
       ...textIf(isUnreachable, slackText(`any member of ${pool.name}`)),
-      ...(await notAssignable(space, pool, occasion)),
+      ...(await checkAssignable(space, pool, occasion)),
     ];
   }
 
-  async function gapTexts({ id, name }: Pool, reader: AccountId): Promise<Texts> {
+  async function checkGaps({ id, name }: Pool, reader: AccountId): Promise<Texts> {
     const rota = await schedules.loadRota(id);
     if (rota === undefined) return [`${name} has no on-call schedule. Add a rotation, or choose people another way.`];
     const [gap] = rota.gaps(clock.now(), clock.now() + GAPS_WITHIN_MS);
@@ -181,9 +187,9 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     ];
   }
 
-  const staffed = lazilyFor(async (id: string) => {
+  const loadPoolWithMembers = lazilyFor(async (id: string) => {
     const pool = await pools.load(id);
-    return pool && { ...pool, active: await activeAmong(pool.members.map((each) => each.id)) };
+    return pool && { ...pool, active: await fetchActiveProfiles(pool.members.map((each) => each.id)) };
   });
 
   /** A warning about a whole pool is shown only at the first rule that uses the pool. */
@@ -202,18 +208,18 @@ export function createWarnings(deps: Deps): RoutingWarnings {
         'Work items that match no other rule aren’t routed. Turn this rule on to route them.',
       ),
     );
-    yield await spaceWarnings(space, table);
+    yield await checkSpace(space, table);
     const uses = rules.flatMap((rule, index) =>
       usesOf(rule).map(([member, id]) => ({ rule, field: `rules[${index}]`, member, id })),
     );
     for (const use of uses) {
-      const pool = await staffed(use.id);
+      const pool = await loadPoolWithMembers(use.id);
       if (pool === undefined) continue;
       const ofPool = uses.filter(({ id }) => id === use.id);
       yield at(`${use.field}.skills`, missingSkills(use.rule, pool, 'the rule'));
-      if (use === ofPool[0]) yield at(`${use.field}.${use.member}`, await memberTexts(space, pool, occasion));
+      if (use === ofPool[0]) yield at(`${use.field}.${use.member}`, await checkMembers(space, pool, occasion));
       if (use === ofPool.find(({ rule, member }) => rule.strategy === 'on-call' && member === 'pool')) {
-        yield at(`${use.field}.strategy`, await gapTexts(pool, reader));
+        yield at(`${use.field}.strategy`, await checkGaps(pool, reader));
       }
     }
   }
@@ -236,8 +242,8 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   }
 
   return {
-    ofPool: (...about) => collect('people', poolWarnings(...about)),
-    ofTable: (...about) => collect('space', tableWarnings(...about)),
+    findForPool: (...about) => collect('people', poolWarnings(...about)),
+    findForTable: (...about) => collect('space', tableWarnings(...about)),
   };
 }
 

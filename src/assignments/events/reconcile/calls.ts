@@ -12,7 +12,7 @@ import type { DriftView, ReconciliationView } from './contract';
 import { createProgress } from './progress';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
-  tables: Pick<Tables, 'spaces'>;
+  tables: Pick<Tables, 'loadSpaces'>;
   jira: Pick<Jira, 'fetchWorkItemsAsUser'>;
   quota: Pick<Quota, 'bulkWaitsUntil'>;
 };
@@ -54,7 +54,7 @@ export function createReconciliationCalls(deps: Deps) {
 
   async function view(): Promise<ReconciliationView> {
     const [spaces, check, { repairs, countedFrom }] = await Promise.all([
-      tables.spaces(),
+      tables.loadSpaces(),
       latestCheck(),
       recentRepairs(),
     ]);
@@ -75,7 +75,7 @@ export function createReconciliationCalls(deps: Deps) {
       async run(): Promise<Answer<ReconciliationView>> {
         if ((await latestCheck())?.state !== 'running') {
           const startedAt = clock.now();
-          const spaces = (await tables.spaces()).filter(({ isOn }) => isOn).map(({ id }) => id);
+          const spaces = (await tables.loadSpaces()).filter(({ isOn }) => isOn).map(({ id }) => id);
           await progress.begin(startedAt, spaces);
           await queue.push('commands', routingTask.of({ type: 'reconcile', startedAt }));
         }

@@ -12,7 +12,7 @@ import { fieldsFor, toItem } from '../item';
 
 export type SpaceSearchDeps = Pick<Ports, 'store' | 'clock'> & {
   jira: Pick<Jira, 'searchWorkItems'>;
-  tables: Pick<Tables, 'space'>;
+  tables: Pick<Tables, 'loadSpace'>;
   intake: Pick<Intake, 'found'>;
 };
 type Task = Extract<RoutingTask, { type: 'search-space' }>;
@@ -105,7 +105,7 @@ export function createSearch(deps: SpaceSearchDeps): (task: Task) => Promise<Tas
   }
 
   return async (task) => {
-    const space = await tables.space(task.space);
+    const space = await tables.loadSpace(task.space);
     if (!space?.isOn) return undefined;
     return task.what === 'changed' ? searchChanges(space, task) : searchOpenWork(space, task, OPEN_WORK[task.what]);
   };

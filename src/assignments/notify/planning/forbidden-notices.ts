@@ -14,7 +14,7 @@ import { eventNoticeKey } from '../keys';
 import type { AssignmentNotice } from '../notices';
 import type { Events } from './plan';
 
-export type ForbiddenNoticeDeps = Pick<Ports, 'store' | 'clock'> & { tables: Pick<Tables, 'space'> };
+export type ForbiddenNoticeDeps = Pick<Ports, 'store' | 'clock'> & { tables: Pick<Tables, 'loadSpace'> };
 
 const lease = z.optional(
   z.object({ version: z.number(), data: z.object({ v: z.literal(1), until: z.number(), event: z.string() }) }),
@@ -34,7 +34,7 @@ export async function forbiddenNotices(
   for (const { sequence, event } of events) {
     const topic = topicOf(event, state);
     if (topic === undefined) continue;
-    const readers = new Set([...leadsOf(state.routing), (await deps.tables.space(space))?.savedBy]);
+    const readers = new Set([...leadsOf(state.routing), (await deps.tables.loadSpace(space))?.savedBy]);
     for (const to of [...readers].filter((each) => each !== undefined)) {
       const isFirst = await claimDailyLease(deps, `${topic}:${space}:${keyPart(to)}`, auditKey(id, sequence));
       if (isFirst) rows.push(eventNoticeKey(topic, to, sequence));

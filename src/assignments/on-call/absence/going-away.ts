@@ -21,7 +21,7 @@ import type { AssignmentQueries } from '../../store/store';
 import type { ScheduleChanges } from '../schedule-changes';
 
 type Deps = Pick<Ports, 'clock'> & {
-  pools: Pick<Pools, 'all'>;
+  pools: Pick<Pools, 'loadAll'>;
   delegations: Pick<Delegations, 'loadAbsences'>;
   schedules: Schedules;
   changes: Pick<ScheduleChanges, 'handle' | 'crewOf'>;
@@ -74,7 +74,7 @@ export function createLeaveHandOver({
   }
 
   async function dutiesOf(person: AccountId): Promise<readonly LeaveDuties[]> {
-    const [all, unstarted] = await Promise.all([pools.all(), unstartedOf(person)]);
+    const [all, unstarted] = await Promise.all([pools.loadAll(), unstartedOf(person)]);
     const found = await inParallel(MAX_CONCURRENT, all, async (pool) => {
       const work = unstarted.filter(({ routing }) => routing?.pool === pool.id);
       if (work.length === 0 && !pool.members.some(({ id }) => id === person)) return [];

@@ -92,7 +92,9 @@ export function createScheduleCalls(deps: Deps) {
 
   async function hasRole(role: Role, viewer: AccountId, pool: Pool): Promise<boolean> {
     if (role === 'lead') return routingRights.mayEditPool(viewer, pool);
-    return (await routingRights.maySeePool(viewer, pool)) || (role === 'reader' && routingRights.routesTo(pool.id));
+    return (
+      (await routingRights.maySeePool(viewer, pool)) || (role === 'reader' && routingRights.isUsedByOwnSpace(pool.id))
+    );
   }
 
   function withRole<Input, T>(role: Role, answer: (request: Request<Input>) => Promise<Answer<T>>) {
@@ -105,7 +107,7 @@ export function createScheduleCalls(deps: Deps) {
 
       const [schedule, crew, zones] = await Promise.all([changes.load(pool.id), changes.crewOf(pool), loadZones()]);
       const zone = zones(schedule.timeZone);
-      const known = await routingRights.absencesKnownTo(viewer, pool);
+      const known = await routingRights.listMembersWithVisibleAbsences(viewer, pool);
       const parseAndAnswer = async () =>
         answer({ input: parse(), viewer, mayEdit, known, pool, schedule, crew, zone, at: clock.now() });
       return parseAndAnswer().catch(toRefusal);

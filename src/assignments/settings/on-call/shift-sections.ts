@@ -98,7 +98,7 @@ function nothingLeft({ references }: PlanContext): Answer<ImportPlan> {
  */
 export function shiftSections({ clock, pools, changes }: Deps): readonly Section[] {
   async function itemsOf(toValue: (schedule: Schedule, pool: Pool) => SiteItem['value'] | undefined) {
-    const all = await inParallel(MAX_CONCURRENT, await pools.all(), async (pool) => {
+    const all = await inParallel(MAX_CONCURRENT, await pools.loadAll(), async (pool) => {
       const value = toValue(await changes.load(pool.id), pool);
       return value === undefined ? [] : [{ name: pool.name, value }];
     });

@@ -56,7 +56,7 @@ export function scheduleSection({ clock, pools, changes }: Deps, calls: Schedule
     kind: SCHEDULE,
 
     async items() {
-      const all = await inParallel(MAX_CONCURRENT, await pools.all(), async (pool) => {
+      const all = await inParallel(MAX_CONCURRENT, await pools.loadAll(), async (pool) => {
         const value = await rotationOf(pool);
         return value === undefined ? [] : [{ name: pool.name, value }];
       });
@@ -94,7 +94,7 @@ export async function findCrew(
   people: readonly AccountId[],
   { references, earlier }: PlanContext,
 ): Promise<Answer<{ pool: Pool | undefined; active: readonly { id: AccountId }[] }>> {
-  const listed = (await pools.listed()).find((each) => isSameName(each.name, name));
+  const listed = (await pools.list()).find((each) => isSameName(each.name, name));
   const pool = listed && (await pools.load(listed.id));
   const active = await references.keepActiveMembers([...new Set(people)].map((id) => ({ id })));
   if (isImportedEarlier(earlier, POOL, name)) return answered({ pool, active });

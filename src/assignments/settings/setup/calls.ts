@@ -42,7 +42,7 @@ export function createSetupCalls(deps: SettingsDeps) {
   async function save({ pool, draft, rotation, table }: CheckedSetup, publication: Publication): Saved {
     const { project, by } = publication;
     if (draft === undefined) return saveRules({ ...publication, table });
-    if ((await pools.listed()).length >= MAX_POOLS) return TOO_MANY;
+    if ((await pools.list()).length >= MAX_POOLS) return TOO_MANY;
     const schedule = await changes.stage(pool, rotation ? { type: 'save', by, rotation } : { type: 'review' });
     if (!schedule.ok) return refused(REFUSALS[schedule.error]);
     const members = pool.members.map(({ id }) => id);
@@ -60,7 +60,7 @@ export function createSetupCalls(deps: SettingsDeps) {
 
   /** Drops the refusal if another attempt of the same request has published the setup. */
   async function unlessRepeated(refusal: RefusedAnswer, { project, setupId }: Publication): Saved {
-    const stored = await tables.space(project.id);
+    const stored = await tables.loadSpace(project.id);
     if (stored === undefined) return refusal;
     return stored.setupId === setupId ? undefined : HAS_RULES;
   }

@@ -56,11 +56,11 @@ async function existingPool({ pools }: SettingsDeps, id: string, { space }: Chec
 async function newPool(deps: SettingsDeps, setup: RoutingSetup, check: Check): Checked<Staff> {
   const { space, caller } = check;
   const { people, groups, capacity, hours, lead = caller.accountId, onCall } = setup;
-  const name = freeName(space.name.slice(0, MAX_NAME_CHARS), await deps.pools.listed());
+  const name = freeName(space.name.slice(0, MAX_NAME_CHARS), await deps.pools.list());
   const checked = await checkPoolInJira(deps, { name, lead, people, groups, capacity, hours }, check);
   if (!checked.ok) return checked;
   const { draft, members } = checked.value;
-  const assignable = await deps.assignable.among(space.key, members);
+  const assignable = await deps.assignable.filterAssignable(space.key, members);
   if (assignable.size === 0)
     return err([{ field: 'groups', problem: `must have a member who can be assigned in ${space.key}` }]);
   const rotation = onCall && (await toRotation(onCall, assignable, deps.clock.now()));

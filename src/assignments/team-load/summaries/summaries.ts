@@ -34,7 +34,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> &
   UnroutedDeps & {
     notify: Notify;
     directory: Pick<Directory, 'find'>;
-    pools: Pick<Pools, 'all' | 'load'>;
+    pools: Pick<Pools, 'loadAll' | 'load'>;
     queries: Pick<AssignmentQueries, 'loadWaiting' | 'loadOffered' | 'countNotYet' | 'countOverdue'>;
     metrics: Pick<Metrics, 'figures' | 'timeZoneOf'>;
     pageUrl: () => Promise<string>;
@@ -175,7 +175,7 @@ export function createSummaries(deps: Deps): Summaries {
     prepareRelay: async () => relay,
     snapshot: async (id) => snapshotOf(id, await load(id)),
     async queueDue() {
-      const periods = await inParallel(POOLS_AT_ONCE, await pools.all(), periodOf);
+      const periods = await inParallel(POOLS_AT_ONCE, await pools.loadAll(), periodOf);
       const due = periods.flatMap((each) =>
         each && clock.now() - each.morning < DUE_MS ? [summaryId(each.pool.id)] : [],
       );
@@ -228,8 +228,8 @@ const UNKNOWN: UnroutedTally = { count: 0, isCut: true };
 /** Counts the unassigned work that Baton doesn't route, in the spaces that use a pool. */
 async function countUnrouted(deps: UnroutedDeps, pool: string): Promise<UnroutedTally> {
   if ((await deps.quota.lowUntil()) !== undefined) return UNKNOWN;
-  const used = (await deps.pools.listed()).find(({ id }) => id === pool)?.spaces ?? [];
-  const spaces = (await deps.tables.spaces()).filter((each) => used.includes(each.id) && positionOf(each) === 'on');
+  const used = (await deps.pools.list()).find(({ id }) => id === pool)?.spaces ?? [];
+  const spaces = (await deps.tables.loadSpaces()).filter((each) => used.includes(each.id) && positionOf(each) === 'on');
   try {
     const results = await inParallel(MAX_CONCURRENT, spaces.slice(0, MAX_SPACES), (space) =>
       findUnrouted(deps, space, { pool, limit: MAX_COUNTED, isForApp: true }),
