@@ -60,7 +60,7 @@ export const listenToJira =
     return {
       refs,
       async handle(rows) {
-        if (event && refs.some(({ key }) => rows.has(key))) await (await open()).intake.event(event, rows, edit);
+        if (event && refs.some(({ key }) => rows.has(key))) await (await open()).intake.handleEvent(event, rows, edit);
       },
     };
   };

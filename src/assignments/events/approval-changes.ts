@@ -4,11 +4,11 @@ import type { Intake } from './intake';
 
 /** Loads the engine only if the rules of some space test the approval. */
 export const listenToApprovals = (
-  open: () => Promise<{ intake: Pick<Intake, 'approvalChanged'> }>,
+  open: () => Promise<{ intake: Pick<Intake, 'handleApprovalChange'> }>,
 ): ApprovalListener => ({
   refs: [CATALOG],
   async handle({ workItemId, definition }, store) {
     const spaces = spacesTesting(definition, await store.getMany([CATALOG]));
-    if (spaces.length > 0) await (await open()).intake.approvalChanged(workItemId, spaces);
+    if (spaces.length > 0) await (await open()).intake.handleApprovalChange(workItemId, spaces);
   },
 });

@@ -32,11 +32,11 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
 
 export type Intake = {
   /** `rows` holds the stored rows that `refsOf` lists for the event. */
-  event(event: RoutingEvent, rows: ReadonlyMap<string, unknown>, edit: Edit): Promise<void>;
+  handleEvent(handleEvent: RoutingEvent, rows: ReadonlyMap<string, unknown>, edit: Edit): Promise<void>;
   /** Processes work items that a search has found. */
-  found(space: RoutedSpace, items: readonly WorkItem[]): Promise<void>;
+  handleSearchResults(space: RoutedSpace, items: readonly WorkItem[]): Promise<void>;
   /** `spaces` are the IDs of the spaces whose rules test the approval. */
-  approvalChanged(workItemId: string, spaces: readonly string[]): Promise<void>;
+  handleApprovalChange(workItemId: string, spaces: readonly string[]): Promise<void>;
 };
 
 /** Both functions return undefined if there is nothing to store. */
@@ -86,7 +86,12 @@ export function createIntake(deps: Deps): Intake {
     return mayChangeRule(edit, rules) || (isUnplaced && mayChangeDemand(edit, rules));
   }
 
-  async function updateFor(event: WorkItemEvent, edit: Edit, state?: Assignment, space?: RoutedSpace): Promise<Update> {
+  async function buildUpdate(
+    event: WorkItemEvent,
+    edit: Edit,
+    state?: Assignment,
+    space?: RoutedSpace,
+  ): Promise<Update> {
     if (event.eventType === 'avi:jira:deleted:issue')
       return { change: (t) => close(t, { by: event.atlassianId ?? undefined, isDeleted: true }) };
     const editsMatter = state !== undefined && space?.isOn === true && dependsOnEdits(state, space);
@@ -98,7 +103,7 @@ export function createIntake(deps: Deps): Intake {
   }
 
   return {
-    async event(event, rows, edit) {
+    async handleEvent(event, rows, edit) {
       if (!('issue' in event)) {
         return queue.push(
           'commands',
@@ -108,20 +113,20 @@ export function createIntake(deps: Deps): Intake {
       const id = assignmentId(event.issue.id);
       const space = parseSpace(rows.get(spaceRef(event.issue.fields.project.id).key));
       const stored = rows.has(id) ? records.parse(rows.get(id)) : undefined;
-      const how = await updateFor(event, edit, stored?.state, space);
+      const how = await buildUpdate(event, edit, stored?.state, space);
       const t = await update(id, stored, how);
       // During a burst, if a change gives the router nothing to do, its events are left for the sweep to relay.
       if (t && (t.events.length > 0 || (dueAt(t.next) ?? NEVER) <= t.at)) await alarm.soon([id]);
     },
 
     // A work item without an assignment needs nothing: the router reads approvals only after it has loaded the record.
-    async approvalChanged(workItemId, spaces) {
+    async handleApprovalChange(workItemId, spaces) {
       const id = assignmentId(workItemId);
       const t = await update(id, await records.load(id), { change: (known) => markApprovalChanged(known, spaces) });
       if (t) await alarm.soon([id]);
     },
 
-    async found(space, items) {
+    async handleSearchResults(space, items) {
       const stored = await createAssignmentQueries(store).loadMany(items.map(({ id }) => assignmentId(id)));
       const known = new Map(stored.map((each) => [each.id, each]));
       const changed = await inParallel(MAX_CONCURRENT, items, async (item) => {

@@ -24,9 +24,9 @@ const NAMED = 3;
 export function createReconciliationCalls(deps: Deps) {
   const { clock, queue, tables, jira, quota } = deps;
   const [audit, progress] = [createAudit(deps), createProgress(deps)];
-  const latestCheck = async () => progress.view(await quota.bulkWaitsUntil());
+  const loadLatestCheck = async () => progress.loadView(await quota.bulkWaitsUntil());
 
-  async function recentRepairs(): Promise<{ repairs: readonly AuditEntry[]; countedFrom: number }> {
+  async function loadRecentRepairs(): Promise<{ repairs: readonly AuditEntry[]; countedFrom: number }> {
     const from = clock.now() - COUNTED_MS;
     const repairs: AuditEntry[] = [];
     let cursor: string | undefined;
@@ -40,7 +40,7 @@ export function createReconciliationCalls(deps: Deps) {
   }
 
   /** Counts all repairs, but names only work items that the viewer can open. */
-  async function driftIn(repairs: readonly AuditEntry[], named: number): Promise<readonly DriftView[]> {
+  async function describeDrift(repairs: readonly AuditEntry[], named: number): Promise<readonly DriftView[]> {
     const found = DRIFTS.flatMap((cause) => {
       const ids = repairs
         .filter(({ event }) => event.cause === cause)
@@ -55,11 +55,11 @@ export function createReconciliationCalls(deps: Deps) {
   async function view(): Promise<ReconciliationView> {
     const [spaces, check, { repairs, countedFrom }] = await Promise.all([
       tables.loadSpaces(),
-      latestCheck(),
-      recentRepairs(),
+      loadLatestCheck(),
+      loadRecentRepairs(),
     ]);
     // Omit the names while a check is running, because the page keeps polling and each name costs a REST point.
-    const drift = await driftIn(repairs, check?.state === 'running' ? 0 : NAMED);
+    const drift = await describeDrift(repairs, check?.state === 'running' ? 0 : NAMED);
     return { hasRouting: spaces.length > 0, check, drift, countedFrom };
   }
 
@@ -73,7 +73,7 @@ export function createReconciliationCalls(deps: Deps) {
     'reconciliation/start': call({
       access: 'admin',
       async run(): Promise<Answer<ReconciliationView>> {
-        if ((await latestCheck())?.state !== 'running') {
+        if ((await loadLatestCheck())?.state !== 'running') {
           const startedAt = clock.now();
           const spaces = (await tables.loadSpaces()).filter(({ isOn }) => isOn).map(({ id }) => id);
           await progress.begin(startedAt, spaces);

@@ -18,7 +18,7 @@ export function createProgress(deps: Pick<Ports, 'store' | 'clock'>) {
   const { store, clock } = deps;
   const document = laneDocument('check');
 
-  async function checkIn(lane: ReviewLane): Promise<Check | undefined> {
+  async function loadCheck(lane: ReviewLane): Promise<Check | undefined> {
     if (lane.check === undefined) return loadEarlierCheck(store);
     const { hasGaps, ...counts } = lane.check;
     const check = { ...counts, advancedAt: lane.advancedAt };
@@ -37,7 +37,7 @@ export function createProgress(deps: Pick<Ports, 'store' | 'clock'>) {
         await document.save(store, { version, data: { ...data, advancedAt } });
         return;
       }
-      const last = await checkIn(data);
+      const last = await loadCheck(data);
       const since = last && last.checked === last.total ? last.startedAt : last?.since;
       const lists = spaces.flatMap((space) => openListsOf({ space }));
       const check = { startedAt, since, checked: 0, unreadable: 0 };
@@ -45,8 +45,8 @@ export function createProgress(deps: Pick<Ports, 'store' | 'clock'>) {
     },
 
     /** `heldUntil` is the end of the current or latest wait for the quota. */
-    async view(heldUntil: Instant): Promise<CheckView | undefined> {
-      const check = await checkIn((await document.load(store)).data);
+    async loadView(heldUntil: Instant): Promise<CheckView | undefined> {
+      const check = await loadCheck((await document.load(store)).data);
       if (check === undefined) return undefined;
       const { startedAt, total, checked, unreadable } = check;
       return { startedAt, total, checked, unreadable, ...stateOf(check, heldUntil, clock.now()) };

@@ -13,7 +13,7 @@ import { fieldsFor, toItem } from '../item';
 export type SpaceSearchDeps = Pick<Ports, 'store' | 'clock'> & {
   jira: Pick<Jira, 'searchWorkItems'>;
   tables: Pick<Tables, 'loadSpace'>;
-  intake: Pick<Intake, 'found'>;
+  intake: Pick<Intake, 'handleSearchResults'>;
 };
 type Task = Extract<RoutingTask, { type: 'search-space' }>;
 
@@ -70,7 +70,7 @@ export function createSearch(deps: SpaceSearchDeps): (task: Task) => Promise<Tas
       limit: PAGE,
       cursor: after,
     });
-    await intake.found(space, items);
+    await intake.handleSearchResults(space, items);
     const last = items.at(-1);
     return { cursor, createdAt: last && toItem(last, space).createdAt };
   }
