@@ -53,7 +53,7 @@ export const assignments = {
       when: 'hourly',
       async run(services) {
         const { upkeep, batches } = await openAssignments(services);
-        await upkeep.hourly();
+        await upkeep.runHourly();
         await batches.resume();
       },
     },
@@ -66,7 +66,7 @@ export const assignments = {
     {
       name: 'reconcile-routing',
       when: 'daily',
-      run: async (services) => (await openAssignments(services)).upkeep.daily(),
+      run: async (services) => (await openAssignments(services)).upkeep.runDaily(),
     },
   ],
   productEvents: async (services) => (await import('./background')).listenToJira(() => openAssignments(services)),

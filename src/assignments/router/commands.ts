@@ -55,7 +55,7 @@ export function createCommands(deps: Deps) {
   async function lookUp({ command }: AssignmentClick, assignment: Assignment, facts: FreshFacts) {
     const named = await withAccount(command, people.trust);
     return named.ok
-      ? { command: named.value, actor: await facts.actorOf(assignment, named.value) }
+      ? { command: named.value, actor: await facts.verifyActor(assignment, named.value) }
       : { command, actor: named };
   }
 
@@ -95,7 +95,7 @@ export function createCommands(deps: Deps) {
         const checked = await causedBy(pendingCorrelation(each), () => checkClicks(each, facts));
         processed.set(each.id, checked);
         if (checked.applied === undefined || checked.stored.state.unread !== undefined) return;
-        const workItem = await facts.workItemOf(each.state);
+        const workItem = await facts.fetchWorkItem(each.state);
         if (workItem !== undefined) reads.set(each.id, { workItem, at });
       });
       if (isLate()) break;
@@ -120,7 +120,7 @@ export function createCommands(deps: Deps) {
   ): Promise<CommandResult | undefined> {
     const facts = openFacts(deps, [before]);
     const { last, changes, applied } = await decideClicks(before, facts);
-    const actor = await facts.actorOf(last.next, command, caller);
+    const actor = await facts.verifyActor(last.next, command, caller);
     const { refusal, ...t } = execute(last.next, { command, actor, receivedAt }, last);
     const all = [...changes, { ...t, cause: refusal === undefined ? cause : { correlation } }];
     if (refusal !== undefined && t.sequence === before.sequence + 1) return err(refusal);

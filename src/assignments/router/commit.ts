@@ -51,7 +51,7 @@ export async function bundleAsks(
   const mostSinglesIn = (list: readonly NewAsk[]): number => (list.some(({ id }) => paged.has(id)) ? 1 : SINGLE_ASKS);
   const isBulk = (id: string): boolean => changed.size >= BULK_CHANGES && changed.has(id);
 
-  async function bundleFor(list: readonly NewAsk[]): Promise<string | undefined> {
+  async function joinOrCreateBundle(list: readonly NewAsk[]): Promise<string | undefined> {
     const [first] = list;
     if (first === undefined) return undefined;
     const isChange = changed.has(first.id);
@@ -70,7 +70,7 @@ export async function bundleAsks(
   const bundleOf = new Map<Ask, string>();
   const lists = [...groups.values()].flatMap((group) => inChunks(MAX_BUNDLE_MEMBERS, group));
   await inParallel(MAX_CONCURRENT, lists, async (list) => {
-    const id = await bundleFor(list);
+    const id = await joinOrCreateBundle(list);
     if (id !== undefined) for (const { ask } of list) bundleOf.set(ask, id);
   });
   return steps.map((step) => {

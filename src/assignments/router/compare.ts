@@ -20,28 +20,28 @@ import { hasProperty, propertyOf } from '../notify/state-property';
 import type { AssignedItem } from '../schema/assignment-schema';
 import type { RoutedSpace } from '../schema/table-schema';
 
-type History = {
+type ChangelogDeps = {
   fetchOwnAccount: () => Promise<AccountId>;
   jira: Pick<Jira, 'fetchWorkItemWithHistory' | 'fetchStatuses'>;
 };
-type Repairs = Pick<Ports, 'store' | 'clock' | 'log'> & { jira: Pick<Jira, 'setProperty'>; isLate: () => boolean };
+type RepairDeps = Pick<Ports, 'store' | 'clock' | 'log'> & { jira: Pick<Jira, 'setProperty'>; isLate: () => boolean };
 
 /** What the changelog adds to a read of the work item. */
 type Explanation = { readonly changelog?: Changelog; readonly implicitAccepts: readonly ImplicitAccept[] };
 
 /** The changelog costs REST points, so it is read only for a change that no event explains. */
-export async function explain(
-  run: History,
+export async function fetchExplanation(
+  run: ChangelogDeps,
   t: AssignmentTransition,
   item: AssignedItem,
   space: RoutedSpace | undefined,
 ): Promise<Explanation> {
   if (!mayHaveImplicitAccept(t, item))
     return {
-      changelog: isUnexplained(t, item) ? await changelogOf(run, t.next.item, item) : undefined,
+      changelog: isUnexplained(t, item) ? await fetchChangelog(run, t.next.item, item) : undefined,
       implicitAccepts: [],
     };
-  const changelog = await changelogOf(run, t.next.item, item);
+  const changelog = await fetchChangelog(run, t.next.item, item);
   const transitions = implicitAcceptsIn(changelog, t.next, item);
   // The changelog doesn't give the category of a status that the work item has left again.
   const statuses = transitions.some(({ status }) => status !== item.status)
@@ -55,7 +55,7 @@ export async function explain(
 }
 
 /** Brings the assignment in line with the work item. An implicit accept is checked and applied like a click. */
-export async function compareItem(
+export async function reconcileItem(
   t: AssignmentTransition,
   item: AssignedItem,
   { changelog, implicitAccepts }: Explanation,
@@ -70,7 +70,7 @@ export async function compareItem(
 }
 
 /** The edits up to the read of `item`. `known` is the work item as Baton had seen it before. */
-async function changelogOf(run: History, known: AssignedItem, item: AssignedItem): Promise<Changelog> {
+async function fetchChangelog(run: ChangelogDeps, known: AssignedItem, item: AssignedItem): Promise<Changelog> {
   const found = await run.jira.fetchWorkItemWithHistory(item.id);
   if (found === undefined) return [];
   // Creation has no entry, so one that follows it closely is another edit.
@@ -98,8 +98,8 @@ async function changelogOf(run: History, known: AssignedItem, item: AssignedItem
  * recorded as a repair only once Jira has accepted the write. The relay then writes the property again, in case the
  * rewrite replaced a newer value.
  */
-export async function compareProperty(
-  run: Repairs,
+export async function repairProperty(
+  run: RepairDeps,
   t: AssignmentTransition,
   { id, properties }: WorkItem,
 ): Promise<AssignmentTransition> {

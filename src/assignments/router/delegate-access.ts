@@ -24,7 +24,7 @@ export async function checkDelegates(run: RouterRun, job: StoredJob, result: Ass
   try {
     for (const team of roster.teams.values()) {
       if (!team.hasDelegates || !reliesOnLeads(job, result, team)) continue;
-      const replaced = await withContacts(run, result.next, team);
+      const replaced = await fallBackToContacts(run, result.next, team);
       if (replaced === undefined) continue;
       const next = { ...roster, teams: new Map(roster.teams).set(team.id, replaced) };
       return { stored, given: { before, facts, roster: next }, ...reconsider(before, facts, next) };
@@ -53,16 +53,16 @@ function reliesOnLeads({ stored, given }: StoredJob, { next, events }: Assignmen
 }
 
 /** Returns undefined if a delegate can open the work item, or if no contact can. */
-async function withContacts(run: RouterRun, assignment: Assignment, team: Team): Promise<Team | undefined> {
+async function fallBackToContacts(run: RouterRun, assignment: Assignment, team: Team): Promise<Team | undefined> {
   const withAccess = async (people: readonly AccountId[] = []): Promise<readonly AccountId[]> =>
     (
       await inParallel(MAX_CONCURRENT, people, async (id) =>
-        (await run.accessOf(assignment, id)) === 'no' ? [] : [id],
+        (await run.fetchAccess(assignment, id)) === 'no' ? [] : [id],
       )
     ).flat();
 
   if ((await withAccess(team.standIns)).length > 0) return undefined;
-  const contacts = await run.contactsFor(team.id, team.lead);
+  const contacts = await run.findContacts(team.id, team.lead);
   const standIns = await withAccess(contacts.standIns);
   return standIns.length === 0 ? undefined : { ...team, ...contacts, standIns, hasDelegates: false };
 }

@@ -15,13 +15,13 @@ import type { RouterRun } from './run';
  */
 export async function checkHolders(run: RouterRun, all: readonly Assignment[], since: Instant): Promise<HolderChecks> {
   const checks = await inParallel(1, [...new Set(all.map(({ item }) => item.space))], async (id) => {
-    const { space } = await run.tableIn(id);
+    const { space } = await run.loadTable(id);
     if (!space?.isOn) return [];
     const watched = all.filter(
       (state) => state.item.space === id && (state.routing !== undefined || isHeldOutsideRules(state, space.since)),
     );
     if (watched.length === 0) return [];
-    return checkIn(run, space.key, watched, since).catch((error: unknown) => {
+    return checkHoldersInSpace(run, space.key, watched, since).catch((error: unknown) => {
       if (error instanceof PermanentError) return [];
       throw error;
     });
@@ -29,7 +29,7 @@ export async function checkHolders(run: RouterRun, all: readonly Assignment[], s
   return new Map(checks.flat());
 }
 
-async function checkIn(
+async function checkHoldersInSpace(
   run: RouterRun,
   spaceKey: string,
   all: readonly Assignment[],
@@ -50,7 +50,7 @@ async function checkIn(
     if (mayBrowse) return true;
     // Jira also says no if Baton may not look people up, or if a person can see only their own work.
     const sample = held.find(({ state, who }) => who === id && state.item.security === undefined);
-    return sample === undefined || (await run.accessOf(sample.state, id)) !== 'no';
+    return sample === undefined || (await run.fetchAccess(sample.state, id)) !== 'no';
   }
 
   const readers = await run.assignable.filterReaders(spaceKey, people, maxAgeMs(), canBrowse);

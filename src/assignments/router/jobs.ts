@@ -32,9 +32,9 @@ export function prepareJobs(run: RouterRun, all: readonly SyncedAssignment[]): P
     // An offer must not time out while a click is waiting to be checked.
     if (hasSubmissions(stored)) return { stored, transition, roster: NO_ROSTER };
     try {
-      const facts = await factsOf(run, synced);
+      const facts = await loadRoutingFacts(run, synced);
       const checks = resumed.includes(transition.next) ? await checksOfResumed() : run.holderChecks;
-      const roster = { ...(await rosterOf(run, synced, facts)), holderCheck: checks.get(stored.state.item.id) };
+      const roster = { ...(await buildRoster(run, synced, facts)), holderCheck: checks.get(stored.state.item.id) };
       return { stored, given: { before: transition, facts, roster }, ...reconsider(transition, facts, roster) };
     } catch (error) {
       return { stored, transition: run.postpone(transition, error, stored.state.postponed?.since), roster: NO_ROSTER };
@@ -42,26 +42,26 @@ export function prepareJobs(run: RouterRun, all: readonly SyncedAssignment[]): P
   });
 }
 
-async function factsOf(run: RouterRun, { transition: t, workItem }: SyncedAssignment): Promise<RoutingFacts> {
+async function loadRoutingFacts(run: RouterRun, { transition: t, workItem }: SyncedAssignment): Promise<RoutingFacts> {
   const { item, search, postponed } = t.next;
   // If an offer is neither due nor postponed, the pause check waits until it is due.
   const isDue = search !== undefined && 'to' in search.phase && (postponed !== undefined || search.phase.until <= t.at);
   return {
-    rules: await (await run.tableIn(item.space)).inForce(),
+    rules: await (await run.loadTable(item.space)).loadRulesInForce(),
     isLicensed: await run.isLicensed(),
     item: workItem && withAppliedRule(toItemFacts(workItem), t.next),
     pause: isDue ? await run.quota.loadLastPause() : undefined,
   };
 }
 
-async function rosterOf(
+async function buildRoster(
   run: RouterRun,
   { transition, hiddenFrom = [] }: SyncedAssignment,
   facts: RoutingFacts,
 ): Promise<Roster> {
   const needed = rosterRequestFor(transition, facts);
   const spaceKey = spaceKeyOf(transition.next.item);
-  const found = await inParallel(MAX_CONCURRENT, needed.pools, (id) => run.team(id, spaceKey));
+  const found = await inParallel(MAX_CONCURRENT, needed.pools, (id) => run.loadTeam(id, spaceKey));
   const teams = found.flatMap((team) => (team && isUsableIn(team, transition.next.item.space) ? [team] : []));
   const members = teams.flatMap((team) => team.members);
   const people = await inParallel(

@@ -25,7 +25,7 @@ export async function planSteps(
   const planned: StoredStep[] = [];
   for (const some of inChunks(CHECKED_AT_ONCE, jobs.toSorted(compareJobs))) {
     if (planned.length > 0 && run.isLate() && some.every(({ match }) => match !== undefined)) break;
-    for (const step of await checkedSteps(run, some, workers)) {
+    for (const step of await decideAndCheckAccess(run, some, workers)) {
       planned.push(step);
       for (const [id, worker] of step.workers) workers.set(id, worker);
     }
@@ -33,7 +33,7 @@ export async function planSteps(
   return planned;
 }
 
-async function checkedSteps(
+async function decideAndCheckAccess(
   run: RouterRun,
   jobs: readonly StoredJob[],
   workers: Workers,
@@ -50,7 +50,7 @@ async function checkedSteps(
         checked.map((job) => ({ ...job, match: undefined })),
         workers,
       )
-    : checkedSteps(run, checked, workers);
+    : decideAndCheckAccess(run, checked, workers);
 }
 
 function chosenIn(step: RouterStep | undefined): AccountId | undefined {
@@ -67,7 +67,7 @@ async function check(run: RouterRun, job: StoredJob, chosen: AccountId | undefin
   const { transition, roster, stored } = job;
   try {
     if (chosen === undefined) return job;
-    const access = await run.accessOf(transition.next, chosen);
+    const access = await run.fetchAccess(transition.next, chosen);
     // Detect a hidden work item here: waiting work isn't reread, and Jira sends no event when Baton loses access.
     if (access === 'subject-hidden')
       return { ...job, match: undefined, transition: run.markHidden(transition, stored.state.postponed?.since) };

@@ -24,8 +24,8 @@ import { openRun, type RouterDeps, type RouterRun } from './run';
 import { queueSecondLooks } from './second-looks';
 import { correlationOf, createSync, type Sync } from './sync';
 import { findUnchanged } from './unchanged';
-import { workFor } from './waking';
-import { withinShare } from './within-share';
+import { findWorkToWake } from './waking';
+import { admitWithinShare } from './within-share';
 
 /** Assignments to process in addition to those that are due. With `reads`, they are compared with Jira. */
 export type RunRequest = {
@@ -105,7 +105,7 @@ export function createRouter(
     const run = openRun(deps, holderChecks);
     const sync = createSync(run);
     const due = await run.queries.listDue(run.at, run.at + LOOK_AHEAD_MS, MAX_PER_RUN);
-    let left: ReadonlySet<string> = new Set([...ids, ...(await withMostUrgent(run, due.ids))]);
+    let left: ReadonlySet<string> = new Set([...ids, ...(await addMostUrgent(run, due.ids))]);
 
     for (let passes = 0; passes < PASSES && left.size > 0; passes += 1) {
       const checked = await deps.commands.processClicks(await loadWithClicks(run, [...left]), run.isLate);
@@ -130,7 +130,7 @@ export function createRouter(
         if (!(error instanceof ConflictError)) throw error;
         await alarm.soon([]);
       } finally {
-        await relay(deps, [...done.values()], request.clicked);
+        await queueRelaysOfSteps(deps, [...done.values()], request.clicked);
         await queueSecondLooks(deps, [...done.values()]);
       }
       return ids.filter((id) => !done.has(id));
@@ -139,7 +139,7 @@ export function createRouter(
 }
 
 /** Adds the most urgent work if the due list was truncated, because that list is sorted by time, not urgency. */
-const withMostUrgent = async ({ queries }: RouterRun, due: readonly string[]): Promise<readonly string[]> =>
+const addMostUrgent = async ({ queries }: RouterRun, due: readonly string[]): Promise<readonly string[]> =>
   due.length < MAX_PER_RUN ? due : [...due, ...(await queries.listIds('waiting', {}, MAX_WOKEN))];
 
 const dueAfter = ({ stored, transition }: StoredStep): Instant => nextLookAt({ ...stored, state: transition.next });
@@ -157,9 +157,9 @@ async function pass(
   const relieved = new Set(own.flatMap(({ transition }) => peopleToUncount(transition.next)));
   const woken = await loadReadable(
     run,
-    (await workFor(run, relieved, MAX_WOKEN)).filter((id) => !ids.has(id)),
+    (await findWorkToWake(run, relieved, MAX_WOKEN)).filter((id) => !ids.has(id)),
   );
-  const jobs = await withinShare(run, [...own, ...(await prepareJobs(run, await sync(woken, reread)))]);
+  const jobs = await admitWithinShare(run, [...own, ...(await prepareJobs(run, await sync(woken, reread)))]);
 
   const { planned, workers } = await planWithWorkers(run, jobs, new Set(jobs.flatMap(peopleIn)));
   const steps = await bundleAsks(run, planned);
@@ -210,7 +210,11 @@ function peopleIn({ transition: { next }, roster }: StoredJob): readonly Account
 }
 
 /** Relays bundles and on-call work first. A bundle is urgent because it notifies a person of many work items. */
-async function relay(deps: RouterDeps, steps: readonly StoredStep[], clicked: ClickedRow | undefined): Promise<void> {
+async function queueRelaysOfSteps(
+  deps: RouterDeps,
+  steps: readonly StoredStep[],
+  clicked: ClickedRow | undefined,
+): Promise<void> {
   const own = clicked && recordOfToken(clickedRowKey(clicked));
   if (own !== undefined) await deps.queue.push('relay', { id: own, clicked });
   const unrelayed = steps.filter(({ stored, transition }) => stored.outbox.length + transition.events.length > 0);

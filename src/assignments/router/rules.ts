@@ -12,16 +12,16 @@ export type RulesDeps = { tables: Pick<Tables, 'loadSpace' | 'loadRules'>; pools
 
 /** Looks up each space's rules and the switches once. */
 export function openRules({ tables, pools }: RulesDeps) {
-  const listedPools = lazily(pools.list);
+  const listPools = lazily(pools.list);
 
   /** `fields` and `approvals` list what must be read to match a work item. */
-  const tableIn = lazilyFor(async (spaceId: string) => {
+  const loadTable = lazilyFor(async (spaceId: string) => {
     const space = await tables.loadSpace(spaceId);
     const rules = space?.isOn ? await tables.loadRules(space) : [];
     const approvals = approvalsTestedBy(rules);
-    const inForce = lazily(async (): Promise<RulesInForce | undefined> => {
+    const loadRulesInForce = lazily(async (): Promise<RulesInForce | undefined> => {
       if (!space?.isOn) return undefined;
-      const switches = { space: positionOf(space), pools: await listedPools() };
+      const switches = { space: positionOf(space), pools: await listPools() };
       const toTable = (some: readonly RoutingRule[]): Table => ({
         rules: some,
         match: compileTable(some, space.priorities),
@@ -38,8 +38,8 @@ export function openRules({ tables, pools }: RulesDeps) {
         testsApprovals: approvals.length > 0,
       };
     });
-    return { space, fields: fieldsFor(space, rules), approvals, inForce };
+    return { space, fields: fieldsFor(space, rules), approvals, loadRulesInForce };
   });
 
-  return { listedPools, tableIn };
+  return { listPools, loadTable };
 }

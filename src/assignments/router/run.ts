@@ -66,13 +66,13 @@ export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()
     isLicensed: lazily(deps.isLicensed),
     fetchOwnAccount: lazily(deps.jira.fetchOwnAccount),
 
-    team: once(async (poolId: string, spaceKey: string) => {
+    loadTeam: once(async (poolId: string, spaceKey: string) => {
       const team = (await teams.load(poolId, spaceKey))?.(at);
       return team?.isLeadOut ? { ...team, ...(await findStandIns(deps, team, at)) } : team;
     }),
-    contactsFor: once((id: string, lead: AccountId) => findStandIns(deps, { id, lead }, at, { skipsDelegates: true })),
+    findContacts: once((id: string, lead: AccountId) => findStandIns(deps, { id, lead }, at, { skipsDelegates: true })),
     fetchPresence: once((id: AccountId) => teams.fetchPresence(id, at)),
-    accessOf: lazilyFor(
+    fetchAccess: lazilyFor(
       (assignment: Assignment, id: AccountId) => access.diagnose(subjectOf(assignment), id),
       ({ item }, id) => `${item.key} ${item.security} ${id}`,
     ),

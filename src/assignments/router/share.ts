@@ -18,7 +18,7 @@ export function waitForShare(t: AssignmentTransition): AssignmentTransition {
 }
 
 /** Returns the work that has waited for this hour, but doesn't fit into its share either, and so needn't be read. */
-export async function stillWaiting(
+export async function findStillWaiting(
   { quota, at }: RouterRun,
   all: readonly StoredAssignment[],
 ): Promise<readonly StoredAssignment[]> {

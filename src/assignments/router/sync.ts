@@ -31,11 +31,11 @@ import { PROPERTY_KEY } from '../notify/state-property';
 import type { AssignedItem, Assignment, HolderSearch } from '../schema/assignment-schema';
 import type { StoredAssignment } from '../store/store';
 import type { CheckedClicks } from './commands';
-import { compareItem, compareProperty, explain } from './compare';
+import { fetchExplanation, reconcileItem, repairProperty } from './compare';
 import { openFacts } from './fresh-facts';
 import type { RouterRun } from './run';
 import { FIRST_LOOK_SECONDS } from './second-looks';
-import { stillWaiting, waitForShare } from './share';
+import { findStillWaiting, waitForShare } from './share';
 
 /** An assignment after the necessary reads from and writes to Jira. */
 export type SyncedAssignment = {
@@ -106,7 +106,7 @@ export function createSync(run: RouterRun): Sync {
   /** Held work from an earlier version is read once, if it can have a due time. */
   async function lacksUrgency(state: Assignment): Promise<boolean> {
     if (state.attention !== undefined || !isWatched(state)) return false;
-    return dueTimesOf(state).length > 0 || Boolean((await run.tableIn(state.item.space)).space?.slaFields?.length);
+    return dueTimesOf(state).length > 0 || Boolean((await run.loadTable(state.item.space)).space?.slaFields?.length);
   }
 
   async function needsNextStep(state: Assignment): Promise<boolean> {
@@ -125,7 +125,7 @@ export function createSync(run: RouterRun): Sync {
   /** Jira sends no event when it has calculated SLAs, so new work that is waiting without one is read again. */
   async function mayHaveNewSla({ item, search }: Assignment, lookAt: Instant): Promise<boolean> {
     if (lookAt > at || search?.demand?.brief?.sla !== undefined || at - item.createdAt > SLA_LAG_MS) return false;
-    return Boolean((await run.tableIn(item.space)).space?.slaFields?.length);
+    return Boolean((await run.loadTable(item.space)).space?.slaFields?.length);
   }
 
   async function needsFields(state: Assignment, { phase, since }: HolderSearch): Promise<boolean> {
@@ -143,17 +143,17 @@ export function createSync(run: RouterRun): Sync {
     const { matched, routing, search, item } = state;
     if (routing === undefined || !dependsOnFacts(state) || isStarted(state) || (search && isPassedOn(search)))
       return false;
-    const { space } = await run.tableIn(item.space);
+    const { space } = await run.loadTable(item.space);
     return space?.isOn === true && space.tableVersion !== (matched ?? routing).table;
   }
 
   async function hasLostRule({ routing, item }: Assignment): Promise<boolean> {
-    const { space } = await run.tableIn(item.space);
-    return routing?.table !== space?.tableVersion || poolPosition(await run.listedPools(), routing?.pool) === 'off';
+    const { space } = await run.loadTable(item.space);
+    return routing?.table !== space?.tableVersion || poolPosition(await run.listPools(), routing?.pool) === 'off';
   }
 
-  async function readAll(all: readonly StoredAssignment[], reread: ReadonlySet<string>): Promise<void> {
-    const tables = await inParallel(MAX_CONCURRENT, all, ({ state }) => run.tableIn(state.item.space));
+  async function fetchAndSyncAll(all: readonly StoredAssignment[], reread: ReadonlySet<string>): Promise<void> {
+    const tables = await inParallel(MAX_CONCURRENT, all, ({ state }) => run.loadTable(state.item.space));
     const fields = [...new Set([...new Set(tables)].flatMap((table) => table.fields))];
     const fetched = jira
       .fetchWorkItems(
@@ -167,13 +167,13 @@ export function createSync(run: RouterRun): Sync {
       const before = reread.has(stored.id) ? withAccessRecheck(unchanged(stored)) : unchanged(stored);
       await finish(before, async () => {
         const workItem = (await fetched).get(stored.state.item.id);
-        return syncOne(before, workItem && (await withTestedApprovals(workItem, stored.state)), reread.has(stored.id));
+        return syncOne(before, workItem && (await addTestedApprovals(workItem, stored.state)), reread.has(stored.id));
       });
     });
   }
 
-  async function withTestedApprovals(workItem: WorkItem, { item }: Assignment): Promise<TestedWorkItem> {
-    const { approvals } = await run.tableIn(item.space);
+  async function addTestedApprovals(workItem: WorkItem, { item }: Assignment): Promise<TestedWorkItem> {
+    const { approvals } = await run.loadTable(item.space);
     return approvals.length === 0
       ? workItem
       : { ...workItem, approvals: await run.approvalFacts.on(item.id, approvals) };
@@ -211,32 +211,34 @@ export function createSync(run: RouterRun): Sync {
   ): Promise<SyncedAssignment> {
     const { item: known, postponed } = stored.state;
     if (workItem === undefined) return { stored, transition: run.markHidden(transition, postponed?.since) };
-    const { space } = await run.tableIn(idOf(workItem.fields.project) ?? known.space);
+    const { space } = await run.loadTable(idOf(workItem.fields.project) ?? known.space);
     const item = toItem(workItem, space, known);
     if (lagsBehind(item, stored.state)) throw new TransientError('jira lags');
 
-    const explanation = await explain(run, transition, item, space);
-    const read = await compareItem(transition, item, explanation, (t, found) =>
+    const explanation = await fetchExplanation(run, transition, item, space);
+    const read = await reconcileItem(transition, item, explanation, (t, found) =>
       openFacts(run, [stored]).applyImplicitAccept(t, found),
     );
-    const seen = checksProperty(stored, isComparison) ? await compareProperty(run, read, workItem) : read;
+    const seen = checksProperty(stored, isComparison) ? await repairProperty(run, read, workItem) : read;
     const written = needsWrite(seen.next, isComparison) && !run.isLate() ? await write(seen, postponed?.since) : seen;
     return {
       stored,
       transition: written,
       // Discard the fields after a move, because the new space's rules may need different ones.
       workItem: item.space === known.space ? workItem : undefined,
-      hiddenFrom: await withoutAccess(written.next),
+      hiddenFrom: await findPeopleWithoutAccess(written.next),
     };
   }
 
   /** Access is checked on each read, because the members of a security level change without an event. */
-  async function withoutAccess(state: Assignment): Promise<readonly AccountId[]> {
+  async function findPeopleWithoutAccess(state: Assignment): Promise<readonly AccountId[]> {
     if (state.item.security === undefined) return [];
-    const { space } = await run.tableIn(state.item.space);
+    const { space } = await run.loadTable(state.item.space);
     if (state.routing === undefined && !(space?.isOn && isHeldOutsideRules(state, space.since))) return [];
     return (
-      await inParallel(2, holderAndNominee(state), async (id) => ((await run.accessOf(state, id)) === 'no' ? [id] : []))
+      await inParallel(2, holderAndNominee(state), async (id) =>
+        (await run.fetchAccess(state, id)) === 'no' ? [id] : [],
+      )
     ).flat();
   }
 
@@ -248,7 +250,7 @@ export function createSync(run: RouterRun): Sync {
     const { holder, item } = t.next;
     const isUnchecked = item.security !== undefined || holder?.how === 'chosen' || holder?.how === 'taken-over';
     const access =
-      holder !== undefined && holder.how !== 'jira' && isUnchecked ? await run.accessOf(t.next, holder.id) : 'yes';
+      holder !== undefined && holder.how !== 'jira' && isUnchecked ? await run.fetchAccess(t.next, holder.id) : 'yes';
     if (access === 'no') return refuseHolder(t, 'cannot-see');
     return assign(access === 'yes' ? t : set(t, { isAccessUnknown: true }), failingSince);
   }
@@ -273,7 +275,7 @@ export function createSync(run: RouterRun): Sync {
     }
   }
 
-  function mayWrite(): boolean {
+  function takeWriteSlot(): boolean {
     writes += 1;
     return writes <= WRITES_PER_RUN;
   }
@@ -293,7 +295,7 @@ export function createSync(run: RouterRun): Sync {
   }
 
   async function keepWaiting(all: readonly StoredAssignment[]): Promise<void> {
-    for (const stored of await stillWaiting(run, all))
+    for (const stored of await findStillWaiting(run, all))
       done.set(keyOf(stored), { stored, transition: waitForShare(unchanged(stored).transition) });
   }
 
@@ -302,13 +304,13 @@ export function createSync(run: RouterRun): Sync {
     const toRead: StoredAssignment[] = [];
     for (const stored of all.filter((each) => !done.has(keyOf(each)))) {
       if (!(await needsRead(stored, reread))) done.set(keyOf(stored), unchanged(stored));
-      else if (!needsWrite(stored.state, reread.has(stored.id)) || mayWrite()) toRead.push(stored);
+      else if (!needsWrite(stored.state, reread.has(stored.id)) || takeWriteSlot()) toRead.push(stored);
       else deferWrite(stored);
     }
     const due = toRead.filter(({ id }) => !reread.has(id));
     await inParallel(MAX_CONCURRENT, due, (stored) => writeAfterClick(stored, clickReads?.get(stored.id)));
     const left = toRead.filter((stored) => !done.has(keyOf(stored)));
-    if (left.length > 0) await readAll(left, reread);
+    if (left.length > 0) await fetchAndSyncAll(left, reread);
     return all.flatMap((stored) => done.get(keyOf(stored)) ?? []);
   };
 }

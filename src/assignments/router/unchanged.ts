@@ -28,9 +28,9 @@ export async function findUnchanged(
     state.item.updatedAt > since || hasTurn(state, since, run.at) || (await dependsOnRead(run, state)) ? [] : [state],
   );
   try {
-    const matching = await confirmByCounts(quiet.flat(), (some) => run.jira.countMatches(asKnown(some)));
+    const matching = await confirmByCounts(quiet.flat(), (some) => run.jira.countMatches(knownStateJql(some)));
     const ids = matching.map(({ item }) => item.id);
-    const edited = await editedAmong(run, ids, since);
+    const edited = await findEdited(run, ids, since);
     return ids.filter((id) => !edited.includes(id)).map(assignmentId);
   } catch (error) {
     if (!(error instanceof PermanentError)) throw error;
@@ -46,7 +46,7 @@ function hasTurn({ item }: Assignment, since: Instant, now: Instant): boolean {
 /** Whether the router may act on a read even though no one has edited the work item. */
 async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean> {
   const { item, holder, routing, matched, search, postponed } = state;
-  const { space } = await run.tableIn(item.space);
+  const { space } = await run.loadTable(item.space);
   if (space?.key !== spaceKeyOf(item) || postponed !== undefined || isWriteRefused(state)) return true;
   if (nomineeOf(state) !== undefined || search?.hiddenFrom?.length) return true;
   // The members of a security level change without an event.
@@ -58,7 +58,7 @@ async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean
 }
 
 /** Matches the work items that are still in their space, and still have the property that Baton wrote. */
-function asKnown(all: readonly Assignment[]): string {
+function knownStateJql(all: readonly Assignment[]): string {
   const groups = new Map<string, readonly string[]>();
   for (const state of all) {
     const clause = [`project = ${state.item.space}`, ...propertyClauses(state)].join(' AND ');
@@ -77,11 +77,7 @@ function propertyClauses(assignment: Assignment): readonly string[] {
   ];
 }
 
-async function editedAmong(
-  { jira, at }: RouterRun,
-  ids: readonly string[],
-  since: Instant,
-): Promise<readonly string[]> {
+async function findEdited({ jira, at }: RouterRun, ids: readonly string[], since: Instant): Promise<readonly string[]> {
   if (ids.length === 0) return [];
   const minutes = Math.ceil((at - since + OVERLAP_MS) / MINUTE_MS);
   const jql = `id in (${ids.join(',')}) AND updated >= "-${minutes}m"`;

@@ -18,7 +18,7 @@ import { type RoutingTask, routingTask } from '../store/tasks';
 import { countUnreadable, createLongReviews, REVIEW_TRIES } from './long-reviews';
 import { queueRelays } from './relays';
 import type { Router } from './router';
-import { type LeadDeps, poolsAffectedByAbsence, poolsToWake, withPartnerPools } from './waking';
+import { addPartnerPools, findPoolsAffectedByAbsence, findPoolsToWake, type LeadDeps } from './waking';
 
 type Deps = SpaceSearchDeps &
   LeadDeps &
@@ -34,9 +34,9 @@ type TaskOf<Type extends RoutingTask['type']> = Extract<RoutingTask, { type: Typ
 export type RoutingUpkeep = {
   run(task: Exclude<RoutingTask, { type: 'refresh-schedules' }>): Promise<void>;
   /** Finds changes whose event was lost, waiting work whose wake-up was lost, and reviews whose task was lost. */
-  hourly(): Promise<void>;
+  runHourly(): Promise<void>;
   /** Looks up groups and spaces again, and compares each open assignment with Jira. */
-  daily(): Promise<void>;
+  runDaily(): Promise<void>;
 };
 
 const SCHEDULES_PER_TASK = 5;
@@ -65,7 +65,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     if (space?.isOn && clock.now() - space.since < JUST_TURNED_ON_MS) {
       await pushPaced([{ type: 'search-space', space: space.id, what: 'assigned' }]);
     }
-    const lists = (await listsIn(scope)).map((list) => ({ ...list, reads }));
+    const lists = (await findListsToReview(scope)).map((list) => ({ ...list, reads }));
     // Turning routing off doesn't wait for the site's share.
     await reviewLists(space?.isOn ? 'bulk' : 'prompt', lists);
     if (scope.person !== undefined) await reviewUnrouted(toAccountId(scope.person));
@@ -93,17 +93,17 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   }
 
   /** For a person or a pool, includes the work that may be waiting for them. */
-  async function listsIn(scope: ReviewScope): Promise<readonly ListToRead[]> {
+  async function findListsToReview(scope: ReviewScope): Promise<readonly ListToRead[]> {
     const { person, pool } = scope;
-    if (person !== undefined) return listsAround(toAccountId(person));
+    if (person !== undefined) return findListsForPerson(toAccountId(person));
     if (pool === undefined) return openListsOf(scope);
-    const partners = (await withPartnerPools(deps, [pool])).filter((id) => id !== pool);
+    const partners = (await addPartnerPools(deps, [pool])).filter((id) => id !== pool);
     return [...openListsOf(scope), ...partners.flatMap(unplacedListsOf)];
   }
 
-  async function listsAround(person: AccountId): Promise<readonly ListToRead[]> {
-    const led = await poolsAffectedByAbsence(deps, person);
-    const others = (await poolsToWake(deps, new Set([person]))).filter((pool) => !led.includes(pool));
+  async function findListsForPerson(person: AccountId): Promise<readonly ListToRead[]> {
+    const led = await findPoolsAffectedByAbsence(deps, person);
+    const others = (await findPoolsToWake(deps, new Set([person]))).filter((pool) => !led.includes(pool));
     return [
       { name: 'offered', scope: { person } },
       { name: 'open', scope: { person } },
@@ -127,7 +127,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
 
   /** Compares each open assignment with Jira, searches for work items that have none, and looks at each schedule. */
   async function reconcile({ startedAt }: TaskOf<'reconcile'>): Promise<void> {
-    const spaces = await routedSpaces();
+    const spaces = await loadRoutedSpaceIds();
     const poolIds = (await pools.list()).map(({ id }) => id);
     await progress.begin(startedAt, spaces);
     await pushPaced(
@@ -143,7 +143,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   }
 
   async function searchMoved(): Promise<void> {
-    const ids = await findMovedOffers(deps.jira, await routedSpaces());
+    const ids = await findMovedOffers(deps.jira, await loadRoutedSpaceIds());
     if (ids.length > 0) await pushPaced(reviewsOf(ids, true));
   }
 
@@ -172,7 +172,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     return lookup.status === 'fulfilled' && lookup.value === undefined;
   }
 
-  const routedSpaces = async (): Promise<readonly string[]> =>
+  const loadRoutedSpaceIds = async (): Promise<readonly string[]> =>
     (await tables.loadSpaces()).filter(({ isOn }) => isOn).map(({ id }) => id);
 
   return {
@@ -198,7 +198,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
       }
     },
 
-    async hourly() {
+    async runHourly() {
       const all = await tables.loadSpaces();
       if (all.length === 0) return;
       const busyLanes = await longReviews.resume();
@@ -211,7 +211,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
       if (!busyLanes.includes('waiting')) await reviewLists('waiting', [{ name: 'waiting', scope: {} }]);
     },
 
-    async daily() {
+    async runDaily() {
       const withGroups = (await pools.loadAll()).filter(({ groups }) => groups.length > 0);
       const ofSpace = ({ id: space, isOn }: { id: string; isOn: boolean }): readonly RoutingTask[] => [
         { type: 'refresh-routing', scope: { space } },

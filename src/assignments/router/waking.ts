@@ -20,25 +20,29 @@ export type LeadDeps = { clock: Clock; delegations: Pick<Delegations, 'loadRules
 const MAX_CONCURRENT = 4;
 
 /** The work that could be offered to these people, up to `most` work items per pool. */
-export async function workFor(deps: Deps, people: ReadonlySet<AccountId>, most: number): Promise<readonly string[]> {
-  const lists = await inParallel(MAX_CONCURRENT, await poolsToWake(deps, people), (pool) =>
-    unplacedIn(deps, pool, most),
+export async function findWorkToWake(
+  deps: Deps,
+  people: ReadonlySet<AccountId>,
+  most: number,
+): Promise<readonly string[]> {
+  const lists = await inParallel(MAX_CONCURRENT, await findPoolsToWake(deps, people), (pool) =>
+    listUnplaced(deps, pool, most),
   );
   return [...new Set(lists.flat())];
 }
 
 /** The pools whose work could be offered to these people. Empty if no work waits anywhere. */
-export async function poolsToWake(deps: Deps, people: ReadonlySet<AccountId>): Promise<readonly string[]> {
-  if (people.size === 0 || (await unplacedIn(deps, undefined, 1)).length === 0) return [];
+export async function findPoolsToWake(deps: Deps, people: ReadonlySet<AccountId>): Promise<readonly string[]> {
+  if (people.size === 0 || (await listUnplaced(deps, undefined, 1)).length === 0) return [];
   const theirs = (await deps.pools.loadAll()).filter(({ members }) => members.some(({ id }) => people.has(id)));
-  return withPartnerPools(
+  return addPartnerPools(
     deps,
     theirs.map(({ id }) => id),
   );
 }
 
 /** The pools where this person's absence may change who decides: pools they lead, and pools whose lead is away. */
-export async function poolsAffectedByAbsence(
+export async function findPoolsAffectedByAbsence(
   { pools, delegations, clock }: Deps & LeadDeps,
   person: AccountId,
 ): Promise<readonly string[]> {
@@ -48,11 +52,11 @@ export async function poolsAffectedByAbsence(
   return all.filter(({ lead }) => lead === person || isAway(lead)).map(({ id }) => id);
 }
 
-const unplacedIn = async ({ queries }: Deps, pool: string | undefined, most: number): Promise<readonly string[]> =>
+const listUnplaced = async ({ queries }: Deps, pool: string | undefined, most: number): Promise<readonly string[]> =>
   (await Promise.all([queries.listIds('waiting', { pool }, most), queries.listRestingIds({ pool }, most)])).flat();
 
 /** Work is listed under one pool, but a rule can pass it between its first pool and its fallback pool. */
-export async function withPartnerPools({ pools, tables }: Deps, ids: readonly string[]): Promise<readonly string[]> {
+export async function addPartnerPools({ pools, tables }: Deps, ids: readonly string[]): Promise<readonly string[]> {
   const listed = await pools.list();
   const spacesOf = (areOwn: boolean) => listed.flatMap(({ id, spaces }) => (ids.includes(id) === areOwn ? spaces : []));
   const shared = [...new Set(spacesOf(true))].filter((space) => spacesOf(false).includes(space));

@@ -10,7 +10,10 @@ import { waitForShare } from './share';
 const NEW_WORK: readonly HolderSearch['cause'][] = ['created', 'moved', 'reopened', 'asked'];
 
 /** Lets the least urgent new work wait if the site's share has no room for all of it. */
-export async function withinShare({ quota }: RouterRun, jobs: readonly StoredJob[]): Promise<readonly StoredJob[]> {
+export async function admitWithinShare(
+  { quota }: RouterRun,
+  jobs: readonly StoredJob[],
+): Promise<readonly StoredJob[]> {
   const wanted = jobs.filter(needsShare).toSorted(compareJobs);
   if (wanted.length === 0) return jobs;
   const room = await quota.loadRoom('routing');
