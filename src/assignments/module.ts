@@ -76,7 +76,8 @@ export const assignments = {
   onDelegationsChanged: async (services, person) =>
     (await openAssignments(services)).assignments.queueReview({ person }),
 
-  inbox: async (services, account) => (await import('./slack/inbox')).workOf(await openAssignments(services), account),
+  inbox: async (services, account) =>
+    (await import('./slack/inbox')).loadInboxEntries(await openAssignments(services), account),
   templates: async () => ({
     Assignments: (await import('./notify/catalog')).workCatalog,
     'On call': (await import('./on-call/notify/catalog')).onCallCatalog,

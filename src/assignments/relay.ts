@@ -18,7 +18,7 @@ import { SITE_ROWS } from '../site/subjects/products';
 import type { Subjects } from '../site/subjects/subjects';
 import type { Pools } from './definition/pools';
 import { propertyWriteKey } from './notify/keys';
-import { type ForbiddenNoticeDeps, forbiddenNotices } from './notify/planning/forbidden-notices';
+import { claimForbiddenNotices, type ForbiddenNoticeDeps } from './notify/planning/forbidden-notices';
 import { type Events, plan } from './notify/planning/plan';
 import { toRefusedClick } from './notify/slack/answers';
 import { createSnapshots } from './notify/snapshot';
@@ -37,7 +37,7 @@ type Deps = ForbiddenNoticeDeps & {
   directory: Pick<Directory, 'find'>;
   subjects: Pick<Subjects, 'putProperty'>;
   pools: Pick<Pools, 'load'>;
-  bundles: Pick<BundleNotifier, 'membersChanged'>;
+  bundles: Pick<BundleNotifier, 'syncMembers'>;
 };
 
 /** Turns assignment events into messages, audit entries and updates to the Jira property. */
@@ -45,13 +45,13 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
   const { store, clock, log, notify, directory, subjects, pools, bundles } = deps;
   const records = createRecords({ store, clock, codec: assignmentCodec });
   const refusals = new Map<string, Promise<void>>();
-  const poolOf = lazilyFor(pools.load);
-  const snapshotOf = createSnapshots({ directory, audit: createAudit(deps), poolOf, load: records.load });
+  const loadPool = lazilyFor(pools.load);
+  const buildSnapshot = createSnapshots({ directory, audit: createAudit(deps), loadPool, load: records.load });
 
   async function notifyAbout(stored: StoredAssignment, events: Events): Promise<void> {
-    const snapshot = withCause(stored.outbox, await snapshotOf(stored));
+    const snapshot = withCause(stored.outbox, await buildSnapshot(stored));
     const { created, ...rest } = plan(stored.state, events);
-    await notify(snapshot, { ...rest, created: [...created, ...(await forbiddenNotices(deps, stored, events))] });
+    await notify(snapshot, { ...rest, created: [...created, ...(await claimForbiddenNotices(deps, stored, events))] });
     if (events.some(({ event }) => 'refusal' in event && event.refusal !== undefined))
       await saveRefusedWrite(deps, { record: stored.id, subjectKey: stored.state.item.key });
     if (changesProperty(stored.state, events)) await updateProperty(snapshot);
@@ -88,7 +88,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
   async function prepareRelay(ids: readonly string[]): Promise<(id: string) => Promise<void>> {
     const values = await store.getMany([...new Set(ids)].map((key) => ({ entity: 'assignment', key })));
     const batch = [...values.values()].flatMap(parseIfReadable);
-    const noteBatch = lazilyFor((bundle: string) => bundles.membersChanged(bundle, batch));
+    const noteBatch = lazilyFor((bundle: string) => bundles.syncMembers(bundle, batch));
 
     async function dispatchEvents(
       stored: StoredAssignment,
@@ -98,7 +98,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
       await notifyAbout(stored, events);
       await deps.publish(assignmentPublication(stored, events));
       for (const bundle of stored.state.asks.flatMap((ask) => ask.bundle ?? [])) {
-        await (batch.includes(stored) ? noteBatch(bundle) : bundles.membersChanged(bundle, [stored]));
+        await (batch.includes(stored) ? noteBatch(bundle) : bundles.syncMembers(bundle, [stored]));
       }
     }
 
@@ -111,7 +111,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
     prepareRelay,
     async snapshot(id) {
       const stored = await records.load(id);
-      return stored && snapshotOf(stored);
+      return stored && buildSnapshot(stored);
     },
   };
 }

@@ -3,7 +3,7 @@ import { parseStored, toStored } from '../../src/approvals/definition/definition
 import { queuedCommand } from '../../src/approvals/slack/commands';
 import { approvalCodec } from '../../src/approvals/store/store';
 import { createSubjectIndex } from '../../src/approvals/store/subject-index';
-import { order } from '../../src/assignments/slack/queued-commands';
+import { queuedCommandSchema } from '../../src/assignments/slack/queued-commands';
 import { assignmentCodec } from '../../src/assignments/store/store';
 import { createAudit, toAuditWrite } from '../../src/base/ledger/audit';
 import { ENTITIES, type EntityName } from '../../src/base/ports';
@@ -181,7 +181,7 @@ it('reads every queued command', () => {
     const { record, what } = read.slack;
     const isApproval = record.startsWith('apr-');
     const type = isApproval && what.type === 'reassign' ? 'reassign-in-slack' : what.type;
-    const command = isApproval ? queuedCommand(pendingApproval(), what) : order.parse(what);
+    const command = isApproval ? queuedCommand(pendingApproval(), what) : queuedCommandSchema.parse(what);
     expect(command).toMatchObject({ ...expected.slack.what, type });
   }
 });

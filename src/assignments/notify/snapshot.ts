@@ -39,7 +39,7 @@ import { choiceReasonTextsInRound } from './words';
 type Deps = {
   directory: Pick<Directory, 'find'>;
   audit: Pick<Audit, 'read'>;
-  poolOf: Pools['load'];
+  loadPool: Pools['load'];
   load: (id: string) => Promise<StoredAssignment | undefined>;
 };
 
@@ -47,26 +47,26 @@ type Deps = {
 export function createSnapshots({
   directory,
   audit,
-  poolOf,
+  loadPool,
   load,
 }: Deps): (stored: StoredAssignment) => Promise<Snapshot> {
   /** The destination of the open offer. A message that was already posted stays where it is. */
-  async function deliveryOf(assignment: Assignment): Promise<Delivery> {
+  async function resolveDelivery(assignment: Assignment): Promise<Delivery> {
     const { routing, asks } = assignment;
     const isOwnOffer =
       offerOf(assignment) !== undefined &&
       asks.find(({ round }) => round === offerOf(assignment)?.round)?.bundle === undefined;
-    const channel = routing && isOwnOffer ? (await poolOf(routing.pool))?.channel : undefined;
+    const channel = routing && isOwnOffer ? (await loadPool(routing.pool))?.channel : undefined;
     if (channel === undefined) return DIRECT;
     return { mode: 'channel', workspace: channel.workspace, channel: { id: channel.id, name: channel.name } };
   }
 
-  async function eventOf({ id, outbox }: StoredAssignment, sequence: number): Promise<AssignmentEvent> {
+  async function loadEvent({ id, outbox }: StoredAssignment, sequence: number): Promise<AssignmentEvent> {
     const entry = outbox.find((each) => each.sequence === sequence) ?? (await audit.read(id, [sequence])).get(sequence);
     return readOrThrow(assignmentEvent, entry?.event, 'event of a notice');
   }
 
-  async function contentOf(
+  async function buildContent(
     stored: StoredAssignment,
     row: Notification,
     medium: 'slack' | 'email',
@@ -80,20 +80,20 @@ export function createSnapshots({
     }
     const emailed = medium === 'email' && row.topic === 'assigned' && assignedEmail(stored.state, row.round, reader);
     if (emailed) return visibleContent(row, view, emailed);
-    return visibleContent(row, view, await statementFor(stored, row));
+    return visibleContent(row, view, await buildStatement(stored, row));
   }
 
-  async function statementFor(stored: StoredAssignment, row: Notification): Promise<WorkContent> {
+  async function buildStatement(stored: StoredAssignment, row: Notification): Promise<WorkContent> {
     const reader = readerOf(row);
     const notice = noticeTypeOf(row);
     return notice?.content !== undefined && reader !== undefined
-      ? notice.content(stored.state, await eventOf(stored, eventSequence(row)), reader)
+      ? notice.content(stored.state, await loadEvent(stored, eventSequence(row)), reader)
       : statementOf(stored.state, row);
   }
 
-  return async function snapshotOf(stored) {
+  return async function buildSnapshot(stored) {
     const { id, sequence, state } = stored;
-    const delivery = await deliveryOf(state);
+    const delivery = await resolveDelivery(state);
     return {
       ...rulesOf(state),
       record: id,
@@ -109,7 +109,7 @@ export function createSnapshots({
         return asks.length === 0 ? undefined : { readers, round, delivery: where };
       },
       texts: {
-        ...textsOf(directory, ASSIGNMENT_BUTTONS, (row, medium) => contentOf(stored, row, medium)),
+        ...textsOf(directory, ASSIGNMENT_BUTTONS, (row, medium) => buildContent(stored, row, medium)),
         comment: (context) => commentOf(assignmentView(state, accessIn(context.row)), context),
         async properties() {
           const { key, value } = propertyOf(((await load(id)) ?? stored).state);

@@ -15,7 +15,7 @@ import { execute } from '../core/execute';
 import { type AssignmentTransition, begin, emit } from '../core/transition';
 import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentClick } from '../schema/event-schema';
-import { withAccount } from '../slack/queued-commands';
+import { resolveChosenAccount } from '../slack/queued-commands';
 import { type ProcessedAssignment, type ResultsDeps, reportResults } from '../slack/results';
 import type { Assignments } from '../store/assignments';
 import type { StoredAssignment } from '../store/store';
@@ -53,7 +53,7 @@ export function createCommands(deps: Deps) {
   const { records } = assignments;
 
   async function lookUp({ command }: AssignmentClick, assignment: Assignment, facts: FreshFacts) {
-    const named = await withAccount(command, people.trust);
+    const named = await resolveChosenAccount(command, people.trust);
     return named.ok
       ? { command: named.value, actor: await facts.verifyActor(assignment, named.value) }
       : { command, actor: named };

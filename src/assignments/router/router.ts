@@ -62,7 +62,7 @@ const MAX_WOKEN = 200;
 export function createRouter(
   deps: RouterDeps & {
     commands: Pick<AssignmentCommands, 'processClicks'>;
-    memberClicks: Pick<MemberClicks, 'passOnTo'>;
+    memberClicks: Pick<MemberClicks, 'forwardClicksToMembers'>;
   },
 ): Router {
   const hold = createLease(deps);
@@ -94,7 +94,7 @@ export function createRouter(
     const over = loaded.filter(
       ({ state: { search } }) => search && 'to' in search.phase && search.phase.until <= run.at,
     );
-    return over.length > 0 && (await deps.memberClicks.passOnTo(over)) ? loadReadable(run, ids) : loaded;
+    return over.length > 0 && (await deps.memberClicks.forwardClicksToMembers(over)) ? loadReadable(run, ids) : loaded;
   }
 
   async function work(

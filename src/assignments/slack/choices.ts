@@ -26,12 +26,12 @@ const MAX_OPTIONS = 100;
 export const option = (value: string, text: string): PlainTextOption => ({ value, text: plain(text, 75) });
 
 /** The options for passing these work items on: colleagues in their pool, and other pools. */
-export async function destinationsOf(
+export async function buildDestinationOptions(
   deps: FormChoiceDeps,
   all: readonly Assignment[],
   except: readonly (AccountId | undefined)[],
 ): Promise<PlainTextOption[]> {
-  const [people, pools] = await Promise.all([colleaguesOf(deps, all), deps.pools.list()]);
+  const [people, pools] = await Promise.all([listColleagues(deps, all), deps.pools.list()]);
   const usable = pools.filter((pool) => all.every(({ item }) => isUsableIn(pool, item.space)));
   const others = usable.filter(({ id }) => all.some(({ routing }) => routing?.pool !== id)).slice(0, MAX_OPTIONS - 1);
   return [
@@ -44,8 +44,11 @@ export async function destinationsOf(
 }
 
 /** The options for the lead. Load and absence are shown as notes, and don't exclude anyone. */
-export async function assigneesOf(deps: FormChoiceDeps, all: readonly Assignment[]): Promise<PlainTextOption[]> {
-  const people = (await colleaguesOf(deps, all)).slice(0, MAX_OPTIONS - 1);
+export async function buildAssigneeOptions(
+  deps: FormChoiceDeps,
+  all: readonly Assignment[],
+): Promise<PlainTextOption[]> {
+  const people = (await listColleagues(deps, all)).slice(0, MAX_OPTIONS - 1);
   const workers = await loadWorkers(
     deps.store,
     people.map(({ id }) => id),
@@ -57,7 +60,7 @@ export async function assigneesOf(deps: FormChoiceDeps, all: readonly Assignment
 }
 
 /** The pool members that Jira accepts as assignees, sorted by name. */
-async function colleaguesOf(
+async function listColleagues(
   { teams, profiles, clock }: FormChoiceDeps,
   all: readonly Assignment[],
 ): Promise<readonly Colleague[]> {

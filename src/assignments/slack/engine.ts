@@ -14,7 +14,7 @@ import type { Assignment } from '../schema/assignment-schema';
 import type { Assignments } from '../store/assignments';
 import { assignmentCodec, type StoredAssignment } from '../store/store';
 import type { WorkForms } from './forms';
-import { order, parseQueuedCommand, type QueuedCommand } from './queued-commands';
+import { parseQueuedCommand, type QueuedCommand, queuedCommandSchema } from './queued-commands';
 import { createClickSubmit } from './submit';
 
 export type AssignmentClickDeps = {
@@ -39,7 +39,7 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
     return ok({ ...outcome.value, queueCheck: (clicked) => assignments.queueCheck([id], clicked) });
   }
 
-  async function formFor(state: Assignment, action: UserAction): ReturnType<SlackRecord['buildForm']> {
+  async function buildForm(state: Assignment, action: UserAction): ReturnType<SlackRecord['buildForm']> {
     const { action: form } = action;
     if (!isKeyOf(ASSIGNMENT_FORMS, form)) return err(refusedBy('message-unknown'));
     const what = parseQueuedCommand(action);
@@ -49,7 +49,7 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
     const code = refusalOf(state, type === 'assign' ? { ...what.value, type, to: by } : what.value);
     const refusal = code && toRefusedClick(code, state, what.value);
     if (refusal !== undefined && refusal.input !== INPUT.reason) return err(refusal);
-    return ok(await forms.forAssignment(form, state, by, refusal !== undefined));
+    return ok(await forms.buildAssignmentForm(form, state, by, refusal !== undefined));
   }
 
   function toRecord(current: StoredAssignment): SlackRecord {
@@ -67,13 +67,13 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
             store(id, what.value, { ...commandId, ...receipt }, { attempts, current }),
         });
       },
-      buildForm: (action) => formFor(state, action),
+      buildForm: (action) => buildForm(state, action),
     };
   }
 
   return {
     parse: async (stored) => toRecord(assignmentCodec.parse(stored)),
     run: (id, what, commandId, receipt) =>
-      store(id, readOrThrow(order, what, 'Slack command'), { ...commandId, ...receipt }),
+      store(id, readOrThrow(queuedCommandSchema, what, 'Slack command'), { ...commandId, ...receipt }),
   };
 }

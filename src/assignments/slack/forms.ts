@@ -20,26 +20,31 @@ import {
 } from '../notify/slack/actions';
 import { poolNameOf, workItems } from '../notify/words';
 import type { Assignment } from '../schema/assignment-schema';
-import { assigneesOf, destinationsOf, type FormChoiceDeps, option } from './choices';
+import { buildAssigneeOptions, buildDestinationOptions, type FormChoiceDeps, option } from './choices';
 import { ALL_ITEMS, WHO } from './queued-commands';
 
 export type WorkForms = {
-  forAssignment(
+  buildAssignmentForm(
     form: AssignmentFormId,
     assignment: Assignment,
     by: AccountId,
     needsReason: boolean,
   ): Promise<ModalView>;
   /** The form covers `count` members as of the sequence number `seen`. `listed` holds the first of them. */
-  forBundle(form: BundleFormId, listed: readonly View<Assignment>[], count: number, seen: number): Promise<ModalView>;
+  buildBundleForm(
+    form: BundleFormId,
+    listed: readonly View<Assignment>[],
+    count: number,
+    seen: number,
+  ): Promise<ModalView>;
 };
 
 const SEEN_BY_NEXT = 'The next person sees your reason.';
 const SEEN_BY_HOLDER = 'The current assignee sees your reason.';
 
 export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAccess, 'fetchAccess'> }): WorkForms {
-  async function destination(all: readonly Assignment[], name: string, pool: string): Promise<InputBlock[]> {
-    const options = await destinationsOf(deps, all, all.flatMap(involvedIn));
+  async function buildDestinationInputs(all: readonly Assignment[], name: string, pool: string): Promise<InputBlock[]> {
+    const options = await buildDestinationOptions(deps, all, all.flatMap(involvedIn));
     return whoInputs(name, options, option(WHO.next, `Next person in ${pool}`));
   }
 
@@ -52,11 +57,11 @@ export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAcc
     const reason = reasonInput(needsReason, assignment.holder && SEEN_BY_HOLDER);
     switch (form) {
       case 'reassign': {
-        const who = await destination([assignment], name, poolNameOf(assignment));
+        const who = await buildDestinationInputs([assignment], name, poolNameOf(assignment));
         return [...who, reasonInput(needsReason, needsReason ? SEEN_BY_NEXT : undefined)];
       }
       case 'assign':
-        return [...whoInputs(name, await assigneesOf(deps, [assignment])), reason];
+        return [...whoInputs(name, await buildAssigneeOptions(deps, [assignment])), reason];
       case 'take-over':
         return [section(`You’ll become the assignee of ${name}.`), reason];
     }
@@ -76,23 +81,23 @@ export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAcc
       case 'assign': {
         const areSuggested = listed.every(({ search }) => search?.phase.type === 'suggested');
         const suggested = areSuggested ? option(WHO.next, 'The person Baton suggests for each') : undefined;
-        const who = whoInputs('them', await assigneesOf(deps, listed), suggested);
+        const who = whoInputs('them', await buildAssigneeOptions(deps, listed), suggested);
         return [itemsInput(items, items), ...who, reasonInput(listed.some(isStarted))];
       }
       case 'reassign':
-        return [which, ...(await destination(listed, 'them', 'the pool')), reasonInput(true, SEEN_BY_NEXT)];
+        return [which, ...(await buildDestinationInputs(listed, 'them', 'the pool')), reasonInput(true, SEEN_BY_NEXT)];
       case 'choose':
         return [which, answerInput()];
     }
   }
 
   return {
-    async forAssignment(form, assignment, by, needsReason) {
+    async buildAssignmentForm(form, assignment, by, needsReason) {
       const access = await withFailFast(deps.access).fetchAccess(subjectOf(assignment), by);
       const name = shortNameOf(subjectIn(assignmentView(assignment, access)));
       return modal(ASSIGNMENT_FORMS[form], await assignmentInputs(form, assignment, name, needsReason));
     },
-    forBundle: async (form, listed, count, seen) =>
+    buildBundleForm: async (form, listed, count, seen) =>
       modal(BUNDLE_FORMS[form], await bundleInputs(form, listed, count, seen)),
   };
 }

@@ -21,7 +21,7 @@ import type { Pools } from '../definition/pools';
 import { assignmentCardOf, reassignmentLines } from '../notify/card';
 import { ASK_LABEL, askContent, briefEscalationText } from '../notify/messages/asks';
 import { withWorkItem } from '../notify/messages/content';
-import { waitingText } from '../notify/messages/waiting';
+import { describeWaitingWork } from '../notify/messages/waiting';
 import { ASSIGNMENT_BUTTONS } from '../notify/slack/actions';
 import { buttonsOf } from '../notify/slack/buttons';
 import { WORK_ITEM } from '../notify/words';
@@ -40,22 +40,22 @@ const MAX_CONCURRENT = 4;
 const SHOWN_POOLS = 10;
 
 /** A person's work for App Home, `/baton` and the digest: their offers, and the requests they get as a lead. */
-export async function workOf(deps: Deps, account: AccountId): Promise<InboxEntries> {
+export async function loadInboxEntries(deps: Deps, account: AccountId): Promise<InboxEntries> {
   const [rows, pools] = await Promise.all([deps.notifications.loadOpenRequests(account), deps.pools.loadAll()]);
   const led = pools.filter(({ lead }) => lead === account);
-  const bundled = await inParallel(MAX_CONCURRENT, recordsIn(rows, BUNDLE_PREFIX), (id) => askedInBundle(deps, id));
+  const bundled = await inParallel(MAX_CONCURRENT, recordsIn(rows, BUNDLE_PREFIX), (id) => loadOpenMemberIds(deps, id));
   const stored = await deps.queries.loadMany([...new Set([...recordsIn(rows, ASSIGNMENT_PREFIX), ...bundled.flat()])]);
   const tasks = stored.flatMap(({ state, submitted }) =>
     state.asks
       .filter((ask) => ask.to === account && isAwaited(state, ask))
       .map((ask) => toEntry(state, ask, clickAtHome(account, submitted))),
   );
-  return { tasks, requests: [], overviews: led.length === 0 ? [] : [() => overviewOf(deps, led)] };
+  return { tasks, requests: [], overviews: led.length === 0 ? [] : [() => buildOverview(deps, led)] };
 }
 
-async function overviewOf({ queries }: Deps, pools: readonly Pool[]): Promise<Overview> {
+async function buildOverview({ queries }: Deps, pools: readonly Pool[]): Promise<Overview> {
   const lines = await inParallel(MAX_CONCURRENT, pools.slice(0, SHOWN_POOLS), async ({ id, name }) =>
-    toSentence([`${name} · `, ...(await waitingText(queries, id))], slackDate),
+    toSentence([`${name} · `, ...(await describeWaitingWork(queries, id))], slackDate),
   );
   const more = pools.length - lines.length;
   return { title: 'Your pools', lines: more > 0 ? [...lines, () => `… and ${more} more`] : lines };
@@ -65,7 +65,7 @@ const recordsIn = (rows: readonly Notification[], prefix: string): readonly stri
   ...new Set(rows.map(({ record }) => record).filter((id) => id.startsWith(prefix))),
 ];
 
-async function askedInBundle(deps: Deps, id: string): Promise<readonly string[]> {
+async function loadOpenMemberIds(deps: Deps, id: string): Promise<readonly string[]> {
   const bundle = await createBundles(deps).records.load(id);
   return bundle === undefined ? [] : membersAt(bundle.state, 'open').map((each) => each.id);
 }

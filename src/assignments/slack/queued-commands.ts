@@ -18,12 +18,12 @@ export const WHO = { next: 'next', person: 'person:', pool: 'pool:' } as const;
 export const ALL_ITEMS = 'all';
 
 /** The queued form of a Slack command. */
-export const order = z.object({
+export const queuedCommandSchema = z.object({
   ...clickCommand.shape,
   /** For a bundle, the assignments that the command applies to, each with its own round. */
   members: z.optional(z.array(z.object({ id: z.string(), round: z.number() }))),
 });
-export type QueuedCommand = z.output<typeof order>;
+export type QueuedCommand = z.output<typeof queuedCommandSchema>;
 
 type Source =
   | CommandSource<typeof ASSIGNMENT_BUTTONS, typeof ASSIGNMENT_FORMS>
@@ -58,7 +58,7 @@ export function parseQueuedCommand({
     return err({ code: 'person-required', text: () => 'Choose a person.', forEveryone: false, input });
   }
   const type = entryOf(TYPES, action);
-  const { data } = order.safeParse({
+  const { data } = queuedCommandSchema.safeParse({
     type: type === 'as-chosen' ? entries?.get(INPUT.answer)?.chosen[0] : type,
     by,
     round: askRoundOf({ step }),
@@ -71,7 +71,7 @@ export function parseQueuedCommand({
 }
 
 /** Looks up the account of a chosen Slack user. This may call Jira, so it is too slow to do while answering a click. */
-export async function withAccount(
+export async function resolveChosenAccount(
   { other, ...command }: ClickCommand,
   trust: Pick<SlackIdentity, 'resolveAccount'>,
 ): Promise<Result<ClickCommand, 'person-unknown'>> {

@@ -77,10 +77,11 @@ function byClick(all: readonly ProcessedAssignment[], result: 'applied' | 'delay
 
 /** Updates the bundle right away. Its members' relays do that too, but can take minutes for a large bundle. */
 async function updateBundle(deps: ResultsDeps, id: string, changed: readonly StoredAssignment[]): Promise<void> {
-  const { records, note } = createBundles(deps);
+  const { records, updateStages } = createBundles(deps);
   try {
     const stored = await records.load(id);
-    if (stored !== undefined && (await note(stored, changed)) !== stored) await deps.queue.push('relay', { id });
+    if (stored !== undefined && (await updateStages(stored, changed)) !== stored)
+      await deps.queue.push('relay', { id });
   } catch (error) {
     deps.log.warn('bundle-not-updated', { record: id, ...describeError(error) });
   }

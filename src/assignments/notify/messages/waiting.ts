@@ -10,7 +10,7 @@ const MAX_COUNTED = 300;
 export type UnroutedTally = { readonly count: number; readonly isCut: boolean };
 
 /** Tells a lead how much work is waiting in a pool. Says "nothing" only if `unrouted` rules out other work too. */
-export async function waitingText(
+export async function describeWaitingWork(
   queries: Pick<AssignmentQueries, 'loadWaiting' | 'loadOffered'>,
   pool: string,
   { count, isCut }: UnroutedTally = { count: 0, isCut: true },
@@ -24,7 +24,7 @@ export async function waitingText(
 }
 
 /** The sentences about work that is overdue with its assignee, or waits under "not yet". Empty if there is none. */
-export async function leftOverText(
+export async function describeStalledWork(
   queries: Pick<AssignmentQueries, 'countNotYet' | 'countOverdue'>,
   pool: string,
   now: Instant,

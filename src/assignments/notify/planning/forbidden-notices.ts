@@ -24,7 +24,7 @@ const lease = z.optional(
  * Tells the lead and the person who saved the table that Baton can't assign or open a work item. Each of the two notices
  * is sent at most once a day per space.
  */
-export async function forbiddenNotices(
+export async function claimForbiddenNotices(
   deps: ForbiddenNoticeDeps,
   { id, state }: StoredAssignment,
   events: Events,

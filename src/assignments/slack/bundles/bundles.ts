@@ -22,7 +22,7 @@ import { isHeld, isTurnedOff, isUrgent } from '../../notify/messages/asks';
 import { bundleButtons } from '../../notify/slack/actions';
 import type { Ask, Assignment } from '../../schema/assignment-schema';
 import type { StoredAssignment } from '../../store/store';
-import { order, type QueuedCommand } from '../queued-commands';
+import { type QueuedCommand, queuedCommandSchema } from '../queued-commands';
 
 export const BUNDLE_PREFIX = bundleButtons.prefix;
 /** If a person gets more than this many asks of one kind, the asks are bundled into one message. */
@@ -68,7 +68,7 @@ const row = z.object({
     bundle,
     owed: z.array(z.object({ sequence: z.number(), at: z.number(), correlation: z.string(), event })),
     /** Clicks that have yet to be stored with the members. */
-    submitted: z.optional(z.array(z.object({ ...submissionShape, command: order }))),
+    submitted: z.optional(z.array(z.object({ ...submissionShape, command: queuedCommandSchema }))),
   }),
 });
 
@@ -119,7 +119,7 @@ export type Bundles = {
   /** Like `joinLatest`, but creates a list if there is none. */
   joinOrCreate(draft: Draft): Promise<string>;
   /** Records the stages of these assignments, and returns the updated bundle. */
-  note(current: StoredBundle, assignments: readonly StoredAssignment[]): Promise<StoredBundle>;
+  updateStages(current: StoredBundle, assignments: readonly StoredAssignment[]): Promise<StoredBundle>;
 };
 
 /** The relay tasks of all members may write at the same time, and only one of them succeeds per attempt. */
@@ -172,10 +172,10 @@ export function createBundles({ store, clock, correlation }: Pick<Ports, 'store'
       await store.setMany([{ key: latestKey(draft), value: draft.id }], JOINABLE_SECONDS);
       return draft.id;
     },
-    async note(current, assignments) {
+    async updateStages(current, assignments) {
       const changed = await records.change(
         current.id,
-        // If the id were reused, a second `note` call on the first call's result would be ignored as a duplicate.
+        // If the id were reused, a second call on the first call's result would be ignored as a duplicate.
         { ...command, id: `${correlation}:${current.sequence}` },
         (state, { sequence }) => {
           const next = advanceMembers(current.id, state, assignments, sequence);

@@ -14,7 +14,7 @@ import { unknownAccessText, type View } from '../../../site/subjects/core/view';
 import { BUNDLE_FORMS, INPUT } from '../../notify/slack/actions';
 import { createSubmit } from '../../notify/slack/submissions';
 import type { AssignmentClickDeps } from '../engine';
-import { ALL_ITEMS, order, parseQueuedCommand, type QueuedCommand } from '../queued-commands';
+import { ALL_ITEMS, parseQueuedCommand, type QueuedCommand, queuedCommandSchema } from '../queued-commands';
 import {
   type Bundle,
   completeSince,
@@ -24,7 +24,7 @@ import {
   membersAt,
   type StoredBundle,
 } from './bundles';
-import { type BundleListDeps, listedIn } from './list';
+import { type BundleListDeps, loadMemberViews } from './list';
 import { createMemberClicks, MAX_AT_ONCE, type MemberClickDeps, TOO_LATE } from './member-clicks';
 
 const noneVisible = (views: readonly View<unknown>[]): RefusedClick => ({
@@ -57,14 +57,14 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
     return ok({ ...outcome.value, queueCheck: () => queue.push('relay', { id }) });
   }
 
-  async function formFor(stored: StoredBundle, action: string): ReturnType<SlackRecord['buildForm']> {
+  async function buildForm(stored: StoredBundle, action: string): ReturnType<SlackRecord['buildForm']> {
     if (!isKeyOf(BUNDLE_FORMS, action)) return err(refusedBy('message-unknown'));
     const count = membersFor(stored.state, action).length;
-    const views = count === 0 ? [] : await listedIn(deps, stored, 'form');
+    const views = count === 0 ? [] : await loadMemberViews(deps, stored, 'form');
     const listed = views.filter(({ access }) => access === 'yes');
     return listed.length === 0
       ? err(views.length === 0 ? TOO_LATE : noneVisible(views))
-      : ok(await forms.forBundle(action, listed, count, completeSince(stored.state)));
+      : ok(await forms.buildBundleForm(action, listed, count, completeSince(stored.state)));
   }
 
   const toRecord = (stored: StoredBundle): SlackRecord => ({
@@ -80,13 +80,13 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
           store(stored.id, what, { ...commandId, ...receipt }, { attempts, current: stored }),
       });
     },
-    buildForm: ({ action }) => formFor(stored, action),
+    buildForm: ({ action }) => buildForm(stored, action),
   });
 
   return {
     parse: async (stored) => toRecord(records.parse(stored)),
     run: (id, what, commandId, receipt) =>
-      store(id, readOrThrow(order, what, 'Slack command'), { ...commandId, ...receipt }),
+      store(id, readOrThrow(queuedCommandSchema, what, 'Slack command'), { ...commandId, ...receipt }),
   };
 }
 

@@ -20,7 +20,7 @@ const MAX_CONCURRENT = 4;
  * Returns the first members of a bundle, as its reader may see them. Access is checked in Jira for a new message and
  * for a form. Only an update uses the cache.
  */
-export async function listedIn(
+export async function loadMemberViews(
   deps: BundleListDeps,
   { id, state }: StoredBundle,
   use: 'new' | 'update' | 'form',
@@ -48,13 +48,13 @@ export async function loadUntilListIsFull(
   state: Bundle,
 ): Promise<readonly StoredAssignment[]> {
   const loaded: StoredAssignment[] = [];
-  let standing = 0;
+  let activeCount = 0;
   for (const page of inChunks(LISTED, currentMembers(state))) {
     const rounds = new Map(page.map(({ id, round }) => [id, round]));
     const found = await createAssignmentQueries(store).loadMany([...rounds.keys()]);
     loaded.push(...found);
-    standing += found.filter((each) => stageOf(each.state, rounds.get(each.id) ?? 0) !== 'ended').length;
-    if (standing >= LISTED) break;
+    activeCount += found.filter((each) => stageOf(each.state, rounds.get(each.id) ?? 0) !== 'ended').length;
+    if (activeCount >= LISTED) break;
   }
   return loaded;
 }

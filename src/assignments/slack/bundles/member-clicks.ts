@@ -13,7 +13,7 @@ import { nomineeOf } from '../../core/assignment';
 import { toRefusedClick } from '../../notify/slack/answers';
 import { createAssignmentQueries, type StoredAssignment } from '../../store/store';
 import type { AssignmentClickDeps } from '../engine';
-import { type QueuedCommand, withAccount } from '../queued-commands';
+import { type QueuedCommand, resolveChosenAccount } from '../queued-commands';
 import { createClickSubmit, refusalOfClick } from '../submit';
 import { createBundles, SINGLE_ASKS, type StoredBundle } from './bundles';
 
@@ -42,7 +42,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
    * Creates a bundle for each person to whom the lead assigns many work items at once. Returns the bundle ids by
    * assignment.
    */
-  async function bundlesFor(
+  async function createAssigneeBundles(
     { type, by, to: chosen, other }: QueuedCommand,
     all: readonly StoredAssignment[],
   ): Promise<ReadonlyMap<string, string>> {
@@ -70,13 +70,13 @@ export function createMemberClicks(deps: MemberClickDeps) {
   ): Promise<ClickOutcome> {
     const rounds = new Map(members.map(({ id, round }) => [id, round]));
     // If the colleague can't be looked up now, each member's check does that, and waits as long as it takes.
-    const named = await withAccount(given, people.trust).catch((error: unknown) => {
+    const named = await resolveChosenAccount(given, people.trust).catch((error: unknown) => {
       log.warn('clicks-postponed', { record: inBundle, ...describeError(error) });
       return ok(given);
     });
     const stored = await createAssignmentQueries(store).loadMany([...rounds.keys()]);
     if (!named.ok) return err(toRefusedClick(named.error, stored[0]?.state, given));
-    const bundleOf = await bundlesFor(named.value, stored);
+    const bundleOf = await createAssigneeBundles(named.value, stored);
     const commandFor = (id: string) => ({
       ...named.value,
       round: rounds.get(id) ?? given.round,
@@ -99,7 +99,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
   }
 
   /** Passes on the clicks that are stored with the bundle. Running it twice changes nothing. */
-  async function passOn(bundle: StoredBundle): Promise<void> {
+  async function forwardClicks(bundle: StoredBundle): Promise<void> {
     for (const { command, ...click } of bundle.submitted ?? []) {
       const outcome = await submitAll(bundle.id, command, click);
       if (outcome.ok) await outcome.value.queueCheck?.(clickedIn(click.answerTo));
@@ -113,12 +113,12 @@ export function createMemberClicks(deps: MemberClickDeps) {
   }
 
   /** Call this before asks time out. Returns whether any of their bundles had a click. */
-  async function passOnTo(members: readonly StoredAssignment[]): Promise<boolean> {
+  async function forwardClicksToMembers(members: readonly StoredAssignment[]): Promise<boolean> {
     const keys = new Set(members.flatMap(({ state }) => state.asks.flatMap(({ bundle }) => bundle ?? [])));
     if (keys.size === 0) return false;
     const values = await store.getMany([...keys].map((key) => ({ entity: 'assignment', key })));
     const clicked = [...values.values()].flatMap(parseIfReadable).filter(hasSubmissions);
-    await inParallel(1, clicked, passOn);
+    await inParallel(1, clicked, forwardClicks);
     return clicked.length > 0;
   }
 
@@ -132,7 +132,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
     }
   }
 
-  return { submitAll, passOn, passOnTo };
+  return { submitAll, forwardClicks, forwardClicksToMembers };
 }
 
 export type MemberClicks = ReturnType<typeof createMemberClicks>;

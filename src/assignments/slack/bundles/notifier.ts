@@ -13,25 +13,25 @@ import { workItems } from '../../notify/words';
 import { createAssignmentQueries, type StoredAssignment } from '../../store/store';
 import { createBundles, currentMembers, isAboutHeldWork, membersAt, type StoredBundle } from './bundles';
 import { bundleClosing, bundleContent } from './content';
-import { type BundleListDeps, listedIn, loadUntilListIsFull } from './list';
+import { type BundleListDeps, loadMemberViews, loadUntilListIsFull } from './list';
 import type { MemberClicks } from './member-clicks';
 
 type Deps = BundleListDeps & {
   correlation: string;
   notify: Notify;
   directory: Pick<Directory, 'find'>;
-  memberClicks: Pick<MemberClicks, 'passOn'>;
+  memberClicks: Pick<MemberClicks, 'forwardClicks'>;
 };
 
 export type BundleNotifier = Notifier & {
   /** Updates the bundle and its message from these assignments, which need not all be members. */
-  membersChanged(id: string, assignments: readonly StoredAssignment[]): Promise<void>;
+  syncMembers(id: string, assignments: readonly StoredAssignment[]): Promise<void>;
 };
 
 /** Posts a bundle's message and keeps it up to date. Audit entries are written for the members, not the bundle. */
 export function createBundleNotifier(deps: Deps): BundleNotifier {
   const { store, notify, directory } = deps;
-  const { records, note } = createBundles(deps);
+  const { records, updateStages } = createBundles(deps);
   const { loadMany } = createAssignmentQueries(store);
 
   function snapshotOf(stored: StoredBundle): Snapshot {
@@ -61,28 +61,28 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
           ...all.flatMap(({ recipient }) => (recipient === undefined || isExternal(recipient) ? [] : [recipient])),
         ]),
       ],
-      texts: textsOf(directory, BUNDLE_BUTTONS, (row) => contentOf(stored, row)),
+      texts: textsOf(directory, BUNDLE_BUTTONS, (row) => buildContent(stored, row)),
     };
   }
 
-  async function contentOf(stored: StoredBundle, row: Notification): Promise<ReturnType<typeof bundleContent>> {
+  async function buildContent(stored: StoredBundle, row: Notification): Promise<ReturnType<typeof bundleContent>> {
     const { state } = stored;
     if (row.topic === CLOSING_EMAIL)
-      return bundleClosing(state, await listedIn(deps, stored, 'new', membersAt(state, 'ended')));
+      return bundleClosing(state, await loadMemberViews(deps, stored, 'new', membersAt(state, 'ended')));
     if (row.kind === 'notice') return { ...notReached(row), about: workItems(currentMembers(state).length) };
-    return bundleContent(state, await listedIn(deps, stored, row.claim?.doing === 'update' ? 'update' : 'new'));
+    return bundleContent(state, await loadMemberViews(deps, stored, row.claim?.doing === 'update' ? 'update' : 'new'));
   }
 
-  async function withAllMembers(stored: StoredBundle): Promise<StoredBundle> {
-    return note(stored, await loadMany(membersAt(stored.state, 'new').map(({ id }) => id)));
+  async function updateNewMembers(stored: StoredBundle): Promise<StoredBundle> {
+    return updateStages(stored, await loadMany(membersAt(stored.state, 'new').map(({ id }) => id)));
   }
 
   /**
    * In a bulk change, the router is far ahead of the members' relays. Without this, each update would list work that
    * has already moved on, and check the reader's access to all of it.
    */
-  async function withoutEndedMembers(stored: StoredBundle): Promise<StoredBundle> {
-    return note(stored, await loadUntilListIsFull(store, stored.state));
+  async function updateListedMembers(stored: StoredBundle): Promise<StoredBundle> {
+    return updateStages(stored, await loadUntilListIsFull(store, stored.state));
   }
 
   async function show(stored: StoredBundle): Promise<void> {
@@ -97,8 +97,8 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
   async function relay(id: string): Promise<void> {
     const stored = await records.load(id);
     if (stored === undefined) return;
-    if (hasSubmissions(stored)) await deps.memberClicks.passOn(stored);
-    else if (hasUnrelayedMembers(stored)) await show(await withAllMembers(stored));
+    if (hasSubmissions(stored)) await deps.memberClicks.forwardClicks(stored);
+    else if (hasUnrelayedMembers(stored)) await show(await updateNewMembers(stored));
     else return show(stored);
     // Members that changed in the meantime rely on this relay to update the message.
     await relay(id);
@@ -113,12 +113,12 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
       const members = await loadUntilListIsFull(store, stored.state);
       return { ...snapshotOf(stored), submitted: members.flatMap(({ submitted = [] }) => submitted) };
     },
-    async membersChanged(id, assignments) {
+    async syncMembers(id, assignments) {
       const stored = await records.load(id);
       if (stored === undefined) return;
-      const noted = await note(stored, assignments);
+      const noted = await updateStages(stored, assignments);
       const hasLostMembers = membersAt(noted.state, 'ended').length > membersAt(stored.state, 'ended').length;
-      const current = hasLostMembers ? await withoutEndedMembers(noted) : noted;
+      const current = hasLostMembers ? await updateListedMembers(noted) : noted;
       if (!hasUnrelayedMembers(current)) await show(current);
     },
   };

@@ -18,7 +18,7 @@ import { findStandIns, type StandInDeps } from '../../definition/stand-ins';
 import { workCatalog } from '../../notify/catalog';
 import { poolSummaryKey, summaryMorning } from '../../notify/keys';
 import type { WorkContent } from '../../notify/messages/content';
-import { leftOverText, type UnroutedTally, waitingText } from '../../notify/messages/waiting';
+import { describeStalledWork, describeWaitingWork, type UnroutedTally } from '../../notify/messages/waiting';
 import { textsOf } from '../../notify/texts';
 import { capacityOf, type Pool } from '../../schema/pool-schema';
 import type { AssignmentQueries } from '../../store/store';
@@ -79,7 +79,7 @@ export function createSummaries(deps: Deps): Summaries {
   const { store, clock, queue, notify, directory, pools, queries, metrics, pageUrl } = deps;
   const figuresOf = lazilyFor((period: Period) => metrics.figures(period.pool, period));
   const unroutedIn = lazilyFor((pool: string) => countUnrouted(deps, pool));
-  const leftOverIn = lazilyFor((pool: string) => leftOverText(queries, pool, clock.now()));
+  const leftOverIn = lazilyFor((pool: string) => describeStalledWork(queries, pool, clock.now()));
   const mornings = lazilyFor((hours: Calendar) => recentWorkdayStarts(hours, clock.now()));
 
   async function periodOf(pool: Pool | undefined): Promise<Period | undefined> {
@@ -106,7 +106,7 @@ export function createSummaries(deps: Deps): Summaries {
     const { total: figures, countedUntil } = await figuresOf(period);
     const both = {
       pool: pool.name,
-      waiting: await waitingText(queries, pool.id, await unroutedIn(pool.id), await leftOverIn(pool.id)),
+      waiting: await describeWaitingWork(queries, pool.id, await unroutedIn(pool.id), await leftOverIn(pool.id)),
       accepted: acceptedText(figures),
       load: await loadText(store, pool),
     };

@@ -25,7 +25,11 @@ function member(id: string, changes: Partial<Assignment> = {}): StoredAssignment
 /** Each report starts from the bundle as it was created, like relays that run at the same time. */
 async function membersAfter(...reports: readonly StoredAssignment[]): Promise<Bundle['members'] | undefined> {
   const clock = fakeClock();
-  const { create, note, records } = createBundles({ store: createMemoryStore({ clock }), clock, correlation: 'c-1' });
+  const { create, updateStages, records } = createBundles({
+    store: createMemoryStore({ clock }),
+    clock,
+    correlation: 'c-1',
+  });
   await create({
     id: ID,
     kind: 'assigned',
@@ -37,7 +41,7 @@ async function membersAfter(...reports: readonly StoredAssignment[]): Promise<Bu
   });
   const created = await records.load(ID);
   if (created === undefined) return undefined;
-  for (const report of reports) await note(created, [report]);
+  for (const report of reports) await updateStages(created, [report]);
   return (await records.load(ID))?.state.members;
 }
 
