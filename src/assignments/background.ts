@@ -43,7 +43,7 @@ export const handleTasks = ({
     if (task.type === 'route' && task.clicked !== undefined) await answers.expectRedraw(clickedRowKey(task.clicked));
     await upkeep.run(task);
     if (task.type !== 'review-routing' || task.scope.person === undefined) return;
-    await changes.refreshFor(task.scope.person);
+    await changes.refreshForPerson(task.scope.person);
     await goingAway.announce(toAccountId(task.scope.person));
   }, bulkOf),
   batchTask.handledBy(({ space }) => batches.advance(space)),

@@ -41,7 +41,7 @@ export type ScheduleChanges = {
   /** Returns an empty schedule if none is stored. */
   load(poolId: string): Promise<Schedule>;
   /** Deactivated accounts don't count as members. */
-  crewOf(pool: Pool): Promise<Crew>;
+  loadCrew(pool: Pool): Promise<Crew>;
   /** Without an id, the command is treated as new. */
   handle(poolId: string, command: ScheduleCommand, id?: CommandId): ApplyResult;
   /** Like `handle`, but does not queue the relay. */
@@ -55,13 +55,13 @@ export type ScheduleChanges = {
   /** Triggers a review after the pool has changed. */
   refresh(poolId: string): Promise<void>;
   /** Refreshes all pools of a person whose absences have changed. */
-  refreshFor(person: string): Promise<void>;
+  refreshForPerson(person: string): Promise<void>;
   /** Refreshes these pools, which also restores Slack user groups that were edited by hand. */
   refreshAll(poolIds: readonly string[]): Promise<void>;
 };
 
 /** People without working hours get office hours. The schedule's holidays count for everyone. */
-async function workingHoursIn(pool: Pool, schedule: Schedule): Promise<WorkingHours> {
+async function buildWorkingHours(pool: Pool, schedule: Schedule): Promise<WorkingHours> {
   return {
     time: await loadWorkingTime(),
     of(person) {
@@ -77,7 +77,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
   const records = createRecords({ store, clock, codec: scheduleCodec });
   const newCommand = (): CommandId => ({ id: ids.next('cmd'), correlation });
 
-  async function crewOf({ id: pool, lead, space, members }: Pool): Promise<Crew> {
+  async function loadCrew({ id: pool, lead, space, members }: Pool): Promise<Crew> {
     const accounts = members.map(({ id }) => id);
     const [absences, active] = await Promise.all([
       delegations.loadAbsences(accounts, pool),
@@ -86,12 +86,12 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     return { lead, space, absences, members: new Set(accounts.filter((id) => active.get(id) === true)) };
   }
 
-  async function judgeIn(pool: Pool | undefined): Promise<ScheduleDecider> {
+  async function buildDecider(pool: Pool | undefined): Promise<ScheduleDecider> {
     if (pool === undefined) return async () => err('no-pool');
-    const [crew, zones] = await Promise.all([crewOf(pool), loadZones()]);
+    const [crew, zones] = await Promise.all([loadCrew(pool), loadZones()]);
     return async (schedule, command, now) => {
       const { standIns } = command.type === 'review' ? await findStandIns(deps, pool, now.at) : {};
-      const hours = command.type === 'review' ? await workingHoursIn(pool, schedule) : undefined;
+      const hours = command.type === 'review' ? await buildWorkingHours(pool, schedule) : undefined;
       const context = { ...now, zones, hours, crew: { ...crew, standIns } };
       if (!('by' in command)) return decideScheduleCommand(schedule, command, context);
       const rights = await deps.rights.checkAccountRights(command.by);
@@ -106,7 +106,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     return retryOnConflict<Awaited<ApplyResult>>(`schedule ${id}`, async () => {
       const [pool, loaded] = await Promise.all([pools.load(poolId), records.load(id)]);
       if (pool === undefined && loaded === undefined) return err('no-pool');
-      const judge = await judgeIn(pool);
+      const judge = await buildDecider(pool);
       const stored = await processClicks({ ...deps, records }, loaded ?? (await create(poolId)), judge);
       if (stored === undefined) return undefined;
       if (pool !== undefined) return applyTo(stored, judge, command, cause);
@@ -131,7 +131,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
 
   async function stage(pool: Pool, command: ScheduleCommand): ReturnType<ScheduleChanges['stage']> {
     const state = emptySchedule(pool.id);
-    const decided = await (await judgeIn(pool))(state, command, { at: clock.now(), sequence: 1 });
+    const decided = await (await buildDecider(pool))(state, command, { at: clock.now(), sequence: 1 });
     if (!decided.ok) return decided;
     const blank = { id: scheduleId(pool.id), version: 0, sequence: 0, outbox: [], commands: [], state };
     return ok({ ...records.stage(blank, decided.value, correlation), ifVersion: undefined });
@@ -171,7 +171,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
 
   return {
     load: async (poolId) => (await records.load(scheduleId(poolId)))?.state ?? emptySchedule(poolId),
-    crewOf,
+    loadCrew,
     apply,
     handle,
     stage,
@@ -183,7 +183,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     async refreshAll(poolIds) {
       for (const id of poolIds) await refresh(id);
     },
-    async refreshFor(person) {
+    async refreshForPerson(person) {
       for (const { id, members } of await pools.loadAll()) {
         if (members.some((member) => member.id === person)) await refresh(id);
       }

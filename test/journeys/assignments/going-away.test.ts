@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LeaveView } from '../../../src/assignments/on-call/absence/contract';
-import { goingAwayContent } from '../../../src/assignments/on-call/absence/message';
+import { buildGoingAwayContent } from '../../../src/assignments/on-call/absence/message';
 import { toAccountId } from '../../../src/base/shared/brand';
 import { account, berlin, openHelpDesk, slackUser } from '../../support/help-desk';
 import { wordsOf } from '../../support/slack-reading';
@@ -72,7 +72,7 @@ describe('unstarted work', () => {
     async (answer) => {
       const access = { fetchAccess: async () => answer };
 
-      const content = await goingAwayContent(access, toAccountId(account('ana')), {
+      const content = await buildGoingAwayContent(access, toAccountId(account('ana')), {
         work: [desk.state(id)],
         shifts: [],
       });

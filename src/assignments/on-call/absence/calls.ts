@@ -36,7 +36,7 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
         subjects.map(({ id }) => id),
         ['summary'],
       ),
-      goingAway.colleaguesFor(duties),
+      goingAway.findAvailableColleagues(duties),
       changes.load(pool.id),
     ]);
     const listed = subjects.filter((subject) => visible.some(({ id }) => id === subject.id));
@@ -58,7 +58,7 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
       access: 'user',
       run: async (_input, { accountId }): Promise<Answer<readonly LeaveView[]>> =>
         answered(
-          await inParallel(MAX_CONCURRENT, await goingAway.dutiesOf(accountId), (each) => toView(accountId, each)),
+          await inParallel(MAX_CONCURRENT, await goingAway.loadDuties(accountId), (each) => toView(accountId, each)),
         ),
     }),
 

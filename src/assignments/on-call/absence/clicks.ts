@@ -68,11 +68,11 @@ export function createLeaveClicks({ goingAway, profiles }: AbsenceClickDeps) {
     return ok({ what, isSlow: true, run: (id) => run(what, id) });
   }
 
-  async function formFor(schedule: Schedule, action: UserAction): ReturnType<SlackRecord['buildForm']> {
+  async function buildCoverForm(schedule: Schedule, action: UserAction): ReturnType<SlackRecord['buildForm']> {
     const leave = leaveOf(schedule, action);
     const duties = leave && (await goingAway.find(leave));
     if (!duties?.shifts.length) return err(NO_SHIFTS);
-    const colleagues = [...(await profiles.fetchByIds(await goingAway.colleaguesFor(duties)))];
+    const colleagues = [...(await profiles.fetchByIds(await goingAway.findAvailableColleagues(duties)))];
     const options = colleagues
       .sort(([, one], [, other]) => one.name.localeCompare(other.name, 'en'))
       .slice(0, MAX_OPTIONS)
@@ -80,7 +80,7 @@ export function createLeaveClicks({ goingAway, profiles }: AbsenceClickDeps) {
     return options.length === 0 ? err(NO_COLLEAGUE) : ok(coverForm(options));
   }
 
-  return { run, commandFor, formFor };
+  return { run, commandFor, buildCoverForm };
 }
 
 function coverForm(options: PlainTextOption[]): ModalView {

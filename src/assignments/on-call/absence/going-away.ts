@@ -24,7 +24,7 @@ type Deps = Pick<Ports, 'clock'> & {
   pools: Pick<Pools, 'loadAll'>;
   delegations: Pick<Delegations, 'loadAbsences'>;
   schedules: Schedules;
-  changes: Pick<ScheduleChanges, 'handle' | 'crewOf'>;
+  changes: Pick<ScheduleChanges, 'handle' | 'loadCrew'>;
   queries: Pick<AssignmentQueries, 'loadHeldWork'>;
   commands: Pick<AssignmentCommands, 'handle'>;
   rights: Pick<RightsCheck, 'checkRights'>;
@@ -62,19 +62,19 @@ export function createLeaveHandOver({
   commands,
   rights,
 }: Deps) {
-  const unstartedOf = async (person: AccountId): Promise<readonly Assignment[]> =>
+  const loadUnstartedWork = async (person: AccountId): Promise<readonly Assignment[]> =>
     (await queries.loadHeldWork(person))
       .map(({ state }) => state)
       .filter((each) => !isStarted(each) && each.search === undefined && each.withdrawn !== 'turned-off');
 
-  async function shiftsOf(person: AccountId, pool: Pool, { from, until }: Absence): Promise<readonly TimeSpan[]> {
+  async function loadShifts(person: AccountId, pool: Pool, { from, until }: Absence): Promise<readonly TimeSpan[]> {
     const ahead = daysFrom(Math.max(from, clock.now()), LOOKAHEAD_DAYS);
     const duties = (await schedules.loadRota(pool.id))?.duties({ ...ahead, until: Math.min(until, ahead.until) }) ?? [];
     return joinBy(duties.filter(({ people }) => people[0] === person).map(spanOf));
   }
 
-  async function dutiesOf(person: AccountId): Promise<readonly LeaveDuties[]> {
-    const [all, unstarted] = await Promise.all([pools.loadAll(), unstartedOf(person)]);
+  async function loadDuties(person: AccountId): Promise<readonly LeaveDuties[]> {
+    const [all, unstarted] = await Promise.all([pools.loadAll(), loadUnstartedWork(person)]);
     const found = await inParallel(MAX_CONCURRENT, all, async (pool) => {
       const work = unstarted.filter(({ routing }) => routing?.pool === pool.id);
       if (work.length === 0 && !pool.members.some(({ id }) => id === person)) return [];
@@ -83,14 +83,14 @@ export function createLeaveHandOver({
         pool,
         leave,
         work: leave === leaves[0] ? work : [],
-        shifts: await shiftsOf(person, pool, leave),
+        shifts: await loadShifts(person, pool, leave),
       }));
     });
     return found.flat().filter(({ work, shifts }) => work.length + shifts.length > 0);
   }
 
   const find = async ({ person, pool, during }: LeaveRef): Promise<LeaveDuties | undefined> =>
-    (await dutiesOf(person)).find(
+    (await loadDuties(person)).find(
       (each) => each.pool.id === pool && each.leave.from <= during && during < each.leave.until,
     );
 
@@ -102,18 +102,18 @@ export function createLeaveHandOver({
   }
 
   return {
-    dutiesOf,
+    loadDuties,
     find,
 
     /** Sends the person one message for each pool and absence. Safe to repeat. */
     async announce(who: AccountId): Promise<void> {
-      for (const { pool, leave } of await dutiesOf(who))
+      for (const { pool, leave } of await loadDuties(who))
         await changes.handle(pool.id, { type: 'announce-leave', who, leave });
     },
 
     /** Offers the person's unstarted work to the pool. They keep each work item until a colleague accepts it. */
     async handOver(person: AccountId, pool: string, cause: CommandId): Promise<HandOverCounts> {
-      const work = (await unstartedOf(person)).filter(({ routing }) => routing?.pool === pool);
+      const work = (await loadUnstartedWork(person)).filter(({ routing }) => routing?.pool === pool);
       const done = await inParallel(MAX_CONCURRENT, work.slice(0, MAX_HANDED_OVER), (each) =>
         handOverOne(person, each, cause),
       );
@@ -122,9 +122,9 @@ export function createLeaveHandOver({
     },
 
     /** The members who are available from the first of the shifts to the last. */
-    async colleaguesFor({ pool, shifts }: LeaveDuties): Promise<readonly AccountId[]> {
+    async findAvailableColleagues({ pool, shifts }: LeaveDuties): Promise<readonly AccountId[]> {
       const span = overallSpanOf(shifts);
-      const crew = await changes.crewOf(pool);
+      const crew = await changes.loadCrew(pool);
       return span === undefined ? [] : availableAmong([...crew.members], crew, span);
     },
 

@@ -14,7 +14,7 @@ const LISTED_SHIFTS = 5;
 const MAX_CONCURRENT = 4;
 
 /** Lists a person's unstarted work and shifts. Work items that they can't open are only counted. */
-export async function goingAwayContent(
+export async function buildGoingAwayContent(
   access: Pick<SubjectAccess, 'fetchAccess'>,
   reader: AccountId,
   { work, shifts }: Pick<LeaveDuties, 'work' | 'shifts'>,

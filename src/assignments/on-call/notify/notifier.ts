@@ -19,7 +19,7 @@ import type { Schedule, ScheduleEvent, ShiftSwap } from '../../schema/schedule-s
 import type { Assignments } from '../../store/assignments';
 import { type StoredSchedule, scheduleCodec } from '../../store/schedule-store';
 import type { LeaveHandOver } from '../absence/going-away';
-import { goingAwayContent } from '../absence/message';
+import { buildGoingAwayContent } from '../absence/message';
 import { isEdit, toScheduleAuditEntry } from '../history';
 import type { ScheduleChanges } from '../schedule-changes';
 import type { UserGroups } from '../slack/user-groups';
@@ -45,30 +45,30 @@ export function createScheduleNotifier(deps: Deps): Notifier {
   const { store, clock, log, notify, changes, pools, assignments, userGroups } = deps;
   const records = createRecords({ store, clock, codec: scheduleCodec });
   const pageUrl = lazily(deps.pageUrl);
-  const nameOf = async (record: string): Promise<string> =>
+  const loadPoolName = async (record: string): Promise<string> =>
     (await pools.load(poolIdOf(record)))?.name ?? 'Archived pool';
 
   function snapshotOf({ id, sequence, state, submitted }: StoredSchedule, name: string): Snapshot {
     const at = clock.now();
-    const said = (planned: PlannedNotification): ScheduleContent | undefined =>
+    const noticeContentOf = (planned: PlannedNotification): ScheduleContent | undefined =>
       scheduleNoticeTypeOf(planned)?.content(state, planned, at);
-    const isAwaited = (planned: PlannedNotification): boolean => said(planned)?.buttons !== undefined;
+    const isAwaited = (planned: PlannedNotification): boolean => noticeContentOf(planned)?.buttons !== undefined;
     const isObsolete = (planned: PlannedNotification): boolean =>
-      scheduleNoticeTypeOf(planned)?.isObsolete(said(planned)) ?? true;
+      scheduleNoticeTypeOf(planned)?.isObsolete(noticeContentOf(planned)) ?? true;
 
-    async function leaveContentOf(row: PlannedNotification): Promise<ScheduleContent> {
+    async function buildLeaveContent(row: PlannedNotification): Promise<ScheduleContent> {
       const notice = state.notices.find((each) => each.id === scheduleNoticeId(row));
       const leave = notice && { person: notice.to, pool: state.pool, during: notice.until - 1 };
       const duties = leave && (await deps.goingAway.find(leave));
-      const content = duties ? await goingAwayContent(deps.access, leave.person, duties) : OUTDATED_CONTENT;
+      const content = duties ? await buildGoingAwayContent(deps.access, leave.person, duties) : OUTDATED_CONTENT;
       return { ...content, about: name, link: { name, url: `${await pageUrl()}/settings` } };
     }
 
-    async function contentOf(planned: PlannedNotification): Promise<ScheduleContent> {
-      if (planned.topic === 'going-away') return leaveContentOf(planned);
+    async function buildContent(planned: PlannedNotification): Promise<ScheduleContent> {
+      if (planned.topic === 'going-away') return buildLeaveContent(planned);
       const tab = scheduleNoticeTypeOf(planned)?.tab ?? 'on-call';
       return {
-        ...(said(planned) ?? OUTDATED_CONTENT),
+        ...(noticeContentOf(planned) ?? OUTDATED_CONTENT),
         about: name,
         link: { name, url: `${await pageUrl()}/pools/${state.pool}/${tab}` },
       };
@@ -84,12 +84,12 @@ export function createScheduleNotifier(deps: Deps): Notifier {
       closingEmailFor: (notice) => closingEmailFor(state, notice),
       isUrgent: (planned) => scheduleNoticeTypeOf(planned)?.isUrgent === true,
       accountsIn: (all) => all.flatMap(({ recipient }) => recipient ?? []).map(toAccountId),
-      texts: textsOf(deps.directory, SCHEDULE_BUTTONS, contentOf),
+      texts: textsOf(deps.directory, SCHEDULE_BUTTONS, buildContent),
     };
   }
 
   async function relay(record: string): Promise<void> {
-    const name = await nameOf(record);
+    const name = await loadPoolName(record);
     await createRelay({
       records,
       log,
@@ -120,7 +120,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
   return {
     async snapshot(record) {
       const stored = await records.load(record);
-      return stored && snapshotOf(stored, await nameOf(record));
+      return stored && snapshotOf(stored, await loadPoolName(record));
     },
     prepareRelay: async () => reviewAndRelay,
   };

@@ -56,7 +56,7 @@ export function createScheduleClicks(deps: Deps): ScheduleClicks {
     return {
       id,
       accountsAsked: () => [],
-      buildForm: (action) => leaves.formFor(current.state, action),
+      buildForm: (action) => leaves.buildCoverForm(current.state, action),
       commandFor(given) {
         const { action, by, message } = given;
         if (message?.topic === 'going-away') return leaves.commandFor(current.state, given);

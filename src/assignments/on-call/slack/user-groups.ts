@@ -22,7 +22,7 @@ type Deps = {
 
 export type UserGroups = {
   /** Finds, enables or creates the group in the default workspace. Throws `InvalidInputError` if Slack refuses. */
-  provide(pool: Pool, handle: string): Promise<UserGroup>;
+  ensureGroup(pool: Pool, handle: string): Promise<UserGroup>;
   /** Makes the person on call the group's only member, and stores any problem. Safe to repeat. */
   update(poolId: string): Promise<void>;
 };
@@ -45,7 +45,7 @@ export function createUserGroups(deps: Deps): UserGroups {
     return { workspace: connection.team, id, handle };
   }
 
-  async function userOf(account: AccountId, team: SlackTeamId): Promise<SlackUserId | undefined> {
+  async function findSlackUser(account: AccountId, team: SlackTeamId): Promise<SlackUserId | undefined> {
     const slack = (await directory.find([account], team)).get(account)?.slack;
     if (slack === undefined || slack.type === 'unresolved') throw new TransientError('person-not-resolved');
     return slack.type === 'user' && slack.team === team ? slack.user : undefined;
@@ -54,10 +54,14 @@ export function createUserGroups(deps: Deps): UserGroups {
   /**
    * Slack doesn't allow empty groups, so the lead is the fallback member. Returns an error code if there is a problem.
    */
-  async function fill({ workspace, id }: UserGroup, lead: AccountId, person = lead): Promise<string | undefined> {
+  async function setSoleMember(
+    { workspace, id }: UserGroup,
+    lead: AccountId,
+    person = lead,
+  ): Promise<string | undefined> {
     const client = await clientFor(workspace);
-    const wanted = await userOf(person, workspace);
-    const user = wanted ?? (await userOf(lead, workspace));
+    const wanted = await findSlackUser(person, workspace);
+    const user = wanted ?? (await findSlackUser(lead, workspace));
     if (user !== undefined) await client.setUserGroupMembers(id, [user]);
     return wanted === undefined ? 'no-slack-user' : undefined;
   }
@@ -69,7 +73,7 @@ export function createUserGroups(deps: Deps): UserGroups {
   }
 
   return {
-    provide: (pool, handle) =>
+    ensureGroup: (pool, handle) =>
       findOrCreate(pool, handle).catch((error: unknown) => {
         if (!(error instanceof PermanentError)) throw error;
         throw new InvalidInputError('user group', [
@@ -80,7 +84,7 @@ export function createUserGroups(deps: Deps): UserGroups {
     async update(poolId) {
       const [pool, { userGroup, onCall }] = await Promise.all([pools.load(poolId), changes.load(poolId)]);
       if (pool === undefined || userGroup === undefined) return;
-      const problem = await fill(userGroup, pool.lead, onCall?.person).catch(problemOf);
+      const problem = await setSoleMember(userGroup, pool.lead, onCall?.person).catch(problemOf);
       const isDueAgain = problem === 'delayed';
       if (isDueAgain || problem !== userGroup.problem)
         await changes.apply(poolId, { type: 'note-user-group', problem, isDueAgain });

@@ -105,7 +105,7 @@ export function createScheduleCalls(deps: Deps) {
         return role === 'lead' && pool.space !== undefined ? NOT_SPACE_ADMIN : refused(FORBIDDEN[role]);
       const mayEdit = await routingRights.mayEditPool(viewer, pool);
 
-      const [schedule, crew, zones] = await Promise.all([changes.load(pool.id), changes.crewOf(pool), loadZones()]);
+      const [schedule, crew, zones] = await Promise.all([changes.load(pool.id), changes.loadCrew(pool), loadZones()]);
       const zone = zones(schedule.timeZone);
       const known = await routingRights.listMembersWithVisibleAbsences(viewer, pool);
       const parseAndAnswer = async () =>
@@ -238,7 +238,7 @@ export function createScheduleCalls(deps: Deps) {
       run: change('lead', async ({ input: { handle }, viewer: by, pool }) => ({
         type: 'set-user-group',
         by,
-        group: handle === '' ? undefined : await deps.userGroups.provide(pool, handle),
+        group: handle === '' ? undefined : await deps.userGroups.ensureGroup(pool, handle),
       })),
     }),
   };
