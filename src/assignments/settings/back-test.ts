@@ -49,7 +49,10 @@ export async function runBackTest(
 ): Promise<Answer<BackTestView>> {
   const deadline = deps.clock.now() + TIME_LIMIT_MS;
   const isLate = (): boolean => deps.clock.now() > deadline;
-  const [space, found] = await Promise.all([deps.tables.fetchSpaceFacts(project), latestItems(deps, project, rules)]);
+  const [space, found] = await Promise.all([
+    deps.tables.fetchSpaceFacts(project),
+    fetchLatestItems(deps, project, rules),
+  ]);
   if (found === undefined)
     return refused(`To test rules, you need the “Browse projects” permission in ${project.key}.`);
   const table = { rules, matches: compileMatcher(rules), matchOf: compileTable(rules, space.priorities) };
@@ -86,7 +89,7 @@ export function inWeekBefore(newestFirst: readonly PastItem[], end: Instant): re
 }
 
 /** Searches as the viewer, so that Jira leaves out what they may not see. Undefined if they can't browse the space. */
-export async function latestItems(
+export async function fetchLatestItems(
   { jira }: Pick<SettingsDeps, 'jira'>,
   { id }: Pick<Project, 'id'>,
   rules: readonly RoutingRule[],
@@ -151,11 +154,11 @@ async function loadTeam(
   spaceKey: string,
 ): Promise<((at: Instant) => Team) | undefined> {
   const stored = await deps.pools.load(poolId);
-  return stored && testedTeam(deps, stored, await deps.schedules.loadRota(poolId), spaceKey);
+  return stored && buildTestTeam(deps, stored, await deps.schedules.loadRota(poolId), spaceKey);
 }
 
 /** Leaves out absences. They say nothing about the rules, and the result would reveal them to the space's admins. */
-export async function testedTeam(
+export async function buildTestTeam(
   deps: SettingsDeps,
   stored: Pool,
   rota: Rota | undefined,

@@ -13,7 +13,7 @@ import { isLeadsEntry } from './absences';
 import type { MemberView, PoolSummary, PoolView } from './contract';
 import type { SettingsCaller, SettingsDeps } from './deps';
 
-export async function toPoolSummary(
+export async function buildPoolSummary(
   routingRights: RoutingRights,
   { accountId }: SettingsCaller,
   pool: Pool,
@@ -34,14 +34,14 @@ export async function toPoolSummary(
 }
 
 /** Assumes that the caller may see the pool. Shows the members as the router sees them. */
-export async function toPoolView(
+export async function buildPoolView(
   deps: SettingsDeps,
   caller: SettingsCaller,
   { pool, revision }: StoredPool,
 ): Promise<PoolView> {
   const ids = pool.members.map(({ id }) => id);
   const [summary, rota, active, absences, time, workers, known, rules] = await Promise.all([
-    toPoolSummary(deps.routingRights, caller, pool),
+    buildPoolSummary(deps.routingRights, caller, pool),
     deps.schedules.loadRota(pool.id),
     deps.profiles.fetchActiveStatus(ids),
     deps.delegations.loadAbsences(ids, pool.id),

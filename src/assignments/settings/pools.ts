@@ -14,7 +14,7 @@ import { changeAbsence } from './absences';
 import type { PoolInput, PoolSummary, PoolView, RoutingCheck } from './contract';
 import type { SettingsCaller, SettingsDeps } from './deps';
 import { checkPool, NAME_TAKEN } from './pool-check';
-import { toPoolSummary, toPoolView } from './pool-view';
+import { buildPoolSummary, buildPoolView } from './pool-view';
 import { HIDDEN, spaceName } from './tables';
 
 const listInput = z._default(z.object({ space: z.optional(spaceName), includesUsed: z.optional(z.boolean()) }), {});
@@ -48,7 +48,7 @@ const TOO_LARGE = refused(
 export function createPoolCalls(deps: SettingsDeps) {
   const { jira, routingRights, pools, tables, profiles, poolChanged } = deps;
 
-  async function editable({ accountId }: SettingsCaller, id: string): Promise<Result<StoredPool, RefusedAnswer>> {
+  async function loadEditable({ accountId }: SettingsCaller, id: string): Promise<Result<StoredPool, RefusedAnswer>> {
     const stored = await pools.find(id);
     if (stored === undefined) return err(GONE);
     if (await routingRights.mayEditPool(accountId, stored.pool)) return ok(stored);
@@ -56,11 +56,11 @@ export function createPoolCalls(deps: SettingsDeps) {
   }
 
   /** Returns the stored pool unless the draft is new, and the space that owns it. */
-  async function editableOrNew(
+  async function loadEditableOrNew(
     caller: SettingsCaller,
     input: z.output<typeof draftInput>,
   ): Promise<Result<{ present?: Pool; space?: Project }, RefusedAnswer>> {
-    const stored = input.id === undefined ? undefined : await editable(caller, input.id);
+    const stored = input.id === undefined ? undefined : await loadEditable(caller, input.id);
     if (stored?.ok === false) return stored;
     if (stored === undefined && !(await routingRights.isAdmin())) return err(NOT_ADMIN);
     const present = stored?.value.pool;
@@ -71,7 +71,7 @@ export function createPoolCalls(deps: SettingsDeps) {
   }
 
   /** Undefined unless the caller administers the space. */
-  async function idOfOwnSpace(space: string | undefined): Promise<string | undefined> {
+  async function findOwnSpaceId(space: string | undefined): Promise<string | undefined> {
     if (space === undefined || !(await routingRights.mayEditTable(space))) return undefined;
     return (
       ((await jira.fetchProject(space)) ?? (await tables.loadSpaces()).find(({ key }) => key === space))?.id ?? space
@@ -83,7 +83,7 @@ export function createPoolCalls(deps: SettingsDeps) {
     if (stored === undefined) return GONE;
     const maySee =
       (await routingRights.maySeePool(caller.accountId, stored.pool)) || (await routingRights.isUsedByOwnSpace(id));
-    return maySee ? answered(await toPoolView(deps, caller, stored)) : NOT_MEMBER;
+    return maySee ? answered(await buildPoolView(deps, caller, stored)) : NOT_MEMBER;
   }
 
   async function reviewAfterSave({ pool: { id, space }, revision }: StoredPool): Promise<void> {
@@ -117,10 +117,10 @@ export function createPoolCalls(deps: SettingsDeps) {
         { space, includesUsed = false },
         caller,
       ): Promise<Answer<{ pools: readonly PoolSummary[]; mayCreate: boolean; isSiteEmpty?: true }>> {
-        const [own, listed, stored] = await Promise.all([idOfOwnSpace(space), pools.list(), pools.loadAll()]);
+        const [own, listed, stored] = await Promise.all([findOwnSpaceId(space), pools.list(), pools.loadAll()]);
         const all = await Promise.all(
           stored.map(async (pool): Promise<PoolSummary> => {
-            const summary = await toPoolSummary(routingRights, caller, pool);
+            const summary = await buildPoolSummary(routingRights, caller, pool);
             const spaces = listed.find(({ id }) => id === pool.id)?.spaces ?? [];
             const maySee =
               summary.maySee ||
@@ -152,7 +152,7 @@ export function createPoolCalls(deps: SettingsDeps) {
       input: draftInput,
       limits: { people: MAX_MEMBERS },
       async run(input, caller): Promise<Answer<RoutingCheck>> {
-        const target = await editableOrNew(caller, input);
+        const target = await loadEditableOrNew(caller, input);
         if (!target.ok) return target.error;
         const checked = await checkPool(deps, input.pool, { caller, ...target.value, occasion: 'draft' });
         return answered(
@@ -167,7 +167,7 @@ export function createPoolCalls(deps: SettingsDeps) {
       limits: { people: MAX_MEMBERS },
       async run(input, caller): Promise<Answer<PoolView & Pick<RoutingCheck, 'warnings'>>> {
         const { id, version, pool } = input;
-        const target = await editableOrNew(caller, input);
+        const target = await loadEditableOrNew(caller, input);
         if (!target.ok) return target.error;
         const checked = await checkPool(deps, pool, { caller, ...target.value, occasion: 'save' });
         if (!checked.ok) return refusedFor(checked.error);
@@ -178,7 +178,7 @@ export function createPoolCalls(deps: SettingsDeps) {
         const saved = await pools.save({ draft, members, opened, space, by: caller.accountId, isByLead });
         if (!saved.ok) return toRefused(saved.error, caller);
         await reviewAfterSave(saved.value);
-        return answered({ ...(await toPoolView(deps, caller, saved.value)), warnings });
+        return answered({ ...(await buildPoolView(deps, caller, saved.value)), warnings });
       },
     }),
 
@@ -187,7 +187,7 @@ export function createPoolCalls(deps: SettingsDeps) {
       access: 'shared',
       input: poolInput,
       async run({ id }, caller) {
-        const present = await editable(caller, id);
+        const present = await loadEditable(caller, id);
         if (!present.ok) return present.error;
         const archived = await pools.archive(id, caller.accountId);
         if (!archived.ok) {
@@ -208,7 +208,7 @@ export function createPoolCalls(deps: SettingsDeps) {
       access: 'shared',
       input: poolInput,
       async run({ id }, caller): Promise<Answer<PoolView>> {
-        const present = await editable(caller, id);
+        const present = await loadEditable(caller, id);
         if (!present.ok) return present.error;
         const { pool } = present.value;
         if (!(await pools.refresh(id)) && (await pools.fetchMembers(pool)) === undefined) return TOO_LARGE;
@@ -227,7 +227,7 @@ export function createPoolCalls(deps: SettingsDeps) {
       access: 'shared',
       input: awayInput,
       async run({ id, person: who, until }, caller): Promise<Answer<PoolView>> {
-        const present = await editable(caller, id);
+        const present = await loadEditable(caller, id);
         if (!present.ok) return present.error;
         const { members, name } = present.value.pool;
         if (!members.some((each) => each.id === who)) return refused(`Choose a member of ${name}.`, 'person');

@@ -72,12 +72,13 @@ export const poolSection = (
 
   async items() {
     const positions = new Map((await pools.list()).map(({ id, position }) => [id, position]));
-    const keyOf = async (id: string) => ((await jira.fetchProject(id)) ?? (await tables.loadSpace(id)))?.key ?? id;
+    const fetchSpaceKey = async (id: string) =>
+      ((await jira.fetchProject(id)) ?? (await tables.loadSpace(id)))?.key ?? id;
     return inParallel(MAX_CONCURRENT, await pools.loadAll(), async (pool) => ({
       name: pool.name,
       value: {
         ...contentOf(pool),
-        space: pool.space && (await keyOf(pool.space)),
+        space: pool.space && (await fetchSpaceKey(pool.space)),
         position: positions.get(pool.id) ?? 'on',
       },
     }));
@@ -221,7 +222,7 @@ export const tableSection = (
     };
     const rules = withoutIds(view.value.table.rules, mapRuleIds);
     const present = before && { ...view.value.table, rules, position: before };
-    const unscheduled = await withoutSchedule({ pools, schedules }, named, earlier);
+    const unscheduled = await findPoolsWithoutSchedule({ pools, schedules }, named, earlier);
     const notes = [
       `Routing in ${space} is ${SWITCHED[position]}.`,
       ...unscheduled.map((pool) => `${pool} needs an on-call schedule. Add one under Pools.`),
@@ -232,7 +233,7 @@ export const tableSection = (
 });
 
 /** The names of the pools that an on-call rule uses, but that will have no schedule. */
-async function withoutSchedule(
+async function findPoolsWithoutSchedule(
   { pools, schedules }: Pick<Deps, 'pools' | 'schedules'>,
   { rules }: TableDraft,
   earlier: readonly ItemName[],

@@ -9,7 +9,7 @@ import { toItemFacts } from '../events/item';
 import { assignmentEvent } from '../schema/event-schema';
 import type { RoutedSpace, RoutingRule } from '../schema/table-schema';
 import { createAssignmentQueries } from '../store/store';
-import { latestItems } from './back-test';
+import { fetchLatestItems } from './back-test';
 import type { SettingsDeps } from './deps';
 import type { RuleDestination, ShadowChoice, SwitchPreview, SwitchTarget } from './switches-contract';
 
@@ -36,7 +36,7 @@ export async function previewSwitch(deps: SwitchDeps, target: SwitchTarget): Pro
     return {
       space,
       rules,
-      items: (await latestItems(deps, space, rules, Math.floor(MAX_TESTED / spaces.length))) ?? [],
+      items: (await fetchLatestItems(deps, space, rules, Math.floor(MAX_TESTED / spaces.length))) ?? [],
     };
   });
   const items = samples.flatMap((sample) => sample.items);
@@ -55,7 +55,7 @@ export async function previewSwitch(deps: SwitchDeps, target: SwitchTarget): Pro
     tested: items.length,
     spaces: samples.flatMap((sample) => (sample.items.length > 0 ? [sample.space.key] : [])),
     destinations: destinationsOf(samples, pools, target),
-    choices: await shadowChoices(deps, items, target),
+    choices: await loadShadowChoices(deps, items, target),
   };
 }
 
@@ -88,7 +88,7 @@ function destinationsOf(
   return [...found.values()];
 }
 
-async function shadowChoices(
+async function loadShadowChoices(
   { store }: SwitchDeps,
   items: readonly FoundWorkItem[],
   target: SwitchTarget,

@@ -56,7 +56,7 @@ export function createSwitchCalls(deps: SwitchDeps) {
         if (!(await pools.setSwitch(pool, position, accountId)))
           return refused('This pool was archived. Reload the page.');
         await assignments.queueReview({ pool });
-        for (const space of await spacesThatDefer(deps, pool)) await assignments.queueReview({ space });
+        for (const space of await findSpacesThatDefer(deps, pool)) await assignments.queueReview({ space });
         return answered(null);
       },
     }),
@@ -66,7 +66,7 @@ export function createSwitchCalls(deps: SwitchDeps) {
 export type SwitchCalls = ReturnType<typeof createSwitchCalls>;
 
 /** Deferred work belongs to no pool, so reviewing the pool would miss it. */
-async function spacesThatDefer({ pools, tables }: SwitchDeps, pool: string): Promise<readonly string[]> {
+async function findSpacesThatDefer({ pools, tables }: SwitchDeps, pool: string): Promise<readonly string[]> {
   const using = (await pools.list()).find((each) => each.id === pool)?.spaces ?? [];
   const found = await inParallel(1, using, async (spaceId) => {
     const space = await tables.loadSpace(spaceId);

@@ -64,17 +64,17 @@ export function createTableAccess(deps: SettingsDeps) {
       run: (space: Space, input: Input, caller: SettingsCaller) => Promise<Answer<T>>,
     ) =>
     async (input: Input, caller: SettingsCaller): Promise<Answer<T>> => {
-      const space = (await jira.fetchProject(input.space)) ?? (await hiddenSpace(input.space));
+      const space = (await jira.fetchProject(input.space)) ?? (await loadHiddenSpace(input.space));
       if (!(await routingRights.mayEditTable(space?.id ?? input.space))) return NOT_ADMIN;
       return space === undefined ? HIDDEN : run(space, input, caller);
     };
 
-  async function hiddenSpace(idOrKey: string): Promise<Space | undefined> {
+  async function loadHiddenSpace(idOrKey: string): Promise<Space | undefined> {
     const found = (await tables.list()).find(({ space }) => [space.id, space.key].includes(idOrKey));
     return found && { id: found.space.id, key: found.space.key, name: found.name, isHidden: true };
   }
 
-  async function savedUsage(id: string): Promise<FieldUsage | undefined> {
+  async function loadSavedUsage(id: string): Promise<FieldUsage | undefined> {
     const space = await tables.loadSpace(id);
     return space && fieldUsageOf(space, (await tables.loadVersion(id, space.tableVersion)).table.rules);
   }
@@ -92,7 +92,9 @@ export function createTableAccess(deps: SettingsDeps) {
       ...(await checkReferences(deps, { id, key }, table.value.rules)),
       ...(isImport
         ? []
-        : await findNewFieldFaults(deps.fieldList, fieldUsageOf({ id, key }, table.value.rules), () => savedUsage(id))),
+        : await findNewFieldFaults(deps.fieldList, fieldUsageOf({ id, key }, table.value.rules), () =>
+            loadSavedUsage(id),
+          )),
     ];
     if (faults.length > 0) return err(cutIssues(faults));
     const rules = await vocabulary.resolveDraft(table.value.rules, mapRuleIds, (await tables.loadSpace(id))?.savedBy);

@@ -10,7 +10,7 @@ import { toView } from '../panel/view';
 import type { Pool } from '../schema/pool-schema';
 import { poolId } from '../schema/pool-schema';
 import type { SettingsCaller, SettingsDeps } from '../settings/deps';
-import { toPoolView } from '../settings/pool-view';
+import { buildPoolView } from '../settings/pool-view';
 import type { AssignmentQueries } from '../store/store';
 import { loadWorkers } from '../store/workers';
 import type { LoadView, PeriodFigures, WaitingItem } from './contract';
@@ -99,7 +99,7 @@ export function createTeamLoadCalls(deps: Deps) {
       run: ({ pool: id }, caller): Promise<Answer<LoadView>> =>
         ifVisible(caller, id, async (stored) => {
           const [pool, progress, waiting, notYet] = await Promise.all([
-            toPoolView(deps, caller, stored),
+            buildPoolView(deps, caller, stored),
             progressIn(stored.pool),
             waitingIn(caller, stored.pool),
             queries.countNotYet(id),

@@ -114,7 +114,7 @@ export function createScheduleCalls(deps: Deps) {
     };
   }
 
-  async function conflictIn({ pool, viewer }: Request<unknown>): Promise<Answer<never>> {
+  async function describeConflict({ pool, viewer }: Request<unknown>): Promise<Answer<never>> {
     const { revision, lastSave } = await changes.load(pool.id);
     const by = lastSave?.revision === revision ? lastSave.by : undefined;
     return refuseOlderVersion(deps.profiles, { field: 'revision', version: revision, by, viewer });
@@ -129,7 +129,7 @@ export function createScheduleCalls(deps: Deps) {
       const id = requestId === undefined ? undefined : { id: requestId, correlation };
       const applied = await changes.handle(request.pool.id, await commandOf(request), id);
       if (!applied.ok)
-        return applied.error === 'changed-meanwhile' ? conflictIn(request) : refused(REFUSALS[applied.error]);
+        return applied.error === 'changed-meanwhile' ? describeConflict(request) : refused(REFUSALS[applied.error]);
       const { state } = applied.value;
       return answered(
         toScheduleView(state, { ...request, zone: (await loadZones())(state.timeZone), at: clock.now() }),

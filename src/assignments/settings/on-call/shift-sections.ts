@@ -97,7 +97,7 @@ function nothingLeft({ references }: PlanContext): Answer<ImportPlan> {
  * it can be left out. Neither includes past entries.
  */
 export function shiftSections({ clock, pools, changes }: Deps): readonly Section[] {
-  async function itemsOf(toValue: (schedule: Schedule, pool: Pool) => SiteItem['value'] | undefined) {
+  async function loadItems(toValue: (schedule: Schedule, pool: Pool) => SiteItem['value'] | undefined) {
     const all = await inParallel(MAX_CONCURRENT, await pools.loadAll(), async (pool) => {
       const value = toValue(await changes.load(pool.id), pool);
       return value === undefined ? [] : [{ name: pool.name, value }];
@@ -183,7 +183,7 @@ export function shiftSections({ clock, pools, changes }: Deps): readonly Section
     {
       kind: SHIFTS,
       items: () =>
-        itemsOf((schedule, pool) => {
+        loadItems((schedule, pool) => {
           const shifts = shiftsIn(schedule, pool, clock.now());
           return shifts.some(({ person }) => person)
             ? { timeZone: schedule.timeZone, shifts: shifts.map(toFile) }
@@ -194,7 +194,7 @@ export function shiftSections({ clock, pools, changes }: Deps): readonly Section
     {
       kind: 'overrides',
       items: () =>
-        itemsOf((schedule, { members }) => {
+        loadItems((schedule, { members }) => {
           const overrides = overridesIn(schedule, clock.now()).filter(({ person }) => isAmong(members, person));
           return overrides.length === 0 ? undefined : { overrides: overrides.map(toFile) };
         }),

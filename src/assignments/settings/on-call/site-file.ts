@@ -39,7 +39,7 @@ export function scheduleSection({ clock, pools, changes }: Deps, calls: Schedule
   }
 
   /** A stored rotation can still name people who have left the pool. */
-  const rotationOf = async (pool: Pool): Promise<Rotation | undefined> =>
+  const loadRotation = async (pool: Pool): Promise<Rotation | undefined> =>
     restrictTo(pool.members, await changes.load(pool.id));
 
   /** Sets `current`, because saving would otherwise leave the turn with the person who has it on this site. */
@@ -57,7 +57,7 @@ export function scheduleSection({ clock, pools, changes }: Deps, calls: Schedule
 
     async items() {
       const all = await inParallel(MAX_CONCURRENT, await pools.loadAll(), async (pool) => {
-        const value = await rotationOf(pool);
+        const value = await loadRotation(pool);
         return value === undefined ? [] : [{ name: pool.name, value }];
       });
       return all.flat();
@@ -75,7 +75,7 @@ export function scheduleSection({ clock, pools, changes }: Deps, calls: Schedule
       const wanted = await restrictTo(active, draft);
       if (wanted === undefined) return refused('The rotation needs at least one person with an active account.');
       return answered({
-        present: pool && (await rotationOf(pool)),
+        present: pool && (await loadRotation(pool)),
         wanted,
         notes: [NOTE],
         save: async () => calls['schedule/save'](context.caller, { poolId: pool?.id, rotation: await toDraft(wanted) }),

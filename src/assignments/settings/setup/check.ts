@@ -33,7 +33,9 @@ const MAX_NAME_CHARS = 75;
 export async function checkSetup(deps: SettingsDeps, input: unknown, check: Check): Checked<CheckedSetup> {
   const { data: setup, error } = setupDraft.safeParse(input);
   if (error) return err(toIssues(error.issues));
-  const staff = await (setup.pool === undefined ? newPool(deps, setup, check) : existingPool(deps, setup.pool, check));
+  const staff = await (setup.pool === undefined
+    ? checkNewPool(deps, setup, check)
+    : checkExistingPool(deps, setup.pool, check));
   if (!staff.ok) return staff;
   const { pool, rotation } = staff.value;
   const onCall = setup.rules.findIndex(({ strategy }) => strategy === 'on-call');
@@ -46,14 +48,14 @@ export async function checkSetup(deps: SettingsDeps, input: unknown, check: Chec
   return table.ok ? ok({ ...staff.value, table: table.value }) : table;
 }
 
-async function existingPool({ pools }: SettingsDeps, id: string, { space }: Check): Checked<Staff> {
+async function checkExistingPool({ pools }: SettingsDeps, id: string, { space }: Check): Checked<Staff> {
   const pool = await pools.load(id);
   return pool !== undefined && isUsableIn(pool, space.id)
     ? ok({ pool })
     : err([{ field: 'pool', problem: 'must be an active pool. Choose one from the list' }]);
 }
 
-async function newPool(deps: SettingsDeps, setup: RoutingSetup, check: Check): Checked<Staff> {
+async function checkNewPool(deps: SettingsDeps, setup: RoutingSetup, check: Check): Checked<Staff> {
   const { space, caller } = check;
   const { people, groups, capacity, hours, lead = caller.accountId, onCall } = setup;
   const name = freeName(space.name.slice(0, MAX_NAME_CHARS), await deps.pools.list());

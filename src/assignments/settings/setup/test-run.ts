@@ -10,7 +10,7 @@ import { type Rota, SHOWN_DAYS, toRota } from '../../core/on-call/rotation';
 import { daysFrom, joinBy } from '../../core/on-call/spans';
 import { fieldsFor, toItemFacts, toReportedItem } from '../../events/item';
 import type { RoutingRule } from '../../schema/table-schema';
-import { inWeekBefore, latestItems, TIME_LIMIT_MS, testedTeam } from '../back-test';
+import { buildTestTeam, fetchLatestItems, inWeekBefore, TIME_LIMIT_MS } from '../back-test';
 import type { SettingsDeps } from '../deps';
 import type { CheckedSetup } from './check';
 import { MAX_SAMPLED, type SetupTestView, type WorkSample } from './contract';
@@ -29,7 +29,7 @@ export async function testSetup(
   const isEnough = known && fieldsFor(undefined, rules).every((field) => known.fields.includes(field));
   const sample = isEnough ? known : await readSample(deps, space, rules);
   const rota = rotation && toRota({ ...emptySchedule(pool.id), ...rotation }, (await loadZones())(rotation.timeZone));
-  const teamAt = await testedTeam(deps, pool, rota ?? (await deps.schedules.loadRota(pool.id)), space.key);
+  const teamAt = await buildTestTeam(deps, pool, rota ?? (await deps.schedules.loadRota(pool.id)), space.key);
   const matchOf = compileTable(rules, sample.priorities);
   const items = sample.items.map(({ key, createdAt, closedAt = Number.POSITIVE_INFINITY, facts }) => ({
     id: key,
@@ -59,7 +59,7 @@ const firstShifts = (rota: Rota, now: Instant): SetupTestView['shifts'] =>
 
 async function readSample(deps: SettingsDeps, space: Project, rules: readonly RoutingRule[]): Promise<WorkSample> {
   const [found = [], priorities] = await Promise.all([
-    latestItems(deps, space, rules, MAX_SAMPLED),
+    fetchLatestItems(deps, space, rules, MAX_SAMPLED),
     deps.jira.fetchPriorities(),
   ]);
   return { fields: fieldsFor(undefined, rules), priorities, items: found.map((item) => asCreated(item, space)) };
