@@ -49,7 +49,7 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
   assignable: AssignabilityCheck;
   schedules: Schedules;
   changes: Pick<ScheduleChanges, 'stage' | 'handle' | 'refresh'>;
-  metrics: { ruleCounts(space: string): Promise<RuleCounts> };
+  metrics: { loadRuleCounts(space: string): Promise<RuleCounts> };
   warnings: RoutingWarnings;
   assignments: Pick<Assignments, 'queueReview'>;
   poolChanged(id: string): Promise<void>;

@@ -166,7 +166,7 @@ export function createTableCalls(deps: SettingsDeps) {
       input: spaceInput,
       run: inSpace(async ({ id, key }, _input, { accountId }): Promise<Answer<RuleCounts>> => {
         const seesAll = (await jira.mayBrowse(key, accountId)) === true && (await jira.isBrowsedAsWhole(key));
-        return answered(seesAll ? await metrics.ruleCounts(id) : { rules: [] });
+        return answered(seesAll ? await metrics.loadRuleCounts(id) : { rules: [] });
       }),
     }),
 

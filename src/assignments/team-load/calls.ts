@@ -48,7 +48,7 @@ export function createTeamLoadCalls(deps: Deps) {
     return refused('This pool was archived, or you’re not in it. Its lead or a Jira admin can add you.');
   }
 
-  async function progressIn({ members }: Pool): Promise<LoadView['progress']> {
+  async function countProgress({ members }: Pool): Promise<LoadView['progress']> {
     const workers = await loadWorkers(
       store,
       members.map(({ id }) => id),
@@ -65,7 +65,7 @@ export function createTeamLoadCalls(deps: Deps) {
     );
   }
 
-  async function waitingIn(
+  async function listWaiting(
     { accountId: by }: SettingsCaller,
     { id: pool }: Pool,
   ): Promise<Pick<LoadView, 'waiting' | 'isWaitingCut'>> {
@@ -100,8 +100,8 @@ export function createTeamLoadCalls(deps: Deps) {
         ifVisible(caller, id, async (stored) => {
           const [pool, progress, waiting, notYet] = await Promise.all([
             buildPoolView(deps, caller, stored),
-            progressIn(stored.pool),
-            waitingIn(caller, stored.pool),
+            countProgress(stored.pool),
+            listWaiting(caller, stored.pool),
             queries.countNotYet(id),
           ]);
           return { pool, progress, ...waiting, notYet };
@@ -114,8 +114,8 @@ export function createTeamLoadCalls(deps: Deps) {
       input: figuresInput,
       run({ pool: id, days }, caller): Promise<Answer<PeriodFigures>> {
         return ifVisible(caller, id, async ({ pool }) => {
-          const last = dateFormatterFor(await metrics.timeZoneOf(pool))(clock.now());
-          const figures = await metrics.figures(pool, { first: addDays(last, 1 - days), last });
+          const last = dateFormatterFor(await metrics.loadTimeZone(pool))(clock.now());
+          const figures = await metrics.loadFigures(pool, { first: addDays(last, 1 - days), last });
           if (await routingRights.mayEditPool(caller.accountId, pool)) return figures;
           return { ...figures, people: figures.people.filter((each) => each.id === caller.accountId) };
         });

@@ -12,7 +12,7 @@ import type { RuleCounts } from '../settings/contract';
 import { metricsTask } from '../store/tasks';
 import type { PeriodFigures } from './contract';
 import { bucketOf, mergedByName, sumOf, toFigures } from './core/tally';
-import { type Batch, completeUntil, readSamples } from './read-log';
+import { type Batch, findCompleteUntil, readSamples } from './read-log';
 import { changeDay, type Dates, type Day, emptyDay, loadDays, loadProgress, rulesOwner, saveProgress } from './store';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & { pools: Pick<Pools, 'load'> };
@@ -21,11 +21,11 @@ export type Metrics = {
   /** Adds new entries of the audit log to the stored days. A run may be skipped, repeated, or cut short. */
   update(): Promise<void>;
   /** Returns the figures of the stored days, plus the events since the last run. */
-  figures(pool: Pool, dates: Dates): Promise<PeriodFigures>;
+  loadFigures(pool: Pool, dates: Dates): Promise<PeriodFigures>;
   /** Counts the work items that each rule of a space has applied to. */
-  ruleCounts(space: string): Promise<RuleCounts>;
+  loadRuleCounts(space: string): Promise<RuleCounts>;
   /** The time zone that defines the pool's days. It comes from the pool's working hours, or else from its lead. */
-  timeZoneOf(pool: Pool): Promise<string>;
+  loadTimeZone(pool: Pool): Promise<string>;
 };
 
 /** The contribution of one sample to its day. */
@@ -43,10 +43,10 @@ export function createMetrics(deps: Deps): Metrics {
   const { store, clock, queue, pools } = deps;
   const preferences = createPreferences(deps);
 
-  const timeZoneOf: Metrics['timeZoneOf'] = async ({ hours, lead }) =>
+  const loadTimeZone: Metrics['loadTimeZone'] = async ({ hours, lead }) =>
     hours?.timeZone ?? (await preferences.load(lead))?.timeZone ?? 'UTC';
 
-  const unstored = lazily(async () => {
+  const loadUncountedSamples = lazily(async () => {
     const span = { from: (await loadProgress(store)).until, until: clock.now() + 1 };
     const batch = await readSamples(store, span, ENTRIES.perView);
     return { ...batch, isCut: batch.until < span.until };
@@ -55,7 +55,7 @@ export function createMetrics(deps: Deps): Metrics {
   async function addToPool(id: string, batch: Batch): Promise<void> {
     const pool = await pools.load(id);
     if (pool === undefined) return;
-    await addToDays(id, await additionsOf(pool, await timeZoneOf(pool), batch), batch);
+    await addToDays(id, await buildAdditions(pool, await loadTimeZone(pool), batch), batch);
   }
 
   async function addToDays(owner: string, additions: readonly Addition[], { until }: Batch): Promise<void> {
@@ -65,12 +65,12 @@ export function createMetrics(deps: Deps): Metrics {
   }
 
   return {
-    timeZoneOf,
+    loadTimeZone,
 
     async update() {
       const [{ version, until: from }, until] = await Promise.all([
         loadProgress(store),
-        completeUntil(store, clock.now()),
+        findCompleteUntil(store, clock.now()),
       ]);
       const batch = await readSamples(store, { from, until }, ENTRIES.perRun);
       if (batch.isEmpty) return;
@@ -85,11 +85,11 @@ export function createMetrics(deps: Deps): Metrics {
         await queue.push('commands', metricsTask.of({ type: 'metrics' }), PAUSE_SECONDS);
     },
 
-    async figures(pool, dates) {
+    async loadFigures(pool, dates) {
       // The log is read before the stored days, so that an update in between leaves no gap.
-      const batch = await unstored();
-      const [stored, timeZone] = await Promise.all([loadDays(store, pool.id, dates), timeZoneOf(pool)]);
-      const days = everyDay(dates, stored, await additionsOf(pool, timeZone, batch), batch);
+      const batch = await loadUncountedSamples();
+      const [stored, timeZone] = await Promise.all([loadDays(store, pool.id, dates), loadTimeZone(pool)]);
+      const days = everyDay(dates, stored, await buildAdditions(pool, timeZone, batch), batch);
       const { total, people } = mergeTallies(days);
       return {
         timeZone,
@@ -100,8 +100,8 @@ export function createMetrics(deps: Deps): Metrics {
       };
     },
 
-    async ruleCounts(space) {
-      const batch = await unstored();
+    async loadRuleCounts(space) {
+      const batch = await loadUncountedSamples();
       const last = dateFormatterFor('UTC')(clock.now());
       const dates = { first: addDays(last, 1 - RULE_DAYS), last };
       const stored = await loadDays(store, rulesOwner(space), dates);
@@ -117,7 +117,7 @@ export function createMetrics(deps: Deps): Metrics {
   };
 }
 
-async function additionsOf(pool: Pool, timeZone: string, { samples }: Batch): Promise<readonly Addition[]> {
+async function buildAdditions(pool: Pool, timeZone: string, { samples }: Batch): Promise<readonly Addition[]> {
   const { between } = await loadWorkingTime();
   const dateOf = dateFormatterFor(timeZone);
   return samples

@@ -22,7 +22,7 @@ const SETTLING_MS = 2 * 60_000;
 const LONGEST_WAIT_MS = 86_400_000;
 
 /** Returns the instant up to which the audit log is complete. An event is logged only when it is relayed. */
-export async function completeUntil(store: Store, now: Instant): Promise<Instant> {
+export async function findCompleteUntil(store: Store, now: Instant): Promise<Instant> {
   const range = { from: now - LONGEST_WAIT_MS, to: now - SETTLING_MS };
   for await (const [oldest] of queryPages(store, { entity: 'assignment', index: 'by-owed', range })) {
     if (oldest !== undefined) return Number(asRecord(oldest.value).owedSince);
@@ -34,7 +34,7 @@ export async function completeUntil(store: Store, now: Instant): Promise<Instant
 export async function readSamples(store: Store, span: Span, maxEntries: number): Promise<Batch> {
   const repairs = await readEntries(store, 'repair', span, maxEntries);
   const { entries, until } = await readEntries(store, 'assignment', { ...span, until: repairs.until }, maxEntries);
-  const { samples, matches } = await findingsIn(store, entries);
+  const { samples, matches } = await loadFindings(store, entries);
   const isInSpan = ({ at }: { at: Instant }): boolean => at >= span.from && at < until;
   return {
     samples: [...samples, ...repairs.entries.flatMap(toRepair)].filter(isInSpan),
@@ -48,7 +48,7 @@ const toRepair = ({ at, event: { pool } }: AuditEntry): readonly Sample[] =>
   typeof pool === 'string' ? [{ measure: 'repaired', pool, at }] : [];
 
 /** Includes the findings in each work item's earlier events. */
-async function findingsIn(store: Store, entries: readonly AuditEntry[]): Promise<Findings> {
+async function loadFindings(store: Store, entries: readonly AuditEntry[]): Promise<Findings> {
   const records = [...new Set(entries.map(({ record }) => record))].map((key) => {
     const own = entries.filter(({ record }) => record === key);
     return { key, own, earlier: keysBefore(key, Math.min(...own.map(({ sequence }) => sequence))) };

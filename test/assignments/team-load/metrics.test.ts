@@ -132,7 +132,7 @@ function givenLog() {
     queue,
     metrics,
     offer,
-    figures: () => metrics().figures(POOL, { first: '2026-12-14', last: '2026-12-14' }),
+    figures: () => metrics().loadFigures(POOL, { first: '2026-12-14', last: '2026-12-14' }),
   };
 }
 
@@ -158,13 +158,13 @@ describe('a metrics update', () => {
     clock.advance(48 * HOUR_MS);
     await offer(2, clock.now());
 
-    expect(await metrics().ruleCounts(space)).toEqual({
+    expect(await metrics().loadRuleCounts(space)).toEqual({
       since: '2026-12-14',
       rules: [{ name: 'constructor', count: 2 }],
     });
-    expect(await metrics().ruleCounts('other')).toEqual({ rules: [] });
+    expect(await metrics().loadRuleCounts('other')).toEqual({ rules: [] });
     clock.advance(29 * 24 * HOUR_MS);
-    expect(await metrics().ruleCounts(space)).toMatchObject({ since: '2026-12-16', rules: [{ count: 1 }] });
+    expect(await metrics().loadRuleCounts(space)).toMatchObject({ since: '2026-12-16', rules: [{ count: 1 }] });
   });
 
   it('counts repairs, which are stored in a separate audit list', async () => {

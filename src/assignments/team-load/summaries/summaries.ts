@@ -36,7 +36,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> &
     directory: Pick<Directory, 'find'>;
     pools: Pick<Pools, 'loadAll' | 'load'>;
     queries: Pick<AssignmentQueries, 'loadWaiting' | 'loadOffered' | 'countNotYet' | 'countOverdue'>;
-    metrics: Pick<Metrics, 'figures' | 'timeZoneOf'>;
+    metrics: Pick<Metrics, 'loadFigures' | 'loadTimeZone'>;
     pageUrl: () => Promise<string>;
   };
 
@@ -77,14 +77,14 @@ const MAX_CONCURRENT = 2;
  */
 export function createSummaries(deps: Deps): Summaries {
   const { store, clock, queue, notify, directory, pools, queries, metrics, pageUrl } = deps;
-  const figuresOf = lazilyFor((period: Period) => metrics.figures(period.pool, period));
-  const unroutedIn = lazilyFor((pool: string) => countUnrouted(deps, pool));
-  const leftOverIn = lazilyFor((pool: string) => describeStalledWork(queries, pool, clock.now()));
+  const loadFigures = lazilyFor((period: Period) => metrics.loadFigures(period.pool, period));
+  const countUnroutedOnce = lazilyFor((pool: string) => countUnrouted(deps, pool));
+  const describeStalledOnce = lazilyFor((pool: string) => describeStalledWork(queries, pool, clock.now()));
   const mornings = lazilyFor((hours: Calendar) => recentWorkdayStarts(hours, clock.now()));
 
-  async function periodOf(pool: Pool | undefined): Promise<Period | undefined> {
+  async function resolvePeriod(pool: Pool | undefined): Promise<Period | undefined> {
     if (pool === undefined || pool.summaries === 'off') return undefined;
-    const hours = pool.hours ?? { timeZone: await metrics.timeZoneOf(pool), holidays: [], hours: EVERY_MORNING };
+    const hours = pool.hours ?? { timeZone: await metrics.loadTimeZone(pool), holidays: [], hours: EVERY_MORNING };
     const [morning, before] = await mornings(hours);
     if (morning === undefined) return undefined;
     const dateOf = dateFormatterFor(hours.timeZone);
@@ -97,18 +97,23 @@ export function createSummaries(deps: Deps): Summaries {
   }
 
   async function load(id: string): Promise<PeriodWithStandIns | undefined> {
-    const period = await periodOf(await pools.load(id.slice(SUMMARY_PREFIX.length)));
+    const period = await resolvePeriod(await pools.load(id.slice(SUMMARY_PREFIX.length)));
     return period && { ...period, standIns: (await findStandIns(deps, period.pool, clock.now())).standIns };
   }
 
-  async function contentOf(period: PeriodWithStandIns): Promise<WorkContent<never>> {
+  async function buildContent(period: PeriodWithStandIns): Promise<WorkContent<never>> {
     const { pool, first, last, isWeek } = period;
-    const { total: figures, countedUntil } = await figuresOf(period);
+    const { total: figures, countedUntil } = await loadFigures(period);
     const both = {
       pool: pool.name,
-      waiting: await describeWaitingWork(queries, pool.id, await unroutedIn(pool.id), await leftOverIn(pool.id)),
+      waiting: await describeWaitingWork(
+        queries,
+        pool.id,
+        await countUnroutedOnce(pool.id),
+        await describeStalledOnce(pool.id),
+      ),
       accepted: acceptedText(figures),
-      load: await loadText(store, pool),
+      load: await describeWorkloads(store, pool),
     };
     const hasTimes = isWeek || figures.toAnswer !== undefined;
     const statement = isWeek
@@ -150,7 +155,7 @@ export function createSummaries(deps: Deps): Summaries {
     accountsIn: () => readersOf(period),
     texts: textsOf(directory, {}, async () => {
       if (period === undefined) throw new TypeError(`summary ${record} has no pool`);
-      return contentOf(period);
+      return buildContent(period);
     }),
   });
 
@@ -158,8 +163,8 @@ export function createSummaries(deps: Deps): Summaries {
     const period = await load(id);
     if (period === undefined) return;
     const { pool, morning, isWeek } = period;
-    const { offers, toRoute } = (await figuresOf(period)).total;
-    const hasNews = offers > 0 || (isWeek && toRoute !== undefined) || (await leftOverIn(pool.id)).length > 0;
+    const { offers, toRoute } = (await loadFigures(period)).total;
+    const hasNews = offers > 0 || (isWeek && toRoute !== undefined) || (await describeStalledOnce(pool.id)).length > 0;
     if (!hasNews && (await queries.loadWaiting(pool.id, 1)).length === 0) return;
     const planned = readersOf(period).map((recipient) => poolSummaryKey(recipient, morning));
     try {
@@ -175,7 +180,7 @@ export function createSummaries(deps: Deps): Summaries {
     prepareRelay: async () => relay,
     snapshot: async (id) => snapshotOf(id, await load(id)),
     async queueDue() {
-      const periods = await inParallel(POOLS_AT_ONCE, await pools.loadAll(), periodOf);
+      const periods = await inParallel(POOLS_AT_ONCE, await pools.loadAll(), resolvePeriod);
       const due = periods.flatMap((each) =>
         each && clock.now() - each.morning < DUE_MS ? [summaryId(each.pool.id)] : [],
       );
@@ -202,7 +207,7 @@ async function recentWorkdayStarts(hours: Calendar, now: Instant): Promise<reado
 }
 
 /** A line for each member's load, the busiest first. */
-async function loadText(store: Deps['store'], pool: Pool): Promise<Phrase> {
+async function describeWorkloads(store: Deps['store'], pool: Pool): Promise<Phrase> {
   const ids = pool.members.map(({ id }) => id);
   const workers = await loadWorkers(store, ids);
   const loads = ids
