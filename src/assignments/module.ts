@@ -94,7 +94,7 @@ export const assignments = {
     (await import('./on-call/history')).scheduleChangeWords,
   ],
   loadTrail: async (services, subject, person) =>
-    (await import('./history/trail')).trailOn(await openAssignments(services), subject, person),
+    (await import('./history/trail')).loadTrail(await openAssignments(services), subject, person),
 
   listLaterRequests: null,
   sections: async (services) =>

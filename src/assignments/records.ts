@@ -33,7 +33,7 @@ const assignment: EngineRecordType = {
   history: async () => (await import('./history/notifications')).assignmentHistory,
   auditWords: async (services) =>
     (await import('./history/audit')).assignmentAuditWords(await openAssignments(services)),
-  closedAt: async (services, id) => (await import('./history/closed-at')).assignmentsClosedAt(services, [id]),
+  closedAt: async (services, id) => (await import('./history/closed-at')).loadAssignmentsCloseTime(services, [id]),
   onStaleMessage: async (services, row) => (await openAssignments(services)).assignments.noteStaleMessage(row),
 };
 
@@ -49,7 +49,7 @@ const bundle: EngineRecordType = {
   notifier: (services) => services.once(openBundles),
   history: async () => (await import('./history/notifications')).bundleHistory,
   auditWords: null,
-  closedAt: async (services, id) => (await import('./history/closed-at')).bundleClosedAt(services, id),
+  closedAt: async (services, id) => (await import('./history/closed-at')).loadBundleCloseTime(services, id),
   onStaleMessage: null,
 };
 
@@ -69,7 +69,7 @@ const schedule: EngineRecordType = {
   history: async (services) =>
     (await import('./on-call/history')).createScheduleHistory(await openAssignments(services)),
   auditWords: async () => async () => (await import('./on-call/history')).describeScheduleEntry,
-  closedAt: async (services, id) => (await import('./history/closed-at')).scheduleClosedAt(services, id),
+  closedAt: async (services, id) => (await import('./history/closed-at')).loadScheduleCloseTime(services, id),
   onStaleMessage: null,
 };
 

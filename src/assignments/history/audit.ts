@@ -10,7 +10,7 @@ import type { Assignments } from '../store/assignments';
 import { toAuditEntry } from '../store/entries';
 import { sentenceOf } from './audit-words';
 import { holdingsOf, type LoggedEvent } from './holdings';
-import { messagesOfPool, type PoolMessageDeps } from './pool-messages';
+import { findPoolMessages, type PoolMessageDeps } from './pool-messages';
 
 type Deps = { assignments: Pick<Assignments, 'load'>; pools: Pick<Pools, 'list'> };
 
@@ -64,7 +64,7 @@ export const createAssignmentAudit = ({ assignments, pools, ...ports }: Deps & P
     isOfPool: (entry, id) =>
       [id, scheduleId(id)].includes(entry.record) || [entry.event.pool, parse(entry)?.context.pool].includes(id),
 
-    findPoolMessages: (messages, id) => messagesOfPool(ports, messages, id),
+    findPoolMessages: (messages, id) => findPoolMessages(ports, messages, id),
   },
 });
 

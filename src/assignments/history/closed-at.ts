@@ -7,25 +7,25 @@ import { scheduleCodec } from '../store/schedule-store';
 import { createAssignmentQueries } from '../store/store';
 
 /** The time at which the last of these assignments closed. */
-export async function assignmentsClosedAt({ store }: Host, ids: readonly string[]): Promise<Instant> {
+export async function loadAssignmentsCloseTime({ store }: Host, ids: readonly string[]): Promise<Instant> {
   const stored = await createAssignmentQueries(store).loadMany(ids);
   return Math.max(0, ...stored.map(({ state, outbox }) => (outbox.length > 0 ? NEVER : (state.closed?.at ?? NEVER))));
 }
 
-export async function bundleClosedAt(host: Host, id: string): Promise<Instant> {
+export async function loadBundleCloseTime(host: Host, id: string): Promise<Instant> {
   const stored = await createBundles(host).records.load(id);
   if (stored === undefined) return 0;
   const { state, outbox } = stored;
   if (outbox.length > 0 || currentMembers(state).length > 0) return NEVER;
   const ended = membersAt(state, 'ended').map((member) => member.id);
-  return assignmentsClosedAt(host, ended);
+  return loadAssignmentsCloseTime(host, ended);
 }
 
 /**
  * A schedule never closes, so the age of its notifications is measured from their creation. They are kept as long as
  * the schedule has events to relay.
  */
-export async function scheduleClosedAt({ store, clock }: Host, id: string): Promise<Instant> {
+export async function loadScheduleCloseTime({ store, clock }: Host, id: string): Promise<Instant> {
   const stored = await createRecords({ store, clock, codec: scheduleCodec }).load(id);
   return stored?.outbox.length ? NEVER : 0;
 }

@@ -19,14 +19,14 @@ const MAX_CONCURRENT = 4;
  * stays with its pool after the work item has left. Failure notices have no such event, and belong to the work item's
  * current pool.
  */
-export async function messagesOfPool(
+export async function findPoolMessages(
   deps: PoolMessageDeps,
   messages: readonly MessageRef[],
   pool: string,
 ): Promise<readonly string[]> {
   const found = await inParallel(MAX_CONCURRENT, messages, async (each) => ({
     ...each,
-    members: await membersOf(deps, each),
+    members: await loadMembers(deps, each),
   }));
   const keyOf = ({ id, round }: Member): string => auditKey(id, round);
   const members = [...new Map(found.flatMap((each) => each.members).map((each) => [keyOf(each), each])).values()];
@@ -47,7 +47,7 @@ export async function messagesOfPool(
     .map(({ key }) => key);
 }
 
-async function membersOf(deps: PoolMessageDeps, message: MessageRef): Promise<readonly Member[]> {
+async function loadMembers(deps: PoolMessageDeps, message: MessageRef): Promise<readonly Member[]> {
   const { record } = message;
   if (record.startsWith(ASSIGNMENT_PREFIX)) return [{ id: record, round: eventSequence(message) }];
   const bundle = record.startsWith(BUNDLE_PREFIX) ? await createBundles(deps).records.load(record) : undefined;

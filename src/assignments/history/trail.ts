@@ -11,7 +11,7 @@ import type { Assignments } from '../store/assignments';
 type Deps = Pick<Ports, 'store'> & { assignments: Pick<Assignments, 'load'> };
 
 /** Returns a work item's records for the notification history, with a note on why the person wasn't asked. */
-export async function trailOn(deps: Deps, subject: SubjectKey, person: PersonId | undefined): Promise<Trail> {
+export async function loadTrail(deps: Deps, subject: SubjectKey, person: PersonId | undefined): Promise<Trail> {
   const stored = subject.kind === 'page' ? undefined : await deps.assignments.load(assignmentId(subject.id));
   if (stored === undefined) return { records: [], notes: [] };
   const { asks } = stored.state;

@@ -106,7 +106,7 @@ export function createPanelCalls(deps: Deps) {
     return space?.isOn ? untrackedAssignment(workItem, space, clock.now()) : undefined;
   }
 
-  const viewOf = async ({ state, stored, actor }: VisibleAssignment): Promise<AssignmentView> =>
+  const buildView = async ({ state, stored, actor }: VisibleAssignment): Promise<AssignmentView> =>
     toView(state, { actor, at: clock.now(), resolved: stored && (await loadLatestChoice(audit, stored)) });
 
   async function explain(refusal: AssignmentRefusal, state: Assignment, reader: AccountId): Promise<Answer<never>> {
@@ -148,12 +148,12 @@ export function createPanelCalls(deps: Deps) {
     if (stored === undefined) await assignments.records.create(id, { correlation }, { next: state, events: [] });
     const cause = { id: `${actor.by}:${requestId}`, correlation, via };
     const handled = await commands.handle(id, { caller: caller.value, command, cause });
-    if (handled.ok) return answered(await viewOf({ state: handled.value.state, stored: handled.value, actor, via }));
+    if (handled.ok) return answered(await buildView({ state: handled.value.state, stored: handled.value, actor, via }));
     if (handled.error === 'not-found') return refused(NOT_ROUTED);
     return explain(handled.error, (await assignments.load(id))?.state ?? state, actor.by);
   }
 
-  async function visibleAmong<T extends { workItemId: string }>(items: readonly T[]): Promise<readonly T[]> {
+  async function filterVisible<T extends { workItemId: string }>(items: readonly T[]): Promise<readonly T[]> {
     const visible = await jira.fetchWorkItemsAsUser(
       items.map(({ workItemId }) => workItemId),
       ['summary'],
@@ -167,7 +167,7 @@ export function createPanelCalls(deps: Deps) {
       access: 'user',
       async run(_input, viewer): Promise<Answer<AssignmentView | null>> {
         const found = await find(viewer);
-        return answered(found === undefined ? null : await viewOf(found));
+        return answered(found === undefined ? null : await buildView(found));
       },
     }),
 
@@ -223,7 +223,7 @@ export function createPanelCalls(deps: Deps) {
           .flatMap((each) => toOffer(each, accountId))
           .sort((a, b) => a.until - b.until);
         const first = all.slice(0, LISTED_OFFERS);
-        return answered({ offers: await visibleAmong(first), more: all.length - first.length });
+        return answered({ offers: await filterVisible(first), more: all.length - first.length });
       },
     }),
 
@@ -232,7 +232,7 @@ export function createPanelCalls(deps: Deps) {
       access: 'user',
       async run(_input, { accountId }): Promise<Answer<readonly AcceptedWork[]>> {
         const all = (await queries.loadHeldWork(accountId)).flatMap(toAccepted).sort((a, b) => b.at - a.at);
-        return answered(await visibleAmong(all.slice(0, LISTED_OFFERS)));
+        return answered(await filterVisible(all.slice(0, LISTED_OFFERS)));
       },
     }),
   };

@@ -19,7 +19,7 @@ const LATEST_ENTRIES = 100;
 export function createPersonPage(services: AssignmentServices): PersonReferences {
   const { clock, personReferences, tables, queries } = services;
 
-  async function rulesOf(person: AccountId): Promise<readonly RulePlaceView[]> {
+  async function findRules(person: AccountId): Promise<readonly RulePlaceView[]> {
     const found = await inParallel(MAX_CONCURRENT, await tables.loadSpaces(), async ({ id, key, tableVersion }) =>
       (await tables.loadVersion(id, tableVersion)).table.rules.flatMap(({ name, when }, index) =>
         when !== undefined && mentions(when, person) ? [{ space: key, index, name }] : [],
@@ -28,11 +28,11 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
     return found.flat();
   }
 
-  async function workOf(person: AccountId): Promise<AssignedWorkView> {
+  async function listWork(person: AccountId): Promise<AssignedWorkView> {
     const [offered, held, moved] = await Promise.all([
       queries.loadOffers(person),
       queries.loadHeldWork(person),
-      movedFrom(person),
+      countMovedWork(person),
     ]);
     const all = [...offered, ...held].map(({ state }) => state);
     const listed = all.slice(0, MAX_LISTED);
@@ -46,7 +46,7 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
     return { items, more: all.length - listed.length, moved };
   }
 
-  async function movedFrom(person: AccountId): Promise<AssignedWorkView['moved']> {
+  async function countMovedWork(person: AccountId): Promise<AssignedWorkView['moved']> {
     const latest = { index: 'by-person', partition: [person], descending: true, limit: LATEST_ENTRIES } as const;
     const taken = (await createAudit(services).loadPage(latest)).entries.filter(
       ({ event }) => event.type === 'assignment.rejected' && event.because === 'inactive',
@@ -59,8 +59,8 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
     async findForPerson(person) {
       const [pools, rules, work] = await Promise.all([
         personReferences.findPools(person),
-        rulesOf(person),
-        workOf(person),
+        findRules(person),
+        listWork(person),
       ]);
       const views = pools.map(({ pool: { id, name }, roles, nextShift }) => ({
         id,

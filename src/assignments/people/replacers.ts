@@ -33,7 +33,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     new Map((await pools.list()).flatMap(({ id, name }) => (ids.includes(id) ? [[id, { name }] as const] : [])));
 
   /** A member who can't be assigned in any of the pool's spaces would never get work. */
-  async function obstacleToWork(
+  async function findObstacleToWork(
     pool: Pool,
     draft: PoolDraft,
     person: AccountId,
@@ -63,30 +63,30 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     return 'replaced';
   }
 
-  const obstacleInPool = (pool: Pool, { from, to }: Pick<Replacement, 'from' | 'to'>) =>
-    namedEntryOf(pool, from) && obstacleToWork(pool, withReplacedMember(pool, { from, to }), to);
+  const findObstacleInPool = (pool: Pool, { from, to }: Pick<Replacement, 'from' | 'to'>) =>
+    namedEntryOf(pool, from) && findObstacleToWork(pool, withReplacedMember(pool, { from, to }), to);
 
   async function replaceInPool(id: string, replacement: Replacement): Promise<PlaceResult | undefined> {
     const stored = await pools.find(id);
     if (stored === undefined) return 'gone';
     const { pool } = stored;
     if (!namesPerson(pool, replacement.from)) return namesPerson(pool, replacement.to) ? wake(id) : 'gone';
-    const obstacle = await obstacleInPool(pool, replacement);
+    const obstacle = await findObstacleInPool(pool, replacement);
     if (obstacle !== undefined) return obstacle;
     return (await save(stored, withReplacedMember(pool, replacement), replacement.by)) ? wake(id) : undefined;
   }
 
-  async function obstacleInRotation(pool: Pool, swap: Pick<Replacement, 'from' | 'to'>) {
+  async function findObstacleInRotation(pool: Pool, swap: Pick<Replacement, 'from' | 'to'>) {
     const schedule = await changes.load(pool.id);
     if (!isScheduled(schedule, swap.from, clock.now())) return 'gone';
     if (wouldServeTwice(schedule, swap, clock.now())) return 'has-place';
-    return obstacleToWork(pool, withMember(pool, swap.to), swap.to);
+    return findObstacleToWork(pool, withMember(pool, swap.to), swap.to);
   }
 
   async function replaceInRotation(id: string, replacement: Replacement): Promise<PlaceResult | undefined> {
     const stored = await pools.find(id);
     if (stored === undefined) return 'gone';
-    const obstacle = await obstacleInRotation(stored.pool, replacement);
+    const obstacle = await findObstacleInRotation(stored.pool, replacement);
     if (obstacle !== 'gone') return obstacle ?? passShiftsOn(stored, replacement);
     return isScheduled(await changes.load(id), replacement.to, clock.now()) ? wake(id) : 'gone';
   }
@@ -112,7 +112,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
       if (found === undefined || !namesPerson(found, from)) return { obstacle: 'gone' };
       const skills = skillsToPassOn(found, handover);
       return {
-        obstacle: await obstacleInPool(found, handover),
+        obstacle: await findObstacleInPool(found, handover),
         joins: namedEntryOf(found, from) !== undefined && !isMember(found, to),
         leads: found.lead === from,
         getsSkills: skills.length > 0,
@@ -130,7 +130,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
       const place = (await personReferences.findPools(handover.from)).find((each) => each.pool.id === id);
       if (place === undefined) return { obstacle: 'gone' };
       return {
-        obstacle: await obstacleInRotation(place.pool, handover),
+        obstacle: await findObstacleInRotation(place.pool, handover),
         joins: !isMember(place.pool, handover.to),
         leaves: place.schedule !== undefined && canLeave(place.schedule, handover),
         onCallFrom: place.nextShift?.from,

@@ -62,7 +62,7 @@ export type Batches = {
   /** Continues the batches whose task was lost. */
   resume(): Promise<void>;
   /** Undefined unless a batch is running, or has just ended. */
-  view(space: string): Promise<BatchView | undefined>;
+  loadView(space: string): Promise<BatchView | undefined>;
 };
 
 const PAGE = 50;
@@ -153,7 +153,7 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
       });
     },
 
-    async view(space) {
+    async loadView(space) {
       const found = (await documentOf(space).load(store)).data.batch;
       if (found === undefined) return undefined;
       const { total, routed, left, advancedAt } = found;

@@ -37,7 +37,7 @@ const STILL_RUNNING = refused('Baton is still routing other work items in this s
 export function createUnroutedCalls(deps: Deps) {
   const { tables, pools, routingRights, quota, batches } = deps;
 
-  async function spacesIn({ space, pool }: Scope): Promise<readonly RoutedSpace[]> {
+  async function loadSpaces({ space, pool }: Scope): Promise<readonly RoutedSpace[]> {
     const used = pool === undefined ? undefined : ((await pools.list()).find(({ id }) => id === pool)?.spaces ?? []);
     return (await tables.loadSpaces()).filter(
       ({ id, key }) => (space === undefined || [id, key].includes(space)) && (used?.includes(id) ?? true),
@@ -61,7 +61,7 @@ export function createUnroutedCalls(deps: Deps) {
       ) => Promise<Answer<T>>,
     ) =>
     async (input: Input, caller: SettingsCaller): Promise<Answer<T>> => {
-      const [space] = await spacesIn(input);
+      const [space] = await loadSpaces(input);
       if (space === undefined || !(await hasRight('mayEditPool', caller, input))) return NOT_ALLOWED;
       if (positionOf(space) !== 'on') return NOT_ON;
       const { found, isCut } = await findUnrouted(deps, space, { pool: input.pool, limit: MAX_BATCH });
@@ -95,7 +95,7 @@ export function createUnroutedCalls(deps: Deps) {
       input: scope,
       async run(input, caller): Promise<Answer<UnroutedView>> {
         if (!(await hasRight('maySeePool', caller, input))) return NOT_ALLOWED;
-        const all = (await spacesIn(input)).filter((space) => positionOf(space) === 'on');
+        const all = (await loadSpaces(input)).filter((space) => positionOf(space) === 'on');
         const heldUntil = all.length === 0 ? undefined : await quota.lowUntil();
         if (heldUntil !== undefined) return answered({ spaces: [], moreSpaces: 0, heldUntil });
         const spaces = await inParallel(MAX_CONCURRENT, all.slice(0, MAX_SPACES), (space) =>
@@ -128,7 +128,7 @@ export function createUnroutedCalls(deps: Deps) {
           const confirmed = found.map(({ workItem }) => workItem.id).filter((id) => ids.includes(id));
           if (confirmed.length === 0) return refused('These work items no longer need routing.');
           if (!(await batches.start(space.id, confirmed, accountId))) return STILL_RUNNING;
-          return answered((await batches.view(space.id)) ?? null);
+          return answered((await batches.loadView(space.id)) ?? null);
         },
       ),
     }),
@@ -138,9 +138,9 @@ export function createUnroutedCalls(deps: Deps) {
       access: 'shared',
       input: spaceScope,
       async run(input, caller): Promise<Answer<BatchView | null>> {
-        const [space] = await spacesIn(input);
+        const [space] = await loadSpaces(input);
         if (space === undefined || !(await hasRight('maySeePool', caller, input))) return NOT_ALLOWED;
-        return answered((await batches.view(space.id)) ?? null);
+        return answered((await batches.loadView(space.id)) ?? null);
       },
     }),
   };

@@ -30,13 +30,13 @@ type Deps = LookupDeps & {
 export function createReadRoutes(deps: Deps): readonly ApiRoute[] {
   const { pools, queries, visibility } = deps;
 
-  async function visibleTo(token: ApiToken, all: readonly StoredAssignment[]): Promise<readonly AssignmentAnswer[]> {
+  async function listVisible(token: ApiToken, all: readonly StoredAssignment[]): Promise<readonly AssignmentAnswer[]> {
     const states = all.map(({ state }) => state);
     const isVisible = await visibility.checkCached(token, states.map(subjectOf));
     return states.filter((_, index) => isVisible[index]).map((each) => toAssignmentAnswer(assignmentView(each, 'yes')));
   }
 
-  async function pageOf(
+  async function loadPage(
     list: AssignmentListName,
     scope: ReviewScope,
     cursor: string | undefined,
@@ -52,7 +52,7 @@ export function createReadRoutes(deps: Deps): readonly ApiRoute[] {
   const isInPool = async (person: AccountId): Promise<boolean> =>
     (await pools.loadAll()).some(({ members }) => members.some(({ id }) => id === person));
 
-  async function scopeOf(pool: string | undefined, person: string | undefined): Promise<ApiOutcome<ReviewScope>> {
+  async function resolveScope(pool: string | undefined, person: string | undefined): Promise<ApiOutcome<ReviewScope>> {
     if (person === undefined) {
       const found = await findPool(deps, pool);
       return found.ok ? ok({ pool: found.value }) : found;
@@ -64,13 +64,15 @@ export function createReadRoutes(deps: Deps): readonly ApiRoute[] {
 
   return [
     route(endpoints.listAssignments, async ({ list, person, cursor, pool }, { token }) => {
-      const scope = await scopeOf(pool, person);
-      const page = scope.ok ? await pageOf(list, scope.value, cursor) : scope;
-      return page.ok ? ok({ assignments: await visibleTo(token, page.value.found), cursor: page.value.cursor }) : page;
+      const scope = await resolveScope(pool, person);
+      const page = scope.ok ? await loadPage(list, scope.value, cursor) : scope;
+      return page.ok
+        ? ok({ assignments: await listVisible(token, page.value.found), cursor: page.value.cursor })
+        : page;
     }),
     route(endpoints.readAssignment, async (input, { token }) => {
       const stored = await findAssignment(deps, input.assignment);
-      const [assignment] = stored === undefined ? [] : await visibleTo(token, [stored]);
+      const [assignment] = stored === undefined ? [] : await listVisible(token, [stored]);
       return assignment === undefined ? FAILURES['not-found'] : ok({ assignment });
     }),
     route(endpoints.listPools, async ({ cursor = '' }) => {
