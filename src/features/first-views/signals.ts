@@ -1,4 +1,3 @@
-import { observeRefusal } from '../../base/ledger/observations';
 import type { EntityWrite, Ports, Store } from '../../base/ports';
 import { describeError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
@@ -44,8 +43,9 @@ export function createSignals(
   /** Never throws. While Realtime fails, it gives up after a few calls. */
   async function send(): Promise<void> {
     const channels = [...subjects, ...inboxes].slice(0, MAX_SIGNALS);
-    await inParallel(MAX_CONCURRENT, channels, (channel) => realtime.signal(channel)).catch((error: unknown) => {
+    await inParallel(MAX_CONCURRENT, channels, (channel) => realtime.signal(channel)).catch(async (error: unknown) => {
       log.info('signal-not-sent', describeError(error));
+      const { observeRefusal } = await import('../../base/ledger/observations');
       return observeRefusal({ store, clock, log }, 'realtime', error);
     });
   }

@@ -7,7 +7,7 @@ const textFor = (until: Instant | undefined, next: string): string | undefined =
   until === undefined ? undefined : `${pausedUntilText(localTime(until))} ${next}`;
 
 /** Slack texts, in mrkdwn, for when Atlassian's quota is used up. Each is undefined if the pause isn't the cause. */
-export function createPauseTexts(quota: Pick<Quota, 'pausedUntil' | 'stoppedUntil'>) {
+export function createPauseTexts({ quota }: { quota: Pick<Quota, 'pausedUntil' | 'stoppedUntil'> }) {
   return {
     /** For a request that failed or was refused after the pause blocked one of its calls. */
     async refusal(): Promise<string | undefined> {

@@ -1,18 +1,22 @@
 import type { Ports } from '../../base/ports';
 import { type AccountId, isExternal, type PersonId } from '../../base/shared/brand';
-import { onDemand } from '../../base/shared/lazily';
+import { type LoadersFor, lazyServices, onDemand } from '../../base/shared/lazily';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { AccountSearch } from '../../site/people/account-search';
 import type { People } from '../../site/people/core/model';
 import type { Directory } from '../../site/people/directory';
-import { createLinks, createRelinkScheduler } from '../../site/people/links';
 import { createPersonCache } from '../../site/people/person-cache';
 import type { SlackNames } from '../../site/people/slack-names';
-import { createActTrustStore, createEmailMatcher, createSlackIdentity } from '../../site/people/trust';
 import type { SlackLookupDeps } from './slack-lookups';
 import type { NotificationStore } from './store';
 
 type Deps = SlackLookupDeps & { jira: Jira; notifications: NotificationStore };
+
+const LAZY_SERVICES = {
+  profiles: async () => (await import('../../site/people/profiles')).createProfiles,
+  scheduleRelink: async () => (await import('../../site/people/links')).createRelinkScheduler,
+  codes: async () => (await import('../../site/people/link-codes')).createLinkCodes,
+};
 
 /** Accounts, their Slack users, and the links between them. */
 export function createPeople(ports: Ports, deps: Deps) {
@@ -22,22 +26,25 @@ export function createPeople(ports: Ports, deps: Deps) {
   );
   const pendingRecipients = () => loadPendingRecipients(notifications);
   const cache = createPersonCache(ports);
-  const profiles = onDemand(async () =>
-    (await import('../../site/people/profiles')).createProfiles({ ...ports, jira }),
-  );
-  const scheduleRelink = createRelinkScheduler(ports);
-  const links = createLinks({
-    ...ports,
-    scheduleRelink,
-    forget: async (ids, pairs) => {
-      const { connections: all } = await connections.all();
-      await cache.forget(
-        ids,
-        pairs,
-        all.map(({ team }) => team),
-      );
-    },
+  const { profiles, scheduleRelink, codes } = lazyServices(LAZY_SERVICES, (): object => services);
+  const links = onDemand(async () => {
+    const { createLinks } = await import('../../site/people/links');
+    return createLinks({
+      ...ports,
+      scheduleRelink,
+      forget: async (ids, pairs) => {
+        const { connections: all } = await connections.all();
+        await cache.forget(
+          ids,
+          pairs,
+          all.map(({ team }) => team),
+        );
+      },
+    });
   });
+  const services = { ...ports, jira, links, profiles, scheduleRelink, codes };
+  LAZY_SERVICES satisfies LoadersFor<typeof services>;
+
   const lookup = onDemand(async () => {
     const { createDirectory } = await import('../../site/people/directory');
     const { complete, find } = createDirectory({ ...ports, jira, profiles, links, workspaces, pendingRecipients });
@@ -50,10 +57,6 @@ export function createPeople(ports: Ports, deps: Deps) {
     const teams = (await workspaces()).map(({ team }) => team);
     return cache.read(ids, await ports.store.getMany(cache.refs(ids)), teams);
   }
-
-  const codes = onDemand(async () =>
-    (await import('../../site/people/link-codes')).createLinkCodes({ ...ports, links }),
-  );
 
   /** Returns undefined if administrators don't trust email addresses to identify people. */
   const findSlackUserByEmail = async (email: string, isMemberNeeded = false) =>
@@ -83,19 +86,31 @@ export function createPeople(ports: Ports, deps: Deps) {
     return createSlackNames({ ...ports, workspaces })(teams);
   };
 
-  const actTrust = createActTrustStore(ports);
+  const actTrust = onDemand(async () => {
+    const { createActTrustStore } = await import('../../site/people/trust');
+    const { loadActTrust, setActTrust } = createActTrustStore(ports);
+    return { loadActTrust, setActTrust };
+  });
   /** Searches as the app, because the acting user may not be allowed to see other people. */
   const searchedByApp: AccountSearch = {
     fetchEmails: jira.fetchEmails,
     searchAccounts: (text, kinds) => jira.searchAccounts(text, 'asApp', kinds),
   };
-  const { resolvePerson } = onDemand(async () => {
+  const resolvePerson = onDemand(async () => {
     const { createPersonResolver } = await import('../../site/people/account-search');
-    return {
-      resolvePerson: createPersonResolver({ store: ports.store, jira: searchedByApp, profiles, fetchNameInSlack }),
-    };
+    return createPersonResolver({ store: ports.store, jira: searchedByApp, profiles, fetchNameInSlack });
   });
-  const emailMatcher = createEmailMatcher({ jira: searchedByApp, workspaces: workspacesAtClick });
+  const trust = onDemand(async () => {
+    const { createActTrustStore, createEmailMatcher, createSlackIdentity } = await import('../../site/people/trust');
+    const emailMatcher = createEmailMatcher({ jira: searchedByApp, workspaces: workspacesAtClick });
+    return createSlackIdentity({
+      store: ports.store,
+      cache,
+      find: directory.find,
+      emailMatcher,
+      setting: createActTrustStore(ports),
+    });
+  });
 
   return {
     profiles,
@@ -111,7 +126,7 @@ export function createPeople(ports: Ports, deps: Deps) {
     slackNames,
     codes,
     actTrust,
-    trust: createSlackIdentity({ store: ports.store, cache, find: directory.find, emailMatcher, setting: actTrust }),
+    trust,
   };
 }
 

@@ -34,26 +34,30 @@ export const MISSES = [
   'slack-email-unconfirmed',
 ] as const;
 
-const cachedPerson = z.object({
-  v: z.literal(2),
-  accountId: z.pipe(z.string(), z.transform(toAccountId)),
-  name: z.optional(z.string()),
-  timeZone: z.optional(z.string()),
-  pair: z.optional(
-    z.object({
-      team: z.pipe(z.string(), z.transform(toSlackTeamId)),
-      user: z.pipe(z.string(), z.transform(toSlackUserId)),
-    }),
-  ),
-  missing: z.optional(z.object({ reason: z.enum(MISSES), workspaces: z.string() })),
-  /** Checked on every read, because the store may keep expired values for two days. */
-  expiresAt: z.number(),
-});
-const cachedAccount = z.object({
-  v: z.literal(1),
-  account: z.pipe(z.string(), z.transform(toAccountId)),
-  expiresAt: z.number(),
-});
+const cachedPerson = z.lazy(() =>
+  z.object({
+    v: z.literal(2),
+    accountId: z.pipe(z.string(), z.transform(toAccountId)),
+    name: z.optional(z.string()),
+    timeZone: z.optional(z.string()),
+    pair: z.optional(
+      z.object({
+        team: z.pipe(z.string(), z.transform(toSlackTeamId)),
+        user: z.pipe(z.string(), z.transform(toSlackUserId)),
+      }),
+    ),
+    missing: z.optional(z.object({ reason: z.enum(MISSES), workspaces: z.string() })),
+    /** Checked on every read, because the store may keep expired values for two days. */
+    expiresAt: z.number(),
+  }),
+);
+const cachedAccount = z.lazy(() =>
+  z.object({
+    v: z.literal(1),
+    account: z.pipe(z.string(), z.transform(toAccountId)),
+    expiresAt: z.number(),
+  }),
+);
 const cachedMiss = z.lazy(() => z.object({ v: z.literal(1), nobody: z.literal(true), expiresAt: z.number() }));
 const FORGOTTEN = { v: 0 };
 

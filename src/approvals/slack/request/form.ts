@@ -63,7 +63,7 @@ export function createRequestForm(services: ApprovalServices) {
 
   async function explain(error: unknown): Promise<string> {
     if (!(error instanceof NotConnectedError)) log.error('command-failed', describeError(error));
-    const paused = await createPauseTexts(services.quota).refusal();
+    const paused = await createPauseTexts(services).refusal();
     return paused ?? failureText(error, 'Try again in a minute.', correlation);
   }
 
