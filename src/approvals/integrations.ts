@@ -26,7 +26,7 @@ export function createIntegrations(services: ApprovalServices) {
     new Map([...(await profiles.fetchByIds(ids))].map(([id, { name }]) => [id, name]));
 
   const findPerson = createPersonFinder(services);
-  const commentsOf = (stored: StoredApproval) => readComments(stored, createAudit(services).read);
+  const loadComments = (stored: StoredApproval) => readComments(stored, createAudit(services).read);
 
   const operations = createOperations({
     clock,
@@ -61,7 +61,7 @@ export function createIntegrations(services: ApprovalServices) {
           return !['yes', 'outside'].includes(await services.outsiders.fetchAccess(approval, outsider));
         return (await services.confinement.findRefusal(approval.definition, approval.subject)) !== undefined;
       },
-      commentsOf,
+      loadComments,
       now: clock.now,
       correlation,
       log,
@@ -79,7 +79,7 @@ export function createIntegrations(services: ApprovalServices) {
         management: createManagement(shared),
         listAcross: createApprovalLister(shared),
         definitions,
-        commentsOf,
+        loadComments,
         visibility,
         countRepeat: () => saveHealthSample(services, { apiRepeats: 1 }),
         read: subjects.read,

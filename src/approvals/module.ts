@@ -7,43 +7,52 @@ import { REFUSAL_PREFIX, RUN_PREFIX } from './notify/starts/ids';
 import { subjectShownBy } from './store/shown-subject';
 import { APPROVAL_SCOPES, UNNAMED_SCOPES } from './web-api/scopes';
 
-const own = async (services: Services) => services.once((await import('./services')).createApprovalServices);
-const openCalls = async (services: Services) => (await import('./calls')).createApprovalCalls(await own(services));
-const loadApprovalStates = async (services: Services, subject: SubjectKey) =>
-  (await (await own(services)).loadApprovals(subject)).map(({ state }) => state);
+const openApprovals = async (services: Services) => services.once((await import('./services')).createApprovalServices);
+const openCalls = async (services: Services) =>
+  (await import('./calls')).createApprovalCalls(await openApprovals(services));
+
+async function openWebApi(services: Services) {
+  const integrations = await services.once(openIntegrations);
+  return integrations.webApi();
+}
 
 /**
  * The external approver's page, the automation actions and the workflow rule, which run as separate Forge functions.
  */
 export const openIntegrations = async (services: Services) =>
-  (await import('./integrations')).createIntegrations(await own(services));
+  (await import('./integrations')).createIntegrations(await openApprovals(services));
 
 /** The sign-off macro in exports, and for guests and anonymous readers. */
 export const openMacro = async (services: Services) =>
-  (await import('./macro/outside')).createOutsideSignOffs(await own(services));
+  (await import('./macro/outside')).createOutsideSignOffs(await openApprovals(services));
 
 /** The macro's call is a module of its own, so that a view of a page doesn't load the engine's other calls. */
 export const signOffs = {
   callPrefixes: ['approvals/sign-offs'],
-  calls: async (services) => [(await import('./macro/calls')).createSignOffCalls(await own(services))],
+  calls: async (services) => [(await import('./macro/calls')).createSignOffCalls(await openApprovals(services))],
 } satisfies Module;
 
 /** A module of its own too, so that the panel doesn't load these calls. */
 export const existingPages = {
   callPrefixes: ['existing/'],
-  calls: async (services) => [(await import('./settings/existing-pages')).createExistingPageCalls(await own(services))],
+  calls: async (services) => [
+    (await import('./settings/existing-pages')).createExistingPageCalls(await openApprovals(services)),
+  ],
 } satisfies Module;
 
 /** The lozenge that Jira shows beside the approvals of a work item. Undefined if there are no approvals. */
 export const loadIssueLozenge = async (services: Services, subject: SubjectKey, reader?: AccountId) =>
-  (await import('./panel/lozenge')).loadLozenge(await own(services), subject, reader);
+  (await import('./panel/lozenge')).loadLozenge(await openApprovals(services), subject, reader);
 
 export const loadPageByline = async (services: Services, pageId: string, reader?: AccountId) =>
-  (await import('./panel/lozenge')).loadByline(await own(services), pageId, reader);
+  (await import('./panel/lozenge')).loadByline(await openApprovals(services), pageId, reader);
 
 /** What a visitor of the portal can do on the request with this key. */
 export async function openPortal(services: Services, key: string, viewer: AccountId) {
-  const [{ readPortalStatus, replyInPortal }, deps] = await Promise.all([import('./panel/portal'), own(services)]);
+  const [{ readPortalStatus, replyInPortal }, deps] = await Promise.all([
+    import('./panel/portal'),
+    openApprovals(services),
+  ]);
   return {
     status: () => readPortalStatus(deps, { key, viewer }),
     reply: (payload: unknown) => replyInPortal(deps, { key, viewer }, payload),
@@ -52,7 +61,7 @@ export async function openPortal(services: Services, key: string, viewer: Accoun
 
 /** The `/baton request` form. */
 export const openRequestForm = async (services: Services) =>
-  (await import('./slack/request/form')).createRequestForm(await own(services));
+  (await import('./slack/request/form')).createRequestForm(await openApprovals(services));
 
 const approval: EngineRecordType = {
   prefix: approvalButtons.prefix,
@@ -60,19 +69,22 @@ const approval: EngineRecordType = {
   slack: {
     buttons: approvalButtons,
     async clicks(services) {
-      const [{ createApprovalClicks }, deps] = await Promise.all([import('./slack/engine'), own(services)]);
+      const [{ createApprovalClicks }, deps] = await Promise.all([import('./slack/engine'), openApprovals(services)]);
       return createApprovalClicks({
         ...deps,
-        commentsOf: deps.remarks.loadComments,
+        loadComments: deps.remarks.loadComments,
         retryAction: async (...retry) => (await import('./slack/retry-action')).retryAction(deps, ...retry),
         requestAgain: async (...click) => (await import('./slack/request-again')).requestAgain(deps, ...click),
       });
     },
   },
-  notifier: async (services) => (await import('./notifier')).createApprovalNotifier(await own(services), services),
-  history: async (services) => (await import('./history/notifications')).openApprovalHistory(await own(services)),
-  auditWords: async (services) => (await import('./history/audit')).approvalAuditWords(await own(services)),
-  closedAt: async (services, record) => (await import('./notifier')).loadClosingTime(await own(services), record),
+  notifier: async (services) =>
+    (await import('./notifier')).createApprovalNotifier(await openApprovals(services), services),
+  history: async (services) =>
+    (await import('./history/notifications')).openApprovalHistory(await openApprovals(services)),
+  auditWords: async (services) => (await import('./history/audit')).approvalAuditWords(await openApprovals(services)),
+  closedAt: async (services, record) =>
+    (await import('./notifier')).loadClosingTime(await openApprovals(services), record),
   onStaleMessage: null,
 };
 
@@ -82,16 +94,17 @@ const UNSTORED = { entity: null, slack: null, auditWords: null, closedAt: async 
 const refusedStart: EngineRecordType = {
   ...UNSTORED,
   prefix: REFUSAL_PREFIX,
-  notifier: async (services) => (await own(services)).refusedStarts,
-  history: async (services) => (await import('./notify/starts/refusals')).refusedStartHistory(await own(services)),
+  notifier: async (services) => (await openApprovals(services)).refusedStarts,
+  history: async (services) =>
+    (await import('./notify/starts/refusals')).refusedStartHistory(await openApprovals(services)),
 };
 
 /** The end of a run over a space's existing pages. */
 const runEnd: EngineRecordType = {
   ...UNSTORED,
   prefix: RUN_PREFIX,
-  notifier: async (services) => (await import('./existing/report')).createRunNotifier(await own(services)),
-  history: async (services) => (await import('./existing/report')).runHistory(await own(services)),
+  notifier: async (services) => (await import('./existing/report')).createRunNotifier(await openApprovals(services)),
+  history: async (services) => (await import('./existing/report')).runHistory(await openApprovals(services)),
 };
 
 export const approvals = {
@@ -114,92 +127,119 @@ export const approvals = {
   ],
   calls: async (services) => Object.values(await services.once(openCalls)),
   firstViews: async (services) =>
-    (await import('./panel/first-views')).firstViewsOf(await own(services), () => services.once(openCalls)),
+    (await import('./panel/first-views')).firstViewsOf(await openApprovals(services), () => services.once(openCalls)),
   subjectShownBy,
   webApi: {
     scopes: APPROVAL_SCOPES,
-    routes: async (services) => (await (await services.once(openIntegrations)).webApi()).routes,
+    routes: async (services) => (await openWebApi(services)).routes,
     unversioned: {
       scopes: UNNAMED_SCOPES,
-      handler: async (services) => (await (await services.once(openIntegrations)).webApi()).unversioned,
+      handler: async (services) => (await openWebApi(services)).unversioned,
     },
   },
 
-  tasks: async (services) => (await import('./background')).handleTasks(await own(services)),
+  tasks: async (services) => (await import('./background')).handleTasks(await openApprovals(services)),
   jobs: [
-    { name: 'relist-definitions', when: 'daily', run: async (services) => (await own(services)).definitions.relist() },
-    { name: 'portal-section', when: 'hourly', run: async (services) => (await own(services)).portalSection.publish() },
-    { name: 'approval-backfill', when: 'hourly', run: async (services) => (await own(services)).backfill.resume() },
+    {
+      name: 'relist-definitions',
+      when: 'daily',
+      run: async (services) => (await openApprovals(services)).definitions.relist(),
+    },
+    {
+      name: 'portal-section',
+      when: 'hourly',
+      run: async (services) => (await openApprovals(services)).portalSection.publish(),
+    },
+    {
+      name: 'approval-backfill',
+      when: 'hourly',
+      run: async (services) => (await openApprovals(services)).backfill.resume(),
+    },
     {
       name: 'follow-spaces',
       when: 'daily',
-      run: async (services) => (await import('./definition/space/sync-spaces')).syncSpaces(await own(services)),
+      run: async (services) =>
+        (await import('./definition/space/sync-spaces')).syncSpaces(await openApprovals(services)),
     },
     {
       name: 'missed-events',
       when: 'hourly',
-      run: async (services) => (await import('./background')).recoverLostEvents(await own(services)),
+      run: async (services) => (await import('./background')).recoverLostEvents(await openApprovals(services)),
     },
     {
       name: 'missed-copies',
       when: 'daily',
-      run: async (services) => (await (await import('./background')).openPageSearch(await own(services))).daily(),
+      async run(services) {
+        const { openPageSearch } = await import('./background');
+        const search = await openPageSearch(await openApprovals(services));
+        return search.daily();
+      },
     },
     {
       name: 'missed-page-events',
       when: 'hourly',
-      run: async (services) => (await import('./background')).startDuePages(await own(services)),
+      run: async (services) => (await import('./background')).startDuePages(await openApprovals(services)),
     },
   ],
-  productEvents: async (services) => (await import('./background')).listenToProducts(await own(services)),
-  approvalFacts: async (services) => (await import('./workflow/facts')).createApprovalFacts(await own(services)),
+  productEvents: async (services) => (await import('./background')).listenToProducts(await openApprovals(services)),
+  approvalFacts: async (services) =>
+    (await import('./workflow/facts')).createApprovalFacts(await openApprovals(services)),
   approvalChanges: null,
   onDelegationsChanged: async (services, whose) =>
-    (await import('./process/delegation-change')).createDelegationChange(await own(services))(whose),
+    (await import('./process/delegation-change')).createDelegationChange(await openApprovals(services))(whose),
 
   async inbox(services, account) {
     const { inboxItems } = await import('./slack/inbox');
-    const { inboxOf, outsiders } = await own(services);
-    return inboxItems(await inboxOf(account), account, outsiders);
+    const { loadInbox, outsiders } = await openApprovals(services);
+    return inboxItems(await loadInbox(account), account, outsiders);
   },
   templates: async () => ({ Approvals: (await import('./notify/catalog')).approvalCatalog }),
   slackExamples: async ({ clock }) => (await import('./slack/examples')).approvalExamples(clock.now()),
   webhookEvents: async () => (await import('./notify/webhook-events')).APPROVAL_EVENTS,
 
-  audit: async (services) => (await import('./history/audit')).createApprovalAudit(await own(services)),
+  audit: async (services) => (await import('./history/audit')).createApprovalAudit(await openApprovals(services)),
   // Changes to a definition are already stored as readable text.
   changeWords: async () => [],
-  loadTrail: async (services, subject, person) =>
-    (await import('./history/trail')).approvalTrail(subject, await loadApprovalStates(services, subject), person),
+  async loadTrail(services, subject, person) {
+    const { approvalTrail } = await import('./history/trail');
+    const { loadApprovals } = await openApprovals(services);
+    const states = (await loadApprovals(subject)).map(({ state }) => state);
+    return approvalTrail(subject, states, person);
+  },
 
   listLaterRequests: async (services, search) =>
-    (await import('./history/later-requests')).findLaterRequests(await own(services), search),
+    (await import('./history/later-requests')).findLaterRequests(await openApprovals(services), search),
   async sections(services) {
     const { definitionSection, directSection, spacePolicySection } = await import('./settings/site-file');
     const calls = await services.once(openCalls);
     return [
       spacePolicySection(calls.spaceDefinitions),
-      definitionSection((await own(services)).definitions, calls.definitions),
+      definitionSection((await openApprovals(services)).definitions, calls.definitions),
       directSection(calls.direct),
     ];
   },
   replacers: async (services) => [
-    (await import('./people/approvals')).createApprovalReplacer(await own(services)),
-    (await import('./people/definitions')).createDefinitionReplacer(await own(services)),
+    (await import('./people/approvals')).createApprovalReplacer(await openApprovals(services)),
+    (await import('./people/definitions')).createDefinitionReplacer(await openApprovals(services)),
   ],
   // The owner of a space's definition may not be a Jira admin, and so may be unable to repair a connection.
-  owners: async (services) =>
-    (await (await own(services)).definitions.list()).flatMap(({ owner, space }) => (space ? [] : [owner])),
+  async owners(services) {
+    const { definitions } = await openApprovals(services);
+    return (await definitions.list()).flatMap(({ owner, space }) => (space ? [] : [owner]));
+  },
   channels: async (services, connection) =>
-    (await import('./definition/usage')).listUsedChannels(await own(services), connection),
-  personReferences: async (services) => (await import('./people/person-page')).createPersonPage(await own(services)),
-  countWaitingForShare: async (services, most) => ({
-    starts: await (await own(services)).waitingRows.countStarts(most),
-  }),
+    (await import('./definition/usage')).listUsedChannels(await openApprovals(services), connection),
+  personReferences: async (services) =>
+    (await import('./people/person-page')).createPersonPage(await openApprovals(services)),
+  async countWaitingForShare(services, most) {
+    const { waitingRows } = await openApprovals(services);
+    return { starts: await waitingRows.countStarts(most) };
+  },
   listDelayedWork: async (services) => (await import('./store/delayed')).listDelayedDecisions(services),
   listNeedingMail: async (services) =>
-    (await import('./definition/usage')).listDefinitionsNeedingMail(await own(services)),
-  unmatchedNames: async (services) => (await import('./definition/usage')).findUnmatchedNames(await own(services)),
+    (await import('./definition/usage')).listDefinitionsNeedingMail(await openApprovals(services)),
+  unmatchedNames: async (services) =>
+    (await import('./definition/usage')).findUnmatchedNames(await openApprovals(services)),
 } satisfies Engine;
 
 export const deferredSignOffs = async () => [(await import('./macro/view')).DEFERRED];

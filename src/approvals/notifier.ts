@@ -39,7 +39,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
     loadFieldNames: lazily(() => fetchReadableFields(services)),
     directory,
     fetchSiteTitle: lazily(() => jira.fetchSiteTitle()),
-    commentsOf: remarks.loadComments,
+    loadComments: remarks.loadComments,
     loadPortalReply: remarks.loadPortalReply,
     buildDecisionLink: createLinks({ key: linkKey.load, pageUrl: () => services.webTriggerUrl('external-approval') }),
     definitions: services.definitions,

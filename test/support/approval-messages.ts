@@ -99,7 +99,7 @@ const textsOf = (approval: Approval, shown: Shown): Texts =>
     directory: { find: async () => new Map() },
     definitions: { find: async () => undefined },
     loadPortalReply: async () => undefined,
-    commentsOf: async () => commentsOf(approval, shown),
+    loadComments: async () => commentsOf(approval, shown),
     buildDecisionLink: async () => ({ url: DECISION_PAGE, until: START }),
     approvalsOf: async () => [],
   })(approval, 2);

@@ -232,11 +232,11 @@ export type RendererDeps = {
   reading: Pick<ReadingService, 'read'>;
   shown: ShownContent;
   fetchSiteTitle: () => Promise<string | undefined>;
-  commentsOf: (stored: StoredApproval) => Promise<ReadonlyMap<number, string>>;
+  loadComments: (stored: StoredApproval) => Promise<ReadonlyMap<number, string>>;
   names: (ids: readonly AccountId[]) => Promise<ReadonlyMap<AccountId, string>>;
 };
 
-export function createRenderer({ reading, shown, names, fetchSiteTitle, commentsOf }: RendererDeps) {
+export function createRenderer({ reading, shown, names, fetchSiteTitle, loadComments }: RendererDeps) {
   /** `state` is the subject, if it could be read. */
   async function show(visit: ExternalVisit, result: FormResult, state?: SubjectState): Promise<PageAnswer> {
     const { stored, linkState } = visit;
@@ -288,7 +288,7 @@ export function createRenderer({ reading, shown, names, fetchSiteTitle, comments
 
   async function buildContext(stored: StoredApproval, read?: Reading): Promise<ExternalPageContext> {
     const { state, sequence } = stored;
-    const [title, comments] = await Promise.all([fetchSiteTitle(), commentsOf(stored)]);
+    const [title, comments] = await Promise.all([fetchSiteTitle(), loadComments(stored)]);
     const mentioned = [...new Set(read && mentionedIn(read))].slice(0, MAX_MENTIONED);
     const known = await names([...new Set([...accountsIn(state), ...mentioned])]);
     const nameOf = (id: PersonId) => (isExternal(id) ? emailOf(id) : (known.get(id) ?? 'a colleague'));

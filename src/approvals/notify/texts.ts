@@ -55,7 +55,7 @@ type Deps = {
   loadFieldNames: () => Promise<FieldNames>;
   directory: Pick<Directory, 'find'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
-  commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
+  loadComments: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
   loadPortalReply: (id: ApprovalId, sequence: number) => Promise<PortalReply | undefined>;
   /** The link to an external approver's decision page. */
   buildDecisionLink: (about: { approval: Approval; row: Notification }, recipient: PersonId) => Promise<PersonalLink>;
@@ -72,7 +72,7 @@ export const createTexts =
   ({
     directory,
     loadFieldNames,
-    commentsOf,
+    loadComments,
     buildDecisionLink,
     definitions,
     approvalsOf,
@@ -83,11 +83,12 @@ export const createTexts =
   }: Deps) =>
   (approval: Approval, sequence: number): Texts => {
     const { subject } = approval;
-    const loadComments = lazily(() => commentsOf(approval.id));
-    const loadShownRemarks = async (row: Notification) => (showsRemarks(approval, row) ? loadComments() : undefined);
+    const loadCommentsOnce = lazily(() => loadComments(approval.id));
+    const loadShownRemarks = async (row: Notification) =>
+      showsRemarks(approval, row) ? loadCommentsOnce() : undefined;
     const shownTo = (row: Notification): View<Approval> => approvalView(redactIfOutside(approval, row), accessIn(row));
     const loadShownComments = async (row: Notification, inChannels = false) =>
-      (row.recipient !== undefined || inChannels) && hasComments(approval, row) ? loadComments() : undefined;
+      (row.recipient !== undefined || inChannels) && hasComments(approval, row) ? loadCommentsOnce() : undefined;
 
     async function prepare(
       context: RenderContext,
@@ -170,7 +171,7 @@ export const createTexts =
       async publicComment(context) {
         const type = customerCommentOf(context.row);
         if (!type?.isReply)
-          return type && renderCustomerComment(type, { approval, comments: await loadComments() }, context);
+          return type && renderCustomerComment(type, { approval, comments: await loadCommentsOnce() }, context);
         const { row } = context;
         const reply = await loadPortalReply(approval.id, eventSequence(row));
         const source = { approval, reply, comments: new Map([[eventSequence(row), reply?.text ?? '']]) };

@@ -38,7 +38,7 @@ export type PanelDeps = RequestDeps & {
   loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   definitions: Pick<Definitions, 'load' | 'list' | 'listOffered'>;
   dryRun: DryRunner;
-  inboxOf: ApprovalInboxLoader;
+  loadInbox: ApprovalInboxLoader;
   names: Pick<ViewerNames, 'fetchVisible'>;
   accessToUnread: MissingSubjectAccessCheck;
   polledAccess: PolledAccess;

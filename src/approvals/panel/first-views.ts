@@ -14,7 +14,11 @@ export function firstViewsOf(services: ApprovalServices, openCalls: () => Promis
   return {
     ...createPanelWatch({ ...services, presentUnchecked }),
     loadInboxSnapshot: async (viewer) =>
-      (await import('./inbox')).toInboxSnapshot(await services.inboxOf(viewer.accountId), viewer, services.clock.now()),
+      (await import('./inbox')).toInboxSnapshot(
+        await services.loadInbox(viewer.accountId),
+        viewer,
+        services.clock.now(),
+      ),
     panel: async (viewer) => ({ approvals: await (await openCalls()).subject['approvals/list'](viewer, {}) }),
     async inbox(viewer) {
       const answer = await (await openCalls()).inbox['approvals/inbox'](viewer, {});

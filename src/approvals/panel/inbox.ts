@@ -34,11 +34,11 @@ const MAX_CONCURRENT = 4;
 
 /** The calls that list the viewer's tasks across all subjects. */
 export function createInboxCalls({
-  inboxOf,
+  loadInbox,
   names,
   polledAccess,
   accessToUnread,
-}: Pick<PanelContext, 'inboxOf' | 'names' | 'polledAccess' | 'accessToUnread'>) {
+}: Pick<PanelContext, 'loadInbox' | 'names' | 'polledAccess' | 'accessToUnread'>) {
   async function askAsViewer(subjects: readonly Subject[]): Promise<readonly boolean[]> {
     const visible = await names.fetchVisible(subjects);
     return subjects.map((each) => visible.has(subjectRef(each)));
@@ -49,7 +49,7 @@ export function createInboxCalls({
       access: 'user',
       async run(_input, viewer): Promise<Answer<readonly InboxEntry[]>> {
         const { accountId } = viewer;
-        const { waiting } = await inboxOf(accountId);
+        const { waiting } = await loadInbox(accountId);
         const shown = waiting.map((each) => ({
           subject: each.approval.subject,
           text: each.type === 'resubmit' ? each.remark : textOf(each),

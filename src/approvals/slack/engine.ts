@@ -23,7 +23,7 @@ type Deps = DialogServices & {
   upkeep: Pick<ApprovalUpkeep, 'extendLimitsForPause'>;
   access: Pick<SubjectAccess, 'fetchAccess'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
-  commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
+  loadComments: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
   retryAction: (approval: Approval, queued: unknown) => Promise<ClickOutcome>;
   requestAgain: (stored: StoredApproval, queued: unknown, id: CommandId) => Promise<ClickOutcome>;
 };
@@ -33,7 +33,7 @@ const REQUEST_AGAIN = 'request-again';
 
 /** The buttons, forms and answers of approvals in Slack. */
 export function createApprovalClicks(deps: Deps): SlackClicks {
-  const { clock, approvals, commentsOf, access } = deps;
+  const { clock, approvals, loadComments, access } = deps;
 
   /** Tries again if the click is too late for a time limit that a pause moves. */
   const store: Approvals['submit'] = async (stored, ...click) => {
@@ -95,7 +95,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
         if (attempt !== undefined) await approvals.noteRefused(stored, attempt, readAt);
       },
       async buildForm(action, known) {
-        const context = { at: clock.now(), known, commentsOf, access };
+        const context = { at: clock.now(), known, loadComments, access };
         if (Object.hasOwn(READING_FORMS, action.action) || bookmarkIn(action))
           return (await import('./reading/load')).loadDialog({ ...deps, ...context }, stored, action);
         return (await import('./forms')).buildForm(approval, action, context);

@@ -60,7 +60,7 @@ export type FormContext = {
   readonly at: Instant;
   readonly known: (ids: readonly PersonId[]) => Promise<People>;
   readonly access: Pick<SubjectAccess, 'fetchAccess'>;
-  readonly commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
+  readonly loadComments: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
 };
 
 type FormRenderer = (
@@ -187,7 +187,7 @@ export async function checkDetailsAccess(
 async function renderDetailsForm(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
-  { at, known, commentsOf, access }: FormContext,
+  { at, known, loadComments, access }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
   const allowed = await checkDetailsAccess(approval, { by, message }, access);
   if (!allowed.ok) return allowed;
@@ -195,20 +195,20 @@ async function renderDetailsForm(
   const seat = seatOf(approval, by, { at });
   const card = cardOf(view, { id: by, seat: seat.ok && approval.outdatedAt === undefined ? seat.value : undefined });
   const named = [...new Set([...peopleInTimeline(approval), ...namedInChanges(card.sections)])];
-  const [people, comments] = await Promise.all([known(named), commentsOf(approval.id)]);
+  const [people, comments] = await Promise.all([known(named), loadComments(approval.id)]);
   return ok(renderDetails(view, { people, comments, at }, card));
 }
 
 async function renderAnswerForm(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
-  { commentsOf, access }: FormContext,
+  { loadComments, access }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
   const question = message?.topic === 'question' ? questionAt(approval, eventSequence(message)) : undefined;
   if (question === undefined || !awaitsAnswer(approval, question)) return err(refused('no-answer-needed'));
   const view = await resolveReaderView(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
-  const text = (await commentsOf(approval.id)).get(question.sequence);
+  const text = (await loadComments(approval.id)).get(question.sequence);
   return ok(answerView(text));
 }
 

@@ -20,7 +20,7 @@ type Deps = {
   management: Management;
   listAcross: ApprovalLister;
   definitions: Pick<Definitions, 'list'>;
-  commentsOf: (stored: StoredApproval) => Promise<Comments>;
+  loadComments: (stored: StoredApproval) => Promise<Comments>;
   visibility: TokenVisibility;
   /** Counts a repeated `requestId` for Health. The web API itself counts the repeats under /v1. */
   countRepeat: () => Promise<void>;
@@ -32,7 +32,7 @@ type Deps = {
  * The web API for approvals. A token acts on behalf of the admin who created it, but it can never approve or reject.
  */
 export function createApprovalsApi(deps: Deps): { routes: readonly ApiRoute[]; unversioned: UnversionedHandler } {
-  const { operations, management, listAcross, definitions, commentsOf, visibility, countRepeat, read } = deps;
+  const { operations, management, listAcross, definitions, loadComments, visibility, countRepeat, read } = deps;
 
   function callerOf(token: ApiToken, creatorSees: ScriptCaller['maySee']): ScriptCaller {
     // Scripts that use an unnamed token from an earlier version rely on seeing everything that Baton sees.
@@ -53,7 +53,7 @@ export function createApprovalsApi(deps: Deps): { routes: readonly ApiRoute[]; u
   /** Only reads return comments, because a write's response is stored for repeated calls. */
   const reader = (token: ApiToken): ScriptCaller => ({
     ...callerOf(token, async (subject) => (await visibility.checkCached(token, [subject])).includes(true)),
-    commentsOf: token.scopes.includes('approvals:comments') ? commentsOf : undefined,
+    loadComments: token.scopes.includes('approvals:comments') ? loadComments : undefined,
   });
 
   async function listAll(filter: FilterInput, token: ApiToken): ReturnType<ApprovalLister> {

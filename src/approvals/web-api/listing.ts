@@ -111,18 +111,18 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
   /** Most subjects have only one approval. A single read of their index entries confirms that for the whole page. */
   async function buildAnswers(
     approvals: readonly Approval[],
-    { commentsOf }: ScriptCaller,
+    { loadComments }: ScriptCaller,
   ): Promise<readonly ApprovalAnswer[]> {
     const entries = await deps.store.getMany(approvals.map(({ subject }) => entryRef(subject)));
     // A new comment is still in the record's outbox.
-    const records = commentsOf === undefined ? [] : await queries.loadMany(approvals.map(({ id }) => id));
+    const records = loadComments === undefined ? [] : await queries.loadMany(approvals.map(({ id }) => id));
     return inParallel(MAX_CONCURRENT, approvals, async (listed) => {
       const stored = records.find(({ id }) => id === listed.id);
       const approval = stored?.state ?? listed;
       const ids = parseEntry(entries.get(entryRef(approval.subject).key)).approvals;
       const isAlone = ids.length === 1 && ids[0] === approval.id;
       const onSubject = isAlone ? [approval] : (await queries.loadMany(ids)).map(({ state }) => state);
-      return operations.storedAnswerOf(approval, onSubject, stored && (await commentsOf?.(stored)));
+      return operations.storedAnswerOf(approval, onSubject, stored && (await loadComments?.(stored)));
     });
   }
 

@@ -50,7 +50,7 @@ export type ScriptCaller = {
   /** Undefined if the subject does not exist or the caller may not see it. Also accepts the key of a work item. */
   readonly read: (subject: SubjectKey) => Promise<SubjectState | undefined>;
   /** Only for a caller who may read the comments on decisions. */
-  readonly commentsOf?: (stored: StoredApproval) => Promise<Comments>;
+  readonly loadComments?: (stored: StoredApproval) => Promise<Comments>;
 };
 
 type Deps = RequestDeps & {
@@ -200,7 +200,7 @@ export function createOperations(deps: Deps) {
     const stored = await findVisible(id, caller);
     return stored === undefined
       ? NO_APPROVAL
-      : ok(await refreshAndAnswer(stored.state, await caller.commentsOf?.(stored)));
+      : ok(await refreshAndAnswer(stored.state, await caller.loadComments?.(stored)));
   }
 
   /** Newest first. */
@@ -221,7 +221,7 @@ export function createOperations(deps: Deps) {
     return ok(
       await inParallel(MAX_CONCURRENT, all.filter(isShown).reverse(), async (each) => {
         const record = stored.find(({ id }) => id === each.id);
-        return storedAnswerOf(each, all, record && (await caller.commentsOf?.(record)));
+        return storedAnswerOf(each, all, record && (await caller.loadComments?.(record)));
       }),
     );
   }

@@ -54,7 +54,7 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
     key: async () => KEY,
     approvals,
     fetchSiteTitle: async () => 'Bridge & Sons',
-    commentsOf: async () => new Map(),
+    loadComments: async () => new Map(),
     upkeep: upkeepWith({
       clock,
       log,

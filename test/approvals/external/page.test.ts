@@ -425,7 +425,7 @@ describe('the decision page', () => {
       shown: { remember: broken, wasShown: broken },
       names: broken,
       fetchSiteTitle: broken,
-      commentsOf: broken,
+      loadComments: broken,
       now: () => START,
       correlation: 'c-9',
       log,

@@ -139,7 +139,7 @@ export function given(scenario: Scenario = {}) {
     names: { fetchVisible: async () => new Map(visible.map((each) => [subjectRef(each), each])) },
     accessToUnread: async () => 'no',
     polledAccess: (_reader, items, ask) => ask(items.map(({ subject }) => subject)),
-    inboxOf: async () => ({ waiting: scenario.waiting ?? [], started: [] }),
+    loadInbox: async () => ({ waiting: scenario.waiting ?? [], started: [] }),
     delegations: {
       loadRules: async ([whose]) => new Map(whose === undefined ? [] : [[whose, rules]]),
       async save(whose, draft, by) {

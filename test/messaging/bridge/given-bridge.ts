@@ -263,7 +263,7 @@ export function givenBridge(setting: Setting = {}) {
       },
     },
     access: EVERYONE_SEES,
-    commentsOf: async () => setting.comments ?? new Map(),
+    loadComments: async () => setting.comments ?? new Map(),
   });
 
   const isKnownIn = (at: Connection['team']) => at === (setting.knownOnlyIn ?? at);
@@ -283,7 +283,7 @@ export function givenBridge(setting: Setting = {}) {
   };
   const deps: BridgeDeps = {
     loadInbox: createInboxLoader(engines, EVERYONE_SEES),
-    pause: createPauseTexts({ pausedUntil: async () => undefined, stoppedUntil: async () => undefined }),
+    pause: createPauseTexts({ quota: { pausedUntil: async () => undefined, stoppedUntil: async () => undefined } }),
     clock,
     correlation: 'correlation-1',
     log,

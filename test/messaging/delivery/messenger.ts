@@ -172,7 +172,7 @@ const textsOf = createTexts({
   directory: { find: async () => new Map() },
   definitions: { find: async () => undefined },
   loadPortalReply: async () => undefined,
-  commentsOf: async () => new Map(),
+  loadComments: async () => new Map(),
   buildDecisionLink: async ({ row }, recipient) => ({
     url: `https://hook.example/page?t=${row.key}-${recipient}`,
     until: START,

@@ -106,7 +106,7 @@ async function buildContent(
   const refusal = found.ok ? outdated : found.error;
   const [reading, comments, [reader]] = await Promise.all([
     deps.reading.read(approval, state, { id: by, seat }),
-    showsRemarks(approval, { recipient: by, step }) ? deps.commentsOf(approval.id) : undefined,
+    showsRemarks(approval, { recipient: by, step }) ? deps.loadComments(approval.id) : undefined,
     lookUp(deps, [by]).then((people) => people.values()),
   ]);
   const timeZone = firstKnownZone(reader?.timeZone);

@@ -59,7 +59,9 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
   async function holdEarlyRows(waiting: readonly Notification[]): Promise<readonly Notification[]> {
     const daily = waiting.filter(({ isDaily }) => isDaily).toSorted((one, other) => one.createdAt - other.createdAt);
     const [oldest] = daily;
-    const until = oldest && (await (await loadSnapshot(oldest.record))?.findRestOfDayWait?.(oldest));
+    if (oldest === undefined) return waiting;
+    const snapshot = await loadSnapshot(oldest.record);
+    const until = await snapshot?.findRestOfDayWait?.(oldest);
     if (until === undefined) return waiting;
 
     const unheld = daily.filter(({ waitsFor, retryAt }) => waitsFor !== 'rest-of-day' || retryAt <= clock.now());

@@ -73,7 +73,7 @@ describe('a failed request', () => {
         fetchGroupMembers: () => jira.fetchGroupMembers('g', 10),
       };
 
-      expect(await asked[name]()).toEqual({ fetchWorkItemAsApp: undefined, membersOf: [] }[name]);
+      expect(await asked[name]()).toEqual({ fetchWorkItemAsApp: undefined, fetchGroupMembers: [] }[name]);
     },
   );
 

@@ -20,7 +20,7 @@ function given(...states: readonly (readonly Approval[])[]) {
     directory: { find: async () => new Map() },
     definitions: { find: async () => undefined },
     loadPortalReply: async () => undefined,
-    commentsOf: async () => new Map(),
+    loadComments: async () => new Map(),
     buildDecisionLink: () => Promise.reject(new Error('no email is sent')),
     async approvalsOf() {
       reads += 1;
