@@ -128,7 +128,7 @@ module.exports = {
       {
         path: '^src/',
         pathNot:
-          '^src/approvals/(core/verdict/(verdict|line)|store/store|panel/(subject|watch)|macro/view|slack/request/content)\\.ts$',
+          '^src/approvals/(core/verdict/(verdict|series)|store/store|panel/(subject|watch)|macro/view|slack/request/content)\\.ts$',
       },
       { path: '^src/approvals/core/verdict/order' },
     ),

@@ -161,8 +161,6 @@ export function createScopeLists({
   };
 }
 
-export type ScopeLists = ReturnType<typeof createScopeLists>;
-
 /** The list's version guards the summary too. */
 function writesFor(starts: StartMode, { version, entries }: ScopeList): readonly EntityWrite[] {
   const list = { ...refOf(starts), value: toValue({ version: version + 1, entries }), ifVersion: version };

@@ -72,7 +72,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
     correlation: 'c-1',
   });
   const ports = { store, clock, ids, log, wait: noWait, correlation: 'c-1' };
-  const visibility = { now: async () => true, cached: async () => [true] };
+  const visibility = { checkNow: async () => true, checkCached: async () => [true] };
   const withTenant = { ...ports, tenant: async () => ({ cloudId: 'cloud-1', environment: 'production' }) };
   const api = createWebApi(withTenant, {
     tokens,
