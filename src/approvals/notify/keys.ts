@@ -1,7 +1,7 @@
 /**
- * The keys of the notifications about approvals, apart from the requests and reminders in `messaging/core/keys.ts`. Their
- * values are hashed and stored, so changing one sends its message twice. Only this file knows what `round` and `step`
- * hold where they aren't a round of asking and a step's index.
+ * The keys of the notifications about approvals, apart from the requests and reminders in `messaging/core/keys.ts`.
+ * Their values are hashed and stored, so changing one sends its message twice. Only this file knows what `round` and
+ * `step` hold where they aren't a round of asking and a step's index.
  */
 
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';

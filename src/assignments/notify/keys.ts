@@ -1,6 +1,7 @@
 /**
- * The keys of the notifications about assignments, schedules, and pools. Their values are hashed and stored, so changing
- * one sends its message twice. Only this file knows what `step` holds, and `round` where it isn't the round of an ask.
+ * The keys of the notifications about assignments, schedules, and pools. Their values are hashed and stored, so
+ * changing one sends its message twice. Only this file knows what `step` holds, and `round` where it isn't the round of
+ * an ask.
  */
 
 import { createHash } from 'node:crypto';

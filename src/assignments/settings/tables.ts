@@ -183,7 +183,8 @@ export function createTableCalls(deps: SettingsDeps) {
     }),
 
     /**
-     * `loadVersion` is the space's version when the editor opened. The first save turns routing on, or starts shadow mode.
+     * `loadVersion` is the space's version when the editor opened. The first save turns routing on, or starts shadow
+     * mode.
      */
     'routing/save': call({
       access: 'shared',

@@ -35,7 +35,8 @@ export const defineTask = <S extends Schema>(schema: S): Task<S> => ({
 });
 
 /**
- * Equivalent to `task.of(body)`. Write `taskBody<typeof task>(body)` in code that must start without loading the schema.
+ * Equivalent to `task.of(body)`. Write `taskBody<typeof task>(body)` in code that must start without loading the
+ * schema.
  */
 export function taskBody<T extends { readonly of: (body: never) => CommandTask } = never>(
   body: Parameters<T['of']>[0],

@@ -36,7 +36,10 @@ type NamedRef = { readonly id: string; readonly name: string };
 export type References = {
   readonly missing: MissingReference[];
   readonly notes: string[];
-  /** Checks every person in the value, and replaces custom field IDs with this site's, preferring the fields of `listSpaces`. */
+  /**
+   * Checks every person in the value, and replaces custom field IDs with this site's, preferring the fields of
+   * `listSpaces`.
+   */
   resolvePeopleAndFields<T>(value: T, spaces?: readonly SpaceName[]): Promise<T>;
   /** Leaves out people who have no account on this site, and adds a note about them. */
   keepActiveMembers<T extends { id: AccountId }>(people: readonly T[]): Promise<readonly T[]>;

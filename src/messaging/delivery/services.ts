@@ -43,7 +43,9 @@ type Deps = Host &
     quota: Pick<Quota, 'pausedUntil'>;
   };
 
-/** Connects delivery to Slack, email and the subjects. `loadNotifier` returns undefined if no module owns the record. */
+/**
+ * Connects delivery to Slack, email and the subjects. `loadNotifier` returns undefined if no module owns the record.
+ */
 export function createDeliveryServices(
   deps: Deps,
   loadNotifier: (record: string) => Promise<RecordNotifier | undefined>,

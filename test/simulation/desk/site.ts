@@ -31,7 +31,10 @@ export type DeskRequest = {
   typed?: Visitor;
   /** The people to whom an admin has given the seat. */
   appointed: Set<Visitor>;
-  /** Deactivated while they had the seat. If they are named anew, Baton asks their address: see docs/reference/limits.md. */
+  /**
+   * Deactivated while they had the seat. If they are named anew, Baton asks their address: see
+   * docs/reference/limits.md.
+   */
   leavers: Set<Visitor>;
   isRestricted: boolean;
   isMoved: boolean;

@@ -20,7 +20,9 @@ export function countsHere(observed: Observed, passed: Passed, who: string, at: 
 const spacesDuring = (observed: Observed, period: ReadPeriod) =>
   factsDuring(observed, period).map(({ space }) => space);
 
-/** The spaces that the person's seat in a step may have come from. Undefined stands for a seat that counts everywhere. */
+/**
+ * The spaces that the person's seat in a step may have come from. Undefined stands for a seat that counts everywhere.
+ */
 function originsOf(observed: Observed, index: number, who: string, period: ReadPeriod): (string | undefined)[] {
   const { asks, deadline } = observed.plan.steps[index] ?? {};
   const given = commandsOn(observed).filter(

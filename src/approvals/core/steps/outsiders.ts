@@ -84,8 +84,8 @@ export function addressProblem({ sharing }: Approval, step: Step, person: Person
 }
 
 /**
- * The step as it would be if the address that is shut out had its seat again. A security level or a move can be undone, so
- * neither may turn the rejections so far into a final outcome.
+ * The step as it would be if the address that is shut out had its seat again. A security level or a move can be undone,
+ * so neither may turn the rejections so far into a final outcome.
  */
 export function withShutOutAddress(approval: Approval, step: OpenStep): OpenStep | undefined {
   const id = step.named?.id;

@@ -15,7 +15,9 @@ type Handover = {
   readonly byAdmin?: true;
 };
 
-/** The seat keeps its weight in the quorum, and its space. Its holder stays listed, so that no lookup brings them back. */
+/**
+ * The seat keeps its weight in the quorum, and its space. Its holder stays listed, so that no lookup brings them back.
+ */
 export function handOver<S extends StepSeats>(
   step: S,
   seat: Approver,

@@ -195,7 +195,10 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
       return body === undefined ? undefined : readOrThrow(z.pick(page, { title: true }), body, 'confluence page').title;
     },
 
-    /** Like `fetchPageAsUser`, but without the content. If the page is in the `known` space, this takes a single request. */
+    /**
+     * Like `fetchPageAsUser`, but without the content. If the page is in the `known` space, this takes a single
+     * request.
+     */
     async fetchPageLocationAsUser(
       id: string,
       known?: KnownSpace,

@@ -4,8 +4,8 @@ const GROUPS_AT_ONCE = 5;
 
 /**
  * Returns the named people and the groups' members, each once, or undefined if they are more than `limit`. Each member
- * costs two REST points, so no further group is read once that is clear. `fetchMembers` returns undefined for a group that
- * is too large by itself.
+ * costs two REST points, so no further group is read once that is clear. `fetchMembers` returns undefined for a group
+ * that is too large by itself.
  */
 export async function expandGroups<Person>(
   { users, groups }: { readonly users: readonly Person[]; readonly groups: readonly string[] },

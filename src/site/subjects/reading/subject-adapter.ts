@@ -17,8 +17,8 @@ export type SubjectAdapter = {
   readAsViewer(id: string, siteUrl?: string, space?: Viewer['space']): Promise<SubjectState | undefined>;
   read(subject: SubjectLocation): Promise<SubjectState | undefined>;
   /**
-   * Includes the changes from the product's history, plus the change that an event reported (`reported`). Returns undefined
-   * if the subject is gone.
+   * Includes the changes from the product's history, plus the change that an event reported (`reported`). Returns
+   * undefined if the subject is gone.
    */
   readWithHistory(id: string, reported: ReportedChange | undefined): Promise<SubjectWithHistory | undefined>;
   hasComment(subject: Subject, marker: string): Promise<boolean>;
