@@ -121,7 +121,7 @@ function knownSince({ day, plan, polls }: Observed, { readFrom, at }: ReadPeriod
   const lastRead = polls.findLast(
     (poll) => poll.at <= at && isOpenToApp(day.world, plan.place, poll.readFrom, poll.at),
   );
-  return { readFrom: (lastRead ?? polls[0])?.readFrom ?? readFrom, at };
+  return { readFrom: Math.min(readFrom, (lastRead ?? polls[0])?.readFrom ?? readFrom), at };
 }
 
 function isNamedBy(asks: Asks, observed: Observed, who: string, reading: ReadPeriod): boolean {
