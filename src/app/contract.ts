@@ -49,13 +49,15 @@ export type * from '../features/webhooks/contract';
 type AnyEngine = (typeof ENGINES)[number];
 type AnyModule = ReturnType<typeof withFeatures<AnyEngine>>[number];
 type CallsOf<M> = M extends { calls: Lazy<readonly (infer Group)[]> } ? Group : never;
+// `extends unknown` applies a type to each member of a union separately.
 type NamesIn<Group> = Group extends unknown ? keyof Group : never;
 type PrefixOf<M> = M extends { callPrefixes: readonly (infer Prefix extends string)[] } ? Prefix : never;
+/** The names of a module's calls that match none of its `callPrefixes`, so that no resolver would find them. */
 type UnreachableCalls<M> = M extends unknown ? Exclude<NamesIn<CallsOf<M>>, `${PrefixOf<M>}${string}`> : never;
-type None<T extends never> = T;
+type MustBeNever<T extends never> = T;
 
 /** If the compiler names a call here, add its prefix to `callPrefixes` in its module. */
-type AllCalls = CallsOf<AnyModule> | None<UnreachableCalls<AnyModule>>;
+type AllCalls = CallsOf<AnyModule> | MustBeNever<UnreachableCalls<AnyModule>>;
 
 export type ApiScope = AnyEngine['webApi']['scopes'][number];
 

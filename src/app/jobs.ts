@@ -10,13 +10,14 @@ export const jobTask = defineTask(z.object({ type: z.literal('job'), name: z.str
 
 const INTERVAL_MS: Record<ScheduledJob['when'], number> = { hourly: HOUR_MS, daily: DAY_MS, uninstall: 0 };
 
-const callOf = ({ when }: ScheduledJob) => (when === 'daily' ? 'daily-job' : 'hourly-job');
+/** The name under which the site check reports that the site refused the job. */
+const optionalCallOf = ({ when }: ScheduledJob) => (when === 'daily' ? 'daily-job' : 'hourly-job');
 
 type Deps = Pick<Services, 'modules' | 'store' | 'clock' | 'queue' | 'log'>;
 
 /** Runs the modules' jobs. Forge never retries a scheduled trigger, so the trigger only queues a task for each job. */
 export function createJobs({ modules, store, clock, queue, log }: Deps, run: (job: ScheduledJob) => Promise<void>) {
-  const all = modules.flatMap(({ jobs = [] }) => jobs);
+  const allJobs = modules.flatMap(({ jobs = [] }) => jobs);
 
   const push = (jobs: readonly ScheduledJob[]): Promise<void> =>
     queue.pushAll(
@@ -36,23 +37,25 @@ export function createJobs({ modules, store, clock, queue, log }: Deps, run: (jo
 
   return {
     async start(when: ScheduledJob['when']): Promise<void> {
-      const due = all.filter((job) => job.when === when);
-      // Forge drops the tasks of an app that is uninstalled.
-      await (when === 'uninstall' ? inParallel(due.length, due, run) : pushOrRun(due));
+      const due = allJobs.filter((job) => job.when === when);
+      // Forge drops the tasks of an app that is uninstalled, so those jobs can't be queued.
+      if (when === 'uninstall') await inParallel(due.length, due, run);
+      else await pushOrRun(due);
     },
 
     handler: jobTask.handledBy(async ({ name, queuedAt }) => {
-      const job = all.find((each) => each.name === name);
+      const job = allJobs.find((candidate) => candidate.name === name);
       if (job === undefined) return log.error('task-unknown');
       try {
         await run(job);
       } catch (error) {
         if (error instanceof PermanentError) {
           log.error('job-failed', { job: name, ...describeError(error) });
-          return observeRefusal({ store, clock, log }, callOf(job), error, name);
+          return observeRefusal({ store, clock, log }, optionalCallOf(job), error, name);
         }
-        // The next run takes over, so that a long outage doesn't pile up copies of a job.
-        if (clock.now() - queuedAt < INTERVAL_MS[job.when]) throw error;
+        // Throwing makes Forge retry. That stops once the next run is due, so that an outage doesn't pile up copies.
+        const isBeforeNextRun = clock.now() - queuedAt < INTERVAL_MS[job.when];
+        if (isBeforeNextRun) throw error;
         log.info('job-superseded', { job: name, ...describeError(error) });
       }
     }),

@@ -23,22 +23,24 @@ const LAZY_SERVICES = {
 };
 
 /** Builds the services that all modules share. Code that a Slack click doesn't need is loaded on demand. */
-export function createServices(host: Ports, { engines, ...given }: Deps): Services {
+export function createServices(host: Ports, { engines, ...rootServices }: Deps): Services {
   const signals = createSignals(host, engines);
+  // This store notes what is written, so that `signalChanges` can tell open pages.
   const ports = { ...host, store: signals.store };
   const modules: readonly Module[] = withFeatures(engines);
   const lazy = lazyServices(LAZY_SERVICES, (): object => services);
+  // Doesn't compile if a factory needs a service that is missing.
   LAZY_SERVICES satisfies LoadersFor<Services>;
 
-  const { jira, confluence, quota } = createProductClients(ports, { ...given, ...lazy });
+  const { jira, confluence, quota } = createProductClients(ports, { ...rootServices, ...lazy });
   const notifications = createNotificationStore(ports.store);
-  const people = createPeople(ports, { ...given, jira, notifications });
+  const people = createPeople(ports, { ...rootServices, jira, notifications });
   const { profiles, directory } = people;
-  const created = new Map<unknown, unknown>();
+  const instanceByFactory = new Map<unknown, unknown>();
 
   const services: Services = {
     ...ports,
-    ...given,
+    ...rootServices,
     ...lazy,
     ...createSubjectServices({ ...ports, jira, confluence, profiles }),
     modules,
@@ -56,13 +58,13 @@ export function createServices(host: Ports, { engines, ...given }: Deps): Servic
       return open(services);
     }),
     signalChanges: signals.send,
-    async delegationsChanged(whose: PersonId) {
-      // Assignments go first because they only queue a task. Approvals do their lookups immediately, which can fail.
-      for (const module of modules.toReversed()) await module.onDelegationsChanged?.(services, whose);
+    async delegationsChanged(person: PersonId) {
+      // Reversed, so that assignments go first: they only queue a task, while the lookups of approvals can fail.
+      for (const module of modules.toReversed()) await module.onDelegationsChanged?.(services, person);
     },
     once<T>(create: (services: Services) => T): T {
-      if (!created.has(create)) created.set(create, create(services));
-      return created.get(create) as T;
+      if (!instanceByFactory.has(create)) instanceByFactory.set(create, create(services));
+      return instanceByFactory.get(create) as T;
     },
   };
   return services;
@@ -73,6 +75,7 @@ function createProductClients(
   ports: Ports,
   { config, withAppNames, ownerCheck }: Pick<Services, 'config' | 'withAppNames' | 'ownerCheck'>,
 ): Pick<Services, 'jira' | 'confluence' | 'quota'> {
+  // When Jira says that the caller isn't an admin, the API tokens and webhooks that they own are stopped.
   const onNoAdmin = lazily(async () => {
     if (ports.caller !== undefined) await ownerCheck.stopGrantsOf(ports.caller);
   });

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { runEach } from '../base/ledger/run-each';
 import { clickedRow, clickedRowKey } from '../base/ledger/submission';
+import type { TaskHandler } from '../base/ledger/task';
 import type { CommandTask } from '../base/ports';
 import { MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { lazily } from '../base/shared/lazily';
@@ -13,8 +14,13 @@ import { createJobs } from './jobs';
 import { usageCauseOf, usageCauseOfRecord } from './usage';
 
 /**
- * A task queued by the sweep lists several records, and the next sweep picks up any that fail. A task for a single
- * record is retried by Forge.
+ * Hands background work to the modules: product events, the tasks of the three queues, and scheduled jobs. All of it
+ * runs inside `chargeTo`, which attributes its REST points to a cause. Bulk tasks wait while those points run low.
+ */
+
+/**
+ * A task for a single record is retried by Forge. A task from the sweep lists several records, and the next sweep picks
+ * up any that fail. `clicked` is the Slack message to redraw afterward, if a click queued the task.
  */
 const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]), clicked: z.optional(clickedRow) });
 
@@ -22,69 +28,89 @@ const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]), cli
 const UNTAGGED_TYPES = ['upkeep', 'digests', 'relinked', 'slack'];
 
 export function withType(body: unknown): unknown {
-  const [member = ''] = Object.keys(Object(body));
-  return UNTAGGED_TYPES.includes(member) ? { type: member, ...Object(body) } : body;
+  const [firstKey = ''] = Object.keys(Object(body));
+  return UNTAGGED_TYPES.includes(firstKey) ? { type: firstKey, ...Object(body) } : body;
 }
 
-/** Hands background work to the modules: product events, queued tasks and scheduled jobs. */
 export function createDispatch(services: Services) {
-  const { store, log, modules, recordTypes } = services;
+  const { store, log, modules } = services;
   const jobs = createJobs(services, (job) => chargeTo('background', () => job.run(services)));
 
   return {
+    /** Each listener names the rows that it needs (`refs`), so that one read of the store serves them all. */
     async productEvent(payload: unknown): Promise<void> {
       const event = (await import('../site/subjects/events/product-event')).parseSubjectEvent(payload);
       if (event.type === 'unsupported') return log.info('event-ignored', { eventType: event.eventType });
-      const plans = await gather(modules, async (each) => {
-        const listener = await each.productEvents?.(services);
-        return listener ? [{ ...(await listener(event, payload)), cause: usageCauseOf(each) }] : [];
+      const plans = await gather(modules, async (module) => {
+        const listener = await module.productEvents?.(services);
+        if (!listener) return [];
+        const plan = await listener(event, payload);
+        return [{ ...plan, cause: usageCauseOf(module) }];
       });
       const rows = await store.getMany(plans.flatMap(({ refs }) => refs));
       await inParallel(plans.length, plans, ({ handle, cause }) => chargeTo(cause, () => handle(rows)));
     },
 
+    /** Runs a task of the `commands` queue with the first handler that recognizes it. */
     async runCommand(body: unknown): Promise<void> {
       const task = withType(body);
       const job = jobs.handler(task);
       if (job !== undefined) return job.run();
-      for (const each of modules) {
-        const work = (await each.tasks?.(services))?.map((handler) => handler(task)).find(Boolean);
-        if (work === undefined) continue;
-        return chargeTo(usageCauseOf(each), async () => {
-          const wait = work.bulk && (await services.quota.admitBulk());
-          if (wait === undefined) return work.run();
-          if (work.bulk === 'routine') throw wait;
-          // Queued anew, because Forge gives up on a task after a day of retries.
-          await services.queue.push('commands', task as CommandTask, MAX_DELAY_SECONDS);
-        });
+      for (const module of modules) {
+        const handlers = await module.tasks?.(services);
+        const work = handlers?.map((handler) => handler(task)).find(Boolean);
+        if (work !== undefined) return chargeTo(usageCauseOf(module), () => runOrDefer(services, work, task));
       }
       log.error('task-unknown');
     },
 
-    async runRelay(task: unknown): Promise<void> {
-      const { id, clicked } = parseOrThrow(relayTask, task, 'relay task');
-      const { loadNotifier, redraw } = services.delivery;
-      if (clicked !== undefined) await services.bridge.answers.expectRedraw(clickedRowKey(clicked));
-      const relays = recordTypes.map(({ prefix }) => {
-        const records = [id].flat().filter((record) => record.startsWith(prefix));
-        return { prefix, load: lazily(async () => (await loadNotifier(prefix))?.prepareRelay(records)) };
-      });
-      async function relay(record: string): Promise<void> {
-        const run = await byPrefix(relays, record)?.load();
-        if (run === undefined) return log.error('relay-without-engine', { record });
-        await chargeTo(usageCauseOfRecord(modules, record), async () => {
-          await run(record);
-          if (clicked !== undefined) await redraw(record, clicked);
-        });
-      }
-      await (typeof id === 'string' ? relay(id) : runEach(log, 'relay', id, relay));
-    },
+    runRelay: (task: unknown): Promise<void> => runRelayTask(services, task),
 
     async runDelivery(task: unknown): Promise<void> {
       const { runTask } = services.delivery;
-      await chargeTo(usageCauseOfRecord(modules, String(asRecord(task).record)), () => runTask(task));
+      const record = String(asRecord(task).record);
+      await chargeTo(usageCauseOfRecord(modules, record), () => runTask(task));
     },
 
     runJobs: jobs.start,
   };
+}
+
+type TaskWork = NonNullable<ReturnType<TaskHandler>>;
+
+/** Runs the work now, unless it is bulk work and the site is short of REST points. */
+async function runOrDefer({ quota, queue }: Services, work: TaskWork, task: unknown): Promise<void> {
+  if (work.bulk === undefined) return work.run();
+  const lowQuotaError = await quota.admitBulk();
+  if (lowQuotaError === undefined) return work.run();
+
+  // Forge retries a failed task for a day. That is enough for routine work, which a scheduled job queues again.
+  if (work.bulk === 'routine') throw lowQuotaError;
+  // One-off work would be lost after that day, so it becomes a new task.
+  await queue.push('commands', task as CommandTask, MAX_DELAY_SECONDS);
+}
+
+async function runRelayTask(services: Services, task: unknown): Promise<void> {
+  const { log, modules, recordTypes } = services;
+  const { id: idOrIds, clicked } = parseOrThrow(relayTask, task, 'relay task');
+  const { loadNotifier, redraw } = services.delivery;
+  if (clicked !== undefined) await services.bridge.answers.expectRedraw(clickedRowKey(clicked));
+
+  // A record's ID begins with the prefix of its type. Each type prepares its relay once, for all of its records.
+  const relays = recordTypes.map(({ prefix }) => {
+    const records = [idOrIds].flat().filter((record) => record.startsWith(prefix));
+    return { prefix, prepare: lazily(async () => (await loadNotifier(prefix))?.prepareRelay(records)) };
+  });
+
+  async function relayAndRedraw(record: string): Promise<void> {
+    const relay = await byPrefix(relays, record)?.prepare();
+    if (relay === undefined) return log.error('relay-without-engine', { record });
+    await chargeTo(usageCauseOfRecord(modules, record), async () => {
+      await relay(record);
+      if (clicked !== undefined) await redraw(record, clicked);
+    });
+  }
+
+  if (typeof idOrIds === 'string') await relayAndRedraw(idOrIds);
+  else await runEach(log, 'relay', idOrIds, relayAndRedraw);
 }

@@ -6,6 +6,11 @@ import type { Module, Services } from '../features/module';
 import { openWebApi } from '../features/web-api/module';
 import { byPrefix } from '../messaging/bridge/engine';
 
+/**
+ * Atlassian limits an app's REST calls by points per hour, and Health shows what Baton spends them on. Each
+ * `openCharged…` function opens an entry point of the app, and charges its calls to one such cause.
+ */
+
 /** Wraps a function so that its REST points are attributed to a cause. */
 const withUsageCause =
   <Input extends readonly unknown[], Output>(cause: UsageCause, run: (...input: Input) => Promise<Output>) =>
@@ -45,7 +50,7 @@ export async function openChargedIntegrations(services: Services) {
   };
 }
 
-export const openChargedPortal: typeof openPortal = async (...visit) => {
-  const { status, reply } = await openPortal(...visit);
+export const openChargedPortal: typeof openPortal = async (...args) => {
+  const { status, reply } = await openPortal(...args);
   return { status: withUsageCause('panels', status), reply: withUsageCause('approvals', reply) };
 };
