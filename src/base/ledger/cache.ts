@@ -12,11 +12,12 @@ const MAX_BYTES = 240_000;
  * store can return an expired key for two more days. An entry that doesn't match the schema is a miss.
  */
 export function createCache<T extends object>({ store, clock }: Deps, schema: z.ZodMiniType<T>, keepMs: number) {
-  /** For an entry that the caller has read together with other keys. */
+  /** Returns the value of an entry that has already been read, such as with other keys, or undefined for a miss. */
   function valueIn(entry: unknown, maxAgeMs = keepMs): T | undefined {
     const { v, expiresAt } = asRecord(entry);
-    const isFresh =
-      v === 1 && typeof expiresAt === 'number' && expiresAt - Math.max(keepMs - maxAgeMs, 0) > clock.now();
+    if (v !== 1 || typeof expiresAt !== 'number') return undefined;
+    const storedAt = expiresAt - keepMs;
+    const isFresh = clock.now() < storedAt + Math.min(maxAgeMs, keepMs);
     return isFresh ? schema.safeParse(entry).data : undefined;
   }
 

@@ -5,6 +5,12 @@ import { retryAt } from './judge';
 import type { Records, StoredRecord } from './record';
 import type { Submission } from './submission';
 
+/**
+ * A stored click counts only once it has been checked against Jira or Confluence. If that check has to wait, the click
+ * stays in its record and is marked as delayed, which its message then says. `S`, `E`, and `C` are the record's state,
+ * event, and command.
+ */
+
 type Deps<S, E, C> = { readonly records: Records<S, E, C>; readonly clock: Clock };
 
 /** `delayed` are the clicks that are postponed for the first time. */
@@ -23,7 +29,7 @@ export async function delayClicks<S, E, C>(
 ): Promise<DelayResult<S, E, C> | undefined> {
   const delayed = (before.submitted ?? []).filter(({ isDelayed }) => !isDelayed);
   if (delayed.length === 0 && pausedUntil === before.pausedUntil) return undefined;
-  const submitted = before.submitted?.map((each) => ({ ...each, isDelayed: true as const }));
+  const submitted = before.submitted?.map((click) => ({ ...click, isDelayed: true as const }));
   const stored = await records.save({ ...before, submitted, pausedUntil }, [], clock.now());
   return stored && { stored, delayed };
 }
@@ -36,7 +42,8 @@ export async function pauseCheck<S, E, C>(
 ): Promise<(DelayResult<S, E, C> & { readonly until: Instant }) | undefined> {
   log.warn('clicks-postponed', { ...deps.records.logFieldsOf(before), ...describeError(error) });
   const at = deps.clock.now();
-  const until = retryAt(before.submitted?.[0]?.receivedAt ?? at, at, { error, longestMs: LONGEST_PAUSE_MS });
+  const waitingSince = before.submitted?.[0]?.receivedAt ?? at;
+  const until = retryAt(waitingSince, at, { error, longestMs: LONGEST_PAUSE_MS });
   const saved = await delayClicks(deps, before, until);
   return saved && { ...saved, until };
 }

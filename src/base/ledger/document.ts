@@ -3,6 +3,11 @@ import type { EntityName, EntityValue, EntityWrite, Store } from '../ports';
 import { ConflictError } from '../shared/errors';
 import { NEVER } from '../time/instant';
 
+/**
+ * The basics of writing rows: optimistic locking by version number, defaults for indexed attributes, and safe keys. For
+ * a single row with a schema, use `define-document.ts`, which builds on these.
+ */
+
 export type DocumentStore = Pick<Store, 'getEntity' | 'createEntity' | 'commit'>;
 
 /** `version` is 0 until something is stored. */
@@ -24,25 +29,25 @@ export async function retryOnConflict<T>(
 ): Promise<T> {
   for (let tried = 0; tried < attempts; tried += 1) {
     if (tried > 0) await pause?.(tried);
-    const done = await attempt();
-    if (done !== undefined) return done;
+    const result = await attempt();
+    if (result !== undefined) return result;
   }
   throw new ConflictError(`${what} changed ${attempts} times while it was being written`);
 }
 
 /**
- * Stores `value` as the next version. The `along` writes go into the same commit, but are ignored when the first
+ * Stores `value` as the next version. `extraWrites` go into the same commit, but are ignored when the first
  * version is created. Returns false if another write came first.
  */
 export async function writeNext(
   store: DocumentStore,
   { entity, key, version }: DocumentVersion,
   value: EntityValue,
-  along: readonly EntityWrite[] = [],
+  extraWrites: readonly EntityWrite[] = [],
 ): Promise<boolean> {
   const next = { ...value, version: version + 1 };
   if (version === 0) return (await store.createEntity(entity, key, next)) === 'created';
-  return (await store.commit([{ entity, key, value: next, ifVersion: version }, ...along])) === 'committed';
+  return (await store.commit([{ entity, key, value: next, ifVersion: version }, ...extraWrites])) === 'committed';
 }
 
 /** The default for an indexed text that a row has no value for. No query asks for it. */

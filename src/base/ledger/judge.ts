@@ -24,14 +24,15 @@ export const POST_FAILED = 'post-failed';
 
 /**
  * The single retry policy. `attempts` includes the attempt that just failed. Unknown errors are retried, so that a bug
- * can't cause a notification to be lost. Rate limits never use up attempts.
+ * can't cause a notification to be lost. Rate limits never use up attempts. `isPost` is set for a new Slack message.
  */
 export function judge(error: unknown, attempts: number, now: Instant, { isPost = false } = {}): RetryDecision {
   if (error instanceof UnknownOutcomeError) return { type: 'unknown' };
   if (error instanceof PermanentError) return { type: 'give-up', reason: error.code };
 
-  const asked = error instanceof TransientError ? error.retryAfterMs : undefined;
-  if (asked !== undefined) return { type: 'later', dueAt: now + Math.max(asked, SHORTEST_WAIT_MS), failed: false };
+  const requestedMs = requestedDelayMs(error);
+  if (requestedMs !== undefined)
+    return { type: 'later', dueAt: now + Math.max(requestedMs, SHORTEST_WAIT_MS), failed: false };
 
   if (isPost) return judgePost(attempts, now);
   if (attempts >= MAX_ATTEMPTS) return { type: 'give-up', reason: 'too-many-attempts' };
@@ -42,7 +43,7 @@ export function judge(error: unknown, attempts: number, now: Instant, { isPost =
 }
 
 /** Whether the remote service asked for a delay, rather than failing. */
-export const isAskedToWait = (verdict: RetryDecision): boolean => verdict.type === 'later' && !verdict.failed;
+export const isAskedToWait = (decision: RetryDecision): boolean => decision.type === 'later' && !decision.failed;
 
 function judgePost(attempts: number, now: Instant): RetryDecision {
   if (attempts > POST.retries) return { type: 'give-up', reason: POST_FAILED };
@@ -58,8 +59,11 @@ export function stallEndsAt(
   stalledSince: Instant,
   { createdAt, respondBy }: { createdAt: Instant; respondBy?: Instant | undefined },
 ): Instant {
-  const thirdMs = respondBy !== undefined && respondBy > createdAt ? Math.ceil((respondBy - createdAt) / 3) : undefined;
-  return Math.max(stalledSince, createdAt) + Math.min(POST.longestStallMs, thirdMs ?? POST.longestStallMs);
+  const waitingSince = Math.max(stalledSince, createdAt);
+  const hasTimeToRespond = respondBy !== undefined && respondBy > createdAt;
+  if (!hasTimeToRespond) return waitingSince + POST.longestStallMs;
+  const thirdMs = Math.ceil((respondBy - createdAt) / 3);
+  return waitingSince + Math.min(POST.longestStallMs, thirdMs);
 }
 
 /** Recognizes the different rate limit errors of Jira, Confluence, Slack and the mail services. */
@@ -75,16 +79,20 @@ export function retryAt(
   now: Instant,
   { error, longestMs = LONGEST_DELAY_MS }: { error?: unknown; longestMs?: number },
 ): Instant {
-  const asked = error instanceof TransientError ? error.retryAfterMs : undefined;
-  return now + Math.max(asked ?? Math.min(now - since, longestMs), FIRST_DELAY_MS);
+  const delayMs = requestedDelayMs(error) ?? Math.min(now - since, longestMs);
+  return now + Math.max(delayMs, FIRST_DELAY_MS);
 }
 
 /**
  * The delay before a failed task or event runs again: `usualSeconds`, or longer if the remote service asked for that.
- * Forge can't delay a task for a whole pause, so the task may wake up in between and ask for another delay.
+ * A pause for Atlassian's hourly quota can outlast Forge's longest delay. The task then wakes early and asks again.
  */
 export function taskDelaySeconds(error: unknown, usualSeconds: number, { isBackground = false } = {}): number {
-  const asked = error instanceof TransientError ? error.retryAfterMs : undefined;
-  const waitMs = isBackground && error instanceof PausedError ? error.backgroundRetryAfterMs : (asked ?? 0);
+  const requestedMs = requestedDelayMs(error);
+  const waitMs = isBackground && error instanceof PausedError ? error.backgroundRetryAfterMs : (requestedMs ?? 0);
   return Math.min(Math.max(usualSeconds, Math.ceil(waitMs / 1_000)), MAX_DELAY_SECONDS);
 }
+
+/** The delay that the remote service asked for, as with `Retry-After`. */
+const requestedDelayMs = (error: unknown): number | undefined =>
+  error instanceof TransientError ? error.retryAfterMs : undefined;

@@ -13,25 +13,31 @@ export const LEASE_MS = 30_000;
 /** The longest time a write may take. */
 const MARGIN_MS = 10_000;
 const ENTITY = 'lease';
+/** The `until` of a lease that its holder has released. One that merely expired keeps its deadline. */
+const RELEASED = 0;
 
 export const ROUTER_LEASE = 'route';
 
 type Deps = { store: Pick<Store, 'getEntity' | 'createEntity' | 'commit'>; clock: Clock; log: Log };
 
-const record = z.lazy(() => {
+const leaseRow = z.lazy(() => {
   const last = z.optional(z.object({ at: z.number(), ms: z.number() }));
   return z.object({ version: z.number(), data: z.object({ v: z.literal(1), until: z.number(), last }) });
 });
 
-/** When the lease was last released, and how long it was held. Omitted if that holder overran or crashed. */
-type LastHold = z.output<typeof record>['data']['last'];
+/**
+ * For the site check: when the lease was last released, and how long it was held. Omitted if that holder overran or
+ * crashed.
+ */
+type LastHold = z.output<typeof leaseRow>['data']['last'];
 
 export const leaseRef = (name: string) => ({ entity: ENTITY, key: name }) as const;
-export const lastHoldIn = (value: unknown): LastHold => record.safeParse(value).data?.data.last;
+export const lastHoldIn = (value: unknown): LastHold => leaseRow.safeParse(value).data?.data.last;
 
 /**
- * Protects values that cannot be written conditionally, such as secrets. The deadline is part of the value, because an
- * expired key can stay readable for days. If the holder crashes, others are blocked only until the deadline.
+ * A lock across invocations, for the router and for values that cannot be written conditionally, such as secrets. If
+ * the holder crashes, others are blocked only until the deadline. That is part of the value, because an expired key can
+ * stay readable for days.
  */
 export function createLease({ store, clock, log }: Deps) {
   const toValue = (version: number, until: Instant, last?: LastHold) => ({ version, data: { v: 1, until, last } });
@@ -43,16 +49,16 @@ export function createLease({ store, clock, log }: Deps) {
       if ((await store.createEntity(ENTITY, name, toValue(1, until))) === 'created') return 1;
       throw new ConflictError(`lease ${name} was taken in the meantime`);
     }
-    const present = readOrThrow(record, value, 'lease');
-    if (clock.now() < present.data.until) throw new ConflictError(`lease ${name} is held`);
+    const stored = readOrThrow(leaseRow, value, 'lease');
+    if (clock.now() < stored.data.until) throw new ConflictError(`lease ${name} is held`);
 
-    const version = present.version + 1;
-    const last = present.data.until === 0 ? present.data.last : undefined;
+    const version = stored.version + 1;
+    const last = stored.data.until === RELEASED ? stored.data.last : undefined;
     const write = {
       entity: ENTITY,
       key: name,
       value: toValue(version, until, last),
-      ifVersion: present.version,
+      ifVersion: stored.version,
     } as const;
     if ((await store.commit([write])) === 'committed') return version;
     throw new ConflictError(`lease ${name} was taken in the meantime`);
@@ -61,14 +67,18 @@ export function createLease({ store, clock, log }: Deps) {
   /** Does nothing if another invocation has taken over the lease. If the release fails, the lease expires by itself. */
   async function release(name: string, version: number, until: Instant): Promise<void> {
     const at = clock.now();
-    const last = at <= until ? { at, ms: at - (until - LEASE_MS) } : undefined;
+    const takenAt = until - LEASE_MS;
+    const last = at <= until ? { at, ms: at - takenAt } : undefined;
     try {
-      await store.commit([{ entity: ENTITY, key: name, value: toValue(version + 1, 0, last), ifVersion: version }]);
+      await store.commit([
+        { entity: ENTITY, key: name, value: toValue(version + 1, RELEASED, last), ifVersion: version },
+      ]);
     } catch (error) {
       log.warn('lease-release-failed', { name, ...describeError(error) });
     }
   }
 
+  /** Runs `work` with the lease. Doesn't wait for another holder, but throws `ConflictError`. */
   return async function hold<T>(name: string, work: (held: LeaseGuard) => Promise<T>): Promise<T> {
     const until = clock.now() + LEASE_MS;
     const version = await take(name, until);

@@ -4,6 +4,12 @@ import type { Instant } from '../shared/brand';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../shared/durations';
 import { describeError, NotConnectedError, PermanentError } from '../shared/errors';
 
+/**
+ * Evidence for the site check, which tells admins whether Baton works on their site. Real work leaves two kinds:
+ * - An observation says when something last happened, such as an event from Jira or a late answer to Slack.
+ * - A refusal says that the site rejects an optional call, whose failure no person would otherwise see.
+ */
+
 export const OBSERVED = [
   'jira-event',
   'confluence-event',
@@ -44,42 +50,51 @@ export const observationsIn = (rows: ReadonlyMap<string, unknown>): Observations
 export async function observe(
   { store, log }: ObservationDeps,
   name: ObservationKind,
-  seen: Observation,
+  latest: Observation,
 ): Promise<void> {
   try {
-    await store.setMany([{ ...observationRef(name), value: { v: 1, ...seen } }], TTL_SECONDS);
+    await store.setMany([{ ...observationRef(name), value: { v: 1, ...latest } }], TTL_SECONDS);
   } catch (error) {
     log.info('observation-lost', { name, ...describeError(error) });
   }
 }
 
-/** Like `observe`, but keeps a stored observation unless `isNews` returns true for it. */
+/** Like `observe`, but keeps a stored observation unless `shouldReplace` returns true for it. */
 export async function observeIf(
   deps: ObservationDeps,
   name: ObservationKind,
-  seen: Observation,
-  isNews: (last: Observation) => boolean,
+  latest: Observation,
+  shouldReplace: (last: Observation) => boolean,
 ): Promise<void> {
   try {
     const last = observationsIn(await deps.store.getMany([observationRef(name)]))[name];
-    if (last === undefined || isNews(last)) await observe(deps, name, seen);
+    if (last === undefined || shouldReplace(last)) await observe(deps, name, latest);
   } catch (error) {
     deps.log.info('observation-lost', { name, ...describeError(error) });
   }
 }
 
-/**
- * An accepted call stores nothing. Instead, a refusal is over once it hasn't recurred for `overAfterMs`, which is a little
- * longer than the time between two calls. Admins hear of it only once it has gone on for `lastingMs`.
- */
-const EACH_SWEEP = { lastingMs: 30 * MINUTE_MS, overAfterMs: 20 * MINUTE_MS };
-const HOURLY = { lastingMs: 30 * MINUTE_MS, overAfterMs: 80 * MINUTE_MS };
-const DAILY = { lastingMs: 12 * HOUR_MS, overAfterMs: 27 * HOUR_MS };
-/** Silence says nothing about a call without a schedule, so the site check repeats such a call itself. */
-const ON_DEMAND = { lastingMs: 30 * MINUTE_MS, overAfterMs: 30 * DAY_MS };
+type RefusalTiming = {
+  /** Admins hear of a refusal only once it has gone on for this long. */
+  readonly lastingMs: number;
+  /**
+   * A refusal is over once it hasn't recurred for this long, because a successful call stores nothing. It must be
+   * longer than the time between two calls.
+   */
+  readonly overAfterMs: number;
+};
 
-/** The calls that Baton goes on without, so that no person sees them fail. */
-const RHYTHMS = {
+const EACH_SWEEP: RefusalTiming = { lastingMs: 30 * MINUTE_MS, overAfterMs: 20 * MINUTE_MS };
+const HOURLY: RefusalTiming = { lastingMs: 30 * MINUTE_MS, overAfterMs: 80 * MINUTE_MS };
+const DAILY: RefusalTiming = { lastingMs: 12 * HOUR_MS, overAfterMs: 27 * HOUR_MS };
+/**
+ * A call without a schedule may simply not have been made again. So its refusal stays, and the site check repeats the
+ * call itself.
+ */
+const ON_DEMAND: RefusalTiming = { lastingMs: 30 * MINUTE_MS, overAfterMs: 30 * DAY_MS };
+
+/** The optional calls, by how often they are made. If one fails, Baton goes on without it. */
+const TIMING_BY_CALL = {
   sweep: EACH_SWEEP,
   portal: HOURLY,
   'work-item-search': HOURLY,
@@ -97,13 +112,13 @@ const RHYTHMS = {
   'field-names': ON_DEMAND,
   'owner-check': ON_DEMAND,
 };
-export type OptionalCall = keyof typeof RHYTHMS;
-export const OPTIONAL_CALLS = Object.keys(RHYTHMS) as readonly OptionalCall[];
+export type OptionalCall = keyof typeof TIMING_BY_CALL;
+export const OPTIONAL_CALLS = Object.keys(TIMING_BY_CALL) as readonly OptionalCall[];
 
 /** A call that is refused all the time causes one write in this time. */
 const REFUSAL_QUIET_MS = 5 * MINUTE_MS;
 
-/** `about` names the definition or job that was refused last. */
+/** `since` is the first refusal in a row, and `at` the latest. `about` names its definition or job. */
 const refusal = z.object({ since: z.number(), at: z.number(), code: z.string(), about: z.optional(z.string()) });
 
 export type ObservedRefusal = z.output<typeof refusal> & { readonly call: OptionalCall; readonly isLasting: boolean };
@@ -114,10 +129,10 @@ export const refusalRef = (call: OptionalCall): StoreRef => ({ key: `refused:${c
 /** Extracts the refusals that aren't over from rows that were read with `refusalRef`. */
 export const refusalsIn = (rows: ReadonlyMap<string, unknown>, now: Instant): readonly ObservedRefusal[] =>
   OPTIONAL_CALLS.flatMap((call) => {
-    const found = refusal.safeParse(rows.get(refusalRef(call).key)).data;
-    const { lastingMs, overAfterMs } = RHYTHMS[call];
-    if (found === undefined || now - found.at >= overAfterMs) return [];
-    return [{ ...found, call, isLasting: found.at - found.since >= lastingMs }];
+    const stored = refusal.safeParse(rows.get(refusalRef(call).key)).data;
+    const { lastingMs, overAfterMs } = TIMING_BY_CALL[call];
+    if (stored === undefined || now - stored.at >= overAfterMs) return [];
+    return [{ ...stored, call, isLasting: stored.at - stored.since >= lastingMs }];
   });
 
 /** Notes for the site check that the site refused a call. Ignores outages and rate limits, and never throws. */

@@ -10,11 +10,12 @@ export async function* queryPages(
   query: Omit<EntityQuery, 'limit' | 'cursor'>,
   pageSize = PAGE_SIZE,
 ): AsyncGenerator<EntityPage['rows']> {
-  for (let cursor: string | undefined, more = true; more; more = cursor !== undefined) {
+  let cursor: string | undefined;
+  do {
     const page = await store.query({ ...query, limit: Math.min(pageSize, PAGE_SIZE), cursor });
     yield page.rows;
     cursor = page.cursor;
-  }
+  } while (cursor !== undefined);
 }
 
 /** A quarter of the store's read limit, which is 40 MB per minute per site. */
@@ -27,7 +28,7 @@ type ChainStep = {
   readonly kind: string;
   /** Tells the chains of one kind apart. */
   readonly id?: string;
-  /** A step without this begins the chain again. */
+  /** When the previous step queued this one. A step without it begins the chain again. */
   readonly queuedAt?: Instant;
 };
 
@@ -37,30 +38,34 @@ type NextStep = { readonly task: (queuedAt: Instant) => CommandTask; readonly pa
 const TTL_SECONDS = (7 * DAY_MS) / 1_000;
 
 /**
- * Runs one step of a chain of tasks that carry their own position, and queues the next. Only the latest task of a chain
- * runs, so a duplicate doesn't fork it. Chains of one kind take turns, so many load the store no more than one.
+ * Runs one step of a chain of tasks that carry their own position, and queues the step that `work` returns, if any.
+ * Only the latest task of a chain runs, so a duplicate doesn't fork it. Chains of one kind take turns: a step's pause
+ * begins when the last queued step of that kind is due. So ten chains put no more load on the store than one.
  */
 export async function runChainStep(
   { store, clock, queue }: Pick<Ports, 'store' | 'clock' | 'queue'>,
   { kind, id = '', queuedAt }: ChainStep,
   work: () => Promise<NextStep | undefined>,
 ): Promise<void> {
-  const key = `chain:${kind}:${id}`;
+  const lastQueuedKey = `chain:${kind}:${id}`;
   const lastTurnKey = `chain-turn:${kind}`;
-  const read = async (name: string) => Number((await store.getMany([{ key: name }])).get(name) ?? 0);
-  if (queuedAt !== undefined && queuedAt < (await read(key))) return;
+  const loadTime = async (key: string): Promise<Instant> => Number((await store.getMany([{ key }])).get(key) ?? 0);
+
+  const isSuperseded = queuedAt !== undefined && queuedAt < (await loadTime(lastQueuedKey));
+  if (isSuperseded) return;
 
   const next = await work();
   if (next === undefined) return;
 
   const now = clock.now();
-  const waitSeconds = Math.max(0, Math.ceil(((await read(lastTurnKey)) - now) / 1_000));
+  const lastTurnAt = await loadTime(lastTurnKey);
+  const waitSeconds = Math.max(0, Math.ceil((lastTurnAt - now) / 1_000));
   const delaySeconds = Math.min(waitSeconds + next.pauseSeconds, MAX_DELAY_SECONDS);
   // The task is queued first. Otherwise, the retry of a failed push would count as a duplicate.
   await queue.push('commands', next.task(now), delaySeconds);
   await store.setMany(
     [
-      { key, value: now },
+      { key: lastQueuedKey, value: now },
       { key: lastTurnKey, value: now + delaySeconds * 1_000 },
     ],
     TTL_SECONDS,

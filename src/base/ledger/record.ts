@@ -6,6 +6,13 @@ import { retryOnConflict } from './document';
 import type { TokenUse } from './outbox';
 import type { Submission } from './submission';
 
+/**
+ * Loads and writes records, such as approvals and assignments. A change stores the new state together with its events,
+ * which wait in the record's outbox until `relay.ts` has passed them on.
+ *
+ * Throughout, `S` is a record's state, `E` its event, `C` the command of a stored click, and `R` a refusal.
+ */
+
 /** An event that has not been relayed yet. `sequence` numbers the events of a record, starting at 1. */
 export type OutboxEntry<E> = {
   readonly sequence: number;
@@ -32,7 +39,7 @@ export type StoredRecord<S, E, C = never> = {
   readonly submitted?: readonly Submission<C>[];
   /** The product has asked Baton to pause its reads until this time, so submissions and deadlines wait. */
   readonly pausedUntil?: Instant;
-  /** Ids of the most recent commands, newest last. */
+  /** IDs of the most recent commands, newest last, so that a repeated command is applied only once. */
   readonly commands: readonly string[];
 };
 
@@ -109,14 +116,18 @@ export function createRecords<S, E, C = never>({
   /** Returns the existing record if the id is taken. */
   async function create(id: string, command: Cause, decided: Transition<S, E>): Promise<ApplyResult<S, E, C>> {
     const blank = { id, version: 0, sequence: 0, outbox: [], commands: [], state: decided.next };
-    const stored = advance<S, E, C>(codec, blank, decided, command, clock.now());
+    const stored = applyTransition<S, E, C>(codec, blank, decided, command, clock.now());
     if ((await store.createEntity(entity, id, toWrite(stored).value)) === 'created') return { stored, repeated: false };
 
-    const present = await load(id);
-    if (present === undefined) throw new ConflictError(`${entity} ${id} exists and cannot be read`);
-    return { stored: present, repeated: true };
+    const existing = await load(id);
+    if (existing === undefined) throw new ConflictError(`${entity} ${id} exists and cannot be read`);
+    return { stored: existing, repeated: true };
   }
 
+  /**
+   * Decides on one command and stores the result, unless it is refused or a repeat. Returns undefined for a missing
+   * record.
+   */
   async function change<R>(
     id: string,
     command: CommandId,
@@ -143,14 +154,17 @@ export function createRecords<S, E, C = never>({
     const decided = decide(stored.state, { at, sequence: stored.sequence + 1 });
     if (!decided.ok) return decided;
 
-    const next = advance(codec, stored, decided.value, command, at);
+    const next = applyTransition(codec, stored, decided.value, command, at);
     const outcome = await store.commit([{ ...toWrite(next), ifVersion: stored.version }]);
     return outcome === 'committed' ? ok({ stored: next, repeated: false }) : 'conflict';
   }
 
   /** Builds a conditional write that can be committed together with others, for a change that no command caused. */
   function stage(stored: StoredRecord<S, E, C>, decided: Transition<S, E>, correlation: string): EntityWrite {
-    return { ...toWrite(advance(codec, stored, decided, { correlation }, clock.now())), ifVersion: stored.version };
+    return {
+      ...toWrite(applyTransition(codec, stored, decided, { correlation }, clock.now())),
+      ifVersion: stored.version,
+    };
   }
 
   /**
@@ -162,7 +176,11 @@ export function createRecords<S, E, C = never>({
     changes: readonly (Transition<S, E> & { readonly cause: Cause })[],
     at: Instant,
   ): Promise<StoredRecord<S, E, C> | undefined> {
-    const changed = changes.reduce((current, each) => advance(codec, current, each, each.cause, at), stored);
+    const changed = changes.reduce(
+      (record, transition) => applyTransition(codec, record, transition, transition.cause, at),
+      stored,
+    );
+    // One write is one version, however many transitions it stores.
     const next = { ...changed, version: stored.version + 1 };
     return (await store.commit([{ ...toWrite(next), ifVersion: stored.version }])) === 'committed' ? next : undefined;
   }
@@ -194,9 +212,10 @@ export function createRecords<S, E, C = never>({
   ) {
     for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
       const stored = attempt === 0 ? relayed : await load(relayed.id);
-      if (stored === undefined || !stored.outbox.some((each) => sequences.has(each.sequence))) return stored;
+      // Another run may have removed the events already.
+      if (stored === undefined || !stored.outbox.some((entry) => sequences.has(entry.sequence))) return stored;
 
-      const outbox = stored.outbox.filter((each) => !sequences.has(each.sequence));
+      const outbox = stored.outbox.filter((entry) => !sequences.has(entry.sequence));
       const next = { ...stored, outbox, version: stored.version + 1 };
       const outcome = await store.commit([{ ...toWrite(next), ifVersion: stored.version }, ...auditWrites]);
       if (outcome === 'committed') return stored;
@@ -213,8 +232,8 @@ export function createRecords<S, E, C = never>({
 }
 
 /** Work caused by an event reuses that event's correlation id, so that one id traces the whole chain. */
-export const correlationAfter = ({ outbox }: StoredRecord<unknown, unknown, unknown>, own: string): string =>
-  outbox.at(-1)?.correlation ?? own;
+export const correlationAfter = ({ outbox }: StoredRecord<unknown, unknown, unknown>, fallback: string): string =>
+  outbox.at(-1)?.correlation ?? fallback;
 
 /** Returns when the record's oldest outbox entry or submission was added, or 0 if there is none. */
 export const oldestPendingAt = ({
@@ -223,15 +242,18 @@ export const oldestPendingAt = ({
 }: Pick<StoredRecord<unknown, unknown, unknown>, 'outbox' | 'submitted'>): Instant =>
   outbox[0]?.at ?? submitted?.[0]?.receivedAt ?? 0;
 
-function advance<S, E, C>(
+/** Returns the record's next version, with the new state and with the events added to its outbox. */
+function applyTransition<S, E, C>(
   codec: Codec<S, E, C>,
   stored: StoredRecord<S, E, C>,
   { next, events }: Transition<S, E>,
   command: Cause,
   at: Instant,
 ): StoredRecord<S, E, C> {
-  const contexts = codec.contextsOf?.(stored.version === 0 ? undefined : stored.state, { next, events }, command.via);
-  const added = events.map((event, index) => ({
+  const isNewRecord = stored.version === 0;
+  const stateBefore = isNewRecord ? undefined : stored.state;
+  const contexts = codec.contextsOf?.(stateBefore, { next, events }, command.via);
+  const newEntries = events.map((event, index) => ({
     sequence: stored.sequence + 1 + index,
     at,
     correlation: command.correlation,
@@ -245,7 +267,7 @@ function advance<S, E, C>(
     version: stored.version + 1,
     sequence: stored.sequence + events.length,
     state: next,
-    outbox: [...stored.outbox, ...added],
+    outbox: [...stored.outbox, ...newEntries],
     commands: command.id === undefined ? stored.commands : [...stored.commands, command.id].slice(-REMEMBERED_COMMANDS),
   };
 }

@@ -4,6 +4,11 @@ import type { Instant } from '../shared/brand';
 import { HOUR_MS, hourOf } from '../shared/durations';
 import { describeError } from '../shared/errors';
 
+/**
+ * Short-lived measurements for the Health page, such as REST points or the time that a write to Jira took. Each is a
+ * row whose key begins with its hour and kind, so that an hour's samples can be listed by prefix.
+ */
+
 export type SampleDeps = Pick<Ports, 'clock' | 'ids' | 'store' | 'log'>;
 
 /** `weight` is the number of writes that this sample represents. `setback` is set if the write has to be retried. */
@@ -51,13 +56,14 @@ export const saveHealthSample = (deps: SampleDeps, value: HealthSample): Promise
 
 /** Returns the hour's samples that match the schema. Without a `kind`, it reads all kinds. */
 export async function loadSamples<T>(store: Store, hour: Instant, schema: z.ZodMiniType<T>, kind = ''): Promise<T[]> {
-  const found: T[] = [];
-  for (let cursor: string | undefined, more = true; more; more = cursor !== undefined) {
+  const samples: T[] = [];
+  let cursor: string | undefined;
+  do {
     const page = await store.listPlain(`${prefixOf(hour)}${kind}`, cursor);
-    found.push(...page.rows.flatMap(({ value }) => schema.safeParse(value).data ?? []));
+    samples.push(...page.rows.flatMap(({ value }) => schema.safeParse(value).data ?? []));
     cursor = page.cursor;
-  }
-  return found;
+  } while (cursor !== undefined);
+  return samples;
 }
 
 export const loadHealthSamples = (store: Store, hour: Instant): Promise<readonly HealthSample[]> =>

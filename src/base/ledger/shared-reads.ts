@@ -1,10 +1,20 @@
 import type { EntityPage, Store, StoreRef } from '../ports';
 import { KeyNotReadError, TransientError } from '../shared/errors';
 
+/**
+ * Wraps the store so that an invocation makes fewer calls to it, in three ways:
+ * - Batching: reads by key that are made in the same tick go out as one call.
+ * - Prefetching: rows named with `expect` join the next read, and are cached until their first use.
+ * - Views: after `beginView`, all rows and query results stay cached.
+ *
+ * A write always removes its rows from the cache.
+ */
+
 type Rows = ReadonlyMap<string, unknown>;
 /** Resolves to undefined if the rows weren't read after all, so that each reader has to ask by itself. */
 type SharedRows = Promise<Rows | undefined>;
-type Batch = { readonly parts: (readonly StoreRef[])[]; readonly rows: SharedRows };
+/** `requests` has one list of rows for each reader, or for a prefetch. */
+type Batch = { readonly requests: (readonly StoreRef[])[]; readonly rows: SharedRows };
 
 /** Lets a module say what its invocation will read. */
 export type Reads = {
@@ -21,64 +31,79 @@ export type Reads = {
 
 const idOf = ({ entity, key }: StoreRef): string => `${entity} ${key}`;
 
-/** The result of a batch is keyed without the entity, and a person's rows in several entities have the same key. */
-const canShare = (some: readonly StoreRef[], others: readonly StoreRef[]): boolean =>
-  !some.some((one) => others.some(({ key, entity }) => key === one.key && entity !== one.entity));
+/**
+ * Two requests can share a batch unless they name the same key in different entities, as a person's rows do. A batch's
+ * result is keyed without the entity, so one row would hide the other.
+ */
+const canShare = (refs: readonly StoreRef[], otherRefs: readonly StoreRef[]): boolean =>
+  !refs.some((ref) => otherRefs.some(({ key, entity }) => key === ref.key && entity !== ref.entity));
 
-/** Sends the reads by key of one moment as one batch. Create it anew for each invocation. */
+/** Call this anew for each invocation. */
 export function shareReads(store: Store): { readonly store: Store; readonly reads: Reads } {
-  const unsent = new Set<Batch>();
-  const kept = new Map<string, SharedRows>();
-  const keptPages = new Map<string, Promise<EntityPage>>();
+  const openBatches = new Set<Batch>();
+  /** For each row's ID, the result of the read that includes it, which may still be under way. */
+  const cachedRows = new Map<string, SharedRows>();
+  const cachedPages = new Map<string, Promise<EntityPage>>();
   let expected: readonly StoreRef[] = [];
   let isView = false;
 
   function openBatch(): Batch {
-    // The next tick comes after all promises that can go on, however many steps each takes to reach its read.
+    // `nextTick` fires once the microtask queue is empty, so a reader that is a few `await`s behind still joins.
     const rows = new Promise((resolve) => process.nextTick(resolve)).then(() => send(batch));
-    const batch: Batch = { parts: [], rows };
-    unsent.add(batch);
+    const batch: Batch = { requests: [], rows };
+    openBatches.add(batch);
     return batch;
   }
 
   async function send(batch: Batch): SharedRows {
-    unsent.delete(batch);
-    if (batch.parts.length === 1) return undefined;
-    return store.getMany(batch.parts.flat()).catch((error: unknown) => {
+    openBatches.delete(batch);
+    // With nothing to share, the only reader makes its own call.
+    if (batch.requests.length === 1) return undefined;
+    return store.getMany(batch.requests.flat()).catch((error: unknown) => {
       // An outage or a rate limit would hit each reader too. Any other failure may be due to another reader's key.
       if (error instanceof TransientError && !(error instanceof KeyNotReadError)) throw error;
       return undefined;
     });
   }
 
-  function join(refs: readonly StoreRef[]): SharedRows {
-    const batch = [...unsent].find(({ parts }) => parts.every((part) => canShare(part, refs))) ?? openBatch();
-    batch.parts.push(refs);
+  function joinBatch(refs: readonly StoreRef[]): SharedRows {
+    const batch =
+      [...openBatches].find(({ requests }) => requests.every((request) => canShare(request, refs))) ?? openBatch();
+    batch.requests.push(refs);
     return batch.rows;
   }
 
-  function keep(refs: readonly StoreRef[], rows: SharedRows): void {
-    const ifRead = rows.catch(() => undefined);
-    for (const ref of refs) kept.set(idOf(ref), ifRead);
+  function cache(refs: readonly StoreRef[], rows: SharedRows): void {
+    const rowsUnlessFailed = rows.catch(() => undefined);
+    for (const ref of refs) cachedRows.set(idOf(ref), rowsUnlessFailed);
   }
 
-  function readNow(refs: readonly StoreRef[], alone: Store['getMany']): Promise<Rows> {
-    const rows = join(refs).then((shared) => shared ?? alone(refs));
-    if (isView) keep(refs, rows);
-    const ahead = expected.filter((ref) => !kept.has(idOf(ref)) && !refs.some((each) => idOf(each) === idOf(ref)));
-    expected = [];
-    if (ahead.length > 0) keep(ahead, join(ahead));
+  /** `readAlone` is the reader's own call to the store, for when the batch isn't sent or fails for one key. */
+  function readFromStore(refs: readonly StoreRef[], readAlone: Store['getMany']): Promise<Rows> {
+    const rows = joinBatch(refs).then((shared) => shared ?? readAlone(refs));
+    if (isView) cache(refs, rows);
+    prefetchExpected(refs);
     return rows;
   }
 
-  async function read(refs: readonly StoreRef[], alone: Store['getMany']): Promise<Rows> {
-    const known = refs.map((ref) => kept.get(idOf(ref)));
+  function prefetchExpected(alreadyRequested: readonly StoreRef[]): void {
+    const isRequested = (ref: StoreRef): boolean => alreadyRequested.some((requested) => idOf(requested) === idOf(ref));
+    const refs = expected.filter((ref) => !cachedRows.has(idOf(ref)) && !isRequested(ref));
+    expected = [];
+    if (refs.length > 0) cache(refs, joinBatch(refs));
+  }
+
+  async function read(refs: readonly StoreRef[], readAlone: Store['getMany']): Promise<Rows> {
+    const cached = refs.map((ref) => cachedRows.get(idOf(ref)));
+    // Outside a view, a cached row serves only one reader.
     if (!isView) forget(refs);
-    const missing = refs.filter((_, index) => known[index] === undefined);
-    const fresh = missing.length === 0 ? undefined : readNow(missing, alone);
+    const missing = refs.filter((_, index) => cached[index] === undefined);
+    const fresh = missing.length === 0 ? undefined : readFromStore(missing, readAlone);
     const entries = await Promise.all(
       refs.map(async (ref, index) => {
-        const rows = (await (known[index] ?? fresh)) ?? (await readNow([ref], alone));
+        const sharedRows = await (cached[index] ?? fresh);
+        // A cached read has no rows if it failed or was never sent.
+        const rows = sharedRows ?? (await readFromStore([ref], readAlone));
         return [ref.key, rows.get(ref.key)] as const;
       }),
     );
@@ -86,17 +111,17 @@ export function shareReads(store: Store): { readonly store: Store; readonly read
   }
 
   function forget(refs: readonly StoreRef[]): void {
-    for (const ref of refs) kept.delete(idOf(ref));
+    for (const ref of refs) cachedRows.delete(idOf(ref));
   }
 
   function endView(): void {
     isView = false;
-    kept.clear();
-    keptPages.clear();
+    cachedRows.clear();
+    cachedPages.clear();
   }
 
   /** Forgets the rows even if the write fails or loses a race, because a retry must see what is stored. */
-  function writing<T>(refs: readonly StoreRef[], write: Promise<T>): Promise<T> {
+  function invalidateOnWrite<T>(refs: readonly StoreRef[], write: Promise<T>): Promise<T> {
     if (isView && refs.some(({ entity }) => entity !== undefined)) endView();
     return write.finally(() => forget(refs));
   }
@@ -105,26 +130,29 @@ export function shareReads(store: Store): { readonly store: Store; readonly read
     ...store,
     getMany: (refs) => read(refs, store.getMany),
     async getEntity(entity, key) {
-      const alone = async () => new Map([[key, await store.getEntity(entity, key)]]);
-      return (await read([{ entity, key }], alone)).get(key);
+      const readAlone = async () => new Map([[key, await store.getEntity(entity, key)]]);
+      return (await read([{ entity, key }], readAlone)).get(key);
     },
-    query(asked) {
-      if (!isView) return store.query(asked);
-      const id = JSON.stringify(asked);
-      const page = keptPages.get(id)?.catch(() => store.query(asked)) ?? store.query(asked);
-      keptPages.set(id, page);
+    query(query) {
+      if (!isView) return store.query(query);
+      const id = JSON.stringify(query);
+      const runQuery = (): Promise<EntityPage> => store.query(query);
+      const cachedPage = cachedPages.get(id);
+      const page = cachedPage === undefined ? runQuery() : cachedPage.catch(runQuery);
+      cachedPages.set(id, page);
       return page;
     },
-    setMany: (entries, ttlSeconds) => writing(entries, store.setMany(entries, ttlSeconds)),
+    setMany: (entries, ttlSeconds) => invalidateOnWrite(entries, store.setMany(entries, ttlSeconds)),
     deletePlain: (keys) =>
-      writing(
+      invalidateOnWrite(
         keys.map((key) => ({ key })),
         store.deletePlain(keys),
       ),
-    createEntity: (entity, key, value) => writing([{ entity, key }], store.createEntity(entity, key, value)),
-    deleteEntity: (entity, key) => writing([{ entity, key }], store.deleteEntity(entity, key)),
-    deleteVersion: (entity, key, version) => writing([{ entity, key }], store.deleteVersion(entity, key, version)),
-    commit: (writes) => writing(writes, store.commit(writes)),
+    createEntity: (entity, key, value) => invalidateOnWrite([{ entity, key }], store.createEntity(entity, key, value)),
+    deleteEntity: (entity, key) => invalidateOnWrite([{ entity, key }], store.deleteEntity(entity, key)),
+    deleteVersion: (entity, key, version) =>
+      invalidateOnWrite([{ entity, key }], store.deleteVersion(entity, key, version)),
+    commit: (writes) => invalidateOnWrite(writes, store.commit(writes)),
   };
 
   const reads: Reads = {

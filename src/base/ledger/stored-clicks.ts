@@ -5,8 +5,13 @@ import type { Records, StoredRecord } from './record';
 import type { Submission } from './submission';
 import { noteOnReceipt } from './tracing';
 
-// A click is stored in its record, so deadline handling can't miss it. It has no effect until its engine checks it.
+/**
+ * Slack allows too little time to check a click against Jira or Confluence, so the click is first stored in its record,
+ * as a submission. There, deadline handling can't miss it. It is stored only once, and has no effect until its engine
+ * checks it.
+ */
 
+/** `S`, `E`, and `C` are the record's state, event, and command. */
 type Deps<S, E, C> = { readonly records: Records<S, E, C>; readonly clock: Clock };
 
 /** An engine's response to a new click: the updated list of pending clicks, and the changes to store with it. */
@@ -15,50 +20,57 @@ type ClickAdmission<S, E, C> = {
   readonly changes: Parameters<Records<S, E, C>['save']>[1];
 };
 
-type NewClick<S, C, A, R> = {
+type NewClick<S, C, Admission, Refusal> = {
   readonly click: Submission<C>;
   readonly attempts?: number;
   /** Pure. Refuses a click only for reasons that fresh facts could not change. */
-  admit(state: S, waiting: readonly Submission<C>[]): Result<A, R>;
+  admit(state: S, waiting: readonly Submission<C>[]): Result<Admission, Refusal>;
 };
 
 /** `state` is what the click was checked against. `full` means that the record has no room for another click. */
-type StoreResult<S, A, R> = { readonly state: S } & (
-  | { readonly status: 'stored'; readonly admitted: A }
-  | { readonly status: 'refused'; readonly refusal: R }
+type StoreResult<S, Admission, Refusal> = { readonly state: S } & (
+  | { readonly status: 'stored'; readonly admitted: Admission }
+  | { readonly status: 'refused'; readonly refusal: Refusal }
   | { readonly status: 'repeated' | 'full' }
 );
 
 const MAX_SUBMITTED_BYTES = 64 * 1_024;
 
-/** Stores a click once, however often it arrives. */
-export const storeClick = <S, E, C, A extends ClickAdmission<S, E, C>, R>(
+/** Stores a click once, however often it arrives. After a conflict, `admit` runs again on the latest record. */
+export function storeClick<S, E, C, Admission extends ClickAdmission<S, E, C>, Refusal>(
   { records, clock }: Deps<S, E, C>,
   loaded: StoredRecord<S, E, C>,
-  { click, admit, attempts }: NewClick<S, C, A, R>,
-): Promise<StoreResult<S, A, R>> =>
-  records.retryUntilSaved(
-    loaded,
-    async (stored): Promise<StoreResult<S, A, R> | undefined> => {
-      const { state, submitted: waiting = [], commands } = stored;
-      if (commands.includes(click.id) || waiting.some(({ id }) => id === click.id)) {
-        noteOnReceipt({ outcome: 'duplicate' });
-        return { state, status: 'repeated' };
-      }
-      const admitted = admit(state, waiting);
-      if (!admitted.ok) return { state, status: 'refused', refusal: admitted.error };
-      const { submitted, changes } = admitted.value;
-      if (new TextEncoder().encode(JSON.stringify(submitted)).length > MAX_SUBMITTED_BYTES)
-        return { state, status: 'full' };
-      const saved = await records.save({ ...stored, submitted }, changes, clock.now());
-      return saved && { state, status: 'stored', admitted: admitted.value };
-    },
-    attempts,
-  );
+  { click, admit, attempts }: NewClick<S, C, Admission, Refusal>,
+): Promise<StoreResult<S, Admission, Refusal>> {
+  /** Returns undefined if another write came first. */
+  async function tryToStore(stored: StoredRecord<S, E, C>): Promise<StoreResult<S, Admission, Refusal> | undefined> {
+    const { state, submitted: waiting = [], commands: appliedIds } = stored;
+    const isRepeat = appliedIds.includes(click.id) || waiting.some(({ id }) => id === click.id);
+    if (isRepeat) {
+      // For the log line of Slack's request.
+      noteOnReceipt({ outcome: 'duplicate' });
+      return { state, status: 'repeated' };
+    }
+
+    const admission = admit(state, waiting);
+    if (!admission.ok) return { state, status: 'refused', refusal: admission.error };
+
+    const { submitted, changes } = admission.value;
+    const submittedBytes = new TextEncoder().encode(JSON.stringify(submitted)).length;
+    if (submittedBytes > MAX_SUBMITTED_BYTES) return { state, status: 'full' };
+
+    const saved = await records.save({ ...stored, submitted }, changes, clock.now());
+    if (saved === undefined) return undefined;
+    return { state, status: 'stored', admitted: admission.value };
+  }
+
+  return records.retryUntilSaved(loaded, tryToStore, attempts);
+}
 
 export const hasSubmissions = ({ submitted = [] }: StoredRecord<unknown, unknown, unknown>): boolean =>
   submitted.length > 0;
 
+/** Whether clicks are waiting, and any pause of their check has ended. */
 export const isCheckDue = (stored: StoredRecord<unknown, unknown, unknown>, at: Instant): boolean =>
   hasSubmissions(stored) && (stored.pausedUntil ?? at) <= at;
 

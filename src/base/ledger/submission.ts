@@ -2,7 +2,15 @@ import * as z from 'zod/mini';
 import type { ClickedCopy, ClickedRow } from '../ports';
 import { type Instant, type PersonId, toPersonId, toSlackTeamId, toSlackUserId } from '../shared/brand';
 
-/** The hash keeps a late update from overwriting a newer view. It is missing if Slack's response was lost. */
+/**
+ * The stored form of a Slack click that waits for its check: the command, and where to answer the person afterward. In
+ * this file, a `row` is the key of a notification, and a `copy` is the very Slack message that was clicked.
+ */
+
+/**
+ * An open Slack modal. The hash keeps a late update from overwriting a newer view. It is missing if Slack's response
+ * was lost.
+ */
 export const waitingModal = z.object({ id: z.string(), hash: z.optional(z.string()) });
 
 export const answerTo = z.object({
@@ -80,10 +88,12 @@ export const clickedCopyOf = (clicked: ClickedRow): ClickedCopy | undefined =>
 
 export type ClickedPlace = Pick<ReplyTarget, 'row' | 'shownIn' | 'responseUrl'>;
 
+/** The clicked message, if there is a response URL through which Baton can replace it. */
 export const copyIn = ({ shownIn, responseUrl }: ClickedPlace): ClickedCopy | undefined =>
   shownIn && responseUrl ? { ...shownIn, responseUrl } : undefined;
 
-export function clickedIn(to: ClickedPlace = {}): ClickedRow | undefined {
-  const copy = copyIn(to);
-  return to.row && copy ? { row: to.row, copy } : to.row;
+/** What a task must redraw after the click. Undefined if no message can show the click's progress. */
+export function clickedIn(place: ClickedPlace = {}): ClickedRow | undefined {
+  const copy = copyIn(place);
+  return place.row && copy ? { row: place.row, copy } : place.row;
 }

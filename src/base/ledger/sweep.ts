@@ -7,7 +7,10 @@ type Task = QueuedTasks[QueueName];
 type Page<T = Task> = { readonly tasks: readonly T[]; readonly cursor?: string | undefined };
 type PageFinder<T> = (store: Pick<Store, 'query'>, before: Instant, cursor?: string) => Promise<Page<T>>;
 
-/** One kind of unfinished work. `find` looks for that work, oldest first, and returns the tasks that resume it. */
+/**
+ * One kind of unfinished work. `find` looks for that work, oldest first, and returns the tasks that resume it. The
+ * mapped type ties those tasks to the `queue`.
+ */
 export type SweepSource = {
   [Q in QueueName]: {
     readonly name: string;
@@ -47,6 +50,7 @@ export function searchIndex<T>(
   };
 }
 
+/** The tasks that one source has found so far. `isOver` is set after its last page, or a failed one. */
 type Search = Page & { readonly source: SweepSource; readonly isOver: boolean };
 
 /**
@@ -56,14 +60,15 @@ type Search = Page & { readonly source: SweepSource; readonly isOver: boolean };
 export function createSweep({ store, clock, log, queue }: Pick<Ports, 'store' | 'clock' | 'log' | 'queue'>) {
   /** Returns how many tasks it queued. */
   return async function sweep(sources: readonly SweepSource[]): Promise<number> {
-    const found = await findAll(sources);
-    const chosen = interleave(found).slice(0, MAX_TASKS);
-    const delayed = inChunks(TASKS_PER_GROUP, chosen).flatMap((some, nth) =>
-      some.map((each) => ({ ...each, delaySeconds: nth * PAUSE_SECONDS })),
+    const searches = await findAll(sources);
+    const chosen = interleave(searches).slice(0, MAX_TASKS);
+    const delayed = inChunks(TASKS_PER_GROUP, chosen).flatMap((group, groupIndex) =>
+      group.map((entry) => ({ ...entry, delaySeconds: groupIndex * PAUSE_SECONDS })),
     );
-    for (const { source, tasks, isOver } of found) {
-      const own = delayed.filter((each) => each.source === source);
-      if (own.length > 0) await resume(source, own, !isOver || own.length < tasks.length);
+    for (const { source, tasks, isOver } of searches) {
+      const tasksToQueue = delayed.filter((entry) => entry.source === source);
+      const isMoreLeft = !isOver || tasksToQueue.length < tasks.length;
+      if (tasksToQueue.length > 0) await resume(source, tasksToQueue, isMoreLeft);
     }
     return chosen.length;
   };
@@ -72,14 +77,14 @@ export function createSweep({ store, clock, log, queue }: Pick<Ports, 'store' | 
   async function findAll(sources: readonly SweepSource[]): Promise<readonly Search[]> {
     const now = clock.now();
     let searches = sources.map((source): Search => ({ source, tasks: [], isOver: false }));
-    const isEnough = () => searches.every(({ isOver }) => isOver) || countIn(searches) >= MAX_TASKS;
+    const isEnough = () => searches.every(({ isOver }) => isOver) || countTasks(searches) >= MAX_TASKS;
     for (let page = 0; page < MAX_PAGES && !isEnough(); page += 1) {
-      searches = await Promise.all(searches.map((each) => (each.isOver ? each : findMore(each, now))));
+      searches = await Promise.all(searches.map((search) => (search.isOver ? search : findNextPage(search, now))));
     }
     return searches;
   }
 
-  async function findMore({ source, tasks, cursor }: Search, now: Instant): Promise<Search> {
+  async function findNextPage({ source, tasks, cursor }: Search, now: Instant): Promise<Search> {
     try {
       const page = await source.find(store, now - (source.graceMs ?? 0), cursor);
       const isOver = page.cursor === undefined;
@@ -91,9 +96,9 @@ export function createSweep({ store, clock, log, queue }: Pick<Ports, 'store' | 
     }
   }
 
-  async function resume({ name, queue: to }: SweepSource, tasks: readonly DelayedTask[], isMoreLeft: boolean) {
+  async function resume({ name, queue: queueName }: SweepSource, tasks: readonly DelayedTask[], isMoreLeft: boolean) {
     try {
-      await queue.pushAll(to, tasks);
+      await queue.pushAll(queueName, tasks);
       log.warn('work-resumed', { leftover: name, tasks: tasks.length, isMoreLeft });
     } catch (error) {
       log.error('work-not-resumed', { leftover: name, tasks: tasks.length, ...describeError(error) });
@@ -101,7 +106,7 @@ export function createSweep({ store, clock, log, queue }: Pick<Ports, 'store' | 
   }
 }
 
-const countIn = (searches: readonly Search[]) => searches.reduce((sum, { tasks }) => sum + tasks.length, 0);
+const countTasks = (searches: readonly Search[]) => searches.reduce((sum, { tasks }) => sum + tasks.length, 0);
 
 /** Alternates between the kinds of task, so that no kind has to wait for another to finish. */
 function interleave(searches: readonly Search[]): readonly { readonly source: SweepSource; readonly task: Task }[] {

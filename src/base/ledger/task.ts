@@ -5,7 +5,10 @@ import type { DeepReadonly } from '../shared/parse';
 type Schema = z.ZodMiniType<{ readonly type: string }>;
 type Body<S extends Schema> = DeepReadonly<z.input<S>>;
 
-/** Work that waits for the site's share of REST points. A job queues `routine` work again if it is lost. */
+/**
+ * Bulk work waits while the site is short of REST points. `routine` work may be lost meanwhile, because a scheduled job
+ * queues it again. `one-off` work stays queued until it has run.
+ */
 export type BulkKind = 'routine' | 'one-off';
 
 /** Returns the work for a queued body, or undefined if the body belongs to another task. */
@@ -16,6 +19,7 @@ export type Task<S extends Schema> = {
   readonly schema: S;
   /** Builds the body to push onto the queue. */
   readonly of: (body: Body<S>) => CommandTask;
+  /** Builds the handler that a module lists in `tasks`. `bulkOf` returns undefined for a task that must not wait. */
   handledBy(
     run: (task: z.output<S>) => Promise<void>,
     bulkOf?: (task: z.output<S>) => BulkKind | undefined,

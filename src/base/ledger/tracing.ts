@@ -17,13 +17,17 @@ export const describeRefusal = (source: WebTriggerKey, reason: string, content: 
   hash: sha256Of(content),
 });
 
+/** A receipt is the one log line that `withReceipt` writes for an incoming web request. */
 type RequestReceipt = { id: string; outcome: 'processed' | 'duplicate' | 'rejected' };
 
 const receipts = new AsyncLocalStorage<RequestReceipt>();
 
-/** Adds what the answer's status doesn't show: Slack gets a 200 for repeats and refusals too. Ignored in a task. */
-export function noteOnReceipt(found: Partial<RequestReceipt>): void {
-  Object.assign(receipts.getStore() ?? {}, found);
+/**
+ * Sets the ID or outcome on the current request's receipt. The status alone doesn't show the outcome, because Slack
+ * gets a 200 for repeats and refusals too. Does nothing outside a request, as in a task.
+ */
+export function noteOnReceipt(details: Partial<RequestReceipt>): void {
+  Object.assign(receipts.getStore() ?? {}, details);
 }
 
 /** Logs one line for a request, however it ends. `id` is used unless the request turns out to have its own. */
@@ -43,7 +47,10 @@ export async function withReceipt<T extends { readonly status: number }>(
   }
 }
 
-/** Follows the work across `await`s, because one invocation can handle several events at once. */
+/**
+ * A correlation ID ties together all that one click or event causes. It follows the work across `await`s, because one
+ * invocation can handle several events at once.
+ */
 const correlations = new AsyncLocalStorage<string>();
 
 /** Makes the calls to Jira and Confluence in `work` carry the correlation ID of a stored event, if there is one. */

@@ -24,7 +24,7 @@ async function given(failure: Error = new KeyNotReadError('batch get')) {
 }
 
 describe('reads of one moment', () => {
-  it('share a call, and each gets only its own rows', async () => {
+  it('go out as one call, and return only each reader’s own rows', async () => {
     const { store, calls } = await given();
     const later = Promise.resolve().then(() => store.getMany([lease('b'), lease('missing')]));
 
@@ -59,7 +59,7 @@ describe('reads of one moment', () => {
 });
 
 describe('an expected row', () => {
-  it('comes with the next read, and serves one reader', async () => {
+  it('is fetched with the next read, and cached for one reader', async () => {
     const { store, reads, calls, change } = await given();
     reads.expect([lease('b')]);
     await store.getEntity('lease', 'a');
@@ -88,7 +88,7 @@ describe('an expected row', () => {
     expect(await store.getEntity('lease', 'b')).toBeUndefined();
   });
 
-  it('fails only its own reader', async () => {
+  it('fails only its own reader if it can’t be read', async () => {
     const { store, reads } = await given();
     reads.expect([lease('b'), lease('bad')]);
 
