@@ -1,5 +1,13 @@
 import { DAY_MS } from './durations';
 
+/**
+ * Reads iCalendar files (RFC 5545) of on-call shifts as plain lines, so that a page can drop past events before it
+ * uploads a file. If in doubt, an event is kept.
+ *
+ * A series is an event that repeats by an RRULE. An exception replaces one of its dates: it has the same UID, and names
+ * that date in RECURRENCE-ID.
+ */
+
 type Lines = readonly string[];
 
 /** The maximum size of a trimmed calendar. A page can't send much more. */
@@ -8,10 +16,10 @@ export const MAX_CALENDAR_CHARS = 400_000;
 /** Records how many past events were removed, for the code that parses the file later. */
 export const PAST_EVENTS = 'X-BATON-PAST:';
 
-const USED =
+const USED_PROPERTY =
   /^(UID|SEQUENCE|STATUS|SUMMARY|ORGANIZER|ATTENDEE|DURATION|RRULE|RDATE|EXRULE|DTSTART|DTEND|EXDATE|RECURRENCE-ID)[;:]/;
-const REPEATS = /^(RRULE|RDATE|EXRULE|EXDATE)/;
-/** Dates are compared without their time zones. */
+const RECURRENCE_PROPERTY = /^(RRULE|RDATE|EXRULE|EXDATE)/;
+/** An event counts as over only this long after its end, because dates are compared without their time zones. */
 const MARGIN_MS = 3 * DAY_MS;
 
 /** The unfolded lines of an iCalendar file, with their names in capitals. */
@@ -48,6 +56,9 @@ export const wrap = (name: string, lines: Lines): Lines => [`BEGIN:${name}`, ...
 /** Events with the same key are revisions of each other, unless they have the same sequence number. */
 export const revisionKey = (event: Lines): string => `${lineOf(event, 'UID')} ${lineOf(event, 'RECURRENCE-ID')}`;
 
+/** The revision key of the series that an event belongs to: the same UID, without a RECURRENCE-ID. */
+const seriesKey = (event: Lines): string => revisionKey([lineOf(event, 'UID') ?? '']);
+
 /**
  * Trims an iCalendar file to its time zones and the shift-related properties of events that haven't ended. The page
  * does this before uploading, and trimming twice changes nothing. Non-calendar text is returned unchanged.
@@ -56,16 +67,13 @@ export function trimCalendar(text: string, now: number): string {
   const lines = linesOf(text);
   if (!isComplete(lines)) return text;
   const events = componentsIn(lines, 'VEVENT').map(usedLinesOf);
-  // A revision that moved an event into the past still replaces the earlier one, and an exception needs its series.
-  const current = new Set(
-    events
-      .filter((event) => !isOver(event, now) && lineOf(event, 'UID'))
-      .flatMap((event) => [revisionKey(event), revisionKey([lineOf(event, 'UID') ?? ''])]),
-  );
-  const kept = events.filter((event) => !isOver(event, now) || current.has(revisionKey(event)));
-  const before = Number(lineOf(lines, PAST_EVENTS)?.slice(PAST_EVENTS.length)) || 0;
+  const unfinished = events.filter((event) => !isOver(event, now) && lineOf(event, 'UID'));
+  // A past event is needed if it is a revision of an unfinished one, which it may replace, or is that one's series.
+  const neededKeys = new Set(unfinished.flatMap((event) => [revisionKey(event), seriesKey(event)]));
+  const kept = events.filter((event) => !isOver(event, now) || neededKeys.has(revisionKey(event)));
+  const removedEarlier = Number(lineOf(lines, PAST_EVENTS)?.slice(PAST_EVENTS.length)) || 0;
   return wrap('VCALENDAR', [
-    `${PAST_EVENTS}${before + events.length - kept.length}`,
+    `${PAST_EVENTS}${removedEarlier + events.length - kept.length}`,
     ...componentsIn(lines, 'VTIMEZONE').flatMap((zone) => wrap('VTIMEZONE', zone)),
     ...kept.flatMap((event) => wrap('VEVENT', event)),
   ]).join('\n');
@@ -73,10 +81,12 @@ export function trimCalendar(text: string, now: number): string {
 
 /** Removes repeated lines, and alarms, whose summary and attendees could be mistaken for the event's. */
 function usedLinesOf(event: Lines): Lines {
-  const [first, last] = [event.indexOf('BEGIN:VALARM'), event.lastIndexOf('END:VALARM')];
-  const used = [...new Set(event.filter((line, index) => (index < first || index > last) && USED.test(line)))];
+  const alarmsStart = event.indexOf('BEGIN:VALARM');
+  const alarmsEnd = event.lastIndexOf('END:VALARM');
+  const outsideAlarms = event.filter((_, index) => index < alarmsStart || index > alarmsEnd);
+  const used = [...new Set(outsideAlarms.filter((line) => USED_PROPERTY.test(line)))];
   // An exception is one date, even if the export copies the repeats of its series into it.
-  return lineOf(used, 'RECURRENCE-ID') === undefined ? used : used.filter((line) => !REPEATS.test(line));
+  return lineOf(used, 'RECURRENCE-ID') === undefined ? used : used.filter((line) => !RECURRENCE_PROPERTY.test(line));
 }
 
 /** The date and time at the end of a line, read as if they were in UTC. NaN if there is none. */
@@ -97,14 +107,18 @@ export function lengthOf(event: Lines): number {
 
 /** Returns false if a date is unreadable, because comparisons with NaN are always false. */
 function isOver(event: Lines, now: number): boolean {
-  const replaced = lineOf(event, 'RECURRENCE-ID');
-  if (/THISANDFUTURE/i.test(replaced ?? '')) return false;
-  const added = event.filter((line) => line.startsWith('RDATE')).flatMap((line) => line.split(','));
-  const others = [...added, ...(replaced === undefined ? [] : [replaced])].map((each) => wallTimeOf(`:${each}`));
-  const limit = now - Math.max(0, lengthOf(event)) - MARGIN_MS;
-  return [lastStartOf(event), ...others].every((start) => start < limit);
+  const replacedDate = lineOf(event, 'RECURRENCE-ID');
+  const changesLaterDates = /THISANDFUTURE/i.test(replacedDate ?? '');
+  if (changesLaterDates) return false;
+
+  const addedDates = event.filter((line) => line.startsWith('RDATE')).flatMap((line) => line.split(','));
+  const otherDates = replacedDate === undefined ? addedDates : [...addedDates, replacedDate];
+  const starts = [lastStartOf(event), ...otherDates.map((date) => wallTimeOf(`:${date}`))];
+  const cutoff = now - Math.max(0, lengthOf(event)) - MARGIN_MS;
+  return starts.every((start) => start < cutoff);
 }
 
+/** One value of a rule, such as `5` for COUNT in `RRULE:FREQ=DAILY;COUNT=5`. */
 export const partOf = (rule: string, name: string): string | undefined =>
   new RegExp(`[:;]${name}=([^;]+)`).exec(rule)?.[1];
 
@@ -115,35 +129,46 @@ export function lastStartOf(event: Lines): number {
   if (rule === undefined) return start;
   const until = partOf(rule, 'UNTIL');
   if (until !== undefined) return wallTimeOf(`:${until}`);
-  const [count, interval] = [Number(partOf(rule, 'COUNT')), Number(partOf(rule, 'INTERVAL') ?? 1)];
+
+  const count = Number(partOf(rule, 'COUNT'));
+  const interval = Number(partOf(rule, 'INTERVAL') ?? 1);
   const pace = paceOf(rule, interval, new Date(start).getUTCDate());
   if (pace === undefined || !(count > 0 && interval > 0)) return Number.NaN;
-  // The period in which the series starts may have no date left.
-  return start + (Math.ceil(count / pace.dates) + 1) * interval * pace.days * DAY_MS;
+  // One period is added, because the one in which the series starts may have no date left.
+  const periods = Math.ceil(count / pace.dates) + 1;
+  return start + periods * interval * pace.days * DAY_MS;
 }
 
 /** Days that each month has: up to the 28th, or up to the fourth of a weekday, counted from either end. */
 const IN_EVERY_MONTH = /^(BYMONTHDAY=-?(1?\d|2[0-8])|BYDAY=([+-]?[1-4])?[A-Z,]+|BYDAY=[A-Z,]+;BYSETPOS=-?[1-4])$/;
 
-/** The rule has at least `dates` dates in each period of `days`. Undefined for a rule that may skip a period. */
-function paceOf(rule: string, interval: number, dayOfMonth: number): { days: number; dates: number } | undefined {
+/** A rule has at least `dates` dates in each period of `days`. Mondays and Fridays are 2 dates in 7 days. */
+type Pace = { readonly days: number; readonly dates: number };
+
+/** Returns undefined for a rule that may skip a period, such as one for the 31st of each month. */
+function paceOf(rule: string, interval: number, dayOfMonth: number): Pace | undefined {
+  const frequency = partOf(rule, 'FREQ');
   const filters = (rule.match(/BY[A-Z]+=[^;]*/g) ?? []).toSorted();
-  const isByWeekday = filters.every((each) => /^BYDAY=[A-Z,]+$/.test(each));
-  const weekly = isByWeekday ? { days: 7, dates: new Set(partOf(rule, 'BYDAY')?.match(/\w\w/g)).size || 1 } : undefined;
-  const onceIn = (days: number, parts: Lines) =>
-    IN_EVERY_MONTH.test(parts.join(';') || `BYMONTHDAY=${dayOfMonth}`) ? { days, dates: 1 } : undefined;
-  const byFrequency = new Map([
-    ['HOURLY', filters.length === 0 ? { days: 1, dates: 24 } : undefined],
-    ['DAILY', filters.length === 0 ? { days: 1, dates: 1 } : interval === 1 && weekly],
-    ['WEEKLY', weekly],
-    ['MONTHLY', onceIn(31, filters)],
-    [
-      'YEARLY',
-      onceIn(
-        366,
-        filters.filter((each) => !each.startsWith('BYMONTH=')),
-      ),
-    ],
-  ]);
-  return byFrequency.get(partOf(rule, 'FREQ') ?? '') || undefined;
+
+  if (frequency === 'HOURLY' && filters.length === 0) return { days: 1, dates: 24 };
+  if (frequency === 'DAILY' && filters.length === 0) return { days: 1, dates: 1 };
+  // "Every day, but only on these weekdays" is the same as a weekly rule.
+  if (frequency === 'DAILY' && interval === 1) return weeklyPace(rule, filters);
+  if (frequency === 'WEEKLY') return weeklyPace(rule, filters);
+  if (frequency === 'MONTHLY' && isInEveryMonth(filters, dayOfMonth)) return { days: 31, dates: 1 };
+
+  const dayFilters = filters.filter((filter) => !filter.startsWith('BYMONTH='));
+  if (frequency === 'YEARLY' && isInEveryMonth(dayFilters, dayOfMonth)) return { days: 366, dates: 1 };
+  return undefined;
 }
+
+function weeklyPace(rule: string, filters: readonly string[]): Pace | undefined {
+  const filtersOnlyWeekdays = filters.every((filter) => /^BYDAY=[A-Z,]+$/.test(filter));
+  if (!filtersOnlyWeekdays) return undefined;
+  const weekdays = new Set(partOf(rule, 'BYDAY')?.match(/\w\w/g));
+  return { days: 7, dates: Math.max(weekdays.size, 1) };
+}
+
+/** A rule without filters repeats on `dayOfMonth`, the day on which its series starts. */
+const isInEveryMonth = (filters: readonly string[], dayOfMonth: number): boolean =>
+  IN_EVERY_MONTH.test(filters.join(';') || `BYMONTHDAY=${dayOfMonth}`);

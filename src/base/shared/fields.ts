@@ -1,4 +1,8 @@
-/** The types of Jira field that Baton understands, and what it can do with each. Editors offer only these. */
+/**
+ * The types of Jira field that Baton understands, and what it can do with each: test it in a condition, show it to
+ * approvers, watch it for edits, and read its old value from the changelog. Editors offer only what this table allows,
+ * and a type that isn't in it allows nothing.
+ */
 
 /** Jira's description of a field. `custom` is the key of a custom field's type. */
 export type FieldSchema = { readonly type: string; readonly items?: string; readonly custom?: string };
@@ -10,9 +14,15 @@ export type FieldType = {
   readonly tested: 'text' | 'accounts' | 'date' | 'presence' | false;
   /** How Jira encodes the value, unless it is text, a number, or an object with a name. */
   readonly format?: 'seconds' | 'language' | 'development' | 'assets' | 'parent-link';
-  /** False for a value that Jira updates by itself, because each update would cause a decision to be refused. */
+  /**
+   * Whether a request can show the field. False for a value that Jira updates by itself, because a decision is refused
+   * if a shown value has changed.
+   */
   readonly isShown: boolean;
-  /** Running approvals hash the watched system fields, so for those this must never change. */
+  /**
+   * Whether a change of the field can count as an edit of what is being approved. Never change this for a system field:
+   * running approvals have stored a hash of the watched ones.
+   */
   readonly isWatched: boolean;
   /** Where a changelog entry has the old value (`reading/work-item-history.ts`). False if no entry has it. */
   readonly logged: LogFormat | false;
@@ -20,6 +30,11 @@ export type FieldType = {
   readonly isRestricted?: true;
 };
 
+/**
+ * How a changelog entry writes a value. `markup` is wiki markup, `key` a work item's key, and `cascade` a parent and a
+ * child option. `words` are separated by spaces, `ids` and `names` by commas. With `each-name` and `each-id`, every
+ * added or removed value has an entry of its own.
+ */
 export type LogFormat =
   | 'text'
   | 'markup'
@@ -33,62 +48,68 @@ export type LogFormat =
   | 'each-name'
   | 'each-id';
 
-const type = (label: string, logged: FieldType['logged'], more: Partial<FieldType> = {}): FieldType => ({
+const define = (label: string, logged: FieldType['logged'], overrides: Partial<FieldType> = {}): FieldType => ({
   label,
   tested: 'text',
   isShown: true,
   isWatched: true,
   logged,
-  ...more,
+  ...overrides,
 });
 
-const AUTOMATIC = { isShown: false, isWatched: false };
+const NOT_LOGGED = false;
+const SET_BY_JIRA = { isShown: false, isWatched: false };
 const RESTRICTED = { isShown: false, isRestricted: true } as const;
 
-export const UNKNOWN_TYPE = type('other', false, { ...AUTOMATIC, tested: false });
+export const UNKNOWN_TYPE = define('other', NOT_LOGGED, { ...SET_BY_JIRA, tested: false });
 export const SLA_TYPE: FieldType = { ...UNKNOWN_TYPE, label: 'SLA' };
 
-/** Each type with what identifies it: a system field's ID, `:` and the end of a custom type's key, or `=` and a schema's type. */
+/**
+ * Each type with its selectors, separated by spaces. A field is looked up by three kinds of selector, in this order:
+ * - `summary` is the ID of a system field.
+ * - `:textarea` is the end of a custom field type's key.
+ * - `=string` or `=user[]` is the type in the field's schema.
+ */
 const TYPES: readonly (readonly [FieldType, string])[] = [
-  [type('text', 'text'), 'summary =string'],
-  [type('paragraph', 'markup'), 'description environment :textarea'],
-  [type('number', 'number'), '=number :boolean :rating :slider'],
-  [type('date', 'ids', { tested: 'date' }), 'duedate =date =datetime'],
-  [type('labels', 'words'), 'labels =string[]'],
-  [type('choice', 'text'), 'issuetype priority security =option =option2 =sd-customerrequesttype =project'],
-  [type('choices', 'names'), '=option[] =sd-customerorganization[]'],
-  [type('cascading choice', 'cascade'), '=option-with-child'],
-  [type('person', 'ids', { tested: 'accounts' }), 'assignee reporter =user'],
-  [type('people', 'ids', { tested: 'accounts' }), '=user[]'],
-  [type('group', 'names-and-ids'), '=group =group[]'],
-  [type('team', 'text'), '=team :rm-teams-custom-field-team'],
-  [type('sprint', 'names'), ':gh-sprint'],
-  [type('version', 'names'), '=version =version[]'],
-  [type('list', 'each-name'), 'components fixVersions versions attachment'],
-  [type('work item', 'key'), 'parent :gh-epic-link'],
-  [type('work item', 'key', { format: 'parent-link' }), ':jpo-custom-field-parent'],
-  [type('links', 'each-id', RESTRICTED), 'issuelinks'],
-  [type('duration', 'number', { format: 'seconds' }), 'timeoriginalestimate'],
-  [type('language', 'names-and-ids', { format: 'language' }), '=sd-request-lang'],
-  [type('Assets', 'each-id', { format: 'assets', tested: 'presence' }), '=cmdb-object-field[] :cmdb-object-cftype'],
+  [define('text', 'text'), 'summary =string'],
+  [define('paragraph', 'markup'), 'description environment :textarea'],
+  [define('number', 'number'), '=number :boolean :rating :slider'],
+  [define('date', 'ids', { tested: 'date' }), 'duedate =date =datetime'],
+  [define('labels', 'words'), 'labels =string[]'],
+  [define('choice', 'text'), 'issuetype priority security =option =option2 =sd-customerrequesttype =project'],
+  [define('choices', 'names'), '=option[] =sd-customerorganization[]'],
+  [define('cascading choice', 'cascade'), '=option-with-child'],
+  [define('person', 'ids', { tested: 'accounts' }), 'assignee reporter =user'],
+  [define('people', 'ids', { tested: 'accounts' }), '=user[]'],
+  [define('group', 'names-and-ids'), '=group =group[]'],
+  [define('team', 'text'), '=team :rm-teams-custom-field-team'],
+  [define('sprint', 'names'), ':gh-sprint'],
+  [define('version', 'names'), '=version =version[]'],
+  [define('list', 'each-name'), 'components fixVersions versions attachment'],
+  [define('work item', 'key'), 'parent :gh-epic-link'],
+  [define('work item', 'key', { format: 'parent-link' }), ':jpo-custom-field-parent'],
+  [define('links', 'each-id', RESTRICTED), 'issuelinks'],
+  [define('duration', 'number', { format: 'seconds' }), 'timeoriginalestimate'],
+  [define('language', 'names-and-ids', { format: 'language' }), '=sd-request-lang'],
+  [define('Assets', 'each-id', { format: 'assets', tested: 'presence' }), '=cmdb-object-field[] :cmdb-object-cftype'],
 
   // Set by the workflow, by a move, or by logging work
-  [type('status', 'text', { isWatched: false }), 'status resolution'],
-  [type('space', 'text', AUTOMATIC), 'project'],
-  [type('person', 'ids', { ...AUTOMATIC, tested: 'accounts' }), 'creator'],
-  [type('date', 'ids', { ...AUTOMATIC, tested: 'date' }), 'created resolutiondate'],
-  [type('duration', 'number', { ...AUTOMATIC, format: 'seconds' }), 'timespent timeestimate'],
+  [define('status', 'text', { isWatched: false }), 'status resolution'],
+  [define('space', 'text', SET_BY_JIRA), 'project'],
+  [define('person', 'ids', { ...SET_BY_JIRA, tested: 'accounts' }), 'creator'],
+  [define('date', 'ids', { ...SET_BY_JIRA, tested: 'date' }), 'created resolutiondate'],
+  [define('duration', 'number', { ...SET_BY_JIRA, format: 'seconds' }), 'timespent timeestimate'],
 
   // Calculated, and so missing from the changelog
-  [type('development', false, { format: 'development', tested: 'presence' }), ':devsummarycf'],
-  [type('links', false, RESTRICTED), 'subtasks'],
-  [type('duration', false, { format: 'seconds' }), 'aggregatetimeoriginalestimate'],
-  [type('duration', false, { ...AUTOMATIC, format: 'seconds' }), 'aggregatetimespent aggregatetimeestimate'],
-  [type('date', false, { ...AUTOMATIC, tested: 'date' }), 'updated lastViewed statuscategorychangedate'],
-  [type('date', false, { tested: 'date' }), ':firstresponsedate :sd-request-feedback-date'],
-  [type('calculated', false, AUTOMATIC), 'statusCategory workratio'],
+  [define('development', NOT_LOGGED, { format: 'development', tested: 'presence' }), ':devsummarycf'],
+  [define('links', NOT_LOGGED, RESTRICTED), 'subtasks'],
+  [define('duration', NOT_LOGGED, { format: 'seconds' }), 'aggregatetimeoriginalestimate'],
+  [define('duration', NOT_LOGGED, { ...SET_BY_JIRA, format: 'seconds' }), 'aggregatetimespent aggregatetimeestimate'],
+  [define('date', NOT_LOGGED, { ...SET_BY_JIRA, tested: 'date' }), 'updated lastViewed statuscategorychangedate'],
+  [define('date', NOT_LOGGED, { tested: 'date' }), ':firstresponsedate :sd-request-feedback-date'],
+  [define('calculated', NOT_LOGGED, SET_BY_JIRA), 'statusCategory workratio'],
   [
-    type('calculated', false),
+    define('calculated', NOT_LOGGED),
     `=sd-feedback =sd-sentiment[] :read-only-number-issue-field :read-only-string-issue-field
      :forms-open-field-cftype :forms-submitted-field-cftype :forms-locked-field-cftype :forms-total-field-cftype`,
   ],
@@ -100,28 +121,47 @@ const TYPES: readonly (readonly [FieldType, string])[] = [
   [UNKNOWN_TYPE, ':gh-epic-color :jsw-issue-color :responders-entity-field-cftype'],
 ];
 
-const BY_NAME = new Map(TYPES.flatMap(([each, names]) => names.split(/\s+/).map((name) => [name, each] as const)));
+const TYPE_BY_SELECTOR = new Map(
+  TYPES.flatMap(([type, selectors]) => selectors.split(/\s+/).map((selector) => [selector, type] as const)),
+);
 
 /** Jira Product Discovery declares formulas, date ranges, and references as plain numbers and text. */
-const DISCOVERY = 'jira.polaris:';
+const DISCOVERY_PREFIX = 'jira.polaris:';
 
 /** A list is written as the type of its items with brackets, such as `user[]`. */
 export const schemaName = (schema: FieldSchema): string =>
   schema.type === 'array' ? `${schema.items}[]` : schema.type;
 
-/** Undefined if it takes a schema to tell, and there is none. */
+/** Without a schema, only the system fields in the table have a type. For any other, this returns undefined. */
 export function fieldTypeOf(field: string, schema?: FieldSchema): FieldType | undefined {
-  if (BY_NAME.has(field) || schema === undefined) return BY_NAME.get(field);
-  const { custom = '' } = schema;
-  const declared = custom.startsWith(DISCOVERY) ? undefined : BY_NAME.get(`=${schemaName(schema)}`);
-  return BY_NAME.get(`:${custom.split(':').at(-1)}`) ?? declared ?? UNKNOWN_TYPE;
+  const systemType = TYPE_BY_SELECTOR.get(field);
+  if (systemType !== undefined) return systemType;
+  if (schema === undefined) return undefined;
+
+  const { custom: customKey = '' } = schema;
+  const customType = TYPE_BY_SELECTOR.get(`:${customKey.split(':').at(-1)}`);
+  if (customType !== undefined) return customType;
+
+  if (customKey.startsWith(DISCOVERY_PREFIX)) return UNKNOWN_TYPE;
+  return TYPE_BY_SELECTOR.get(`=${schemaName(schema)}`) ?? UNKNOWN_TYPE;
 }
 
+/**
+ * `test` is use in a condition. `start` is use in the condition of an automatic start, which needs the changelog too.
+ */
 export const FIELD_USES = ['start', 'test', 'show', 'watch'] as const;
 export type FieldUse = (typeof FIELD_USES)[number];
 
-export const allows = ({ tested, logged, isShown, isWatched }: FieldType, use: FieldUse): boolean =>
-  ({ start: tested !== false && logged !== false, test: tested !== false, show: isShown, watch: isWatched })[use];
+export function allows({ tested, logged, isShown, isWatched }: FieldType, use: FieldUse): boolean {
+  const isTestable = tested !== false;
+  const isAllowedFor = {
+    start: isTestable && logged !== NOT_LOGGED,
+    test: isTestable,
+    show: isShown,
+    watch: isWatched,
+  };
+  return isAllowedFor[use];
+}
 
 /** False for the system fields that change without changing what is being approved. */
 export const isContentField = (field: string): boolean => fieldTypeOf(field)?.isWatched !== false;

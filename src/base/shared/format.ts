@@ -17,7 +17,11 @@ export function listParts<T>(
   { conjunction = 'and', serialComma = true }: ListStyle = {},
 ): readonly (T | string)[] {
   const beforeLast = `${serialComma && items.length > 2 ? ',' : ''} ${conjunction} `;
-  return items.flatMap((item, index) => (index === 0 ? [item] : [index < items.length - 1 ? ', ' : beforeLast, item]));
+  return items.flatMap((item, index) => {
+    if (index === 0) return [item];
+    const isLast = index === items.length - 1;
+    return [isLast ? beforeLast : ', ', item];
+  });
 }
 
 export const list = (items: readonly string[], style?: ListStyle): string => listParts(items, style).join('');
@@ -36,6 +40,6 @@ export function formatDuration(
   ms: number,
   { units = ['day', 'hour', 'minute', 'second'], round = Math.ceil }: DurationStyle = {},
 ): string {
-  const unit = units.find((each) => ms > 2 * UNIT_MS[each]) ?? units.at(-1) ?? 'second';
+  const unit = units.find((candidate) => ms > 2 * UNIT_MS[candidate]) ?? units.at(-1) ?? 'second';
   return plural(Math.max(0, round(ms / UNIT_MS[unit])), `# ${unit}`, `# ${unit}s`);
 }

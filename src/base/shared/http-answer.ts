@@ -30,7 +30,8 @@ function withDeadline<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
 async function readBody(response: Response, maxBytes: number): Promise<string | undefined> {
   if (response.body === null) return '';
   const decoder = new TextDecoder();
-  let [text, bytes] = ['', 0];
+  let text = '';
+  let bytes = 0;
   for await (const chunk of response.body) {
     bytes += chunk.byteLength;
     if (bytes > maxBytes) return undefined;
@@ -77,6 +78,6 @@ export const redactError = (error: unknown): Error =>
 /** Codes of the error and its causes. */
 function errorCodes(error: unknown): readonly string[] {
   if (!(error instanceof Error)) return [];
-  const own = 'code' in error && typeof error.code === 'string' ? [error.code] : [];
-  return [...own, ...errorCodes(error.cause)];
+  const codes = 'code' in error && typeof error.code === 'string' ? [error.code] : [];
+  return [...codes, ...errorCodes(error.cause)];
 }

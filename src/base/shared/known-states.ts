@@ -7,6 +7,12 @@ import {
   UnknownOutcomeError,
 } from './errors';
 
+/**
+ * Turns an error into the sentence that a person reads. A known state is a cause outside Baton's code, such as an
+ * outage, a rate limit, or a missing permission. Any other error gets a general text, so no error's own message is
+ * shown.
+ */
+
 export const CONNECT_CONFLUENCE =
   'Baton isn’t connected to Confluence. A site admin can connect it at admin.atlassian.com: open this site’s Connected apps, select Baton, then Connections.';
 
@@ -16,10 +22,11 @@ export const STALE_CURSOR = 'This list is out of date. Reload the page.';
 export type KnownState = { readonly text: string; readonly isTemporary: boolean };
 
 const PRODUCTS: Readonly<Record<string, string>> = { jira: 'Jira', confluence: 'Confluence' };
+const FORGE_SERVICES = ['store', 'batch', 'queue'];
 
 const notResponding = (product: string | undefined): string => `${product} isn’t responding.`;
 
-/** The product that isn't responding, according to the text of a known state or of a failure. */
+/** Reads the product back out of a text that begins with "Jira isn’t responding.", or the same for Confluence. */
 export const productDownIn = (text = ''): 'jira' | 'confluence' | undefined =>
   (['jira', 'confluence'] as const).find((product) => text.startsWith(notResponding(PRODUCTS[product])));
 
@@ -27,20 +34,25 @@ export const productDownIn = (text = ''): 'jira' | 'confluence' | undefined =>
 export function knownStateOf(error: unknown): KnownState | undefined {
   if (error instanceof NotConnectedError) return { text: CONNECT_CONFLUENCE, isTemporary: false };
   if (error instanceof StaleCursorError) return { text: STALE_CURSOR, isTemporary: false };
-  if (error instanceof PermanentError) return refusalOf(error.code);
-  const text = outageOf(error);
+  if (error instanceof PermanentError) return missingPermissionOf(error.code);
+  const text = outageText(error);
   return text === undefined ? undefined : { text, isTemporary: true };
 }
 
-function refusalOf(code: string): KnownState | undefined {
-  const product = PRODUCTS[/^(\w+)-40[13]$/.exec(code)?.[1] ?? ''];
+/** Recognizes codes such as `jira-401` and `confluence-403`. */
+function missingPermissionOf(code: string): KnownState | undefined {
+  const [, service = ''] = /^(\w+)-40[13]$/.exec(code) ?? [];
+  const product = PRODUCTS[service];
   if (product === undefined) return undefined;
   const text = `${product} refused this because you or Baton lack a permission. Ask an admin to check your access, Baton’s Health page, and whether an update of Baton is waiting for approval.`;
   return { text, isTemporary: false };
 }
 
-/** A transient error's code starts with the service that failed and ends with its response. */
-function outageOf(error: unknown): string | undefined {
+/**
+ * A transient error's message starts with the service that failed, such as `jira`, and ends with its response, such as
+ * `429`.
+ */
+function outageText(error: unknown): string | undefined {
   if (error instanceof ConflictError) return 'Several changes arrived at the same time.';
   if (!(error instanceof TransientError || error instanceof UnknownOutcomeError)) return undefined;
   const [service = ''] = error.message.split(/[ :]/);
@@ -50,7 +62,7 @@ function outageOf(error: unknown): string | undefined {
     if (error.message.endsWith(' 409')) return `${product} was saving another change at the same time.`;
     return isLimited ? `${product} is getting too many requests right now.` : notResponding(product);
   }
-  if (!['store', 'batch', 'queue'].includes(service)) return undefined;
+  if (!FORGE_SERVICES.includes(service)) return undefined;
   return isLimited
     ? 'Baton has reached Atlassian’s per-minute limit for this site.'
     : 'Atlassian’s app platform isn’t responding.';

@@ -1,5 +1,6 @@
 import { type InputIssue, InvalidInputError, UnreadableError } from './errors';
 
+/** The parts of a zod issue that Baton puts into words. */
 type Issue = {
   code?: string | undefined;
   path: readonly PropertyKey[];
@@ -35,6 +36,7 @@ export function readOrThrow<T>(schema: Schema<T>, value: unknown, what: string):
 }
 
 export function toIssues(issues: readonly Issue[]): InputIssue[] {
+  // One more than the limit is taken, so that `cutIssues` can tell that some are left out.
   const found = issues.slice(0, MAX_ISSUES + 1).flatMap((issue) => {
     if (issue.keys === undefined) return [{ field: toPath(issue.path), problem: toProblem(issue) }];
     return issue.keys.slice(0, MAX_ISSUES + 1).map((key) => ({
@@ -57,18 +59,20 @@ export const cutIssues = (issues: readonly InputIssue[]): InputIssue[] =>
 export const truncateKey = (key: string) => (key.length > MAX_KEY_CHARS ? `${key.slice(0, MAX_KEY_CHARS)}…` : key);
 const MAX_KEY_CHARS = 50;
 
-export const toPath = (path: readonly PropertyKey[]) =>
-  path.reduce<string>(
-    (text, part) => (typeof part === 'number' ? `${text}[${part}]` : `${text}${text === '' ? '' : '.'}${String(part)}`),
-    '',
-  ) || 'value';
+/** Writes a path as in `steps[0].name`. The empty path, which is the whole input, is called `value`. */
+export const toPath = (path: readonly PropertyKey[]): string => path.reduce<string>(appendToPath, '') || 'value';
+
+function appendToPath(path: string, part: PropertyKey): string {
+  if (typeof part === 'number') return `${path}[${part}]`;
+  return path === '' ? String(part) : `${path}.${String(part)}`;
+}
 
 /** Returns the text that follows the field's name. Our own messages already start with "must". */
 function toProblem({ message, expected, values, options, minimum, maximum, origin, format }: Issue): string {
   if (message.startsWith('must ')) return message;
   if (typeof expected === 'string') return `must be of type ${expected}`;
-  const known = values ?? options;
-  if (known !== undefined) return `must be one of ${known.join(', ')}`;
+  const allowedValues = values ?? options;
+  if (allowedValues !== undefined) return `must be one of ${allowedValues.join(', ')}`;
   if (minimum === 1 && origin === 'string') return 'must not be empty';
   if (minimum !== undefined) return `must ${withUnit('at least', minimum, origin)}`;
   if (maximum !== undefined) return `must ${withUnit('at most', maximum, origin)}`;
@@ -77,9 +81,9 @@ function toProblem({ message, expected, values, options, minimum, maximum, origi
 
 const UNIT: Readonly<Record<string, string>> = { string: 'characters', array: 'entries' };
 
-function withUnit(how: string, limit: number | bigint, origin = ''): string {
+function withUnit(bound: string, limit: number | bigint, origin = ''): string {
   const unit = UNIT[origin];
-  return unit === undefined ? `be ${how} ${limit}` : `have ${how} ${limit} ${unit}`;
+  return unit === undefined ? `be ${bound} ${limit}` : `have ${bound} ${limit} ${unit}`;
 }
 
 /** Makes a type inferred from a schema read-only at every depth. */

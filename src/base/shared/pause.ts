@@ -15,9 +15,13 @@ type TimeLimit = { readonly askedAt: Instant; readonly dueAt: Instant; readonly 
  * up to an hour. Returns undefined if the deadline already allows for that.
  */
 export function dueAfterPause({ askedAt, dueAt, extendedFor = 0 }: TimeLimit, pause: Pause): Instant | undefined {
+  const isAskedAfterPause = askedAt >= pause.until;
+  const isAlreadyExtended = extendedFor >= pause.until;
+  if (isAskedAfterPause || isAlreadyExtended) return undefined;
+
   const leftMs = Math.max(0, dueAt - Math.max(pause.since, askedAt));
-  const fairAt = pause.until + CATCH_UP_MS + Math.min(leftMs, HOUR_MS);
-  return askedAt < pause.until && extendedFor < pause.until && dueAt < fairAt ? fairAt : undefined;
+  const extendedDueAt = pause.until + CATCH_UP_MS + Math.min(leftMs, HOUR_MS);
+  return dueAt < extendedDueAt ? extendedDueAt : undefined;
 }
 
 /** "11:00 AM UTC", for readers whose time zone is unknown. */

@@ -1,4 +1,7 @@
-/** The limits for Replace everywhere, shared with its dialog. */
+/**
+ * The limits for Replace everywhere, with which an admin replaces one person with another. Its dialog uses them too. A
+ * place is anything that names the person, such as an approval.
+ */
 export const REPLACEMENT_LIMITS = {
   /** The places of one replacement are stored in one row. */
   places: 500,
@@ -9,6 +12,6 @@ export const REPLACEMENT_LIMITS = {
 
 /**
  * The reason that Baton fills in for a deactivated person. Stored approvals are compared with it, so it can't change. It
- * has no name, which would remain after the account is erased.
+ * doesn't name the person, because the name would remain after the account is erased.
  */
 export const DEACTIVATED_REASON = 'Account deactivated';

@@ -2,10 +2,18 @@ import { type InputIssue, InvalidInputError } from './errors';
 import { toPath, truncateKey } from './parse';
 import { err, ok, type Result } from './result';
 
-/** Maximum list lengths, by property name. They let a refusal state the limit that applies. */
+/**
+ * Refuses JSON from outside that is too deep or too large, before a schema parses it. The check stops at the first
+ * exceeded bound and says where that is. The exact limits of each input are left to its schema.
+ */
+
+/**
+ * The schema's maximum list lengths, by property name. They aren't enforced here: they only let the refusal of a list
+ * beyond `MAX_ENTRIES` state the limit that really applies.
+ */
 export type ListLimits = Readonly<Record<string, number>>;
 
-/** How many of a space's existing pages one run takes, in all and on one day. */
+/** When approvals are started on a space's existing pages: how many pages one run takes, in all and on one day. */
 export const RUN_LIMITS = { pages: 2_000, perDay: 50 } as const;
 
 type SizeOptions = { readonly limits?: ListLimits; readonly maxValues?: number };
@@ -19,38 +27,37 @@ const SHOWN_DEPTH = 3;
 
 type Oversize = Pick<InputIssue, 'problem'> & { readonly path: readonly (string | number)[] };
 
-const count = (number: number): string => number.toLocaleString('en-US');
+const formatCount = (number: number): string => number.toLocaleString('en-US');
 
 /** Checks the size of external JSON before its contents are validated. Stops at the first exceeded limit. */
 export function findOversize(json: unknown, { limits = {}, maxValues = MAX_VALUES }: SizeOptions = {}) {
   const path: (string | number)[] = [];
-  let values = 0;
-  const here = (problem: string): Oversize => ({ path: path.slice(0, SHOWN_DEPTH), problem });
+  let totalValues = 0;
+  const oversizeHere = (problem: string): Oversize => ({ path: path.slice(0, SHOWN_DEPTH), problem });
 
   function visit(value: unknown): Oversize | undefined {
     if (typeof value !== 'object' || value === null) return undefined;
     const isList = Array.isArray(value);
-    const found = measure(isList ? value.length : Object.keys(value).length);
-    return found ?? visitEach(isList ? value.entries() : Object.entries(value));
+    const oversize = checkBounds(isList ? value.length : Object.keys(value).length);
+    return oversize ?? visitEach(isList ? value.entries() : Object.entries(value));
   }
 
-  function measure(size: number): Oversize | undefined {
-    if (path.length >= MAX_DEPTH) return here(`must be nested at most ${MAX_DEPTH} levels deep`);
+  function checkBounds(size: number): Oversize | undefined {
+    if (path.length >= MAX_DEPTH) return oversizeHere(`must be nested at most ${MAX_DEPTH} levels deep`);
     if (size > MAX_ENTRIES) {
       const limit = new Map(Object.entries(limits)).get(String(path.at(-1))) ?? MAX_ENTRIES;
-      return here(`must have at most ${count(limit)} entries`);
+      return oversizeHere(`must have at most ${formatCount(limit)} entries`);
     }
-    values += size;
-    return values > maxValues
-      ? { path: [], problem: `must have at most ${count(maxValues)} values in all` }
-      : undefined;
+    totalValues += size;
+    if (totalValues <= maxValues) return undefined;
+    return { path: [], problem: `must have at most ${formatCount(maxValues)} values in all` };
   }
 
   function visitEach(entries: Iterable<readonly [string | number, unknown]>): Oversize | undefined {
     for (const [key, member] of entries) {
       path.push(key);
-      const found = visit(member);
-      if (found !== undefined) return found;
+      const oversize = visit(member);
+      if (oversize !== undefined) return oversize;
       path.pop();
     }
     return undefined;
@@ -59,14 +66,16 @@ export function findOversize(json: unknown, { limits = {}, maxValues = MAX_VALUE
   return visit(json);
 }
 
-const shortPath = (path: readonly (string | number)[]): string =>
-  path.length === 0 ? '' : toPath(path.map((part) => (typeof part === 'string' ? truncateKey(part) : part)));
+function shortPath(path: Oversize['path']): string {
+  if (path.length === 0) return '';
+  return toPath(path.map((part) => (typeof part === 'string' ? truncateKey(part) : part)));
+}
 
 /** Call this before passing unbounded input to a schema. */
 export function throwIfOversized(value: unknown, what: string, options?: SizeOptions): void {
-  const found = findOversize(value, options);
-  if (found !== undefined)
-    throw new InvalidInputError(what, [{ field: shortPath(found.path) || what, problem: found.problem }]);
+  const oversize = findOversize(value, options);
+  if (oversize !== undefined)
+    throw new InvalidInputError(what, [{ field: shortPath(oversize.path) || what, problem: oversize.problem }]);
 }
 
 /**
@@ -74,15 +83,18 @@ export function throwIfOversized(value: unknown, what: string, options?: SizeOpt
  * "… must be JSON".
  */
 export function parseBoundedJson(text: string, options?: SizeOptions): Result<unknown, string> {
+  // A decoder puts this character in the place of bytes that aren't valid UTF-8.
   if (text.includes('\uFFFD')) {
     return err('must be UTF-8, but characters were lost. Save or send it again with the encoding UTF-8');
   }
   try {
     // Windows PowerShell and Notepad write a byte order mark.
     const json: unknown = JSON.parse(text.replace(/^\uFEFF/, ''));
-    const found = findOversize(json, options);
-    if (found === undefined) return ok(json);
-    return err(found.path.length === 0 ? found.problem : `is too large: “${shortPath(found.path)}” ${found.problem}`);
+    const oversize = findOversize(json, options);
+    if (oversize === undefined) return ok(json);
+    return err(
+      oversize.path.length === 0 ? oversize.problem : `is too large: “${shortPath(oversize.path)}” ${oversize.problem}`,
+    );
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     return err(`must be JSON: ${error.message}`);

@@ -5,11 +5,12 @@ export type ShownFiles = {
   readonly more: number;
 };
 
-/** What follows the label and the links. */
+/** What follows the label and the links: the number of files without a link, if there are any. */
 export function filesEnding({ links, more }: ShownFiles): string {
   if (links.length === 0) return ` ${more}`;
   return more === 0 ? '' : `, and ${more} more`;
 }
 
+/** "Attachments: a.pdf, b.pdf, and 2 more", or "Attachments: 4" for a reader who gets no links. */
 export const filesText = (files: ShownFiles): string =>
   `${files.label}:${files.links.map(({ name }) => ` ${name}`).join()}${filesEnding(files)}`;

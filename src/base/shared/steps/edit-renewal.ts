@@ -5,10 +5,12 @@ type AskingStep = {
 };
 
 /**
- * Whether an edited page may go back to these steps by itself. An edit must not be approved by silence, or leave the
- * company, without anyone having asked for that.
+ * Whether Baton may start a new approval with these steps automatically when an approved page is edited. No person asks
+ * for that approval, so no step may approve at its deadline, or show the page to external approvers or outsiders.
  */
 export const canRenewEdits = (steps: readonly AskingStep[]): boolean =>
-  steps.every(
-    ({ deadline, asks, outsiders }) => deadline?.onExpiry !== 'approve' && asks.type !== 'external' && !outsiders,
-  );
+  !steps.some((step) => approvesAtDeadline(step) || sharesOutside(step));
+
+const approvesAtDeadline = ({ deadline }: AskingStep): boolean => deadline?.onExpiry === 'approve';
+
+const sharesOutside = ({ asks, outsiders }: AskingStep): boolean => asks.type === 'external' || Boolean(outsiders);
