@@ -42,7 +42,7 @@ const loadTemporal = lazily(() => import('temporal-polyfill'));
 /** Loaded only when a deadline is computed, so that acknowledging a click doesn't wait for it. */
 export async function loadWorkingTime(): Promise<WorkingTime> {
   const { Temporal } = await loadTemporal();
-  const startOf = ({ timeZone }: Calendar, from: Instant): Start => ({
+  const withLocalDate = ({ timeZone }: Calendar, from: Instant): Start => ({
     from,
     day: Temporal.Instant.fromEpochMilliseconds(from).toZonedDateTimeISO(timeZone).toPlainDate(),
   });
@@ -50,28 +50,32 @@ export async function loadWorkingTime(): Promise<WorkingTime> {
     after(calendar, from, minutes) {
       // Without working hours the search would never end, so use elapsed time.
       if (calendar === undefined || !hasHours(calendar)) return from + minutes * MINUTE_MS;
-      return addWorkingMinutes(calendar, startOf(calendar, from), minutes);
+      return addWorkingMinutes(calendar, withLocalDate(calendar, from), minutes);
     },
     between(calendar, from, until) {
       if (until <= from) return 0;
       if (calendar === undefined || !hasHours(calendar)) return until - from;
-      return workingMsUntil(calendar, startOf(calendar, from), until);
+      return workingMsUntil(calendar, withLocalDate(calendar, from), until);
     },
     stopsAt: (calendar, from) =>
-      calendar === undefined || !hasHours(calendar) ? NEVER : endOfWork(calendar, startOf(calendar, from)),
+      calendar === undefined || !hasHours(calendar) ? NEVER : endOfWork(calendar, withLocalDate(calendar, from)),
     nextDay(calendar, from) {
       if (calendar === undefined || !hasHours(calendar)) return from + DAY_MS;
-      const today = startOf(calendar, from);
-      // A night shift that is entered as two parts also belongs to the day on which it began.
-      const dayEnd = Math.max(dayContaining(calendar, today).end, Math.min(endOfWork(calendar, today), from + DAY_MS));
-      return addWorkingMinutes(calendar, startOf(calendar, dayEnd), 1) - MINUTE_MS;
+      const today = withLocalDate(calendar, from);
+      // Today lasts while work goes on without a break, for up to 24 hours. This covers a night shift that is entered
+      // as two parts, such as 22:00 to 24:00 and 00:00 to 06:00.
+      const shiftEnd = Math.min(endOfWork(calendar, today), from + DAY_MS);
+      const dayEnd = Math.max(dayContaining(calendar, today).end, shiftEnd);
+      const endOfFirstWorkingMinute = addWorkingMinutes(calendar, withLocalDate(calendar, dayEnd), 1);
+      return endOfFirstWorkingMinute - MINUTE_MS;
     },
-    dayContaining: (calendar, at) => dayContaining(calendar, startOf(calendar, at)),
+    dayContaining: (calendar, at) => dayContaining(calendar, withLocalDate(calendar, at)),
     isTimeZone: (name) => isTimeZone(Temporal, name),
   };
 }
 
 type Span = { readonly start: Instant; readonly end: Instant };
+/** Where a calculation starts: an instant, and its date in the calendar's time zone. */
 type Start = { readonly from: Instant; readonly day: Temporal.PlainDate };
 
 /**
@@ -80,22 +84,22 @@ type Start = { readonly from: Instant; readonly day: Temporal.PlainDate };
  */
 function addWorkingMinutes(calendar: Calendar, { from, day }: Start, minutes: number): Instant {
   const direction = minutes < 0 ? -1 : 1;
-  let left = Math.abs(minutes) * MINUTE_MS;
+  let remainingMs = Math.abs(minutes) * MINUTE_MS;
   // Starts one day early, because working hours that end at midnight end on the following date.
   for (let days = -1; days < MAX_DAYS; days += 1) {
     for (const { start, end } of spansAhead(calendar, { from, day: day.add({ days: days * direction }) }, direction)) {
-      if (left <= end - start) return direction === 1 ? start + left : end - left;
-      left -= end - start;
+      if (remainingMs <= end - start) return direction === 1 ? start + remainingMs : end - remainingMs;
+      remainingMs -= end - start;
     }
   }
-  return from + direction * MAX_DAYS * 24 * 60 * MINUTE_MS;
+  return from + direction * MAX_DAYS * DAY_MS;
 }
 
 /** Working hours that end at midnight continue if the next day's begin at midnight. */
 function endOfWork(calendar: Calendar, { from, day }: Start): Instant {
   let end = from;
   for (let days = 0; days <= 7; days += 1) {
-    const span = spansOf(calendar, day.add({ days })).find((each) => each.start <= end && end < each.end);
+    const span = spansOf(calendar, day.add({ days })).find((hours) => hours.start <= end && end < hours.end);
     if (span === undefined) break;
     end = span.end;
   }
@@ -113,31 +117,35 @@ function workingMsUntil(calendar: Calendar, { from, day }: Start, until: Instant
 const hasHours = ({ hours }: Calendar) => hours.length > 0;
 
 function dayContaining(calendar: Calendar, { from, day }: Start): Span {
-  function startAfter(days: number): Instant {
-    const date = day.add({ days });
-    return endAt(date, nightEndsOn(calendar, date).sort().at(-1) ?? '00:00', calendar.timeZone);
+  function dayStart(daysFromToday: number): Instant {
+    const date = day.add({ days: daysFromToday });
+    const lastNightShiftEnd = nightShiftEndsOn(calendar, date).sort().at(-1);
+    return endAt(date, lastNightShiftEnd ?? '00:00', calendar.timeZone);
   }
-  const change = startAfter(0);
-  return from < change ? { start: startAfter(-1), end: change } : { start: change, end: startAfter(1) };
+  const todayStart = dayStart(0);
+  const belongsToYesterday = from < todayStart;
+  return belongsToYesterday ? { start: dayStart(-1), end: todayStart } : { start: todayStart, end: dayStart(1) };
 }
 
 const hoursBeginningOn = ({ hours, holidays }: Calendar, day: Temporal.PlainDate): Calendar['hours'] =>
-  hours.filter((each) => each.day === day.dayOfWeek && !holidays.includes(day.toString()));
+  hours.filter((shift) => shift.day === day.dayOfWeek && !holidays.includes(day.toString()));
 
 /** The times at which shifts from the day before end. Date arithmetic is slow, so it is skipped without night shifts. */
-const nightEndsOn = (calendar: Calendar, day: Temporal.PlainDate): string[] =>
-  calendar.hours.some(endsNextDay)
-    ? hoursBeginningOn(calendar, day.subtract({ days: 1 }))
-        .filter(endsNextDay)
-        .map(({ to }) => to)
-    : [];
+function nightShiftEndsOn(calendar: Calendar, day: Temporal.PlainDate): string[] {
+  if (!calendar.hours.some(endsNextDay)) return [];
+  const shiftsOfDayBefore = hoursBeginningOn(calendar, day.subtract({ days: 1 }));
+  return shiftsOfDayBefore.filter(endsNextDay).map(({ to }) => to);
+}
 
 /** Returns the working time left on a day, starting at `from` and going in the given direction. */
 function spansAhead(calendar: Calendar, { from, day }: Start, direction: 1 | -1): readonly Span[] {
   const spans = spansOf(calendar, day);
-  return direction === 1
-    ? spans.flatMap(({ start, end }) => (end < from ? [] : [{ start: Math.max(start, from), end }]))
-    : spans.flatMap(({ start, end }) => (start > from ? [] : [{ start, end: Math.min(end, from) }])).reverse();
+  if (direction === 1) {
+    const laterSpans = spans.filter(({ end }) => end >= from);
+    return laterSpans.map(({ start, end }) => ({ start: Math.max(start, from), end }));
+  }
+  const earlierSpans = spans.filter(({ start }) => start <= from);
+  return earlierSpans.map(({ start, end }) => ({ start, end: Math.min(end, from) })).reverse();
 }
 
 /**
@@ -147,19 +155,19 @@ function spansAhead(calendar: Calendar, { from, day }: Start, direction: 1 | -1)
 function spansOf(calendar: Calendar, day: Temporal.PlainDate): readonly Span[] {
   const { timeZone } = calendar;
   return [
-    ...nightEndsOn(calendar, day).map((to) => ({ from: '00:00', to })),
-    ...hoursBeginningOn(calendar, day).map((each) => (endsNextDay(each) ? { ...each, to: '24:00' } : each)),
+    ...nightShiftEndsOn(calendar, day).map((to) => ({ from: '00:00', to })),
+    ...hoursBeginningOn(calendar, day).map((shift) => (endsNextDay(shift) ? { ...shift, to: '24:00' } : shift)),
   ]
     .map(({ from, to }): Span => ({ start: instantOf(day, from, timeZone), end: endAt(day, to, timeZone) }))
     .filter(({ start, end }) => start < end)
     .sort((a, b) => a.start - b.start)
-    .reduce<readonly Span[]>(appendSpan, []);
+    .reduce<readonly Span[]>(appendOrMerge, []);
 }
 
 const endAt = (day: Temporal.PlainDate, time: string, timeZone: string): Instant =>
   time === '24:00' ? instantOf(day.add({ days: 1 }), '00:00', timeZone) : instantOf(day, time, timeZone);
 
-function appendSpan(spans: readonly Span[], next: Span): readonly Span[] {
+function appendOrMerge(spans: readonly Span[], next: Span): readonly Span[] {
   const last = spans.at(-1);
   if (last === undefined || last.end < next.start) return [...spans, next];
   return [...spans.slice(0, -1), { start: last.start, end: Math.max(last.end, next.end) }];

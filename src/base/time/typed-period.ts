@@ -1,8 +1,14 @@
 import { Temporal } from 'temporal-polyfill';
 import type { Instant } from '../shared/brand';
 import { err, ok, type Result } from '../shared/result';
-import { aYearLater, hasWrongWeekday, readingsOf, splitWeekday, typedDay, typedWeekday } from './typed-day';
+import { aYearLater, hasWrongWeekday, NO_WEEKDAY, readingsOf, splitWeekday, typedDay, typedWeekday } from './typed-day';
+import { addTypedDuration } from './typed-duration';
 import { instantOf, isTimeZone } from './wall-clock';
+
+/**
+ * Reads the period for which a person says that they are away. Text with two possible meanings is refused with a
+ * `PeriodProblem`, so that Baton can ask instead of guessing.
+ */
 
 /** `from` is missing for a period that begins now. `endsMidDay` is set unless the period ends at midnight. */
 export type TypedPeriod = { readonly from?: Instant; readonly until: Instant; readonly endsMidDay?: true };
@@ -35,13 +41,15 @@ type ParseResult<T> = Result<T, PeriodProblem>;
 type Zoned = Temporal.ZonedDateTime;
 
 const TIME = String.raw`\d\d?(?:[:.]\d\d)? ?[ap]\.?m\.?|\d\d?:\d\d|noon|midnight`;
+/** `friday at 2pm`, or only `2pm`. */
 const TIME_LAST = new RegExp(`^(?:(?<day>.+?),? )??(?:at )?(?<time>${TIME})$`);
+/** `at 2pm on friday`. */
 const TIME_FIRST = new RegExp(`^(?:at )?(?<time>${TIME}) (?:on )?(?<day>.+)$`);
+/** An optional start, a connecting word, and an end: `from monday until friday`, or `for 2 hours`. */
 const RANGE =
   /^(?:(?:from |starting |on )?(?<start>.+?) )??(?<word>until|till|til|to|-|–|through|thru|for) (?<end>.+)$/;
-const AMOUNT = /(\d{1,4}(?:\.\d\d?)?) ?(m(?:ins?|inutes?)?|h(?:rs?|ours?)?|d(?:ays?)?|w(?:eeks?)?)(?![a-z])/g;
-const NUMBERS = 'one two three four five six seven eight nine ten'.split(' ');
-const MINUTES_IN: Record<string, number> = { m: 1, h: 60, d: 1_440, w: 10_080 };
+/** The last period of `p.m.` doesn't count. */
+const FINAL_PUNCTUATION = /(?<![ap]\.m)[.!]$/;
 
 /**
  * Reads a period that a person typed in lowercase, such as `for 1 hour`, `until 14:00` or `from monday until friday`.
@@ -50,8 +58,12 @@ const MINUTES_IN: Record<string, number> = { m: 1, h: 60, d: 1_440, w: 10_080 };
  */
 export function readTypedPeriod(typed: string, timeZone: string, at: Instant): ParseResult<TypedPeriod> {
   const now = zoned(at, timeZone);
-  const period = periodOf(typed, now);
-  if (!period.ok || period.value.until > at || aYearLater(typed, now.toPlainDate()) === typed) return period;
+  const period = parsePeriod(typed, now);
+  if (!period.ok || period.value.until > at) return period;
+
+  // A period that is already over is refused here only if the person may have meant next year.
+  const hasDateWithoutYear = aYearLater(typed, now.toPlainDate()) !== typed;
+  if (!hasDateWithoutYear) return period;
   // `through` yesterday ends when `until` today does, but only the first names a day that has passed.
   const endsToday = period.value.until >= now.startOfDay().epochMilliseconds && /\b(until|till?) /.test(typed);
   return endsToday ? period : err('day-passed');
@@ -72,39 +84,46 @@ export function suggestPeriods(typed: string, timeZone: string, at: Instant): re
 const zoned = (at: Instant, timeZone: string): Zoned =>
   Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(isTimeZone(Temporal, timeZone) ? timeZone : 'UTC');
 
-function periodOf(typed: string, now: Zoned): ParseResult<TypedPeriod> {
-  const text = withBothEnds(typed.replace(/(?<![ap]\.m)[.!]$/, ''));
+function parsePeriod(typed: string, now: Zoned): ParseResult<TypedPeriod> {
+  const text = expandShortForms(typed.replace(FINAL_PUNCTUATION, ''));
   const { start = 'now', word, end } = RANGE.exec(text)?.groups ?? {};
-  return word === undefined || end === undefined ? withoutRange(text, now) : rangeOf(start, word, end, now);
+  return word === undefined || end === undefined ? parseDurationOrDay(text, now) : parseRange(start, word, end, now);
 }
 
-function rangeOf(start: string, word: string, end: string, now: Zoned): ParseResult<TypedPeriod> {
-  const from = start === 'now' ? ok(now) : momentOf(start, now);
+function parseRange(start: string, word: string, end: string, now: Zoned): ParseResult<TypedPeriod> {
+  const from = start === 'now' ? ok(now) : parseMoment(start, now);
   if (!from.ok) return from;
   if (typedWeekday(start) === now.dayOfWeek) return err('which-week');
-  const begin = from.value.epochMilliseconds > now.epochMilliseconds ? from.value : now;
-  const hasBegunEarlier = from.value.epochMilliseconds < now.startOfDay().epochMilliseconds;
-  const until = endOf(word, end, word === 'for' && hasBegunEarlier ? from.value : begin, now);
+
+  // A period can't begin in the past. But in `from dec 1 for 2 weeks`, the two weeks count from that past day.
+  const begin = isBefore(now, from.value) ? from.value : now;
+  const startsBeforeToday = isBefore(from.value, now.startOfDay());
+  const endCountsFrom = word === 'for' && startsBeforeToday ? from.value : begin;
+  const until = parseEnd(word, end, endCountsFrom, now);
   if (!until.ok) return until;
-  // In `from dec 1 until dec 10 2027`, the year also applies to the start.
-  const nextYear = from.value.add({ years: 1 });
-  const isNextYear =
-    hasBegunEarlier && !/\d{4}/.test(start) && nextYear.epochMilliseconds < until.value.epochMilliseconds;
-  return ok(toPeriod(isNextYear ? nextYear : begin, until.value, now));
+
+  // Typed on December 5, 2026, `from dec 1 until dec 10 2027` starts in 2027 too.
+  const startNextYear = from.value.add({ years: 1 });
+  const startHasYear = /\d{4}/.test(start);
+  const meansNextYear = startsBeforeToday && !startHasYear && isBefore(startNextYear, until.value);
+  return ok(toPeriod(meansNextYear ? startNextYear : begin, until.value, now));
 }
 
-/** Expands the short forms, so that a single pattern can parse them all. */
-const withBothEnds = (text: string): string =>
+/** Expands the short forms, so that `RANGE` can parse them all. */
+const expandShortForms = (text: string): string =>
   text
     .replace(/^(?:(?:on )?today|(?:for )?(?:the )?rest of (?:the day|today)|for (?:today|the day))$/, 'through today')
+    // `9am-5pm` becomes `9am - 5pm`.
     .replace(/(\d:\d\d|[ap]m)[-–](?=\d)/, '$1 - ')
+    // `on friday from 9am to 5pm` becomes `friday 9am to 5pm`.
     .replace(/^(?:on )?(.+?) from (.+?) (?=until|till|to|for|-)/, '$1 $2 ');
 
-function withoutRange(text: string, now: Zoned): ParseResult<TypedPeriod> {
+/** Accepts a duration from now, such as `2 hours`, or one whole day, such as `on friday`. */
+function parseDurationOrDay(text: string, now: Zoned): ParseResult<TypedPeriod> {
   const [, word, rest = text] = /^(on|from|starting) (.+)$/.exec(text) ?? [];
-  const length = after(now, text);
-  if (length.ok) return ok(toPeriod(now, length.value, now));
-  const moment = momentOf(rest, now);
+  const durationEnd = addTypedDuration(now, text);
+  if (durationEnd.ok) return ok(toPeriod(now, durationEnd.value, now));
+  const moment = parseMoment(rest, now);
   if (!moment.ok) return moment;
   if (word === 'from' || word === 'starting') return err('no-end');
   if (!isWholeDay(rest)) return err(word === undefined ? 'start-or-end' : 'no-end');
@@ -112,32 +131,42 @@ function withoutRange(text: string, now: Zoned): ParseResult<TypedPeriod> {
   return ok(toPeriod(moment.value, nextMidnight(moment.value), now));
 }
 
-function endOf(word: string, text: string, begin: Zoned, now: Zoned): ParseResult<Zoned> {
-  if (word === 'for') return after(begin, text);
-  const moment = momentOf(text, now, begin);
-  if (!moment.ok || !isWholeDay(text) || ['until', 'till', 'til'].includes(word)) return moment;
-  if (!word.startsWith('thr')) return err('last-day-or-back');
+function parseEnd(word: string, text: string, begin: Zoned, now: Zoned): ParseResult<Zoned> {
+  if (word === 'for') return addTypedDuration(begin, text);
+  const moment = parseMoment(text, now, begin);
+  if (!moment.ok || !isWholeDay(text)) return moment;
+
+  // The end is a day without a time, so the word decides whether that day is part of the period.
+  const excludesDay = ['until', 'till', 'til'].includes(word);
+  if (excludesDay) return moment;
+  const includesDay = ['through', 'thru'].includes(word);
+  if (!includesDay) return err('last-day-or-back');
   return typedWeekday(text) === begin.dayOfWeek ? err('which-week') : ok(nextMidnight(moment.value));
 }
 
-/** Refuses a time that has a second reading. */
-function momentOf(text: string, now: Zoned, base = now): ParseResult<Zoned> {
+/** Reads a day, a time, or both. Refuses a time that has a second reading. */
+function parseMoment(text: string, now: Zoned, base = now): ParseResult<Zoned> {
   const moment = firstReadingOf(text, now, base);
-  const { day = '', time } = partsOf(text);
+  const { day = '', time } = splitDayAndTime(text);
   if (!moment.ok || time === undefined) return moment;
-  if (/^[1-5]:\d\d$/.test(time)) return err('am-or-pm');
-  const isAheadWeekBefore = moment.value.subtract({ weeks: 1 }).epochMilliseconds > base.epochMilliseconds;
-  if (typedWeekday(day) !== 0 && isAheadWeekBefore) return err('which-week');
-  const later = moment.value.toPlainDateTime().toZonedDateTime(now.timeZoneId, { disambiguation: 'later' });
-  return later.equals(moment.value) ? moment : err('repeated-time');
+
+  const mayMeanAfternoon = /^[1-5]:\d\d$/.test(time);
+  if (mayMeanAfternoon) return err('am-or-pm');
+
+  // On a Friday morning, `friday 3pm` is read as next week's, but may mean today.
+  const fitsWeekEarlier = isBefore(base, moment.value.subtract({ weeks: 1 }));
+  if (typedWeekday(day) !== NO_WEEKDAY && fitsWeekEarlier) return err('which-week');
+
+  const lastOccurrence = moment.value.toPlainDateTime().toZonedDateTime(now.timeZoneId, { disambiguation: 'later' });
+  return lastOccurrence.equals(moment.value) ? moment : err('repeated-time');
 }
 
 /** Weekdays, dates without a year and times without a day are relative to `base`. */
 function firstReadingOf(text: string, now: Zoned, base: Zoned): ParseResult<Zoned> {
-  const { day, time } = partsOf(text);
+  const { day, time } = splitDayAndTime(text);
   const date = day === undefined ? base.toPlainDate() : typedDay(day, now.toPlainDate(), base.toPlainDate());
-  if (date === undefined) return err(problemWith(day ?? '', base.toPlainDate()));
-  const clock = time === undefined ? '00:00' : clockTimeOf(time);
+  if (date === undefined) return err(diagnoseDay(day ?? '', base.toPlainDate()));
+  const clock = time === undefined ? '00:00' : parseClockTime(time);
   if (clock === undefined) return err('unreadable');
   const instant =
     clock === '24:00'
@@ -147,49 +176,40 @@ function firstReadingOf(text: string, now: Zoned, base: Zoned): ParseResult<Zone
   return ok(Temporal.Instant.fromEpochMilliseconds(instant).toZonedDateTimeISO(now.timeZoneId));
 }
 
-const partsOf = (text: string): { day?: string; time?: string } =>
+const splitDayAndTime = (text: string): { day?: string; time?: string } =>
   (TIME_LAST.exec(text) ?? TIME_FIRST.exec(text))?.groups ?? { day: text };
 
-const isWholeDay = (text: string): boolean => partsOf(text).time === undefined;
+const isWholeDay = (text: string): boolean => splitDayAndTime(text).time === undefined;
 
-function problemWith(day: string, base: Temporal.PlainDate): PeriodProblem {
+function diagnoseDay(day: string, base: Temporal.PlainDate): PeriodProblem {
   if (hasWrongWeekday(day, base)) return 'wrong-weekday';
-  if (day.startsWith('next ') || /^\d\d?[/.-]\d\d?([/.-]\d*)?$/.test(splitWeekday(day).rest)) return 'unclear-day';
-  return /(^| )\d\d?$/.test(day) ? 'unclear-time' : 'unreadable';
+  if (day.startsWith('next ')) return 'unclear-day';
+  const isNumericDate = /^\d\d?[/.-]\d\d?([/.-]\d*)?$/.test(splitWeekday(day).rest);
+  if (isNumericDate) return 'unclear-day';
+  const endsInBareHour = /(^| )\d\d?$/.test(day);
+  return endsInBareHour ? 'unclear-time' : 'unreadable';
 }
 
 /** Returns `HH:MM`. Midnight is the end of its day. */
-function clockTimeOf(time: string): string | undefined {
+function parseClockTime(time: string): string | undefined {
   if (time === 'noon') return '12:00';
   if (time === 'midnight' || time === '24:00') return '24:00';
-  const [, typed, minutes = '00', half] = /^(\d+)(?:[:.](\d\d))? ?([ap])?/.exec(time) ?? [];
+  const [, typed, minutes = '00', amOrPm] = /^(\d+)(?:[:.](\d\d))? ?([ap])?/.exec(time) ?? [];
   const hour = Number(typed);
-  if (Number(minutes) > 59 || hour > (half === undefined ? 23 : 12)) return undefined;
-  const ofDay = half === undefined ? hour : (hour % 12) + (half === 'p' ? 12 : 0);
-  return `${String(ofDay).padStart(2, '0')}:${minutes}`;
+  if (Number(minutes) > 59 || hour > (amOrPm === undefined ? 23 : 12)) return undefined;
+  const afternoonOffset = amOrPm === 'p' ? 12 : 0;
+  const hourOfDay = amOrPm === undefined ? hour : (hour % 12) + afternoonOffset;
+  return `${String(hourOfDay).padStart(2, '0')}:${minutes}`;
 }
 
-/** Adding whole days preserves the time of day across daylight saving changes. */
-function after(begin: Zoned, typed: string): ParseResult<Zoned> {
-  const text = typed
-    .replace('half an hour', '30 minutes')
-    .replace(/^an? /, '1 ')
-    .replace(/^[a-z]+/, (word) => String(NUMBERS.indexOf(word) + 1 || word));
-  const minutes = [...text.matchAll(AMOUNT)].reduce(
-    (sum, [, amount, unit = '']) => sum + Number(amount) * (MINUTES_IN[unit.charAt(0)] ?? 0),
-    0,
-  );
-  if (minutes < 1 || !/^(?:and|[ ,])*$/.test(text.replace(AMOUNT, ''))) return err('unreadable');
-  const days = /\d ?[dw]/.test(text) ? Math.floor(minutes / 1_440) : 0;
-  return ok(begin.add({ days, minutes: Math.round(minutes - days * 1_440) }));
-}
+const isBefore = (moment: Zoned, limit: Zoned): boolean => moment.epochMilliseconds < limit.epochMilliseconds;
 
 const isMidnight = (moment: Zoned): boolean => moment.equals(moment.startOfDay());
 
 const nextMidnight = (moment: Zoned): Zoned => moment.add({ days: 1 }).startOfDay();
 
 const toPeriod = (begin: Zoned, end: Zoned, now: Zoned): TypedPeriod => ({
-  from: begin.epochMilliseconds > now.epochMilliseconds ? begin.epochMilliseconds : undefined,
+  from: isBefore(now, begin) ? begin.epochMilliseconds : undefined,
   until: end.epochMilliseconds,
   endsMidDay: isMidnight(end) ? undefined : true,
 });

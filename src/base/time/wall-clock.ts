@@ -37,7 +37,8 @@ type SearchStart = { readonly timeZone: string; readonly after: Instant; readonl
 function nextAfter({ at, days }: WeeklyTime, { timeZone, after, today }: SearchStart): Instant {
   for (let ahead = 0; ahead < DAYS_AHEAD; ahead += 1) {
     const day = today.add({ days: ahead });
-    const instant = days.includes(day.dayOfWeek) ? instantOf(day, at, timeZone) : after;
+    if (!days.includes(day.dayOfWeek)) continue;
+    const instant = instantOf(day, at, timeZone);
     if (instant > after) return instant;
   }
   throw new RangeError('a weekly time needs at least one day of the week');
@@ -49,10 +50,10 @@ function nextAfter({ at, days }: WeeklyTime, { timeZone, after, today }: SearchS
  */
 export function instantOf(day: Temporal.PlainDate, time: string, timeZone: string): Instant {
   const wanted = day.toPlainDateTime(time);
-  const met = wanted.toZonedDateTime(timeZone);
-  if (met.toPlainDateTime().equals(wanted)) return met.epochMilliseconds;
-  const leap = wanted.toZonedDateTime(timeZone, { disambiguation: 'earlier' }).getTimeZoneTransition('next');
-  return (leap ?? met).epochMilliseconds;
+  const resolved = wanted.toZonedDateTime(timeZone);
+  if (resolved.toPlainDateTime().equals(wanted)) return resolved.epochMilliseconds;
+  const clockChange = wanted.toZonedDateTime(timeZone, { disambiguation: 'earlier' }).getTimeZoneTransition('next');
+  return (clockChange ?? resolved).epochMilliseconds;
 }
 
 /** Accepts only names from the time zone database. The library alone would also accept offsets and full dates. */
