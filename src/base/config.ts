@@ -25,16 +25,20 @@ const environment = z.object({
 
 /** Treats an empty variable as unset. */
 export function readConfig(env: Readonly<Record<string, string | undefined>> = process.env): Config {
-  const set = { SLACK_API_URL: env.SLACK_API_URL || undefined, BATON_SITE_POINTS: env.BATON_SITE_POINTS || undefined };
-  const given = parseOrThrow(environment, set, 'environment');
-  const other = given.SLACK_API_URL;
-  const slackApiUrl = withSlash(other ?? SLACK_API_URL);
+  const variables = {
+    SLACK_API_URL: env.SLACK_API_URL || undefined,
+    BATON_SITE_POINTS: env.BATON_SITE_POINTS || undefined,
+  };
+  const overrides = parseOrThrow(environment, variables, 'environment');
+  const customApiUrl = overrides.SLACK_API_URL;
+  const slackApiUrl = withSlash(customApiUrl ?? SLACK_API_URL);
+  const customOrigins = customApiUrl === undefined ? [] : [new URL(customApiUrl).origin];
   return {
     slackApiUrl,
     slackAuthorizeUrl: new URL('../oauth/v2/authorize', slackApiUrl).href,
-    slackResponseOrigins: [SLACK_RESPONSE_ORIGIN, ...(other === undefined ? [] : [new URL(other).origin])],
+    slackResponseOrigins: [SLACK_RESPONSE_ORIGIN, ...customOrigins],
     countsApiUse: env.COUNT_API_USE !== 'off',
-    sitePoints: given.BATON_SITE_POINTS === undefined ? undefined : Number(given.BATON_SITE_POINTS),
+    sitePoints: overrides.BATON_SITE_POINTS === undefined ? undefined : Number(overrides.BATON_SITE_POINTS),
   };
 }
 

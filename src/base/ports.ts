@@ -67,7 +67,7 @@ export type DocumentRef =
   | { readonly entity: 'lease'; readonly key: LeaseDocumentName }
   | { readonly entity: Exclude<EntityName, 'lease'>; readonly key: string };
 
-/** The entities that store records. A record holds its outbox and is listed in the `by-owed` index. */
+/** The entities that store records. Their `by-owed` index finds the records with something in their outbox. */
 export type RecordEntity = Extract<EntityName, 'approval' | 'assignment' | 'schedule'>;
 
 /**
@@ -147,10 +147,16 @@ declare const defined: unique symbol;
 /** Only a task definition (`ledger/task.ts`) can create this type, so a misspelled task doesn't compile. */
 export type CommandTask = { readonly [defined]: true };
 
-/** A message as it was clicked. Never log it, because anyone with the response URL can post. */
+/**
+ * The very Slack message that was clicked, which may be a stray copy that Baton can update only through the response
+ * URL. `row` is the key of its notification. Never log it, because anyone with the response URL can post.
+ */
 export type ClickedCopy = { readonly row: string; readonly ts: string; readonly responseUrl: string };
 
-/** The key of the row to redraw after a click. A form has no copy. In a list, the copy is that of the list's row. */
+/**
+ * The key of the notification to redraw after a click, with the clicked message. For a form, it is only the key. If the
+ * click was on an entry of a list, `row` is the entry's notification and `copy.row` is the list's.
+ */
 export type ClickedRow = string | { readonly row: string; readonly copy: ClickedCopy };
 
 /** The task type of each queue. */
