@@ -67,7 +67,7 @@ export type DocumentRef =
   | { readonly entity: 'lease'; readonly key: LeaseDocumentName }
   | { readonly entity: Exclude<EntityName, 'lease'>; readonly key: string };
 
-/** The entities that store records. Their `by-owed` index finds the records with something in their outbox. */
+/** The entities that store records. Their `by-owed` index finds those with events in the outbox, or waiting clicks. */
 export type RecordEntity = Extract<EntityName, 'approval' | 'assignment' | 'schedule'>;
 
 /**

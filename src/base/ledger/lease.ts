@@ -35,9 +35,9 @@ export const leaseRef = (name: string) => ({ entity: ENTITY, key: name }) as con
 export const lastHoldIn = (value: unknown): LastHold => leaseRow.safeParse(value).data?.data.last;
 
 /**
- * A lock across invocations, for the router and for values that cannot be written conditionally, such as secrets. If
- * the holder crashes, others are blocked only until the deadline. That is part of the value, because an expired key can
- * stay readable for days.
+ * A lock across invocations, for work that must not overlap, such as a run of the router or the write of a secret,
+ * which can't be conditional. If the holder crashes, others are blocked only until the deadline. The deadline is stored
+ * in the row, because an expired key can stay readable for days.
  */
 export function createLease({ store, clock, log }: Deps) {
   const toValue = (version: number, until: Instant, last?: LastHold) => ({ version, data: { v: 1, until, last } });
