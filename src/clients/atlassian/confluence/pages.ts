@@ -1,11 +1,11 @@
 import * as z from 'zod/mini';
-import type { ProductApi, ProductRequest } from '../../../base/ports';
+import type { ProductRequest } from '../../../base/ports';
 import { type AccountId, type Instant, toAccountId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
 import { parseJson } from '../../../base/shared/http-answer';
 import { readOrThrow } from '../../../base/shared/parse';
 import { type AdfDocument, type AdfInline, document, link, paragraph } from '../adf';
-import { getConfluence, type ProductCalls, throwIfFailed } from '../calls';
+import { getConfluence, type ProductCalls } from '../calls';
 import { type KnownSpaces, type SpaceNames, spaceNames } from './known-spaces';
 
 const PAGE_SIZE = 250;
@@ -16,9 +16,12 @@ const anyList = z.object({
   _links: z._default(z.object({ next: z.optional(z.string()) }), {}),
 });
 
-/** Reads up to `maxPages` of a list from the REST API v2. With `mustBeWhole`, a longer list throws. */
+/**
+ * Reads a paginated list from the REST API v2, in at most `maxPages` requests. A longer list is cut off, or throws with
+ * `mustBeWhole`. `what` names the list in errors.
+ */
 export async function readAllPages<T>(
-  ask: (request: ProductRequest) => Promise<unknown>,
+  send: (request: ProductRequest) => Promise<unknown>,
   request: Pick<ProductRequest, 'path' | 'query'>,
   parse: { readonly item: z.ZodMiniType<T>; readonly what: string; readonly mustBeWhole?: boolean },
   maxPages = MAX_PAGES,
@@ -30,7 +33,7 @@ export async function readAllPages<T>(
       ['limit', String(PAGE_SIZE)] as const,
       ...(cursor === undefined ? [] : [['cursor', cursor] as const]),
     ];
-    const body = await ask({ method: 'GET', path: request.path, query: [...(request.query ?? []), ...paging] });
+    const body = await send({ method: 'GET', path: request.path, query: [...(request.query ?? []), ...paging] });
     const { results, _links } = readOrThrow(anyList, body, parse.what);
     found.push(...results);
     cursor = cursorOf(_links.next);
@@ -103,9 +106,15 @@ export type ConfluencePage = {
   readonly attachments: readonly Attachment[];
 };
 
+type PageLocation = Pick<ConfluencePage, 'spaceKey' | 'spaceId' | 'title'> & {
+  readonly version: number;
+  readonly versionAt: Instant;
+};
+
 type SendRequest = (request: ProductRequest) => Promise<unknown>;
 
-type KnownSpace = { readonly id: string; readonly key: string };
+/** The space in which the caller expects the page. If the page is there, the space doesn't have to be fetched. */
+type ExpectedSpace = { readonly id: string; readonly key: string };
 
 /** Forge can't make calls as a guest or an anonymous reader, so the app reads for them. */
 export type PageReader = 'viewer' | 'app';
@@ -113,22 +122,22 @@ export type PageReader = 'viewer' | 'app';
 export const EXISTING_STATUSES = ['current', 'archived'];
 const DELETED_STATUSES = ['trashed', 'deleted'];
 
-export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) {
-  const askAs = (reader: PageReader): SendRequest => (reader === 'app' ? calls.asAppIfFound : calls.asUserIfVisible);
+export function confluencePages(calls: ProductCalls, spaceCache?: KnownSpaces) {
+  const sendAs = (reader: PageReader): SendRequest => (reader === 'app' ? calls.asAppIfFound : calls.asUserIfVisible);
 
-  async function read(
+  async function fetchPage(
     reader: PageReader,
     id: string,
-    number?: number,
-    known?: KnownSpace,
+    versionNumber?: number,
+    expectedSpace?: ExpectedSpace,
   ): Promise<ConfluencePage | undefined> {
-    const ask = askAs(reader);
-    const body = await ask(
+    const send = sendAs(reader);
+    const body = await send(
       getConfluence(['pages', id], {
         'body-format': 'storage',
         'include-labels': 'true',
-        version: number,
-        status: number === undefined ? EXISTING_STATUSES : [...EXISTING_STATUSES, 'historical'],
+        version: versionNumber,
+        status: versionNumber === undefined ? EXISTING_STATUSES : [...EXISTING_STATUSES, 'historical'],
       }),
     );
     if (body === undefined) return undefined;
@@ -136,14 +145,13 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
     const { status, title, spaceId, labels, _links, ...found } = readOrThrow(page, body, 'confluence page');
     if (DELETED_STATUSES.includes(status)) return undefined;
 
-    const { key: spaceKey, name: spaceName } =
-      (await fetchSpaceOfPage(reader, { spaceId, path: _links.webui }, known)) ?? {};
-    if (spaceKey === undefined) return undefined;
+    const space = await fetchSpaceOfPage(reader, { spaceId, path: _links.webui }, expectedSpace);
+    if (space === undefined) return undefined;
     return {
       id: found.id,
       title,
-      spaceKey,
-      spaceName,
+      spaceKey: space.key,
+      spaceName: space.name,
       spaceId,
       url: `${_links.base}${_links.webui}`,
       isArchived: status === 'archived',
@@ -152,42 +160,46 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
       owner: found.ownerId ?? undefined,
       version: found.version,
       body: found.body.storage.value,
-      labels: (labels.meta.hasMore ? await fetchAllLabels(ask, id) : labels.results).map(({ name }) => name),
+      labels: (labels.meta.hasMore ? await fetchAllLabels(send, id) : labels.results).map(({ name }) => name),
       attachments: [],
     };
   }
 
   /** Only the app's reads use the cache, because only Confluence can say whether a person may see the space. */
-  function fetchSpaceOfPage(reader: PageReader, about: Parameters<KnownSpaces>[0], known?: KnownSpace) {
-    const readSpace = () => fetchSpace(askAs(reader), about.spaceId, known);
-    const isCached = knownSpaces !== undefined && reader === 'app' && known?.id !== about.spaceId;
-    return isCached ? knownSpaces(about, readSpace) : readSpace();
+  function fetchSpaceOfPage(reader: PageReader, address: Parameters<KnownSpaces>[0], expectedSpace?: ExpectedSpace) {
+    const readSpace = () => fetchSpace(sendAs(reader), address.spaceId, expectedSpace);
+    const usesCache = spaceCache !== undefined && reader === 'app' && expectedSpace?.id !== address.spaceId;
+    return usesCache ? spaceCache(address, readSpace) : readSpace();
   }
 
-  async function fetchSpace(ask: SendRequest, id: string, known?: KnownSpace): Promise<SpaceNames | undefined> {
-    const body = known?.id === id ? known : await ask(getConfluence(['spaces', id]));
+  async function fetchSpace(
+    send: SendRequest,
+    id: string,
+    expectedSpace?: ExpectedSpace,
+  ): Promise<SpaceNames | undefined> {
+    const body = expectedSpace?.id === id ? expectedSpace : await send(getConfluence(['spaces', id]));
     return body === undefined ? undefined : readOrThrow(spaceNames, body, 'confluence space');
   }
 
-  /** Newest first, so that an upload also changes a list that is cut. */
-  const fetchAllAttachments = (id: string, ask: SendRequest = calls.asApp) =>
-    readAllPages(ask, getConfluence(['pages', id, 'attachments'], { sort: '-modified-date' }), {
+  /** Newest first, so that a new upload is included even if the list is too long to read in full. */
+  const fetchAllAttachments = (id: string, send: SendRequest = calls.asApp) =>
+    readAllPages(send, getConfluence(['pages', id, 'attachments'], { sort: '-modified-date' }), {
       item: attachment,
       what: 'confluence attachments',
     });
 
   /** Fetches the labels separately, because a page response includes only the first 50. */
-  const fetchAllLabels = (ask: SendRequest, id: string) =>
+  const fetchAllLabels = (send: SendRequest, id: string) =>
     readAllPages(
-      ask,
+      send,
       { path: ['wiki', 'api', 'v2', 'pages', id, 'labels'] },
       { item: label, what: 'confluence labels', mustBeWhole: true },
     );
 
   return {
     /** Reads as the current person; undefined if they can't see the page. */
-    fetchPageAsUser: (id: string, known?: KnownSpace): Promise<ConfluencePage | undefined> =>
-      read('viewer', id, undefined, known),
+    fetchPageAsUser: (id: string, expectedSpace?: ExpectedSpace): Promise<ConfluencePage | undefined> =>
+      fetchPage('viewer', id, undefined, expectedSpace),
 
     /** Like `fetchPageAsUser`, but returns only the title, which takes a single small request. */
     async fetchPageTitleAsUser(id: string): Promise<string | undefined> {
@@ -196,19 +208,10 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
     },
 
     /**
-     * Like `fetchPageAsUser`, but without the content. If the page is in the `known` space, this takes a single
+     * Like `fetchPageAsUser`, but without the content. If the page is in the expected space, this takes a single
      * request.
      */
-    async fetchPageLocationAsUser(
-      id: string,
-      known?: KnownSpace,
-    ): Promise<
-      | (Pick<ConfluencePage, 'spaceKey' | 'spaceId' | 'title'> & {
-          readonly version: number;
-          readonly versionAt: Instant;
-        })
-      | undefined
-    > {
+    async fetchPageLocationAsUser(id: string, expectedSpace?: ExpectedSpace): Promise<PageLocation | undefined> {
       const body = await calls.asUserIfVisible(getConfluence(['pages', id], { status: EXISTING_STATUSES }));
       if (body === undefined) return undefined;
       const found = readOrThrow(
@@ -217,30 +220,29 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
         'confluence page',
       );
       if (DELETED_STATUSES.includes(found.status)) return undefined;
-      const spaceKey = (await fetchSpace(calls.asUserIfVisible, found.spaceId, known))?.key;
-      return spaceKey === undefined
-        ? undefined
-        : {
-            spaceKey,
-            spaceId: found.spaceId,
-            title: found.title,
-            version: found.version.number,
-            versionAt: Date.parse(found.version.createdAt),
-          };
+      const spaceKey = (await fetchSpace(calls.asUserIfVisible, found.spaceId, expectedSpace))?.key;
+      if (spaceKey === undefined) return undefined;
+      return {
+        spaceKey,
+        spaceId: found.spaceId,
+        title: found.title,
+        version: found.version.number,
+        versionAt: Date.parse(found.version.createdAt),
+      };
     },
 
     /** The current version, or the given one. Undefined if the page is missing or in the trash. */
-    async fetchPageAsApp(id: string, number?: number): Promise<ConfluencePage | undefined> {
-      const found = await read('app', id, number);
+    async fetchPageAsApp(id: string, versionNumber?: number): Promise<ConfluencePage | undefined> {
+      const found = await fetchPage('app', id, versionNumber);
       return found?.body.includes('<ri:attachment') ? { ...found, attachments: await fetchAllAttachments(id) } : found;
     },
 
-    /** A version of a page, without its attachments. If the page is in the known space, this takes a single request. */
+    /** A version of a page, without its attachments. If the page is in `shown.space`, this takes a single request. */
     fetchPageAtVersion: (
       reader: PageReader,
       id: string,
-      shown: { version?: number; space?: KnownSpace },
-    ): Promise<ConfluencePage | undefined> => read(reader, id, shown.version, shown.space),
+      shown: { version?: number; space?: ExpectedSpace },
+    ): Promise<ConfluencePage | undefined> => fetchPage(reader, id, shown.version, shown.space),
 
     /** Each attachment costs a REST point. */
     fetchPageAttachments: (reader: PageReader, id: string): Promise<readonly Attachment[]> =>
@@ -273,56 +275,6 @@ export function confluencePages(calls: ProductCalls, knownSpaces?: KnownSpaces) 
   };
 }
 
-const properties = z.object({
-  results: z.array(
-    z.object({ id: z.string(), key: z.string(), value: z.unknown(), version: z.object({ number: z.number() }) }),
-  ),
-});
-
-const MAX_ATTEMPTS = 3;
-/** According to the docs, a concurrent write returns 400, but Confluence actually returns 409. */
-const CONFLICT_STATUSES = [400, 409];
-
-/** Page properties are versioned, so each write must specify the next version number. */
-export function confluenceProperties(calls: ProductCalls, { asApp }: Pick<ProductApi, 'asApp'>) {
-  const pathTo = (pageId: string, ...rest: readonly string[]) => [
-    ...['wiki', 'api', 'v2', 'pages', pageId, 'properties'],
-    ...rest,
-  ];
-
-  async function find(pageId: string, key: string) {
-    const body = await calls.asApp({ method: 'GET', path: pathTo(pageId), query: [['key', key]] });
-    return readOrThrow(properties, body, 'confluence properties').results.find((each) => each.key === key);
-  }
-
-  /** Undefined if the property has this value already. */
-  async function prepareWrite(pageId: string, key: string, value: unknown): Promise<ProductRequest | undefined> {
-    const found = await find(pageId, key);
-    if (found !== undefined && JSON.stringify(found.value) === JSON.stringify(value)) return undefined;
-    if (found === undefined) return { method: 'POST', path: pathTo(pageId), body: { key, value } };
-    const version = { number: found.version.number + 1 };
-    return { method: 'PUT', path: pathTo(pageId, found.id), body: { key, value, version } };
-  }
-
-  return {
-    async fetchPageProperty(pageId: string, key: string): Promise<unknown> {
-      return (await find(pageId, key))?.value;
-    },
-
-    /** Overwrites any concurrent write, so the caller must be sure that its value is the newest. */
-    async setPageProperty(pageId: string, key: string, value: unknown): Promise<void> {
-      for (let round = 1; round <= MAX_ATTEMPTS; round += 1) {
-        const request = await prepareWrite(pageId, key, value);
-        if (request === undefined) return;
-        const response = await asApp(request);
-        if (CONFLICT_STATUSES.includes(response.status) && round < MAX_ATTEMPTS) continue;
-        throwIfFailed(response, 'confluence', 'property');
-        return;
-      }
-    },
-  };
-}
-
 const comments = z.object({
   results: z.array(
     z.object({
@@ -348,8 +300,9 @@ export type PageComment = {
 const COMMENT_PAGE_SIZE = 50;
 
 /**
- * The marker is part of the comment, as a visible link to the page. Storing it in a comment property would take a
- * second call, and a crash between the two calls would leave a comment that Baton cannot find again.
+ * Baton finds its own comments again by a marker, an ID that the caller chooses. The marker is part of the comment, as
+ * the fragment of a visible link to the page. Storing it in a comment property would take a second call, and a crash
+ * between the two calls would leave a comment that Baton cannot find again.
  */
 export function confluenceComments(calls: ProductCalls) {
   /** Searches only the newest comments. */
@@ -361,9 +314,10 @@ export function confluenceComments(calls: ProductCalls) {
         limit: COMMENT_PAGE_SIZE,
       }),
     );
-    const end = `${toFragment(marker)}"`;
+    // The quote ends the link's URL in the JSON, so that the marker `a1` doesn't match `a12`.
+    const linkEnding = `${toFragment(marker)}"`;
     const { results } = readOrThrow(comments, body, 'confluence comments');
-    const found = results.find((each) => each.body.atlas_doc_format?.value.includes(end));
+    const found = results.find((comment) => comment.body.atlas_doc_format?.value.includes(linkEnding));
     if (found?.body.atlas_doc_format === undefined) return undefined;
     const { content: blocks } = readOrThrow(
       commentBody,

@@ -3,11 +3,16 @@ import { type AccountId, toAccountId } from '../../../base/shared/brand';
 import { getConfluence, type ProductCalls } from '../calls';
 import { readAllPages } from './pages';
 
+/**
+ * Finds out who holds a permission in a space. Confluence grants permissions either through roles or one by one. Roles
+ * cost far fewer REST points to read, so the individual permissions are read only if roles don't give the answer.
+ */
+
 const permissionRow = z.object({
   principal: z.object({ type: z.string(), id: z._default(z.string(), '') }),
   operation: z.object({ key: z.string(), targetType: z.string() }),
 });
-/** During a site's transition to roles, only the single permissions are complete. */
+/** During a site's transition to roles, only the individual permissions are complete. */
 const onlyRoles = z.object({ mode: z.literal('ROLES') });
 const role = z.object({ id: z.string(), spacePermissions: z.array(z.string()) });
 const roleAssignment = z.object({
@@ -18,6 +23,7 @@ const roleAssignment = z.object({
 /** Each row costs 2 REST points. A list that reaches its limit counts as cut. */
 const MAX_PERMISSION_ROWS = 2_000;
 const MAX_ROLE_ASSIGNMENTS = 1_000;
+const MAX_ROLE_PAGES = 1;
 const PAGE_SIZE = 250;
 
 /**
@@ -56,7 +62,7 @@ export function confluencePermissions(calls: ProductCalls) {
         calls.asApp,
         getConfluence(['space-roles'], { 'space-id': spaceId }),
         { item: role, what: 'confluence space roles' },
-        1,
+        MAX_ROLE_PAGES,
       ),
       readAllPages(
         calls.asApp,
@@ -69,9 +75,12 @@ export function confluencePermissions(calls: ProductCalls) {
       const operations = roles.find(({ id }) => id === roleId)?.spacePermissions;
       return operations ? [{ type: principal.principalType.toLowerCase(), id: principal.principalId, operations }] : [];
     });
-    // Roles have other names for some permissions, so a name that no role has says nothing about its holders.
-    const known = roles.flatMap(({ spacePermissions }) => spacePermissions);
-    return grants.length < assignments.length ? undefined : toHolders(grants, MAX_ROLE_ASSIGNMENTS, known);
+    const hasUnknownRole = grants.length < assignments.length;
+    if (hasUnknownRole) return undefined;
+    // Roles have other names for some permissions. So one that no role lists is left out, not reported as held by no
+    // one.
+    const operationsOfRoles = roles.flatMap(({ spacePermissions }) => spacePermissions);
+    return toHolders(grants, MAX_ROLE_ASSIGNMENTS, operationsOfRoles);
   }
 
   async function fetchByPermissions(spaceId: string): Promise<SpaceHolders> {
@@ -94,13 +103,18 @@ export function confluencePermissions(calls: ProductCalls) {
       spaceId: string,
       wanted: keyof SpaceHolders = 'administer-space',
     ): Promise<SpaceHolders> {
-      const holders = await fetchByRoles(spaceId);
-      return holders?.[wanted] ? holders : { ...(await fetchByPermissions(spaceId)), ...holders };
+      const holdersByRoles = await fetchByRoles(spaceId);
+      if (holdersByRoles?.[wanted]) return holdersByRoles;
+      return { ...(await fetchByPermissions(spaceId)), ...holdersByRoles };
     },
   };
 }
 
-function toHolders(grants: readonly Grant[], limit: number, known = Object.values(OPERATIONS)): SpaceHolders {
+function toHolders(
+  grants: readonly Grant[],
+  maxGrants: number,
+  coveredOperations = Object.values(OPERATIONS),
+): SpaceHolders {
   function holdersOf(operation: string): Principals {
     const allowed = grants.filter(({ operations }) => operations.includes(operation));
     return {
@@ -110,9 +124,9 @@ function toHolders(grants: readonly Grant[], limit: number, known = Object.value
       others: allowed.flatMap(({ type, id }) =>
         type === 'user' || type === 'group' ? [] : [id.toUpperCase().replaceAll('-', '_')],
       ),
-      isCut: grants.length >= limit || undefined,
+      isCut: grants.length >= maxGrants || undefined,
     };
   }
-  const named = Object.entries(OPERATIONS).filter(([, operation]) => known.includes(operation));
-  return Object.fromEntries(named.map(([permission, operation]) => [permission, holdersOf(operation)]));
+  const covered = Object.entries(OPERATIONS).filter(([, operation]) => coveredOperations.includes(operation));
+  return Object.fromEntries(covered.map(([permission, operation]) => [permission, holdersOf(operation)]));
 }

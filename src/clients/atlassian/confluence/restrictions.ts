@@ -53,15 +53,16 @@ export function confluenceRestrictions(calls: ProductCalls) {
       await calls.asApp({ method: 'GET', path, query }),
       'confluence restrictions',
     );
-    const read = results.find(({ operation }) => operation === 'read')?.restrictions;
-    if (read === undefined) return { users: [], groups: [] };
-    if (start + Math.max(read.user.results.length, read.group.results.length) > MAX_NAMED)
-      throw new PermanentError('list-too-long');
-    const full = [read.user, read.group].find((each) => each.results.length >= Math.max(each.limit, 1));
-    const rest = full && (await fetchRestriction(id, start + full.results.length));
+    const readers = results.find(({ operation }) => operation === 'read')?.restrictions;
+    if (readers === undefined) return { users: [], groups: [] };
+    const namedSoFar = start + Math.max(readers.user.results.length, readers.group.results.length);
+    if (namedSoFar > MAX_NAMED) throw new PermanentError('list-too-long');
+    // Users and groups are paged with the same offset. If either list fills its page, there may be more.
+    const fullList = [readers.user, readers.group].find((page) => page.results.length >= Math.max(page.limit, 1));
+    const rest = fullList === undefined ? undefined : await fetchRestriction(id, start + fullList.results.length);
     return {
-      users: [...read.user.results.map(({ accountId }) => accountId), ...(rest?.users ?? [])],
-      groups: [...read.group.results.map((group) => group.id), ...(rest?.groups ?? [])],
+      users: [...readers.user.results.map(({ accountId }) => accountId), ...(rest?.users ?? [])],
+      groups: [...readers.group.results.map((group) => group.id), ...(rest?.groups ?? [])],
     };
   }
 
@@ -107,18 +108,19 @@ export function confluenceRestrictions(calls: ProductCalls) {
     },
 
     /**
-     * A person must satisfy every restriction. The list is empty if the page is open to everyone who can see its space.
-     * Throws if there is too much to read, because a part of it proves nothing.
+     * Returns the restrictions of a page and its ancestors, all of which a person must satisfy. The list is empty if
+     * the page is open to everyone who can see its space. Throws if there is too much to read, because an incomplete
+     * list can't prove access.
      */
     async fetchViewRestrictions(pageId: string): Promise<readonly ViewRestriction[]> {
       const { path } = getConfluence(['pages', pageId, 'ancestors']);
-      const parents = await readAllPages(
+      const ancestors = await readAllPages(
         calls.asApp,
         { path },
         { item: ancestor, what: 'confluence ancestors', mustBeWhole: true },
       );
-      if (parents.length > MAX_ANCESTORS) throw new PermanentError('list-too-long');
-      const all = await Promise.all([pageId, ...parents.map(({ id }) => id)].map((id) => fetchRestriction(id)));
+      if (ancestors.length > MAX_ANCESTORS) throw new PermanentError('list-too-long');
+      const all = await Promise.all([pageId, ...ancestors.map(({ id }) => id)].map((id) => fetchRestriction(id)));
       return all.filter(({ users, groups }) => users.length + groups.length > 0);
     },
   };

@@ -21,12 +21,15 @@ const MAX_SPACE_PAGES = 4;
 
 export function confluenceSpaces(calls: ProductCalls) {
   /** The key can be an alias, in which case the returned space has a different key. */
-  async function find(ask: SendRequest, by: 'id' | 'key', value: string): Promise<Space | undefined> {
-    const body = await ask(getConfluence(['spaces'], { [`${by}s`]: value }));
+  async function find(send: SendRequest, by: 'id' | 'key', value: string): Promise<Space | undefined> {
+    const body = await send(getConfluence(['spaces'], { [`${by}s`]: value }));
     if (body === undefined) return undefined;
     const { results } = readOrThrow(spaces, body, 'confluence spaces');
+    const exactMatch = results.find((result) => result[by] === value);
+    if (exactMatch !== undefined) return exactMatch;
+    // A single key that finds a space with another key is its alias. That doesn't hold for a list, such as `A,B`.
     const isOneKey = by === 'key' && /^[^,\s]+$/.test(value);
-    return results.find((each) => each[by] === value) ?? (isOneKey ? results[0] : undefined);
+    return isOneKey ? results[0] : undefined;
   }
 
   /** The spaces endpoint always exists in Confluence, so a 404 means that the site doesn't have Confluence. */
@@ -38,7 +41,7 @@ export function confluenceSpaces(calls: ProductCalls) {
     const body = await calls.asUserIfVisible(getConfluence(['spaces', spaceId, 'operations']));
     if (body === undefined) return false;
     const { operations } = readOrThrow(permitted, body, 'confluence operations');
-    return operations.some((each) => each.operation === 'administer' && each.targetType === 'space');
+    return operations.some(({ operation, targetType }) => operation === 'administer' && targetType === 'space');
   }
 
   return {

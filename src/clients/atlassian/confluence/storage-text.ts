@@ -5,6 +5,9 @@ const INLINE =
   /^(?:a|abbr|b|cite|code|del|em|i|ins|kbd|mark|q|s|small|span|strong|sub|sup|time|u|ac:link|ac:link-body|ac:plain-text-link-body|ac:emoticon|ac:inline-comment-marker|ri:[\w-]+)$/;
 /** Task ids, which readers never see. */
 const TASK_IDS = /<ac:task-(id|uuid)>[^<]*<\/ac:task-\1>/g;
+/**
+ * Matches a comment, CDATA (group 1), a tag (name and attributes in groups 2 and 3), text (group 4), or a stray `<`.
+ */
 const PARTS = /<!--[\s\S]*?-->|<!\[CDATA\[([\s\S]*?)\]\]>|<\/?([\w:-]+)((?:"[^"]*"|'[^']*'|[^"'>])*)>|([^<]+)|</g;
 /** A private-use character that marks line breaks until the text is assembled. */
 const BREAK = '\uE000';
@@ -23,7 +26,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 /**
  * Returns the text of a page in Confluence's storage format, one line per block. Link targets, mentions, files and
  * macros are added in brackets, so that a change to one of them changes the text. `formatted` adds formatting that
- * changes the meaning. The output must never change, even where it is incomplete: the text schemes hash it, so a fix
+ * changes the meaning. The output must never change, even where it is incomplete: approvals store its hash, so a fix
  * would mark running approvals as outdated.
  */
 export function storageText(storage: string, { formatted = false } = {}): string {
@@ -34,8 +37,8 @@ export function storageText(storage: string, { formatted = false } = {}): string
     .map((block) => block.trim())
     .filter((block) => block !== '')
     .join('\n')
-    .replace(JOINED, ' ')
-    .replace(EMPTY, '');
+    .replace(BREAK_AFTER_JOIN, ' ')
+    .replace(LEFTOVER_JOIN, '');
 }
 
 type Part =
@@ -52,68 +55,82 @@ function toPart([tag, cdata, element, attributes = '', words = '']: RegExpMatchA
   return { type: tag.endsWith('/>') ? 'empty' : 'start', element, attributes };
 }
 
-const plainText = (part: Part): string =>
-  part.type === 'text' ? part.text : `${INLINE.test(part.element) ? '' : BREAK}${describeAttributes(part.attributes)}`;
+function plainText(part: Part): string {
+  if (part.type === 'text') return part.text;
+  const lineBreak = INLINE.test(part.element) ? '' : BREAK;
+  return `${lineBreak}${describeAttributes(part.attributes)}`;
+}
 
-const FORMATTED = /^(?:del|s|strike|sup|sub|span)$/;
+const FORMATTING_ELEMENT = /^(?:del|s|strike|sup|sub|span)$/;
 const LIST = /^[ou]l$/;
 /**
  * A private-use character that marks the start of a list item or cell, so that its first block stays on the same line.
  */
 const JOIN = '\uE001';
-const JOINED = new RegExp(`${JOIN}\\n(?![–| ]*${JOIN})`, 'g');
-const EMPTY = new RegExp(JOIN, 'g');
+/** The line break after the prefix of an item or cell, as in `<li><p>`, unless the next line begins another one. */
+const BREAK_AFTER_JOIN = new RegExp(`${JOIN}\\n(?![–| ]*${JOIN})`, 'g');
+const LEFTOVER_JOIN = new RegExp(JOIN, 'g');
 
-/** Collects the text inside an open element. The formatting is applied when the element closes. */
+/**
+ * Collects the text inside an open formatting element, such as `<sup>`. Frames form a stack through `outer`. When the
+ * element closes, its text is formatted and appended to the outer frame.
+ */
 type Frame = {
   readonly element: string;
   readonly formatting?: MeaningfulFormatting | undefined;
   readonly text: string;
   readonly outer?: Frame;
 };
-type ParserState = { readonly frame: Frame; readonly depth: number };
+type ParserState = { readonly frame: Frame; readonly listDepth: number };
 
 function formattedText(parts: Iterable<Part>): string {
-  let state: ParserState = { frame: { element: '', text: '' }, depth: 0 };
+  let state: ParserState = { frame: { element: '', text: '' }, listDepth: 0 };
   for (const part of parts) state = withPart(state, part);
   let { frame } = state;
+  // Elements that were never closed must not lose their text.
   while (frame.outer !== undefined) frame = closeFrame(frame, frame.element);
   return frame.text;
 }
 
-function withPart({ frame, depth }: ParserState, part: Part): ParserState {
+function withPart({ frame, listDepth }: ParserState, part: Part): ParserState {
   const text = plainText(part);
-  if (part.type === 'text' || part.type === 'empty') return { frame: write(frame, text), depth };
+  if (part.type === 'text' || part.type === 'empty') return { frame: append(frame, text), listDepth };
   const { type, element, attributes } = part;
-  const change = LIST.test(element) ? 1 : 0;
-  if (type === 'end') return { frame: write(closeFrame(frame, element), text), depth: depth - change };
-  const outer = write(frame, text + startOf(element, depth));
+  const depthChange = LIST.test(element) ? 1 : 0;
+  if (type === 'end') return { frame: append(closeFrame(frame, element), text), listDepth: listDepth - depthChange };
+  const outer = append(frame, text + prefixOf(element, listDepth));
+  if (!FORMATTING_ELEMENT.test(element)) return { frame: outer, listDepth: listDepth + depthChange };
   const inner = { element, text: '', formatting: formattingOf(element, attributes), outer };
-  return { frame: FORMATTED.test(element) ? inner : outer, depth: depth + change };
+  return { frame: inner, listDepth: listDepth + depthChange };
 }
 
-const write = (frame: Frame, text: string): Frame => ({ ...frame, text: frame.text + text });
+const append = (frame: Frame, text: string): Frame => ({ ...frame, text: frame.text + text });
 
+/** Ignores an end tag that doesn't match the innermost frame. */
 function closeFrame(frame: Frame, element: string): Frame {
   const { outer, formatting, text } = frame;
   if (outer === undefined || frame.element !== element) return frame;
-  return write(outer, formatting === undefined ? text : withFormatting(text, formatting));
+  return append(outer, formatting === undefined ? text : withFormatting(text, formatting));
 }
 
-function startOf(element: string, depth: number): string {
-  if (element === 'li') return `${ITEM.repeat(Math.max(1, depth)).trimEnd()}${JOIN}`;
+function prefixOf(element: string, listDepth: number): string {
+  if (element === 'li') return `${ITEM.repeat(Math.max(1, listDepth)).trimEnd()}${JOIN}`;
   return element === 'td' || element === 'th' ? `${CELL.trimEnd()}${JOIN}` : '';
 }
 
 function formattingOf(element: string, attributes: string): MeaningfulFormatting | undefined {
   if (element === 'sup') return 'raised';
   if (element === 'sub') return 'lowered';
-  return element !== 'span' || attributes.includes('line-through') ? 'struck-out' : undefined;
+  if (element === 'span') return attributes.includes('line-through') ? 'struck-out' : undefined;
+  // The remaining formatting elements are `del`, `s` and `strike`.
+  return 'struck-out';
 }
 
 function describeAttributes(attributes: string): string {
-  const told = [...attributes.matchAll(ATTRIBUTE)].filter(([, name = '']) => MEANINGFUL_ATTRIBUTES.test(name));
-  return told.map(([, , double, single]) => `[${decodeEntities(double ?? single ?? '')}] `).join('');
+  const meaningful = [...attributes.matchAll(ATTRIBUTE)].filter(([, name = '']) => MEANINGFUL_ATTRIBUTES.test(name));
+  return meaningful
+    .map(([, , doubleQuoted, singleQuoted]) => `[${decodeEntities(doubleQuoted ?? singleQuoted ?? '')}] `)
+    .join('');
 }
 
 const decodeEntities = (text: string): string =>

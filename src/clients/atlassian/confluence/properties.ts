@@ -1,0 +1,54 @@
+import * as z from 'zod/mini';
+import type { ProductApi, ProductRequest } from '../../../base/ports';
+import { readOrThrow } from '../../../base/shared/parse';
+import { type ProductCalls, throwIfFailed } from '../calls';
+
+const properties = z.object({
+  results: z.array(
+    z.object({ id: z.string(), key: z.string(), value: z.unknown(), version: z.object({ number: z.number() }) }),
+  ),
+});
+
+const MAX_ATTEMPTS = 3;
+/** According to the docs, a concurrent write returns 400, but Confluence actually returns 409. */
+const CONFLICT_STATUSES = [400, 409];
+
+/** Page properties are versioned, so each write must specify the next version number. */
+export function confluenceProperties(calls: ProductCalls, { asApp }: Pick<ProductApi, 'asApp'>) {
+  const pathTo = (pageId: string, ...rest: readonly string[]) => [
+    ...['wiki', 'api', 'v2', 'pages', pageId, 'properties'],
+    ...rest,
+  ];
+
+  async function fetchProperty(pageId: string, key: string) {
+    const body = await calls.asApp({ method: 'GET', path: pathTo(pageId), query: [['key', key]] });
+    return readOrThrow(properties, body, 'confluence properties').results.find((property) => property.key === key);
+  }
+
+  /** Undefined if the property has this value already. */
+  async function prepareWrite(pageId: string, key: string, value: unknown): Promise<ProductRequest | undefined> {
+    const existing = await fetchProperty(pageId, key);
+    if (existing !== undefined && JSON.stringify(existing.value) === JSON.stringify(value)) return undefined;
+    if (existing === undefined) return { method: 'POST', path: pathTo(pageId), body: { key, value } };
+    const version = { number: existing.version.number + 1 };
+    return { method: 'PUT', path: pathTo(pageId, existing.id), body: { key, value, version } };
+  }
+
+  return {
+    async fetchPageProperty(pageId: string, key: string): Promise<unknown> {
+      return (await fetchProperty(pageId, key))?.value;
+    },
+
+    /** Overwrites any concurrent write, so the caller must be sure that its value is the newest. */
+    async setPageProperty(pageId: string, key: string, value: unknown): Promise<void> {
+      for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt += 1) {
+        const request = await prepareWrite(pageId, key, value);
+        if (request === undefined) return;
+        const response = await asApp(request);
+        if (CONFLICT_STATUSES.includes(response.status) && attempt < MAX_ATTEMPTS) continue;
+        throwIfFailed(response, 'confluence', 'property');
+        return;
+      }
+    },
+  };
+}
