@@ -1,12 +1,14 @@
 import type { ProductApi } from '../../../base/ports';
 import { createCalls } from '../calls';
+import { jiraComments } from './comments';
+import { jiraGroups } from './groups';
 import { jiraLists } from './lists';
 import { jiraNames } from './names';
-import { jiraGroups, jiraPeople } from './people';
+import { jiraPeople } from './people';
 import { jiraPickers } from './pickers';
 import { jiraProbes } from './probes';
 import { jiraRouting } from './routing';
-import { jiraComments, jiraWorkItemEdits } from './work-item-edits';
+import { jiraWorkItemEdits } from './work-item-edits';
 import { jiraWorkItems } from './work-items';
 
 /** Every call that Baton makes to Jira. https://developer.atlassian.com/cloud/jira/platform/rest/v3/ */

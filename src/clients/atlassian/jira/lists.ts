@@ -12,7 +12,7 @@ const projectPage = z.object({
   values: z.array(z.object({ id: z.string(), key: z.string(), name: z.string(), simplified: z.optional(z.boolean()) })),
   isLast: z._default(z.boolean(), true),
 });
-const managed = z.object({ simplified: z.optional(z.boolean()) });
+const managementType = z.object({ simplified: z.optional(z.boolean()) });
 const scheme = z.object({
   permissions: z._default(
     z.array(z.object({ permission: z.optional(z.string()), holder: z.optional(z.object({ type: z.string() })) })),
@@ -37,6 +37,8 @@ type CountRequest = {
  */
 export type WorkItemCount = { readonly count: number; readonly missing: readonly string[] };
 
+type CountAttempt = { readonly count: number } | { readonly rejectedIds: readonly string[] };
+
 const PAGE_SIZE = 100;
 const COUNT_ATTEMPTS = 3;
 /** Permission holder types that are the same for every work item, unlike the reporter or a user field. */
@@ -54,17 +56,18 @@ const toJql = ({ projectKeys, isUnrestricted }: CountRequest, ids: readonly stri
 /** The calls behind lists that cover many work items and projects. */
 export function jiraLists(calls: ProductCalls) {
   /** If Jira rejects the query, returns the IDs in the error. The messages are localized, but the numbers aren't. */
-  async function count(request: CountRequest, ids: readonly string[]): Promise<number | readonly string[]> {
-    if (ids.length === 0) return 0;
+  async function tryToCount(request: CountRequest, ids: readonly string[]): Promise<CountAttempt> {
+    if (ids.length === 0) return { count: 0 };
     try {
       const body = await calls[request.as](postJira(['search', 'approximate-count'], { jql: toJql(request, ids) }));
-      const found = readOrThrow(counted, body, 'jira count').count;
-      if (found === 0) await throwIfInvalid(calls[request.as], toJql(request, ids));
-      return found;
+      const matchCount = readOrThrow(counted, body, 'jira count').count;
+      // Jira can also answer an invalid query with zero. This turns that into the 400 that is handled below.
+      if (matchCount === 0) await throwIfInvalid(calls[request.as], toJql(request, ids));
+      return { count: matchCount };
     } catch (error) {
       if (!(error instanceof PermanentError && error.code === 'jira-400')) throw error;
       const numbers = new Set<string>(error.explanation?.match(/\b\d+\b/g));
-      return ids.filter((id) => numbers.has(id));
+      return { rejectedIds: ids.filter((id) => numbers.has(id)) };
     }
   }
 
@@ -76,13 +79,13 @@ export function jiraLists(calls: ProductCalls) {
     async countWorkItems(request: CountRequest): Promise<WorkItemCount | undefined> {
       const missing: string[] = [];
       for (let attempt = 0; attempt < COUNT_ATTEMPTS; attempt += 1) {
-        const answer = await count(
+        const answer = await tryToCount(
           request,
           request.ids.filter((id) => !missing.includes(id)),
         );
-        if (typeof answer === 'number') return { count: answer, missing };
-        if (answer.length === 0) break;
-        missing.push(...answer);
+        if ('count' in answer) return { count: answer.count, missing };
+        if (answer.rejectedIds.length === 0) break;
+        missing.push(...answer.rejectedIds);
       }
       return undefined;
     },
@@ -97,24 +100,29 @@ export function jiraLists(calls: ProductCalls) {
     },
 
     /**
-     * Whether everyone who can browse the project can see all its work items that have no security level. False if
-     * Baton can't read the permission scheme, and for a team-managed project, which restricts work items in other ways.
-     * A project's management type never changes, so passing `listed` saves a request. With `withCustomers`, it is also
-     * false for a project with a portal, in case Jira lists a customer among those who can browse it.
+     * Whether everyone who can browse the project can see all its work items that have no security level. That is so if
+     * the permission goes to groups or roles, for example, but not if it goes to each work item's reporter. False if
+     * Baton can't read the permission scheme. Passing the project's entry from `listProjects` saves a request.
      */
     async isBrowsedAsWhole(
       projectKey: string,
       listed?: Pick<ListedProject, 'simplified'>,
       { withCustomers }: AccountKinds = {},
     ): Promise<boolean> {
-      const read = (request: ProductRequest) =>
+      const fetchUnlessRefused = (request: ProductRequest) =>
         calls.asAppUnless(({ status }) => status >= 400 && status <= 404, request);
       const simplified =
-        listed?.simplified ?? managed.safeParse(await read(getJira(['project', projectKey]))).data?.simplified;
+        listed?.simplified ??
+        managementType.safeParse(await fetchUnlessRefused(getJira(['project', projectKey]))).data?.simplified;
+      // `simplified` is Jira's word for a team-managed project, which restricts work items in other ways.
       if (simplified !== false) return false;
-      const body = await read(getJira(['project', projectKey, 'permissionscheme'], { expand: 'permissions' }));
+      const body = await fetchUnlessRefused(
+        getJira(['project', projectKey, 'permissionscheme'], { expand: 'permissions' }),
+      );
       const grants =
         scheme.safeParse(body).data?.permissions.filter(({ permission }) => permission === 'BROWSE_PROJECTS') ?? [];
+      // The portal's grant matters only if the caller asks about customers too: Jira may list one among those who can
+      // browse the project, although they see only their own requests.
       const holders = grants
         .map(({ holder }) => holder?.type ?? '')
         .filter((type) => withCustomers || type !== PORTAL_HOLDER);

@@ -4,6 +4,11 @@ import { type AccountId, isFormer, toAccountId } from '../../../base/shared/bran
 import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls, postJira } from '../calls';
 
+/**
+ * Reads accounts and their permissions. When Baton erases a closed account, it replaces the ID with a placeholder,
+ * which `isFormer` recognizes. Jira doesn't know such IDs, so they are answered here without a request.
+ */
+
 const email = z.object({ accountId: z.string(), email: z.nullish(z.string()) });
 /** Jira documents a single object but returns a list. */
 const emails = z.union([
@@ -29,24 +34,27 @@ const permissions = z.object({ permissions: z.record(z.string(), z.object({ have
 /** Returns the permissions granted in a `mypermissions` response, or none if Jira refused the request. */
 export function grantedIn(body: unknown): readonly string[] {
   if (body === undefined) return [];
-  const asked = readOrThrow(permissions, body, 'jira permissions').permissions;
-  return Object.keys(asked).filter((key) => asked[key]?.havePermission);
+  const byKey = readOrThrow(permissions, body, 'jira permissions').permissions;
+  return Object.keys(byKey).filter((key) => byKey[key]?.havePermission);
 }
 
 /**
- * Calls `onNoAdmin` whenever Jira says that the current person is no admin, whatever the question was for. A failed or
- * refused request says nothing.
+ * Wraps Jira's API, and calls `onNoAdmin` whenever a `mypermissions` response shows that the current person is not a
+ * Jira admin, whichever feature asked. A failed or refused request doesn't count.
  */
 export const reportingNoAdmin = (api: ProductApi, onNoAdmin: () => Promise<void>): ProductApi => ({
   asApp: (request) => api.asApp(request),
   async asUser(request) {
     const response = await api.asUser(request);
-    const isAnswer = request.path.at(-1) === 'mypermissions' && response.status === 200;
-    if (isAnswer && permissions.safeParse(response.body).data?.permissions.ADMINISTER?.havePermission === false)
-      await onNoAdmin();
+    if (deniesAdmin(request, response)) await onNoAdmin();
     return response;
   },
 });
+
+function deniesAdmin({ path }: ProductRequest, { status, body }: ProductResponse): boolean {
+  if (path.at(-1) !== 'mypermissions' || status !== 200) return false;
+  return permissions.safeParse(body).data?.permissions.ADMINISTER?.havePermission === false;
+}
 
 /** Builds the `mypermissions` query for one project. */
 export const inProject = (idOrKey: string): Readonly<Record<string, string>> =>
@@ -67,7 +75,10 @@ export type ProjectPermission = (typeof SPACE_PERMISSIONS)[number];
 /** Jira Service Management customers see only the portal, so they can't open work items or pages. */
 const NOT_MEMBERS = ['app', 'customer'];
 
-/** Customers count only for a caller that needs no access from them, as for a requester or an outsider. */
+/**
+ * Customer accounts are normally left out. Set `withCustomers` if the person doesn't have to open the work item or
+ * page, such as a requester.
+ */
 export type AccountKinds = { readonly withCustomers?: boolean };
 
 /** Jira returns 400 if the app is not approved to read emails, and 503 if the feature is not enabled. */
@@ -79,7 +90,7 @@ const MAX_BULK_ACCOUNTS = 50;
 const MAX_RESULTS = 20;
 
 export function jiraPeople(calls: ProductCalls) {
-  function bulk(path: readonly string[], ids: readonly AccountId[]): ProductRequest {
+  function bulkRequest(path: readonly string[], ids: readonly AccountId[]): ProductRequest {
     if (ids.length > MAX_BULK_ACCOUNTS)
       throw new RangeError(`at most ${MAX_BULK_ACCOUNTS} people in one lookup, not ${ids.length}`);
     const { query = [], ...request } = getJira(path, { maxResults: MAX_BULK_ACCOUNTS });
@@ -98,17 +109,17 @@ export function jiraPeople(calls: ProductCalls) {
       .map(({ accountId, displayName }) => ({ accountId, name: displayName }));
   }
 
-  async function isReader(of: Readonly<Record<string, string>>, accountId: AccountId): Promise<boolean | undefined> {
+  async function isReader(where: Readonly<Record<string, string>>, accountId: AccountId): Promise<boolean | undefined> {
     if (isFormer(accountId)) return false;
-    const body = await calls.asAppIfFound(getJira(['user', 'viewissue', 'search'], { ...of, accountId }));
+    const body = await calls.asAppIfFound(getJira(['user', 'viewissue', 'search'], { ...where, accountId }));
     if (body === undefined) return undefined;
     return readOrThrow(z.array(user), body, 'jira readers').some(
-      (each) => each.accountId === accountId && each.active !== false,
+      (reader) => reader.accountId === accountId && reader.active !== false,
     );
   }
 
   /** Whether the current person has a permission. */
-  async function has(permission: string, where: Readonly<Record<string, string>> = {}): Promise<boolean> {
+  async function hasPermission(permission: string, where: Readonly<Record<string, string>> = {}): Promise<boolean> {
     const body = await calls.asUserIfVisible(getJira(['mypermissions'], { permissions: permission, ...where }));
     return grantedIn(body).includes(permission);
   }
@@ -120,10 +131,10 @@ export function jiraPeople(calls: ProductCalls) {
      */
     async fetchEmails(ids: readonly AccountId[]): Promise<ReadonlyMap<string, string> | undefined> {
       if (ids.every(isFormer)) return new Map();
-      const body = await calls.asAppUnless(refusesEmails, bulk(['user', 'email', 'bulk'], ids));
+      const body = await calls.asAppUnless(refusesEmails, bulkRequest(['user', 'email', 'bulk'], ids));
       if (body === undefined) return undefined;
       const found = readOrThrow(emails, body, 'jira email addresses');
-      return new Map(found.flatMap((each) => (each.email ? [[each.accountId, each.email]] : [])));
+      return new Map(found.flatMap((entry) => (entry.email ? [[entry.accountId, entry.email]] : [])));
     },
 
     /** The account that Baton itself acts as. */
@@ -135,16 +146,16 @@ export function jiraPeople(calls: ProductCalls) {
     async fetchProfiles(ids: readonly AccountId[]) {
       const former = ids.filter(isFormer).map((accountId) => ({ accountId, name: 'Former user', active: false }));
       if (former.length === ids.length) return former;
-      const body = await calls.asApp(bulk(['user', 'bulk'], ids));
+      const body = await calls.asApp(bulkRequest(['user', 'bulk'], ids));
       const { values } = readOrThrow(z.object({ values: z.array(user) }), body, 'jira users');
-      const known = values.map(({ accountId, displayName, active, accountType, timeZone }) => ({
+      const profiles = values.map(({ accountId, displayName, active, accountType, timeZone }) => ({
         accountId,
         name: displayName,
         timeZone: timeZone ?? undefined,
         active: active === true && !NOT_MEMBERS.includes(accountType),
         isCustomer: (active === true && accountType === 'customer') || undefined,
       }));
-      return [...known, ...former];
+      return [...profiles, ...former];
     },
 
     /** Whether Baton has "Browse users and groups". Without it, searches for people find no one. */
@@ -167,7 +178,7 @@ export function jiraPeople(calls: ProductCalls) {
       const request = getJira(['user'], { accountId, expand: 'applicationRoles' });
       const body = await calls.asAppUnless(({ status }) => status === 403 || status === 404, request);
       const roles = licensed.safeParse(body).data?.applicationRoles;
-      return roles && roles.size > 0;
+      return roles === undefined ? undefined : roles.size > 0;
     },
 
     findPeople: (text: string) => search(text, 'asUser'),
@@ -185,13 +196,13 @@ export function jiraPeople(calls: ProductCalls) {
       const permissions = 'ADMINISTER,ADMINISTER_PROJECTS,ASSIGN_ISSUES';
       const granted = grantedIn(await calls.asUserIfVisible(getJira(['mypermissions'], { permissions, issueId })));
       return {
-        isAdmin: granted.some((each) => each.startsWith('ADMINISTER')),
+        isAdmin: granted.some((permission) => permission.startsWith('ADMINISTER')),
         mayAssign: granted.includes('ASSIGN_ISSUES'),
       };
     },
     /**
-     * Works only if the current person is an admin or is checking themselves. Jira never allows the app itself to
-     * check.
+     * Whether the given account is a Jira admin. Works only if the current person is an admin or is checking
+     * themselves. Jira never allows the app itself to check.
      */
     async isOtherAdmin(accountId: AccountId): Promise<boolean> {
       if (isFormer(accountId)) return false;
@@ -205,7 +216,7 @@ export function jiraPeople(calls: ProductCalls) {
     async fetchProjectPermissions(projectId: string): Promise<readonly ProjectPermission[]> {
       const request = getJira(['mypermissions'], { permissions: SPACE_PERMISSIONS.join(','), projectId });
       const granted = grantedIn(await calls.asUserIfVisible(request));
-      return SPACE_PERMISSIONS.filter((each) => granted.includes(each));
+      return SPACE_PERMISSIONS.filter((permission) => granted.includes(permission));
     },
 
     /** The projects that the current person administers, among at most 1,000 IDs. */
@@ -216,75 +227,9 @@ export function jiraPeople(calls: ProductCalls) {
       return granted.flatMap(({ projects }) => projects.map(String));
     },
 
-    isAdmin: () => has('ADMINISTER'),
+    isAdmin: () => hasPermission('ADMINISTER'),
     /** If no project is given, checks whether the person administers any project. */
-    isProjectAdmin: (idOrKey?: string) => has('ADMINISTER_PROJECTS', idOrKey === undefined ? {} : inProject(idOrKey)),
-  };
-}
-
-const memberPage = z.object({
-  values: z.array(z.object({ accountId: z.string() })),
-  total: z._default(z.number(), 0),
-  isLast: z._default(z.boolean(), true),
-});
-const role = z.object({
-  actors: z._default(
-    z.array(
-      z.object({
-        actorUser: z.optional(z.object({ accountId: z.string() })),
-        actorGroup: z.optional(z.object({ groupId: z.string() })),
-      }),
-    ),
-    [],
-  ),
-});
-
-/** Jira's maximum. */
-const PAGE_SIZE = 50;
-
-export function jiraGroups(calls: ProductCalls) {
-  async function fetchMemberPage(groupId: string, startAt: number) {
-    const body = await calls.asAppIfFound(
-      getJira(['group', 'member'], { groupId, includeInactiveUsers: 'true', startAt, maxResults: PAGE_SIZE }),
-    );
-    return readOrThrow(memberPage, body ?? { values: [] }, 'jira group members');
-  }
-
-  return {
-    /** Includes deactivated members. Undefined if there are more than `limit`. A missing group has no members. */
-    async fetchGroupMembers(groupId: string, limit: number): Promise<readonly AccountId[] | undefined> {
-      const members: AccountId[] = [];
-      for (;;) {
-        const { values, total, isLast } = await fetchMemberPage(groupId, members.length);
-        members.push(...values.map(({ accountId }) => toAccountId(accountId)));
-        if (Math.max(total, members.length) > limit) return undefined;
-        if (isLast || values.length === 0) return members;
-      }
-    },
-
-    /** Returns the ids of a person's groups. Confluence uses the same ids. */
-    async fetchUserGroups(accountId: AccountId): Promise<readonly string[]> {
-      if (isFormer(accountId)) return [];
-      const body = await calls.asApp(getJira(['user', 'groups'], { accountId }));
-      return readOrThrow(z.array(z.object({ groupId: z.string() })), body, 'jira groups of a user').map(
-        ({ groupId }) => groupId,
-      );
-    },
-
-    /** Throws on a 404, which Jira returns both for a missing role and for one that Baton may not see. */
-    async fetchRoleActors(
-      project: string,
-      roleId: string,
-    ): Promise<{ readonly users: readonly AccountId[]; readonly groups: readonly string[] }> {
-      const { actors } = readOrThrow(
-        role,
-        await calls.asApp(getJira(['project', project, 'role', roleId])),
-        'jira role',
-      );
-      return {
-        users: actors.flatMap(({ actorUser }) => (actorUser === undefined ? [] : [toAccountId(actorUser.accountId)])),
-        groups: actors.flatMap(({ actorGroup }) => (actorGroup === undefined ? [] : [actorGroup.groupId])),
-      };
-    },
+    isProjectAdmin: (idOrKey?: string) =>
+      hasPermission('ADMINISTER_PROJECTS', idOrKey === undefined ? {} : inProject(idOrKey)),
   };
 }

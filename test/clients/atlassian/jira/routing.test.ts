@@ -27,7 +27,7 @@ describe('an empty result', () => {
     },
   );
 
-  it('is believed if the query is valid', async () => {
+  it('is returned as empty if the query is valid', async () => {
     expect((await search('labels = unused')).items).toEqual([]);
   });
 

@@ -1,0 +1,71 @@
+import * as z from 'zod/mini';
+import { type AccountId, isFormer, toAccountId } from '../../../base/shared/brand';
+import { readOrThrow } from '../../../base/shared/parse';
+import { getJira, type ProductCalls } from '../calls';
+
+const memberPage = z.object({
+  values: z.array(z.object({ accountId: z.string() })),
+  total: z._default(z.number(), 0),
+  isLast: z._default(z.boolean(), true),
+});
+const role = z.object({
+  actors: z._default(
+    z.array(
+      z.object({
+        actorUser: z.optional(z.object({ accountId: z.string() })),
+        actorGroup: z.optional(z.object({ groupId: z.string() })),
+      }),
+    ),
+    [],
+  ),
+});
+
+/** Jira's maximum. */
+const PAGE_SIZE = 50;
+
+export function jiraGroups(calls: ProductCalls) {
+  async function fetchMemberPage(groupId: string, startAt: number) {
+    const body = await calls.asAppIfFound(
+      getJira(['group', 'member'], { groupId, includeInactiveUsers: 'true', startAt, maxResults: PAGE_SIZE }),
+    );
+    return readOrThrow(memberPage, body ?? { values: [] }, 'jira group members');
+  }
+
+  return {
+    /** Includes deactivated members. Undefined if there are more than `limit`. A missing group has no members. */
+    async fetchGroupMembers(groupId: string, limit: number): Promise<readonly AccountId[] | undefined> {
+      const members: AccountId[] = [];
+      for (;;) {
+        const { values, total, isLast } = await fetchMemberPage(groupId, members.length);
+        members.push(...values.map(({ accountId }) => toAccountId(accountId)));
+        if (Math.max(total, members.length) > limit) return undefined;
+        if (isLast || values.length === 0) return members;
+      }
+    },
+
+    /** Returns the ids of a person's groups. Confluence uses the same ids. */
+    async fetchUserGroups(accountId: AccountId): Promise<readonly string[]> {
+      if (isFormer(accountId)) return [];
+      const body = await calls.asApp(getJira(['user', 'groups'], { accountId }));
+      return readOrThrow(z.array(z.object({ groupId: z.string() })), body, 'jira groups of a user').map(
+        ({ groupId }) => groupId,
+      );
+    },
+
+    /** Throws on a 404, which Jira returns both for a missing role and for one that Baton may not see. */
+    async fetchRoleActors(
+      project: string,
+      roleId: string,
+    ): Promise<{ readonly users: readonly AccountId[]; readonly groups: readonly string[] }> {
+      const { actors } = readOrThrow(
+        role,
+        await calls.asApp(getJira(['project', project, 'role', roleId])),
+        'jira role',
+      );
+      return {
+        users: actors.flatMap(({ actorUser }) => (actorUser === undefined ? [] : [toAccountId(actorUser.accountId)])),
+        groups: actors.flatMap(({ actorGroup }) => (actorGroup === undefined ? [] : [actorGroup.groupId])),
+      };
+    },
+  };
+}
