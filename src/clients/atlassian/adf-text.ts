@@ -20,45 +20,45 @@ export const isAdf = (value: unknown): boolean => {
 };
 
 /**
- * Returns the text of a document, one line per block, with link targets, mentions and file names. `formatted` adds
- * formatting that changes the meaning. The output must never change: the text schemes hash it, and saved conditions
- * test it.
+ * Returns the text of an Atlassian Document Format (ADF) document, one line per block, with link targets, mentions and
+ * file names. `formatted` adds formatting that changes the meaning. The output must never change: approvals store
+ * hashes of it to detect edits, and saved conditions test it.
  */
 export function adfText(document: unknown, { formatted = false } = {}): string {
-  const root = toNode(document, formatted ? 0 : undefined);
+  const root = toNode(document, 0);
   // Children come after their parents in this list, so processing it in reverse avoids recursion.
   const nodes = [root];
   for (const { value, depth, children } of nodes) {
-    const inner = depth !== undefined && value.type === 'listItem' ? depth + 1 : depth;
-    for (const each of Array.isArray(value.content) ? value.content : []) {
-      const child = toNode(each, inner);
+    const childDepth = value.type === 'listItem' ? depth + 1 : depth;
+    for (const childValue of Array.isArray(value.content) ? value.content : []) {
+      const child = toNode(childValue, childDepth);
       children.push(child);
       nodes.push(child);
     }
   }
-  for (const node of nodes.toReversed()) node.text = textOf(node);
+  for (const node of nodes.toReversed()) node.text = textOf(node, formatted);
   return root.text.trim();
 }
 
-/** `depth` is the number of lists that enclose the node. If it is undefined, formatting is omitted. */
-type Node = { value: Readonly<Record<string, unknown>>; depth: number | undefined; children: Node[]; text: string };
+/** `depth` is the number of lists that enclose the node. */
+type Node = { value: Readonly<Record<string, unknown>>; depth: number; children: Node[]; text: string };
 
-const toNode = (value: unknown, depth: Node['depth']): Node => ({
+const toNode = (value: unknown, depth: number): Node => ({
   value: asRecord(value),
   depth,
   children: [],
   text: '',
 });
 
-function textOf({ value: { type, text, content, marks, attrs }, depth, children }: Node): string {
+function textOf({ value: { type, text, content, marks, attrs }, depth, children }: Node, formatted: boolean): string {
   if (type === 'hardBreak') return '\n';
-  if (typeof text === 'string') return `${depth === undefined ? text : formattedText(text, marks)}${linkOf(marks)}`;
+  if (typeof text === 'string') return `${formatted ? formattedText(text, marks) : text}${linkOf(marks)}`;
   if (Array.isArray(content))
-    return depth === undefined ? joinNodes(children) : blockOf(type, joinNodes(children), depth);
+    return formatted ? withBlockPrefix(type, joinNodes(children), depth) : joinNodes(children);
   return type === 'paragraph' ? '' : describeAttributes(asRecord(attrs));
 }
 
-function blockOf(type: unknown, text: string, depth: number): string {
+function withBlockPrefix(type: unknown, text: string, depth: number): string {
   if (type === 'listItem') return `${ITEM.repeat(depth + 1)}${text}`.trimEnd();
   return type === 'tableCell' || type === 'tableHeader' ? `${CELL}${text}`.trimEnd() : text;
 }
@@ -69,6 +69,7 @@ const formattedText = (text: string, marks: unknown) =>
     .flatMap(({ type, attrs }) => FORMATTING.get(`${type}${asRecord(attrs).type ?? ''}`) ?? [])
     .reduce(withFormatting, text);
 
+/** Keyed by a mark's type followed by its `attrs.type`. For example, superscript is `subsup` with `sup`. */
 const FORMATTING = new Map<string, MeaningfulFormatting>([
   ['strike', 'struck-out'],
   ['subsupsup', 'raised'],
@@ -83,8 +84,8 @@ const joinNodes = (nodes: readonly Node[]): string =>
   );
 
 function linkOf(marks: unknown): string {
-  const found = (Array.isArray(marks) ? marks : []).map(asRecord).find(({ type }) => type === 'link');
-  const { href } = asRecord(found?.attrs);
+  const linkMark = (Array.isArray(marks) ? marks : []).map(asRecord).find(({ type }) => type === 'link');
+  const { href } = asRecord(linkMark?.attrs);
   return typeof href === 'string' ? ` [${href}]` : '';
 }
 
@@ -93,10 +94,10 @@ function linkOf(marks: unknown): string {
  * attributes if none is.
  */
 function describeAttributes(attrs: Readonly<Record<string, unknown>>): string {
-  const named = ['text', 'url', 'shortName', 'timestamp', 'id']
+  const label = ['text', 'url', 'shortName', 'timestamp', 'id']
     .map((name) => attrs[name])
-    .find((each) => each !== undefined);
-  if (typeof named === 'string' && named !== '') return named;
+    .find((value) => value !== undefined);
+  if (typeof label === 'string' && label !== '') return label;
   const { localId: _, ...rest } = attrs;
   return Object.keys(rest).length === 0 ? '' : JSON.stringify(rest);
 }

@@ -52,18 +52,19 @@ export function createCalls(product: Product, api: ProductApi) {
         throw cause instanceof NotSentError ? cause : new UnknownOutcomeError(`${what} unanswered`, { cause });
       });
       if (response.status >= 500) throw new UnknownOutcomeError(`${what} ${response.status}`);
-      bodyOf(response, request);
+      throwIfFailed(response, product, resourceOf(request));
     },
   };
 }
 
 type Query = Readonly<Record<string, string | number | readonly string[] | undefined>>;
 
+/** A list repeats its parameter, as in `id=1&id=2`. An undefined value is left out. */
 const get = (path: readonly string[], query: Query): ProductRequest => ({
   method: 'GET',
   path,
   query: Object.entries(query).flatMap(([name, value]) =>
-    [value ?? []].flat().map((each) => [name, String(each)] as const),
+    [value ?? []].flat().map((item) => [name, String(item)] as const),
   ),
 });
 
@@ -105,8 +106,7 @@ export function throwIfFailed(response: ProductResponse, product: Product, what:
 /** Jira lists general messages and one for each field. Confluence has a `message` in v1, and titled errors in v2. */
 function messagesIn(body: unknown): readonly string[] {
   const { errorMessages, errors, message } = Object(body);
-  const details = Object.values(errors ?? {}).map((each) => Object(each).detail ?? Object(each).title ?? each);
-  return [errorMessages, typeof errors === 'object' ? details : [], message]
-    .flat()
-    .filter((each) => typeof each === 'string');
+  const errorList = typeof errors === 'object' ? Object.values(errors ?? {}) : [];
+  const details = errorList.map((error) => Object(error).detail ?? Object(error).title ?? error);
+  return [errorMessages, details, message].flat().filter((text) => typeof text === 'string');
 }

@@ -2,6 +2,7 @@ import { inChunks, inParallel } from '../../base/shared/parallel';
 
 /** Finding this few matches by halving would cost about as much as reading them. */
 const FEW = 6;
+const ONE_AT_A_TIME = 1;
 
 /**
  * Returns the items that are proven to match a search, by halving a group until `count` finds all of it. A count costs
@@ -9,12 +10,14 @@ const FEW = 6;
  */
 export async function confirmByCounts<Item>(
   items: readonly Item[],
-  count: (some: readonly Item[]) => Promise<number | undefined>,
+  count: (group: readonly Item[]) => Promise<number | undefined>,
 ): Promise<readonly Item[]> {
   if (items.length === 0) return [];
-  const found = await count(items);
-  if (found === items.length) return items;
-  if (Math.min(found ?? items.length, items.length) <= FEW) return [];
+  const matchCount = await count(items);
+  if (matchCount === items.length) return items;
+  // Without a count, any of the items may match.
+  const possibleMatches = Math.min(matchCount ?? items.length, items.length);
+  if (possibleMatches <= FEW) return [];
   const halves = inChunks(Math.ceil(items.length / 2), items);
-  return (await inParallel(1, halves, (half) => confirmByCounts(half, count))).flat();
+  return (await inParallel(ONE_AT_A_TIME, halves, (half) => confirmByCounts(half, count))).flat();
 }

@@ -4,6 +4,8 @@ import { asRecord } from '../../base/shared/parse';
 /** The points that all sites share each hour, unless Atlassian grants the app a quota for each site. */
 export const SHARED_QUOTA = 65_000;
 
+/** The price of the request itself. */
+const BASE_POINTS = 1;
 /** The price of each work item, space or page in a response. */
 const OBJECT = 1;
 /** The price of each user, group or permission in a response. */
@@ -15,37 +17,42 @@ const listIn = (body: unknown, member?: string): readonly unknown[] => {
   const list = member === undefined ? body : asRecord(body)[member];
   return Array.isArray(list) ? list : [];
 };
-const each =
+/** Charges `points` for each item of a list, which is the named member of the body, or else the body itself. */
+const perItem =
   (points: number, member?: string): Price =>
   (body) =>
     points * listIn(body, member).length;
 
-const restrictedTo: Price = (body) =>
+const priceOfRestrictions: Price = (body) =>
   listIn(body, 'results')
     .flatMap((result) => Object.values(asRecord(asRecord(result).restrictions)))
-    .reduce<number>((points, listed) => points + each(IDENTITY, 'results')(listed), 0);
+    .reduce<number>((points, listed) => points + perItem(IDENTITY, 'results')(listed), 0);
 
-const granted: Price = (body) => each(IDENTITY, 'globalPermissions')(body) + each(IDENTITY, 'projectPermissions')(body);
+const priceOfGrants: Price = (body) =>
+  perItem(IDENTITY, 'globalPermissions')(body) + perItem(IDENTITY, 'projectPermissions')(body);
 
-/** The reads that return priced objects, by method and path. Any other request, and every write, costs only the base. */
+/** The reads that return priced objects, by method and path. Any other request costs only `BASE_POINTS`. */
 const READS: readonly (readonly [RegExp, Price])[] = [
   [
     /^GET (myself|user|user\/current|project\/[^/]+\/permissionscheme)$|^POST content\/[^/]+\/permission\/check$/,
     () => IDENTITY,
   ],
-  [/^GET user\/(search|groups|email\/bulk|(viewissue|assignable)\/search)$/, each(IDENTITY)],
-  [/^GET (user\/bulk|group\/member)$/, each(IDENTITY, 'values')],
-  [/^GET groups\/picker$/, each(IDENTITY, 'groups')],
+  [/^GET user\/(search|groups|email\/bulk|(viewissue|assignable)\/search)$/, perItem(IDENTITY)],
+  [/^GET (user\/bulk|group\/member)$/, perItem(IDENTITY, 'values')],
+  [/^GET groups\/picker$/, perItem(IDENTITY, 'groups')],
   [/^GET mypermissions$/, (body) => IDENTITY * Object.keys(asRecord(asRecord(body).permissions)).length],
-  [/^POST permissions\/check$/, granted],
-  [/^GET project\/[^/]+\/role\/[^/]+$/, (body) => OBJECT + each(IDENTITY, 'actors')(body)],
-  [/^GET (search\/user|space-roles|spaces\/[^/]+\/(permissions|role-assignments))$/, each(IDENTITY, 'results')],
-  [/^GET spaces\/[^/]+\/operations$/, each(IDENTITY, 'operations')],
-  [/^GET content\/[^/]+\/restriction$/, restrictedTo],
-  [/^POST (issue\/bulkfetch|search\/jql)$/, each(OBJECT, 'issues')],
-  [/^GET project\/search$/, each(OBJECT, 'values')],
-  [/^GET project\/[^/]+\/statuses$/, each(OBJECT)],
-  [/^GET (search|spaces|pages|spaces\/[^/]+\/pages|pages\/[^/]+\/(ancestors|attachments))$/, each(OBJECT, 'results')],
+  [/^POST permissions\/check$/, priceOfGrants],
+  [/^GET project\/[^/]+\/role\/[^/]+$/, (body) => OBJECT + perItem(IDENTITY, 'actors')(body)],
+  [/^GET (search\/user|space-roles|spaces\/[^/]+\/(permissions|role-assignments))$/, perItem(IDENTITY, 'results')],
+  [/^GET spaces\/[^/]+\/operations$/, perItem(IDENTITY, 'operations')],
+  [/^GET content\/[^/]+\/restriction$/, priceOfRestrictions],
+  [/^POST (issue\/bulkfetch|search\/jql)$/, perItem(OBJECT, 'issues')],
+  [/^GET project\/search$/, perItem(OBJECT, 'values')],
+  [/^GET project\/[^/]+\/statuses$/, perItem(OBJECT)],
+  [
+    /^GET (search|spaces|pages|spaces\/[^/]+\/pages|pages\/[^/]+\/(ancestors|attachments))$/,
+    perItem(OBJECT, 'results'),
+  ],
   [/^GET (issue|project|pages|spaces)\/[^/]+(\/(editmeta|changelog|role))?$/, () => OBJECT],
 ];
 
@@ -60,5 +67,5 @@ export function pointsOf({ method, path }: ProductRequest, { status, body }: Pro
   if (status === 429) return 0;
   const name = `${method} ${path.slice(API_SEGMENTS).join('/')}`;
   const price = status < 300 ? READS.find(([pattern]) => pattern.test(name))?.[1] : undefined;
-  return 1 + (price?.(body) ?? 0);
+  return BASE_POINTS + (price?.(body) ?? 0);
 }

@@ -7,6 +7,12 @@ import { hourOf } from '../../base/shared/durations';
 import { isTransient } from './calls';
 import { pointsOf } from './points';
 
+/**
+ * Counts the REST points of calls to Jira and Confluence, for two purposes. Bulk work reports its full count to the
+ * site's hourly budget (`share.ts`). The Health page shows an estimate for all work, which comes from random samples,
+ * so that most calls cause no write to the store.
+ */
+
 const sample = z.object({ cause: z.enum(['panels', 'approvals', 'routing', 'background']), points: z.number() });
 export type UsageCause = z.output<typeof sample>['cause'];
 
@@ -19,12 +25,16 @@ export const SAMPLE_POINTS = 20;
 /** Fewer points than this wait for the end of the work, which saves a write for each small step. */
 const REPORT_POINTS = 50;
 
+/** The running count of one `chargeTo` call. */
 type Charge = {
   readonly cause: UsageCause;
-  readonly writes: Promise<void>[];
-  readonly atEnd: Set<() => Promise<void>>;
+  /** Samples that are being stored. Nested charges share this list, and the outermost one awaits it. */
+  readonly sampleWrites: Promise<void>[];
+  readonly savesAtEnd: Set<() => Promise<void>>;
   points: number;
+  /** How many of the points have been passed to `report`. */
   reported: number;
+  /** Set by `reportPoints`. */
   report?: (points: number) => Promise<void>;
 };
 
@@ -38,19 +48,26 @@ const charges = new AsyncLocalStorage<Charge>();
  */
 export async function chargeTo<T>(cause: UsageCause, work: () => Promise<T>): Promise<T> {
   const outer = charges.getStore();
-  const charge: Charge = { cause, writes: outer?.writes ?? [], atEnd: new Set(), points: 0, reported: 0 };
+  const charge: Charge = {
+    cause,
+    sampleWrites: outer?.sampleWrites ?? [],
+    savesAtEnd: new Set(),
+    points: 0,
+    reported: 0,
+  };
   try {
     return await charges.run(charge, work);
   } finally {
-    const last = [...charge.atEnd].map((save) => save());
-    if (charge.report && charge.points > charge.reported) last.push(charge.report(charge.points - charge.reported));
-    await Promise.all(outer === undefined ? [...charge.writes, ...last] : last);
+    const finalWrites = [...charge.savesAtEnd].map((save) => save());
+    const unreported = charge.points - charge.reported;
+    if (charge.report && unreported > 0) finalWrites.push(charge.report(unreported));
+    await Promise.all(outer === undefined ? [...charge.sampleWrites, ...finalWrites] : finalWrites);
   }
 }
 
 /**
- * Reports the exact points of the running task or call: those of its earlier steps now, and the rest when it ends. By
- * then, it may have died or reached the store's rate limit.
+ * Passes the points of the running task or call to `report`: those used so far now, and the rest when the work ends.
+ * Reporting only at the end would lose them all if the work dies or reaches the store's rate limit.
  */
 export async function reportPoints(report: (points: number) => Promise<void>): Promise<void> {
   const charge = charges.getStore();
@@ -70,13 +87,14 @@ export async function reportPoints(report: (points: number) => Promise<void>): P
  */
 export function createCounter(deps: SampleDeps, { countsApiUse } = { countsApiUse: true }) {
   const { clock } = deps;
+  /** Writes to Jira that were rate limited or failed temporarily, and are not stored yet. */
   const setbacks: JiraWrite[] = [];
-  let calls = 0;
+  let drawCount = 0;
 
   /** Returns a number from 0 to 1. Uses a hash, so that simulated days are reproducible. */
-  function draw({ method, path, query }: ProductRequest): number {
-    calls += 1;
-    const seed = JSON.stringify([clock.now(), calls, method, path, query]);
+  function drawFraction({ method, path, query }: ProductRequest): number {
+    drawCount += 1;
+    const seed = JSON.stringify([clock.now(), drawCount, method, path, query]);
     return createHash('sha256').update(seed).digest().readUInt32BE() / 2 ** 32;
   }
 
@@ -89,21 +107,30 @@ export function createCounter(deps: SampleDeps, { countsApiUse } = { countsApiUs
     const setback = isJiraWrite(request) ? setbackOf(response) : undefined;
     if (setback !== undefined) {
       setbacks.push({ ms, weight: 1, setback });
-      charge.atEnd.add(saveSetbacks);
+      charge.savesAtEnd.add(saveSetbacks);
     }
     if (response === undefined) return;
     const points = pointsOf(request, response);
     charge.points += points;
-    if (!countsApiUse || draw(request) >= points / SAMPLE_POINTS) return;
-    const drawn = { cause: charge.cause, points: Math.max(points, SAMPLE_POINTS) };
-    const timed = { ...drawn, jiraWrites: [{ ms, weight: drawn.points / points }] };
-    charge.writes.push(isJiraWrite(request) && !setback ? saveHealthSample(deps, timed) : saveSample(deps, drawn));
+    const isSampled = countsApiUse && drawFraction(request) < points / SAMPLE_POINTS;
+    if (!isSampled) return;
+    const isTimed = isJiraWrite(request) && setback === undefined;
+    charge.sampleWrites.push(savePointSample(charge.cause, points, isTimed ? ms : undefined));
   }
 
-  const counting =
+  /** A sample also stands for the calls that were skipped: one in ten calls of 2 points is stored, as 20 points. */
+  function savePointSample(cause: UsageCause, points: number, jiraWriteMs: number | undefined): Promise<void> {
+    const pointSample = { cause, points: Math.max(points, SAMPLE_POINTS) };
+    if (jiraWriteMs === undefined) return saveSample(deps, pointSample);
+    const jiraWrites = [{ ms: jiraWriteMs, weight: pointSample.points / points }];
+    return saveHealthSample(deps, { ...pointSample, jiraWrites });
+  }
+
+  const withCounting =
     (send: ProductApi['asApp']): ProductApi['asApp'] =>
     async (request) => {
-      const [charge, startedAt] = [charges.getStore(), clock.now()];
+      const charge = charges.getStore();
+      const startedAt = clock.now();
       let response: ProductResponse | undefined;
       try {
         response = await send(request);
@@ -114,8 +141,8 @@ export function createCounter(deps: SampleDeps, { countsApiUse } = { countsApiUs
     };
 
   return (api: ProductApi): ProductApi => ({
-    asApp: counting((request) => api.asApp(request)),
-    asUser: counting((request) => api.asUser(request)),
+    asApp: withCounting((request) => api.asApp(request)),
+    asUser: withCounting((request) => api.asUser(request)),
   });
 }
 

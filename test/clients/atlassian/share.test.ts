@@ -53,7 +53,7 @@ describe('a quota per site', () => {
     expect(await share()).toBe(points);
   });
 
-  it('yields to the variable', async () => {
+  it('is ignored if BATON_SITE_POINTS is set', async () => {
     const { hear, share } = await givenSite({ sitePoints: 500 });
 
     await hear(own(200_000));
