@@ -15,11 +15,17 @@ import { classOf, MaybePostedError, type Repeatability, toFault, unanswered } fr
 import { PacedError, type Pacing } from './rate-pacing';
 import { TIMEOUT_MS } from './timeouts';
 
+/**
+ * Sends one request to Slack's Web API, and never retries it. The type of the error tells the caller what to do: a
+ * `TransientError` may be retried, a `PermanentError` is a refusal, and after an `UnknownOutcomeError` the call may
+ * have taken effect and must not be repeated.
+ */
+
 export type SlackWeb = {
   readonly http: HttpFetch;
   readonly apiUrl: string;
   readonly pacing?: Pacing;
-  /** Changes the texts in the arguments of a client's calls. */
+  /** Adapts the texts in a call's arguments to the names that the site gave its Slack app. `client.ts` applies it. */
   readonly reword?: <T>(args: T) => Promise<T>;
   /** Lets tests run without waiting. */
   readonly deadline?: (ms: number) => AbortSignal;
@@ -28,26 +34,27 @@ export type SlackWeb = {
 export type SlackApiCall = (
   method: string,
   args: Readonly<Record<string, unknown>>,
-  effect: Repeatability,
+  repeatability: Repeatability,
   timeoutMs?: number,
 ) => Promise<unknown>;
 
-type App = { readonly clientId: string; readonly clientSecret: string };
-type Caller = { readonly token: string } | App;
+type AppCredentials = { readonly clientId: string; readonly clientSecret: string };
+/** Calls use a token, except for the OAuth exchange, which uses the app's credentials to get one. */
+type Caller = { readonly token: string } | AppCredentials;
 
 /** If `team` is given, calls respect the rate limits of `pacing`. */
 export function createCall(web: SlackWeb, caller: Caller, team?: SlackTeamId): SlackApiCall {
   const send = createSend(web, caller);
-  return web.pacing === undefined || team === undefined ? send : paced(send, web.pacing, team);
+  return web.pacing === undefined || team === undefined ? send : withPacing(send, web.pacing, team);
 }
 
-function paced(send: SlackApiCall, pacing: Pacing, team: SlackTeamId): SlackApiCall {
-  return async (method, args, effect, timeoutMs) => {
+function withPacing(send: SlackApiCall, pacing: Pacing, team: SlackTeamId): SlackApiCall {
+  return async (method, args, repeatability, timeoutMs) => {
     const call = { method, team, channel: typeof args.channel === 'string' ? args.channel : undefined };
     const verdict = pacing.admit(call);
     if (verdict !== 'go') throw new PacedError('ratelimited', { retryAfterMs: verdict.waitMs });
     try {
-      return await send(method, args, effect, timeoutMs);
+      return await send(method, args, repeatability, timeoutMs);
     } catch (error) {
       const retryAfterMs = error instanceof TransientError ? error.retryAfterMs : undefined;
       if (retryAfterMs !== undefined) await pacing.notePause(call, retryAfterMs);
@@ -62,12 +69,12 @@ const noop = () => undefined;
 
 function createSend(web: SlackWeb, caller: Caller): SlackApiCall {
   const sendByClient = createSendByClient(web, caller);
-  return async (method, args, effect, timeoutMs = TIMEOUT_MS.usual) => {
-    if (!('token' in caller)) return sendByClient(method, args, effect, timeoutMs);
+  return async (method, args, repeatability, timeoutMs = TIMEOUT_MS.usual) => {
+    if (!('token' in caller)) return sendByClient(method, args, repeatability, timeoutMs);
     if (!TOKEN.test(caller.token)) throw new PermanentError('invalid_auth');
     return method === OPEN_MODAL
       ? openModal(web, caller.token, args, timeoutMs)
-      : sendByClient(method, args, effect, timeoutMs);
+      : sendByClient(method, args, repeatability, timeoutMs);
   };
 }
 
@@ -78,9 +85,10 @@ function createSend(web: SlackWeb, caller: Caller): SlackApiCall {
  */
 function createSendByClient({ http, apiUrl, deadline = timeoutSignal }: SlackWeb, caller: Caller): SlackApiCall {
   const token = 'token' in caller ? caller.token : undefined;
-  return async (method, args, effect, timeoutMs = TIMEOUT_MS.usual) => {
+  return async (method, args, repeatability, timeoutMs = TIMEOUT_MS.usual) => {
     const { WebClient, LogLevel } = await import('@slack/web-api');
-    let asked: Answer | Error | undefined;
+    // The client wraps whatever `fetch` throws, so the original is kept here. Undefined until a request has ended.
+    let outcome: Answer | Error | undefined;
     const client = new WebClient(token, {
       slackApiUrl: apiUrl,
       retryConfig: { retries: 0 },
@@ -97,17 +105,25 @@ function createSendByClient({ http, apiUrl, deadline = timeoutSignal }: SlackWeb
       },
       fetch: async (input, init) => {
         const authenticated = 'token' in caller ? init : withCredentials(init, caller);
-        asked = await ask({ http, url: String(input), init: authenticated, effect, signal: deadline(timeoutMs) });
-        if (asked instanceof Error) throw asked;
-        return new Response(asked.body, { headers: asked.scopes === null ? {} : { 'x-oauth-scopes': asked.scopes } });
+        outcome = await sendRequest({
+          http,
+          url: String(input),
+          init: authenticated,
+          repeatability,
+          signal: deadline(timeoutMs),
+        });
+        if (outcome instanceof Error) throw outcome;
+        return new Response(outcome.body, {
+          headers: outcome.scopes === null ? {} : { 'x-oauth-scopes': outcome.scopes },
+        });
       },
     });
     try {
       return await client.apiCall(method, { ...args });
     } catch (error) {
-      if (asked === undefined) throw error;
+      if (outcome === undefined) throw error;
       // Slack did respond, even if its client can't read the response.
-      throw asked instanceof Error ? asked : unanswered('answer-unreadable', effect);
+      throw outcome instanceof Error ? outcome : unanswered('answer-unreadable', repeatability);
     }
   };
 }
@@ -130,13 +146,13 @@ async function openModal(
   }
   const init = { method: 'POST', headers: { authorization: `Bearer ${token}` }, body };
   const url = new URL(OPEN_MODAL, apiUrl).href;
-  const asked = await ask({ http, url, init, effect: 'once-only', signal: deadline(timeoutMs) });
-  if (asked instanceof Error) throw asked;
-  return parseJson(asked.body);
+  const outcome = await sendRequest({ http, url, init, repeatability: 'once-only', signal: deadline(timeoutMs) });
+  if (outcome instanceof Error) throw outcome;
+  return parseJson(outcome.body);
 }
 
 /** Slack recommends sending credentials in the header rather than as arguments. */
-function withCredentials(init: RequestInit | undefined, { clientId, clientSecret }: App): RequestInit {
+function withCredentials(init: RequestInit | undefined, { clientId, clientSecret }: AppCredentials): RequestInit {
   const headers = new Headers(init?.headers);
   headers.set('authorization', `Basic ${Buffer.from(`${clientId}:${clientSecret}`).toString('base64')}`);
   return { ...init, headers };
@@ -158,40 +174,48 @@ const success = z.object({ ok: z.literal(true) });
  * Sends one request and checks the response before Slack's client discards details, such as an HTML page or a 429
  * without Retry-After. Returns errors instead of throwing them, because the client wraps thrown errors.
  */
-async function ask({ effect, ...call }: HttpCall & { readonly effect: Repeatability }): Promise<Answer | Error> {
+async function sendRequest({
+  repeatability,
+  ...call
+}: HttpCall & { readonly repeatability: Repeatability }): Promise<Answer | Error> {
   try {
     const { response, text } = await readAnswer(call, MAX_ANSWER_BYTES);
-    if (effect === 'post' && response.status >= 500) return serverErrorOfPost(response);
-    if (text === undefined) return unanswered('answer-too-large', effect);
-    return errorOfResponse(response, text, effect) ?? { body: text, scopes: response.headers.get('x-oauth-scopes') };
+    if (repeatability === 'post' && response.status >= 500) return serverErrorOfPost(response);
+    if (text === undefined) return unanswered('answer-too-large', repeatability);
+    return (
+      errorOfResponse(response, text, repeatability) ?? { body: text, scopes: response.headers.get('x-oauth-scopes') }
+    );
   } catch (error) {
     const cause = redactError(error);
     return neverSent(error)
       ? new TransientError('slack-not-reached', { cause })
-      : unanswered('no-answer', effect, { cause });
+      : unanswered('no-answer', repeatability, { cause });
   }
 }
 
-/** Only a 503 may ask for a wait. That uses up no attempt, so other errors could leave any number of copies. */
+/**
+ * A post is retried after a 5xx, and each retry may leave a duplicate. A retry with `retryAfterMs` doesn't count toward
+ * the limit on attempts, so Retry-After is honored only for a 503, with which Slack rejects a request.
+ */
 const serverErrorOfPost = (response: Response): Error =>
   new MaybePostedError(`http-${response.status}`, {
     retryAfterMs: response.status === 503 ? retryAfterMs(response) : undefined,
   });
 
-function errorOfResponse(response: Response, text: string, effect: Repeatability): Error | undefined {
+function errorOfResponse(response: Response, text: string, repeatability: Repeatability): Error | undefined {
   const { status, ok } = response;
-  const wait = retryAfterMs(response);
-  if (status === 429) return toFault('ratelimited', effect, wait ?? DEFAULT_RETRY_MS);
+  const waitMs = retryAfterMs(response);
+  if (status === 429) return toFault('ratelimited', repeatability, waitMs ?? DEFAULT_RETRY_MS);
 
-  const unclear = () => unanswered(`http-${status}`, effect, { retryAfterMs: wait });
+  const unclearOutcome = () => unanswered(`http-${status}`, repeatability, { retryAfterMs: waitMs });
   const body = parseJson(text);
-  const failed = failure.safeParse(body);
+  const errorCode = failure.safeParse(body).data?.error;
   // A 503 means that Slack rejected the request. With other server errors, it may still have taken effect.
-  const isTurnedAway = status === 503 && !(failed.success && classOf(failed.data.error) === 'once-more-unknown');
-  if (isTurnedAway) return new TransientError('http-503', { retryAfterMs: wait });
-  if (status >= 500) return unclear();
-  if (failed.success) return toFault(failed.data.error, effect, wait, explanationIn(body));
-  return ok && success.safeParse(body).success ? undefined : unclear();
+  const mayHavePartlySucceeded = errorCode !== undefined && classOf(errorCode) === 'once-more-unknown';
+  if (status === 503 && !mayHavePartlySucceeded) return new TransientError('http-503', { retryAfterMs: waitMs });
+  if (status >= 500) return unclearOutcome();
+  if (errorCode !== undefined) return toFault(errorCode, repeatability, waitMs, explanationIn(body));
+  return ok && success.safeParse(body).success ? undefined : unclearOutcome();
 }
 
 /** What Slack says besides its code. Links are removed, because they can hold a page's title or a secret. */
@@ -199,12 +223,8 @@ export function explanationIn(body: unknown): string | undefined {
   const { errors, response_metadata, needed } = asRecord(body);
   const problems = [errors, asRecord(response_metadata).messages].flat().map(problemText);
   const parts = new Set([...problems, typeof needed === 'string' ? `needed: ${needed}` : '']);
-  return (
-    [...parts]
-      .filter(Boolean)
-      .join('; ')
-      .replace(/https?:\/\/\S+/g, '[link]') || undefined
-  );
+  const explanation = [...parts].filter(Boolean).join('; ');
+  return explanation === '' ? undefined : explanation.replace(/https?:\/\/\S+/g, '[link]');
 }
 
 /** Most methods list problems as strings, and repeat them with a level. `blocks.validate` lists objects. */

@@ -7,6 +7,7 @@ import { unanswered } from './errors';
 import * as shapes from './shapes';
 import { TIMEOUT_MS } from './timeouts';
 
+// These brands exist only in the types, so that a message can't be built by hand.
 declare const rendered: unique symbol;
 declare const updatable: unique symbol;
 
@@ -38,22 +39,24 @@ export function createSlackClient(
   moved: Readonly<Record<string, string>> = {},
 ) {
   const send = createCall(web, { token }, team);
-  const call: SlackApiCall = async (method, given, effect, timeoutMs) => {
-    const args = web.reword === undefined ? given : await web.reword(given);
-    const channel = typeof args.channel === 'string' ? moved[args.channel] : undefined;
-    return send(method, channel === undefined ? args : { ...args, channel }, effect, timeoutMs);
+  const call: SlackApiCall = async (method, originalArgs, repeatability, timeoutMs) => {
+    const args = web.reword === undefined ? originalArgs : await web.reword(originalArgs);
+    const currentId = typeof args.channel === 'string' ? moved[args.channel] : undefined;
+    return send(method, currentId === undefined ? args : { ...args, channel: currentId }, repeatability, timeoutMs);
   };
-  const read = (method: string, args: Readonly<Record<string, unknown>> = {}) => call(method, args, 'repeatable');
+  const callRepeatable = (method: string, args: Readonly<Record<string, unknown>> = {}) =>
+    call(method, args, 'repeatable');
 
   async function fetchUserByEmail(email: string): Promise<shapes.SlackPerson | undefined> {
     const lowerCase = email.toLowerCase();
     const found = await lookUp(lowerCase);
-    // Retry in lowercase, because Slack does not document whether the lookup is case-sensitive.
-    return found !== undefined || email === lowerCase ? found : lookUp(email);
+    if (found !== undefined || email === lowerCase) return found;
+    // Try the original spelling too, because Slack does not document whether the lookup is case-sensitive.
+    return lookUp(email);
   }
 
   async function lookUp(email: string): Promise<shapes.SlackPerson | undefined> {
-    const answer = await ignoringCodes('users_not_found', read('users.lookupByEmail', { email }));
+    const answer = await ignoringCodes('users_not_found', callRepeatable('users.lookupByEmail', { email }));
     return answer === undefined ? undefined : readOrThrow(shapes.oneUser, answer, 'users.lookupByEmail');
   }
 
@@ -70,7 +73,11 @@ export function createSlackClient(
 
     /** The workspace's profile fields that hold a person. */
     async fetchPersonFields(): Promise<readonly shapes.SlackProfileField[]> {
-      const { fields } = readOrThrow(shapes.teamProfile, await read('team.profile.get'), 'team.profile.get').profile;
+      const { fields } = readOrThrow(
+        shapes.teamProfile,
+        await callRepeatable('team.profile.get'),
+        'team.profile.get',
+      ).profile;
       return fields
         .filter(({ type }) => type === 'user')
         .map(({ id, label, options, permissions }) => ({
@@ -81,17 +88,17 @@ export function createSlackClient(
     },
 
     async fetchProfileValues(user: SlackUserId): Promise<Readonly<Record<string, { value: string }>>> {
-      return readOrThrow(shapes.userProfile, await read('users.profile.get', { user }), 'users.profile.get').profile
-        .fields;
+      return readOrThrow(shapes.userProfile, await callRepeatable('users.profile.get', { user }), 'users.profile.get')
+        .profile.fields;
     },
 
     async fetchPermalink({ channel, ts }: SlackMessageRef): Promise<string> {
-      const answer = await read('chat.getPermalink', { channel, message_ts: ts });
+      const answer = await callRepeatable('chat.getPermalink', { channel, message_ts: ts });
       return readOrThrow(shapes.messageLink, answer, 'chat.getPermalink').permalink;
     },
 
     async listUsers(cursor?: string): Promise<shapes.SlackListPage<shapes.SlackPerson>> {
-      return readOrThrow(shapes.users, await read('users.list', { limit: PAGE_SIZE, cursor }), 'users.list');
+      return readOrThrow(shapes.users, await callRepeatable('users.list', { limit: PAGE_SIZE, cursor }), 'users.list');
     },
 
     /**
@@ -99,28 +106,32 @@ export function createSlackClient(
      * same way.
      */
     async fetchChannel(channel: string): Promise<shapes.SlackChannel | undefined> {
-      const answer = await ignoringCodes('channel_not_found', read('conversations.info', { channel }));
+      const answer = await ignoringCodes('channel_not_found', callRepeatable('conversations.info', { channel }));
       return answer === undefined ? undefined : readOrThrow(shapes.oneChannel, answer, 'conversations.info');
     },
 
     async joinChannel(channel: string): Promise<shapes.SlackChannel> {
-      return readOrThrow(shapes.oneChannel, await read('conversations.join', { channel }), 'conversations.join');
+      return readOrThrow(
+        shapes.oneChannel,
+        await callRepeatable('conversations.join', { channel }),
+        'conversations.join',
+      );
     },
 
     async listChannels(cursor?: string) {
       const types = 'public_channel,private_channel';
       const args = { limit: CHANNEL_PAGE_SIZE, cursor, types, exclude_archived: true };
-      return readOrThrow(shapes.channels, await read('conversations.list', args), 'conversations.list');
+      return readOrThrow(shapes.channels, await callRepeatable('conversations.list', args), 'conversations.list');
     },
 
     async listChannelMembers(channel: string, cursor?: string): Promise<shapes.SlackListPage<SlackUserId>> {
-      const answer = await read('conversations.members', { channel, limit: PAGE_SIZE, cursor });
+      const answer = await callRepeatable('conversations.members', { channel, limit: PAGE_SIZE, cursor });
       return readOrThrow(shapes.channelMembers, answer, 'conversations.members');
     },
 
     /** Includes disabled groups, because they keep their name and handle. */
     async listUserGroups(): Promise<readonly shapes.SlackUserGroup[]> {
-      const answer = await read('usergroups.list', { include_disabled: true });
+      const answer = await callRepeatable('usergroups.list', { include_disabled: true });
       return readOrThrow(shapes.userGroups, answer, 'usergroups.list').usergroups;
     },
 
@@ -144,14 +155,14 @@ export function createSlackClient(
 
     /** Throws if Slack would refuse the content. Shows nothing to anyone. */
     async validate(content: BlockKitContent): Promise<void> {
-      await read('blocks.validate', content);
+      await callRepeatable('blocks.validate', content);
     },
 
-    whoAmI: async () => readOrThrow(shapes.identity, await read('auth.test'), 'auth.test'),
+    whoAmI: async () => readOrThrow(shapes.identity, await callRepeatable('auth.test'), 'auth.test'),
 
     /** Returns whether the token is now invalid, even if it already was before the call. */
     async revoke(): Promise<boolean> {
-      const answer = await ignoringCodes(INVALID_TOKEN_CODES, read('auth.revoke'));
+      const answer = await ignoringCodes(INVALID_TOKEN_CODES, callRepeatable('auth.revoke'));
       return answer === undefined || readOrThrow(shapes.revoked, answer, 'auth.revoke').revoked;
     },
   };
@@ -178,8 +189,8 @@ function messageMethods(call: SlackApiCall) {
       await call('chat.postEphemeral', { channel, user, ...toArguments(message) }, 'once-only');
     },
 
-    async update(place: SlackMessageRef, message: Message): Promise<void> {
-      await call('chat.update', { ...place, ...toArguments(message) }, 'repeatable');
+    async update(ref: SlackMessageRef, message: Message): Promise<void> {
+      await call('chat.update', { ...ref, ...toArguments(message) }, 'repeatable');
     },
   };
 }
@@ -189,11 +200,11 @@ function viewMethods(call: SlackApiCall) {
   const show = async (
     method: string,
     args: Readonly<Record<string, unknown>>,
-    effect: 'once-only' | 'repeatable',
+    repeatability: 'once-only' | 'repeatable',
     timeoutMs: number = TIMEOUT_MS.modal,
   ) => {
-    const opened = shapes.openedView.safeParse(await call(method, args, effect, timeoutMs));
-    if (!opened.success) throw unanswered('answer-unreadable', effect);
+    const opened = shapes.openedView.safeParse(await call(method, args, repeatability, timeoutMs));
+    if (!opened.success) throw unanswered('answer-unreadable', repeatability);
     return opened.data.view;
   };
   return {

@@ -3,7 +3,7 @@ import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/
 export type SlackErrorClass =
   /** The same call may work later. */
   | 'transient'
-  /** Part of the call may have succeeded. */
+  /** Slack failed internally, and part of the call may have succeeded. Only a repeatable call is sent once more. */
   | 'once-more-unknown'
   /** This call will never succeed, but other calls are unaffected. */
   | 'permanent-for-message'
@@ -11,7 +11,7 @@ export type SlackErrorClass =
   | 'update-lost'
   /** No call with this token works. */
   | 'permanent-for-connection'
-  /** Something has to be changed in Slack or in the settings: see the remedy. */
+  /** Something has to be changed in Slack or in the settings: see `remedies.ts`. */
   | 'admin-action'
   /** The view or its trigger no longer exists, or has changed. */
   | 'modal'
@@ -105,8 +105,14 @@ export const CODES: Readonly<Record<SlackErrorClass, readonly string[]>> = {
   `),
 };
 
-/** A `post` is like `once-only`, except that it is repeated after an HTTP 5xx. */
-export type Repeatability = 'once-only' | 'post' | 'repeatable';
+/** Whether a call may be sent again when Baton can't tell if it took effect, such as after a timeout. */
+export type Repeatability =
+  /** Never, as when opening a modal. */
+  | 'once-only'
+  /** Only after an HTTP 5xx. This is for posting a message. */
+  | 'post'
+  /** Always, because a repeat does no harm, as when reading or updating. */
+  | 'repeatable';
 
 /** Slack answered a post with an HTTP 5xx. The post is retried, although it may have arrived. */
 export class MaybePostedError extends TransientError {}
@@ -156,13 +162,13 @@ export const isAboutSetup = (code: string): boolean =>
 /** Converts a Slack error code to the error that the caller gets. https://docs.slack.dev/reference/methods */
 export function toFault(
   code: string,
-  effect: Repeatability,
+  repeatability: Repeatability,
   retryAfterMs = DEFAULT_RETRY_MS,
   explanation?: string,
 ): Error {
   switch (classOf(code)) {
     case 'once-more-unknown':
-      return unanswered(code, effect);
+      return unanswered(code, repeatability);
     case 'transient':
       return RATE_LIMITS.includes(code) ? new TransientError(code, { retryAfterMs }) : new TransientError(code);
     case 'permanent-for-message':
@@ -178,8 +184,8 @@ export function toFault(
 /** Returns the error for a request that got no usable response but may have succeeded. */
 export function unanswered(
   code: string,
-  effect: Repeatability,
+  repeatability: Repeatability,
   options?: { cause?: unknown; retryAfterMs?: number | undefined },
 ): Error {
-  return effect === 'repeatable' ? new TransientError(code, options) : new UnknownOutcomeError(code, options);
+  return repeatability === 'repeatable' ? new TransientError(code, options) : new UnknownOutcomeError(code, options);
 }

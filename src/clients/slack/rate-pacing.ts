@@ -43,13 +43,13 @@ export const CHANNEL_LIMITS: ReadonlyMap<string, RateLimit> = new Map([
 ]);
 
 /** Returns how long to wait before the next call. `past` holds the times of earlier calls, oldest first. */
-function waitFor({ count, windowMs }: RateLimit, past: readonly Instant[], now: Instant): number {
+function waitMsUnder({ count, windowMs }: RateLimit, past: readonly Instant[], now: Instant): number {
   const oldest = past.at(-count);
   return oldest === undefined ? 0 : Math.min(Math.max(oldest + windowMs - now, 0), windowMs);
 }
 
 /** The calls that can still affect the limit. */
-const recent = ({ count }: RateLimit, past: readonly Instant[]): readonly Instant[] => past.slice(-count);
+const recentCalls = ({ count }: RateLimit, past: readonly Instant[]): readonly Instant[] => past.slice(-count);
 
 /** `channel` matters only if Slack limits the method per channel. */
 export type PacedCall = { readonly method: string; readonly team: SlackTeamId; readonly channel?: string | undefined };
@@ -76,8 +76,8 @@ const pause = z.object({ until: z.number() });
  * comes too early is refused, and the caller is told how long to wait. Invocations share pauses, but not call counts.
  */
 export function createPacing({ clock, store, log }: Deps) {
-  const made = new Map<string, readonly Instant[]>();
-  const pauses = new Map<string, Instant>();
+  const callTimes = new Map<string, readonly Instant[]>();
+  const pauseEnds = new Map<string, Instant>();
 
   /** Returning `go` counts the call against the limit. Does not use the store, so that clicks stay fast. */
   function admit(call: PacedCall): 'go' | { readonly waitMs: number } {
@@ -85,12 +85,13 @@ export function createPacing({ clock, store, log }: Deps) {
     const heldMs = remainingWaitMs(call, now);
     if (heldMs > 0) return { waitMs: heldMs };
 
-    for (const { key, limit } of limitsOf(call)) made.set(key, recent(limit, [...(made.get(key) ?? []), now]));
+    for (const { key, limit } of limitsOf(call))
+      callTimes.set(key, recentCalls(limit, [...(callTimes.get(key) ?? []), now]));
     return 'go';
   }
 
   function remainingWaitMs(call: PacedCall, now: Instant): number {
-    const waits = limitsOf(call).map(({ key, limit }) => waitFor(limit, made.get(key) ?? [], now));
+    const waits = limitsOf(call).map(({ key, limit }) => waitMsUnder(limit, callTimes.get(key) ?? [], now));
     return Math.max(pausedUntil(call) - now, ...waits, 0);
   }
 
@@ -99,12 +100,13 @@ export function createPacing({ clock, store, log }: Deps) {
    * would be refused.
    */
   async function waitMs(call: PacedCall): Promise<number> {
-    await share(async () => learn([call], await store.getMany(refs([call]))));
+    await tryToShare(async () => learn([call], await store.getMany(refs([call]))));
     return remainingWaitMs(call, clock.now());
   }
 
   /** Returns the end of the known pause for this call, or a time in the past if there is none. */
-  const pausedUntil = (call: PacedCall): Instant => Math.max(0, ...keysOf(call).map((key) => pauses.get(key) ?? 0));
+  const pausedUntil = (call: PacedCall): Instant =>
+    Math.max(0, ...pauseKeys(call).map((key) => pauseEnds.get(key) ?? 0));
 
   /**
    * Stores and shares a pause. Slack limits posts both per channel and per workspace without saying which limit was
@@ -112,13 +114,13 @@ export function createPacing({ clock, store, log }: Deps) {
    */
   async function notePause(call: PacedCall, retryAfterMs: number): Promise<void> {
     const now = clock.now();
-    const key = retryAfterMs > CHANNEL_PAUSE_MS ? methodKey(call) : keyOf(call);
+    const key = retryAfterMs > CHANNEL_PAUSE_MS ? methodKey(call) : limitKey(call);
     const until = now + retryAfterMs;
-    remember(key, until);
-    await share(async () => {
-      const known = parsePauseEnd((await store.getMany([{ key }])).get(key));
-      remember(key, known);
-      if (known >= until) return;
+    extendPause(key, until);
+    await tryToShare(async () => {
+      const storedUntil = parsePauseEnd((await store.getMany([{ key }])).get(key));
+      extendPause(key, storedUntil);
+      if (storedUntil >= until) return;
       const ttlSeconds = Math.max(Math.ceil(retryAfterMs / 1_000), SHORTEST_TTL_SECONDS);
       await store.setMany([{ key, value: { until } }], ttlSeconds);
     });
@@ -126,10 +128,11 @@ export function createPacing({ clock, store, log }: Deps) {
 
   /** Store keys of pauses, to be read together with other data and passed to `learn`. */
   const refs = (calls: readonly PacedCall[]): readonly StoreRef[] =>
-    [...new Set(calls.flatMap(keysOf))].map((key) => ({ key }));
+    [...new Set(calls.flatMap(pauseKeys))].map((key) => ({ key }));
 
+  /** Adopts the pauses that other invocations have stored. `values` is the result of reading `refs(calls)`. */
   function learn(calls: readonly PacedCall[], values: ReadonlyMap<string, unknown>): void {
-    for (const { key } of refs(calls)) remember(key, parsePauseEnd(values.get(key)));
+    for (const { key } of refs(calls)) extendPause(key, parsePauseEnd(values.get(key)));
   }
 
   function parsePauseEnd(value: unknown): Instant {
@@ -138,7 +141,7 @@ export function createPacing({ clock, store, log }: Deps) {
   }
 
   /** Sharing a pause is best effort: if it fails, Slack simply refuses the next invocation too. */
-  async function share(work: () => Promise<unknown>): Promise<void> {
+  async function tryToShare(work: () => Promise<unknown>): Promise<void> {
     try {
       await work();
     } catch (error) {
@@ -146,26 +149,30 @@ export function createPacing({ clock, store, log }: Deps) {
     }
   }
 
-  const remember = (key: string, until: Instant) => pauses.set(key, Math.max(pauses.get(key) ?? 0, until));
+  const extendPause = (key: string, until: Instant) => pauseEnds.set(key, Math.max(pauseEnds.get(key) ?? 0, until));
 
   return { admit, waitMs, notePause, refs, learn, pausedUntil };
 }
 
 function limitsOf(call: PacedCall): readonly { readonly key: string; readonly limit: RateLimit }[] {
   const limit = METHOD_LIMITS.get(call.method) ?? CHANNEL_LIMITS.get(call.method);
-  return limit === undefined ? [] : [{ key: keyOf(call), limit }];
+  return limit === undefined ? [] : [{ key: limitKey(call), limit }];
 }
 
 const methodKey = ({ method, team }: PacedCall): string => `slack-pause:${team}:${method}`;
 
-/** Uses only characters that store keys allow. */
-function keyOf(call: PacedCall): string {
+/**
+ * Names what a limit applies to: a method in a workspace and, for posts, a channel. It is also the store key of a
+ * pause, so it uses only characters that store keys allow.
+ */
+function limitKey(call: PacedCall): string {
   const { method, channel } = call;
-  const place = CHANNEL_LIMITS.has(method) && channel !== undefined ? `:${channel.replace(/[^\w.#-]/g, '_')}` : '';
-  return `${methodKey(call)}${place}`;
+  const channelSuffix =
+    CHANNEL_LIMITS.has(method) && channel !== undefined ? `:${channel.replace(/[^\w.#-]/g, '_')}` : '';
+  return `${methodKey(call)}${channelSuffix}`;
 }
 
 /** Returns the keys of the pauses that can apply to a call: one for the channel and one for the method. */
-const keysOf = (call: PacedCall): readonly string[] => [...new Set([keyOf(call), methodKey(call)])];
+const pauseKeys = (call: PacedCall): readonly string[] => [...new Set([limitKey(call), methodKey(call)])];
 
 export type Pacing = ReturnType<typeof createPacing>;
