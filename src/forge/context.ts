@@ -2,6 +2,8 @@ import * as z from 'zod/mini';
 import { type AccountId, toAccountId } from '../base/shared/brand';
 import { asRecord } from '../base/shared/parse';
 
+/** Parses the context that Forge passes to a function: who is calling, and which content they are looking at. */
+
 /** The account ID of a reader who isn't signed in. */
 export const ANONYMOUS = 'unidentified';
 
@@ -9,6 +11,7 @@ export const ANONYMOUS = 'unidentified';
 export const isUnlicensed = (accountType: unknown): boolean =>
   accountType === 'unlicensed' || accountType === 'anonymous' || accountType === 'customer';
 
+/** The ID of a work item, page or space, which can arrive as a string or a number. */
 export const productId = z.pipe(z.union([z.string(), z.number()]), z.transform(String));
 
 /** Atlassian doesn't document `version`, so it is used only if it is there. */
@@ -20,6 +23,7 @@ export const content = z.object({
 
 export const space = z.catch(z.optional(z.object({ id: productId, key: z.string() })), undefined);
 
+/** Where in Confluence a module is shown. `nowhere` means that it has no content around it, as on a global page. */
 export function placeOfContent(shown: z.output<typeof content> | undefined) {
   if (shown === undefined) return { kind: 'nowhere' } as const;
   return shown.type === 'blogpost' ? ({ kind: 'blog-post' } as const) : ({ kind: 'page', id: shown.id } as const);

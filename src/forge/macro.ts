@@ -9,23 +9,31 @@ import { ANONYMOUS, content, isUnlicensed, placeOfContent, productId, space } fr
 import { admitView } from './crowd';
 import { openInvocation } from './invocation';
 
-const lenient = <T>(schema: z.ZodMiniType<T>) => z.catch(z.optional(schema), undefined);
-const extension = z.object({ content: lenient(content), space });
+/**
+ * Serves the macro that shows a page's approvals inside the page. Unlike the panel, it is also shown to visitors
+ * (guests and anonymous readers), appears in exports, and loads for every reader, so its loads per minute are limited.
+ */
+
+const ifValid = <T>(schema: z.ZodMiniType<T>) => z.catch(z.optional(schema), undefined);
+const extension = z.object({ content: ifValid(content), space });
 
 /** Atlassian documents `content` at the top level of an export's context, but PDF exports have it in `extension`. */
-const macroContext = z.object({ ...extension.shape, extension: lenient(extension), contentId: lenient(productId) });
+const macroContext = z.object({ ...extension.shape, extension: ifValid(extension), contentId: ifValid(productId) });
 
 const macroInput = z.object({
-  isSelected: lenient(z.boolean()),
-  pageVersion: lenient(z.int()),
-  deferredAt: lenient(z.number()),
+  /** The reader has asked for this load, so it is never deferred. */
+  isSelected: ifValid(z.boolean()),
+  /** The version of the page that is on screen. */
+  pageVersion: ifValid(z.int()),
+  /** When this macro's load was first deferred. */
+  deferredAt: ifValid(z.number()),
 });
 
 function placeIn(context: unknown) {
-  const { extension, contentId, ...top } = macroContext.parse(asRecord(context));
-  const shown =
-    extension?.content ?? top.content ?? (contentId === undefined ? undefined : { id: contentId, version: undefined });
-  return { place: placeOfContent(shown), space: extension?.space ?? top.space, version: shown?.version };
+  const { extension, contentId, ...topLevel } = macroContext.parse(asRecord(context));
+  const contentFromId = contentId === undefined ? undefined : { id: contentId, version: undefined };
+  const shown = extension?.content ?? topLevel.content ?? contentFromId;
+  return { place: placeOfContent(shown), space: extension?.space ?? topLevel.space, version: shown?.version };
 }
 
 /** Whether the macro is shown to a guest or an anonymous reader. */
@@ -35,8 +43,9 @@ export function isMacroOfVisitor(context: unknown): boolean {
 }
 
 /**
- * Runs a load or a poll of the macro, unless it has to give way to a crowd. That answer says nothing about the page. It
- * has no version, so the macro stops polling and listening.
+ * Runs a load or a poll of the macro. If the page has had too many views this minute, the load is deferred instead: the
+ * answer is a placeholder that reveals nothing about the page. It has no `version` to poll with, so the macro stops
+ * polling and listening.
  */
 export async function loadUnlessCrowded(place: Viewer['place'], payload: unknown, load: () => Promise<unknown>) {
   if (place.kind !== 'page') return load();
@@ -46,7 +55,8 @@ export async function loadUnlessCrowded(place: Viewer['place'], payload: unknown
     return answered({ view: { signOffs: await deferredSignOffs(), pageVersion, deferredAt: Date.now(), names: {} } });
   const answer = await load();
   // A poll that finds a change reads the records twice, so it counts twice.
-  if (asRecord(asRecord(answer).value).hasChanged) admitView('macro', place);
+  const { hasChanged } = asRecord(asRecord(answer).value);
+  if (hasChanged) admitView('macro', place);
   return answer;
 }
 
@@ -71,6 +81,7 @@ export async function exportMacro(payload: unknown, runtime?: { principal?: { ac
   return (await openInvocation().app.macro()).readForExport({
     ...placeIn(context),
     accountId: isSignedIn ? toAccountId(accountId) : undefined,
+    // PDF and Word show the current version of the page, while the page history can show any.
     isCurrent: exportType === 'pdf' || exportType === 'word',
   });
 }

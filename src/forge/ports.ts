@@ -32,14 +32,16 @@ export function createForgePorts(correlation: string = randomUUID()): Ports {
 }
 
 /**
- * Leaves a sample for Health, at most one a minute from each process. Reads and writes have separate limits, so this
- * works while reads are refused. It doesn't wait between attempts, because Slack may be waiting for an answer.
+ * Records for the Health page that the store's rate limit was hit, at most once a minute in each process. Reads and
+ * writes have separate limits, so this works while reads are refused.
  */
 async function noteStoreLimit(ports: Ports): Promise<void> {
   const { countInMinute } = await import('./process-counts');
   if (countInMinute('store limit') > 1) return;
   const { saveHealthSample } = await import('../base/ledger/samples');
-  await saveHealthSample({ ...ports, store: createForgeStore(async () => {}) }, { storeLimitAt: ports.clock.now() });
+  // Retries go out at once, because Slack may be waiting for an answer.
+  const skipWait: Wait = async () => {};
+  await saveHealthSample({ ...ports, store: createForgeStore(skipWait) }, { storeLimitAt: ports.clock.now() });
 }
 
 /** Writes one JSON object per line to the console, with the invocation's correlation id. */
@@ -53,4 +55,5 @@ export function createLog(correlation: string): Log {
   };
 }
 
+/** Waits for a random time between half of `maxMs` and all of it, so that competing writers don't collide again. */
 export const wait: Wait = (maxMs) => scheduler.wait((maxMs * (1 + Math.random())) / 2);

@@ -13,8 +13,9 @@ const TIMEOUT_MS = 2_000;
 async function sign(channel: string, permission: 'subscribe' | 'publish') {
   const { token, expiresAt, errors } = await signRealtimeToken(channel, { channel }, [permission]);
   if (typeof token !== 'string') throw toFault('realtime: NOT_SIGNED', errors);
-  // Forge doesn't document how long a token lasts.
-  const lifeMs = Number(expiresAt) * 1_000 - Date.now() || HOUR_MS;
+  // Forge doesn't document how long a token lasts. Without `expiresAt`, this is NaN, and an hour is assumed.
+  const statedLifeMs = Number(expiresAt) * 1_000 - Date.now();
+  const lifeMs = statedLifeMs || HOUR_MS;
   return { channel, token, lifeMs: Math.min(Math.max(lifeMs, MINUTE_MS), HOUR_MS) };
 }
 

@@ -36,7 +36,7 @@ const PLAIN = { 'content-type': 'text/plain; charset=utf-8' };
 
 /**
  * Forge passes each header as a list, with its name in the original case, and expects lists in the response.
- * With a `source`, each request leaves a receipt.
+ * With a `source`, each request is logged in one line, its receipt.
  * https://developer.atlassian.com/platform/forge/events-reference/web-trigger/
  */
 export const handleWebRequest =
