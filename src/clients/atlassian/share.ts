@@ -38,7 +38,7 @@ export type ShareUse = Readonly<Partial<Record<NewWork | 'points', number>>>;
 
 /** The share of a site with the Marketplace app, and of one whose company deploys its own copy of Baton. */
 const DEFAULT_POINTS = { licensed: 3_000, ownCopy: 40_000 };
-/** If Atlassian gives the site a quota of its own, the share is at least this part of it. */
+/** If Atlassian gives the site a quota of its own, the default share is at least this part of it. */
 const PART_OF_SITE_QUOTA = 0.6;
 /** The free allowance, in items of each kind of new work. */
 const FREE_PER_HOUR = 50;

@@ -3,7 +3,7 @@ import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/
 export type SlackErrorClass =
   /** The same call may work later. */
   | 'transient'
-  /** Slack failed internally, and part of the call may have succeeded. Only a repeatable call is sent once more. */
+  /** Slack failed internally, and part of the call may have succeeded. Only a repeatable call is retried. */
   | 'once-more-unknown'
   /** This call will never succeed, but other calls are unaffected. */
   | 'permanent-for-message'
