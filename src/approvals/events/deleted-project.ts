@@ -14,6 +14,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
   changes: Pick<SubjectChanges, 'cancelAll'>;
   baselines: Pick<Baselines, 'forget'>;
 };
+/** The scan continues in `PENDING_LISTS[list]`, with the approvals that started at `from` or later. */
 type Progress = z.output<typeof deletedProjectTask.schema>;
 type Portion = { readonly found: readonly Approval[]; readonly next?: Pick<Progress, 'list' | 'from'> };
 
@@ -29,8 +30,8 @@ export function cancelInDeletedProject(deps: Deps, progress: Progress): Promise<
     const { found, next } = await findPortion(store, progress);
     // The index lags, and a work item may have been moved just before the deletion.
     const stored = await queries.loadMany(found.map(({ id }) => id));
-    const affected = stored.map(({ state }) => state).filter((each) => isInProject(each, progress));
-    // The texts go first, because a retry doesn't find an approval that is already canceled.
+    const affected = stored.map(({ state }) => state).filter((approval) => isInProject(approval, progress));
+    // Delete the stored copies of the content first, because a retry doesn't find an approval that is already canceled.
     await inParallel(1, affected, ({ subject }) => baselines.forget(subject));
     await changes.cancelAll(
       affected.map(({ id }) => id),
@@ -46,6 +47,7 @@ async function findPortion(store: Store, progress: Progress): Promise<Portion> {
   const found: Approval[] = [];
   let rows = 0;
   for await (const { list, approval } of scanPending(store, progress)) {
+    // The position is a start time. Stopping before it has changed would repeat the same step forever.
     const hasAdvanced = list > progress.list || approval.startedAt > progress.from;
     const isFull = rows >= STEP.rows || found.length >= STEP.found;
     if (isFull && hasAdvanced) return { found, next: { list, from: approval.startedAt } };

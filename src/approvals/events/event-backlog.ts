@@ -23,8 +23,8 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & {
 type Rows = ReadonlyMap<string, unknown>;
 
 /**
- * This allows 150 events a minute, but not all at once: one that starts an approval uses about 35 of the 1,000 calls that
- * the store allows in a second.
+ * How many events are handled at once ("inline") in each ten-second slot. That allows 150 a minute, but spread out: one
+ * that starts an approval uses about 35 of the 1,000 calls that the store allows in a second.
  */
 const INLINE_PER_SLOT = 25;
 const SLOT_MS = 10_000;
@@ -39,8 +39,9 @@ const EVENT_MS = 8_000;
 const POSTPONED_SECONDS = 60;
 const EDITS_PER_ROW = 10;
 
-/** The number of events that were handled inline in the current slot. One more marks a bulk change, for the whole minute. */
+/** Counts the events of the current slot. A count above the limit marks a bulk change, until the minute ends. */
 const PACE_REF = { key: 'events:pace' } as const;
+/** Holds the time before which no further run of the backlog may begin. */
 const PAUSE_REF = { key: 'events:pause' } as const;
 
 /** The waiting row is read with the rest, because a bulk change can't afford a second read for each event. */
@@ -62,10 +63,10 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
 
   async function add(
     event: KnownSubjectEvent,
-    { finish = (waiting) => waiting, rows }: { finish?: (waiting: WaitingWork) => WaitingWork; rows?: Rows } = {},
+    { adjust = (waiting) => waiting, rows }: { adjust?: (waiting: WaitingWork) => WaitingWork; rows?: Rows } = {},
   ): Promise<void> {
     if (event.type === 'project-deleted') return;
-    await waitingRows.change(event.subject, (waiting) => finish(withEvent(waiting, event, clock.now())), rows);
+    await waitingRows.change(event.subject, (waiting) => adjust(withEvent(waiting, event, clock.now())), rows);
   }
 
   const removeHandled = (subject: SubjectKey, done: WaitingWork['events']): Promise<void> =>
@@ -75,26 +76,36 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
       restsUntil: undefined,
     }));
 
-  /** Concurrent events can be counted as one, which only lets a few more through. */
-  async function admit(event: KnownSubjectEvent, rows: Rows): Promise<boolean> {
-    const now = clock.now();
-    const [minute, slot] = [Math.floor(now / MINUTE_MS), Math.floor(now / SLOT_MS)];
-    const known = pace.safeParse(rows.get(PACE_REF.key)).data;
-    const count = known?.minute === minute && (known.slot === slot || known.count > INLINE_PER_SLOT) ? known.count : 0;
-    if (count >= INLINE_PER_SLOT) await add(event, { rows });
-    // The run starts after the minute has ended, so that it finds all events of this minute.
-    if (count === INLINE_PER_SLOT) await queueRun(MINUTE_MS / 1_000 + INDEX_LAG_SECONDS);
-    if (count <= INLINE_PER_SLOT) {
-      await store.setMany([{ ...PACE_REF, value: { minute, slot, count: count + 1 } }], TTL_SECONDS);
+  /**
+   * Returns true if the event may be handled now, and otherwise adds it to the backlog. Concurrent events can be
+   * counted as one, which only lets a few more through.
+   */
+  async function admitOrDefer(event: KnownSubjectEvent, rows: Rows): Promise<boolean> {
+    const { minute, slot, count } = currentPace(rows, clock.now());
+    const countEvent = () => store.setMany([{ ...PACE_REF, value: { minute, slot, count: count + 1 } }], TTL_SECONDS);
+    if (count < INLINE_PER_SLOT) {
+      await countEvent();
+      return true;
     }
-    return count < INLINE_PER_SLOT;
+
+    await add(event, { rows });
+    const beginsBulkChange = count === INLINE_PER_SLOT;
+    if (beginsBulkChange) {
+      // The run starts after the minute has ended, so that it finds all events of this minute.
+      await queueRun(MINUTE_MS / 1_000 + INDEX_LAG_SECONDS);
+      await countEvent();
+    }
+    return false;
   }
 
-  /** The task has more time than an event, and retries. The row outlasts it, but holds up no others meanwhile. */
+  /**
+   * Hands a failed event to a task, which has more time and is retried. In case that task is lost, the event also goes
+   * into the waiting row, which skips its turns for a while so that it holds up no others.
+   */
   async function postpone(event: KnownSubjectEvent, error: unknown): Promise<void> {
     const warn = (cause: unknown) => log.warn('event-postponed', { eventType: event.type, ...describeError(cause) });
     warn(error);
-    await add(event, { finish: (waiting) => withBackoff(waiting, clock.now()) }).catch(warn);
+    await add(event, { adjust: (waiting) => withBackoff(waiting, clock.now()) }).catch(warn);
     const delaySeconds = taskDelaySeconds(error, POSTPONED_SECONDS, { isBackground: true });
     await queue.push('commands', subjectTask.of(event), delaySeconds);
   }
@@ -111,7 +122,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
     return reads.filter(Boolean).length;
   }
 
-  /** Returns what the turn has used of its run. A pause holds up all events. */
+  /** Handles one subject's events, and returns what that used of the run's budget. A quota pause ends the whole run. */
   async function takeTurn(subject: SubjectKey): Promise<{ events: number; reads: number }> {
     const { events = [] } = (await waitingRows.load(subject))?.data ?? {};
     const last = events.at(-1);
@@ -140,7 +151,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
     /** `rows` must have been read with `backlogRefsOf`. */
     async receive(event: KnownSubjectEvent, rows: Rows): Promise<void> {
       try {
-        if (await admit(event, rows)) await changes.onEvent(event, { until: clock.now() + EVENT_MS });
+        if (await admitOrDefer(event, rows)) await changes.onEvent(event, { until: clock.now() + EVENT_MS });
       } catch (error) {
         await postpone(event, error);
       }
@@ -148,7 +159,8 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
 
     async runPostponed(event: KnownSubjectEvent): Promise<void> {
       const row = event.type === 'project-deleted' ? undefined : await waitingRows.load(event.subject);
-      if (!row?.data.events.some((each) => isSame(each.event, event))) await changes.onEvent(event);
+      const isInRow = row?.data.events.some((entry) => isSame(entry.event, event));
+      if (!isInRow) await changes.onEvent(event);
       if (row !== undefined) await handleNow(row.data);
     },
 
@@ -162,7 +174,9 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
       if ((await adoptEarlierRows()) || isWaiting) await queueRun(INDEX_LAG_SECONDS);
     },
 
-    /** Gives the next people their turn, and queues the next run. */
+    /**
+     * Handles the next rows, and queues the next run. Each person's rows form a lane. `after` is the last one served.
+     */
     async run(after: string | undefined): Promise<void> {
       // Each minute of a bulk change queues a run. A run that arrives during the pause leaves the work to the next one.
       if (clock.now() < Number((await store.getMany([PAUSE_REF])).get(PAUSE_REF.key) ?? 0)) return;
@@ -170,16 +184,16 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
       const turns = await waitingRows.loadNextTurns('events', EVENTS_PER_RUN, after);
       if (turns.length === 0 && !hasAdopted) return;
       const used = { events: 0, reads: 0 };
-      let last = after;
+      let lastLane = after;
       await inParallel(MAX_CONCURRENT, turns, async ({ lane, subject }) => {
         if (used.reads >= READS_PER_RUN || used.events >= EVENTS_PER_RUN) return;
-        last = lane;
+        lastLane = lane;
         const { events, reads } = await takeTurn(subject);
         used.events += events;
         used.reads += reads;
       });
       const pausedUntil = clock.now() + (PAUSE_SECONDS - INDEX_LAG_SECONDS) * 1_000;
-      await queueRun(PAUSE_SECONDS, last);
+      await queueRun(PAUSE_SECONDS, lastLane);
       await store.setMany([{ ...PAUSE_REF, value: pausedUntil }], TTL_SECONDS);
     },
   };
@@ -187,11 +201,24 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
 
 export type EventBacklog = ReturnType<typeof createEventBacklog>;
 
-/** Many edits of one subject become a single edit of anything, so that its row stays small. */
+/** The count starts over with each slot, or during a bulk change with the next minute. */
+function currentPace(rows: Rows, now: Instant): z.output<typeof pace> {
+  const minute = Math.floor(now / MINUTE_MS);
+  const slot = Math.floor(now / SLOT_MS);
+  const stored = pace.safeParse(rows.get(PACE_REF.key)).data;
+  if (stored?.minute !== minute) return { minute, slot, count: 0 };
+  const isBulkChange = stored.count > INLINE_PER_SLOT;
+  return { minute, slot, count: stored.slot === slot || isBulkChange ? stored.count : 0 };
+}
+
+/**
+ * Appends the event, in place of an identical one. To keep the row small, too many edits are merged into one event that
+ * names no fields, which counts as a change of every field.
+ */
 function withEvent(waiting: WaitingWork, event: KnownSubjectEvent, now: Instant): WaitingWork {
-  const edits = waiting.events.filter((each) => isEdit(each.event));
-  const isFull = isEdit(event) && edits.length >= EDITS_PER_ROW;
-  const replaced = isFull ? edits : waiting.events.filter((each) => isSame(each.event, event));
+  const edits = waiting.events.filter((entry) => isPlainEdit(entry.event));
+  const isFull = isPlainEdit(event) && edits.length >= EDITS_PER_ROW;
+  const replaced = isFull ? edits : waiting.events.filter((entry) => isSame(entry.event, event));
   const added = {
     event: isFull ? { ...event, edit: undefined, startsNothing: undefined, missedSince: undefined } : event,
     since: Math.min(now, ...replaced.map(({ since }) => since)),
@@ -201,8 +228,10 @@ function withEvent(waiting: WaitingWork, event: KnownSubjectEvent, now: Instant)
   return { ...withLane(waiting, by), events: [...without(waiting.events, replaced), added] };
 }
 
-/** Whether the event says nothing that the subject's state and history don't. */
-const isEdit = (event: KnownSubjectEvent): boolean =>
+/**
+ * Whether the event can be merged. A page's label change or move (`told`) and a copy are known only from their event.
+ */
+const isPlainEdit = (event: KnownSubjectEvent): boolean =>
   event.type === 'subject-changed' && event.told === undefined && event.copyOf === undefined;
 
 /** Ignores undefined members, which the store drops. */

@@ -11,6 +11,7 @@ import { isConcernedBy } from '../core/content/concern';
 import { type Jql, join, startJql } from '../core/content/condition-jql';
 import { factsReadAtStart, firstStartsSince, withEachStart } from '../core/content/trigger';
 import type { Definition } from '../core/definition';
+import type { Approval } from '../core/model';
 import type { Definitions } from '../definition/definitions';
 import type { ApprovalQueries } from '../store/store';
 import { entryRef, parseEntry } from '../store/subject-index';
@@ -42,32 +43,35 @@ export function createMissedEventSearch(deps: Deps) {
   const { store, clock, jira, definitions, queries, backlog } = deps;
   const search = createClauseSearch(deps, { kind: 'work-item', perQuery: CLAUSES_PER_SEARCH, readPage });
 
+  /** The hourly job passes no `task`. A task continues a search that has more pages. */
   return async function searchForMissedEvents(task?: SearchTask): Promise<void> {
     const automatic = await definitions.listAutomatic({ kind: 'work-item' });
     const hasApprovals = await queries.hasAny();
-    const clauses = [
-      ...(hasApprovals ? [{ key: `${SHARED_MARK.key}:approvals`, forms: WITH_APPROVAL }] : []),
-      ...automatic.filter((each) => startJql(each, 'strict') !== false).map(toClause),
-    ];
+    const approvalClauses = hasApprovals ? [{ key: `${SHARED_MARK.key}:approvals`, forms: WITH_APPROVAL }] : [];
+    const canMatch = (definition: Definition) => startJql(definition, 'strict') !== false;
+    const clauses = [...approvalClauses, ...automatic.filter(canMatch).map(toClause)];
     if (clauses.length === 0) return;
 
     const firstFrom = (await store.getMany([SHARED_MARK])).get(SHARED_MARK.key);
     await search(
-      clauses.map((each) => (typeof firstFrom === 'number' ? { ...each, firstFrom } : each)),
+      clauses.map((clause) => (typeof firstFrom === 'number' ? { ...clause, firstFrom } : clause)),
       task,
     );
     if (!hasApprovals) return;
+    // A space that was hidden from Baton sent no events, so the time of its absence is searched too.
     const regained = await (task === undefined ? detectRegainedSpaces(deps) : loadRegainedSearch(deps));
     if (regained !== undefined) await search([{ ...regained, forms: WITH_APPROVAL }], task);
   };
 
-  async function readPage(wanted: Jql, automatic: readonly Definition[], window: SearchWindow): Promise<SearchPage> {
+  async function readPage(filter: Jql, automatic: readonly Definition[], window: SearchWindow): Promise<SearchPage> {
     const { from, createdFrom, ago } = window;
-    // JQL reads a number without quotes as milliseconds since 1970.
-    const isUnread = createdFrom === undefined || `created >= ${createdFrom}`;
-    const jql = `${join('AND', [`updated >= ${ago(from)}`, isUnread, wanted])} ORDER BY created ASC`;
-    const read = automatic.flatMap(withEachStart).flatMap(factsReadAtStart);
-    const fields = [...new Set(['created', 'creator', 'project', ...read.flatMap((fact) => fieldOf(fact) ?? [])])];
+    // To `join`, `true` means no restriction. JQL reads a number without quotes as milliseconds since 1970.
+    const unreadFilter = createdFrom === undefined || `created >= ${createdFrom}`;
+    const jql = `${join('AND', [`updated >= ${ago(from)}`, unreadFilter, filter])} ORDER BY created ASC`;
+    const testedFacts = automatic.flatMap(withEachStart).flatMap(factsReadAtStart);
+    const fields = [
+      ...new Set(['created', 'creator', 'project', ...testedFacts.flatMap((fact) => fieldOf(fact) ?? [])]),
+    ];
     const { items, cursor } = await jira.searchWorkItems({
       jql,
       fields,
@@ -95,25 +99,25 @@ export function createMissedEventSearch(deps: Deps) {
       const { history: changelog = { isComplete: false, changes: [] } } = item;
       const state = toWorkItemState(item, '');
       const history = { state, past: workItemHistory({ ...item, history: changelog }, state.facts), owners: [] };
-      const about = { history, entry: entryOf(item), lookedAt: clock.now(), missedSince };
-      const isDue = automatic.some((definition) => mayBeDue(definition, about));
-      const isEdited = stored.some(
-        ({ state: approval }) =>
-          approval.subject.id === item.id &&
-          changelog.changes.some(
-            ({ at, items: entries }) =>
-              at >= Math.max(missedSince, approval.startedAt) &&
-              isConcernedBy(approval, { fields: changedFields(entries.map(({ logged }) => logged)) }),
-          ),
-      );
+      const context = { history, entry: entryOf(item), lookedAt: clock.now(), missedSince };
+      const isDue = automatic.some((definition) => mayBeDue(definition, context));
+      const wasEditedSinceStart = (approval: Approval): boolean =>
+        changelog.changes.some((change) => {
+          const isRecent = change.at >= Math.max(missedSince, approval.startedAt);
+          return (
+            isRecent && isConcernedBy(approval, { fields: changedFields(change.items.map(({ logged }) => logged)) })
+          );
+        });
+      const approvals = stored.map((record) => record.state).filter(({ subject }) => subject.id === item.id);
+      const isEdited = approvals.some(wasEditedSinceStart);
+      if (!isDue && !isEdited) return [];
       const { kind, id, container, containerId } = state.subject;
-      return isDue || isEdited
-        ? [{ type: 'subject-changed', subject: { kind, id }, container, containerId, missedSince }]
-        : [];
+      return [{ type: 'subject-changed', subject: { kind, id }, container, containerId, missedSince }];
     });
   }
 }
 
+/** Finds the work items that meet the start condition. The lenient form is tried if Jira refuses the strict one. */
 const toClause = (definition: Definition): Clause => ({
   key: `${SHARED_MARK.key}:${definition.id}`,
   since: firstStartsSince(definition),

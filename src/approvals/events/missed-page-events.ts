@@ -26,6 +26,13 @@ import { mayBeDue } from './automatic-start';
 import type { EventBacklog } from './event-backlog';
 import { type Clause, createClauseSearch, type SearchDeps, type SearchTask } from './search-clauses';
 
+/**
+ * Finds the pages whose events were lost, and adds them to the backlog. There are three searches:
+ * - Recent, every hour: edited pages that have an approval, and pages that meet a start condition.
+ * - Live, 50 pages an hour: all approved and pending pages, for labels, moves, and uploads.
+ * - Copies, every day: pages that have inherited Baton's properties from their original.
+ */
+
 type Deps = SearchDeps & {
   confluence: Pick<Confluence, 'searchPages' | 'fetchPageAttachments'>;
   definitions: Pick<Definitions, 'listAutomatic'>;
@@ -62,7 +69,7 @@ const inState = (states: readonly string[]): Jql =>
 /** Confluence reads an absolute time in the caller's time zone. */
 const since = (field: 'created' | 'lastmodified', at: Instant, { ago }: SearchWindow) => `${field} >= now(${ago(at)})`;
 
-/** Any state can have a series that holds. */
+/** Includes all states, because a page whose state is "rejected" can still be approved under another definition. */
 const EDITED: Clause = {
   key: `${SHARED_MARK.key}:edited`,
   forms: [(window) => join('AND', [inState(ALL_STATES), since('lastmodified', window.from, window)])],
@@ -84,7 +91,7 @@ const COPIED: Clause = {
   ],
 };
 
-/** Only a page that is newer than the definition is known to have come to meet its condition since. */
+/** Finds pages that meet the start condition. It skips pages older than the condition, which may always have met it. */
 const toClause = (definition: Definition, firstFrom?: Instant): Clause => ({
   key: `${SHARED_MARK.key}:${definition.id}`,
   since: firstStartsSince(definition),
@@ -100,17 +107,15 @@ const toClause = (definition: Definition, firstFrom?: Instant): Clause => ({
   ],
 });
 
-/**
- * Finds the pages whose events were lost, and adds them to the backlog. Search results can be stale, so they only select
- * the pages to read again.
- */
+/** Search results can be stale, so they only select the pages to read again. */
 export function createMissedPageSearch(deps: Deps) {
   const { store, clock, confluence, definitions, queries, pageProperties, backlog } = deps;
 
-  async function find(wanted: Jql, window: SearchWindow) {
+  async function fetchPages(filter: Jql, window: SearchWindow) {
     const { createdFrom, cursor } = window;
-    const isUnread = createdFrom === undefined || since('created', createdFrom, window);
-    const cql = `${join('AND', [isUnread, wanted])} ORDER BY created ASC`;
+    // To `join`, `true` means no restriction.
+    const unreadFilter = createdFrom === undefined || since('created', createdFrom, window);
+    const cql = `${join('AND', [unreadFilter, filter])} ORDER BY created ASC`;
     const found = await confluence.searchPages({ cql, limit: LIMIT, cursor });
     if (found === undefined) return undefined;
     const refOf = ({ id }: FoundPage) => entryRef({ kind: 'page', id });
@@ -124,58 +129,60 @@ export function createMissedPageSearch(deps: Deps) {
     return { pages, cursor: found.cursor, createdAt: pages.at(-1)?.createdAt };
   }
 
-  async function readRecent(wanted: Jql, automatic: readonly Definition[], window: SearchWindow) {
-    const found = await find(wanted, window);
+  async function readRecent(filter: Jql, automatic: readonly Definition[], window: SearchWindow) {
+    const found = await fetchPages(filter, window);
     const events = found?.pages.flatMap((page) => {
       const facts = pageFacts(page);
       const state = { subject: { kind: 'page' }, facts } as const;
       const history = { state, past: pageHistory(page, facts, undefined) };
-      const about = { history, entry: page.entry, lookedAt: clock.now(), missedSince: 0 };
-      if (automatic.some((each) => mayBeDue(each, about))) return [eventOf(page, false)];
-      return isBehind(page, clock.now()) ? [eventOf(page, true)] : [];
+      const context = { history, entry: page.entry, lookedAt: clock.now(), missedSince: 0 };
+      if (automatic.some((definition) => mayBeDue(definition, context))) return [startEventOf(page)];
+      return hasUnseenChange(page, clock.now()) ? [editEventOf(page)] : [];
     });
     await backlog.addAll(events ?? []);
     return found;
   }
 
-  async function readLive(wanted: Jql, _: unknown, window: SearchWindow): Promise<SearchPage | undefined> {
-    const found = await find(wanted, window);
+  async function readLive(filter: Jql, _: unknown, window: SearchWindow): Promise<SearchPage | undefined> {
+    const found = await fetchPages(filter, window);
     if (found === undefined) return undefined;
     const events = await inParallel(MAX_CONCURRENT, found.pages, async (page) =>
-      isBehind(page, clock.now()) || (await hasNewFiles(page)) ? [eventOf(page, true)] : [],
+      hasUnseenChange(page, clock.now()) || (await hasNewFiles(page)) ? [editEventOf(page)] : [],
     );
     await backlog.addAll(events.flat());
     return { ...found, hasShrunk: await correctCopies(found.pages) };
   }
 
-  async function readNew(wanted: Jql, _: unknown, window: SearchWindow): Promise<SearchPage | undefined> {
-    const found = await find(wanted, window);
+  async function readCopies(filter: Jql, _: unknown, window: SearchWindow): Promise<SearchPage | undefined> {
+    const found = await fetchPages(filter, window);
     if (found === undefined) return undefined;
-    await backlog.addAll(found.pages.filter((page) => isBehind(page, clock.now())).map((page) => eventOf(page, true)));
+    await backlog.addAll(found.pages.filter((page) => hasUnseenChange(page, clock.now())).map(editEventOf));
     return { ...found, hasShrunk: await correctCopies(found.pages) };
   }
 
-  /** Returns whether any of the pages was a copy. */
+  /**
+   * A result without a live approval of its own may be a copy. Returns whether any was, and so has left the results.
+   */
   async function correctCopies(pages: readonly KnownPage[]): Promise<boolean> {
-    const unfounded = pages.filter(({ approvals }) => !LIVE_STATES.includes(toSearchProperty(approvals).state));
-    const corrected = await inParallel(MAX_CONCURRENT, unfounded, ({ id }) =>
+    const suspects = pages.filter(({ approvals }) => !LIVE_STATES.includes(toSearchProperty(approvals).state));
+    const corrected = await inParallel(MAX_CONCURRENT, suspects, ({ id }) =>
       pageProperties.correctIfCopy({ kind: 'page', id }),
     );
     return corrected.includes(true);
   }
 
-  /** An upload creates no version of the page. An open approval reads its page daily anyway. */
+  /** Compares an approved page's files, because an upload creates no version. A pending approval does that daily. */
   async function hasNewFiles({ id, approvals }: KnownPage): Promise<boolean> {
-    const embedding = approvals
+    const contentsWithFiles = approvals
       .filter((each) => each.status === 'approved' && isWatching(each))
       .map(({ basis, changed }) => changed?.content ?? basis)
       .filter(({ files }) => files !== undefined);
-    if (embedding.length === 0) return false;
+    if (contentsWithFiles.length === 0) return false;
     const attachments = await confluence.fetchPageAttachments('app', id).catch((error: unknown) => {
       // The page may have been trashed or hidden since it was indexed.
       if (!(error instanceof PermanentError)) throw error;
     });
-    return attachments !== undefined && embedding.some((each) => hasOtherFiles(each, attachments));
+    return attachments !== undefined && contentsWithFiles.some((each) => hasOtherFiles(each, attachments));
   }
 
   const searchOf = (readPage: typeof readRecent | typeof readLive, { isSlow = false } = {}) =>
@@ -197,7 +204,7 @@ export function createMissedPageSearch(deps: Deps) {
     if (!rows.has(PAGES_IN_USE.key)) return;
     await notePagesInUse(store);
     const mark = rows.get(COMBINED_MARK.key);
-    await searchOf(readNew)([{ ...COPIED, firstFrom: typeof mark === 'number' ? mark : undefined }]);
+    await searchOf(readCopies)([{ ...COPIED, firstFrom: typeof mark === 'number' ? mark : undefined }]);
   }
 
   return {
@@ -213,16 +220,23 @@ export function createMissedPageSearch(deps: Deps) {
 
     daily,
 
+    /** Reads the next results. Each search does nothing unless the task names one of its clauses. */
     async resume(task: SearchTask): Promise<void> {
       if (task.keys.includes(COMBINED_MARK.key)) return daily();
-      await searchOf(readNew)([COPIED], task);
+      await searchOf(readCopies)([COPIED], task);
       await searchRecent(await store.getMany(PAGE_SEARCH_REFS), task);
     },
   };
 }
 
-/** The lost change can be of any age. */
-const eventOf = ({ id, spaceKey, spaceId }: FoundPage, startsNothing: boolean): KnownSubjectEvent => ({
+const startEventOf = (page: FoundPage): KnownSubjectEvent => eventOf(page, { startsNothing: false });
+const editEventOf = (page: FoundPage): KnownSubjectEvent => eventOf(page, { startsNothing: true });
+
+/** Stands in for the lost event. `missedSince` is 0, because the change can be of any age. */
+const eventOf = (
+  { id, spaceKey, spaceId }: FoundPage,
+  { startsNothing }: { startsNothing: boolean },
+): KnownSubjectEvent => ({
   type: 'subject-changed',
   subject: { kind: 'page', id },
   container: spaceKey,
@@ -231,22 +245,24 @@ const eventOf = ({ id, spaceKey, spaceId }: FoundPage, startsNothing: boolean): 
   startsNothing,
 });
 
+/** An edit that names no fields counts as a change of all. */
+const ANY_EDIT = {};
+
 const isWatching = (approval: Approval): boolean =>
-  isConcernedBy(approval, {}) && approval.terms.changes.onChange !== 'ignore';
+  isConcernedBy(approval, ANY_EDIT) && approval.terms.changes.onChange !== 'ignore';
 
 /** Whether the search result shows an edit, a move, or labels that an approval hasn't taken into account. */
-function isBehind(page: KnownPage, at: Instant): boolean {
+function hasUnseenChange(page: KnownPage, at: Instant): boolean {
   const { title, version = 0, spaceKey: container, spaceId: containerId } = page;
   const conditions = { type: 'sync-conditions', facts: pageFacts(page), content: { parts: {} } } as const;
-  return page.approvals
-    .filter((each) => isConcernedBy(each, {}))
-    .some(
-      (each) =>
-        // A search finds no archived pages.
-        awaitsUnarchiving(each) ||
-        title !== each.subject.title ||
-        (isWatching(each) && version !== lastComparedVersion(each)) ||
-        !isInSpace(each.subject, { kind: 'page', container, containerId }) ||
-        syncConditions(each, conditions, { at, sequence: 0 }).ok,
-    );
+  const approvals = page.approvals.filter((approval) => isConcernedBy(approval, ANY_EDIT));
+  return approvals.some((approval) => {
+    // A search finds no archived pages, so this one has been restored.
+    if (awaitsUnarchiving(approval)) return true;
+    if (title !== approval.subject.title) return true;
+    if (isWatching(approval) && version !== lastComparedVersion(approval)) return true;
+    if (!isInSpace(approval.subject, { kind: 'page', container, containerId })) return true;
+    // A dry run: the command succeeds only if the page's facts, such as its labels, would change the approval.
+    return syncConditions(approval, conditions, { at, sequence: 0 }).ok;
+  });
 }

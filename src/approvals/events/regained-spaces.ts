@@ -34,13 +34,14 @@ export async function detectRegainedSpaces({ store, clock, jira }: Deps): Promis
   const at = clock.now();
   const stored = await load(store);
   const count = await jira.countProjects();
-  const seen = stored ?? { count, at, losses: [] };
-  const losses = [...seen.losses, ...(count < seen.count ? [seen.at] : [])].filter(
-    (each) => each > at - LONGEST_GAP_MS,
-  );
-  const isBack = count > seen.count && losses.length > 0;
-  const pending = seen.back !== undefined && seen.back.until > at - LONGEST_GAP_MS ? seen.back : undefined;
-  const back = isBack ? { key: `${KEY}:${at}`, firstFrom: Math.min(...losses), until: at } : pending;
+  const previous = stored ?? { count, at, losses: [] };
+  const isRecent = (time: number): boolean => time > at - LONGEST_GAP_MS;
+
+  const newLosses = count < previous.count ? [previous.at] : [];
+  const losses = [...previous.losses, ...newLosses].filter(isRecent);
+  const mayHaveReturned = count > previous.count && losses.length > 0;
+  const earlierSearch = previous.back !== undefined && isRecent(previous.back.until) ? previous.back : undefined;
+  const back = mayHaveReturned ? { key: `${KEY}:${at}`, firstFrom: Math.min(...losses), until: at } : earlierSearch;
   await store.setMany([{ key: KEY, value: { count, at, losses, back } }], LONGEST_GAP_MS / 1_000);
   return back;
 }

@@ -17,7 +17,7 @@ import { searchTask } from '../store/tasks';
 export type SearchDeps = Pick<Ports, 'store' | 'clock' | 'log' | 'queue'> & { quota: Pick<Quota, 'admitBulk'> };
 export type SearchTask = z.output<typeof searchTask.schema>;
 
-/** The subjects that one definition may apply to, or those that have an approval. */
+/** One operand of a query's OR: the subjects that one definition may apply to, or those that have an approval. */
 export type Clause = SearchPart & {
   readonly definition?: Definition;
   /** What the site check reports if the clause is refused. The default is the hourly search. */
@@ -45,29 +45,33 @@ const INVALID_QUERY = ['jira-400', 'confluence-400'];
 export function createClauseSearch(deps: SearchDeps, { kind, perQuery, isSlow, readPage }: Search) {
   const { log, queue, quota } = deps;
 
+  /** Halves an invalid query until the clause at fault is alone. */
   async function searchOrSplit(clauses: readonly Clause[], readAt?: number): Promise<void> {
     const error = await searchOnce(clauses, readAt).catch((thrown: unknown) => {
       if (thrown instanceof PermanentError) return thrown;
       throw thrown;
     });
     if (error === undefined) return;
-    const suspects = INVALID_QUERY.includes(error.code) ? clauses : [];
-    const retries = retriesOf(suspects);
-    if (retries.length > 0) await inParallel(1, retries, (some) => searchOrSplit(some, readAt));
-    else await giveUp(clauses, suspects[0]?.definition, error);
+    if (!INVALID_QUERY.includes(error.code)) return giveUp(clauses, error);
+    const retries = retriesOf(clauses);
+    if (retries.length === 0) return giveUp(clauses, error, clauses[0]?.definition);
+    await inParallel(1, retries, (batch) => searchOrSplit(batch, readAt));
   }
 
-  async function giveUp([first]: readonly Clause[], suspect: Definition | undefined, error: PermanentError) {
+  /** Notes the refusal for the site check. `suspect` is the definition whose condition made the query invalid. */
+  async function giveUp([first]: readonly Clause[], error: PermanentError, suspect?: Definition): Promise<void> {
     log.warn('missed-events-not-searched', { definition: suspect?.id, ...describeError(error) });
     if (suspect !== undefined) await observeRefusal(deps, 'start-search', error, suspect.name);
     else await observeRefusal(deps, first?.call ?? `${kind}-search`, error);
   }
 
-  async function searchOnce(parts: readonly Clause[], after?: number): Promise<void> {
-    const readAt = await searchNextPage(deps, { parts, readAt: after, isSlow }, async (window) => {
-      // Skipping isn't enough: the job runs at the same minute of each hour, when the quota may always be low.
-      const wait = await quota.admitBulk();
-      if (wait !== undefined) throw wait;
+  /** Reads one page of results. A task identifies the search that it continues by the time of its previous read. */
+  async function searchOnce(parts: readonly Clause[], previousReadAt?: number): Promise<void> {
+    const readAt = await searchNextPage(deps, { parts, readAt: previousReadAt, isSlow }, async (window) => {
+      // Throwing has the search retried. The next job is no substitute: it runs at the same minute of each hour, when
+      // the quota may always be low.
+      const quotaError = await quota.admitBulk();
+      if (quotaError !== undefined) throw quotaError;
       const wanted = parts.flatMap(({ forms: [first] }) => first?.(window) ?? []);
       const automatic = parts.flatMap(({ definition }) => definition ?? []);
       return readPage(join('OR', wanted), automatic, window);
@@ -80,7 +84,7 @@ export function createClauseSearch(deps: SearchDeps, { kind, perQuery, isSlow, r
   /** With a task, continues only the clauses that it names. */
   return async function search(clauses: readonly Clause[], task?: SearchTask): Promise<void> {
     const wanted = clauses.filter(({ key }) => task?.keys.includes(key) ?? true);
-    await inParallel(1, inChunks(perQuery, wanted), (some) => searchOrSplit(some, task?.readAt));
+    await inParallel(1, inChunks(perQuery, wanted), (batch) => searchOrSplit(batch, task?.readAt));
   };
 }
 
@@ -88,4 +92,4 @@ export function createClauseSearch(deps: SearchDeps, { kind, perQuery, isSlow, r
 const retriesOf = (clauses: readonly Clause[]): readonly (readonly Clause[])[] =>
   clauses.length > 1
     ? inChunks(Math.ceil(clauses.length / 2), clauses)
-    : clauses.filter(({ forms }) => forms.length > 1).map((each) => [{ ...each, forms: each.forms.slice(1) }]);
+    : clauses.filter(({ forms }) => forms.length > 1).map((clause) => [{ ...clause, forms: clause.forms.slice(1) }]);

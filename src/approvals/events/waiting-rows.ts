@@ -9,7 +9,15 @@ import { inParallel } from '../../base/shared/parallel';
 import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
 import { parseWaiting, WAITING_PREFIX, type WaitingRow, type WaitingWork, waitingRef } from '../store/waiting-row';
 
-/** A row waits for the backlog while it has events, and then for the site's share. */
+/**
+ * Keeps one row for each subject that has deferred events or starts. The rows that one person caused form a "lane", and
+ * lanes take turns, so that one person's bulk change doesn't hold up everyone else. A row whose event failed, or whose
+ * subject is hidden, "rests": it takes no turns until `review` revives it.
+ *
+ * The index `by-turn` sorts rows by `<stage>:<lane>:<queuedAt>:<subject>`, and resting ones by `rest:<until>`.
+ */
+
+/** `event-backlog.ts` handles a row's events first, and then `waiting-starts.ts` its starts. */
 type Stage = 'events' | 'starts';
 
 /** `lane` identifies the person who caused the work. */
@@ -24,7 +32,6 @@ const NO_PERSON = '-';
 /** Sorts after every character of a turn. */
 const END = '~';
 
-/** Keeps one row for each subject that Baton is behind on, and lets the rows take turns by who caused them. */
 export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock'>) {
   async function load(subject: SubjectKey, rows?: ReadonlyMap<string, unknown>): Promise<WaitingRow | undefined> {
     const { key } = waitingRef(subject);
@@ -38,36 +45,51 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
    */
   async function change(
     { kind, id }: SubjectKey,
-    to: (waiting: WaitingWork) => WaitingWork,
+    update: (waiting: WaitingWork) => WaitingWork,
     rows?: ReadonlyMap<string, unknown>,
   ): Promise<void> {
     const ref = waitingRef({ kind, id });
-    const known = [rows];
+    const empty: WaitingWork = { v: 1, subject: { kind, id }, events: [], starts: [] };
+    let preloaded = rows;
+    // An attempt returns true when it is done, and undefined if another write came first.
     await retryOnConflict(ref.key, async () => {
-      const { version = 0, data = { v: 1, subject: { kind, id }, events: [], starts: [] } } =
-        (await load({ kind, id }, known.pop())) ?? {};
-      const next = to(data);
+      const { version = 0, data = empty } = (await load({ kind, id }, preloaded)) ?? {};
+      preloaded = undefined;
+      const next = update(data);
       if (next === data) return true;
-      if (next.events.length + next.starts.length === 0)
-        return version === 0 || (await store.deleteVersion(ref.entity, ref.key, version)) || undefined;
-      const placed = { ...next, queuedAt: next.queuedAt ?? clock.now() };
-      return (await writeNext(store, { ...ref, version }, { turn: turnOf(placed), data: placed })) || undefined;
+      return (await saveOrDelete(ref, version, next)) || undefined;
     });
+  }
+
+  /** Returns false if another write came first. Version 0 means that the row doesn't exist. */
+  async function saveOrDelete(
+    ref: ReturnType<typeof waitingRef>,
+    version: number,
+    waiting: WaitingWork,
+  ): Promise<boolean> {
+    const isEmpty = waiting.events.length === 0 && waiting.starts.length === 0;
+    if (isEmpty && version === 0) return true;
+    if (isEmpty) return store.deleteVersion(ref.entity, ref.key, version);
+    const queued = { ...waiting, queuedAt: waiting.queuedAt ?? clock.now() };
+    return writeNext(store, { ...ref, version }, { turn: turnOf(queued), data: queued });
   }
 
   /** The oldest rows of up to `most` people, beginning after the lane `after`: first one of each, then their second. */
   async function loadNextTurns(stage: Stage, most: number, after = ''): Promise<readonly Turn[]> {
     const lanes = new Map<string, Turn[]>();
-    await collect(lanes, `${stage}:${after}${after && END}`, `${stage}:${END}`, most);
-    if (after !== '') await collect(lanes, `${stage}:`, `${stage}:${after}${END}`, most);
+    const stageStart = `${stage}:`;
+    const resumeAt = after === '' ? stageStart : `${stage}:${after}${END}`;
+    await collect(lanes, resumeAt, `${stage}:${END}`, most);
+    // Wrap around to the first lanes.
+    if (after !== '') await collect(lanes, stageStart, resumeAt, most);
     return [...lanes.values()]
-      .flatMap((turns) => [...turns.entries()])
-      .sort(([one], [other]) => one - other)
-      .map(([, turn]) => turn)
+      .flatMap((turns) => turns.map((turn, positionInLane) => ({ turn, positionInLane })))
+      .sort((first, second) => first.positionInLane - second.positionInLane)
+      .map(({ turn }) => turn)
       .slice(0, most);
   }
 
-  /** Skips the rest of a lane that fills a page, so that the cost doesn't depend on the size of a bulk change. */
+  /** Adds a range's rows to `lanes`. Each further query skips to the next lane, so a long lane costs only one. */
   async function collect(lanes: Map<string, Turn[]>, from: string, to: string, most: number): Promise<void> {
     if (lanes.size >= most || from >= to) return;
     const range = { from, to };
@@ -79,7 +101,7 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
       await collect(lanes, `${stageOf(last)}:${last.lane ?? NO_PERSON}${END}`, to, most);
   }
 
-  /** Gives a turn to rows that have rested, or that an earlier version stored, and says what waits. */
+  /** Revives the rows whose rest is over, or that have no `turn` yet. Returns which stages have work. */
   async function review(): Promise<Readonly<Record<Stage | 'revived', boolean>>> {
     const { rows, isCut } = await loadFirst(REVIEWED_ROWS);
     const found = isCut ? [...rows, ...(await loadNextInTurn())] : rows;
@@ -151,6 +173,7 @@ export function withBackoff(waiting: WaitingWork, now: Instant): WaitingWork {
   return { ...waiting, restsUntil: now + Math.min(now - since, DAY_MS) };
 }
 
+/** Makes an entry that is added again differ from the old one, so that a run that handled the old one leaves it in. */
 export const nextSerial = ({ events, starts }: WaitingWork): number =>
   Math.max(0, ...[...events, ...starts].map(({ serial = 0 }) => serial)) + 1;
 

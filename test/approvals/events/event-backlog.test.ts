@@ -110,7 +110,7 @@ it('counts every read of a subject against its run', async () => {
   expect(handled.length).toBeLessThanOrEqual(20 + 4 * 8);
 });
 
-it('merges many edits of one subject into an edit of anything, and keeps its labels', async () => {
+it('merges many edits of one subject into one, but keeps its label events', async () => {
   const { backlog, handled, run } = given();
   const told = { id: 'label-1', at: 1, added: { label: ['legal'] }, removed: {} };
   await backlog.addAll([changeOf(1, ADA, { told })]);

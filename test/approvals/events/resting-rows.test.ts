@@ -23,7 +23,7 @@ it.each([
   expect(await rows.loadNextTurns('starts', 5)).toMatchObject([{ subject }]);
 });
 
-it('finds a rested row behind many that still rest, without reading them all', async () => {
+it('finds a row whose backoff has ended without reading all waiting rows', async () => {
   const clock = fakeClock();
   const store = createMemoryStore({ clock });
   const rows = createWaitingRows({ store, clock });

@@ -7,6 +7,7 @@ import type { Pass } from './backfill';
 import { lacksSpaceIds } from './space-ids';
 
 type Deps = {
+  /** Rewrites the notes and index attributes by which a subject's approvals are listed. */
   marks: Pick<Marks, 'update'>;
   pageProperties: Pick<PageProperties, 'addSearchProperty'>;
   repairVerdicts: Pass['visit'];
@@ -33,7 +34,7 @@ export const passesOf = ({ marks, pageProperties, repairVerdicts, addSpaceIds, r
     covers: OVERDUE_PASS,
     // About a quarter of the reads that the store allows in a minute.
     pace: { visits: 100, pauseSeconds: 20 },
-    // An approval gets this mark in the same write as its attributes.
+    // `replacedBy` is written together with the attributes that the lists query, so it shows that they are there.
     concerns: (approval) => approval.listing?.replacedBy === undefined || lacksSpaceIds(approval),
     async visit(approval) {
       const isChanged = lacksSpaceIds(approval) && (await addSpaceIds(approval));
@@ -42,18 +43,21 @@ export const passesOf = ({ marks, pageProperties, repairVerdicts, addSpaceIds, r
     },
   },
   {
+    // Gives pages the property by which CQL finds their state.
     name: 'page-state',
     ...WITH_REST_POINTS,
     concerns: ({ subject, subjectDeleted }) => subject.kind === 'page' && !subjectDeleted,
     visit: async (approval) => void (await pageProperties.addSearchProperty(approval)),
   },
   {
+    // Indexes overdue approvals as such. A stage is the state under which the lists file an approval.
     name: OVERDUE_PASS,
     pace: { visits: 100, pauseSeconds: 20 },
     concerns: (approval) => indexedStageOf(approval) !== stageOf(approval),
     visit: async ({ subject, id }) => void (await marks.update(subject, { including: id })),
   },
   {
+    // Makes the properties and labels of each subject match its verdicts.
     name: VERDICT_PASS,
     covers: OBJECTION_PASS,
     ...WITH_REST_POINTS,
@@ -61,12 +65,14 @@ export const passesOf = ({ marks, pageProperties, repairVerdicts, addSpaceIds, r
     visit: repairVerdicts,
   },
   {
+    // The same repair, only for approvals that were canceled after someone had objected.
     name: OBJECTION_PASS,
     ...WITH_REST_POINTS,
     concerns: (approval) => !approval.subjectDeleted && isCancelledAfterObjection(approval),
     visit: repairVerdicts,
   },
   {
+    // Recomputes the due time of approvals that renew some days before they lapse.
     name: 'renewal-days',
     pace: { visits: 100, pauseSeconds: 20 },
     concerns: awaitsEarlyRenewal,

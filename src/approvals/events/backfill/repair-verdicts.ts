@@ -24,7 +24,7 @@ type Deps = Services & {
 };
 
 /** If this is a subject's only approval, its state is the same as before verdicts were introduced. */
-const isPlain = (approval: Approval): boolean =>
+const needsNoRepairAlone = (approval: Approval): boolean =>
   approval.status === 'pending' || (approval.settled && approval.shelved === undefined);
 
 /**
@@ -35,26 +35,31 @@ export async function repairVerdicts(services: Deps, approval: Approval): Promis
   const { id, subject } = approval;
   const { jira, confluence, subjects, definitions, marks, loadApprovals } = services;
   const stored = await loadApprovals(subject);
-  const all = stored.map(({ state }) => state);
-  const isItsTurn = all.at(-1)?.id === id || isCancelledAfterObjection(approval);
-  if (!isItsTurn || (all.length === 1 && all.every(isPlain))) return 'needless';
+  const before = stored.map(({ state }) => state);
+  const isNewest = before.at(-1)?.id === id;
+  if (!isNewest && !isCancelledAfterObjection(approval)) return 'needless';
+  if (before.length === 1 && before.every(needsNoRepairAlone)) return 'needless';
 
-  const marked = await marks.update(subject);
-  const hasMoved = marked.some((each) => all.some((was) => was.id === each.id && stageOf(was) !== stageOf(each)));
+  // Repairs the lists first, then the open approvals, the subject's properties, and its labels.
+  const after = await marks.update(subject);
+  const hasNewStage = after.some((updated) =>
+    before.some((old) => old.id === updated.id && stageOf(old) !== stageOf(updated)),
+  );
   await cancelOverruledOrUndone(services, stored);
 
-  async function wanted() {
+  async function buildProperties() {
     const approvals = (await loadApprovals(subject)).map(({ state }) => state);
     return toSubjectProperties(subject.kind, approvals, await findArchivedDefinitions(definitions, approvals));
   }
-  const found = asRecord(
+  const actual = asRecord(
     subject.kind === 'page'
       ? await confluence.fetchPageProperty(subject.id, PROPERTY)
       : await jira.fetchProperty(subject.id, PROPERTY),
   );
-  const next = asRecord(JSON.parse(JSON.stringify((await wanted())[PROPERTY])));
-  if (!isDeepStrictEqual(found, next)) await writeProperties(subjects, subject, wanted);
-  const readsDifferently = found.state !== next.state || !isDeepStrictEqual(found.approved, next.approved);
-  const hasLostLabel = await removeUnfoundedLabels({ ...services, fetchOwnAccount: jira.fetchOwnAccount }, all);
-  return hasMoved || readsDifferently || hasLostLabel ? 'changed' : undefined;
+  // The round trip through JSON drops undefined members, as writing the property does.
+  const expected = asRecord(JSON.parse(JSON.stringify((await buildProperties())[PROPERTY])));
+  if (!isDeepStrictEqual(actual, expected)) await writeProperties(subjects, subject, buildProperties);
+  const hasNewState = actual.state !== expected.state || !isDeepStrictEqual(actual.approved, expected.approved);
+  const hasLostLabel = await removeUnfoundedLabels({ ...services, fetchOwnAccount: jira.fetchOwnAccount }, before);
+  return hasNewStage || hasNewState || hasLostLabel ? 'changed' : undefined;
 }

@@ -9,21 +9,28 @@ import type { Approval, FieldValue } from '../../core/model';
 import { listAttributesOf, tracksSubject } from '../../core/verdict/listing';
 import { approvalCodec } from '../../store/store';
 
+/**
+ * Older approvals name spaces only by their keys, which can change. This adds each space's ID beside its key.
+ */
+
 type Deps = { store: Pick<Store, 'getEntity' | 'commit'>; vocabulary: Pick<Vocabulary, 'resolveSpaces'> };
 
-/** Maps every space key that an approval still depends on. The keys themselves don't change. */
+/**
+ * Passes each space that an approval names through `toSpaces`, and keeps the IDs that it returns. That is the subject's
+ * space and, while the approval is pending or approved, the spaces in its field values and step conditions.
+ */
 const mapApprovalSpaces: MapIds<Approval> = (approval, toIds, toSpaces = (named) => named) => {
   const { subject, listing, fields, steps } = approval;
   const idOf = (kind: NamedSpaces['kind'], key: string, id: string | undefined) =>
     idOfKey(toSpaces({ kind, keys: [key], ids: id ? { [key]: id } : undefined }), key) ?? undefined;
-  const located = {
+  const withSubjectIds = {
     ...approval,
     subject: { ...subject, containerId: idOf(subject.kind, subject.container, subject.containerId) },
     listing: listing?.movedTo
       ? { ...listing, movedToId: idOf(subject.kind, listing.movedTo, listing.movedToId) }
       : listing,
   };
-  if (!tracksSubject(approval)) return located;
+  if (!tracksSubject(approval)) return withSubjectIds;
 
   const withIds = (values: readonly FieldValue[]) =>
     values.map((value) => {
@@ -32,7 +39,7 @@ const mapApprovalSpaces: MapIds<Approval> = (approval, toIds, toSpaces = (named)
       return id === undefined ? value : { ...value, ids: [id] };
     });
   return {
-    ...located,
+    ...withSubjectIds,
     fields: fields && {
       ...fields,
       atStart: withIds(fields.atStart),
@@ -47,7 +54,10 @@ export const lacksSpaceIds = (approval: Approval): boolean =>
     named.keys.some((key) => idOfKey(named, key) === undefined),
   );
 
-/** A key that matches nothing would add its step, which must not make an approved approval outdated afterward. */
+/**
+ * Drops the `null` IDs of keys that match no space. A condition on such a key makes its step apply, and an additional
+ * step would make an approved approval outdated.
+ */
 const withoutUnknown = (named: NamedSpaces): NamedSpaces => ({
   ...named,
   ids: Object.fromEntries(Object.entries(named.ids ?? {}).filter(([, id]) => id !== null)),
@@ -62,16 +72,16 @@ export const addSpaceIds = ({ store, vocabulary }: Deps, { id }: Approval): Prom
     const row = await store.getEntity('approval', id);
     if (row === undefined) return false;
     const { version, state } = approvalCodec.parse(row);
-    const found = await vocabulary.resolveSpaces(state, mapApprovalSpaces);
-    const next = state.status === 'pending' ? found : mapSpaces(found, mapApprovalSpaces, withoutUnknown);
+    const resolved = await vocabulary.resolveSpaces(state, mapApprovalSpaces);
+    const next = state.status === 'pending' ? resolved : mapSpaces(resolved, mapApprovalSpaces, withoutUnknown);
     if (isDeepStrictEqual(JSON.parse(JSON.stringify(next)), JSON.parse(JSON.stringify(state)))) return false;
 
     const data = asRecord(asRecord(row).data);
     const old = asRecord(data.approval);
-    const steps = [old.steps].flat().map((step, n) => ({ ...asRecord(step), when: next.steps[n]?.when }));
+    const steps = [old.steps].flat().map((step, index) => ({ ...asRecord(step), when: next.steps[index]?.when }));
     const approval = { ...old, subject: next.subject, listing: next.listing, fields: next.fields, steps };
     const value = { ...asRecord(row), ...listAttributesOf(next), version: version + 1, data: { ...data, approval } };
-    return (
-      (await store.commit([{ entity: 'approval', key: id, value, ifVersion: version }])) === 'committed' || undefined
-    );
+    const result = await store.commit([{ entity: 'approval', key: id, value, ifVersion: version }]);
+    // Undefined makes `retryOnConflict` try again.
+    return result === 'committed' ? true : undefined;
   });
