@@ -8,7 +8,10 @@ import { type NotificationStore, notificationKey } from '../../messaging/deliver
 import type { Approval } from '../core/model';
 import { isUndecided, readersOf, roundOf } from '../core/steps/steps';
 
-/** When this round's request first reached each of a step's readers. Omits readers who haven't received it. */
+/**
+ * When this round's request first reached each undecided approver or delegate of a step. Omits those who haven't
+ * received it. A deadline that approves needs this, because silence counts only if a person had time to object.
+ */
 export async function loadArrivals(
   notifications: Pick<NotificationStore, 'loadAll'>,
   approval: Approval,
@@ -17,21 +20,24 @@ export async function loadArrivals(
   const step = approval.steps[index];
   if (step?.status !== 'open') return new Map();
 
-  const silent = readersOf({ approvers: step.approvers.filter(isUndecided) });
+  const undecided = readersOf({ approvers: step.approvers.filter(isUndecided) });
   const readers = [...readersOf(step)].flatMap(([recipient, round]) =>
-    silent.has(recipient) ? [{ recipient, round }] : [],
+    undecided.has(recipient) ? [{ recipient, round }] : [],
   );
-  const planned = [
+  const possibleMessages = [
     ...range(0, roundOf(step)).map((round) => channelRequestKey({ step: index, round })),
     ...readers.flatMap((reader) => messagesTo(reader, index, step.reminders)),
   ];
-  const found = await notifications.loadAll(planned.map((each) => notificationKey(approval.id, each)));
+  const rows = await notifications.loadAll(possibleMessages.map((message) => notificationKey(approval.id, message)));
 
-  const posts = found.filter(({ kind }) => kind === 'channel-request');
+  // A request also reaches a person through a channel post that mentions them, in the same round or a later one.
+  const channelPosts = rows.filter(({ kind }) => kind === 'channel-request');
   const mentionsOf = (row: Notification) =>
-    row.kind === 'request' ? posts.filter((post) => post.round >= row.round && mentionsRecipientOf(post, row)) : [];
+    row.kind === 'request'
+      ? channelPosts.filter((post) => post.round >= row.round && mentionsRecipientOf(post, row))
+      : [];
   const arrivals = readers.flatMap(({ recipient, round }) => {
-    const times = found
+    const times = rows
       .filter((row) => row.recipient === recipient && requestRoundOf(row) === round)
       .flatMap((row) => [row, ...mentionsOf(row)])
       .flatMap((row) => arrivalOf(row) ?? []);

@@ -18,86 +18,97 @@ import { withInheritedEditors } from '../core/turns/next-request';
 import { earlierApprovals } from '../core/verdict/earlier-approvals';
 import { checkVersions, type VersionCheckDeps } from './version-check';
 
+/**
+ * A baseline is earlier content together with how today's content differs from it, such as "since you were asked" or
+ * "since the last approval". This file finds the earlier content and compares it whenever the content changes. The
+ * result is stored in the record, so that drawing a request needs no read.
+ */
+
 type Deps = EarlierDeps &
   VersionCheckDeps & {
     store: Pick<Store, 'setMany' | 'listPlain' | 'deletePlain'>;
   };
 
-/** The subject as it was just read, and its fingerprint in the approval's scheme. */
+/** The subject as it was just read, and its fingerprint, hashed in the same way as the approval's basis. */
 export type ReadContent = { readonly state: SubjectState; readonly content: Fingerprint };
 
+/** Checksums of the lines that aren't stored let a change that is in two baselines be counted once. */
 const MAX_CHECKSUMS = 25;
 
 /** Most reads find no change, and need no comparison. */
 const loadEarlierContent = () => import('../../site/subjects/earlier/earlier-content');
 
-/** Compares an approval's content with earlier content, so that drawing a request needs no read. */
 export function createBaselines(deps: Deps) {
   /** Adds to a new approval what has changed since the earlier ones, and who changed it. */
   async function initialize(approval: Approval, state: SubjectState): Promise<Approval> {
     const read = { state, content: approval.basis };
-    const [onSubject] = await Promise.all([deps.loadApprovals(approval.subject), keepCopies(approval, read)]);
+    const [onSubject] = await Promise.all([deps.loadApprovals(approval.subject), storeWorkItemCopy(approval, read)]);
     const { onPage, checked } = await checkVersions(deps, onSubject, state.content);
-    const others = onPage.map((each) => each.state).filter(({ id }) => id !== approval.id);
-    const found = await inParallel(1, earlierApprovals(approval, others), async ({ approval: earlier, approved }) => {
-      const source = await findSource(earlier, closingContent(earlier).digest, state);
-      return source ? [(await compare(approval, { ...source, approved }, read)).baseline] : [];
-    });
+    const otherApprovals = onPage.map((record) => record.state).filter(({ id }) => id !== approval.id);
+    const found = await inParallel(
+      1,
+      earlierApprovals(approval, otherApprovals),
+      async ({ approval: earlier, approved }) => {
+        const source = await findSource(earlier, closingContent(earlier).digest, state);
+        return source ? [(await compare(approval, { ...source, approved }, read)).baseline] : [];
+      },
+    );
     const started = {
-      ...withInheritedEditors(approval, others),
+      ...withInheritedEditors(approval, otherApprovals),
       checkedVersion: checked,
-      baselines: fitted(found.flat()),
+      baselines: trimToFit(found.flat()),
     };
     // A baseline can quote someone whom the work item no longer mentions.
-    const mentions = [state.content, ...others].flatMap((each) => each.mentions ?? []);
+    const mentions = [state.content, ...otherApprovals].flatMap((source) => source.mentions ?? []);
     return withQuotedPeople(started, { ...state.content, mentions });
   }
 
   /** `after` is the approval with the edit applied. One comparison at a time, because each takes much memory. */
   async function rebuildAfterEdit(before: Approval, after: Approval, read: ReadContent): Promise<readonly Baseline[]> {
-    await keepCopies(before, read);
-    const found = await inParallel(1, baselinesAfterEdit(before, after), async (wanted) => {
-      const source = typeof wanted === 'string' ? await findSource(before, wanted, read.state) : wanted;
+    await storeWorkItemCopy(before, read);
+    const found = await inParallel(1, baselinesAfterEdit(before, after), async (sourceOrDigest) => {
+      const source =
+        typeof sourceOrDigest === 'string' ? await findSource(before, sourceOrDigest, read.state) : sourceOrDigest;
       return source ? [(await compare(before, source, read)).baseline] : [];
     });
-    return fitted(found.flat());
+    return trimToFit(found.flat());
   }
 
-  /** After a late file or a minor edit, which is no change but still shows in the comparisons. */
+  /** Repeats the comparisons after something that the approval doesn't count as a change, such as a minor edit. */
   async function refresh(approval: Approval, read: ReadContent): Promise<readonly Baseline[] | undefined> {
-    await keepCopies(approval, read);
+    await storeWorkItemCopy(approval, read);
     if (approval.baselines === undefined) return undefined;
-    const found = await inParallel(
-      1,
-      approval.baselines,
-      async (each) => (await compare(approval, each, read)).baseline,
-    );
-    return fitted(found.map((each) => ({ ...each, to: currentContent(approval).digest })));
+    const baselines = await inParallel(1, approval.baselines, async (source) => {
+      const { baseline } = await compare(approval, source, read);
+      // Requests look a baseline up by the content that the approval has recorded, which hasn't changed.
+      return { ...baseline, to: currentContent(approval).digest };
+    });
+    return trimToFit(baselines);
   }
 
-  async function keepCopies({ subject, terms }: Approval, { state, content }: ReadContent): Promise<void> {
+  /** Keeps today's content for later comparisons. A page needs no copy, because Confluence has its versions. */
+  async function storeWorkItemCopy({ subject, terms }: Approval, { state, content }: ReadContent): Promise<void> {
     const fingerprint = withAllFiles(content, terms.changes, state.content.attachments);
     if (subject.kind === 'work-item')
       await storeCopies(deps.store, subject.id, { content: state.content, fingerprint });
   }
 
-  /** Finds content that the approval once had. Of some, the record has only the digest and the page's version. */
+  /**
+   * Finds the fingerprint of content that the approval once had: in the record, or else from the page's old version.
+   */
   async function findSource(
     approval: Approval,
     digest: string,
     state: SubjectState,
   ): Promise<BaselineSource | undefined> {
-    const known = knownContents(approval).find((each) => each.digest === digest);
-    if (known !== undefined)
-      return {
-        content:
-          approval.changed?.content === known
-            ? withApprovedFiles(known, approval.basis, approval.terms.changes)
-            : known,
-      };
-    const version =
-      [currentContent(approval), closingContent(approval)].find((each) => each.digest === digest)?.version ??
-      approval.edits?.find(({ from }) => from.startsWith(digest))?.fromVersion;
+    const recorded = knownContents(approval).find((content) => content.digest === digest);
+    if (recorded !== undefined) {
+      const isEditedContent = recorded === approval.changed?.content;
+      if (!isEditedContent) return { content: recorded };
+      return { content: withApprovedFiles(recorded, approval.basis, approval.terms.changes) };
+    }
+
+    const version = pageVersionOf(approval, digest);
     if (version === undefined) return undefined;
     const { scheme, formatted } = approval.basis;
     const earlier = { from: { scheme, formatted, digest, version, parts: {} }, policy: approval.terms.changes };
@@ -105,32 +116,34 @@ export function createBaselines(deps: Deps) {
     return content && { content };
   }
 
-  /** `texts` has every change, of which the baseline keeps five. */
+  /** Compares earlier content with today's. `texts` has all changed lines, and the baseline the five most important. */
   async function compare(
     { terms }: Approval,
     { content: from, approved }: BaselineSource,
     { state, content }: ReadContent,
   ): Promise<{ readonly baseline: Baseline; readonly texts: readonly ChangedText[] }> {
+    // An earlier approval's content is compared by that approval's rules, which may watch other parts.
     const policy = approved?.policy ?? terms.changes;
-    const seen = approved ? fingerprintWithSameScheme(from, state.content, policy) : content;
+    const current = approved ? fingerprintWithSameScheme(from, state.content, policy) : content;
     const changes = editsIn(
       { basis: from, terms },
-      withAllFiles(seen, policy, state.content.attachments),
+      withAllFiles(current, policy, state.content.attachments),
       approved?.labels,
     );
     const { texts, isVerified } =
       changes.length === 0
         ? { texts: [], isVerified: false }
         : await (await loadEarlierContent()).compareWithEarlier(deps, state, { from, policy, changes });
-    const lines = texts.flatMap((each) => (each.gap ? [] : each.lines));
+    // A text has a `gap` if its changes are unknown, or too many to list.
+    const lines = texts.flatMap((text) => (text.gap ? [] : text.lines));
     const top = topLines(lines);
-    const next = lines.filter((each) => !top.includes(each)).slice(0, MAX_CHECKSUMS);
+    const next = lines.filter((line) => !top.includes(line)).slice(0, MAX_CHECKSUMS);
     const baseline = {
       content: from,
       approved,
       to: content.digest,
       read: content.digest,
-      changes: changes.map((each) => texts.find(({ change }) => change.part === each.part)?.change ?? each),
+      changes: changes.map((edit) => texts.find(({ change }) => change.part === edit.part)?.change ?? edit),
       texts: texts.map(({ change }) => change.part),
       lines: linesToStore(top),
       next: next.map(checksumOfLine),
@@ -144,17 +157,23 @@ export function createBaselines(deps: Deps) {
   /** Deletes the copies of a deleted work item. */
   async function forget(subject: SubjectKey): Promise<void> {
     if (subject.kind !== 'work-item') return;
-    const known = (await deps.loadApprovals(subject)).flatMap(({ state }) => knownContents(state));
-    await deleteCopies(deps.store, subject.id, known);
+    const contents = (await deps.loadApprovals(subject)).flatMap(({ state }) => knownContents(state));
+    await deleteCopies(deps.store, subject.id, contents);
   }
 
   return { initialize, rebuildAfterEdit, refresh, findSource, compare, forget };
 }
 
+function pageVersionOf(approval: Approval, digest: string): number | undefined {
+  const match = [currentContent(approval), closingContent(approval)].find((content) => content.digest === digest);
+  return match?.version ?? approval.edits?.find(({ from }) => from.startsWith(digest))?.fromVersion;
+}
+
 /** Four baselines of 50 long fields would leave a record too little room for its decisions. */
 const MAX_BYTES = 50_000;
 
-const fitted = (all: readonly Baseline[]): readonly Baseline[] =>
+/** Keeps as many of the first, most important baselines as fit. */
+const trimToFit = (all: readonly Baseline[]): readonly Baseline[] =>
   all.filter((_, index) => Buffer.byteLength(JSON.stringify(all.slice(0, index + 1))) <= MAX_BYTES);
 
 export type Baselines = ReturnType<typeof createBaselines>;

@@ -25,9 +25,16 @@ export const isMinorEdit = async (
   content.digest !== currentContent(approval).digest &&
   subjects.areEditsMinor(state, lastComparedVersion(approval));
 
-/** `approval` is what the record would say after this read. Nothing is written, so a pending one stays as it is. */
-type Comparison = { readonly approval: Approval; readonly differs: boolean };
+type Comparison = {
+  /**
+   * What the record would say after this read. A pending approval stays as stored, because only a write may close it.
+   */
+  readonly approval: Approval;
+  /** Whether the stored record needs an update. */
+  readonly differs: boolean;
+};
 
+/** Applies the subject that was just read to an approval, in memory only. */
 export async function compareWithSubject(
   subjects: MinorEdits,
   stored: StoredApproval,
@@ -35,6 +42,7 @@ export async function compareWithSubject(
   at: Instant,
 ): Promise<Comparison> {
   const { state: recorded } = stored;
+  // Even a closed approval must list the people whose names it quotes, so that erasure finds them.
   const lacksMentions = withQuotedPeople(recorded, state.content) !== recorded;
   if (!tracksSubject(recorded) || isDeleted(recorded)) return { approval: recorded, differs: lacksMentions };
   const content = fingerprintWithSameScheme(recorded.basis, state.content, recorded.terms.changes);

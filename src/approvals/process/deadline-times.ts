@@ -6,12 +6,22 @@ import { stepClockOf } from '../core/deadlines/clock';
 import { nextOverdueReminderAt, type Workday } from '../core/deadlines/overdue';
 import type { Approval, OpenStep, Step, StepClock } from '../core/model';
 
+/**
+ * Turns a step's deadline, such as "two working days", into its "clock": the times at which it is due, reminds, and
+ * escalates. This isn't in the core because time zones are loaded on demand.
+ */
+
 const workingHoursOf = ({ terms, due }: Approval, { deadline }: Step): Calendar =>
   terms.calendar ?? officeHoursIn(due?.timeZone ?? deadline?.timeZone ?? 'UTC');
 
-export const computeClock = async (approval: Approval, step: Step, now: Instant): Promise<StepClock | undefined> =>
-  fixedClockOf(approval, step) ?? (step.deadline && newClockOf(await loadWorkingTime(), approval, step, now));
+export async function computeClock(approval: Approval, step: Step, now: Instant): Promise<StepClock | undefined> {
+  const fixed = fixedClockOf(approval, step);
+  if (fixed !== undefined) return fixed;
+  if (step.deadline === undefined) return undefined;
+  return newClockOf(await loadWorkingTime(), approval, step, now);
+}
 
+/** An open step asks its approvers, except while its requests are delayed after an edit (`nextRequest`). */
 const isAsked = (step: Step): step is OpenStep => step.status === 'open' && step.nextRequest === undefined;
 
 /** Whether a step asks its approvers, but has no clock yet. A step without a deadline never gets one. */
@@ -31,10 +41,12 @@ export function newClockOf(time: WorkingTime, approval: Approval, step: Step, no
   const hours = workingHoursOf(approval, step);
   // Working days start counting when work begins, so that the deadline and its reminders don't fall at night.
   const from = deadline.inWorkingDays ? time.after(hours, openedAt, 0) : openedAt;
-  const counted = deadline.inWorkingDays ? withWholeDays(hours) : approval.terms.calendar;
-  const after = (minutes: number) => time.after(counted, from, minutes);
-  const dueAt = after(deadline.dueInMinutes);
-  return stepClockOf(deadline, after, (minutes) => time.after(counted, dueAt, -minutes));
+  // A working day counts as 24 hours. Other deadlines count the calendar's hours, or all hours if there is none.
+  const countedHours = deadline.inWorkingDays ? withWholeDays(hours) : approval.terms.calendar;
+  const afterStart = (minutes: number) => time.after(countedHours, from, minutes);
+  const dueAt = afterStart(deadline.dueInMinutes);
+  const beforeDue = (minutes: number) => time.after(countedHours, dueAt, -minutes);
+  return stepClockOf(deadline, afterStart, beforeDue);
 }
 
 /** The current day, for each step whose overdue reminder is due. Time zones are loaded only if there is such a step. */

@@ -41,32 +41,35 @@ export function createDryRun({
 }) {
   return async function dryRun(
     definition: Definition,
-    read: SubjectState,
+    unmarked: SubjectState,
     requester: AccountId,
     choices: RequesterChoices = {},
   ): Promise<DryRun> {
-    const state = await markMissing(read, definition);
+    // Step conditions need to know which fields the work item can't have. The start condition doesn't.
+    const state = await markMissing(unmarked, definition);
     const { subject, facts, content } = state;
     const { startWhen, scope } = definition;
     const automatic = {
       defined: startWhen !== undefined,
-      applies: startWhen !== undefined && holds(startWhen, read.facts),
+      applies: startWhen !== undefined && holds(startWhen, unmarked.facts),
     };
     if (!inScope(scope, subject)) return { refused: 'out-of-scope', automatic, steps: [] };
     const refused = definition.space && (await confinement.findStartRefusal(definition, subject));
     if (refused !== undefined) return { refused, automatic, steps: [] };
 
     const basis = fingerprintOf(content, definition.terms.changes);
-    const about = { id: toApprovalId('dry-run'), subject, facts, content, basis, requester, automatic: false };
-    const begun = start(definition, { ...about, ...choices }, clock.now());
+    const request = { id: toApprovalId('dry-run'), subject, facts, content, basis, requester, automatic: false };
+    const begun = start(definition, { ...request, ...choices }, clock.now());
     if (!begun.ok) return { refused: begun.error, automatic, steps: [] };
 
     const approval = begun.value.next;
     const groups = groupsOf(approval.steps);
+    // Steps that run in parallel share a group. Groups are numbered from 1.
+    const groupNumberOf = (index: number): number => groups.findIndex((group) => group.includes(index)) + 1;
     const steps = await inParallel(MAX_CONCURRENT, [...approval.steps.keys()], (index) =>
-      simulateStep(approval, index, state, groups.findIndex((each) => each.includes(index)) + 1),
+      simulateStep(approval, index, state, groupNumberOf(index)),
     );
-    return { automatic, steps: steps.flatMap((each) => each ?? []) };
+    return { automatic, steps: steps.flatMap((step) => step ?? []) };
   };
 
   async function simulateStep(
@@ -78,23 +81,24 @@ export function createDryRun({
     const step = approval.steps[index];
     if (step === undefined) return undefined;
     const condition = step.when && stepConditionText(step.when, state, step.status === 'left-out');
-    const known = { step, group, condition, delivery: step.delivery ?? approval.terms.delivery };
-    const staffed = await approverLookup.lookUp(approval, index, state);
+    const outline = { step, group, condition, delivery: step.delivery ?? approval.terms.delivery };
+    const lookup = await approverLookup.lookUp(approval, index, state);
     // A step whose people have yet to be chosen isn't stuck.
     const isUnchosen = step.asks.type === 'chosen' && step.approvers.length === 0;
-    if (staffed === undefined || isUnchosen) return { ...known, people: [], excluded: [], clock: staffed?.clock };
+    if (lookup === undefined || isUnchosen) return { ...outline, people: [], excluded: [], clock: lookup?.clock };
 
-    const staffing = eligibleStaffing(approval, index, staffed.staffing);
+    const staffing = eligibleStaffing(approval, index, lookup.staffing);
     const { excluded, away } = staffing;
     const stepSeats = { approvers: staffing.people };
-    const people = staffing.people.map((each) => ({
-      ...each,
-      awayUntil: awayUntil({ ...approval, away }, each.id, stepSeats),
+    const people = staffing.people.map((person) => ({
+      ...person,
+      awayUntil: awayUntil({ ...approval, away }, person.id, stepSeats),
     }));
+    // Outsiders decide without access to the work item, unless sharing it with them has stopped.
     const needAccess = people.filter(({ id }) => approval.sharing?.isStopped || !staffing.outside?.includes(id));
     const cannotOpen = await findPeopleWithoutAccess(needAccess, state.subject);
     const problem = problemOf(step, staffing) ?? (await findWarning(approval, step, state));
-    return { ...known, people, cannotOpen, excluded, problem, clock: staffed.clock };
+    return { ...outline, people, cannotOpen, excluded, problem, clock: lookup.clock };
   }
 
   async function findWarning(approval: Approval, step: Step, state: SubjectState): Promise<DryRunProblem | undefined> {

@@ -15,13 +15,19 @@ import { type EditorDeps, isMember } from './page-editors';
 import type { Process } from './process';
 import type { RenewalDeps } from './renewal';
 
+/**
+ * A definition can send an approved page back to its approvers after an edit. The old approval holds the time of that
+ * "edit renewal", and this file starts the new approval when it is due. If it can't, it records why, and people have to
+ * request one.
+ */
+
 export type EditRenewalDeps = RenewalDeps & EditorDeps & MarkDeps & { quota: Pick<Quota, 'loadRoom' | 'spend'> };
 
 /** What an edited page costs in REST points until its approvers have been asked. */
 const POINTS_PER_PAGE = 45;
 const SKIP_CACHE = 0;
 
-/** Sends an edited page back to its approvers if that is due, or passes the turn to people. Doesn't queue the relay. */
+/** Does nothing unless the renewal is due. The caller queues the relay. */
 export async function renewAfterEdit(
   deps: EditRenewalDeps,
   process: Process,
@@ -29,36 +35,38 @@ export async function renewAfterEdit(
 ): Promise<StoredApproval> {
   const { clock, quota, approvals } = deps;
   const isDue = ({ state }: StoredApproval) => clock.now() >= (editRenewalAt(state) ?? Number.POSITIVE_INFINITY);
-  const end = (stored: StoredApproval, because?: EditRenewalFault) =>
+  const endRenewal = (stored: StoredApproval, because?: EditRenewalFault) =>
     approvals.note(stored, { type: 'end-edit-renewal', renewAt: loaded.state.edited?.renewAt, because });
   if (!isDue(loaded)) return loaded;
-  const listed = await updateListing(deps, loaded);
-  if (!awaitsEditRenewal(listed.state)) return end(listed);
+  const current = await updateListing(deps, loaded);
+  if (!awaitsEditRenewal(current.state)) return endRenewal(current);
 
   const { free, shared } = await quota.loadRoom('starts');
-  if (free + shared === 0) {
-    const state = { ...listed.state, routineAfter: nextHour(clock.now()) };
-    return (await approvals.records.save({ ...listed, state }, [], clock.now())) ?? listed;
+  const isShareSpent = free + shared === 0;
+  if (isShareSpent) {
+    const state = { ...current.state, routineAfter: nextHour(clock.now()) };
+    return (await approvals.records.save({ ...current, state }, [], clock.now())) ?? current;
   }
 
   // The read may find an edit whose event was lost, which moves the renewal or ends the need for it.
-  const { stored, state } = await process(listed, { reads: true });
+  const { stored, state } = await process(current, { reads: true });
   if (!isDue(stored)) return stored;
-  if (!awaitsEditRenewal(stored.state)) return end(stored);
+  if (!awaitsEditRenewal(stored.state)) return endRenewal(stored);
   const because = state === undefined ? 'subject-gone' : await startRenewal(deps, stored.state, state).catch(toFault);
+  // `starts: 1` already counts the points of an ordinary start.
   await quota.spend({ starts: 1, points: POINTS_PER_PAGE - NEW_WORK_POINTS.starts });
   if (because !== undefined) deps.log.warn('renewal-failed', { record: stored.id, reason: because });
   // Without the new request in its listing, the approval would ask people to make one.
-  return end(await updateListing(deps, stored), because);
+  return endRenewal(await updateListing(deps, stored), because);
 }
 
-/** The sweep retries anything but a refusal. */
+/** A permanent error ends the renewal. Any other is thrown, so that the sweep retries. */
 function toFault(error: unknown): EditRenewalFault {
   if (error instanceof PermanentError) return 'subject-gone';
   throw error;
 }
 
-/** Lets the approval know of a request that has just started, before its notices are planned. */
+/** Updates the approval's `listing`, its notes about the subject's other approvals, and returns the reloaded record. */
 export async function updateListing(deps: EditRenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
   const onSubject = (await deps.loadApprovals(stored.state.subject)).map(({ state }) => state);
   if (hasStaleListings(onSubject)) await markSeries(deps, onSubject);
@@ -73,16 +81,16 @@ async function startRenewal(
   const definition = await deps.definitions.load(approval.definition.id);
   if (definition === undefined) return 'definition-archived';
   if (!renewsEdits(definition)) return 'switched-off';
-  const onSubject = (await deps.loadApprovals(approval.subject)).map((each) => each.state);
-  const failed = onSubject.find(({ id }) => id === approval.listing?.failed?.id);
-  const carried = renewalOf(withPeopleOf(failed, approval), definition, state, deps.clock.now());
-  if (!carried.ok) return carried.error;
+  const onSubject = (await deps.loadApprovals(approval.subject)).map((record) => record.state);
+  const failedRequest = onSubject.find(({ id }) => id === approval.listing?.failed?.id);
+  const inherited = renewalOf(withPeopleOf(failedRequest, approval), definition, state, deps.clock.now());
+  if (!inherited.ok) return inherited.error;
   const requester = await findRequester(deps, approval);
   if (requester === undefined) return 'no-member';
   if (seriesOf(onSubject, approval).some(({ status }) => status === 'pending')) return 'request-open';
 
   const request = {
-    ...carried.value,
+    ...inherited.value,
     ...takenOverBy(approval, requester),
     state,
     requestId: turnRequestIdOf(approval),
@@ -94,7 +102,7 @@ async function startRenewal(
   return begun.ok ? undefined : begun.error;
 }
 
-/** An editor may have left since their edit. */
+/** The first candidate who is still a licensed user. An editor may have left since their edit. */
 async function findRequester(deps: EditRenewalDeps, approval: Approval): Promise<AccountId | undefined> {
   for (const id of renewalRequestersOf(approval)) if (await isMember(deps, id, SKIP_CACHE)) return id;
   return undefined;

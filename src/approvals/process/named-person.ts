@@ -28,6 +28,12 @@ import type { StoredApproval } from '../store/store';
 import { fetchEmailAddresses, type Outsiders } from './outsiders';
 import { addressIn } from './typed-address';
 
+/**
+ * Finds the approver of a step that names one person by email address: the manager in a Slack profile, or the address
+ * in a text field. The address leads to an account if there is one, and otherwise to an external approver. A person who
+ * is excluded, or can't be checked, comes with a problem and isn't asked.
+ */
+
 type Deps = {
   clock: Clock;
   store: OwnerStore;
@@ -48,28 +54,60 @@ const WITH_CUSTOMERS = { withCustomers: true };
 const managerFoundFor = (requester: AccountId, { named }: Step): Step['named'] =>
   named?.requester === requester ? named : undefined;
 
+/** The addresses that an approval has resolved. Each match has the address's `key` and the person's `id`. */
 const matchesIn = ({ steps, addressOwners = [] }: Approval) => [
   ...steps.flatMap(({ named }) => named ?? []),
   ...addressOwners,
 ];
 
-/** Finds the one person whom a text field or a Slack profile names. */
 export function createNamedPeople(deps: Deps) {
   const { clock, store, jira, profiles, people, access, outsiders, managers, loadApprovals } = deps;
 
-  /** Older approvals hold the only record of the accounts that they found. */
-  async function loadEarlierOwner(key: string, approval: Approval): Promise<PersonId | undefined> {
-    const others = (await loadApprovals(approval.subject)).map(({ state }) => state).toReversed();
-    return [approval, ...others].flatMap(matchesIn).find((match) => match.key === key && !isExternal(match.id))?.id;
+  async function find(
+    approval: Approval,
+    step: Step,
+    state: SubjectState,
+    isDaily = false,
+  ): Promise<NamedPersonResult> {
+    const { asks, exclude } = step;
+    const { named, problem } = await (asks.type === 'manager'
+      ? findInProfile(approval, step, { label: asks.field, requester: requestedFor(approval, state) }, isDaily)
+      : findInField(addressIn(step, state), approval, step));
+    await keepMatch(step, named);
+    if (named === undefined) return { problem };
+
+    const barred = [
+      ...barredBy({ ...approval, involved: state.involved, exclude }).keys(),
+      ...excludedDeciders(approval, approval.steps.indexOf(step)),
+    ];
+    const hasSeat = currentApprovers(step).some(({ id }) => id === named.id);
+    // Comparing addresses costs REST points. A daily lookup skips that for an approver, whose decision is checked
+    // anyway.
+    const skipsComparison = hasSeat && isDaily && !barred.includes(named.id);
+    const exclusion = skipsComparison ? undefined : await checkExclusion(named.id, barred);
+    const obstacle = exclusion ?? addressProblem(approval, step, named.id);
+    if (obstacle) return { named, problem: obstacle };
+    // Only a new approver needs access. One who loses it keeps their seat.
+    return { named, problem: hasSeat ? undefined : await checkAccess(approval, step, named.id) };
   }
 
-  /** Stores an older approval's match before its step names someone else. */
+  /** Looks for the address's account in the subject's approvals, because older ones didn't store it anywhere else. */
+  async function loadEarlierOwner(key: string, approval: Approval): Promise<PersonId | undefined> {
+    const otherApprovals = (await loadApprovals(approval.subject)).map(({ state }) => state).toReversed();
+    return [approval, ...otherApprovals].flatMap(matchesIn).find((match) => match.key === key && !isExternal(match.id))
+      ?.id;
+  }
+
+  /** Before a step names someone else, saves whose account its old address was, unless that is already stored. */
   async function keepMatch({ named }: Step, next: Step['named']): Promise<void> {
     if (named === undefined || named.key === next?.key || isExternal(named.id) || isFormer(named.id)) return;
     if ((await loadAddressOwner(store, named.key)) === undefined) await saveAddressOwner(store, named.key, named.id);
   }
 
-  /** Searches once for each address. Jira finds only active accounts, so an account that was found earlier stays. */
+  /**
+   * Finds the person behind an address, unless the step already has. Jira finds only active accounts, so an earlier
+   * match is kept: a deactivated person must not come back as an external approver.
+   */
   async function resolveAddress(
     address: string,
     approval: Approval,
@@ -80,8 +118,8 @@ export function createNamedPeople(deps: Deps) {
     if (named?.key === key) return named;
     if (account !== undefined) await saveAddressOwner(store, key, account);
     const found = account ?? (await people.resolvePerson(toExternalId(address), WITH_CUSTOMERS)).id;
-    const known = isExternal(found) ? await loadEarlierOwner(key, approval) : undefined;
-    return { id: known ?? found, key, at: clock.now() };
+    const earlierOwner = isExternal(found) ? await loadEarlierOwner(key, approval) : undefined;
+    return { id: earlierOwner ?? found, key, at: clock.now() };
   }
 
   async function findInField(address: string, approval: Approval, step: Step): Promise<NamedPersonResult> {
@@ -100,64 +138,45 @@ export function createNamedPeople(deps: Deps) {
     isDaily: boolean,
   ): Promise<NamedPersonResult> {
     if (requester === undefined) return { problem: 'no-manager' };
-    const kept = managerFoundFor(requester, step);
-    if (kept && !isDaily && isRecent(step, kept.at)) return { named: kept };
+    const previous = managerFoundFor(requester, step);
+    if (previous && !isDaily && isRecent(step, previous.at)) return { named: previous };
     const found = await managers.fetchManager(requester, label);
-    if (!found.ok) return kept && found.error === 'manager-unknown' ? { named: kept } : { problem: found.error };
+    if (!found.ok) {
+      const keepsPrevious = previous !== undefined && found.error === 'manager-unknown';
+      return keepsPrevious ? { named: previous } : { problem: found.error };
+    }
     const { address, account } = found.value;
     return { named: { ...(await resolveAddress(address, approval, step, account)), requester, at: clock.now() } };
   }
 
-  /** Compares addresses too, because Jira's search can miss an account, and a `+tag` makes a new address. */
+  /** Compares IDs, and then addresses without their `+tag`, so that a barred person can't get in under an alias. */
   async function checkExclusion(person: PersonId, barred: readonly PersonId[]): Promise<NamingProblem | undefined> {
     if (barred.includes(person)) return 'named-excluded';
     const all = [...new Set([person, ...barred])];
     const addresses = await fetchEmailAddresses(jira, all);
     if (addresses === undefined) return 'named-unchecked';
-    const [own, ...others] = all.map((id) => withoutPlusTag(addresses.get(id) ?? id).toLowerCase());
-    if (others.some((each) => each === own)) return 'named-excluded';
-    // Apps and closed accounts have no address.
-    const unknown = all.flatMap((id) => (isExternal(id) || addresses.has(id) ? [] : [id]));
-    const active =
-      unknown.length === 0 ? [] : (await profiles.fetchActiveStatus(unknown, undefined, WITH_CUSTOMERS)).values();
-    return [...active].includes(true) ? 'named-unchecked' : undefined;
+    const [address, ...barredAddresses] = all.map((id) => withoutPlusTag(addresses.get(id) ?? id).toLowerCase());
+    if (barredAddresses.some((barredAddress) => barredAddress === address)) return 'named-excluded';
+
+    // Apps and closed accounts have no address. If an active person has none, the comparison was incomplete.
+    const withoutAddress = all.flatMap((id) => (isExternal(id) || addresses.has(id) ? [] : [id]));
+    if (withoutAddress.length === 0) return undefined;
+    const active = await profiles.fetchActiveStatus(withoutAddress, undefined, WITH_CUSTOMERS);
+    return [...active.values()].includes(true) ? 'named-unchecked' : undefined;
   }
 
-  /** A deactivated account is left to the step, which lists it as inactive. */
+  /** Reports an active account that can't open the subject. The step itself lists a deactivated one as inactive. */
   async function checkAccess(approval: Approval, step: Step, person: PersonId): Promise<NamingProblem | undefined> {
-    if (isExternal(person) || (step.outsiders && (await outsiders.findEligible(approval, step, [person])).length > 0))
-      return undefined;
+    if (isExternal(person)) return undefined;
+    const mayBeOutsider = step.outsiders && (await outsiders.findEligible(approval, step, [person])).length > 0;
+    if (mayBeOutsider) return undefined;
     if ((await access.fetchAccess(approval.subject, person)) !== 'no') return undefined;
-    return (await profiles.fetchActiveStatus([person], undefined, WITH_CUSTOMERS)).get(person)
-      ? 'named-without-access'
-      : undefined;
-  }
-
-  async function find(
-    approval: Approval,
-    step: Step,
-    state: SubjectState,
-    isDaily = false,
-  ): Promise<NamedPersonResult> {
-    const { asks, exclude } = step;
-    const { named, problem } = await (asks.type === 'manager'
-      ? findInProfile(approval, step, { label: asks.field, requester: requestedFor(approval, state) }, isDaily)
-      : findInField(addressIn(step, state), approval, step));
-    await keepMatch(step, named);
-    if (named === undefined) return { problem };
-    const barred = [
-      ...barredBy({ ...approval, involved: state.involved, exclude }).keys(),
-      ...excludedDeciders(approval, approval.steps.indexOf(step)),
-    ];
-    // An approver who loses access keeps their seat. Addresses cost points, and each decision compares them anyway.
-    const isAsked = currentApprovers(step).some(({ id }) => id === named.id);
-    const exclusion =
-      isAsked && isDaily && !barred.includes(named.id) ? undefined : await checkExclusion(named.id, barred);
-    const found = exclusion ?? addressProblem(approval, step, named.id);
-    return { named, problem: found || isAsked ? found : await checkAccess(approval, step, named.id) };
+    const active = await profiles.fetchActiveStatus([person], undefined, WITH_CUSTOMERS);
+    return active.get(person) ? 'named-without-access' : undefined;
   }
 
   return {
+    /** `isDaily` is set for the routine lookup of an open step, which reads the Slack profile again. */
     find: async (approval: Approval, step: Step, state: SubjectState, isDaily?: boolean): Promise<NamedPersonResult> =>
       (await unlessRefused(find(approval, step, state, isDaily))) ?? { named: step.named, problem: 'named-unchecked' },
   };

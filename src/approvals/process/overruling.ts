@@ -15,6 +15,12 @@ import type { Approvals } from '../store/approvals';
 import type { Marks } from '../store/marks';
 import type { StoredApproval } from '../store/store';
 
+/**
+ * The approvals of one subject affect each other: a final rejection "overrules" others of its series, for example. This
+ * file carries such effects over. It cancels approvals, holds back their actions, and updates their "marks", the notes
+ * in `listing` that each approval has about the others.
+ */
+
 export type MarkDeps = {
   correlation: string;
   queue: TaskQueue;
@@ -34,12 +40,14 @@ export async function cancelOverruledOrUndone(
   onSubject: readonly StoredApproval[],
 ): Promise<void> {
   const all = onSubject.map(({ state }) => state);
-  const [overruled, undone] = [overruledAmong(all), undoneAmong(all)];
-  // A waiting click may be an objection. Its own relay comes back here.
-  const open = onSubject.filter(
-    ({ state, submitted }) => overruled.includes(state) || (undone.includes(state) && !submitted?.length),
-  );
-  await inParallel(1, open, async (stored) => {
+  const overruled = overruledAmong(all);
+  const undone = undoneAmong(all);
+  const toCancel = onSubject.filter(({ state, submitted }) => {
+    if (overruled.includes(state)) return true;
+    // A waiting click may be an objection, so it is checked first. Its relay then calls this function again.
+    return undone.includes(state) && !submitted?.length;
+  });
+  await inParallel(1, toCancel, async (stored) => {
     const reason = overruled.includes(stored.state) ? 'overruled' : 'edit-undone';
     await approvals.note(stored, { type: 'cancel', by: { type: 'system' }, reason });
     await approvals.queueRelay(stored.state.id);
@@ -51,33 +59,42 @@ export async function cancelOverruledOrUndone(
  * earlier one, so they are rerendered when that changes. `starting` hasn't sent any requests yet.
  */
 export async function markSeries(deps: MarkDeps, before: readonly Approval[], starting?: ApprovalId): Promise<void> {
-  const { approvals, marks, correlation } = deps;
   const [first] = before;
   if (first === undefined) return;
-  const endsOthers = ({ listing }: Approval) => listing?.ends !== undefined;
-  const after = await marks.update(first.subject);
-  const changed = after.flatMap((each) => {
-    const was = before.find(({ id }) => id === each.id && id !== starting) ?? each;
-    if (endsOthers(was) !== endsOthers(each)) return [{ id: each.id }];
-    return earlierApprovalsKey(was.listing) === earlierApprovalsKey(each.listing)
-      ? []
-      : [{ id: each.id, isBaseline: true }];
+  const after = await deps.marks.update(first.subject);
+  const changes = after.flatMap((approval): SeriesChange[] => {
+    const { id, listing } = approval;
+    const previous = before.find((candidate) => candidate.id === id);
+    if (previous === undefined || id === starting) return [];
+    if (endsOthers(previous) !== endsOthers(approval)) return [{ id }];
+    if (earlierApprovalsKey(previous.listing) !== earlierApprovalsKey(listing)) return [{ id, isBaseline: true }];
+    return [];
   });
-  await inParallel(1, changed, async ({ id, isBaseline }: { id: ApprovalId; isBaseline?: boolean }) => {
-    const stored = await approvals.load(id);
-    if (stored?.state.status !== 'pending') return;
-    const events = [{ type: 'line.changed', endsOthers: endsOthers(stored.state), isBaseline }] as const;
-    await approvals.records.change(id, { id: `line:${stored.version}`, correlation }, (next) => ok({ next, events }), {
-      current: stored,
-    });
-    await approvals.queueRelay(id);
-  });
+  await inParallel(1, changes, (change) => redrawRequests(deps, change));
   await inParallel(1, after.filter(hasTurnChange), ({ id }) => announceTurnChange(deps, id));
+}
+
+/** `isBaseline` is set if only the earlier approvals that the requests refer to have changed. */
+type SeriesChange = { readonly id: ApprovalId; readonly isBaseline?: boolean };
+
+const endsOthers = ({ listing }: Approval): boolean => listing?.ends !== undefined;
+
+/** Adds an event that makes the relay redraw a pending approval's requests. `line` is the stored word for a series. */
+async function redrawRequests({ approvals, correlation }: MarkDeps, { id, isBaseline }: SeriesChange): Promise<void> {
+  const current = await approvals.load(id);
+  if (current?.state.status !== 'pending') return;
+  const events = [{ type: 'line.changed', endsOthers: endsOthers(current.state), isBaseline }] as const;
+  const cause = { id: `line:${current.version}`, correlation };
+  await approvals.records.change(id, cause, (next) => ok({ next, events }), { current });
+  await approvals.queueRelay(id);
 }
 
 export const hasTurnChange = ({ listing }: Approval): boolean => listing?.turnChange !== undefined;
 
-/** A mark adds no event, so delivery has to be asked to resolve the notices that it ends, and the relay to plan new ones. */
+/**
+ * New marks can end a person's turn or bring it back, but they add no event. So this has delivery update the notices
+ * that were sent, and, if a turn is back, adds the event from which the relay plans new ones.
+ */
 async function announceTurnChange({ approvals, queue, correlation }: MarkDeps, id: ApprovalId): Promise<void> {
   await queue.push('delivery', { record: id, rows: [] });
   const current = await approvals.load(id);
@@ -100,21 +117,21 @@ export function unlessOverruled<S extends Pick<Surfaces, 'effect' | 'comment'>>(
   surface: S,
   { loadApprovals }: { loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]> },
 ): S {
-  async function check({ snapshot, row }: DeliveryContext): Promise<void> {
+  async function throwIfOverruled({ snapshot, row }: DeliveryContext): Promise<void> {
     const onSubject = snapshot.subject ? (await loadApprovals(snapshot.subject)).map(({ state }) => state) : [];
     const approval = onSubject.find(({ id }) => id === row.record);
-    const actions = approval && actionClearanceOf(approval, onSubject);
-    if (actions === 'never') throw new PermanentError(OVERRULED);
-    if (actions === 'wait') throw new TransientError(OVERRULED, { retryAfterMs: ASK_AGAIN_MS });
+    const clearance = approval && actionClearanceOf(approval, onSubject);
+    if (clearance === 'never') throw new PermanentError(OVERRULED);
+    if (clearance === 'wait') throw new TransientError(OVERRULED, { retryAfterMs: ASK_AGAIN_MS });
   }
   return {
     ...surface,
     async effect(context: DeliveryContext) {
-      await check(context);
+      await throwIfOverruled(context);
       await surface.effect(context);
     },
     async comment(context: DeliveryContext) {
-      if (context.row.topic === CUSTOMER_OUTCOME) await check(context);
+      if (context.row.topic === CUSTOMER_OUTCOME) await throwIfOverruled(context);
       await surface.comment(context);
     },
   };

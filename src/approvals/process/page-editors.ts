@@ -17,6 +17,11 @@ import { authorsKnownTo, MAX_EDITORS } from '../core/turns/editors';
 import type { Definitions } from '../definition/definitions';
 import type { ApproverLookup } from './approver-lookup';
 
+/**
+ * After an approved page is edited, its editors may have to request a new approval, or be excluded from deciding on it.
+ * This file reads who they are, and what the definition now says about edits.
+ */
+
 export type EditorDeps = {
   store: Pick<Store, 'getMany'>;
   confluence: Pick<Confluence, 'fetchPageVersions' | 'fetchLicense'>;
@@ -26,7 +31,10 @@ export type EditorDeps = {
 
 const MAX_CONCURRENT = 4;
 
-/** Reads who has edited a page, and whether its definition sends it back to the approvers. */
+/**
+ * Adds those facts to a reading. A "retired" approval needs none, because a newer one has replaced it. A "dormant" one,
+ * whose subject or definition was archived or deleted, needs to know whether the definition is active.
+ */
 export async function addEditFacts(
   deps: EditorDeps,
   approval: Approval,
@@ -51,12 +59,12 @@ async function readEditFacts(
 ): Promise<Pick<SubjectReading, 'authors' | 'definition'>> {
   const { terms, edited, isDormant } = approval;
   if (terms.changes.onChange === 'ignore' && approval.afterEdit === undefined) return {};
-  const isIgnored = reading.isMinor && !isFileReplaced(approval.basis, reading.content);
-  const isNewText = reading.content.digest !== currentContent(approval).digest && !isIgnored;
-  const mayBeOpen = approval.status === 'pending' || !approval.settled;
+  const isIgnoredEdit = reading.isMinor && !isFileReplaced(approval.basis, reading.content);
+  const isNewText = reading.content.digest !== currentContent(approval).digest && !isIgnoredEdit;
+  const isNotFinal = approval.status === 'pending' || !approval.settled;
   const isEdited = approval.status === 'approved' && (isNewText || edited !== undefined);
   return {
-    authors: mayBeOpen || isEdited ? await readAuthors(deps, approval, reading) : undefined,
+    authors: isNotFinal || isEdited ? await readAuthors(deps, approval, reading) : undefined,
     definition: isEdited || isDormant ? await readDefinitionState(deps, approval) : undefined,
   };
 }
@@ -71,48 +79,54 @@ export async function readDefinitionState(
   return renewsEdits(definition) ? 'renews' : 'active';
 }
 
+/** The authors of the page versions that are new to the approval, in the order of their last edit. */
 async function readAuthors(
   deps: EditorDeps,
   approval: Approval,
   { state, content }: SubjectReading,
 ): Promise<SubjectReading['authors']> {
-  const [known, latest = 0] = [authorsKnownTo(approval), state.content.version];
-  // An older record can miss that a version was deleted, and then can't tell which versions are new.
-  const isRenumbered = latest < known && content.digest !== currentContent(approval).digest;
-  if (latest <= known && !isRenumbered) return undefined;
-  const last = [state.involved['last-editor']].filter((id) => id !== undefined);
-  // Unless editors get a turn or are excluded, they are only named, which isn't worth a REST point.
-  const matters = approval.status === 'approved' ? isOutdatedByEdits(approval) : approval.approvedBefore !== undefined;
-  if (!matters)
-    return { people: (await maskErased(deps, last)).map((id) => ({ id })), isComplete: latest === known + 1 };
+  const knownVersion = authorsKnownTo(approval);
+  const latestVersion = state.content.version ?? 0;
+  // New content under a lower number means that a version was deleted, and Confluence has renumbered the rest.
+  const isRenumbered = latestVersion < knownVersion && content.digest !== currentContent(approval).digest;
+  if (latestVersion <= knownVersion && !isRenumbered) return undefined;
+  const lastEditor = [state.involved['last-editor']].filter((id) => id !== undefined);
+  // Reading all authors costs a REST point, which is spent only if editors get a turn or are excluded.
+  const needsAllAuthors =
+    approval.status === 'approved' ? isOutdatedByEdits(approval) : approval.approvedBefore !== undefined;
+  if (!needsAllAuthors)
+    return {
+      people: (await maskErased(deps, lastEditor)).map((id) => ({ id })),
+      isComplete: latestVersion === knownVersion + 1,
+    };
 
-  const skipped = await readSkippedVersions(deps, state.subject.id, { known, latest });
-  const all = await maskErased(deps, [...skipped.flatMap(({ author }) => author ?? []), ...last]);
-  const distinct = all.filter((id, index) => all.lastIndexOf(id) === index);
+  const skipped = await readSkippedVersions(deps, state.subject.id, { knownVersion, latestVersion });
+  const authors = await maskErased(deps, [...skipped.flatMap(({ author }) => author ?? []), ...lastEditor]);
+  const distinct = authors.filter((id, index) => authors.lastIndexOf(id) === index);
   const people = await inParallel(MAX_CONCURRENT, distinct, async (id) => {
     const editor = editorsOf(approval).find((each) => each.id === id);
     return { id, isMember: editor?.isMember ?? ((await isMember(deps, id)) || undefined) };
   });
-  return { people, isComplete: skipped.length === latest - known - 1 };
+  return { people, isComplete: skipped.length === latestVersion - knownVersion - 1 };
 }
 
 /** The versions between the two, oldest first. Some may be missing. */
 async function readSkippedVersions(
   { confluence }: EditorDeps,
   pageId: string,
-  { known, latest }: Record<'known' | 'latest', number>,
+  { knownVersion, latestVersion }: Record<'knownVersion' | 'latestVersion', number>,
 ) {
-  const count = Math.min(latest - known - 1, MAX_EDITORS);
+  const count = Math.min(latestVersion - knownVersion - 1, MAX_EDITORS);
   if (count <= 0) return [];
-  // The answer starts with the latest version, or with one that has come since.
+  // Ask for two more: the answer starts with the latest version, and perhaps with one that has come since.
   const versions = (await confluence.fetchPageVersions(pageId, count + 2).catch(ignoreRefusal)) ?? [];
   return versions
-    .filter(({ number }) => number > known && number < latest)
+    .filter(({ number }) => number > knownVersion && number < latestVersion)
     .slice(0, count)
     .toReversed();
 }
 
-/** An app can't respond to an approver, and neither can a guest, who has no access to Baton. */
+/** Whether the account is an active, licensed person. Apps and guests can't use Baton to respond to an approver. */
 export const isMember = async (
   { confluence, approverLookup }: EditorDeps,
   id: AccountId,

@@ -30,6 +30,12 @@ import { emptyStateOf } from './approver-lookup';
 import { computeClock, computeWorkdays, lacksClock } from './deadline-times';
 import { type CommandCall, createReadFresh, type FreshDeps, resolveCommandRole } from './read-fresh';
 
+/**
+ * Every outcome goes through `process`, which reads the facts, lets the core decide, and stores the new state with its
+ * events in one conditional write. If another write comes first, it reloads the record and decides again. A person's
+ * command is either a "click", which waits in the record's `submitted`, or a "call", whose caller waits for the answer.
+ */
+
 export type ProcessDeps = FreshDeps & {
   clock: Clock;
   log: Log;
@@ -56,13 +62,17 @@ type Outcome = { readonly stored: StoredApproval; readonly refusal?: ApprovalRef
 
 /** The fresh facts, and the clicks they were read for. */
 type FactsWithClicks = { readonly fresh: FreshApprovalFacts; readonly clicks: readonly ApprovalClick[] };
+/** What to write. `read` is set if facts were read, and `unchecked` has the clicks refused because that failed. */
 type Plan = ProcessedApproval & { readonly read?: FactsWithClicks; readonly unchecked?: readonly ApprovalClick[] };
 
 const MAX_CONCURRENT = 4;
 /** High because no queue retries a call, and many clicks can arrive at once, each writing the record three times. */
 const CALL_ATTEMPTS = 15;
 
-/** Makes no product calls, so it also works during the pause. Returns undefined if another write got there first. */
+/**
+ * Extends the deadlines for a pause, in which Baton had no REST points. Makes no product calls, so it also works during
+ * the pause. Returns undefined if another write got there first.
+ */
 export async function extendForPause(deps: ProcessDeps, stored: StoredApproval): Promise<StoredApproval | undefined> {
   const { clock, quota } = deps;
   const pause = mayBeExtended(stored.state, clock.now()) ? await quota.loadLastPause() : undefined;
@@ -86,29 +96,33 @@ export async function startClocks(deps: ProcessDeps, stored: StoredApproval): Pr
 async function saveRun({ correlation, approvals }: ProcessDeps, stored: StoredApproval, run: ApprovalRun) {
   if (run.transitions.length === 0) return stored;
   const cause = { correlation: correlationAfter(stored, correlation) };
-  const changes = run.transitions.map((each) => ({ ...each, cause }));
+  const changes = run.transitions.map((transition) => ({ ...transition, cause }));
   return approvals.records.save(stored, changes, run.now.at);
 }
 
-/** Every outcome goes through this function, which reads the facts, decides, and writes once. */
 export function createProcess(deps: ProcessDeps) {
   const { clock, log, correlation, rights, roles, approverLookup, answers } = deps;
   const { records } = deps.approvals;
   const readFresh = createReadFresh(deps);
 
   /** Throws if a product doesn't respond. By then it has written nothing, except deadlines that a pause has moved. */
-  return function process(loaded: StoredApproval, given: ProcessRequest = {}): Promise<Outcome> {
-    let [stored, request] = [loaded, given];
-    let kept: FactsWithClicks | undefined;
+  return function process(loaded: StoredApproval, original: ProcessRequest = {}): Promise<Outcome> {
+    let stored = loaded;
+    let request = original;
+    // A retry reuses the facts of the previous attempt, as when the other write only added a click.
+    let cachedFacts: FactsWithClicks | undefined;
 
     async function attempt(): Promise<Outcome | undefined> {
-      if (given.call !== undefined && stored.commands.includes(given.call.id)) return { stored };
+      const isRepeatedCall = original.call !== undefined && stored.commands.includes(original.call.id);
+      if (isRepeatedCall) return { stored };
       const extended = await extendForPause(deps, stored);
       if (extended === undefined) return undefined;
       stored = extended;
-      const plan = await buildPlan(stored, request, kept).catch((error: unknown) => giveUp(stored, request, error));
-      kept = plan.read;
-      const saved = await write(stored, plan, given);
+      const plan = await buildPlan(stored, request, cachedFacts).catch((error: unknown) =>
+        refuseClicksOrThrow(stored, request, error),
+      );
+      cachedFacts = plan.read;
+      const saved = await write(stored, plan, original);
       return saved && { stored: saved, refusal: plan.refusal, state: plan.read?.fresh.reading?.state };
     }
 
@@ -118,30 +132,37 @@ export function createProcess(deps: ProcessDeps) {
       const hasChanged = JSON.stringify(current.state) !== JSON.stringify(stored.state);
       // Also discard them if a step has expired: the run that finds an edit must handle the deadline too, so it can't
       // leave newer clicks to the next run.
-      if (hasChanged || current.state.steps.some((step) => isExpired(step, clock.now()))) kept = undefined;
-      [stored, request] = [current, { ...given, state: undefined }];
+      if (hasChanged || current.state.steps.some((step) => isExpired(step, clock.now()))) cachedFacts = undefined;
+      stored = current;
+      // The caller's copy of the subject is now older than the record.
+      request = { ...original, state: undefined };
     }
 
-    return retryOnConflict(`approval ${loaded.id}`, attempt, { pause: reload, attempts: given.call && CALL_ATTEMPTS });
+    const attempts = original.call === undefined ? undefined : CALL_ATTEMPTS;
+    return retryOnConflict(`approval ${loaded.id}`, attempt, { pause: reload, attempts });
   };
 
   async function buildPlan(
     stored: StoredApproval,
     request: ProcessRequest,
-    kept: FactsWithClicks | undefined,
+    cachedFacts: FactsWithClicks | undefined,
   ): Promise<Plan> {
     const { call } = request;
     const { submitted = [] } = stored;
     const at = clock.now();
-    const simple =
-      kept === undefined && submitted.length === 0 ? await planWithoutFacts(stored, request, at) : undefined;
-    if (simple !== undefined) return simple;
+    if (cachedFacts === undefined && submitted.length === 0) {
+      const plan = await planWithoutFacts(stored, request, at);
+      if (plan !== undefined) return plan;
+    }
 
-    const clicks = submitted.filter(({ id }) => kept?.clicks.some((each) => each.id === id) ?? true);
-    const commands = [...clicks, ...(call === undefined ? [] : [call])].map(({ command }) => command);
-    const fresh =
-      kept?.fresh ??
-      (await causedBy((clicks[0] ?? call)?.correlation, () => readFresh(stored, { ...request, at, commands })));
+    // Reused facts cover only the clicks that they were read for. Newer clicks wait for the next run.
+    const clicks = submitted.filter(
+      ({ id }) => cachedFacts === undefined || cachedFacts.clicks.some((click) => click.id === id),
+    );
+    const inputs = call === undefined ? clicks : [...clicks, call];
+    const commands = inputs.map(({ command }) => command);
+    const readFacts = () => readFresh(stored, { ...request, at, commands });
+    const fresh = cachedFacts?.fresh ?? (await causedBy(inputs[0]?.correlation, readFacts));
     const hasMore = clicks.length < submitted.length;
     return {
       ...processApproval(startRun(stored, clock.now()), { clicks, call, hasMore }, fresh),
@@ -150,14 +171,14 @@ export function createProcess(deps: ProcessDeps) {
   }
 
   /** Refuses the waiting clicks after a permanent error, so that they don't wait for a read that will never succeed. */
-  function giveUp(stored: StoredApproval, { call }: ProcessRequest, error: unknown): Plan {
+  function refuseClicksOrThrow(stored: StoredApproval, { call }: ProcessRequest, error: unknown): Plan {
     const { submitted: unchecked = [] } = stored;
     if (!(error instanceof PermanentError) || call !== undefined || unchecked.length === 0) throw error;
     log.warn('upkeep-failed', { record: stored.id, ...describeError(error) });
     return { run: refuseUnchecked(startRun(stored, clock.now()), unchecked), unchecked };
   }
 
-  /** Returns undefined if the subject has to be read first. */
+  /** Plans routine work, or a call to cancel, archive, or delete. Returns undefined if the subject has to be read. */
   async function planWithoutFacts(
     stored: StoredApproval,
     request: ProcessRequest,
@@ -167,11 +188,12 @@ export function createProcess(deps: ProcessDeps) {
     if (call === undefined) return planRoutineWork(stored, request, at);
     const { command, proof } = call;
     if (!isHousekeeping(command)) return undefined;
-    const found = await rights.checkRights(stored.state.subject, actorIdOf(command), proof);
-    const role = found.ok ? await resolveCommandRole(roles, stored.state, call) : undefined;
-    return doHousekeeping(startRun(stored, clock.now()), { ...call, command }, found, role);
+    const actorRights = await rights.checkRights(stored.state.subject, actorIdOf(command), proof);
+    const role = actorRights.ok ? await resolveCommandRole(roles, stored.state, call) : undefined;
+    return doHousekeeping(startRun(stored, clock.now()), { ...call, command }, actorRights, role);
   }
 
+  /** Plans reminders and approver lookups. Returns undefined if they turn out to need the subject. */
   async function planRoutineWork(
     stored: StoredApproval,
     { reads, looksUp }: ProcessRequest,
@@ -185,7 +207,7 @@ export function createProcess(deps: ProcessDeps) {
     if (due.some(([, step]) => needsSubject(step))) return undefined;
 
     const found = await inParallel(1, due, ([index]) => approverLookup.lookUp(approval, index, emptyStateOf(approval)));
-    const lookups = found.filter((each) => each !== undefined);
+    const lookups = found.filter((lookup) => lookup !== undefined);
     const run = runRoutineWork(startRun(stored, clock.now()), lookups, at, await computeWorkdays(approval, at));
     return run && { run };
   }
@@ -200,12 +222,12 @@ export function createProcess(deps: ProcessDeps) {
     if (run.transitions.length === 0) return stored;
 
     const commands: readonly Cause[] = [...clicks, ...(call === undefined ? [] : [call])];
-    const own = { correlation: commands[0]?.correlation ?? correlationAfter(stored, correlation), isBulk };
-    const changes = withEndedTurns(stored.state, run).transitions.map((each) => ({
-      ...each,
-      cause: commands.find(({ id }) => id === each.command) ?? own,
+    const defaultCause = { correlation: commands[0]?.correlation ?? correlationAfter(stored, correlation), isBulk };
+    const changes = withEndedTurns(stored.state, run).transitions.map((transition) => ({
+      ...transition,
+      cause: commands.find(({ id }) => id === transition.command) ?? defaultCause,
     }));
-    const submitted = stored.submitted?.filter((each) => !clicks.includes(each));
+    const submitted = stored.submitted?.filter((click) => !clicks.includes(click));
     const saved = await records.save({ ...stored, submitted, pausedUntil: undefined }, changes, run.now.at);
     if (saved !== undefined) await report(run, clicks, call);
     return saved;
@@ -220,12 +242,19 @@ export function createProcess(deps: ProcessDeps) {
     clicks: readonly ApprovalClick[],
     call: ProcessRequest['call'],
   ): Promise<void> {
-    const refused = eventsOf(run).flatMap((event) => (event.type === 'command.refused' ? [event.submission?.id] : []));
-    const applied = clicks.filter(({ id }) => !refused.includes(id));
-    const called = call !== undefined && run.transitions.some(({ command }) => command === call.id) ? [call] : [];
-    for (const each of [...applied, ...called]) {
-      const about = { id: each.id, correlation: each.correlation, token: 'token' in each ? each.token?.id : undefined };
-      log.info('command-applied', { record: run.approval.id, command: each.command.type, ...about });
+    const refusedIds = eventsOf(run).flatMap((event) =>
+      event.type === 'command.refused' ? [event.submission?.id] : [],
+    );
+    const applied = clicks.filter(({ id }) => !refusedIds.includes(id));
+    const appliedCalls = call !== undefined && run.transitions.some(({ command }) => command === call.id) ? [call] : [];
+    for (const input of [...applied, ...appliedCalls]) {
+      log.info('command-applied', {
+        record: run.approval.id,
+        command: input.command.type,
+        id: input.id,
+        correlation: input.correlation,
+        token: 'token' in input ? input.token?.id : undefined,
+      });
     }
     await inParallel(MAX_CONCURRENT, applied, (click) => answers.confirmApplied(click, run.approval));
   }

@@ -26,6 +26,11 @@ import { includedSentence } from '../notify/words/included';
 import { type ChangesSince, isShownOutside, sinceApproved, sinceAsked, wholeSections } from '../notify/words/sections';
 import type { Baselines, ReadContent } from './baselines';
 
+/**
+ * Builds the full text that a person reads before deciding, with two comparisons: what has changed since they were
+ * asked, and since the last approval. A digest is the hash that identifies one state of the content.
+ */
+
 export type Reader = {
   readonly id: PersonId;
   readonly seat?: Seat;
@@ -50,8 +55,8 @@ export type Reading = {
 export function createReading({ baselines }: { baselines: Pick<Baselines, 'findSource' | 'compare'> }) {
   async function read(approval: Approval, state: SubjectState, reader: Reader): Promise<Reading> {
     const content = fingerprintWithSameScheme(approval.basis, state.content, approval.terms.changes);
-    const asked = await compareAsked(approval, { state, content }, reader);
-    const approved = await compareApproved(approval, { state, content }, reader);
+    const asked = await compareSinceAsked(approval, { state, content }, reader);
+    const approved = await compareSinceApproved(approval, { state, content }, reader);
     const reading = {
       digest: content.digest,
       text: textOf(approval, state.content, reader),
@@ -61,31 +66,31 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'findS
     return reader.outside ? reading : withLinks(reading, state);
   }
 
-  async function compareAsked(
+  async function compareSinceAsked(
     approval: Approval,
     read: ReadContent,
     reader: Reader,
   ): Promise<ChangesSince | undefined> {
-    const { id, seat, outside } = reader;
-    const change = changeIn(approval, read, reader);
+    const { outside } = reader;
+    const change = changeToShow(approval, read, reader);
     if (change === undefined) return undefined;
     const from = outside ? await findFirstShown(approval, change, read, outside) : change.from;
     const source = from === undefined ? undefined : await baselines.findSource(approval, from, read.state);
-    // An edit that the record ignores may be older than the reader's request.
-    if (source === undefined && outside && !(seat && changeFor(approval, seat, id, true)?.isSinceAsked))
-      return undefined;
+    // With nothing to compare, mention only a recorded edit. One that the record ignores may predate the request.
+    if (source === undefined && outside && !recordedChangeFor(approval, reader)?.isSinceAsked) return undefined;
     const compared = source && (await compare(approval, source, read, reader));
     return sinceAsked(approval, change, { ...compared, version: read.content.version, isOutside: Boolean(outside) });
   }
 
-  async function compareApproved(
+  async function compareSinceApproved(
     approval: Approval,
     read: ReadContent,
     reader: Reader,
   ): Promise<ChangesSince | undefined> {
     const { id, outside } = reader;
     const source = approvedBaselineFor(approval, id);
-    if (source === undefined || (outside && !(await outside.wasShown(source.content.digest)))) return undefined;
+    if (source === undefined) return undefined;
+    if (outside && !(await outside.wasShown(source.content.digest))) return undefined;
     const compared = await compare(approval, source, read, reader);
     return sinceApproved(approval, {
       ...compared,
@@ -122,21 +127,21 @@ function forOutside(approval: Approval, text: ChangedText): readonly ChangedText
   return [{ ...text, lines, passages: lines }];
 }
 
-/** Includes an edit that the record doesn't have, such as a minor one. */
-function changeIn(
-  approval: Approval,
-  { content }: ReadContent,
-  { id, seat, outside }: Reader,
-): ShownChange | undefined {
-  const recorded = seat && changeFor(approval, seat, id, outside !== undefined);
+const recordedChangeFor = (approval: Approval, { id, seat, outside }: Reader): ShownChange | undefined =>
+  seat && changeFor(approval, seat, id, outside !== undefined);
+
+/** The change that the record has for this reader, extended by any edit that it doesn't have, such as a minor one. */
+function changeToShow(approval: Approval, { content }: ReadContent, reader: Reader): ShownChange | undefined {
+  const { seat } = reader;
+  const recorded = recordedChangeFor(approval, reader);
   const { digest } = currentContent(approval);
   if (seat === undefined || content.digest === digest || approval.terms.changes.onChange === 'ignore') return recorded;
-  // Baton's own label changes the digest too.
+  // A different digest isn't always an edit: Baton's own label changes it too.
   if (approval.changed === undefined && editsIn(approval, content).length === 0) return recorded;
   return { heading: SINCE_ASKED, changes: [], ...recorded, isSinceAsked: true, from: recorded?.from ?? digest };
 }
 
-/** An outside reader may have first opened their link after some of the edits. */
+/** The digest of earlier content that an outside reader was shown. They may have opened their link after some edits. */
 async function findFirstShown(
   approval: Approval,
   { from }: ShownChange,
@@ -149,19 +154,22 @@ async function findFirstShown(
   return earlier[shown.indexOf(true)];
 }
 
+/** The watched parts as one document. Leaves out the title, and the fields that only name the reader as an approver. */
 function textOf(approval: Approval, content: SubjectContent, { id, outside }: Reader): Document {
   const parts = [...new Set(watchedParts(approval.terms.changes.parts))]
     .filter((part) => part !== 'title' && part !== 'summary' && Object.hasOwn(content.parts, part))
     .filter((part) => !outside || isShownOutside(approval, part))
     .filter((part) => !fieldsNaming(approval, id).includes(part));
   const nameOf = (part: string) => content.names?.[part] ?? partName({ part });
-  const short = parts.filter((part) => !isRichTextPart(content, part) && content.parts[part] !== '');
-  const long = parts.filter((part) => isRichTextPart(content, part));
-  const fields = short.map((part) => toBlock('text', `${nameOf(part)}: ${toSingleLine(content.parts[part] ?? '')}`));
-  const texts = long.flatMap((part) => {
+  const plainParts = parts.filter((part) => !isRichTextPart(content, part) && content.parts[part] !== '');
+  const richParts = parts.filter((part) => isRichTextPart(content, part));
+  const fields = plainParts.map((part) =>
+    toBlock('text', `${nameOf(part)}: ${toSingleLine(content.parts[part] ?? '')}`),
+  );
+  const texts = richParts.flatMap((part) => {
     const blocks = documentOf(shownTreeOf(content, part));
-    const isNamed = blocks.length > 0 && (long.length > 1 || (part !== 'body' && part !== 'description'));
-    return isNamed ? [{ ...toBlock('heading', nameOf(part)), level: 1 }, ...blocks] : blocks;
+    const needsHeading = blocks.length > 0 && (richParts.length > 1 || (part !== 'body' && part !== 'description'));
+    return needsHeading ? [{ ...toBlock('heading', nameOf(part)), level: 1 }, ...blocks] : blocks;
   });
   // An outside reader has seen no excerpt, so the text comes first.
   return withoutErased(outside ? [...texts, ...fields] : [...fields, ...texts], content.erased);
@@ -169,9 +177,9 @@ function textOf(approval: Approval, content: SubjectContent, { id, outside }: Re
 
 function toBlock(kind: Block['kind'], text: string): Block {
   const runs = splitAtPeople(text)
-    .filter((each) => each !== '')
-    .map((each) =>
-      typeof each === 'string' ? { text: each } : { text: personToken(each.person), is: 'person' as const },
+    .filter((piece) => piece !== '')
+    .map((piece) =>
+      typeof piece === 'string' ? { text: piece } : { text: personToken(piece.person), is: 'person' as const },
     );
   return { kind, cells: [{ runs }] };
 }

@@ -32,7 +32,10 @@ export type RequestDeps = {
   profiles: Pick<Profiles, 'fetchByIds'>;
 };
 
-/** What the requester entered. `mustApprove`, `dueOn` and `timeZone` are only for a direct request. */
+/**
+ * What the requester entered. `mustApprove`, `dueOn` and `timeZone` are only for a direct request, in which the
+ * requester picks the approvers without a stored definition.
+ */
 export type RequestInput = {
   readonly definitionId: DefinitionId;
   readonly note?: string;
@@ -66,26 +69,26 @@ export async function requestApproval(
   deps: RequestDeps,
   request: Request & Pick<StartRequest, 'requestId' | 'token' | 'onRepeat'>,
 ): Promise<Result<StoredApproval, RequestRefusals>> {
-  const { input, definition: _, ...about } = request;
-  const { subject } = about.state;
+  const { input, definition: _, ...startFields } = request;
+  const { subject } = startFields.state;
 
   /** A request that has succeeded must not be refused when it is repeated, whatever has changed since. */
-  async function refuse(refusals: RequestRefusals): Promise<Result<StoredApproval, RequestRefusals>> {
-    const earlier = await deps.approvals.load(approvalId(subject, { id: input.definitionId }, about.requestId));
+  async function refuseUnlessRepeated(refusals: RequestRefusals): Promise<Result<StoredApproval, RequestRefusals>> {
+    const earlier = await deps.approvals.load(approvalId(subject, { id: input.definitionId }, startFields.requestId));
     if (earlier === undefined) return err(refusals);
-    await about.onRepeat?.();
+    await startFields.onRepeat?.();
     return ok(earlier);
   }
 
   const checked = await checkRequest(deps, request);
-  if (!checked.ok) return refuse([checked.error]);
+  if (!checked.ok) return refuseUnlessRepeated([checked.error]);
   const { definition, choices, refusals } = checked.value;
   const [first, ...others] = refusals;
-  if (first !== undefined) return refuse([first, ...others]);
+  if (first !== undefined) return refuseUnlessRepeated([first, ...others]);
 
   if (isDirect(definition)) await deps.directSettings.persistDefault();
-  const begun = await deps.approvals.begin(definition, { ...about, ...choices }, deps.correlation);
-  return begun.ok ? begun : refuse([definitionRefusal(begun.error, subject)]);
+  const begun = await deps.approvals.begin(definition, { ...startFields, ...choices }, deps.correlation);
+  return begun.ok ? begun : refuseUnlessRepeated([definitionRefusal(begun.error, subject)]);
 }
 
 /**
@@ -147,9 +150,11 @@ export async function checkRestart(
   const input = { definitionId, chosen: carried.chosen };
   const checked = await checkRequest(deps, { state, requester, definition, input });
   if (!checked.ok) return err(checked.error.message);
-  // A renewal starts in its editor's name even if they are a chosen approver. The step says whether they may decide.
+  // Requesters can't choose themselves. The exception is a chosen approver who became the requester by editing the
+  // page, which `firstRequester` shows. The step says whether they may decide.
   const isEditor = former.firstRequester !== undefined && requester === former.requester && !isDirect(definition);
-  const refusal = checked.value.refusals.find(({ message }) => !isEditor || message !== YOURSELF.message);
+  const isExcused = ({ message }: RequestRefusal): boolean => isEditor && message === YOURSELF.message;
+  const refusal = checked.value.refusals.find((candidate) => !isExcused(candidate));
   if (refusal === undefined) return ok({ definition, carried });
   return err(`Baton can’t restart with the same approvers, so request a new approval. ${refusal.message}`);
 }

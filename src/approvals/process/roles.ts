@@ -19,7 +19,10 @@ type Deps = {
 
 /** How a command reached Baton. */
 export type Origin = Pick<CommandId, 'token'> & {
-  /** The subject, as read for the caller in this invocation. The products report only the caller's own rights. */
+  /**
+   * The subject, set only if the caller is present in Jira or Confluence and it was read for them. The products report
+   * only the current user's rights, so a click in Slack has no role.
+   */
   readonly present?: Subject;
 };
 

@@ -43,6 +43,12 @@ import {
 import type { CommandCall } from './read-fresh';
 import { isRenewalDue, renew } from './renewal';
 
+/**
+ * The entry points that process an approval: commands, the relay, deadlines, product events, and panel visits. They
+ * call `process`, and queue the tasks that must follow. If a product doesn't respond, or Baton is in a "pause" because
+ * its REST points ran out, stored clicks and deadlines wait for a retry, and none is lost.
+ */
+
 type Deps = ProcessDeps &
   EditRenewalDeps & {
     approvals: Pick<Approvals, 'load' | 'queueRelay'>;
@@ -62,8 +68,10 @@ const MAX_CONCURRENT = 4;
  * sweep.
  */
 const MAX_RUNS = 4;
-/** Kept short because a person is waiting for the answer. */
+/** The longest wait before a click is checked again. Kept short because a person is waiting for the answer. */
 const LONGEST_WAIT_MS = 60_000;
+/** Older clicks are retried by the sweep, so that a long outage doesn't fill the queue. */
+const QUEUED_RETRIES_MS = 5 * LONGEST_WAIT_MS;
 const SETS_UNDO_TIME: readonly ApprovalEvent['type'][] = [
   'step.closed',
   'approval.closed',
@@ -71,7 +79,6 @@ const SETS_UNDO_TIME: readonly ApprovalEvent['type'][] = [
   'undo.extended',
 ];
 
-/** The entry points that process an approval: commands, the relay, deadlines, product events and panel visits. */
 export function createApprovalUpkeep(deps: Deps) {
   const { clock, log, approvals, approverLookup, answers, quota, queue } = deps;
   const process = createProcess(deps);
@@ -100,7 +107,9 @@ export function createApprovalUpkeep(deps: Deps) {
   async function run(id: ApprovalId): Promise<void> {
     const stored = await approvals.load(id);
     if (stored === undefined || (await deferRoutineLookups(stored))) return;
-    const { state, outbox } = await endUndoTimeIfDue(await renewAfterEdit(deps, process, await advance(stored)));
+    const advanced = await advance(stored);
+    const renewed = await renewAfterEdit(deps, process, advanced);
+    const { state, outbox } = await endUndoTimeIfDue(renewed);
     if (outbox.length > 0) await approvals.queueRelay(id);
     await queueUndoEnd(state);
   }
@@ -112,7 +121,7 @@ export function createApprovalUpkeep(deps: Deps) {
       return approvals.records.save(current, [{ ...ended, cause: { correlation: deps.correlation } }], clock.now());
     });
 
-  /** An outcome is final at the time that Baton named. If a task can't wait that long, its run queues the next one. */
+  /** Queues a run for the end of the undo time. If a task can't wait that long, its run queues the next one. */
   async function queueUndoEnd(approval: Approval): Promise<void> {
     const at = undoEndsAt(approval);
     if (at !== undefined && at > clock.now()) await queueRun(approval.id, at);
@@ -142,30 +151,37 @@ export function createApprovalUpkeep(deps: Deps) {
     // approval yet.
     const reads =
       isAffectedByEdits(stored.state) && stored.outbox.some(({ event }) => event.type === 'approval.started');
-    const advanced = await planQuestionPrompts(await planPrompts(await advance(stored, { reads })));
+    let current = await advance(stored, { reads });
+    current = await planPrompts(current);
+    current = await planQuestionPrompts(current);
+    current = await endUndoTimeIfDue(current);
     // A request must show its due date. If this write fails, the events stay in the outbox, and no request goes out.
-    const current = await approvals.records.retryUntilSaved(await endUndoTimeIfDue(advanced), (each) =>
-      startClocks(deps, each),
-    );
+    current = await approvals.records.retryUntilSaved(current, (latest) => startClocks(deps, latest));
+
     await queueNextRequest(current);
     if (current.outbox.some(({ event }) => SETS_UNDO_TIME.includes(event.type))) await queueUndoEnd(current.state);
+    return renewIfDue(current);
+  }
+
+  async function renewIfDue(stored: StoredApproval): Promise<StoredApproval> {
+    if (!isRenewalDue(stored)) return stored;
     try {
-      return isRenewalDue(current) ? await updateListing(deps, await renew(deps, current)) : current;
+      return await updateListing(deps, await renew(deps, stored));
     } catch (error) {
       if (!(error instanceof PermanentError)) throw error;
       log.warn('upkeep-failed', { record: stored.id, ...describeError(error) });
-      return current;
+      return stored;
     }
   }
 
-  /** The sweep would also find requests that are delayed after an edit, but up to five minutes later. */
+  /** Queues a run for the requests that are delayed after an edit. The sweep would be up to five minutes late. */
   async function queueNextRequest({ state, outbox }: StoredApproval): Promise<void> {
     const times = state.steps.flatMap((step) => (step.status === 'open' ? (step.nextRequest?.at ?? []) : []));
     if (times.length === 0 || !outbox.some(({ event }) => event.type === 'content.changed')) return;
     await queueRun(state.id, Math.min(...times));
   }
 
-  /** If a product doesn't respond, clicks and deadlines wait, but the outbox is still relayed. */
+  /** Processes the approval until nothing changes. A failure schedules a retry, so that the outbox is still relayed. */
   async function advance(stored: StoredApproval, request: ProcessRequest = {}, runs = 1): Promise<StoredApproval> {
     if (stored.pausedUntil !== undefined && clock.now() < stored.pausedUntil)
       return keepWaiting(stored, stored.pausedUntil);
@@ -179,7 +195,7 @@ export function createApprovalUpkeep(deps: Deps) {
     return advance(after, { state: after.submitted?.length ? undefined : state }, runs + 1);
   }
 
-  /** Waiting clicks go first, and the next run does the check. */
+  /** Notes whether the requester is away, gone, or without access, if that check is due. Waiting clicks go first. */
   async function checkRequester(stored: StoredApproval): Promise<StoredApproval> {
     const isDue = clock.now() >= (nextRequesterCheckAt(stored.state) ?? Number.POSITIVE_INFINITY);
     if (!isDue || stored.submitted?.length) return stored;
@@ -207,13 +223,15 @@ export function createApprovalUpkeep(deps: Deps) {
     const loaded = (await approvals.load(before.state.id)) ?? before;
     // This failure may be the first sign of a pause.
     const stored = await extendLimitsForPause(loaded);
-    const since = stored.submitted?.[0]?.receivedAt;
-    const againAt = retryAt(since ?? clock.now(), clock.now(), { error, longestMs: LONGEST_WAIT_MS });
-    const isAskedToWait = waitEndOf(error, againAt) !== undefined;
-    // After the first few minutes, leave retries to the sweep, so that a long outage doesn't fill the queue.
-    if (since !== undefined && (isAskedToWait || clock.now() - since < 5 * LONGEST_WAIT_MS))
-      await approvals.queueRelay(stored.state.id, againAt);
-    return error instanceof ConflictError ? stored : postpone(stored, waitEndOf(error, againAt));
+    const firstClickAt = stored.submitted?.[0]?.receivedAt;
+    const againAt = retryAt(firstClickAt ?? clock.now(), clock.now(), { error, longestMs: LONGEST_WAIT_MS });
+    const requestedWaitEnd = waitEndOf(error, againAt);
+    if (firstClickAt !== undefined) {
+      const needsTask = requestedWaitEnd !== undefined || clock.now() - firstClickAt < QUEUED_RETRIES_MS;
+      if (needsTask) await approvals.queueRelay(stored.state.id, againAt);
+    }
+    if (error instanceof ConflictError) return stored;
+    return postpone(stored, requestedWaitEnd);
   }
 
   /** Makes each clicked message say that its click is delayed. */
@@ -223,25 +241,26 @@ export function createApprovalUpkeep(deps: Deps) {
     return paused?.stored ?? stored;
   }
 
-  /** Plans the reminders to the requester of a returned step, avoiding weekends and holidays. */
+  /** Plans the reminders ("prompts") to a requester who was asked for changes, avoiding weekends and holidays. */
   async function planPrompts(stored: StoredApproval): Promise<StoredApproval> {
     const { steps, terms } = stored.state;
-    const step = steps.findIndex((each) => each.status === 'returned' && each.promptAt === undefined);
+    const step = steps.findIndex((candidate) => candidate.status === 'returned' && candidate.promptAt === undefined);
     const returned = steps[step];
     if (returned?.status !== 'returned') return stored;
     const time = await loadWorkingTime();
     const at: number[] = [];
-    for (let from = returned.returnedAt; at.length < MAX_REQUESTER_REMINDERS; from = at.at(-1) ?? from) {
-      at.push(
-        asksCustomerForChanges(returned)
-          ? await addWorkday(stored.state, returned, from)
-          : time.after(terms.calendar, from + DAY_MS, 0),
-      );
+    let previous = returned.returnedAt;
+    while (at.length < MAX_REQUESTER_REMINDERS) {
+      const next = asksCustomerForChanges(returned)
+        ? await addWorkday(stored.state, returned, previous)
+        : time.after(terms.calendar, previous + DAY_MS, 0);
+      at.push(next);
+      previous = next;
     }
     return approvals.note(stored, { type: 'plan-prompts', step, at });
   }
 
-  /** A customer has a working day to answer. */
+  /** Plans one reminder for each question to a portal customer, a working day after it was asked. */
   async function planQuestionPrompts(stored: StoredApproval): Promise<StoredApproval> {
     let current = stored;
     for (const { step, sequence, at, promptAt } of unpromptedQuestions(stored.state)) {
@@ -262,6 +281,7 @@ export function createApprovalUpkeep(deps: Deps) {
   async function noteUnreadable(onSubject: readonly StoredApproval[]): Promise<void> {
     const unaware = onSubject.filter(({ state }) => assumesSubjectIsReadable(state));
     await inParallel(1, unaware, async (stored) => {
+      // An approval of an archived definition becomes dormant, so that the lost access is no one's turn.
       const isArchived = (await readDefinitionState(deps, stored.state)) === 'archived';
       await readAndRefresh(isArchived ? await approvals.note(stored, { type: 'make-dormant' }) : stored);
     });
@@ -293,7 +313,8 @@ export function createApprovalUpkeep(deps: Deps) {
     const { state: approval } = stored;
     try {
       const reads = needsReadAtVisit(approval, pageVersion);
-      if (!reads && !(viewer !== undefined && (await approverLookup.isNewcomer(approval, viewer)))) return stored;
+      const isBehind = reads || (viewer !== undefined && (await approverLookup.isNewcomer(approval, viewer)));
+      if (!isBehind) return stored;
       return (await processAndRelay(stored, { reads, looksUp: needsLookup })).stored;
     } catch (error) {
       log.warn('upkeep-failed', { record: stored.id, ...describeError(error) });

@@ -18,6 +18,12 @@ import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { ignoreRefusal } from './page-editors';
 
+/**
+ * When a page version is deleted, Confluence renumbers the later ones, so the numbers in approvals point to other
+ * content. To notice that, an approval remembers the number and creation time of the last version that it checked
+ * (`known`). If that number is gone, or now belongs to a younger version, a version was deleted.
+ */
+
 export type VersionCheckDeps = Pick<Ports, 'clock' | 'log' | 'correlation'> & {
   confluence: Pick<Confluence, 'fetchPageVersions' | 'fetchPageVersionTime'>;
   approvals: Pick<Approvals, 'records' | 'queueRelay'>;
@@ -37,17 +43,17 @@ export async function checkVersions(
 ): Promise<{ readonly onPage: OnPage; readonly checked?: VersionStamp }> {
   const latest = toStamp(read);
   const ordered = byCheckedVersion(onPage);
-  const furthest = ordered.at(-1)?.state;
-  if (latest === undefined || furthest === undefined) return { onPage, checked: latest };
+  const mostRecent = ordered.at(-1)?.state;
+  if (latest === undefined || mostRecent === undefined) return { onPage, checked: latest };
 
-  const known = checkedVersionOf(furthest);
-  const isDeleted = await isAnyDeleted(deps, furthest.subject.id, { known, latest }).catch(ignoreRefusal);
+  const known = checkedVersionOf(mostRecent);
+  const isDeleted = await isAnyDeleted(deps, mostRecent.subject.id, { known, latest }).catch(ignoreRefusal);
   if (isDeleted === undefined) return { onPage };
   if (!isDeleted) return { onPage, checked: latest };
-  const deletion = await readDeletion(deps, furthest.subject.id, { known, latest });
-  // The furthest approval comes last, so that the next read finishes a run that was interrupted.
+  const deletion = await readDeletion(deps, mostRecent.subject.id, { known, latest });
+  // The approval with the known version comes last, so that the next read detects an unfinished update again.
   await inParallel(1, ordered, (stored) => recordDeletion(deps, stored, deletion));
-  return { onPage: await deps.loadApprovals(furthest.subject), checked: latest };
+  return { onPage: await deps.loadApprovals(mostRecent.subject), checked: latest };
 }
 
 export type VisitCheck = (loaded: OnPage, read: ReadVersion) => Promise<OnPage>;
@@ -56,11 +62,11 @@ export type VisitCheck = (loaded: OnPage, read: ReadVersion) => Promise<OnPage>;
 export async function checkVersionsAtVisit(deps: VersionCheckDeps, loaded: OnPage, read: ReadVersion): Promise<OnPage> {
   try {
     const { onPage, checked } = await checkVersions(deps, loaded, read);
-    const furthest = byCheckedVersion(onPage).at(-1);
-    if (!furthest || !checked || checked.number <= checkedVersionOf(furthest.state).number) return onPage;
-    // Otherwise, a page whose approvals follow no edits would be checked at every visit.
-    const state = { ...furthest.state, checkedVersion: checked };
-    const saved = await deps.approvals.records.save({ ...furthest, state }, [], deps.clock.now());
+    const mostRecent = byCheckedVersion(onPage).at(-1);
+    if (!mostRecent || !checked || checked.number <= checkedVersionOf(mostRecent.state).number) return onPage;
+    // Store the check, or a page whose approvals follow no edits would be checked at every visit.
+    const state = { ...mostRecent.state, checkedVersion: checked };
+    const saved = await deps.approvals.records.save({ ...mostRecent, state }, [], deps.clock.now());
     return onPage.map((each) => (each.id === saved?.id ? saved : each));
   } catch (error) {
     deps.log.warn('upkeep-failed', { record: loaded[0]?.id, ...describeError(error) });
@@ -69,8 +75,9 @@ export async function checkVersionsAtVisit(deps: VersionCheckDeps, loaded: OnPag
 }
 
 const byCheckedVersion = (onPage: OnPage): OnPage =>
-  onPage.toSorted((one, other) => {
-    const [first, second] = [checkedVersionOf(one.state), checkedVersionOf(other.state)];
+  onPage.toSorted((left, right) => {
+    const first = checkedVersionOf(left.state);
+    const second = checkedVersionOf(right.state);
     return first.number - second.number || first.at - second.at;
   });
 
@@ -84,7 +91,9 @@ async function isAnyDeleted(
   // Ask even if the number has dropped, because the read may be older than the record.
   const createdAt = await confluence.fetchPageVersionTime(pageId, known.number);
   if (createdAt !== undefined) return createdAt > known.at;
-  return latest.number > known.number ? undefined : true;
+  // The version wasn't found. If the page has a higher number, it must exist, so the page is hidden.
+  if (latest.number > known.number) return undefined;
+  return true;
 }
 
 async function readDeletion(
@@ -94,9 +103,10 @@ async function readDeletion(
 ): Promise<VersionDeletion> {
   const listed = (await confluence.fetchPageVersions(pageId, MAX_EDITORS).catch(ignoreRefusal)) ?? [];
   const remaining = [latest, ...listed.map((each) => ({ number: each.number, at: Date.parse(each.createdAt) }))];
-  const lastKept =
-    remaining.find(({ at }) => at <= known.at)?.number ?? Math.min(...remaining.map(({ number }) => number)) - 1;
-  return { known, latest, remaining, count: Math.max(1, known.number - lastKept) };
+  // The known version's number has dropped by one for each deletion. If it isn't listed, it is below all that are.
+  const lowestListed = Math.min(...remaining.map(({ number }) => number));
+  const newNumber = remaining.find(({ at }) => at <= known.at)?.number ?? lowestListed - 1;
+  return { known, latest, remaining, count: Math.max(1, known.number - newNumber) };
 }
 
 /** The command's ID keeps two reads from lowering the numbers twice for one deletion. */

@@ -1,0 +1,122 @@
+import type { Instant } from '../../base/shared/brand';
+import type { ErasingStore } from '../../features/privacy/erase';
+import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
+import type { SubjectState } from '../../site/subjects/core/model';
+import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
+import type { Subjects } from '../../site/subjects/subjects';
+import { applyFacts } from '../core/apply-facts';
+import { currentContent } from '../core/approval';
+import { lacksConditions } from '../core/commands/adopt-conditions';
+import { isFileListStale } from '../core/content/attachments';
+import { isComparisonStale } from '../core/content/baselines';
+import { needsVersionCheck } from '../core/content/deleted-versions';
+import { missedByErasure } from '../core/content/quoted-people';
+import type { SubjectReading } from '../core/fresh';
+import type { Approval } from '../core/model';
+import type { ApprovalPersonCommand } from '../core/person-command';
+import { startRun } from '../core/run';
+import type { StoredApproval } from '../store/store';
+import type { Baselines } from './baselines';
+import { isMinorEdit } from './compare-subject';
+import { addEditFacts, type EditorDeps } from './page-editors';
+import { addressKeysIn } from './typed-address';
+import { checkVersions, type VersionCheckDeps } from './version-check';
+
+/**
+ * A "reading" is the subject as one approval sees it: its fingerprint, who edited it, and what has changed. This file
+ * builds it for `read-fresh.ts`, from the subject that was just read.
+ */
+
+export type SubjectReadingDeps = EditorDeps &
+  VersionCheckDeps & {
+    store: ErasingStore;
+    subjects: Pick<Subjects, 'areEditsMinor'>;
+    baselines: Pick<Baselines, 'rebuildAfterEdit' | 'refresh'>;
+    markMissing: MarkMissing;
+  };
+
+export async function buildSubjectReading(
+  deps: SubjectReadingDeps,
+  approval: Approval,
+  read: SubjectState,
+): Promise<SubjectReading> {
+  const { subjects, definitions } = deps;
+  const state = await markMissingFields(deps, approval, read);
+  const { changes } = approval.terms;
+  const content = fingerprintWithSameScheme(approval.basis, state.content, changes);
+  const isMinor = await isMinorEdit(subjects, approval, state, content);
+  await catchUpOnErasure(deps, approval, state);
+  const checkedVersion = await checkPageVersions(deps, approval, state);
+  const compared = {
+    state,
+    content,
+    isMinor,
+    checkedVersion,
+    addressKeys: approval.sharing && addressKeysIn(approval, state),
+  };
+  const reading = await addEditFacts(deps, approval, compared);
+  if (!lacksConditions(approval)) return reading;
+  // An older record doesn't store its step conditions, and takes them from the definition.
+  return { ...reading, definedSteps: (await definitions.load(approval.definition.id))?.steps ?? [] };
+}
+
+/** Until the outcome is final, a left-out step comes back if it tests a field that the work item can't have. */
+async function markMissingFields(
+  deps: SubjectReadingDeps,
+  approval: Approval,
+  state: SubjectState,
+): Promise<SubjectState> {
+  const mayGainStep = approval.status === 'pending' || !approval.settled;
+  const hasLeftOutStep = approval.steps.some(({ status }) => status === 'left-out');
+  if (!mayGainStep || !hasLeftOutStep) return state;
+  return deps.markMissing(state, { ...approval.definition, steps: approval.steps });
+}
+
+/** Erases quoted names that a person's erasure has missed. The record itself loses them when the reading is applied. */
+async function catchUpOnErasure(
+  { store }: SubjectReadingDeps,
+  approval: Approval,
+  { content }: SubjectState,
+): Promise<void> {
+  const names = missedByErasure(approval, content);
+  if (names.length === 0) return;
+  const { eraseMentions } = await import('../../features/privacy/erase');
+  await eraseMentions(store, approval.id, names);
+}
+
+/** If a page version was deleted, this renumbers the record. The current run then loses its write, and starts over. */
+async function checkPageVersions(
+  deps: SubjectReadingDeps,
+  approval: Approval,
+  { subject, content }: SubjectState,
+): Promise<SubjectReading['checkedVersion']> {
+  if (!needsVersionCheck(approval, content)) return undefined;
+  return (await checkVersions(deps, await deps.loadApprovals(subject), content)).checked;
+}
+
+/**
+ * Adds new baselines if the approval is about to adopt an edit, and otherwise refreshes stale ones. A command that
+ * reopens a step, such as the undo of a rejection, can adopt an edit that the approval has left alone so far.
+ */
+export async function updateBaselines(
+  deps: SubjectReadingDeps,
+  stored: StoredApproval,
+  reading: SubjectReading,
+  { at, commands }: { readonly at: Instant; readonly commands: readonly ApprovalPersonCommand[] },
+): Promise<SubjectReading> {
+  const { state: before } = stored;
+  const { digest } = currentContent(before);
+  if (reading.content.digest !== digest) {
+    const { approval: after } = applyFacts(startRun(stored, at), reading);
+    const reopens = commands.some(
+      ({ type }) => type === 'resubmit' || (type === 'withdraw' && before.status === 'rejected'),
+    );
+    const adoptsEdit = currentContent(after).digest !== digest;
+    if (adoptsEdit || reopens)
+      return { ...reading, baselines: await deps.baselines.rebuildAfterEdit(before, after, reading) };
+  }
+  const isBehind = isFileListStale(before, reading.state.content) || isComparisonStale(before, reading.content);
+  // An older record has no baselines, and its work item no copy yet.
+  const needsRefresh = isBehind || before.baselines === undefined;
+  return needsRefresh ? { ...reading, baselines: await deps.baselines.refresh(before, reading) } : reading;
+}
