@@ -14,15 +14,16 @@ export function createGateCalls({ jira, definitions }: Pick<ApprovalServices, 'j
   /** The site's definitions, and those of the spaces that the caller administers. */
   async function filterForSpaceAdmin(all: readonly Definition[]): Promise<readonly Definition[]> {
     const spaces = [...new Set(all.flatMap(({ space }) => space?.id ?? []))];
-    const own = await inParallel(MAX_CONCURRENT, spaces, async (id) =>
+    const administered = await inParallel(MAX_CONCURRENT, spaces, async (id) =>
       (await jira.isProjectAdmin(id)) ? id : undefined,
     );
-    return all.filter(({ space }) => space === undefined || own.includes(space.id));
+    return all.filter(({ space }) => space === undefined || administered.includes(space.id));
   }
 
   return {
     'definitions/for-workflow': call({
       access: 'help',
+      // `chosen` is the ID that the rule has now. That definition is returned even if it is no longer offered.
       input: z.object({ chosen: z.optional(z.string()) }),
       async run({ chosen }): Promise<Answer<GateChoices>> {
         const isAdmin = await jira.isAdmin();
@@ -34,17 +35,15 @@ export function createGateCalls({ jira, definitions }: Pick<ApprovalServices, 'j
         // Anyone can list the names. A description or a space's key can reveal a space that the caller can't open.
         function toChoice(definition: Definition): GateChoice {
           const { id, name, description, space } = definition;
-          const showsAll = isAdmin || (space !== undefined && offered.includes(definition));
+          const showsDetails = isAdmin || (space !== undefined && offered.includes(definition));
           const choice = { id, name, archived: !active.includes(definition) };
-          return showsAll ? { ...choice, description, space } : { ...choice, description: '' };
+          return showsDetails ? { ...choice, description, space } : { ...choice, description: '' };
         }
 
         const isChosen = ({ id }: Definition): boolean => id === chosen;
-        const saved =
-          chosen === undefined
-            ? undefined
-            : (active.find(isChosen) ?? (await definitions.list('archived')).find(isChosen));
-        return answered({ definitions: offered.map(toChoice), chosen: saved && toChoice(saved) });
+        let current = active.find(isChosen);
+        if (chosen !== undefined) current ??= (await definitions.list('archived')).find(isChosen);
+        return answered({ definitions: offered.map(toChoice), chosen: current && toChoice(current) });
       },
     }),
   };

@@ -8,7 +8,10 @@ import { seriesIdOf, verdictOf } from '../core/verdict/verdict';
 import type { StoredDefinition } from '../definition/definition-codec';
 import type { ApprovalServices } from '../services';
 
-/** An edit that is undone before the approval sees it causes no event, and neither does regained access. */
+/**
+ * How soon the caller should ask again about a state that can end without an event from the approval: Baton may regain
+ * access, or an edit may be undone before the record has it.
+ */
 const RECHECK_MS = 15 * 60_000;
 const DEFINITION_ID = /^[\w-]{1,100}$/;
 
@@ -30,9 +33,9 @@ export function createApprovalFacts(services: ApprovalServices): ApprovalFacts {
   }
 
   return {
-    async on(workItemId, wanted) {
+    async on(workItemId, definitionIds) {
       const stored = await loadIfReadable(workItemId);
-      const read = lazily(() => subjects.read({ kind: 'work-item', id: workItemId }));
+      const readWorkItem = lazily(() => subjects.read({ kind: 'work-item', id: workItemId }));
 
       async function resolveState(definition: DefinitionId): Promise<Pick<ApprovalFact, 'state' | 'recheckAt'>> {
         const recheckAt = clock.now() + RECHECK_MS;
@@ -41,14 +44,14 @@ export function createApprovalFacts(services: ApprovalServices): ApprovalFacts {
         const recorded = verdictOf(series, clock.now()).state;
         // The content matters only to an approval that has been approved.
         if (!series.some(({ status }) => status === 'approved')) return { state: recorded };
-        const subject = await read();
+        const subject = await readWorkItem();
         if (subject === undefined) return { state: 'unreadable', recheckAt };
         const { state } = verdictOf(await refreshApprovals(subject, stored, definition), clock.now());
         return { state, recheckAt: state === recorded ? undefined : recheckAt };
       }
 
       const facts: ApprovalFact[] = [];
-      for (const definition of wanted) {
+      for (const definition of definitionIds) {
         const found = await resolveState(definition);
         facts.push({
           definition,
