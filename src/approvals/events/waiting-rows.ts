@@ -12,7 +12,7 @@ import { parseWaiting, WAITING_PREFIX, type WaitingRow, type WaitingWork, waitin
 /**
  * Keeps one row for each subject that has deferred events or starts. The rows that one person caused form a "lane", and
  * lanes take turns, so that one person's bulk change doesn't hold up everyone else. A row whose event failed, or whose
- * subject is hidden, "rests": it takes no turns until `review` revives it.
+ * subject is hidden, "rests": it takes no turns until `review` revives it, or new work is added to it.
  *
  * The index `by-turn` sorts rows by `<stage>:<lane>:<queuedAt>:<subject>`, and resting ones by `rest:<until>`.
  */

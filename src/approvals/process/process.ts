@@ -178,7 +178,7 @@ export function createProcess(deps: ProcessDeps) {
     return { run: refuseUnchecked(startRun(stored, clock.now()), unchecked), unchecked };
   }
 
-  /** Plans routine work, or a call to cancel, archive, or delete. Returns undefined if the subject has to be read. */
+  /** Plans routine work, or a call to cancel, archive, delete, or restore. Undefined if the subject has to be read. */
   async function planWithoutFacts(
     stored: StoredApproval,
     request: ProcessRequest,

@@ -181,7 +181,10 @@ export function createApprovalUpkeep(deps: Deps) {
     await queueRun(state.id, Math.min(...times));
   }
 
-  /** Processes the approval until nothing changes. A failure schedules a retry, so that the outbox is still relayed. */
+  /**
+   * Processes the approval until nothing changes, at most `MAX_RUNS` times. A failure schedules a retry instead of
+   * throwing, so that the outbox is still relayed.
+   */
   async function advance(stored: StoredApproval, request: ProcessRequest = {}, runs = 1): Promise<StoredApproval> {
     if (stored.pausedUntil !== undefined && clock.now() < stored.pausedUntil)
       return keepWaiting(stored, stored.pausedUntil);
