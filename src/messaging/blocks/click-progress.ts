@@ -25,10 +25,12 @@ export const activityOf = ({ command }: WaitingClick, whose = 'your'): string =>
 export const localTime = (at: Instant): string => `<!date^${Math.floor(at / 1_000)}^{time}|${clockTimeInUtc(at)}>`;
 
 /** `pausedUntil` is set while Atlassian's quota is used up. A record without a subject belongs to Jira. */
-export const delayText = (subject: Subject | undefined, pausedUntil: Instant | undefined): string =>
-  pausedUntil === undefined
-    ? `${subject === undefined ? 'Jira' : productOf(subject)} isn’t responding. Baton keeps trying.`
-    : `${pausedUntilText(localTime(pausedUntil))} Baton continues then, and any deadline waits.`;
+export function delayText(subject: Subject | undefined, pausedUntil: Instant | undefined): string {
+  if (pausedUntil !== undefined)
+    return `${pausedUntilText(localTime(pausedUntil))} Baton continues then, and any deadline waits.`;
+  const product = subject === undefined ? 'Jira' : productOf(subject);
+  return `${product} isn’t responding. Baton keeps trying.`;
+}
 
 const statusOf = (activities: readonly string[], delay: string | undefined): string =>
   [...new Set(activities)]
@@ -42,21 +44,25 @@ const statusBlock = (status: string): KnownBlock => ({ type: 'section', text: mr
 export const progressBlock = (click: WaitingClick, delay?: string): KnownBlock =>
   statusBlock(statusOf([activityOf(click)], delay));
 
-/** A message in a channel keeps its buttons, because other people need them. */
+/** Replaces a message's buttons with the progress. In a channel (`isShared`) they stay, because others need them. */
 export function withProgress(
   { text, blocks }: Pick<Message, 'text' | 'blocks'>,
   clicks: readonly WaitingClick[],
   { isShared, delay }: { isShared: boolean; delay?: string },
 ): Message {
-  const activities = clicks.map((each) => activityOf(each, isShared ? `<@${each.answerTo?.user}>’s` : undefined));
+  const activities = clicks.map((click) => activityOf(click, isShared ? `<@${click.answerTo?.user}>’s` : undefined));
   const status = statusOf(activities, delay);
-  const kept = isShared ? blocks : blocks.flatMap((each) => withoutButtons(each, clicks));
+  const kept = isShared ? blocks : blocks.flatMap((block) => withoutButtons(block, clicks));
   return withStatus(text, [...kept, statusBlock(status)], status);
 }
 
-/** In a list, only the clicked line loses its button. */
+/**
+ * Removes a row of buttons. In a list, where each line has a button beside it, only a clicked line loses its button.
+ */
 function withoutButtons(block: KnownBlock, clicks: readonly WaitingClick[]): readonly KnownBlock[] {
-  if (block.type !== 'section' || block.accessory?.type !== 'button') return block.type === 'actions' ? [] : [block];
-  const { value } = block.accessory;
-  return [clicks.some(({ answerTo }) => answerTo?.row === value) ? { ...block, accessory: undefined } : block];
+  if (block.type === 'actions') return [];
+  if (block.type !== 'section' || block.accessory?.type !== 'button') return [block];
+  const notificationKey = block.accessory.value;
+  const wasClicked = clicks.some(({ answerTo }) => answerTo?.row === notificationKey);
+  return [wasClicked ? { ...block, accessory: undefined } : block];
 }

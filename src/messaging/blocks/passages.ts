@@ -4,9 +4,12 @@ import { captionOf, isWebLink, type Passage, type Run } from '../../site/subject
 import { withNames } from '../../site/subjects/core/person-token';
 import { stripInvisible } from './limits';
 
-/** Slack never parses rich text, so content can't mention anyone or imitate a mark. */
+/**
+ * Turns a subject's content into Slack's rich text. A span is a piece of text with one link and one mark, such as
+ * "added". Slack never parses rich text, so content can't mention anyone or imitate a mark.
+ */
 
-/** Only a change turns the other style off, which tells it apart from a template's emphasis. */
+/** The explicit `false` lets `unstyledText` tell a change from text that a template made bold or struck through. */
 export const MARK_STYLES = {
   removed: { strike: true, bold: false },
   added: { bold: true, strike: false },
@@ -19,20 +22,24 @@ export type NameOf = (id: AccountId) => string;
 
 /** A rich text element in words, for places without styles. */
 export function unstyledText({ text = '', style }: Partial<Pick<RichTextText, 'text' | 'style'>>): string {
-  if (style?.bold === undefined || style.strike !== !style.bold || text.trim() === '') return text;
-  return `[${style.bold ? 'added' : 'removed'}: ${text}]`;
+  if (text.trim() === '') return text;
+  if (style?.bold === true && style.strike === false) return `[added: ${text}]`;
+  if (style?.strike === true && style.bold === false) return `[removed: ${text}]`;
+  return text;
 }
 
 /** Joins neighbors that look alike, and leaves out empty texts, which Slack refuses. */
 export function spanElements(spans: readonly Span[], nameOf: NameOf): (RichTextText | RichTextLink)[] {
-  const all: { text: string; url?: string; style?: RichTextText['style'] }[] = [];
-  for (const { text: given, href = '', mark } of spans) {
-    const text = stripInvisible(withNames(given, nameOf));
-    const [url, style, last] = [isWebLink(href) ? href : undefined, mark && MARK_STYLES[mark], all.at(-1)];
+  const elements: { text: string; url?: string; style?: RichTextText['style'] }[] = [];
+  for (const { text: rawText, href = '', mark } of spans) {
+    const text = stripInvisible(withNames(rawText, nameOf));
+    const url = isWebLink(href) ? href : undefined;
+    const style = mark === undefined ? undefined : MARK_STYLES[mark];
+    const last = elements.at(-1);
     if (last !== undefined && last.url === url && last.style === style) last.text += text;
-    else if (text !== '') all.push({ text, url, style });
+    else if (text !== '') elements.push({ text, url, style });
   }
-  return all.map(({ url, ...rest }) =>
+  return elements.map(({ url, ...rest }) =>
     url === undefined ? { type: 'text', ...rest } : { type: 'link', url, ...rest },
   );
 }

@@ -3,7 +3,11 @@ import type { Message, OneOffMessage } from '../../clients/slack/client';
 import { context, header, mrkdwn, plain } from './elements';
 import { clip, escapeMrkdwn, LIMITS } from './limits';
 
-/** The only source of the messages that the Slack client accepts. It applies Slack's limits and writes `text`. */
+/**
+ * Builds every message that Baton sends to Slack. Each one fits Slack's limits, and has a `text` for screen readers and
+ * notification banners. The Slack client accepts only the branded types that this file casts to, so no message can skip
+ * these steps.
+ */
 
 export type MessageDraft = {
   readonly title?: string;
@@ -22,8 +26,9 @@ const BUTTON_HINT = ' Use the buttons in this message.';
  */
 export function renderMessage(draft: MessageDraft): Message {
   const { title, body = [] } = draft;
-  const rich = body.length > 0 ? draft : { ...draft, title: '', body: [paragraph(title || 'Baton', { bold: true })] };
-  return renderOneOff(rich) as Message;
+  if (body.length > 0) return renderOneOff(draft) as Message;
+  const titleAsBody = [paragraph(title || 'Baton', { bold: true })];
+  return renderOneOff({ ...draft, title: '', body: titleAsBody }) as Message;
 }
 
 /** Renders a message that is never updated. */
@@ -44,7 +49,7 @@ export const renderNote = (text: string, { title, blocks }: Pick<MessageDraft, '
     title,
     body: [paragraph(text)],
     blocks,
-    spoken: [title ?? '', text].map((each) => escapeMrkdwn(each)),
+    spoken: [title ?? '', text].map((line) => escapeMrkdwn(line)),
   });
 
 /** Renders paragraphs of mrkdwn as blocks, because Slack's automatic links can be turned off only in blocks. */
@@ -54,14 +59,14 @@ export const renderAnswer = (
   button?: AnswerButton,
 ): OneOffMessage =>
   renderOneOff({
-    blocks: paragraphs.map((each, index) => ({ type: 'section', text: mrkdwn(each), ...(index === 0 && button) })),
+    blocks: paragraphs.map((text, index) => ({ type: 'section', text: mrkdwn(text), ...(index === 0 && button) })),
     spoken,
   });
 
 /** Stands beside an answer's first paragraph. */
 export type AnswerButton = Pick<SectionBlock, 'accessory' | 'block_id'>;
 
-/** Gives a rendered message other blocks, and makes screen readers read `status` in place of the hint at buttons. */
+/** Gives a rendered message other blocks. Screen readers read `status` in place of `BUTTON_HINT`. */
 export const withStatus = (text: string, blocks: readonly KnownBlock[], status: string): Message =>
   ({
     text: spokenText([text.replace(BUTTON_HINT, ''), status], LIMITS.textBytes),
@@ -74,20 +79,25 @@ const paragraph = (text: string, style?: { bold: true }): RichTextBlock['element
 });
 
 const hasActionButton = (block: KnownBlock): boolean =>
-  block.type === 'actions' && block.elements.some((each) => !('url' in each) || each.url === undefined);
+  block.type === 'actions' && block.elements.some((element) => !('url' in element) || element.url === undefined);
 
 /** Shortens the longest lines first, so that the last item of a list is still read out. */
 function spokenText(lines: readonly string[], maxBytes: number): string {
-  const sentences = lines
-    .filter((line) => line !== '')
-    .map((line) => (/[.!?:…。！？`]”?$/.test(line) ? line : `${line}.`));
-  const share = shareOf(sentences.map(bytesOf), maxBytes - sentences.length);
-  return clipMrkdwn(sentences.map((each) => clipMrkdwn(each, share, bytesOf)).join(' '), maxBytes, bytesOf);
+  const sentences = lines.filter((line) => line !== '').map((line) => (SENTENCE_END.test(line) ? line : `${line}.`));
+  const bytesForSpaces = sentences.length;
+  const maxSentenceBytes = shareOf(sentences.map(bytesOf), maxBytes - bytesForSpaces);
+  const clipped = sentences.map((sentence) => clipMrkdwn(sentence, maxSentenceBytes, bytesOf));
+  return clipMrkdwn(clipped.join(' '), maxBytes, bytesOf);
 }
+
+const SENTENCE_END = /[.!?:…。！？`]”?$/;
 
 const bytesOf = (text: string): number => Buffer.byteLength(text);
 
-/** Returns the highest per-part size cap that keeps the total within the budget. */
+/**
+ * Returns the size to which the largest parts must be cut so that all fit into the budget. For sizes of 10, 50, and 90
+ * and a budget of 100, that is 45. If they fit already, returns the budget.
+ */
 export function shareOf(sizes: readonly number[], budget: number): number {
   let left = budget;
   for (const [index, size] of sizes.toSorted((a, b) => a - b).entries()) {
@@ -101,7 +111,7 @@ export function shareOf(sizes: readonly number[], budget: number): number {
 /** A link, mention, date, entity or character; none is ever cut in half. */
 const MRKDWN_UNIT = /<[^<>]*>|&(?:amp|lt|gt);|./gsu;
 
-export function clipMrkdwn(text: string, max: number, sizeOf = (each: string): number => each.length): string {
+export function clipMrkdwn(text: string, max: number, sizeOf = (part: string): number => part.length): string {
   if (sizeOf(text) <= max) return text;
   let left = max - sizeOf('…');
   let end = 0;
@@ -115,8 +125,9 @@ export function clipMrkdwn(text: string, max: number, sizeOf = (each: string): n
 
 /** Leaves out the last blocks, but never the buttons. */
 function fitCount(blocks: readonly KnownBlock[]): readonly KnownBlock[] {
-  const others = blocks.filter(({ type }) => type !== 'actions');
-  const dropped = others.slice(LIMITS.blocks - (blocks.length - others.length));
+  const contentBlocks = blocks.filter(({ type }) => type !== 'actions');
+  const buttonRowCount = blocks.length - contentBlocks.length;
+  const dropped = contentBlocks.slice(LIMITS.blocks - buttonRowCount);
   return blocks.filter((block) => !dropped.includes(block));
 }
 
@@ -142,9 +153,10 @@ function sizesOfTexts(blocks: readonly KnownBlock[]): {
 
 const CUT_NOTE = 'Too long for Slack, so the texts that end in “…” are cut.';
 
-/** The note stands above the buttons, if the message ends with them. */
+/** Adds a note if the message as a whole is too long. It stands above the buttons, if the message ends with them. */
 function withCutNote(blocks: readonly KnownBlock[]): readonly KnownBlock[] {
-  if (sizesOfTexts(blocks).sizes.reduce((sum, size) => sum + size, 0) <= LIMITS.messageText) return blocks;
+  const totalChars = sizesOfTexts(blocks).sizes.reduce((sum, size) => sum + size, 0);
+  if (totalChars <= LIMITS.messageText) return blocks;
   const position = blocks.findLastIndex(({ type }) => type !== 'actions') + 1;
   return blocks.toSpliced(position, 0, ...context([plain(CUT_NOTE, LIMITS.sectionText)]));
 }

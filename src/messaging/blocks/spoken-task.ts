@@ -5,7 +5,7 @@ import { escapeMrkdwn } from './limits';
 
 /** Renders a list item for screen readers, with names instead of links and mentions. */
 export function spokenTask({ subject, title, dueAt, dueDay, isOverdue, lines }: OpenTask, people: People): string {
-  const about = [nameOfSubject(subject).replace(' · ', ' '), title].filter((each) => each !== '');
+  const names = [nameOfSubject(subject).replace(' · ', ' '), title].filter((name) => name !== '');
   const due = dueAt === undefined ? '' : `, ${dueWords({ isOverdue })} ${dueDay ?? slackDate(dueAt)}`;
   const explanations = lines.map((line) =>
     line(
@@ -13,5 +13,5 @@ export function spokenTask({ subject, title, dueAt, dueDay, isOverdue, lines }: 
       (text) => escapeMrkdwn(text, 500),
     ),
   );
-  return [`${about.map((each) => escapeMrkdwn(each, 100)).join(': ')}${due}.`, ...explanations].join(' ');
+  return [`${names.map((name) => escapeMrkdwn(name, 100)).join(': ')}${due}.`, ...explanations].join(' ');
 }
