@@ -1,3 +1,4 @@
+import type { ReplyTarget } from '../../../base/ledger/submission';
 import type { AccountId, PersonId, SlackTeamId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { SlackMessageRef } from '../../../clients/slack/client';
@@ -7,15 +8,16 @@ import type { SlackRefusal } from '../words';
 import type { Senders } from './senders';
 import type { ClickTarget } from './target';
 
-/**
- * The person that a click is attributed to. `messageToRepair` locates the clicked message, set if Slack's response to
- * posting it was lost. `identifiedIn` is the workspace in which the account was found, for a click in a channel.
- */
+/** The person that a click is attributed to, and what the click revealed about its message. */
 export type ClickActor = {
   readonly by: PersonId;
+  /** The clicked message's location, which has to be stored because Slack's response to posting it was lost. */
   readonly messageToRepair?: SlackMessage;
+  /** For a click in a channel, the workspace in which the account was found. */
   readonly identifiedIn?: SlackTeamId;
-  /** The click was on a post that arrived although Slack answered with an HTTP 5xx, and that Baton has repeated. */
+  /**
+   * Set for a click on a stray copy: a post that arrived despite an HTTP 5xx from Slack, and that Baton has repeated.
+   */
   readonly isStray?: true;
 };
 
@@ -23,6 +25,14 @@ export type ClickActor = {
 export const identifiedAs = (sender: SlackOrigin, { identifiedIn }: ClickActor): SlackOrigin =>
   identifiedIn === undefined ? sender : { ...sender, team: identifiedIn, userTeam: identifiedIn };
 
+/** Pairs the clicked Slack message with the stored notification that it shows. */
+export function clickedMessageRef(target: ClickTarget, clicked: SlackMessageRef | undefined): ReplyTarget['shownIn'] {
+  const notification = target.list ?? target.message;
+  if (notification === undefined || clicked === undefined) return undefined;
+  return { row: notification.key, ts: clicked.ts };
+}
+
+/** What Slack reports about a click. It is compared with `slack`, where Baton has stored that it sent the message. */
 type ClickSource = { readonly sender: SlackOrigin; readonly message: SlackMessageRef | undefined };
 
 /**
@@ -32,19 +42,22 @@ type ClickSource = { readonly sender: SlackOrigin; readonly message: SlackMessag
  */
 export function createIdentifyActor(senders: Pick<Senders, 'resolveLink' | 'findAskedAccount'>) {
   return async function identifyActor(
-    { list, message: own, record }: Pick<ClickTarget, 'list' | 'message' | 'record'>,
+    { list, message: tokenRow, record }: Pick<ClickTarget, 'list' | 'message' | 'record'>,
     sender: SlackOrigin,
     message?: SlackMessageRef,
   ): Promise<Result<ClickActor, SlackRefusal>> {
-    const row = list ?? own;
+    // Each line of a list has a notification of its own, but the Slack message belongs to the list's.
+    const row = list ?? tokenRow;
     if (row === undefined) return identifyByLink(sender);
-    if (isLost(row, message)) return err(row.slack?.posted === undefined ? 'message-unknown' : 'message-replaced');
-    const source = { sender, message };
-    return isStrayCopy(row, own, message)
-      ? identifyOnStrayCopy(row, record, source)
-      : identifyInRow(row, record, source);
+    if (isLost(row, message)) {
+      const hasNewerMessage = row.slack?.posted !== undefined;
+      return err(hasNewerMessage ? 'message-replaced' : 'message-unknown');
+    }
+    if (isStrayCopy(row, tokenRow, message)) return identifyOnStrayCopy(row, record, { sender, message });
+    return identifyInRow(row, record, { sender, message });
   };
 
+  /** Treats the click as one on the stored message. The copy's location must not be stored in its place. */
   async function identifyOnStrayCopy(
     row: Notification,
     record: ClickTarget['record'],
@@ -72,7 +85,7 @@ export function createIdentifyActor(senders: Pick<Senders, 'resolveLink' | 'find
     if (recipient === undefined) return err('message-unknown');
     return message === undefined
       ? identifyWithoutMessage(slack, recipient, sender)
-      : actorOfMessage(slack, recipient, { sender, message });
+      : identifyInDirectMessage(slack, recipient, { sender, message });
   }
 
   async function identifyWithoutMessage(
@@ -81,8 +94,8 @@ export function createIdentifyActor(senders: Pick<Senders, 'resolveLink' | 'find
     sender: SlackOrigin,
   ): Promise<Result<ClickActor, SlackRefusal>> {
     if (slack?.team === sender.team && slack.user === sender.user) return ok({ by });
-    const found = await identifyByLink(sender);
-    return found.ok && found.value.by === by ? found : err('not-your-message');
+    const match = await identifyByLink(sender);
+    return match.ok && match.value.by === by ? match : err('not-your-message');
   }
 
   async function identifyByLink({ team, user }: SlackOrigin): Promise<Result<ClickActor, SlackRefusal>> {
@@ -97,45 +110,49 @@ export function createIdentifyActor(senders: Pick<Senders, 'resolveLink' | 'find
     { sender, message }: ClickSource,
   ): Promise<Result<ClickActor, SlackRefusal>> {
     // Slack may report a click in a shared channel under the person's own workspace. The channel's ID is the same there.
-    const isThere = slack.team === sender.team || message === undefined || message.channel === slack.channel.id;
-    if (!isThere || !isAt(slack, message)) return err('message-unknown');
-    const found = await senders.findAskedAccount(sender, asked);
-    if (!found.ok) return found;
-    const actor = { by: found.value.account, identifiedIn: found.value.team };
-    const isNew = slack.posted === undefined && message !== undefined;
-    return ok(isNew ? { ...actor, messageToRepair: { ...slack, posted: message } } : actor);
+    const isSameWorkspaceOrChannel =
+      slack.team === sender.team || message === undefined || message.channel === slack.channel.id;
+    if (!isSameWorkspaceOrChannel || !isClickOn(slack, message)) return err('message-unknown');
+    const match = await senders.findAskedAccount(sender, asked);
+    if (!match.ok) return match;
+    const actor = { by: match.value.account, identifiedIn: match.value.team };
+    const revealsLocation = slack.posted === undefined && message !== undefined;
+    return ok(revealsLocation ? { ...actor, messageToRepair: { ...slack, posted: message } } : actor);
   }
 }
 
-function actorOfMessage(
+function identifyInDirectMessage(
   slack: DirectMessage | undefined,
   by: PersonId,
   { sender, message }: { sender: SlackOrigin; message: SlackMessageRef },
 ): Result<ClickActor, SlackRefusal> {
   if (slack === undefined || slack.team !== sender.team) return err('message-unknown');
   const { posted } = slack;
-  if (posted !== undefined && !isSame(posted, message)) return err('message-unknown');
+  if (posted !== undefined && !isSameMessage(posted, message)) return err('message-unknown');
   if (slack.user !== sender.user) return err('not-your-message');
   return ok(posted === undefined ? { by, messageToRepair: { ...slack, posted: message } } : { by });
 }
 
 /** Whether the click came from this message. Always true for a form submission, which has no message to compare. */
-function isAt({ posted, channel }: ChannelMessage, message: SlackMessageRef | undefined): boolean {
+function isClickOn({ posted, channel }: ChannelMessage, message: SlackMessageRef | undefined): boolean {
   if (message === undefined) return true;
   // Compare timestamps where possible: Slack can change a channel's ID, but not its message timestamps.
   return posted === undefined ? channel.id === message.channel : posted.ts === message.ts;
 }
 
-/** All posts of a row go to one conversation. A list is repeated under a new row, which its lines then follow. */
+/** Whether the clicked message is the earlier post of one that Baton has repeated. */
 function isStrayCopy(row: Notification, line: Notification | undefined, message: SlackMessageRef | undefined): boolean {
   if (message === undefined) return false;
   const posted = row.slack?.posted;
+  // A list is repeated under a new row, so the line of a stray list no longer points to that list.
   if (posted === undefined) return row.kind === 'list' && line?.listedIn !== row.key;
+  // Any other message is repeated under the same row, and in the same conversation.
   return row.mayHaveCopy === true && posted.channel === message.channel && posted.ts !== message.ts;
 }
 
+/** Whether Slack no longer lets Baton update the clicked message. */
 const isLost = ({ lost = [] }: Notification, message: SlackMessageRef | undefined): boolean =>
-  message !== undefined && lost.some((each) => isSame(each, message));
+  message !== undefined && lost.some((lostMessage) => isSameMessage(lostMessage, message));
 
-const isSame = (posted: SlackMessageRef, { channel, ts }: SlackMessageRef): boolean =>
+const isSameMessage = (posted: SlackMessageRef, { channel, ts }: SlackMessageRef): boolean =>
   posted.channel === channel && posted.ts === ts;

@@ -49,37 +49,33 @@ type ConfirmOptions = {
   readonly brief?: string;
 };
 
+type InPlaceOptions = Pick<ReplyOptions, 'mustArrive' | 'button'> & Pick<ConfirmOptions, 'isSlackWaiting'>;
+
+/** How long one run has the sole right to send an answer, and so how long any other waits before it tries again. */
 const CLAIM_SECONDS = 30;
 
 const claimRow = z.object({ version: z.number(), data: z.object({ until: z.number(), isSent: z.boolean() }) });
 
-/** Answers the clicks that were acknowledged before they were checked, and has their messages redrawn. */
+/**
+ * Answers the clicks that were acknowledged before they were checked, and has their messages redrawn. An answer appears
+ * where the person clicked or, failing that, in a direct message. A confirmation may get lost. A refusal must arrive,
+ * or the person would assume that their click had worked.
+ */
 export function createLateAnswers(deps: Deps) {
-  const {
-    clock,
-    log,
-    store,
-    connections,
-    clientOf,
-    renderSentence,
-    reply,
-    sendAnswer,
-    post,
-    enqueue,
-    followUp,
-    progress,
-  } = deps;
-  const expected = new Set<string>();
+  const { clock, log, store, connections, clientOf, progress } = deps;
+  const { renderSentence, reply, sendAnswer, post, enqueue, followUp } = deps;
+  const rowsRedrawnByThisTask = new Set<string>();
 
   /** Announces that the current task ends with a redraw of this row, which then needs no task of its own. */
   async function expectRedraw(row: string): Promise<void> {
-    expected.add(row);
+    rowsRedrawnByThisTask.add(row);
   }
 
+  /** Has the clicked message redrawn: by delivery if `to` names its notification's row, or else by response URL. */
   async function redraw(to: ReplyTarget): Promise<void> {
     const clicked = clickedIn(to);
     if (clicked === undefined) await progress.syncCopy(to);
-    else if (!expected.has(clickedRowKey(clicked))) await progress.redraw(clicked);
+    else if (!rowsRedrawnByThisTask.has(clickedRowKey(clicked))) await progress.redraw(clicked);
   }
 
   /** Never throws. */
@@ -100,10 +96,11 @@ export function createLateAnswers(deps: Deps) {
 
   async function sendConfirmation(to: ReplyTarget, text: string, isSlackWaiting = false): Promise<void> {
     const button = isSlackWaiting ? undefined : await buildChannelUndo(to);
-    if (!(await showInPlace(to, text, { isSlackWaiting, button }))) await sendAnswer(addressOf(to), text);
+    const wasShown = await showInPlace(to, text, { isSlackWaiting, button });
+    if (!wasShown) await sendAnswer(addressOf(to), text);
   }
 
-  /** Everyone sees the same post in a channel, so a person's Undo stands in their answer. */
+  /** Everyone sees the same post in a channel, so a person's Undo button goes into their ephemeral answer. */
   async function buildChannelUndo(to: ReplyTarget): Promise<AnswerButton | undefined> {
     const { team, user, userTeam, enterprise, token, atHome } = to;
     if (token === undefined || atHome) return undefined;
@@ -140,11 +137,16 @@ export function createLateAnswers(deps: Deps) {
   const sendRefusal = (task: RefusalTask): Promise<void> =>
     sendOnce(task.id, task, async () => {
       await redraw(task.to);
-      if (task.to.dialog) await deps.dialogs.answer(task.to, task.isStale ? undefined : task.text, { isFinal: true });
+      // If the person acted on older content, the dialog shows the current content instead of the refusal.
+      const dialogText = task.isStale ? undefined : task.text;
+      if (task.to.dialog) await deps.dialogs.answer(task.to, dialogText, { isFinal: true });
       await showRefusal(task);
     });
 
-  /** If another run holds the claim, checks again later, because that run may crash before it answers. */
+  /**
+   * Calls `send` once for this ID: a run claims the ID in the store, sends, and marks it as sent. If another run holds
+   * the claim, `task` is queued again, because that run may crash before it sends.
+   */
   async function sendOnce(id: string, task: SlackTask, send: () => Promise<void>): Promise<void> {
     const ref = { entity: 'request', key: `refusal:${createHash('sha256').update(id).digest('hex')}` } as const;
     const { version = 0, data } = claimRow.safeParse(await store.getEntity(ref.entity, ref.key)).data ?? {};
@@ -152,7 +154,8 @@ export function createLateAnswers(deps: Deps) {
 
     const claim = { v: 1, until: clock.now() + CLAIM_SECONDS * 1_000, isSent: false };
     const isFree = data === undefined || data.until <= clock.now();
-    if (!isFree || !(await writeNext(store, { ...ref, version }, { data: claim }))) return enqueue(task, CLAIM_SECONDS);
+    const hasWonClaim = isFree && (await writeNext(store, { ...ref, version }, { data: claim }));
+    if (!hasWonClaim) return enqueue(task, CLAIM_SECONDS);
 
     await send();
     await writeNext(store, { ...ref, version: version + 1 }, { data: { ...claim, isSent: true } });
@@ -170,11 +173,7 @@ export function createLateAnswers(deps: Deps) {
   async function showInPlace(
     to: ReplyTarget,
     text: string,
-    {
-      mustArrive,
-      isSlackWaiting,
-      button,
-    }: Pick<ReplyOptions, 'mustArrive' | 'button'> & Pick<ConfirmOptions, 'isSlackWaiting'>,
+    { mustArrive, isSlackWaiting, button }: InPlaceOptions,
   ): Promise<boolean> {
     const { team, user, responseUrl, atHome, channel, token } = to;
     if (atHome === true) {
@@ -182,8 +181,10 @@ export function createLateAnswers(deps: Deps) {
       return true;
     }
     const surface = channel === undefined ? 'reply' : 'ephemeral';
+    // Health reports whether Slack accepts answers. Noting a success is skipped while Slack waits.
     const onAccepted = isSlackWaiting ? undefined : () => createOutages(deps, 'slack').noteAccepted({ team, surface });
-    // The answer to a double tap could otherwise overwrite the result of the first tap.
+    // The result of a click in an ephemeral answer replaces that answer. An immediate reply doesn't, because the reply
+    // to a double tap could overwrite the result of the first tap.
     const replacesAnswer = to.replacesAnswer && !isSlackWaiting;
     const options = {
       mustArrive,
@@ -209,7 +210,8 @@ export function createLateAnswers(deps: Deps) {
     } catch (error) {
       log.warn('reply-lost', describeError(error));
       if (isSharedRefusal(error)) await onRefused?.(error);
-      return !mustArrive && error instanceof UnknownOutcomeError;
+      const mayHaveArrived = error instanceof UnknownOutcomeError;
+      return mayHaveArrived && !mustArrive;
     }
   }
 

@@ -15,11 +15,19 @@ import { recordOfToken } from '../../delivery/due';
 import type { CopyContent } from '../../delivery/sending/clicked-copies';
 import type { Connection } from '../../workspaces/model';
 import type { ClickConfirmation } from '../engine';
-import { type Enqueue, LOOK_SECONDS, queueCopySync } from '../requests/enqueue';
+import { COPY_SYNC_DELAY_SECONDS, type Enqueue, queueCopySync } from '../requests/enqueue';
 import type { HomeClick, MessageClick } from '../requests/parse';
 import { REPLY_TIMEOUT_MS, type ReplaceOriginal } from '../requests/reply';
 import type { SlackTask } from '../requests/tasks';
 import { REPLACED } from '../words';
+
+/**
+ * Shows "Saving your decision…" where a person clicked, and makes sure that the result replaces it. The last write to a
+ * Slack message wins, so the progress is shown before the click's check is queued.
+ *
+ * Delivery normally redraws the message from its notification (its "row"). A message that delivery can't update, such
+ * as a duplicate left by a retried post, is "stranded", and is replaced through the click's response URL instead.
+ */
 
 export type ClickProgressDeps = {
   log: Log;
@@ -35,18 +43,22 @@ export type ClickProgressDeps = {
 /** The button that was clicked, while Slack still waits for the acknowledgment. */
 export type ClickedButton = { readonly click: MessageClick | HomeClick; readonly connection: Connection };
 
-type Screen = ClickedButton & { readonly isShared: boolean };
+/** `isShared` is set for a message in a channel. */
+export type ProgressScreen = ClickedButton & { readonly isShared: boolean };
 
 export type ClickProgress = {
   /** Shows that a click is being saved, and only then queues its check, so that the result comes last. Never throws. */
-  begin(accepted: ClickConfirmation, screen?: Screen): Promise<void>;
-  /** Has a clicked message redrawn. Never throws. */
+  begin(accepted: ClickConfirmation, screen?: ProgressScreen): Promise<void>;
+  /** Queues a delivery task that redraws the clicked message. Never throws. */
   redraw(clicked: ClickedRow, delaySeconds?: number): Promise<void>;
-  /** Has a clicked message turned into the present state, unless delivery updates it. Never throws. */
+  /** Queues `clearIfStranded` for the clicked message (the "copy"). Never throws. */
   syncCopy(to: ClickedPlace): Promise<void>;
-  /** The same for a button that opens a form, which may be submitted at any time, and has no response URL. */
+  /**
+   * The same for a button that opens a form. The submission can come at any time and has no response URL, so this
+   * queues all attempts in advance.
+   */
   syncCopyAfterForm(to: ClickedPlace): Promise<void>;
-  /** Replaces a message that Baton can't update. A response URL works without membership in the channel. */
+  /** Replaces a stranded message with the present state. A response URL works without membership in the channel. */
   clearIfStranded(task: StrandedTask): Promise<void>;
 };
 
@@ -64,33 +76,42 @@ export function createClickProgress({
   clientOf,
   requestRedraw,
 }: ClickProgressDeps): ClickProgress {
-  async function begin({ stored, replaced, queueCheck }: ClickConfirmation, screen?: Screen): Promise<void> {
-    const row = clickedIn(stored?.answerTo);
-    const mayArriveLate = stored !== undefined && screen !== undefined && (await show(stored, screen));
-    await orLeaveToSweep(queueCheck?.(row), row);
-    if (mayArriveLate && row !== undefined) await redraw(row, LATE_UPDATE_SECONDS);
+  async function begin({ stored, replaced, queueCheck }: ClickConfirmation, screen?: ProgressScreen): Promise<void> {
+    const clicked = clickedIn(stored?.answerTo);
+    const canShowProgress = stored !== undefined && screen !== undefined;
+    const progress = canShowProgress ? await showProgress(stored, screen) : 'done';
+    await orLeaveToSweep(queueCheck?.(clicked), clicked);
+    // Progress that arrives late would overwrite the result, so the message is redrawn once more.
+    if (progress === 'may-arrive-late' && clicked !== undefined) await redraw(clicked, LATE_UPDATE_SECONDS);
+
+    // If this click took the place of an earlier one, tell the person that the earlier one didn't count.
     if (replaced?.answerTo === undefined) return;
     const { id, answerTo: to } = replaced;
     await orLeaveToSweep(enqueue({ type: 'refusal', id, to, text: REPLACED }), to.row);
   }
 
-  /** Returns whether the progress may still arrive, and overwrite the result. In App Home, the hash prevents that. */
-  async function show(stored: WaitingClick, { click, connection, isShared }: Screen): Promise<boolean> {
+  async function showProgress(
+    stored: WaitingClick,
+    { click, connection, isShared }: ProgressScreen,
+  ): Promise<'done' | 'may-arrive-late'> {
     if (click.kind === 'home-button') {
+      // Slack refuses a late update of App Home, because the view's hash no longer matches.
       await showAtHome(stored, click, connection);
-      return false;
+      return 'done';
     }
-    if (click.shown === undefined || stored.answerTo?.row === undefined) return false;
-    return (await replaceOriginal(click.responseUrl, withProgress(click.shown, [stored], { isShared }))) === 'unknown';
+    const canBeRedrawn = stored.answerTo?.row !== undefined;
+    if (click.shown === undefined || !canBeRedrawn) return 'done';
+    const outcome = await replaceOriginal(click.responseUrl, withProgress(click.shown, [stored], { isShared }));
+    return outcome === 'unknown' ? 'may-arrive-late' : 'done';
   }
 
   async function showAtHome(
     stored: WaitingClick,
-    { user, block, shown }: HomeClick,
+    { user, block: clickedBlockId, shown }: HomeClick,
     connection: Connection,
   ): Promise<void> {
     if (shown === undefined) return;
-    const blocks = shown.blocks.map((each) => (each.block_id === block ? progressBlock(stored) : each));
+    const blocks = shown.blocks.map((block) => (block.block_id === clickedBlockId ? progressBlock(stored) : block));
     try {
       await clientOf(connection).publishHome(user, { type: 'home', blocks }, shown.hash, REPLY_TIMEOUT_MS);
     } catch (error) {
@@ -104,24 +125,28 @@ export function createClickProgress({
       clicked,
     );
 
-  async function syncCopy(to: ClickedPlace, looks = 0): Promise<void> {
+  async function syncCopy(to: ClickedPlace, attempt = 0): Promise<void> {
     const copy = copyIn(to);
-    if (copy !== undefined) await orLeaveToSweep(queueCopySync(enqueue, copy, looks), undefined);
+    if (copy !== undefined) await orLeaveToSweep(queueCopySync(enqueue, copy, attempt));
   }
 
   async function syncCopyAfterForm(to: ClickedPlace): Promise<void> {
-    await Promise.all(LOOK_SECONDS.map((_, looks) => syncCopy(to, looks)));
+    await Promise.all(COPY_SYNC_DELAY_SECONDS.map((_, attempt) => syncCopy(to, attempt)));
   }
 
-  async function clearIfStranded({ type: _, looks = 0, ...copy }: StrandedTask): Promise<void> {
+  async function clearIfStranded({ type: _, looks: attempt = 0, ...copy }: StrandedTask): Promise<void> {
     const content = await renderCopy(copy);
     if (content === undefined) return;
-    const isReplaced = content !== 'undecided' && (await replaceOriginal(copy.responseUrl, content)) === 'sent';
-    if (!isReplaced) await queueCopySync(enqueue, copy, looks + 1);
+    const isDeliveryStillTrying = content === 'undecided';
+    const isReplaced = !isDeliveryStillTrying && (await replaceOriginal(copy.responseUrl, content)) === 'sent';
+    if (!isReplaced) await queueCopySync(enqueue, copy, attempt + 1);
   }
 
-  /** The sweep finds a stored click by itself, but a message only if its row is due. */
-  async function orLeaveToSweep(push: Promise<void> | undefined, clicked: ClickedRow | undefined): Promise<void> {
+  /**
+   * Waits for a push to the queue, and leaves the work to the sweep if that fails. The sweep finds a stored click by
+   * itself, but redraws the clicked message only on request.
+   */
+  async function orLeaveToSweep(push: Promise<void> | undefined, clicked?: ClickedRow): Promise<void> {
     const row = clicked && clickedRowKey(clicked);
     const warn = (error: unknown): void => log.warn('relay-not-queued', { notification: row, ...describeError(error) });
     try {

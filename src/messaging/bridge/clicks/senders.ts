@@ -6,6 +6,11 @@ import { TIMEOUT_MS } from '../../../clients/slack/timeouts';
 import { type Connection, isUsable } from '../../workspaces/model';
 import type { SlackOrigin } from '../requests/parse';
 
+/**
+ * Checks the Slack user behind a request: that they are a person in a connected workspace, and that their match with an
+ * Atlassian account is trusted enough. An organization (`enterprise`) is a group of workspaces in Enterprise Grid.
+ */
+
 /** How well a Slack user is matched to an account. */
 export type RequiredTrust = 'verified' | 'admin' | 'email-match';
 
@@ -39,11 +44,15 @@ export function checkPayload(
   if (connection === undefined || !isUsable(connection)) return err('not-connected');
   if (sender.user === SLACKBOT || sender.user === connection.botUser) return err('is-bot');
   const { team, userTeam, enterprise } = sender;
-  const isColleague = connections.some((each) => each.team === userTeam && isUsable(each));
-  if (userTeam === team || (isColleague && enterprise === undefined)) return ok({ connection, isCertain: true });
-  if (userTeam !== undefined && enterprise === undefined) return err('from-elsewhere');
-  return ok({ connection, isCertain: false });
+  if (userTeam === team) return ok({ connection, isCertain: true });
+  if (userTeam === undefined || enterprise !== undefined) return ok({ connection, isCertain: false });
+  // The person comes from another workspace through a shared channel, so that workspace must be connected too.
+  if (usableConnection(connections, userTeam) === undefined) return err('from-elsewhere');
+  return ok({ connection, isCertain: true });
 }
+
+const usableConnection = (connections: readonly Connection[], team: SlackTeamId | undefined): Connection | undefined =>
+  connections.find((connection) => connection.team === team && isUsable(connection));
 
 /** Checks a person's Slack profile. The workspace's own guests may respond, because they were asked by name. */
 export function checkPerson(
@@ -53,8 +62,9 @@ export function checkPerson(
   if (person === undefined || person.stranger) return err('from-elsewhere');
   if (person.kind === 'bot') return err('is-bot');
   if (person.deleted) return err('deactivated');
-  const colleague = person.enterprise?.id === enterprise && person.enterprise?.teams.includes(team) === true;
-  return person.team === team || colleague ? ok(true) : err('from-elsewhere');
+  const isMemberThroughOrganization =
+    person.enterprise?.id === enterprise && person.enterprise?.teams.includes(team) === true;
+  return person.team === team || isMemberThroughOrganization ? ok(true) : err('from-elsewhere');
 }
 
 /**
@@ -82,15 +92,15 @@ export function createSenders({ clientOf, resolveLink, resolveAccount, checkTrus
     sender: SlackOrigin,
     connections: readonly Connection[],
   ): Promise<Result<Connection, SenderRefusal>> {
-    const admitted = checkPayload(sender, connections);
-    if (!admitted.ok) return admitted;
-    const { connection, isCertain } = admitted.value;
+    const payloadCheck = checkPayload(sender, connections);
+    if (!payloadCheck.ok) return payloadCheck;
+    const { connection, isCertain } = payloadCheck.value;
     if (isCertain) return ok(connection);
     // A shared channel can include people who belong only to another connected workspace, so ask that one.
-    const own = connections.find((each) => each.team === sender.userTeam && isUsable(each)) ?? connection;
-    const person = await clientOf(own).fetchUser(sender.user, TIMEOUT_MS.modal);
-    const judged = checkPerson(person, { ...sender, team: own.team });
-    return judged.ok ? ok(connection) : judged;
+    const userConnection = usableConnection(connections, sender.userTeam) ?? connection;
+    const person = await clientOf(userConnection).fetchUser(sender.user, TIMEOUT_MS.modal);
+    const personCheck = checkPerson(person, { ...sender, team: userConnection.team });
+    return personCheck.ok ? ok(connection) : personCheck;
   }
 
   /**

@@ -7,6 +7,12 @@ import { recordOfToken } from '../../delivery/due';
 import type { NotificationStore } from '../../delivery/store';
 import { byPrefix, type RefusedClick, readPartToken, type SlackEngine, type SlackRecord } from '../engine';
 
+/**
+ * Follows a button's token to what the button is about. Most tokens are the key of a notification (a "row"), which
+ * begins with its record's ID. A button without a message, as in App Home, can have a part token instead:
+ * `record#step`.
+ */
+
 export type TargetDeps = {
   log: Log;
   store: Pick<Store, 'getMany'>;
@@ -41,63 +47,73 @@ export function createTargets({ log, store, engines, notifications, refreshRow }
   /**
    * Returns a logger that adds the token's record to each line. Calls `find` if the click failed before reaching it.
    */
-  async function loadLogger(given: string): Promise<Log> {
+  async function loadLogger(tokenWithSuffix: string): Promise<Log> {
     // A form's token has a suffix that identifies what the form showed.
-    const [token = ''] = given.split(' ');
+    const [token = ''] = tokenWithSuffix.split(' ');
     const record = recordOf(token);
     if (byPrefix(engines, record) === undefined) return log;
     if (!logFields.has(record)) await Promise.allSettled([find(token)]);
-    const naming =
+    const withRecord =
       (level: keyof Log): Log['info'] =>
       (event, fields) =>
         log[level](event, { record, ...logFields.get(record), ...fields });
-    return { info: naming('info'), warn: naming('warn'), error: naming('error') };
+    return { info: withRecord('info'), warn: withRecord('warn'), error: withRecord('error') };
   }
 
-  /** `block` is the ID of the button's block. */
+  /** `block` is the ID of the button's block. In a list, it names the list's row. */
   async function find(token: string, block?: string): Promise<ClickTarget | undefined> {
     const part = readPartToken(token);
-    const key = recordOf(token);
-    logFields.set(key, undefined);
-    const engine = byPrefix(engines, key);
+    const recordId = recordOf(token);
+    // Marks the record as tried, so that `loadLogger` doesn't repeat a read that has failed.
+    logFields.set(recordId, undefined);
+    const engine = byPrefix(engines, recordId);
     if (engine === undefined) return undefined;
 
-    const rowKeys = part === undefined ? [token, listOfBlock(block) ?? []].flat() : [];
-    const refs = [{ entity: engine.entity, key }, ...rowKeys.map(notifications.ref)];
+    const rowKeys = part === undefined ? [token, listOfBlock(block)].filter((key) => key !== undefined) : [];
+    const refs = [{ entity: engine.entity, key: recordId }, ...rowKeys.map(notifications.ref)];
     const stored = await store.getMany(refs);
     if (stored.size < refs.length) return undefined;
-    const record = await engine.parse(stored.get(key));
-    logFields.set(key, record.logFields);
-    const [message, list] = rowKeys.map((each) => notifications.parse(each, stored.get(each)));
-    return message === undefined
-      ? part && { record, step: part.step, ...WITHOUT_MESSAGE }
-      : inMessage(record, message, list);
+    const record = await engine.parse(stored.get(recordId));
+    logFields.set(recordId, record.logFields);
+    if (part !== undefined) return { record, step: part.step, ...WITHOUT_MESSAGE };
+
+    const [message, list] = rowKeys.map((key) => notifications.parse(key, stored.get(key)));
+    return message === undefined ? undefined : messageTarget(record, message, list);
   }
 
-  function inMessage(record: SlackRecord, message: Notification, list?: Notification): ClickTarget | undefined {
+  function messageTarget(record: SlackRecord, message: Notification, list?: Notification): ClickTarget | undefined {
     const { key, step, listedIn } = message;
     async function loadRest(): Promise<RestOfList | undefined> {
-      const found = list ?? (listedIn === undefined ? undefined : await notifications.load(listedIn));
-      return found && restOfList(found, key);
+      if (list !== undefined) return restOfList(list, key);
+      if (listedIn === undefined) return undefined;
+      const storedList = await notifications.load(listedIn);
+      return storedList === undefined ? undefined : restOfList(storedList, key);
     }
     const target = { record, message, row: canBeRedrawn(message) ? key : undefined, step, loadRest };
-    if (list === undefined) return { ...target, ...repairs(message) };
-    return list.lines?.members.some(([each]) => each === key)
-      ? { ...target, list, ...lineRepairs(message, list) }
-      : undefined;
+    if (list === undefined) return { ...target, ...messageUpdates(message) };
+
+    const isLineOfList = list.lines?.members.some(([memberKey]) => memberKey === key);
+    return isLineOfList ? { ...target, list, ...lineUpdates(message, list) } : undefined;
   }
 
-  /** A row whose list wasn't confirmed doesn't know that it has a line. */
-  const lineRepairs = (row: Notification, list: Notification): Pick<ClickTarget, 'repair' | 'refresh'> => ({
-    refresh: repairs(isShownInSlack(row) && row.listedIn === list.key ? row : list).refresh,
-    async repair(message) {
-      await repairs(list).repair(message);
-      await refreshRow(list);
-    },
-  });
+  /**
+   * A line is normally refreshed through its own row. If Slack never confirmed the list's post, that row doesn't point
+   * to the list, so the list itself is refreshed.
+   */
+  function lineUpdates(line: Notification, list: Notification): Pick<ClickTarget, 'repair' | 'refresh'> {
+    const pointsToList = isShownInSlack(line) && line.listedIn === list.key;
+    return {
+      refresh: messageUpdates(pointsToList ? line : list).refresh,
+      async repair(message) {
+        await messageUpdates(list).repair(message);
+        await refreshRow(list);
+      },
+    };
+  }
 
-  const repairs = (row: Notification): Pick<ClickTarget, 'repair' | 'refresh'> => ({
+  const messageUpdates = (row: Notification): Pick<ClickTarget, 'repair' | 'refresh'> => ({
     async refresh({ forEveryone }) {
+      // A refusal that concerns only one person doesn't make a channel's message out of date.
       if (row.kind === 'channel-request' && !forEveryone) return;
       await notifications.replace(markOutOfDate(row));
       await refreshRow(row);

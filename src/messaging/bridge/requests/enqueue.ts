@@ -8,16 +8,19 @@ export type Enqueue = (task: SlackTask, delaySeconds?: number) => Promise<void>;
 
 export const createEnqueue =
   (queue: TaskQueue): Enqueue =>
-  (each, delaySeconds) =>
-    queue.push('commands', taskBody<typeof slackTask>({ type: 'slack', slack: each }), delaySeconds);
+  (task, delaySeconds) =>
+    queue.push('commands', taskBody<typeof slackTask>({ type: 'slack', slack: task }), delaySeconds);
 
-/** The first look comes after any progress has been shown. A response URL works for 30 minutes. */
-export const LOOK_SECONDS = [2, 30, 120, 600];
+/** The delay before each attempt. The first comes after any progress is shown. A response URL works for 30 minutes. */
+export const COPY_SYNC_DELAY_SECONDS = [2, 30, 120, 600];
 
-/** Queues a look at a clicked message that delivery hasn't updated. `looks` counts the earlier ones. */
-export async function queueCopySync(enqueue: Enqueue, copy: ClickedCopy, looks = 0): Promise<void> {
-  const delaySeconds = LOOK_SECONDS[looks];
-  if (delaySeconds !== undefined) await enqueue({ ...copy, type: 'stranded-progress', looks }, delaySeconds);
+/**
+ * Queues a task that updates a clicked message (the "copy") through its response URL, in case delivery can't update it.
+ * `attempt` counts from 0. After the last one, nothing is queued.
+ */
+export async function queueCopySync(enqueue: Enqueue, copy: ClickedCopy, attempt = 0): Promise<void> {
+  const delaySeconds = COPY_SYNC_DELAY_SECONDS[attempt];
+  if (delaySeconds !== undefined) await enqueue({ ...copy, type: 'stranded-progress', looks: attempt }, delaySeconds);
 }
 
 /**

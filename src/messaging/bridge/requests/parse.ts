@@ -83,12 +83,12 @@ type Interaction =
   | FormSubmission
   | { readonly kind: 'unsupported'; readonly type: string };
 
-const named = z.object({ id: anyText });
+const withId = z.object({ id: anyText });
 const teamOrNone = z.nullish(anyText);
-const sent = {
+const senderShape = {
   /** Null if the app is installed for a whole organization. */
-  team: z.nullish(named),
-  enterprise: z.nullish(named),
+  team: z.nullish(withId),
+  enterprise: z.nullish(withId),
   user: z.object({ id: anyText, team_id: teamOrNone }),
 };
 const tenantOfView = { team_id: teamOrNone, app_installed_team_id: teamOrNone };
@@ -121,7 +121,7 @@ const shownMessage = z.object({ message: z.object({ text: anyText, blocks }) });
 const shownHome = z.lazy(() => z.object({ view: z.object({ hash: anyText, blocks }) }));
 
 const blockActions = z.object({
-  ...sent,
+  ...senderShape,
   type: z.literal('block_actions'),
   container: z.object({
     type: z.literal('message'),
@@ -137,7 +137,7 @@ const blockActions = z.object({
 
 const homeActions = z.lazy(() =>
   z.object({
-    ...sent,
+    ...senderShape,
     type: z.literal('block_actions'),
     view: z.object({ ...tenantOfView, type: z.literal('home'), id: anyText }),
     trigger_id: optionalText,
@@ -147,7 +147,7 @@ const homeActions = z.lazy(() =>
 
 const dialogActions = z.lazy(() =>
   z.object({
-    ...sent,
+    ...senderShape,
     type: z.literal('block_actions'),
     view: z.object({ ...tenantOfView, type: z.literal('modal'), id: anyText, hash: anyText, callback_id: anyText }),
     actions: z.tuple([action]),
@@ -182,7 +182,7 @@ const entry = z.lazy(() =>
 
 const viewSubmission = z.lazy(() =>
   z.object({
-    ...sent,
+    ...senderShape,
     type: z.enum(['view_submission', 'block_actions']),
     view: z.object({
       ...tenantOfView,
@@ -232,14 +232,9 @@ function toClick(payload: unknown): MessageClick | undefined {
 function toHomeClick(payload: unknown): HomeClick | undefined {
   const { data } = homeActions.safeParse(payload);
   const sender = data && senderOf(data);
-  return (
-    data &&
-    sender && {
-      kind: 'home-button',
-      ...buttonClick(data, sender, data.view.id),
-      shown: shownHome.safeParse(payload).data?.view,
-    }
-  );
+  if (data === undefined || sender === undefined) return undefined;
+  const shown = shownHome.safeParse(payload).data?.view;
+  return { kind: 'home-button', ...buttonClick(data, sender, data.view.id), shown };
 }
 
 function toDialogClick(payload: unknown): DialogClick | undefined {
@@ -280,12 +275,12 @@ function toSubmission(payload: unknown): FormSubmission | undefined {
 type Action = z.infer<typeof action>;
 
 function buttonClick(
-  { actions: [each], trigger_id: trigger }: { actions: [Action]; trigger_id?: string | undefined },
+  { actions: [button], trigger_id: trigger }: { actions: [Action]; trigger_id?: string | undefined },
   sender: SlackOrigin,
   place: string,
 ): ButtonClick {
-  const clickId = `slack:${sender.team}:${sender.user}:${place}:${each.action_ts}`;
-  return { ...sender, action: each.action_id, clickId, token: each.value, block: each.block_id, trigger };
+  const clickId = `slack:${sender.team}:${sender.user}:${place}:${button.action_ts}`;
+  return { ...sender, action: button.action_id, clickId, token: button.value, block: button.block_id, trigger };
 }
 
 type SenderFields = {

@@ -13,7 +13,7 @@ export const REPLY_TIMEOUT_MS = 1_000;
 /** Tells Health what Slack did with an answer. */
 type AnswerWatch = { onAccepted?(): Promise<void>; onRefused?(error: PermanentError): Promise<void> };
 
-/** Leaves the store to a task, because Slack may be waiting for the acknowledgement. */
+/** Tells Health that Slack refused an answer. A task stores that, because Slack may be waiting for the response. */
 export const reportRefusal =
   (followUp: FollowUp, team: ReplyTarget['team'], surface: AnswerSurface) =>
   ({ code, explanation }: PermanentError): Promise<void> =>
@@ -68,6 +68,7 @@ async function respond(
   }
 }
 
+/** Returns the permanent error that the response's body names, if any. Slack can send one even with HTTP 200. */
 async function readRefusal(response: Awaited<ReturnType<HttpFetch>>): Promise<PermanentError | undefined> {
   // If the body breaks off, the status alone decides.
   const text = await response.text().catch(() => '');

@@ -26,8 +26,11 @@ const commandFields = {
 };
 
 const task = z.discriminatedUnion('type', [
+  // Runs a click's command that couldn't be run or answered while Slack waited.
   z.object({ ...commandFields, record: z.string() }),
+  // Sends an answer as a direct message.
   z.object({ type: z.literal('answer'), team, user, userTeam: z.optional(team), text: z.string() }),
+  // Tells Health that Slack refused an answer.
   z.object({
     type: z.literal('answer-refused'),
     team,
@@ -35,6 +38,7 @@ const task = z.discriminatedUnion('type', [
     code: z.string(),
     explanation: z.optional(z.string()),
   }),
+  // Sends a refusal, or any other answer that must arrive, once per `id`. `written` is what the person typed.
   z.object({
     type: z.literal('refusal'),
     id: z.string(),
@@ -43,7 +47,9 @@ const task = z.discriminatedUnion('type', [
     written: z.optional(z.string()),
     isStale: z.optional(z.boolean()),
   }),
+  // Updates a clicked message through its response URL if delivery can't. `looks` counts the earlier attempts.
   z.extend(clickedCopy, { type: z.literal('stranded-progress'), looks: z.optional(z.number()) }),
+  // Fills an open modal with its form, or with the answer `said`. See `LoadingForm`.
   z.object({
     type: z.literal('fill'),
     sender,
@@ -56,6 +62,7 @@ const task = z.discriminatedUnion('type', [
     said: z.optional(z.string()),
     isFinal: z.optional(z.boolean()),
   }),
+  // Publishes App Home, with the answer `said` at the top.
   z.object({
     type: z.literal('home'),
     team,
@@ -64,8 +71,9 @@ const task = z.discriminatedUnion('type', [
     token: z.optional(z.string()),
     showsDelay: z.optional(z.literal(true)),
   }),
-  // Earlier versions queued lists without an `id`.
+  // Answers `/baton list`. Earlier versions queued lists without an `id`.
   z.object({ type: z.literal('list'), id: z.optional(z.string()), team, user, responseUrl: z.optional(z.string()) }),
+  // Has the engines recheck who decides for this person.
   z.object({ type: z.literal('delegations'), whose: account }),
   z.object({ type: z.literal('connection'), event: connectionEvent }),
 ]);
