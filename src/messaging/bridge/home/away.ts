@@ -63,18 +63,24 @@ export function createAwayCommands(deps: Deps): AwayCommands {
   const loadOwnRules = async (account: AccountId): Promise<readonly DelegationRule[]> =>
     (await deps.delegations.loadRules([account])).get(account) ?? [];
 
-  /** Changing an absence can shorten a delegation, so it requires a login whenever delegating does. */
+  /**
+   * Any trusted account may change its absence. If that absence has a delegate, the change affects who can decide, so
+   * it is refused on a site where deciding requires a login.
+   */
   async function authorizeChange(
     sender: SlackOrigin,
-    delegationIn = runningDelegation,
+    findAffectedDelegation = runningDelegation,
   ): Promise<Result<AccountId, SlackRefusal>> {
     const account = await ownForms.resolveTrustedAccount(sender);
     if (!account.ok) return account;
-    const delegation = delegationIn(await loadOwnRules(account.value), clock.now());
+    const delegation = findAffectedDelegation(await loadOwnRules(account.value), clock.now());
     return delegation === undefined ? account : ownForms.resolveDecidingAccount(sender);
   }
 
-  /** Also runs if nothing changed, because an earlier attempt may have stopped right after its write. */
+  /**
+   * Tells the engines of the change, and adds the next planned absence to the reply. Also runs if nothing changed,
+   * because an earlier attempt may have stopped right after its write.
+   */
   async function conclude(account: AccountId, outcome: string): Promise<string> {
     await followUp({ type: 'delegations', whose: account });
     return `${outcome}${nextAbsenceText(await loadOwnRules(account), clock.now())}`;
@@ -92,7 +98,8 @@ export function createAwayCommands(deps: Deps): AwayCommands {
       if (!period.ok) return questionFor(period.error, suggestPeriods(typed, timeZone, clock.now()));
       const saved = await saveAbsence(deps, sender.team, account.value, period.value);
       if (saved.ok) return saved.value;
-      return saved.error.type === 'faults' && saved.error.faults[0]?.field === 'rules' ? TOO_MANY : OUT_OF_RANGE;
+      const hasTooManyRules = saved.error.type === 'faults' && saved.error.faults[0]?.field === 'rules';
+      return hasTooManyRules ? TOO_MANY : OUT_OF_RANGE;
     },
 
     async setBack(sender) {

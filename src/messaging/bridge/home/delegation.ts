@@ -96,21 +96,30 @@ export async function saveDelegation(
     const away = await saveAbsence(deps, submission.team, account, { until });
     return away.ok ? away : err(faultsOf(away.error));
   }
+  return saveWithDelegate(deps, submission, { account, user, until });
+}
 
-  const { clock, senders, followUp, delegations } = deps;
-  const [to, found] = await Promise.all([
+/** Lets the Slack user `user` decide for `account`. */
+async function saveWithDelegate(
+  { clock, senders, followUp, delegations }: DelegationFormDeps,
+  submission: FormSubmission,
+  { account, user, until }: { account: AccountId; user: SlackUserId; until: Instant },
+): Promise<Result<string, FormFaults>> {
+  const [delegate, storedRules] = await Promise.all([
     senders.resolveAccount(submission.team, user, []),
     delegations.loadRules([account]),
   ]);
-  if (!to.ok) return err({ [PERSON]: to.error === 'still-looking' ? STILL_LOOKING : NOT_KNOWN });
+  if (!delegate.ok) return err({ [PERSON]: delegate.error === 'still-looking' ? STILL_LOOKING : NOT_KNOWN });
 
-  // Only the form in App Home replaces the current absence, including its delegate and end date.
-  const rules = submission.form === DELEGATE_FORM ? (found.get(account) ?? []) : [];
-  const at = clock.now();
-  const { id, from = at } = runningDelegation(rules, at) ?? {};
-  const saved = await delegations.save(account, { id, from, until, definitions: 'all', to: [to.value] }, account);
+  // The form in App Home replaces the current absence, with its delegate and end. The form of a message adds a rule.
+  const rulesToReplace = submission.form === DELEGATE_FORM ? (storedRules.get(account) ?? []) : [];
+  const now = clock.now();
+  // Saving under the running delegation's ID overwrites it.
+  const { id, from = now } = runningDelegation(rulesToReplace, now) ?? {};
+  const saved = await delegations.save(account, { id, from, until, definitions: 'all', to: [delegate.value] }, account);
   if (!saved.ok) return err(faultsOf(saved.error));
-  if (absenceAt(rules, at) !== undefined) await delegations.setAway(account, until, account);
+  const mustMoveEndOfAbsence = absenceAt(rulesToReplace, now) !== undefined;
+  if (mustMoveEndOfAbsence) await delegations.setAway(account, until, account);
   await followUp({ type: 'delegations', whose: account });
   return ok(`<@${user}> can decide for you ${untilDayOf(until)}.`);
 }
@@ -127,7 +136,8 @@ export async function saveAbsence(
   await followUp({ type: 'delegations', whose: account });
   const { from, endsMidDay } = options;
   if (from !== undefined) return ok(`${plannedText({ from, until, endsMidDay })} ${HOW_TO_CANCEL}`);
-  const [rules, at] = [(await delegations.loadRules([account])).get(account) ?? [], clock.now()];
+  const rules = (await delegations.loadRules([account])).get(account) ?? [];
+  const at = clock.now();
   const people = await loadKnownPeople(team, runningDelegation(rules, at)?.to ?? []);
   return ok(`${availabilityText(rules, at, people)} Work offered to you goes to others.`);
 }
@@ -145,16 +155,13 @@ async function resolveEndOfDate(date: string, timeZone: string): Promise<Instant
 /** Shows errors about people at the person input, and all other errors at the date input. */
 function faultsOf(refusal: Refusal): FormFaults {
   if (refusal.type === 'gone') return { [PERSON]: SAVE_FAILED };
-  const { faults } = refusal;
-  // Leaves out the field's name, because its label is right above the error.
-  const at = (block: string, some: readonly InputIssue[]) =>
-    some.length === 0 ? {} : { [block]: some.map(({ problem }) => `This ${problem}.`).join(' ') };
-  const people = faults.filter(({ field }) => field.startsWith('to'));
-  return {
-    ...at(PERSON, people),
-    ...at(
-      LAST_DAY,
-      faults.filter((each) => !people.includes(each)),
-    ),
-  };
+  const delegateFaults = refusal.faults.filter(({ field }) => field.startsWith('to'));
+  const otherFaults = refusal.faults.filter((fault) => !delegateFaults.includes(fault));
+  return { ...errorAt(PERSON, delegateFaults), ...errorAt(LAST_DAY, otherFaults) };
+}
+
+/** Leaves out the field's name, because its label is right above the error. */
+function errorAt(block: string, faults: readonly InputIssue[]): FormFaults {
+  if (faults.length === 0) return {};
+  return { [block]: faults.map(({ problem }) => `This ${problem}.`).join(' ') };
 }

@@ -23,8 +23,8 @@ const DAY_OPTIONS: readonly PlainTextOption[] = DAY_NAMES.map((name, index) => (
 const DEFAULT_PLAN: DigestPlan = { at: '08:00', days: [1, 2, 3, 4, 5] };
 
 /** Has a separate input for turning the digest on or off, because Slack makes a selected time hard to clear. */
-export function digestForm(now: Preferences | undefined): ModalView {
-  const digest = now?.digest;
+export function digestForm(preferences: Preferences | undefined): ModalView {
+  const digest = preferences?.digest;
   const plan = digest === undefined || digest.status === 'off' ? undefined : digest.plan;
   const { at, days } = plan ?? DEFAULT_PLAN;
   const chosen = DAY_OPTIONS.filter((_, index) => days.includes(index + 1));
@@ -77,21 +77,15 @@ export function readDigestForm(entries: FormEntries): Result<DigestPlan | undefi
 
 /** Describes the schedule and the outcome of the last digest, as lines of mrkdwn. */
 export function digestText(preferences: Preferences | undefined): readonly string[] {
-  const digest = preferences?.digest;
-  return [
-    ...(preferences === undefined || digest === undefined || digest.status === 'off'
-      ? ['Daily digest: none']
-      : planned(preferences, digest)),
-    ...(digest?.last === undefined
-      ? []
-      : [`Last time, ${slackDate(digest.last.at)}: ${escapeMrkdwn(outcomeText(digest.last))}`]),
-  ];
+  const lines = scheduleLines(preferences);
+  const last = preferences?.digest?.last;
+  if (last === undefined) return lines;
+  return [...lines, `Last time, ${slackDate(last.at)}: ${escapeMrkdwn(outcomeText(last))}`];
 }
 
-function planned(
-  preferences: Preferences,
-  digest: Exclude<NonNullable<Preferences['digest']>, { status: 'off' }>,
-): readonly string[] {
+function scheduleLines(preferences: Preferences | undefined): readonly string[] {
+  const digest = preferences?.digest;
+  if (preferences === undefined || digest === undefined || digest.status === 'off') return ['Daily digest: none'];
   const plan = `Daily digest: ${planText(digest.plan)} (${preferences.timeZone})`;
   if (digest.status === 'suspended') return [plan, escapeMrkdwn(pausedText(digest.reason))];
   const note = quietNote(preferences, digest.plan);

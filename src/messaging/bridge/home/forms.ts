@@ -55,7 +55,7 @@ type Person = { readonly account: AccountId; readonly timeZone: string };
 /** A form that belongs to no engine. */
 type OwnForm = {
   /** Undefined if the form is the same for everyone, so that it can open without loading anything. */
-  readonly view?: (now: Preferences | undefined) => ModalView;
+  readonly view?: (preferences: Preferences | undefined) => ModalView;
   /** Returns the account whose settings change, or the reason why the sender may not change them. */
   readonly account: (submission: FormSubmission) => Promise<Result<AccountId, SlackRefusal>>;
   /** Returns the reply to show to the person, or the errors for each input. */
@@ -83,20 +83,20 @@ export function createOwnForms(deps: HomeFormDeps) {
   async function resolveDecidingAccount(sender: SlackOrigin): Promise<Result<AccountId, SlackRefusal>> {
     const linked = await senders.resolveLink(sender.team, sender.user);
     if (linked === undefined) return err('not-linked');
-    const barred = await actionRunner.checkMayAct(sender, linked.account);
-    return barred === undefined ? ok(linked.account) : err(barred);
+    const refusal = await actionRunner.checkMayAct(sender, linked.account);
+    return refusal === undefined ? ok(linked.account) : err(refusal);
   }
 
   /** Identifies the person through the message, which may be the only evidence of who they are. */
   async function findAskedAccount(submission: FormSubmission): Promise<Result<AccountId, SlackRefusal>> {
-    const found = await find(submission.token);
-    if (found === undefined) return err('message-unknown');
-    const actor = await actionRunner.identifyActor(found, submission);
+    const target = await find(submission.token);
+    if (target === undefined) return err('message-unknown');
+    const actor = await actionRunner.identifyActor(target, submission);
     if (!actor.ok) return actor;
     const { by } = actor.value;
     if (isExternal(by)) return err('message-unknown');
-    const barred = await actionRunner.checkMayAct(identifiedAs(submission, actor.value), by);
-    return barred === undefined ? ok(by) : err(barred);
+    const refusal = await actionRunner.checkMayAct(identifiedAs(submission, actor.value), by);
+    return refusal === undefined ? ok(by) : err(refusal);
   }
 
   async function saveQuietHours({ entries }: FormSubmission, { account, timeZone }: Person) {
@@ -138,9 +138,11 @@ export function createOwnForms(deps: HomeFormDeps) {
     const timeZone = await fetchTimeZone(submission, connection);
     const saved = await form.save(submission, { account: account.value, timeZone });
     if (!saved.ok) {
-      const paused = await pause.refusal();
-      return paused === undefined ? errorsAnswer(saved.error) : formWithError(submission, paused);
+      // If Atlassian's quota blocked a lookup, that is the real cause, and not the person's input.
+      const quotaPauseText = await pause.refusal();
+      return quotaPauseText === undefined ? errorsAnswer(saved.error) : formWithError(submission, quotaPauseText);
     }
+    // The form of a message shows its result in the modal. All others close, and App Home shows it.
     if (name === DELEGATE_HERE_FORM) {
       return jsonAnswer({ response_action: 'update', view: textView(OWN_FORMS[name], saved.value) });
     }
@@ -164,7 +166,7 @@ const LOG_IN_TO_DELEGATE =
   'Decisions are made in Jira and Confluence here, so nothing was changed. Delegate there, under Baton’s My settings.';
 const NO_ZONE = 'Baton doesn’t know your Slack time zone. Choose another one in Slack’s preferences.';
 
-export const quietHoursForm = (now: Preferences | undefined): ModalView => ({
+export const quietHoursForm = (preferences: Preferences | undefined): ModalView => ({
   type: 'modal',
   callback_id: SETTINGS_FORM,
   title: title('Your settings'),
@@ -172,8 +174,8 @@ export const quietHoursForm = (now: Preferences | undefined): ModalView => ({
   close: label('Cancel'),
   blocks: [
     section('Baton holds your messages until quiet hours end. Times are in your Slack time zone.'),
-    timeInput(QUIET_FROM, 'Quiet from', now?.quietHours?.from),
-    timeInput(QUIET_TO, 'Quiet until', now?.quietHours?.to),
+    timeInput(QUIET_FROM, 'Quiet from', preferences?.quietHours?.from),
+    timeInput(QUIET_TO, 'Quiet until', preferences?.quietHours?.to),
   ],
 });
 

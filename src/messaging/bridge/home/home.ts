@@ -23,12 +23,12 @@ import { type HomeContent, renderHome, SHOWN_REQUESTS, SHOWN_TASKS } from './ren
 
 type Client = Pick<SlackClient, 'publishHome'>;
 
-/** The outcome of the last action, and the token that it was about. */
+/** The outcome of the last action, shown at the top of the page, and the token for its Undo button. */
 type Reply = { readonly said?: string; readonly token?: string };
 
 type PeopleLoader = HomeFormDeps['loadKnownPeople'];
 
-const CORRECTIONS = 3;
+const MAX_CORRECTIONS = 3;
 
 export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'ownSettings' | 'loadKnownPeople'> & {
   clock: Clock;
@@ -59,7 +59,7 @@ export function createHome(deps: AppHomeDeps) {
     if (connection === undefined) return;
     try {
       await createOutages(deps, 'slack').watchRefusals({ team, surface: 'home' }, () =>
-        show(clientOf(connection), user, async (loadPeople) =>
+        publishUntilCurrent(clientOf(connection), user, async (loadPeople) =>
           renderHome(await buildContent({ team, user }, loadPeople, reply)),
         ),
       );
@@ -70,27 +70,31 @@ export function createHome(deps: AppHomeDeps) {
     }
   }
 
-  /** Does nothing once the click has ended, so that a late task doesn't remove the answer. */
+  /**
+   * Publishes the page to show that a click's check is delayed. Does nothing if no click is delayed any more, so that a
+   * late task doesn't remove the answer.
+   */
   async function showDelay(team: SlackTeamId, user: SlackUserId): Promise<void> {
     const content = await buildContent({ team, user }, loadKnownPeople);
     if (content.linked && hasDelayedClick(content.inbox)) await publish(team, user);
   }
 
   /**
-   * Another invocation may publish while this view is being rendered, so the last writer reloads the data. Only that
-   * reload looks up names, so that a slow or failing lookup can't hold back the page.
+   * Publishes the page, renders it again, and corrects it until the two agree, because it may have overwritten a newer
+   * page from another invocation. The first rendering uses only stored names, so that a slow or failing lookup can't
+   * hold back the page.
    */
-  async function show(
+  async function publishUntilCurrent(
     client: Client,
     user: SlackUserId,
     render: (loadPeople: PeopleLoader) => Promise<HomeView>,
   ): Promise<void> {
     let shown = await render(loadKnownPeople);
     let { hash } = await client.publishHome(user, shown);
-    for (let round = 1; round <= CORRECTIONS; round += 1) {
-      const present = await render(deps.fetchPeople);
-      if (JSON.stringify(present) === JSON.stringify(shown)) return;
-      shown = present;
+    for (let correction = 1; correction <= MAX_CORRECTIONS; correction += 1) {
+      const latest = await render(deps.fetchPeople);
+      if (JSON.stringify(latest) === JSON.stringify(shown)) return;
+      shown = latest;
       ({ hash } = await client.publishHome(user, shown, hash));
     }
   }
@@ -104,13 +108,13 @@ export function createHome(deps: AppHomeDeps) {
     if (linked === undefined) return { linked: false, said };
     const { account, trust } = linked;
     const sender = { team, user, userTeam: team, enterprise: undefined };
-    const [inbox, rules, settings, how] = await Promise.all([
+    const [inbox, rules, settings, slackBehavior] = await Promise.all([
       loadInbox(account, { tasks: SHOWN_TASKS, requests: SHOWN_REQUESTS }),
       delegations.loadRules([account]),
       ownSettings.load(account),
       behavior(),
     ]);
-    const delegating = (rules.get(account) ?? []).filter(({ until }) => until > clock.now());
+    const unexpiredRules = (rules.get(account) ?? []).filter(({ until }) => until > clock.now());
     return {
       linked: true,
       said,
@@ -120,36 +124,36 @@ export function createHome(deps: AppHomeDeps) {
       at: clock.now(),
       inbox,
       overviews: await Promise.all((inbox.overviews ?? []).map((load) => load())),
-      delegations: delegating,
+      delegations: unexpiredRules,
       preferences: settings,
-      people: await loadPeople(team, [account, ...namesIn(inbox, delegating)]),
-      behavior: how,
+      people: await loadPeople(team, [account, ...namesIn(inbox, unexpiredRules)]),
+      behavior: slackBehavior,
       paused: await pause.hiddenItems(),
       pausedUntil: hasDelayedClick(inbox) ? await pause.until() : undefined,
     };
   }
 
   /** Handles a button that doesn't belong to an engine. Returns the reply to show to the person, if any. */
-  async function handleClick(opening: ModalRequest & { click: HomeClick }): Promise<string | undefined> {
-    const { team, user, action, token } = opening.click;
+  async function handleClick(request: ModalRequest & { click: HomeClick }): Promise<string | undefined> {
+    const { team, user, action, token } = request.click;
     switch (action) {
       case REFRESH:
         await followUp({ type: 'home', team, user });
         return undefined;
       case SETTINGS:
-        return forms.openForm(opening, SETTINGS_FORM);
+        return forms.openForm(request, SETTINGS_FORM);
       case DIGEST:
-        return forms.openForm(opening, DIGEST_FORM);
+        return forms.openForm(request, DIGEST_FORM);
       case END_DELEGATION:
-        return token === BACK ? away.setBack(opening.click) : endDelegation(opening.click, token);
+        return token === BACK ? away.setBack(request.click) : endDelegation(request.click, token);
       default:
         return undefined;
     }
   }
 
   /** Opens the delegation form from App Home, or from a message that asks the person for something. */
-  const openDelegation = (opening: ModalRequest): Promise<string | undefined> =>
-    forms.openFilled(opening, opening.click.kind === 'button' ? delegateForm(opening.click.token) : awayForm());
+  const openDelegation = (request: ModalRequest): Promise<string | undefined> =>
+    forms.openFilled(request, request.click.kind === 'button' ? delegateForm(request.click.token) : awayForm());
 
   async function endDelegation(sender: SlackOrigin, ruleId: string): Promise<string> {
     const account = await ownForms.resolveDecidingAccount(sender);

@@ -1,4 +1,4 @@
-import type { Button, HomeView, KnownBlock, SectionBlock } from '@slack/types';
+import type { Button, HomeView, KnownBlock, MrkdwnElement, SectionBlock } from '@slack/types';
 import { APP_COMMAND } from '../../../base/app-names';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { isActiveAbsence } from '../../../site/people/core/absence';
@@ -35,9 +35,9 @@ export type HomeContent =
       /** The outcome of the last action, in mrkdwn. */
       readonly said?: string;
       readonly undo?: Button;
-      /** Explains, in mrkdwn, that a pause hides the titles. */
+      /** Explains, in mrkdwn, that the titles are hidden because Atlassian's quota is used up. */
       readonly paused?: string;
-      /** The end of the pause for which a click waits. */
+      /** When that quota returns, if a click is waiting for it. */
       readonly pausedUntil?: Instant;
       readonly account: AccountId;
       readonly trust: RequiredTrust;
@@ -56,6 +56,8 @@ export const SHOWN_TASKS = 20;
 export const SHOWN_REQUESTS = 5;
 const SHOWN_DELEGATIONS = 5;
 const MAX_BLOCKS = 100;
+const BLOCKS_PER_TASK = 3;
+const EXTRA_BLOCKS_IF_STYLED = 2;
 const DIVIDER: KnownBlock = { type: 'divider' };
 
 /** Always renders the same page for the same content. */
@@ -64,7 +66,7 @@ export function renderHome(content: HomeContent): HomeView {
   const said = content.said === undefined ? [] : [{ ...text(content.said), accessory }];
   const blocks = [...said, ...(content.linked ? personBlocks(content) : linkPromptBlocks())];
   // Only a page with very many items lacks the room for its dividers.
-  return { type: 'home', blocks: blocks.length > MAX_BLOCKS ? blocks.filter((each) => each !== DIVIDER) : blocks };
+  return { type: 'home', blocks: blocks.length > MAX_BLOCKS ? blocks.filter((block) => block !== DIVIDER) : blocks };
 }
 
 const divided = (items: readonly (readonly KnownBlock[])[]): KnownBlock[] =>
@@ -105,7 +107,7 @@ function personBlocks(content: LinkedContent): KnownBlock[] {
     ...(content.paused === undefined ? [] : [text(content.paused)]),
     header('Waiting for you'),
     ...(tasks.length === 0 ? [section(EMPTY_INBOX_TEXT)] : []),
-    ...divided(withinRoom(tasks.slice(0, SHOWN_TASKS)).map((task) => taskBlocks(task, content))),
+    ...divided(limitStyledTasks(tasks.slice(0, SHOWN_TASKS)).map((task) => taskBlocks(task, content))),
     ...overflowBlocks(SHOWN_TASKS, tasks),
     ...requestBlocks(content),
     ...context([
@@ -118,22 +120,29 @@ function personBlocks(content: LinkedContent): KnownBlock[] {
   ];
 }
 
-/** App Home has room for three blocks per task, and styled text takes up to two more. Changes come before excerpts. */
-function withinRoom(tasks: readonly OpenTask[]): readonly OpenTask[] {
-  const styled = tasks
+/**
+ * A task's `styled` holds its changes (`sections`) and its excerpt as rich text, which takes extra blocks. Those come
+ * out of the room of the tasks that the page doesn't have: with 18 of 20 tasks, three can be styled. The tasks with the
+ * most changes go first, and the others fall back to their plain lines.
+ */
+function limitStyledTasks(tasks: readonly OpenTask[]): readonly OpenTask[] {
+  const spareBlocks = BLOCKS_PER_TASK * (SHOWN_TASKS - tasks.length);
+  const keptStyles = tasks
     .flatMap((task) => task.styled ?? [])
-    .sort((one, other) => other.sections.length - one.sections.length)
-    .slice(0, Math.floor((3 * (SHOWN_TASKS - tasks.length)) / 2));
-  return tasks.map((task) => ({ ...task, styled: styled.find((each) => each === task.styled) }));
+    .sort((a, b) => b.sections.length - a.sections.length)
+    .slice(0, Math.floor(spareBlocks / EXTRA_BLOCKS_IF_STYLED));
+  return tasks.map((task) => ({ ...task, styled: keptStyles.find((styled) => styled === task.styled) }));
 }
 
-function openingBlocks(task: OpenTask, people: People): KnownBlock[] {
+/** The title and the lines share one block, unless styled changes stand between them. */
+function titleAndBodyBlocks(task: OpenTask, people: People): KnownBlock[] {
   const { styled } = task;
   const lines = (styled ?? task).lines.map((line) => sentenceIn(people, line));
-  const rich = changeBlocks(styled?.sections ?? [], people, styled?.excerpt, styled?.attachments);
-  if (lines.length === 0) return [titleBlock(task), ...rich];
-  if (styled?.sections.length) return [titleBlock(task), ...rich, text(lines.join('\n'))];
-  return [text([titleLine(task), ...lines].join('\n')), ...rich];
+  const changes = styled?.sections ?? [];
+  const styledBlocks = changeBlocks(changes, people, styled?.excerpt, styled?.attachments);
+  if (lines.length === 0) return [titleBlock(task), ...styledBlocks];
+  if (changes.length > 0) return [titleBlock(task), ...styledBlocks, text(lines.join('\n'))];
+  return [text([titleLine(task), ...lines].join('\n')), ...styledBlocks];
 }
 
 const overflowBlocks = (shown: number, all: readonly unknown[]): KnownBlock[] =>
@@ -143,20 +152,26 @@ const nameOf = ({ subject, title }: OpenItem): string => nameOfSubject(subject) 
 
 const plainFact = (fact: string | undefined, maxChars: number) => (fact ? [plain(fact, maxChars)] : []);
 
-const dueFacts = ({ dueAt, dueDay, isOverdue }: OpenTask): ReturnType<typeof mrkdwn>[] =>
-  dueAt === undefined ? [] : [mrkdwn(`${isOverdue ? '*Overdue* since' : 'Due'} ${dueDay ?? slackDate(dueAt)}`)];
+function dueFacts({ dueAt, dueDay, isOverdue }: OpenTask): MrkdwnElement[] {
+  if (dueAt === undefined) return [];
+  return [mrkdwn(`${isOverdue ? '*Overdue* since' : 'Due'} ${dueDay ?? slackDate(dueAt)}`)];
+}
 
+function requesterFacts({ requester }: OpenTask, { account, people }: LinkedContent): MrkdwnElement[] {
+  if (requester === undefined) return [];
+  return [mrkdwn(`Requested by ${requester === account ? 'you' : personIn(people, requester)}`)];
+}
+
+/** While a click on the task waits for its check, its progress takes the place of the buttons. */
 function taskBlocks(task: OpenTask, content: LinkedContent): KnownBlock[] {
   const { account, people, preferences, behavior, pausedUntil } = content;
   const timeZone = preferences?.timeZone ?? people.get(account)?.timeZone;
-  const { title, requester, progress, inPlaceOf, buttons } = task;
+  const { title, progress, inPlaceOf, buttons } = task;
   return [
-    ...openingBlocks(task, people),
+    ...titleAndBodyBlocks(task, people),
     ...context([
       ...plainFact(title, 150),
-      ...(requester === undefined
-        ? []
-        : [mrkdwn(`Requested by ${requester === account ? 'you' : personIn(people, requester)}`)]),
+      ...requesterFacts(task, content),
       ...plainFact(progress, 300),
       ...(inPlaceOf === undefined ? [] : [mrkdwn(`*Delegated to you* by ${personIn(people, inPlaceOf)}`)]),
       ...(task.facts === undefined ? [] : [mrkdwn(sentenceIn(people, task.facts))]),
@@ -196,9 +211,9 @@ function requestBlocks({ inbox: { requests }, behavior, people }: LinkedContent)
 }
 
 function awayBlocks({ delegations, at, people, behavior }: LinkedContent): KnownBlock[] {
-  const others = delegations
+  const plannedOrPartialRules = delegations
     .filter((rule) => rule.until > at && !isActiveAbsence(rule, at))
-    .sort((one, other) => one.from - other.from);
+    .sort((a, b) => a.from - b.from);
   const buttons = delegations.some((rule) => isActiveAbsence(rule, at))
     ? [button(END_DELEGATION, 'I’m back', BACK), button(DELEGATE, 'Change…', 'delegate')]
     : [button(DELEGATE, 'Set as away…', 'delegate')];
@@ -208,14 +223,14 @@ function awayBlocks({ delegations, at, people, behavior }: LinkedContent): Known
     behavior.actWithoutLogin
       ? actions(buttons)
       : section('You can change this under Baton’s My settings in Jira or Confluence.'),
-    ...others.slice(0, SHOWN_DELEGATIONS).map(
+    ...plannedOrPartialRules.slice(0, SHOWN_DELEGATIONS).map(
       (rule): KnownBlock => ({
         type: 'section',
         text: mrkdwn(ruleText(rule, at, people)),
         accessory: behavior.actWithoutLogin ? button(END_DELEGATION, 'Remove', rule.id) : undefined,
       }),
     ),
-    ...overflowBlocks(SHOWN_DELEGATIONS, others),
+    ...overflowBlocks(SHOWN_DELEGATIONS, plannedOrPartialRules),
   ];
 }
 
