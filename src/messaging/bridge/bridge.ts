@@ -80,6 +80,7 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'ownSettings'> & {
 export function createBridge(deps: BridgeDeps) {
   const { clock, log, engines, connections, clientOf, reply, enqueue, known } = deps;
 
+  // `onDemand` builds a part at the first call of one of its functions, so it can use parts that are declared below it.
   const tasks: TaskRunner = onDemand(async () =>
     (await import('./task-runner')).createTaskRunner({
       ...deps,
@@ -98,6 +99,8 @@ export function createBridge(deps: BridgeDeps) {
   const loadKnownPeople = async (team: SlackOrigin['team'], ids: readonly PersonId[]) =>
     peopleInWorkspace(team, await known(ids));
   const fetchPeople: typeof loadKnownPeople = async (team, ids) => peopleInWorkspace(team, await deps.lookUp(ids));
+
+  // Clicks: showing their progress, running their commands, and answering them once they are checked.
   const progress = onDemand(async () => (await import('./clicks/progress')).createClickProgress(deps));
   const actionRunner = createActionRunner({
     ...deps,
@@ -112,6 +115,8 @@ export function createBridge(deps: BridgeDeps) {
       actionRunner.renderSentence(sentence, to, fetchPeople);
     return createLateAnswers({ ...deps, actionRunner, renderSentence, sendAnswer, post, followUp, progress, dialogs });
   });
+
+  // Modals and App Home. "Own" forms are for personal settings, and a dialog is a modal with buttons.
   const ownForms = onDemand(async () => {
     const { createOwnForms } = await import('./home/forms');
     return createOwnForms({ ...deps, senders, actionRunner, loadKnownPeople, followUp });
@@ -138,21 +143,24 @@ export function createBridge(deps: BridgeDeps) {
       away,
     });
   });
+
+  // `/baton` and the Events API.
   const commands = lazily(async () => {
     const { createCommands } = await import('./commands');
     return createCommands({ ...deps, senders, away, followUp });
   });
   const events = lazily(async () => (await import('./events')).createEvents(deps));
 
+  // The connection test, which proves that Slack's requests reach Baton.
   const inboundCheck = onDemand(async () => (await import('../workspaces/inbound-check')).createInboundCheck(deps));
-  const entry = createRequests({
+  const verifiedHandler = createRequests({
     clock,
     log,
     connections,
     refused: inboundCheck.noteRefused,
-    late: async (seen) =>
+    late: async (lateness) =>
       (await import('../../base/ledger/observations')).observe(deps, 'late-slack-answer', {
-        ...seen,
+        ...lateness,
         correlation: deps.correlation,
       }),
   });
@@ -169,7 +177,7 @@ export function createBridge(deps: BridgeDeps) {
   }
 
   return {
-    interactions: entry(
+    interactions: verifiedHandler(
       'slack-interactions',
       createInteractions({
         log,
@@ -186,8 +194,8 @@ export function createBridge(deps: BridgeDeps) {
         finishCheck,
       }),
     ),
-    commands: entry('slack-commands', async (...request) => (await commands())(...request)),
-    events: entry('slack-events', async (...request) => (await events())(...request)),
+    commands: verifiedHandler('slack-commands', async (...request) => (await commands())(...request)),
+    events: verifiedHandler('slack-events', async (...request) => (await events())(...request)),
     runTask,
     answers,
   };

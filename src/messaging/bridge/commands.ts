@@ -49,8 +49,8 @@ type Caller = SlackOrigin & {
 };
 
 /**
- * Slack discards a response after three seconds. Its timestamp can hide one of them, and the way back can take another,
- * so a later answer goes to the response URL instead.
+ * An answer that is ready within this time goes into the HTTP response, and a later one to the response URL. Slack
+ * waits three seconds, but its timestamp is only exact to the second, and the response can take another to arrive.
  */
 const INLINE_MS = 1_000;
 
@@ -79,7 +79,8 @@ const helpFor = (command: string): string =>
   ].join('\n');
 
 const MAX_WORD_CHARS = 40;
-const unknown = (word: string): string => `Baton does not know “${escapeMrkdwn(word, MAX_WORD_CHARS)}”.`;
+const unknownCommandText = (subcommand: string): string =>
+  `Baton does not know “${escapeMrkdwn(subcommand, MAX_WORD_CHARS)}”.`;
 
 /** https://docs.slack.dev/interactivity/implementing-slash-commands */
 export function createCommands(deps: Deps): SlackRoute {
@@ -110,20 +111,21 @@ export function createCommands(deps: Deps): SlackRoute {
     if (texts.length === 0) return answer(200);
     if (clock.now() - context.sentAt < INLINE_MS) return ephemeral(texts);
     const { team, user, responseUrl } = sender;
-    // Takes the path of a refusal, which is sent only once, and as a direct message if the response URL fails.
+    // A `refusal` task suits any answer: it is sent only once, and as a direct message if the response URL fails.
     await followUp({ type: 'refusal', id, to: { team, user, responseUrl }, text: texts.join('\n') });
     return answer(200);
   };
 
+  /** Returns the paragraphs of the answer, or none if a modal or a queued task answers instead. */
   async function runTyped(typed: string, sender: Caller, { connections }: RequestContext): Promise<readonly string[]> {
-    const [word = '', ...rest] = typed.split(' ');
-    if (word === 'help') return [helpFor(sender.command)];
-    if (!SUBCOMMANDS.includes(word)) return [unknown(word), helpFor(sender.command)];
+    const [subcommand = '', ...args] = typed.split(' ');
+    if (subcommand === 'help') return [helpFor(sender.command)];
+    if (!SUBCOMMANDS.includes(subcommand)) return [unknownCommandText(subcommand), helpFor(sender.command)];
     try {
-      const found = await senders.check(sender, connections);
-      if (found.ok) return await run(word, rest.join(' '), sender, found.value);
+      const connection = await senders.check(sender, connections);
+      if (connection.ok) return await runSubcommand(subcommand, args.join(' '), sender, connection.value);
       noteOnReceipt({ outcome: 'rejected' });
-      return [refusedText(found.error)];
+      return [refusedText(connection.error)];
     } catch (error) {
       noteOnReceipt({ outcome: 'rejected' });
       log.error('command-failed', { ...describeError(error) });
@@ -131,21 +133,38 @@ export function createCommands(deps: Deps): SlackRoute {
     }
   }
 
-  async function run(word: string, rest: string, sender: Caller, connection: Connection): Promise<readonly string[]> {
-    if (word === 'list') return runList(sender);
-    if (word === 'request') return openRequestForm(deps, sender, connection);
-    return [await (word === 'link' ? runLink(sender) : runAbsence(word, rest, sender, connection))];
+  async function runSubcommand(
+    subcommand: string,
+    args: string,
+    sender: Caller,
+    connection: Connection,
+  ): Promise<readonly string[]> {
+    if (subcommand === 'list') return runList(sender);
+    if (subcommand === 'request') return openRequestForm(deps, sender, connection);
+    if (subcommand === 'link') return [await runLink(sender)];
+    return [await runAbsence(subcommand, args, sender, connection)];
   }
 
-  async function runAbsence(word: string, rest: string, sender: SlackOrigin, connection: Connection): Promise<string> {
-    const text = await changeAbsence(word, rest, sender, connection);
+  async function runAbsence(
+    subcommand: string,
+    args: string,
+    sender: SlackOrigin,
+    connection: Connection,
+  ): Promise<string> {
+    const text = await changeAbsence(subcommand, args, sender, connection);
     await followUp({ type: 'home', team: sender.team, user: sender.user });
     return text;
   }
 
-  function changeAbsence(word: string, rest: string, sender: SlackOrigin, connection: Connection): Promise<string> {
-    if (word === 'away') return rest === 'cancel' ? away.cancelPlanned(sender) : away.setAway(sender, rest, connection);
-    const when = rest.replace(/^(until|till|on|at) /, '');
+  function changeAbsence(
+    subcommand: string,
+    args: string,
+    sender: SlackOrigin,
+    connection: Connection,
+  ): Promise<string> {
+    if (subcommand === 'away')
+      return args === 'cancel' ? away.cancelPlanned(sender) : away.setAway(sender, args, connection);
+    const when = args.replace(/^(until|till|on|at) /, '');
     if (['', 'now', 'today'].includes(when)) return away.setBack(sender);
     // `back on friday` and `back in 1 hour` announce an absence instead of ending one.
     return away.setAway(sender, when.startsWith('in ') ? when.replace('in', 'for') : `until ${when}`, connection);

@@ -25,7 +25,9 @@ type Deps = {
 
 type DialogRequest = Omit<ModalRequest, 'click'> & { readonly click: DialogClick };
 
-/** While Slack is waiting, its reply to a form would overwrite an answer that is shown now. */
+/**
+ * `isFinal` adds buttons such as Next and Undo. `isSlackWaiting` is set until Baton has responded to Slack's request.
+ */
 type AnswerOptions = Pick<LoadingForm, 'isFinal'> & { readonly isSlackWaiting?: boolean };
 
 /** A dialog is a modal with buttons. A click takes them away, and a queued task shows what follows. */
@@ -40,26 +42,33 @@ export function createDialogs({ loadLogger, connections, clientOf, actionRunner,
     const { team, user, userTeam, enterprise, token, block } = request.click;
     const sender = { team, user, userTeam, enterprise };
     const form = callbackAfter(request.click.form, name);
-    const view = await replace(request, loadingView(forms.titleOf(form, token)));
+    const view = await replaceView(request, loadingView(forms.titleOf(form, token)));
     if (view !== undefined) await forms.fillLater({ sender, form, token, view, block }, request.connection);
   }
 
-  /** The dialog may be closed at any time, so the command runs without it, and is also answered as a form would be. */
+  /**
+   * Runs the command even if the dialog has been closed. The person may close it at any time, so the answer also goes
+   * to the message's conversation or App Home.
+   */
   async function runCommand(request: DialogRequest): Promise<void> {
     const { click, deadline } = request;
     const { form, token, block, enterprise, action, clickId: commandId } = click;
-    const view = await replace(request, textView(forms.titleOf(form, token), SAVING));
+    const view = await replaceView(request, textView(forms.titleOf(form, token), SAVING));
     const dialog = view && { view, form, token, block, enterprise };
     const to = { ...addressOf(click), atHome: form.endsWith(AT_HOME), dialog };
     const command = { sender: click, token, block, action, commandId, deadline, to };
     const { refused, text, channel } = await actionRunner.act(command);
     if (text === undefined) return;
+    // A text means that the command was refused or has failed. A success is confirmed separately.
     const id = `${commandId}:answer`;
     await followUp({ type: 'refusal', id, to: { ...to, channel }, text, isStale: refused?.isStale });
   }
 
-  /** Returns undefined if the dialog is closed, or another click came first. */
-  async function replace(
+  /**
+   * Returns the view to fill next, or undefined if the dialog is closed or another click came first. After any other
+   * failure, the view's hash is unknown, so it is left out.
+   */
+  async function replaceView(
     { click, connection }: DialogRequest,
     view: ModalView,
   ): Promise<LoadingForm['view'] | undefined> {
@@ -90,10 +99,12 @@ export function createDialogs({ loadLogger, connections, clientOf, actionRunner,
       const { enterprise, ...form } = dialog;
       try {
         const connection = await connections.findByTeam(team);
-        // Loading the content processes the record, which the current task may still be doing.
-        const fill = isSlackWaiting || said === undefined ? forms.fillLater : fillNowOrLater;
-        if (connection)
-          await fill({ ...form, isFinal, sender: { team, user, userTeam, enterprise }, said }, connection);
+        if (connection === undefined) return;
+        // A task fills the dialog in two cases. While Slack waits, Baton's response to a form would overwrite the
+        // answer. And loading the current content processes the record, which the caller may still be doing.
+        const needsTask = isSlackWaiting || said === undefined;
+        const fill = needsTask ? forms.fillLater : fillNowOrLater;
+        await fill({ ...form, isFinal, sender: { team, user, userTeam, enterprise }, said }, connection);
       } catch (error) {
         const log = await loadLogger(form.token);
         log.warn('modal-not-filled', describeError(error));

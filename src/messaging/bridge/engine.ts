@@ -15,6 +15,11 @@ import type { FormEntry, FormSubmission, SlackOrigin } from './requests/parse';
 import type { SlackAnswer } from './requests/requests';
 
 /**
+ * The contract between the Slack bridge and the engines. A button's value is a token, which leads to its record: the
+ * key of the notification that has the button or, without a message, a `partToken`.
+ */
+
+/**
  * The interface that an engine provides to the Slack bridge. The bridge checks who clicked, meets Slack's deadline and
  * reports the outcome. The engine defines what its buttons do and say.
  */
@@ -64,6 +69,7 @@ export type ButtonType<FormId extends string = string> = {
 /** A record type's buttons, by action ID. These IDs must never change, because sent messages still use them. */
 export type ButtonTable<FormId extends string = string> = Readonly<Record<string, ButtonType<FormId>>>;
 
+/** The keys of `Table` whose values have the type `Match`. */
 type KeysWhere<Table, Match> = { [Key in keyof Table]: Table[Key] extends Match ? Key : never }[keyof Table];
 
 /** The buttons and forms that run a command. Key the handlers by this type, so that a missing one is a type error. */
@@ -113,7 +119,7 @@ export type UserAction = {
   readonly seen?: string;
   /** The id of the block with the button that was clicked. */
   readonly block?: string;
-  /** Set in the dialog of a list. */
+  /** The list's other open lines, if the person is working through a list in a dialog. */
   readonly rest?: RestOfList;
   /** The workspace of the users who were chosen in the form. */
   readonly team?: SlackTeamId;
@@ -139,10 +145,12 @@ export type SlackRecord = {
 
 /** What a person can do after reading a result or a refusal. */
 export type OnwardButtons = {
+  /** Opens the next request of a list. */
   readonly next?: Button;
   readonly undo?: Button;
   /** A block ID that ties `undo` to the present decision, for an answer that can't be updated. */
   readonly undoBlock?: string;
+  /** Opens the same request again. */
   readonly again?: Button;
   readonly isListDone?: boolean;
 };
@@ -219,7 +227,7 @@ function findInEngines<E extends Pick<SlackEngine, 'prefix'>, T>(
   pick: (engine: E) => T | undefined,
 ): T | undefined {
   const owner = byPrefix(engines, token);
-  return (owner && pick(owner)) ?? engines.map(pick).find((each) => each !== undefined);
+  return (owner && pick(owner)) ?? engines.map(pick).find((match) => match !== undefined);
 }
 
 /** The token for a button that refers to one part of a record and isn't tied to a message. */

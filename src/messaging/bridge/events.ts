@@ -45,8 +45,8 @@ const anyEvent = z.object({ type: z.string(), event: z.optional(z.object({ type:
 /** https://docs.slack.dev/apis/events-api */
 export function parseEvent(body: string): SlackEvent {
   const payload = parseJson(body);
-  const asked = challenge.safeParse(payload).data;
-  if (asked !== undefined) return { kind: 'challenge', challenge: asked.challenge };
+  const verification = challenge.safeParse(payload).data;
+  if (verification !== undefined) return { kind: 'challenge', challenge: verification.challenge };
 
   const { data } = callback.safeParse(payload);
   // In a shared channel, the top-level `team_id` may be the other company's workspace.
@@ -56,30 +56,32 @@ export function parseEvent(body: string): SlackEvent {
   return { kind: 'event', id: data.event_id, team, task };
 }
 
-function toTask({ event: about, event_time }: z.output<typeof callback>, name: string): SlackTask | undefined {
+function toTask({ event: slackEvent, event_time }: z.output<typeof callback>, name: string): SlackTask | undefined {
   const team = toSlackTeamId(name);
   const at = event_time * 1_000;
-  switch (about.type) {
+  switch (slackEvent.type) {
     case 'app_home_opened':
-      return about.tab === undefined || about.tab === 'home' ? { type: 'home', team, user: about.user } : undefined;
+      return slackEvent.tab === undefined || slackEvent.tab === 'home'
+        ? { type: 'home', team, user: slackEvent.user }
+        : undefined;
     case 'app_uninstalled':
       return { type: 'connection', event: { type: 'app-uninstalled', team, at } };
     case 'tokens_revoked':
-      return about.tokens.bot.length === 0
+      return slackEvent.tokens.bot.length === 0
         ? undefined
-        : { type: 'connection', event: { type: 'tokens-revoked', team, bots: about.tokens.bot, at } };
+        : { type: 'connection', event: { type: 'tokens-revoked', team, bots: slackEvent.tokens.bot, at } };
     case 'channel_shared':
       return { type: 'connection', event: { type: 'channel-shared', team } };
     case 'channel_id_changed': {
-      const { old_channel_id: from, new_channel_id: to } = about;
+      const { old_channel_id: from, new_channel_id: to } = slackEvent;
       return { type: 'connection', event: { type: 'channel-moved', team, from, to } };
     }
   }
 }
 
 function typeOf(payload: unknown): string {
-  const known = anyEvent.safeParse(payload).data;
-  return known?.event?.type ?? known?.type ?? 'unreadable';
+  const envelope = anyEvent.safeParse(payload).data;
+  return envelope?.event?.type ?? envelope?.type ?? 'unreadable';
 }
 
 /** Handles an event by queuing a task. If queuing fails, responds with an error so that Slack resends the event. */
@@ -93,16 +95,16 @@ export function createEvents({ clock, log, store, enqueue }: Deps): SlackRoute {
         log.info('slack-event-ignored', { type: parsed.type });
         return ignore('rejected');
       case 'event':
-        return take(parsed, context);
+        return queueOnce(parsed, context);
     }
   };
 
-  async function take(
+  async function queueOnce(
     { id, team, task }: Extract<SlackEvent, { kind: 'event' }>,
     { connections }: RequestContext,
   ): Promise<SlackAnswer> {
     noteOnReceipt({ id });
-    if (!connections.some((each) => each.team === team)) return ignore('rejected');
+    if (!connections.some((connection) => connection.team === team)) return ignore('rejected');
     const key = `slack-event:${id}`;
     const found = await store.getMany([{ key }, observationRef('slack-event')]);
     const seen = seenEventRow.safeParse(found.get(key)).data;
@@ -112,6 +114,7 @@ export function createEvents({ clock, log, store, enqueue }: Deps): SlackRoute {
     await enqueue(task);
     const value = { v: 1, expiresAt: clock.now() + REMEMBERED_SECONDS * 1_000 };
     await store.setMany([{ key, value }], REMEMBERED_SECONDS);
+    // Notes, at most once an hour, that events from Slack are arriving.
     const observedAt = observationsIn(found)['slack-event']?.at ?? 0;
     if (clock.now() - observedAt >= HOUR_MS) await observe({ store, log }, 'slack-event', { at: clock.now() });
     return answer(200);

@@ -38,7 +38,7 @@ export type LoadingForm = {
   readonly block?: string;
   /** An answer in mrkdwn, which is shown instead of the form. */
   readonly said?: string;
-  /** Set if `said` is a command's last word, so the person can go on from there. */
+  /** Set if `said` is a result rather than progress. Buttons such as Next and Undo are then shown below it. */
   readonly isFinal?: boolean;
 };
 
@@ -63,8 +63,11 @@ export const callbackAfter = (before: string, form: string): string =>
   before.endsWith(AT_HOME) ? form + AT_HOME : form;
 
 /**
- * Handles all modals. Slack allows three seconds to open one after a click, so a modal opens first and is filled
- * afterward.
+ * Opens, fills, and submits modals. Slack allows three seconds to open one after a click, so a modal opens with a
+ * loading message and is filled afterward.
+ *
+ * A form belongs to an engine, or is one of the bridge's "own" forms for personal settings. A dialog is an engine's
+ * modal with buttons instead of inputs, in which a person can work through a list of requests.
  */
 export function createForms(deps: Deps) {
   const { clock, loadLogger, engines, actionRunner, ownForms, enqueue, followUp, clientOf, pause } = deps;
@@ -82,12 +85,13 @@ export function createForms(deps: Deps) {
 
     const { message, responseUrl } = click.kind === 'button' ? click : {};
     const loading = { sender: { team, user, userTeam, enterprise }, form, token, view, message, responseUrl, block };
-    const isSlow = engineForm(form, token)?.isSlow === true || form.endsWith(AT_HOME) || clock.now() >= deadline;
-    if (isSlow || !(await tryToFillNow(loading, connection))) await fillLater(loading, connection);
+    const needsTask = engineForm(form, token)?.isSlow === true || form.endsWith(AT_HOME) || clock.now() >= deadline;
+    const wasFilled = !needsTask && (await tryToFillNow(loading, connection));
+    if (!wasFilled) await fillLater(loading, connection);
     return undefined;
   }
 
-  /** Ends the loading message at once if the task can't be queued. */
+  /** Queues a task that fills the modal. If that fails, replaces the loading message with the answer or an error. */
   async function fillLater(loading: LoadingForm, connection: Connection): Promise<void> {
     try {
       await enqueue({ type: 'fill', ...loading });
@@ -120,7 +124,7 @@ export function createForms(deps: Deps) {
 
   async function tryToFillNow(form: LoadingForm, connection: Connection): Promise<boolean> {
     try {
-      const content = await buildContent(form, true);
+      const content = await buildContent(form, { isSlackWaiting: true });
       await show(form, content, connection);
       return content !== undefined;
     } catch (error) {
@@ -131,7 +135,7 @@ export function createForms(deps: Deps) {
   }
 
   const fill = async (form: LoadingForm, connection: Connection): Promise<void> =>
-    show(form, await buildContent(form, false), connection);
+    show(form, await buildContent(form, { isSlackWaiting: false }), connection);
 
   async function show(form: LoadingForm, content: ModalView | undefined, connection: Connection): Promise<void> {
     if (content === undefined) return;
@@ -150,7 +154,7 @@ export function createForms(deps: Deps) {
     } catch (error) {
       if (!(error instanceof PermanentError)) throw error;
       const log = await loadLogger(token);
-      // Another delivery of the same click may have filled it too.
+      // The person has closed the modal, or another delivery of the same click has filled it.
       if (isGone(error)) {
         log.info('modal-gone', describeError(error));
         return 'gone';
@@ -168,9 +172,10 @@ export function createForms(deps: Deps) {
     return { ...withOnwardButtons(view, { next }), callback_id: form };
   }
 
+  /** Returns undefined if the content can't be built while Slack waits. */
   async function buildContent(
     { sender, form, token, message, responseUrl, block, said, isFinal }: LoadingForm,
-    isSlackWaiting: boolean,
+    { isSlackWaiting }: { isSlackWaiting: boolean },
   ): Promise<ModalView | undefined> {
     const title = titleOf(form, token);
     if (said !== undefined) {
@@ -211,18 +216,24 @@ export function createForms(deps: Deps) {
     return form === undefined || form.isReadOnly ? answer(200) : runSubmission(submission, deadline);
   }
 
-  /** A form that is refused at once stays open with the reason. Any other closes, or gives way to its list's dialog. */
+  /**
+   * Runs the form's command and closes the form. If the command is refused at once, the form stays open with the
+   * reason. If the request is a line of a list, the modal stays open as a dialog that will show the result.
+   */
   async function runSubmission(submission: FormSubmission, deadline: Instant): Promise<SlackAnswer> {
     const { team, user, enterprise, entries, viewId, submissionId: commandId } = submission;
     const [token = '', seen] = submission.token.split(' ');
     const action = submission.form.replace(AT_HOME, '');
     const atHome = action !== submission.form;
     const to = { ...addressOf(submission), atHome };
-    const form = atHome ? undefined : dialogOf(engines, token);
-    const modal = form === undefined ? undefined : { view: { id: viewId }, form, token, block: seen, enterprise };
+    const dialogForm = atHome ? undefined : dialogOf(engines, token);
+    const modal =
+      dialogForm === undefined ? undefined : { view: { id: viewId }, form: dialogForm, token, block: seen, enterprise };
     const request = { sender: submission, token, action, entries, seen, commandId, deadline, to, modal };
     const { refused, text, dialog } = await actionRunner.act(request);
-    if (atHome && refused !== undefined && !refused.isTemporary) await followUp({ type: 'home', team, user });
+
+    const mayHomeBeStale = atHome && refused !== undefined && !refused.isTemporary;
+    if (mayHomeBeStale) await followUp({ type: 'home', team, user });
     if (text !== undefined) return formWithError(submission, text, refused?.input);
     if (dialog === undefined) return answer(200);
     return jsonAnswer({ response_action: 'update', view: textView(titleOf(dialog.form, token), SAVING) });
@@ -233,9 +244,14 @@ export function createForms(deps: Deps) {
 
 /** Adds what the bridge needs to handle a form's submission, or a click in a dialog. */
 function withCallback(view: ModalView, form: string, token: string): ModalView {
-  if (view.submit === undefined)
-    return { ...view, callback_id: view.callback_id === undefined ? form : callbackAfter(form, view.callback_id) };
-  const metadata = view.private_metadata === undefined ? token : `${token} ${view.private_metadata}`;
+  if (view.submit === undefined) {
+    // A view that can't be submitted keeps a callback ID that its engine has set.
+    const callback = view.callback_id === undefined ? form : callbackAfter(form, view.callback_id);
+    return { ...view, callback_id: callback };
+  }
+  // The engine's metadata identifies what the form shows. `runSubmission` splits it from the token again.
+  const seen = view.private_metadata;
+  const metadata = seen === undefined ? token : `${token} ${seen}`;
   return { ...view, callback_id: form, private_metadata: metadata };
 }
 

@@ -42,8 +42,8 @@ type Deps = {
 };
 
 /**
- * Until then, Baton answers a click itself. After that, it only stores the click and leaves the rest to a task, because
- * Slack waits only three seconds.
+ * For this long after Slack sent a click, Baton answers it directly. After that, it only stores the click and leaves
+ * the rest to a task, because Slack waits only three seconds.
  */
 const INLINE_MS = 1_500;
 
@@ -88,6 +88,7 @@ export function createInteractions({
     const { responseUrl, inThread, action: id } = click;
     const action = actionOf(engines, id, click.token);
     if (action === undefined && !OWN_ACTIONS.includes(id)) return answer(200);
+    // An ephemeral reply is easily missed in a thread. Without a response URL, the answer is a direct message.
     const to = { ...addressOf(click), responseUrl: inThread ? undefined : responseUrl };
     const text = await withCheckedSender(click, context, async (connection, deadline) => {
       if (action !== undefined) return perform(action, { click, connection, deadline }, to);
@@ -112,8 +113,8 @@ export function createInteractions({
     const to = { team, user, atHome: true };
     const text = await withCheckedSender(click, context, async (connection, deadline) => {
       if (action !== undefined) return perform(action, { click, connection, deadline }, to);
-      const opening = { click, connection, deadline };
-      return id === DELEGATE ? home.openDelegation(opening) : home.handleClick(opening);
+      const clickContext = { click, connection, deadline };
+      return id === DELEGATE ? home.openDelegation(clickContext) : home.handleClick(clickContext);
     });
     if (text !== undefined) await sendAnswer(to, text);
     return answer(200);
@@ -130,23 +131,27 @@ export function createInteractions({
   }
 
   /** Performs the action and returns the reply to show to the person who clicked. */
-  async function perform(action: Action, opening: ModalRequest, to: ReplyTarget): Promise<string | undefined> {
-    const { click, deadline } = opening;
-    if (action.type === 'form') return forms.openForm(opening, action.form);
+  async function perform(action: Action, clickContext: ModalRequest, to: ReplyTarget): Promise<string | undefined> {
+    const { click, deadline } = clickContext;
+    if (action.type === 'form') return forms.openForm(clickContext, action.form);
     if (click.kind === 'button' && click.isEphemeral) return performInAnswer(click, deadline);
     const { token, block, clickId: commandId } = click;
     const message = click.kind === 'button' ? click.message : undefined;
     const request = { sender: click, token, block, action: click.action, commandId, deadline, message, to };
-    return (await actionRunner.act({ ...request, button: opening })).text;
+    return (await actionRunner.act({ ...request, button: clickContext })).text;
   }
 
-  /** A result or a refusal replaces the clicked answer. After a fault, its button stays for another try. */
+  /**
+   * Handles a button in an ephemeral answer, such as Undo. A result or a final refusal replaces that answer. After a
+   * failure or a temporary refusal, the answer stays, so that the person can click again.
+   */
   async function performInAnswer(click: MessageClick, deadline: Instant): Promise<undefined> {
     const { token, block, action, responseUrl, clickId: commandId } = click;
     const to = { ...addressOf(click), responseUrl, replacesAnswer: true };
     const { text, refused } = await actionRunner.act({ sender: click, token, block, action, commandId, deadline, to });
-    if (text !== undefined)
-      await sendAnswer({ ...to, replacesAnswer: refused !== undefined && !refused.isTemporary }, text);
+    if (text === undefined) return;
+    const isFinalRefusal = refused !== undefined && !refused.isTemporary;
+    await sendAnswer({ ...to, replacesAnswer: isFinalRefusal }, text);
   }
 
   async function handleSubmission(submission: FormSubmission, context: RequestContext): Promise<SlackAnswer> {
@@ -156,7 +161,10 @@ export function createInteractions({
     return typeof result === 'string' ? formWithError(submission, result) : (result ?? answer(200));
   }
 
-  /** Continues only for members of a connected workspace. Anyone else is told why they were refused. */
+  /**
+   * Runs `work` if the sender is a member of a connected workspace, and returns its result. If the sender is refused or
+   * `work` throws, returns the text to show instead.
+   */
   async function withCheckedSender<T>(
     sender: MessageClick | HomeClick | DialogClick | FormSubmission,
     { connections, sentAt }: RequestContext,
@@ -164,12 +172,12 @@ export function createInteractions({
   ): Promise<T | string | undefined> {
     noteOnReceipt({ id: 'clickId' in sender ? sender.clickId : sender.viewId });
     try {
-      const found = await senders.check(sender, connections);
-      if (found.ok) return await work(found.value, sentAt + INLINE_MS);
+      const connection = await senders.check(sender, connections);
+      if (connection.ok) return await work(connection.value, sentAt + INLINE_MS);
       const log = await loadLogger(sender.token);
       noteOnReceipt({ outcome: 'rejected' });
-      log.warn('click-refused', { reason: found.error });
-      return refusedText(found.error);
+      log.warn('click-refused', { reason: connection.error });
+      return refusedText(connection.error);
     } catch (error) {
       const log = await loadLogger(sender.token);
       noteOnReceipt({ outcome: 'rejected' });

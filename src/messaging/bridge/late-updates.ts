@@ -10,52 +10,66 @@ import type { NotificationStore } from '../delivery/store';
 import type { ConnectionEvent } from '../workspaces/events';
 import { slackTask } from './requests/tasks';
 
+/**
+ * A late update is a change to a Slack message that failed while Slack was down or the workspace was disconnected. Its
+ * notification waits with `retryAt` set to `WHEN_CONNECTED`, a time that never comes. This file finds those
+ * notifications and makes them due again.
+ */
+
 export type LateUpdateDeps = Pick<Ports, 'clock' | 'queue' | 'store'> & {
   notifications: Pick<NotificationStore, 'parse' | 'load' | 'replace'>;
+  /** Tells the row's record that its message is out of date. */
   noteStale: (row: Notification) => Promise<void>;
 };
 
 type Search = Extract<ConnectionEvent, { type: 'search-late-updates' }>;
 
-/** A step ends at either limit. With the pause, thousands of late updates don't use up the per-minute limits. */
-const STEP = { rows: 300, late: 100 };
+/** Each task of a search ends at either limit. */
+const MAX_ROWS_READ = 300;
+const MAX_UPDATES_FOUND = 100;
+/** The pause between those tasks keeps thousands of late updates from using up the per-minute limits. */
 const PAUSE_SECONDS = 30;
 const MAX_CONCURRENT = 4;
 
-/** Queues the updates that failed while Slack was down or the workspace was disconnected. */
+/** Queues one task if all late updates fit into one page of results, and otherwise starts a search. */
 export async function queueLateUpdates({ store, queue }: LateUpdateDeps, team: SlackTeamId): Promise<void> {
   const { rows, cursor } = await loadDueRows(store, WHEN_CONNECTED, undefined, WHEN_CONNECTED);
-  if (cursor !== undefined) return queue.push('commands', toTask({ type: 'search-late-updates', team, from: 0 }));
+  const hasMorePages = cursor !== undefined;
+  if (hasMorePages) return queue.push('commands', toTask({ type: 'search-late-updates', team, from: 0 }));
   if (rows.length > 0)
     await queue.push('commands', toTask({ type: 'updates-late', team, rows: rows.map(({ key }) => key) }));
 }
 
-/** Late updates all have the same due time, which gives a task no position. So this searches the failed rows by age. */
+/**
+ * Runs one task of the search, which reads the failed notifications by creation time. It can't go by due time: that is
+ * the same for all late updates, so it wouldn't tell the next task where to continue.
+ */
 export const searchLateUpdates = (deps: LateUpdateDeps, search: Search): Promise<void> =>
   runChainStep(deps, { kind: 'late-updates', id: search.team, queuedAt: search.queuedAt }, async () => {
-    const { keys, next } = await findPortion(deps, search);
+    const { keys, next } = await findNextUpdates(deps, search);
     await resumeUpdates(deps, search.team, keys);
     if (next === undefined) return undefined;
     return { task: (queuedAt) => toTask({ ...search, from: next, queuedAt }), pauseSeconds: PAUSE_SECONDS };
   });
 
-async function findPortion(
+async function findNextUpdates(
   { store, notifications }: LateUpdateDeps,
   { team, from }: Search,
 ): Promise<{ keys: readonly string[]; next?: Instant }> {
-  const failed = {
+  const failedRows = {
     entity: 'notification',
     index: 'by-status',
     partition: ['dead'],
     range: { from, to: NEVER },
   } as const;
   const keys: string[] = [];
-  let seen = 0;
-  for await (const page of queryPages(store, failed)) {
+  let rowsRead = 0;
+  for await (const page of queryPages(store, failedRows)) {
     for (const row of page.map(({ key, value }) => notifications.parse(key, value))) {
-      const isFull = seen >= STEP.rows || keys.length >= STEP.late;
+      const isFull = rowsRead >= MAX_ROWS_READ || keys.length >= MAX_UPDATES_FOUND;
+      // The next task must start later than this one did, or it would read the same rows forever.
       if (isFull && row.createdAt > from) return { keys, next: row.createdAt };
-      seen += 1;
+      rowsRead += 1;
       if (isLateIn(team, row)) keys.push(row.key);
     }
   }

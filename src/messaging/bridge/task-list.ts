@@ -52,14 +52,14 @@ async function buildList({ senders, loadInbox, fetchPeople, pause }: Deps, { tea
   const paused = [(await pause.hiddenItems()) ?? []].flat();
   const more = tasks.length > shown.length ? [`… and ${tasks.length - shown.length} more`] : [];
   return {
-    paragraphs: [`*${title}*`, ...paused, ...shown.map((each) => lineOf(each, people)), ...more],
-    spoken: [title, ...paused, ...shown.map((each) => spokenTask(each, people)), ...more],
+    paragraphs: [`*${title}*`, ...paused, ...shown.map((task) => lineOf(task, people)), ...more],
+    spoken: [title, ...paused, ...shown.map((task) => spokenTask(task, people)), ...more],
   };
 }
 
 function lineOf(task: OpenTask, people: People): string {
   const { title, dueAt, lines } = task;
   const due = dueAt === undefined ? '' : `, ${dueWords(task)} ${task.dueDay ?? slackDate(dueAt)}`;
-  const about = `• ${linkToSubject(task)}${title && `: ${escapeMrkdwn(title, 80)}`}${due}`;
-  return [about, ...lines.map((line) => sentenceIn(people, line))].join('\n');
+  const headline = `• ${linkToSubject(task)}${title && `: ${escapeMrkdwn(title, 80)}`}${due}`;
+  return [headline, ...lines.map((line) => sentenceIn(people, line))].join('\n');
 }

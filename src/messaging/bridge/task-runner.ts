@@ -56,7 +56,7 @@ export function createTaskRunner(deps: Deps) {
       case 'stranded-progress':
         return progress.clearIfStranded(task);
       case 'fill':
-        return inWorkspace(task.sender.team, (connection) => forms.fill(withSender(task), connection));
+        return inWorkspace(task.sender.team, (connection) => forms.fill(toLoadingForm(task), connection));
       case 'home':
         return task.showsDelay ? home.showDelay(task.team, task.user) : home.publish(task.team, task.user, task);
       case 'list':
@@ -72,31 +72,33 @@ export function createTaskRunner(deps: Deps) {
     const engine = byPrefix(engines, record);
     if (engine === undefined) return log.error('slack-task-dropped', { reason: 'no-engine', record });
     const outcome = await engine.run(record, what, command, { receivedAt, answerTo: to });
-    // A click that ends here has shown no progress, so its message needs no redraw.
+    // `row` is left out to skip the redraw: the message of a queued click doesn't show "Saving your decision…".
     const click = { id: command.id, answerTo: { ...to, row: undefined } };
     if (!outcome.ok) return answers.refuse(click, outcome.error);
     await progress.begin(outcome.value);
     const { text } = outcome.value;
-    // The task may come twice, so this answer takes the path of a refusal, which is sent only once.
+    // This is a confirmation, but it goes through `refuse`, which sends it only once even if the task runs twice.
     if (text !== undefined) await answers.refuse({ ...click, id: `${click.id}:answer` }, { text });
   }
 
+  /** Sends an answer as a direct message. `refusal` marks one that must arrive, and holds any text the person typed. */
   async function post(
     { team, user, userTeam }: ReplyTarget,
-    said: string,
+    text: string,
     refusal?: { written?: string },
   ): Promise<void> {
     const written = refusal?.written;
     // Sent as a code block, so that Slack doesn't format the text and it can be copied.
-    const kept =
+    const writtenParagraphs =
       written === undefined ? [] : [`This is what you wrote:\n\`\`\`\n${escapeMrkdwn(written, 2_900)}\n\`\`\``];
     // A workspace's bot can't message a person who is only in a channel shared with that workspace.
-    const own = userTeam === undefined ? undefined : await connections.findByTeam(userTeam);
-    await inWorkspace(own !== undefined && isUsable(own) ? own.team : team, async (connection) => {
+    const userConnection = userTeam === undefined ? undefined : await connections.findByTeam(userTeam);
+    const sendingTeam = userConnection !== undefined && isUsable(userConnection) ? userConnection.team : team;
+    await inWorkspace(sendingTeam, async (connection) => {
       try {
         const sent = { team: connection.team, surface: 'direct', kind: 'answer' } as const;
         await createOutages(deps, 'slack').watchRefusals(sent, () =>
-          clientOf(connection).post(user, renderAnswer([said, ...kept])),
+          clientOf(connection).post(user, renderAnswer([text, ...writtenParagraphs])),
         );
       } catch (error) {
         if (error instanceof TransientError) throw error;
@@ -123,7 +125,8 @@ export function createTaskRunner(deps: Deps) {
 
 export type TaskRunner = ReturnType<typeof createTaskRunner>;
 
-const withSender = ({ sender, ...form }: Extract<SlackTask, { type: 'fill' }>) => ({
+/** A queued task omits undefined members, but the type `SlackOrigin` requires them. */
+const toLoadingForm = ({ sender, ...form }: Extract<SlackTask, { type: 'fill' }>) => ({
   ...form,
   sender: { ...sender, userTeam: sender.userTeam, enterprise: sender.enterprise },
 });

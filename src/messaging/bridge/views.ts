@@ -29,12 +29,12 @@ export const textView = (name: string, text: string, kept?: string): ModalView =
   ],
 });
 
-/** None of these buttons decides, so a double tap can't decide the next request. */
+/** Adds the buttons that follow a result, such as Next. None decides, so a double tap can't decide the next request. */
 export function withOnwardButtons(
   view: ModalView,
   { next, undo, undoBlock, again, isListDone }: OnwardButtons,
 ): ModalView {
-  const buttons = [again, next, undo].filter((each) => each !== undefined);
+  const buttons = [again, next, undo].filter((button) => button !== undefined);
   const blocks = [...view.blocks];
   if (isListDone) blocks.push({ type: 'section', text: mrkdwn('*Nothing is left to decide in this list.*') });
   if (buttons.length > 0) blocks.push({ ...actions(buttons), block_id: undoBlock });
@@ -52,6 +52,7 @@ export function formWithError({ entries }: Pick<FormSubmission, 'entries'>, text
     : errorsAnswer({ [first]: withoutMarkup(text) });
 }
 
+/** Removes backticks, replaces each date with its fallback text, and undoes mrkdwn's escapes. */
 const withoutMarkup = (text: string): string =>
   text
     .replace(/`|<!date[^|]*\|([^>]*)>/g, '$1')
