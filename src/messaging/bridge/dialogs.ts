@@ -59,7 +59,7 @@ export function createDialogs({ loadLogger, connections, clientOf, actionRunner,
     const command = { sender: click, token, block, action, commandId, deadline, to };
     const { refused, text, channel } = await actionRunner.act(command);
     if (text === undefined) return;
-    // A text means that the command was refused or has failed. A success is confirmed separately.
+    // A text means that the command was refused, has failed, or isn't stored yet. A success is confirmed separately.
     const id = `${commandId}:answer`;
     await followUp({ type: 'refusal', id, to: { ...to, channel }, text, isStale: refused?.isStale });
   }
