@@ -12,6 +12,12 @@ import { checkReadersAccess } from '../hiding/hide-subject';
 import type { BatchDeliveryDeps } from './deliver-batch';
 import type { SlackSurface } from './surfaces';
 
+/**
+ * A click puts "Saving your decision…" into its message, and delivery's next update normally removes that. But delivery
+ * can't update a duplicate left by a retried post, or a lost message, which Slack no longer lets Baton edit. This file
+ * renders what such a copy should show, and the caller sends it through the click's response URL.
+ */
+
 type Deps = Pick<BatchDeliveryDeps, 'log' | 'store' | 'notifications' | 'access' | 'directory' | 'loadSnapshot'> &
   Pick<SlackSurface, 'render'>;
 
@@ -20,40 +26,45 @@ export type CopyContent = Message | 'undecided' | undefined;
 
 const OUT_OF_DATE = 'This message can’t be updated anymore. Anyone who still has to act gets a new one.';
 
-/** Finds what a clicked message must show if delivery doesn't update it: a stray copy, or one that Baton has lost. */
 export function createCopyContent({ log, store, notifications, access, directory, loadSnapshot, render }: Deps) {
   return async function renderCopy(copy: ClickedCopy): Promise<CopyContent> {
     const row = await notifications.load(copy.row);
     if (row === undefined) return undefined;
-    if (row.slack?.posted?.ts !== copy.ts || row.progress.status === 'dead') return buildReplacement(row, copy);
-    return isBehind(row) ? 'undecided' : undefined;
+    const isUpdatedByDelivery = row.slack?.posted?.ts === copy.ts && row.progress.status !== 'dead';
+    if (!isUpdatedByDelivery) return buildReplacement(row, copy);
+    return hasPendingUpdate(row) ? 'undecided' : undefined;
   };
 
   async function buildReplacement(row: Notification, { ts }: ClickedCopy): Promise<Message | undefined> {
     const snapshot = await loadSnapshot(row.record);
-    // The row may have gone to another Slack user since the click.
-    if (snapshot === undefined || row.misdelivered || row.former)
-      return renderNote(OUT_OF_DATE, { title: 'Out of date' });
-    // The end of that click leads here again.
-    if (snapshot.submitted?.some(({ answerTo }) => answerTo?.shownIn?.ts === ts)) return undefined;
+    // After an account was relinked, this copy may be with the wrong Slack user, who must not see the subject.
+    const mayHaveWrongReader = row.misdelivered || row.former !== undefined;
+    if (snapshot === undefined || mayHaveWrongReader) return renderNote(OUT_OF_DATE, { title: 'Out of date' });
+
+    // The copy keeps showing a waiting click, and is rendered again once that click has been processed.
+    const hasWaitingClick = snapshot.submitted?.some(({ answerTo }) => answerTo?.shownIn?.ts === ts);
+    if (hasWaitingClick) return undefined;
+
     const message = await renderCurrent(row, snapshot);
-    return row.lost?.some((each) => each.ts === ts) ? withoutButtons(message) : message;
+    const isLost = row.lost?.some((lostMessage) => lostMessage.ts === ts);
+    return isLost ? withoutButtons(message) : message;
   }
 
   async function renderCurrent(row: Notification, snapshot: Snapshot): Promise<Message> {
     const ids = snapshot.accountsIn([row]);
     const team = row.slack?.team;
     const values = await store.getMany([...directory.refs(ids, team), WORDING]);
-    const seen = await (snapshot.outsiderCheckOf?.(row)?.() ?? checkReadersAccess(access, row, snapshot));
-    const known = await directory.complete(ids, values, team);
+    const readerAccess = await (snapshot.outsiderCheckOf?.(row)?.() ?? checkReadersAccess(access, row, snapshot));
+    const people = await directory.complete(ids, values, team);
     return render(
-      { row: { ...row, ...toStoredAccess(seen) }, snapshot, people: known, wording: wordingIn(values, log) },
+      { row: { ...row, ...toStoredAccess(readerAccess) }, snapshot, people, wording: wordingIn(values, log) },
       team,
     );
   }
 }
 
-const isBehind = (row: Notification): boolean => row.claim !== undefined || row.shown < row.wanted || needsRedraw(row);
+const hasPendingUpdate = (row: Notification): boolean =>
+  row.claim !== undefined || row.shown < row.wanted || needsRedraw(row);
 
 /** Clicks on a lost message are refused, so only its links stay. */
 const withoutButtons = ({ text, blocks }: Message): Message =>
@@ -63,6 +74,6 @@ function onlyLinks(block: KnownBlock): readonly KnownBlock[] {
   if (block.type === 'section' && block.accessory?.type === 'button' && block.accessory.url === undefined)
     return [{ ...block, accessory: undefined }];
   if (block.type !== 'actions') return [block];
-  const elements = block.elements.filter((each) => 'url' in each && each.url !== undefined);
+  const elements = block.elements.filter((element) => 'url' in element && element.url !== undefined);
   return elements.length === 0 ? [] : [{ ...block, elements }];
 }

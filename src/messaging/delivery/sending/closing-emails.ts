@@ -26,17 +26,21 @@ export async function planClosingEmails(
   for (const row of delivered) {
     if (row?.recipient === undefined || row.kind !== 'request' || !isEmailed(row)) continue;
     if (!snapshot.isOverFor?.(row.recipient, row)) continue;
-    // Without an email service, the request was a mention in a comment on the page, which the outcome replaces.
-    // An outsider got no email then either.
-    const needsService = snapshot.subject?.kind === 'page' || row.outside;
-    if (needsService && !isExternal(row.recipient) && !(await deps.mail.isConfigured())) continue;
+    if (needsMailService(row, row.recipient, snapshot) && !(await deps.mail.isConfigured())) continue;
     askedAt.set(row.recipient, Math.max(row.createdAt, askedAt.get(row.recipient) ?? 0));
   }
   return [
-    ...(await planMissingEmails(deps, snapshot.record, askedAt, 0)),
+    ...(await planMissingEmails(deps, snapshot.record, askedAt)),
     ...(await planForNotices(deps, snapshot, delivered)),
   ];
 }
+
+/**
+ * Whether this account can be emailed only through an email service. Without one, it got no email to close: a request
+ * about a page was a mention in a comment, which the outcome replaces, and Jira doesn't email outsiders.
+ */
+const needsMailService = (row: Notification, recipient: PersonId, { subject }: Snapshot): boolean =>
+  !isExternal(recipient) && (subject?.kind === 'page' || row.outside === true);
 
 /** A notice that asks for something stands alone, so each one gets its own closing email. */
 async function planForNotices(
@@ -50,33 +54,37 @@ async function planForNotices(
     snapshot.record,
     await store.getMany(notifications.refsTo(snapshot.record, planned)),
   );
-  return planned.filter((each) => existing(each) === undefined);
+  return planned.filter((email) => existing(email) === undefined);
 }
 
+/** Whether the reader gets this by email: after Slack failed, as the first route, or as a copy of the Slack message. */
 function isEmailed(row: Notification): boolean {
   const { status } = row.progress;
   return status === 'fallen-back' || (status === 'sent' && startsWithEmail(row)) || needsCopy(row);
 }
 
-/** A person's closing emails are numbered, so that concurrent invocations plan the same row. */
+/**
+ * A person's closing emails are numbered, so that concurrent invocations plan the same row. If number 0 exists, but was
+ * called off or is older than the person's latest request, this tries number 1, and so on.
+ */
 async function planMissingEmails(
   deps: Deps,
   record: string,
   askedAt: RequestTimes,
-  number: number,
+  emailNumber = 0,
 ): Promise<readonly PlannedNotification[]> {
   if (askedAt.size === 0) return [];
   const { store, notifications } = deps;
-  const closingTo = (recipient: PersonId) => closingEmailKey(recipient, number);
+  const closingTo = (recipient: PersonId) => closingEmailKey(recipient, emailNumber);
   const planned = [...askedAt.keys()].map(closingTo);
   const existing = notifications.existing(record, await store.getMany(notifications.refsTo(record, planned)));
-  const askedSince = [...askedAt].filter(([person, at]) => {
+  const needNextNumber = [...askedAt].filter(([person, at]) => {
     const closing = existing(closingTo(person));
     return closing !== undefined && (closing.createdAt < at || wasCalledOff(closing));
   });
   return [
-    ...planned.filter((each) => existing(each) === undefined),
-    ...(await planMissingEmails(deps, record, new Map(askedSince), number + 1)),
+    ...planned.filter((email) => existing(email) === undefined),
+    ...(await planMissingEmails(deps, record, new Map(needNextNumber), emailNumber + 1)),
   ];
 }
 

@@ -1,20 +1,11 @@
 import { causedBy } from '../../../base/ledger/tracing';
 import type { Log, Store, StoreRef, TaskQueue } from '../../../base/ports';
-import {
-  type AccountId,
-  type Instant,
-  isExternal,
-  type PersonId,
-  type SlackTeamId,
-  type SlackUserId,
-} from '../../../base/shared/brand';
+import type { AccountId, Instant, SlackTeamId } from '../../../base/shared/brand';
 import { MAX_DELAY_SECONDS } from '../../../base/shared/durations';
-import { describeError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import type { MailApi } from '../../../clients/mail/mail-api';
 import type { People } from '../../../site/people/core/model';
 import {
-  type ChannelReader,
   channelRequestsFor,
   destinationOf,
   type FindRow,
@@ -23,22 +14,13 @@ import {
   openChannelOutcomes,
   openChannelRequests,
   parentRequestsOf,
-  threadRequestOf,
-  unknownMembers,
-  withAudience,
-  withChannel,
-  withThread,
 } from '../../core/channel';
 import { preferredWorkspace, type Site } from '../../core/delivery';
-import { withDisconnectedReason } from '../../core/failure';
-import { channelRequestKey } from '../../core/keys';
 import { nextListUpdateAt } from '../../core/list';
-import { type Mechanism, routeFor } from '../../core/mechanism';
-import type { Audience, ChannelMessage, Notification, Operation, PlannedNotification } from '../../core/model';
+import type { Notification, Operation, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { isReaderDropped } from '../../core/obsolete';
-import { withRoute, withSlackUser } from '../../core/progress';
-import { unlessNearDeadline } from '../../core/quiet';
+import { type Preferences, unlessNearDeadline } from '../../core/quiet';
 import { waitLimitOf } from '../../core/stall';
 import { latestCorrelation } from '../../core/trace';
 import { WORDING, wordingIn } from '../../templates/store';
@@ -48,223 +30,223 @@ import type { Outages } from '../failures/outages';
 import { prepareAccessNotices } from '../hiding/access-notices';
 import { type PreferenceStore, quietHoursEnd } from '../preferences';
 import { notificationKey } from '../store';
+import { type AddressingFacts, createAddresser, readerAccountOf } from './addressing';
+import { type AudienceDeps, fetchAudiences } from './audiences';
 import { planClosingEmails } from './closing-emails';
 import { createRowDelivery, type RowDeliveryDeps } from './deliver-row';
 import { needsCopy, planEmailCopies } from './email-copies';
 import { replaceEarlier } from './replace-earlier';
 import { stateNoticeRefs, syncStateNotices } from './state-notices';
 
-export type BatchDeliveryDeps = RowDeliveryDeps & {
-  log: Log;
-  store: Pick<Store, 'getMany' | 'setMany'>;
-  queue: TaskQueue;
-  mail: Pick<MailApi, 'isConfigured'>;
-  /** The site's delivery settings. */
-  site: () => Promise<Site>;
-  preferences: Pick<PreferenceStore, 'refs' | 'of'>;
-  pauses: Pauses;
-  /** Sends direct messages to the members that a channel request didn't mention. */
-  askUnmentioned: (snapshot: Snapshot, request: Notification) => Promise<void>;
-  /** The link to a row's message in Slack. */
-  linkTo: (row: Notification) => Promise<string>;
-  /** Returns the users that Slack lists as members of the channel. */
-  fetchChannelMembers: (place: ChannelMessage, users: readonly SlackUserId[]) => Promise<ReadonlySet<SlackUserId>>;
-  directory: {
-    /** `prefer` is the preferred workspace for reaching these people. */
-    refs(ids: readonly AccountId[], prefer?: SlackTeamId): readonly StoreRef[];
-    complete(ids: readonly AccountId[], cached: ReadonlyMap<string, unknown>, prefer?: SlackTeamId): Promise<People>;
+/**
+ * Sends or updates the notifications of one record, and then those that result from them, such as email copies and
+ * failure notices. A stored notification is called a row, and `deliver-row.ts` delivers each one. Messages show the
+ * snapshot, not the event that caused them, so a batch can safely run late or twice.
+ */
+
+export type BatchDeliveryDeps = RowDeliveryDeps &
+  AudienceDeps & {
+    log: Log;
+    store: Pick<Store, 'getMany' | 'setMany'>;
+    queue: TaskQueue;
+    mail: Pick<MailApi, 'isConfigured'>;
+    /** The site's delivery settings. */
+    site: () => Promise<Site>;
+    preferences: Pick<PreferenceStore, 'refs' | 'of'>;
+    pauses: Pauses;
+    /** Sends direct messages to the members that a channel request didn't mention. */
+    askUnmentioned: (snapshot: Snapshot, request: Notification) => Promise<void>;
+    /** The link to a row's message in Slack. */
+    linkTo: (row: Notification) => Promise<string>;
+    directory: {
+      /** `prefer` is the preferred workspace for reaching these people. */
+      refs(ids: readonly AccountId[], prefer?: SlackTeamId): readonly StoreRef[];
+      complete(ids: readonly AccountId[], cached: ReadonlyMap<string, unknown>, prefer?: SlackTeamId): Promise<People>;
+    };
   };
-};
 
 /** The pauses that Slack has requested for each workspace, shared among all invocations. */
 export type Pauses = {
   refs(teams: readonly SlackTeamId[]): readonly StoreRef[];
+  /** Takes the pauses from a read that included `refs`. */
   learn(teams: readonly SlackTeamId[], values: ReadonlyMap<string, unknown>): void;
   until(team: SlackTeamId, doing: 'post' | 'update'): Instant;
+  /** A stall is a period in which a workspace keeps asking Baton to wait, and accepts no posts. */
   stalls: Pick<Outages, 'reload' | 'stalledSince' | 'noteGivenUp'>;
 };
 
-type Batch = {
-  readonly snapshot: Snapshot;
-  readonly site: Site;
-  readonly peopleFor: (planned: PlannedNotification) => People;
+type Batch = AddressingFacts & {
   /** The results of the batch's single store read, by key. */
   readonly values: ReadonlyMap<string, unknown>;
-  readonly existing: FindRow;
-  /** The people Slack found in each channel, by the key of the channel request. */
-  readonly audiences: ReadonlyMap<string, Audience>;
-  /** The time at which to retry each row, by key. */
+  /** When to look at each row again, by key. The steps add to it, and the batch ends by queuing the tasks. */
   readonly retries: Map<string, Instant>;
   /** Rows that haven't been started by this time are left to another invocation. */
   readonly startDeadline: Instant;
 };
 
+/** The rows after their delivery. An entry is undefined if this invocation has lost track of the row. */
+type DeliveredRows = readonly (Notification | undefined)[];
+
 const MAX_CONCURRENT = 4;
+const ONE_AT_A_TIME = 1;
 /** No new row is started after this long. The rest of the invocation's 55 seconds is for rows in progress. */
 const START_WINDOW_MS = 15_000;
 /** By then, any invocation that overlapped with this one has ended. */
 const SECOND_LOOK_MS = 60_000;
 const NO_PEOPLE: People = new Map();
 
-/** Brings a record's rows up to date, loading everything they need in a single read. */
 export function createBatchDelivery(deps: BatchDeliveryDeps) {
-  const { clock, log, store, queue, notifications, directory, preferences, pauses, site, fetchChannelMembers } = deps;
+  const { clock, log, store, queue, notifications, directory, preferences, pauses } = deps;
   const deliverRow = createRowDelivery(deps);
 
   return deliverBatch;
 
-  /** Delivers channel requests first, because their result determines who needs a direct message. */
+  /** Without `mayCreate`, a channel message is delivered only if its row is already stored. */
   async function deliverBatch(
     snapshot: Snapshot,
-    all: readonly PlannedNotification[],
+    plan: readonly PlannedNotification[],
     { mayCreate }: { mayCreate: boolean },
   ): Promise<void> {
     const { record } = snapshot;
-    const retries = new Map<string, Instant>();
     const startDeadline = clock.now() + START_WINDOW_MS;
-    const present = await site();
-    const { values, peopleFor } = await read(snapshot, all, present);
-    const stored = notifications.existing(record, values);
-    const isDeliverable = (each: PlannedNotification) => mayCreate || stored(each) !== undefined;
+    const site = await deps.site();
+    const { values, peopleFor } = await loadBatchData(snapshot, plan, site);
+    const rowAtStart = notifications.existing(record, values);
+    const facts = { snapshot, site, peopleFor, existing: rowAtStart };
+    const isDeliverable = (planned: PlannedNotification): boolean => mayCreate || rowAtStart(planned) !== undefined;
 
-    const requests = openChannelRequests(snapshot, all, { site: present, existing: stored }).filter(isDeliverable);
-    await deliverMissedOutcome(snapshot, requests.map(stored));
-    const related = channelRequestsFor(snapshot, all).filter((each) => stored(each) !== undefined);
-    const audiences = await fetchAudiences([...requests, ...related], {
-      unknownIn: (request) => {
-        const unrouted = unroutedReaders(all, request, stored);
-        return unknownMembers(snapshot, request, {
-          row: stored(request),
-          destination: destinationOf(snapshot, request, present),
-          personOf: (id) => peopleFor(request).get(id),
-          isUnrouted: (id) => unrouted.has(id),
-        });
-      },
-      keyOf: (request) => notificationKey(record, request),
-    });
+    const channelRequests = openChannelRequests(snapshot, plan, facts).filter(isDeliverable);
+    await deliverMissedOutcome(snapshot, channelRequests.map(rowAtStart));
+    const audiences = await fetchAudiences(deps, facts, { plan, channelRequests });
 
-    const batch = { snapshot, site: present, peopleFor, values, retries, startDeadline, audiences };
-    const delivered = new Map<string, Notification>();
-    // If the batch fails, these notices get a task of their own, because the next plan may no longer include them.
-    const unfinished = new Map<string, Instant>();
+    const batch: Batch = { ...facts, values, audiences, startDeadline, retries: new Map() };
+    // New notices whose follow-ups are still to come. No later plan may include them, so a failed batch queues them.
+    const retriesOnFailure = new Map<string, Instant>();
     try {
-      await inParallel(MAX_CONCURRENT, requests, async (each) => {
-        const key = notificationKey(record, each);
-        const row = (await deliverOne(each, { ...batch, existing: stored })) ?? (await notifications.load(key));
-        if (row !== undefined) delivered.set(key, row);
-      });
-      const existing = (each: PlannedNotification) => delivered.get(notificationKey(record, each)) ?? stored(each);
-      const outcomes = openChannelOutcomes(all, existing, snapshot.isClosingReply).filter(isDeliverable);
-      const others = all.filter((each) => !isInChannel(each));
-      const results = await inParallel(MAX_CONCURRENT, others, async (each) => {
-        const row = await deliverOne(each, { ...batch, existing });
-        if (row && !stored(each)?.slack?.posted && needsFollowUp(row, snapshot)) unfinished.set(row.key, clock.now());
+      // Channel requests go first, because their result determines who needs a direct message.
+      const channelRows = await deliverChannelRequests(channelRequests, batch);
+      const latestRow: FindRow = (planned) => channelRows.get(notificationKey(record, planned)) ?? rowAtStart(planned);
+      const batchAfterChannels = { ...batch, existing: latestRow };
+      const threadReplies = openChannelOutcomes(plan, latestRow, snapshot.isClosingReply).filter(isDeliverable);
+
+      const outsideChannels = plan.filter((planned) => !isInChannel(planned));
+      const delivered = await inParallel(MAX_CONCURRENT, outsideChannels, async (planned) => {
+        const row = await deliverOne(planned, batchAfterChannels);
+        if (row && !isPosted(rowAtStart(planned)) && needsFollowUp(row, snapshot))
+          retriesOnFailure.set(row.key, clock.now());
         return row;
       });
-      // One at a time, so that the thread shows the replies in order.
-      await inParallel(1, outcomes, (each) => deliverOne(each, { ...batch, existing }));
-      for (const request of delivered.values()) await deps.askUnmentioned(snapshot, request);
-      const fresh = results.flatMap((row) => (row?.kind === 'reminder' && !stored(row)?.slack?.posted ? [row] : []));
-      const replaced = await inParallel(MAX_CONCURRENT, fresh, (row) => replaceEarlier(deps, snapshot, row));
-      for (const { key } of replaced.flat()) retries.set(key, clock.now());
-      const access = await prepareAccessNotices(deps, snapshot, results);
-      const reports = await planFailureReports(deps, snapshot, results, access.unconfirmed);
-      const notices = await syncStateNotices(deps, snapshot, results, values);
-      for (const key of notices.unsure) retries.set(key, retries.get(key) ?? clock.now() + SECOND_LOOK_MS);
-      const following = [
-        ...notices.changed,
-        ...access.notices,
-        ...reports.notices,
-        ...(await planForwardedNotices(snapshot, results)),
-        ...(await planEmailCopies(deps, record, results)),
-        ...(await planClosingEmails(deps, snapshot, results)),
-      ];
-      if (following.length > 0) await deliverBatch(snapshot, following, { mayCreate: true });
-      await reports.markReported();
-      unfinished.clear();
+      // A thread has to show its replies in order.
+      await inParallel(ONE_AT_A_TIME, threadReplies, (reply) => deliverOne(reply, batchAfterChannels));
+
+      for (const request of channelRows.values()) await deps.askUnmentioned(snapshot, request);
+      await replaceMessagesBeforeReminders(delivered, batch);
+      await deliverFollowUps(delivered, batch);
+      retriesOnFailure.clear();
     } finally {
-      await pushRetries(record, new Map([...unfinished, ...retries]));
+      await queueRetries(record, new Map([...retriesOnFailure, ...batch.retries]));
     }
   }
 
-  /** An unconfirmed post had no thread for the outcome. This runs before its redraw, which hides that from a retry. */
-  async function deliverMissedOutcome(snapshot: Snapshot, requests: readonly (Notification | undefined)[]) {
-    const replies = requests.some(isJustRevealed) ? (snapshot.outcomeReplies?.() ?? []) : [];
-    if (replies.length > 0) await deliverBatch(snapshot, replies, { mayCreate: true });
-  }
-
   /** Loads the rows, the readers' Slack users and preferences, Slack's pauses and the site's texts in one read. */
-  async function read(snapshot: Snapshot, all: readonly PlannedNotification[], present: Site) {
+  async function loadBatchData(
+    snapshot: Snapshot,
+    plan: readonly PlannedNotification[],
+    site: Site,
+  ): Promise<Pick<Batch, 'values' | 'peopleFor'>> {
     const { record } = snapshot;
-    const teams = present.workspaces.map(({ team }) => team);
-    const preferOf = (each: PlannedNotification) => preferredWorkspace(destinationOf(snapshot, each, present));
-    const reach = [...new Set(all.map(preferOf))].map((prefer) => ({
-      prefer,
-      ids: snapshot.accountsIn(all.filter((each) => preferOf(each) === prefer)),
+    const teams = site.workspaces.map(({ team }) => team);
+    // A person can be in several workspaces, so there is one lookup for each workspace that a step prefers.
+    const preferredTeamOf = (planned: PlannedNotification) =>
+      preferredWorkspace(destinationOf(snapshot, planned, site));
+    const lookups = [...new Set(plan.map(preferredTeamOf))].map((team) => ({
+      team,
+      accounts: snapshot.accountsIn(plan.filter((planned) => preferredTeamOf(planned) === team)),
     }));
+    const readers = new Set(plan.flatMap((planned) => readerAccountOf(planned) ?? []));
     const values = await store.getMany(
       distinctRefs([
-        ...notifications.refsTo(record, [...all, ...channelRequestsFor(snapshot, all), ...parentRequestsOf(all)]),
-        ...reach.flatMap(({ ids, prefer }) => directory.refs(ids, prefer)),
-        ...preferences.refs(accountsIn(all.map(({ recipient }) => recipient))),
+        ...notifications.refsTo(record, [...plan, ...channelRequestsFor(snapshot, plan), ...parentRequestsOf(plan)]),
+        ...lookups.flatMap(({ accounts, team }) => directory.refs(accounts, team)),
+        ...preferences.refs([...readers]),
         ...pauses.refs(teams),
         ...stateNoticeRefs(snapshot),
         WORDING,
       ]),
     );
     pauses.learn(teams, values);
+
+    // The lookups are traced to the event being relayed or, in a queued task, to the event behind the first row.
     const correlation =
-      snapshot.cause?.correlation ?? latestCorrelation(all.map(notifications.existing(record, values))[0]);
-    const known = new Map<SlackTeamId | undefined, People>();
-    for (const { ids, prefer } of reach)
-      known.set(prefer, await causedBy(correlation, () => directory.complete(ids, values, prefer)));
-    const isLookupWaiting = [...known.values()].some((some) =>
-      [...some.values()].some(({ slack }) => slack.type === 'unresolved'),
-    );
-    // A lookup that Slack refused has just recorded a stall.
-    if (isLookupWaiting) await pauses.stalls.reload();
-    return { values, peopleFor: (each: PlannedNotification) => known.get(preferOf(each)) ?? NO_PEOPLE };
+      snapshot.cause?.correlation ?? latestCorrelation(plan.map(notifications.existing(record, values))[0]);
+    const peopleByTeam = new Map<SlackTeamId | undefined, People>();
+    for (const { accounts, team } of lookups)
+      peopleByTeam.set(team, await causedBy(correlation, () => directory.complete(accounts, values, team)));
+    // If Slack refused a lookup, that has recorded a stall after the read above.
+    if ([...peopleByTeam.values()].some(hasUnresolvedPerson)) await pauses.stalls.reload();
+    return { values, peopleFor: (planned) => peopleByTeam.get(preferredTeamOf(planned)) ?? NO_PEOPLE };
   }
 
-  /** Fetches each channel's members from Slack, because a channel message only notifies members. */
-  async function fetchAudiences(
+  /**
+   * The outcome is a reply in the request's thread. If Slack never confirmed the request's post, that thread is unknown
+   * until someone clicks the message, and the outcome is posted then. This must run before the request is updated,
+   * because a retry couldn't recognize the case afterward.
+   */
+  async function deliverMissedOutcome(
+    snapshot: Snapshot,
+    requests: readonly (Notification | undefined)[],
+  ): Promise<void> {
+    if (!requests.some(isJustRevealed)) return;
+    const replies = snapshot.outcomeReplies?.() ?? [];
+    if (replies.length > 0) await deliverBatch(snapshot, replies, { mayCreate: true });
+  }
+
+  /** Returns the resulting rows by key. */
+  async function deliverChannelRequests(
     requests: readonly PlannedNotification[],
-    {
-      unknownIn,
-      keyOf,
-    }: { unknownIn: (request: PlannedNotification) => ReturnType<typeof unknownMembers>; keyOf: KeyOf },
-  ): Promise<ReadonlyMap<string, Audience>> {
-    const audiences = new Map<string, Audience>();
-    const each = new Map(requests.map((request) => [keyOf(request), request]));
-    await inParallel(MAX_CONCURRENT, [...each], async ([key, request]) => {
-      const unknown = unknownIn(request);
-      if (unknown !== undefined) audiences.set(key, await fetchAudience(unknown.place, unknown.people));
+    batch: Batch,
+  ): Promise<ReadonlyMap<string, Notification>> {
+    const rows = new Map<string, Notification>();
+    await inParallel(MAX_CONCURRENT, requests, async (request) => {
+      const key = notificationKey(batch.snapshot.record, request);
+      const row = (await deliverOne(request, batch)) ?? (await notifications.load(key));
+      if (row !== undefined) rows.set(key, row);
     });
-    return audiences;
+    return rows;
   }
 
-  async function fetchAudience(place: ChannelMessage, candidates: readonly ChannelReader[]): Promise<Audience> {
-    const members = await fetchMembersOrNone(
-      place,
-      candidates.map(({ user }) => user),
+  /** A new reminder replaces its reader's earlier messages, which a task then updates. */
+  async function replaceMessagesBeforeReminders(delivered: DeliveredRows, batch: Batch): Promise<void> {
+    const { snapshot, existing: rowAtStart, retries } = batch;
+    const newReminders = delivered.flatMap((row) =>
+      row?.kind === 'reminder' && !isPosted(rowAtStart(row)) ? [row] : [],
     );
-    const accountsOf = (isMember: boolean) =>
-      candidates.flatMap(({ account, user }) => (members.has(user) === isMember ? [account] : []));
-    return { members: accountsOf(true), others: accountsOf(false) };
+    const replaced = await inParallel(MAX_CONCURRENT, newReminders, (row) => replaceEarlier(deps, snapshot, row));
+    for (const { key } of replaced.flat()) retries.set(key, clock.now());
   }
 
-  /** If Slack doesn't return the members, everyone gets a direct message. */
-  async function fetchMembersOrNone(place: ChannelMessage, users: readonly SlackUserId[]) {
-    try {
-      return await fetchChannelMembers(place, users);
-    } catch (error) {
-      log.warn('channel-members-unknown', { team: place.team, channel: place.channel.id, ...describeError(error) });
-      return new Set<SlackUserId>();
+  /** Plans the notifications that depend on how these deliveries ended, and delivers them as another batch. */
+  async function deliverFollowUps(delivered: DeliveredRows, { snapshot, values, retries }: Batch): Promise<void> {
+    const missingAccess = await prepareAccessNotices(deps, snapshot, delivered);
+    const failureReports = await planFailureReports(deps, snapshot, delivered, missingAccess.unconfirmed);
+    const stateNotices = await syncStateNotices(deps, snapshot, delivered, values);
+    for (const key of stateNotices.unsure) {
+      if (!retries.has(key)) retries.set(key, clock.now() + SECOND_LOOK_MS);
     }
+    const followUps = [
+      ...stateNotices.changed,
+      ...missingAccess.notices,
+      ...failureReports.notices,
+      ...(await planForwardedNotices(snapshot, delivered)),
+      ...(await planEmailCopies(deps, snapshot.record, delivered)),
+      ...(await planClosingEmails(deps, snapshot, delivered)),
+    ];
+    if (followUps.length > 0) await deliverBatch(snapshot, followUps, { mayCreate: true });
+    await failureReports.markReported();
   }
 
   /** Rows that are due at the same time share a task, because the queue limits the tasks per minute. */
-  async function pushRetries(record: string, retries: ReadonlyMap<string, Instant>): Promise<void> {
+  async function queueRetries(record: string, retries: ReadonlyMap<string, Instant>): Promise<void> {
     const now = clock.now();
     const delayOf = (dueAt: Instant) => Math.min(MAX_DELAY_SECONDS, Math.max(1, Math.ceil((dueAt - now) / 1_000)));
     const delayed = [...retries].map(([key, dueAt]) => ({ key, record, delay: delayOf(dueAt) }));
@@ -274,122 +256,90 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     await queue.pushAll('delivery', tasks);
   }
 
-  async function deliverOne(each: PlannedNotification, batch: Batch): Promise<Notification | undefined> {
+  async function deliverOne(planned: PlannedNotification, batch: Batch): Promise<Notification | undefined> {
     const { snapshot, peopleFor, values, existing, retries } = batch;
-    const key = notificationKey(snapshot.record, each);
-    const row = existing(each);
+    const key = notificationKey(snapshot.record, planned);
+    const row = existing(planned);
     if (row !== undefined && clock.now() > batch.startDeadline) {
       retries.set(key, clock.now());
       return row;
     }
-    const [account] = accountsIn([each.recipient]);
-    const own = account === undefined ? undefined : preferences.of(account, values);
-    const respondBy = (snapshot.respondBy ?? snapshot.deadlineOf)?.(each);
-    let stalled: Notification | undefined;
+    const account = readerAccountOf(planned);
+    const readerPreferences = account === undefined ? undefined : preferences.of(account, values);
+    const respondBy = (snapshot.respondBy ?? snapshot.deadlineOf)?.(planned);
+    let givenUpRow: Notification | undefined;
     const delivered = await deliverRow({
       key,
-      planned: each,
+      planned,
       row,
       snapshot,
-      people: peopleFor(each),
+      people: peopleFor(planned),
       reader: {
         wording: wordingIn(values, log),
-        timeZone: own?.timeZone ?? defaultZoneOf(each, batch),
-        address: createAddresser(each, batch, own?.mechanism),
-        quietUntil:
-          own === undefined || snapshot.isUrgent?.(each)
-            ? undefined
-            : unlessNearDeadline(quietHoursEnd(own, clock.now()), snapshot.deadlineOf?.(each)),
-        heldUntil: (present, doing, at) => heldUntil(present, doing, { at, people: peopleFor(each) }),
-        waitLimit: (present) => waitLimitOf(present, pauses.stalls.stalledSince(present.slack?.team), respondBy),
-        noteWaitEnded(present) {
-          stalled = present;
+        timeZone: readerPreferences?.timeZone ?? defaultZoneOf(planned, batch),
+        address: createAddresser(planned, batch, readerPreferences?.mechanism),
+        quietUntil: quietUntilOf(planned, snapshot, readerPreferences),
+        heldUntil: (latestRow, doing, at) => heldUntil(latestRow, doing, { at, people: peopleFor(planned) }),
+        waitLimit: (latestRow) => waitLimitOf(latestRow, pauses.stalls.stalledSince(latestRow.slack?.team), respondBy),
+        noteWaitEnded(latestRow) {
+          givenUpRow = latestRow;
         },
         scheduleRetry: (dueAt) => retries.set(key, dueAt),
       },
     });
-    if (stalled !== undefined) await pauses.stalls.noteGivenUp(stalled.slack?.team, stalled.createdAt);
+    if (givenUpRow !== undefined) await pauses.stalls.noteGivenUp(givenUpRow.slack?.team, givenUpRow.createdAt);
     return delivered;
   }
 
+  /** The end of the reader's quiet hours, or undefined if they don't hold this notification back. */
+  function quietUntilOf(
+    planned: PlannedNotification,
+    snapshot: Snapshot,
+    readerPreferences: Preferences | undefined,
+  ): Instant | undefined {
+    if (readerPreferences === undefined || snapshot.isUrgent?.(planned)) return undefined;
+    return unlessNearDeadline(quietHoursEnd(readerPreferences, clock.now()), snapshot.deadlineOf?.(planned));
+  }
+
   /** A post waits until its reader's Slack user is known; posts and updates wait for the pauses that Slack asked for. */
-  function heldUntil(
-    row: Notification,
-    doing: Operation,
-    { at, people: known }: { at: Instant; people: People },
-  ): Instant {
+  function heldUntil(row: Notification, doing: Operation, { at, people }: { at: Instant; people: People }): Instant {
     if (doing !== 'post' && doing !== 'update') return at;
     if (row.slack !== undefined) return Math.max(pauses.until(row.slack.team, doing), nextListUpdateAt(row));
-    const [account] = accountsIn([row.recipient]);
-    const reach = account === undefined ? undefined : known.get(account)?.slack;
-    return reach?.type === 'unresolved' ? at + reach.retryAfterMs : at;
+    const account = readerAccountOf(row);
+    const slackLookup = account === undefined ? undefined : people.get(account)?.slack;
+    return slackLookup?.type === 'unresolved' ? at + slackLookup.retryAfterMs : at;
   }
 }
 
-/** Whether the row is a posted notice that gets an email copy, or has to be listed so that it can be resolved. */
-const needsFollowUp = (row: Notification, { endCheckOf }: Snapshot): boolean =>
-  row.kind === 'notice' && row.slack?.posted !== undefined && (needsCopy(row) || endCheckOf?.(row) !== undefined);
+const isPosted = (row: Notification | undefined): boolean => row?.slack?.posted !== undefined;
 
+const hasUnresolvedPerson = (people: People): boolean =>
+  [...people.values()].some(({ slack }) => slack.type === 'unresolved');
+
+/** Whether the row is a posted notice that gets an email copy, or that `state-notices.ts` has to track. */
+const needsFollowUp = (row: Notification, { endCheckOf }: Snapshot): boolean =>
+  row.kind === 'notice' && isPosted(row) && (needsCopy(row) || endCheckOf?.(row) !== undefined);
+
+/** If a row was dropped because of its reader, such as a deactivated account, the engine may notify others instead. */
 async function planForwardedNotices(
   snapshot: Snapshot,
-  delivered: readonly (Notification | undefined)[],
+  delivered: DeliveredRows,
 ): Promise<readonly PlannedNotification[]> {
   const dropped = delivered.flatMap((row) =>
     row?.progress.status === 'suppressed' && isReaderDropped(row.progress.reason) ? [row] : [],
   );
-  const all = (await inParallel(1, dropped, async (row) => (await snapshot.planForwarding?.(row)) ?? [])).flat();
+  const notices = (
+    await inParallel(ONE_AT_A_TIME, dropped, async (row) => (await snapshot.planForwarding?.(row)) ?? [])
+  ).flat();
   // Several rows may share a notice.
-  return [...new Map(all.map((each) => [notificationKey(snapshot.record, each), each])).values()];
+  return [...new Map(notices.map((notice) => [notificationKey(snapshot.record, notice), notice])).values()];
 }
 
 function defaultZoneOf(planned: PlannedNotification, { snapshot, peopleFor }: Batch): string | undefined {
-  const [account] = accountsIn([planned.recipient]);
+  const account = readerAccountOf(planned);
   return (account && peopleFor(planned).get(account)?.timeZone) ?? snapshot.timeZoneOf?.(planned);
 }
 
-type KeyOf = (request: PlannedNotification) => string;
-
 const distinctRefs = (refs: readonly StoreRef[]): readonly StoreRef[] => [
-  ...new Map(refs.map((each) => [`${each.entity} ${each.key}`, each])).values(),
+  ...new Map(refs.map((ref) => [`${ref.entity} ${ref.key}`, ref])).values(),
 ];
-
-const accountsIn = (people: readonly (PersonId | undefined)[]): readonly AccountId[] =>
-  [...new Set(people)].flatMap((id) => (id === undefined || isExternal(id) ? [] : [id]));
-
-/** The readers in this request's step who haven't been routed to the channel or a direct message yet. */
-function unroutedReaders(
-  all: readonly PlannedNotification[],
-  { step }: PlannedNotification,
-  existing: FindRow,
-): ReadonlySet<PersonId | undefined> {
-  const isUnrouted = (row: Notification | undefined) =>
-    row === undefined || (row.slack === undefined && row.directly === undefined);
-  const theirs = all.filter((each) => each.kind === 'request' && each.step === step && isUnrouted(existing(each)));
-  return new Set(theirs.map(({ recipient }) => recipient));
-}
-
-/** Returns a function that adds the destination to a row: a channel, a thread, or the reader's route and Slack user. */
-function createAddresser(
-  each: PlannedNotification,
-  { snapshot, site, peopleFor, existing, audiences }: Batch,
-  chosen: Mechanism | undefined,
-): (row: Notification, at: Instant) => Notification {
-  const audienceIn = (request: PlannedNotification) => audiences.get(notificationKey(snapshot.record, request));
-  const destination = destinationOf(snapshot, each, site);
-  if (each.kind === 'channel-request')
-    return (row, at) => withAudience(withChannel(row, destination, at), audienceIn(each));
-  if (each.kind === 'channel-outcome') return (row) => withThread(row, threadRequestOf(each, existing));
-
-  const [account] = accountsIn([each.recipient]);
-  const person =
-    account === undefined ? undefined : withDisconnectedReason(peopleFor(each).get(account), site.disconnected);
-  const group = snapshot.groupOf(each.step);
-  const request = group && channelRequestKey({ step: each.step, round: group.round });
-  const stored = request && existing(request);
-  const asked = stored && {
-    row: withAudience(stored, audienceIn(request)),
-    isEnough: destination.mode === 'channel' && !snapshot.outsiderCheckOf?.(each),
-  };
-  const route = account === undefined ? undefined : routeFor(chosen, site.mechanism);
-  return (row) => withSlackUser(withRoute(row, route), person, asked);
-}

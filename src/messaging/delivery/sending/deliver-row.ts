@@ -1,43 +1,33 @@
 import { isAskedToWait, type RetryDecision } from '../../../base/ledger/judge';
 import { causedBy } from '../../../base/ledger/tracing';
-import type { Clock, Log, Wait } from '../../../base/ports';
+import type { Wait } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
-import { ConflictError, describeError, UnknownOutcomeError } from '../../../base/shared/errors';
-import { UnansweredMailError, waitReasonOf } from '../../../clients/mail/mail-api';
-import { MaybePostedError } from '../../../clients/slack/errors';
+import { ConflictError } from '../../../base/shared/errors';
 import type { People } from '../../../site/people/core/model';
-import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { revealedAt } from '../../core/arrival';
 import { redrawAfterDelivery } from '../../core/clicked';
-import { IN_SHADOW } from '../../core/delivery';
-import { explanationOf } from '../../core/explanation';
-import type { Notification, Operation, PlannedNotification, Reason, SlackMessage } from '../../core/model';
-import { isTooLateToRepeat, needsRedraw, nextAction } from '../../core/next-action';
+import type { Notification, Operation, PlannedNotification } from '../../core/model';
+import { nextAction } from '../../core/next-action';
 import { clicksOn, type Snapshot } from '../../core/notifier';
-import { belongsInInbox, newNotification, suppressIfObsolete } from '../../core/obsolete';
-import {
-  markClaimed,
-  markDelivered,
-  markFailed,
-  postpone,
-  reopenDeadRequest,
-  settleExpiredClaim,
-  suppress,
-  withWantedSequence,
-} from '../../core/progress';
+import { belongsInInbox, newNotification } from '../../core/obsolete';
+import { markClaimed, markDelivered, markFailed, postpone, settleExpiredClaim, suppress } from '../../core/progress';
 import { deferForQuietHours } from '../../core/quiet';
 import { limitWait } from '../../core/stall';
-import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
-import { latestCorrelation, withRetryCounts, withUpdateCause } from '../../core/trace';
+import { latestCorrelation, withRetryCounts } from '../../core/trace';
 import type { Wording } from '../../core/wording';
-import { checkReadersAccess, isAccessFresh } from '../hiding/hide-subject';
 import { recordTranscript } from '../history/transcript';
 import type { Bursts } from '../lists/bursts';
 import { awaitsList, holdForList, listEntryOf } from '../lists/rows';
 import type { NotificationStore } from '../store';
-import { attempt } from './attempt';
+import { applySnapshot } from './apply-snapshot';
+import { type SendOnceDeps, type SendResult, sendOnce } from './send-once';
 import { createOutcomeStorage } from './store-outcome';
-import type { DeliveryContext, Surfaces } from './surfaces';
+
+/**
+ * Brings one row (a stored notification) up to date with its record: claims the row, sends, stores the outcome, and
+ * repeats until nothing is due. A claim is an expiring lock on the row, so only one invocation sends at a time. Any
+ * other only raises `row.wanted`, the sequence number of the state to show, and the claim's holder picks that up.
+ */
 
 /** A row to update to match the snapshot. `row` is undefined if it doesn't exist yet. */
 export type RowToDeliver = {
@@ -49,6 +39,7 @@ export type RowToDeliver = {
   readonly reader: Reader;
 };
 
+/** Where, when, and in which words the row can be delivered. `deliver-batch.ts` supplies it. */
 type Reader = {
   readonly wording?: Wording;
   readonly timeZone?: string;
@@ -70,114 +61,70 @@ type ClaimResult =
   | { readonly type: 'claimed'; readonly row: Notification }
   /** Another invocation wrote the row first. */
   | { readonly type: 'lost' }
+  /** There is nothing to send right now. */
   | { readonly type: 'done'; readonly row: Notification };
 
-type Attempt =
-  | { readonly type: 'dropped'; readonly reason: Reason }
-  | { readonly type: 'arrived'; readonly slack: SlackMessage | undefined; readonly storedAccess: StoredAccess }
-  | {
-      readonly type: 'failed';
-      readonly verdict: RetryDecision;
-      readonly at: Instant;
-      readonly storedAccess: StoredAccess;
-      readonly waitsFor: string | undefined;
-      readonly explanation: string | undefined;
-      readonly unanswered: true | undefined;
-      readonly isRateLimited: boolean;
-      readonly mayHaveCopy: true | undefined;
-    };
+/** A failed attempt that isn't repeated right away. */
+type FailureToStore = Extract<SendResult, { type: 'failed' }> & {
+  readonly verdict: Exclude<RetryDecision, { type: 'again' }>;
+};
 
-export type RowDeliveryDeps = {
-  clock: Clock;
+export type RowDeliveryDeps = SendOnceDeps & {
   wait: Wait;
-  log: Log;
   notifications: NotificationStore;
-  surfaces: Surfaces;
-  access: SubjectAccess;
   bursts: Pick<Bursts, 'admit'>;
-  /** Notifies the people of a step whose channel cannot be used. */
-  sendDirectly: (context: DeliveryContext) => Promise<void>;
   loadSnapshot: (record: string) => Promise<Snapshot | undefined>;
 };
 
-const MAX_ROUNDS = 6;
+const MAX_PASSES = 6;
 /** Long enough for another invocation's claim to expire. */
 const BUSY_RETRY_MS = 61_000;
 /** Shorter waits are not stored: the queued task is enough. */
 const MIN_STORED_WAIT_MS = 15_000;
 
-/**
- * Brings one row up to date with its record: claims the row, sends, stores the outcome, and checks for a newer state.
- * If another invocation holds the claim, only records the newer state on the row.
- */
-export function createRowDelivery({
-  clock,
-  wait,
-  log,
-  notifications,
-  surfaces,
-  access,
-  bursts,
-  sendDirectly,
-  loadSnapshot,
-}: RowDeliveryDeps) {
+export function createRowDelivery(deps: RowDeliveryDeps) {
+  const { clock, wait, log, notifications, bursts, loadSnapshot } = deps;
   const storeOutcome = createOutcomeStorage({ clock, wait, notifications, log });
 
   /** Returns undefined if another invocation has taken over the row. */
-  async function deliverRow({
-    key,
-    planned,
-    row,
-    snapshot,
-    people,
-    reader,
-  }: RowToDeliver): Promise<Notification | undefined> {
-    let present = snapshot;
-    let claim =
-      row === undefined ? await create({ planned, key, reader }, present) : await tryClaim(row, present, reader);
+  async function deliverRow(delivery: RowToDeliver): Promise<Notification | undefined> {
+    const { key, row, reader } = delivery;
+    let { snapshot } = delivery;
+    let claim = row === undefined ? await createAndClaim(delivery) : await tryClaim(row, snapshot, reader);
 
-    for (let round = 1; claim.type !== 'done'; round += 1) {
-      const after = await continueAfter(claim, { key, present, people, reader });
-      if (after === undefined) return undefined;
+    for (let pass = 1; claim.type !== 'done'; pass += 1) {
+      const latestRow = await sendOrReload(claim, { ...delivery, snapshot });
+      if (latestRow === undefined) return undefined;
       // Throw so that the task is retried. Claiming the row without sending would look like an unconfirmed post.
-      if (round === MAX_ROUNDS) throw new ConflictError(`notification ${key} keeps changing`);
-      present = await reloadIfNewer(after, present);
-      claim = await tryClaim(after, present, reader);
+      if (pass === MAX_PASSES) throw new ConflictError(`notification ${key} keeps changing`);
+      snapshot = await refreshSnapshot(latestRow, snapshot);
+      claim = await tryClaim(latestRow, snapshot, reader);
     }
     return claim.row;
   }
 
-  async function continueAfter(
+  async function refreshSnapshot(row: Notification, snapshot: Snapshot): Promise<Snapshot> {
+    if (!mayRecordHaveChanged(row, snapshot)) return snapshot;
+    return (await loadSnapshot(snapshot.record)) ?? snapshot;
+  }
+
+  /** Sends a claimed row. After a lost race, reads what the other invocation wrote instead. */
+  async function sendOrReload(
     claim: Exclude<ClaimResult, { type: 'done' }>,
-    to: { key: string; present: Snapshot; people: People; reader: Reader },
+    { key, snapshot, people, reader }: RowToDeliver,
   ): Promise<Notification | undefined> {
-    if (claim.type === 'claimed') return perform(claim.row, to.present, to);
-    const stored = await notifications.load(to.key);
+    if (claim.type === 'claimed') return sendAndStore(claim.row, snapshot, { people, reader });
+    const stored = await notifications.load(key);
     // The store reported a conflict but can't find the row, so throw to have the task retried.
-    if (stored === undefined) throw new ConflictError(`notification ${to.key} exists and cannot be read`);
+    if (stored === undefined) throw new ConflictError(`notification ${key} exists and cannot be read`);
     return stored;
   }
 
-  /**
-   * Reloads the snapshot if the record may have changed while the row was claimed. A change leaves no trace on the row
-   * if its content hash matched the message as it was before this update.
-   */
-  async function reloadIfNewer(row: Notification, present: Snapshot): Promise<Snapshot> {
-    const mayBeNewer =
-      row.wanted > present.sequence ||
-      row.redraw !== undefined ||
-      (row.digest !== undefined && row.progress.status !== 'sent');
-    return mayBeNewer ? ((await loadSnapshot(present.record)) ?? present) : present;
-  }
-
   /** The write that creates a row also claims it. */
-  async function create(
-    { planned, key, reader }: { planned: PlannedNotification; key: string; reader: Reader },
-    snapshot: Snapshot,
-  ): Promise<ClaimResult> {
+  async function createAndClaim({ planned, key, reader, snapshot }: RowToDeliver): Promise<ClaimResult> {
     const at = clock.now();
-    const fresh = reader.address(newNotification(planned, { key, snapshot, at }), at);
-    const { row, isClaimed } = await claimOrHold(deferForQuietHours(fresh, reader.quietUntil), snapshot, reader);
+    const newRow = reader.address(newNotification(planned, { key, snapshot, at }), at);
+    const { row, isClaimed } = await claimOrHold(deferForQuietHours(newRow, reader.quietUntil), snapshot, reader);
     if ((await notifications.create(row)) === 'exists') return { type: 'lost' };
     return { type: isClaimed ? 'claimed' : 'done', row };
   }
@@ -185,36 +132,37 @@ export function createRowDelivery({
   async function tryClaim(row: Notification, snapshot: Snapshot, reader: Reader): Promise<ClaimResult> {
     const at = clock.now();
     const hasWaited = awaitsList(row, at);
-    const { row: next, isClaimed } = await claimOrHold(
-      refreshRow(row, snapshot, reader, at),
-      snapshot,
-      reader,
-      hasWaited,
-    );
+    const refreshed = refreshRow(row, snapshot, reader, at);
+    const { row: next, isClaimed } = await claimOrHold(refreshed, snapshot, reader, hasWaited);
     if (next === row) return { type: 'done', row };
     const stored = await notifications.replace(next);
     if (stored === undefined) return { type: 'lost' };
     return { type: isClaimed ? 'claimed' : 'done', row: stored };
   }
 
-  /** Claims a row that is due, unless it has to wait for others of its kind. */
+  /**
+   * Claims a row that is due. If its reader is getting many similar messages, the row is held for a list instead.
+   * `hasWaited` says that it was already held, for a list or by quiet hours.
+   */
   async function claimOrHold(
-    given: Notification,
+    candidate: Notification,
     snapshot: Snapshot,
     reader: Reader,
     hasWaited = false,
   ): Promise<{ readonly row: Notification; readonly isClaimed: boolean }> {
-    const { row, doing } = dueOperation(given, reader, clock.now());
+    const { row, doing } = chooseOperation(candidate, reader, clock.now());
     if (doing === undefined) return { row, isClaimed: false };
 
-    const entry = listEntryOf(row, snapshot, clock.now());
-    if (entry && (await bursts.admit(entry, { row, hasWaited })) === 'later')
-      return { row: holdForList(row, clock.now()), isClaimed: false };
-    return { row: markClaimed(entry ? { ...row, goesAlone: true } : row, doing, clock.now()), isClaimed: true };
+    const listEntry = listEntryOf(row, snapshot, clock.now());
+    if (listEntry === undefined) return { row: markClaimed(row, doing, clock.now()), isClaimed: true };
+
+    const admission = await bursts.admit(listEntry, { row, hasWaited });
+    if (admission === 'later') return { row: holdForList(row, clock.now()), isClaimed: false };
+    return { row: markClaimed({ ...row, goesAlone: true }, doing, clock.now()), isClaimed: true };
   }
 
   /** Sends the notification, retrying immediately as long as the verdict is `again`. */
-  async function perform(
+  async function sendAndStore(
     row: Notification,
     snapshot: Snapshot,
     { people, reader }: { people: People; reader: Reader },
@@ -230,151 +178,96 @@ export function createRowDelivery({
         timeZone: reader.timeZone,
         afterArrival: (work) => followUps.push(work),
       });
-      const tried = await causedBy(latestCorrelation(row), () => tryDelivering(context));
+      const result = await causedBy(latestCorrelation(row), () => sendOnce(deps, context));
       const repeats = attempts - row.attempts;
-      if (tried.type !== 'failed') {
-        const finished = await finish(row, snapshot, tried, { repeats, stamp });
+      if (result.type !== 'failed') {
+        const finished = await storeSentOrDropped(row, snapshot, result, { repeats, stamp });
         await Promise.all(followUps.map((work) => work()));
         return finished;
       }
-      const { verdict, at, storedAccess, waitsFor, explanation } = tried;
-      unanswered ??= tried.unanswered;
-      if (verdict.type === 'again') continue;
-
-      const limit = waitLimitAfter(verdict, row, reader, at);
-      const after = await storeOutcome({ row, snapshot }, (present) => {
-        const counted = {
-          ...withRetryCounts(present, repeats, tried),
-          attempts,
-          ...storedAccess,
-          waitsFor,
-          explanation,
-          slackExplanation: row.claim?.doing === 'post' ? explanation : present.slackExplanation,
-          unanswered,
-          mayHaveCopy: present.mayHaveCopy ?? tried.mayHaveCopy,
-        };
-        return limitWait(markFailed(counted, verdict, at, snapshot.isAwaited(row)), limit, at);
-      });
-      if (after !== undefined && needsTask(after, at)) reader.scheduleRetry(after.retryAt);
-      return after;
+      // Once an email has gone unconfirmed, the row says so, whatever later attempts return.
+      unanswered ??= result.unanswered;
+      const { verdict } = result;
+      if (verdict.type !== 'again')
+        return storeFailure(row, snapshot, { ...result, verdict, unanswered }, { repeats, reader });
     }
   }
 
-  function finish(
+  async function storeFailure(
     row: Notification,
     snapshot: Snapshot,
-    tried: Exclude<Attempt, { type: 'failed' }>,
+    failure: FailureToStore,
+    { repeats, reader }: { repeats: number; reader: Reader },
+  ): Promise<Notification | undefined> {
+    const { verdict, at, storedAccess, waitsFor, explanation, unanswered } = failure;
+    const waitLimit = isAskedToWait(verdict) ? checkWaitLimit(row, row.claim?.doing, reader, at) : undefined;
+    const stored = await storeOutcome({ row, snapshot }, (latestRow) => {
+      const withFailure = {
+        ...withRetryCounts(latestRow, repeats, failure),
+        attempts: row.attempts + repeats,
+        ...storedAccess,
+        waitsFor,
+        explanation,
+        slackExplanation: row.claim?.doing === 'post' ? explanation : latestRow.slackExplanation,
+        unanswered,
+        mayHaveCopy: latestRow.mayHaveCopy ?? failure.mayHaveCopy,
+      };
+      return limitWait(markFailed(withFailure, verdict, at, snapshot.isAwaited(row)), waitLimit, at);
+    });
+    if (stored !== undefined && needsTask(stored, at)) reader.scheduleRetry(stored.retryAt);
+    return stored;
+  }
+
+  function storeSentOrDropped(
+    row: Notification,
+    snapshot: Snapshot,
+    result: Exclude<SendResult, { type: 'failed' }>,
     { repeats, stamp }: { repeats: number; stamp: ReturnType<typeof recordTranscript>['stamp'] },
   ): Promise<Notification | undefined> {
-    if (tried.type === 'dropped') return storeOutcome({ row, snapshot }, (present) => suppress(present, tried.reason));
+    if (result.type === 'dropped')
+      return storeOutcome({ row, snapshot }, (latestRow) => suppress(latestRow, result.reason));
     const shown = {
       shown: snapshot.sequence,
       asks: belongsInInbox(row, snapshot),
-      slack: tried.slack,
-      hidden: tried.storedAccess.hidden,
+      slack: result.slack,
+      hidden: result.storedAccess.hidden,
       digest: snapshot.contentHash?.(row),
     };
-    const about = { notification: row.key, ...snapshot.logFields };
-    log.info('message-sent', { ...about, doing: row.claim?.doing, cause: row.cause?.correlation });
-    return storeOutcome({ row, snapshot }, (present) =>
+    const logFields = { notification: row.key, ...snapshot.logFields };
+    log.info('message-sent', { ...logFields, doing: row.claim?.doing, cause: row.cause?.correlation });
+    return storeOutcome({ row, snapshot }, (latestRow) =>
       markDelivered(
         {
-          ...withRetryCounts(present, repeats),
+          ...withRetryCounts(latestRow, repeats),
           ...stamp(clock.now()),
-          ...tried.storedAccess,
-          redraw: redrawAfterDelivery(present, clicksOn(snapshot, row).length > 0),
-          revealedAt: revealedAt(row, tried.storedAccess.hidden, clock.now()),
+          ...result.storedAccess,
+          redraw: redrawAfterDelivery(latestRow, clicksOn(snapshot, row).length > 0),
+          revealedAt: revealedAt(row, result.storedAccess.hidden, clock.now()),
         },
         shown,
       ),
     );
   }
 
-  async function tryDelivering(context: DeliveryContext): Promise<Attempt> {
-    const { row, snapshot } = context;
-    // Store the result of the access check even after a failure, because the message may have arrived.
-    const before = toStoredAccess(row.outside ? 'outside' : accessIn(row));
-    let storedAccess = before;
-    const isNew = row.claim?.doing === 'post' || row.claim?.doing === 'email';
-    const tried = await attempt(clock, row, async (): Promise<Attempt> => {
-      if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
-      storedAccess = addsOnlyProgress(row, snapshot) ? before : await checkAccess(context);
-      const mayBeDropped = isNew && (storedAccess.hidden || snapshot.subject === undefined);
-      const reason = mayBeDropped && (await snapshot.findReasonToDrop?.(row));
-      if (reason) return { type: 'dropped', reason };
-      return { type: 'arrived', slack: await act({ ...context, row: { ...row, ...storedAccess } }), storedAccess };
-    });
-    if (tried.ok) return tried.value;
-
-    const { error, verdict, at, isRateLimited } = tried.error;
-    const { key: notification, attempts, claim } = row;
-    log.warn('delivery-failed', {
-      notification,
-      ...snapshot.logFields,
-      cause: row.cause?.correlation,
-      doing: claim?.doing,
-      attempts,
-      verdict,
-      ...describeError(error),
-    });
-    const unanswered = error instanceof UnansweredMailError || undefined;
-    return {
-      type: 'failed',
-      verdict,
-      at,
-      // After a failed update, a message that hid its subject still hides it.
-      storedAccess: claim?.doing === 'update' && (before.hidden || before.outside) ? before : storedAccess,
-      waitsFor: waitReasonOf(error),
-      explanation: explanationOf(error),
-      unanswered,
-      isRateLimited,
-      mayHaveCopy: mayHaveLeftCopy(error),
-    };
-  }
-
-  async function checkAccess({ row, snapshot }: DeliveryContext): Promise<StoredAccess> {
-    const checkOutsider = snapshot.outsiderCheckOf?.(row);
-    if (checkOutsider) return toStoredAccess(await checkOutsider());
-    const isKnown = isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
-    return toStoredAccess(isKnown ? 'yes' : await checkReadersAccess(access, row, snapshot));
-  }
-
-  async function act(context: DeliveryContext): Promise<SlackMessage | undefined> {
-    const doing = context.row.claim?.doing;
-    if (doing === undefined) throw new TypeError(`notification ${context.row.key} is acted on without a claim`);
-    if (doing === 'post') return surfaces.post(context);
-    await (doing === 'direct' ? bypassChannel(context) : surfaces[doing](context));
-    return undefined;
-  }
-
-  /**
-   * Falls back to direct messages. In shadow mode everyone already gets one, so this only records the text that the
-   * channel would have received, unless the subject is restricted.
-   */
-  async function bypassChannel(context: DeliveryContext): Promise<void> {
-    const [{ progress }, { subject, isMoved }] = [context.row, context.snapshot];
-    if (progress.status !== 'pending' || progress.fallback !== IN_SHADOW) return sendDirectly(context);
-    if (subject === undefined || (!isMoved && (await access.isOpen(subject)))) await surfaces.draft(context);
-  }
-
   return deliverRow;
 }
 
-const mayHaveLeftCopy = (error: unknown): true | undefined => error instanceof MaybePostedError || undefined;
+/** Whether the record may have moved past the snapshot while the row was claimed. */
+function mayRecordHaveChanged(row: Notification, snapshot: Snapshot): boolean {
+  const isNewerStateWanted = row.wanted > snapshot.sequence;
+  const wasClicked = row.redraw !== undefined;
+  // `digest` is a hash of the content. If this update changed the message from A to B just as the record went back to
+  // A, the other invocation saw a matching hash, and left no trace on the row.
+  const mayHaveMissedChange = row.digest !== undefined && row.progress.status !== 'sent';
+  return isNewerStateWanted || wasClicked || mayHaveMissedChange;
+}
 
-/** Such an update reveals nothing new, so it needs no access check, which would fail while the product is down. */
-const addsOnlyProgress = (row: Notification, snapshot: Snapshot): boolean =>
-  row.claim?.doing === 'update' &&
-  clicksOn(snapshot, row).length > 0 &&
-  !snapshot.hasUnshownContent?.(row) &&
-  (row.digest === undefined ? row.shown === snapshot.sequence : row.digest === snapshot.contentHash?.(row));
-
-/** Dead rows that are still being retried need no task, because they can wait for the sweep. */
+/** A later retry needs a queued task, except that of a dead row, which can wait for the sweep. */
 const needsTask = ({ retryAt, progress }: Notification, at: Instant): boolean =>
   retryAt > at && progress.status !== 'dead';
 
 /** Returns what can be done with the row now, if anything. Otherwise schedules a retry where needed. */
-function dueOperation(
+function chooseOperation(
   row: Notification,
   reader: Reader,
   at: Instant,
@@ -386,22 +279,20 @@ function dueOperation(
   const heldUntil = reader.heldUntil(row, next.doing, at);
   if (heldUntil <= at) return { row, doing: next.doing };
 
-  const limit = waitLimitFor(row, next.doing, reader, at);
+  const limit = checkWaitLimit(row, next.doing, reader, at);
   if (limit !== undefined && limit <= at) {
+    // The post has waited too long, so the row moves on to its next route, such as email.
     const givenUp = limitWait(row, limit, at);
     if (needsTask(givenUp, at)) reader.scheduleRetry(givenUp.retryAt);
-    return dueOperation(givenUp, reader, at);
+    return chooseOperation(givenUp, reader, at);
   }
   const until = Math.min(heldUntil, limit ?? heldUntil);
   reader.scheduleRetry(until);
   return { row: until - at > MIN_STORED_WAIT_MS ? postpone(row, until) : row };
 }
 
-const waitLimitAfter = (verdict: RetryDecision, row: Notification, reader: Reader, at: Instant): Instant | undefined =>
-  isAskedToWait(verdict) ? waitLimitFor(row, row.claim?.doing, reader, at) : undefined;
-
-/** Only a post has a limit: an update keeps waiting. */
-function waitLimitFor(
+/** Returns when a post stops waiting for Slack, and reports if that time has come. Other operations have no limit. */
+function checkWaitLimit(
   row: Notification,
   doing: Operation | undefined,
   reader: Reader,
@@ -414,31 +305,7 @@ function waitLimitFor(
 
 /** Applies the snapshot, the address and the quiet hours to a row before anything is sent. */
 function refreshRow(row: Notification, snapshot: Snapshot, { address, quietUntil }: Reader, at: Instant): Notification {
-  const present = applySnapshot(withEndedClicks(settleExpiredClaim(row, at), snapshot), snapshot);
-  return deferForQuietHours(present.claim === undefined ? address(present, at) : present, quietUntil);
+  const updated = applySnapshot(settleExpiredClaim(row, at), snapshot);
+  const addressed = updated.claim === undefined ? address(updated, at) : updated;
+  return deferForQuietHours(addressed, quietUntil);
 }
-
-const withEndedClicks = (row: Notification, snapshot: Snapshot): Notification =>
-  row.redraw === 'after-click' && clicksOn(snapshot, row).length === 0 ? { ...row, redraw: 'owed' } : row;
-
-/**
- * Marks the snapshot as the state to show, and drops obsolete requests from the inbox. Returns the same row if nothing
- * changes.
- */
-function applySnapshot(row: Notification, snapshot: Snapshot): Notification {
-  const { sequence } = snapshot;
-  const next =
-    sequence > row.wanted && !hasSameContent(row, snapshot)
-      ? withWantedSequence(withUpdateCause(row, snapshot), sequence)
-      : row;
-  const asks = sequence >= row.wanted ? belongsInInbox(row, snapshot) : row.asks;
-  const present = asks && !row.asks ? reopenDeadRequest(next) : next;
-  return suppressIfObsolete(asks === row.asks ? present : { ...present, asks }, snapshot);
-}
-
-const hasSameContent = (row: Notification, { contentHash }: Snapshot): boolean =>
-  row.digest !== undefined &&
-  row.claim === undefined &&
-  row.shown >= row.wanted &&
-  !needsRedraw(row) &&
-  row.digest === contentHash?.(row);

@@ -26,6 +26,12 @@ import { type BatchDeliveryDeps, createBatchDelivery } from './deliver-batch';
 import { createDirectFallback } from './direct-fallback';
 import { stateNoticeRefs } from './state-notices';
 
+/**
+ * The two entry points of delivery. An engine calls `notify` with the notifications that its events call for. The
+ * delivery queue calls `runTask` for rows (stored notifications) that are due: retries, redraws, and parts of large
+ * plans.
+ */
+
 type Deps = Omit<BatchDeliveryDeps, 'sendDirectly' | 'askUnmentioned' | 'bursts'> & {
   store: DocumentStore;
   afterRedraw?: (clicked: ClickedRow) => Promise<void>;
@@ -34,6 +40,7 @@ type Deps = Omit<BatchDeliveryDeps, 'sendDirectly' | 'askUnmentioned' | 'bursts'
 /** Up to this many rows are delivered in the current invocation. Larger plans are split into queued tasks. */
 const MAX_INLINE_ROWS = 12;
 const MAX_CONCURRENT = 4;
+const ONE_AT_A_TIME = 1;
 
 export function createDelivery(deps: Deps) {
   const { clock, log, store, queue, notifications, loadSnapshot } = deps;
@@ -41,16 +48,19 @@ export function createDelivery(deps: Deps) {
 
   async function notify(snapshot: Snapshot, { created, updated, mayEndNotices }: NotificationPlan): Promise<void> {
     const { record } = snapshot;
-    // Erased people get no row, so there is nothing to drop later.
-    const erased = created.filter(({ recipient }) => isFormer(recipient));
-    const forwarded = await inParallel(1, erased, async (each) => (await snapshot.planForwarding?.(each)) ?? []);
-    const all = distinctPlanned([...created, ...forwarded.flat(), ...(await findRowsToUpdate(record, updated))]);
-    if (all.length === 0 && !(mayEndNotices && (await hasStateNotices(snapshot)))) return;
-    const site = await deps.site();
-    const usual = all.filter((each) => !isInChannel(each) || destinationOf(snapshot, each, site).mode !== 'direct');
-    if (usual.length <= MAX_INLINE_ROWS) return deliverBatch(snapshot, all, { mayCreate: true });
+    const forwarded = await planForwardingForErased(snapshot, created);
+    const plan = distinctPlanned([...created, ...forwarded, ...(await findRowsToUpdate(record, updated))]);
+    // Even an empty batch checks whether earlier notices are resolved: see `state-notices.ts`.
+    const hasWork = plan.length > 0 || (mayEndNotices && (await hasStateNotices(snapshot)));
+    if (!hasWork) return;
 
-    const written = await writeRows(snapshot, all, site);
+    const site = await deps.site();
+    const isForUnusedChannel = (planned: PlannedNotification): boolean =>
+      isInChannel(planned) && destinationOf(snapshot, planned, site).mode === 'direct';
+    const expectedRows = plan.filter((planned) => !isForUnusedChannel(planned)).length;
+    if (expectedRows <= MAX_INLINE_ROWS) return deliverBatch(snapshot, plan, { mayCreate: true });
+
+    const written = await writeRows(snapshot, plan, site);
     const tasks = inChunks(PER_TASK, written).map((planned): DeliveryTask => ({ record, planned }));
     await queue.pushAll(
       'delivery',
@@ -61,15 +71,16 @@ export function createDelivery(deps: Deps) {
   const hasStateNotices = async (snapshot: Snapshot): Promise<boolean> =>
     (await store.getMany(stateNoticeRefs(snapshot))).size > 0;
 
+  /** Keeps the stored rows that may need an update. A message that a reminder has replaced needs none. */
   async function findRowsToUpdate(
     record: string,
-    all: readonly PlannedNotification[],
+    plan: readonly PlannedNotification[],
   ): Promise<readonly PlannedNotification[]> {
-    if (all.length === 0) return [];
-    const existing = notifications.existing(record, await store.getMany(notifications.refsTo(record, all)));
-    return all.filter((each) => {
-      const row = existing(each);
-      if (each.isOnlyForList && row?.listedIn === undefined) return false;
+    if (plan.length === 0) return [];
+    const existing = notifications.existing(record, await store.getMany(notifications.refsTo(record, plan)));
+    return plan.filter((planned) => {
+      const row = existing(planned);
+      if (planned.isOnlyForList && row?.listedIn === undefined) return false;
       return row !== undefined && mayNeedUpdate(row) && replacementOf(row) === undefined;
     });
   }
@@ -77,37 +88,38 @@ export function createDelivery(deps: Deps) {
   /** Writes the rows before their tasks are queued, so that the sweep finds them even if a task is lost. */
   async function writeRows(
     snapshot: Snapshot,
-    all: readonly PlannedNotification[],
+    plan: readonly PlannedNotification[],
     site: Site,
   ): Promise<readonly PlannedNotification[]> {
     const { record } = snapshot;
     const existing = notifications.existing(
       record,
-      await store.getMany(notifications.refsTo(record, [...all, ...parentRequestsOf(all)])),
+      await store.getMany(notifications.refsTo(record, [...plan, ...parentRequestsOf(plan)])),
     );
-    const requests = openChannelRequests(snapshot, all, { site, existing });
+    const channelRequests = openChannelRequests(snapshot, plan, { site, existing });
     const others = [
-      ...openChannelOutcomes(all, existing, snapshot.isClosingReply),
-      ...all.filter((each) => !isInChannel(each)),
+      ...openChannelOutcomes(plan, existing, snapshot.isClosingReply),
+      ...plan.filter((planned) => !isInChannel(planned)),
     ];
 
-    for (const some of [requests, others]) {
-      const missing = some.filter((each) => existing(each) === undefined);
-      await inParallel(MAX_CONCURRENT, missing, (each) => {
+    // Channel rows go first: a person's row without one means that the step started with direct messages.
+    for (const group of [channelRequests, others]) {
+      const missing = group.filter((planned) => existing(planned) === undefined);
+      await inParallel(MAX_CONCURRENT, missing, (planned) => {
         const at = clock.now();
-        const fresh = newNotification(each, { key: notificationKey(record, each), snapshot, at });
+        const newRow = newNotification(planned, { key: notificationKey(record, planned), snapshot, at });
         return notifications.ensure(
-          each.kind === 'channel-request' ? withChannel(fresh, destinationOf(snapshot, each, site), at) : fresh,
+          planned.kind === 'channel-request' ? withChannel(newRow, destinationOf(snapshot, planned, site), at) : newRow,
         );
       });
     }
-    return [...requests, ...others];
+    return [...channelRequests, ...others];
   }
 
   async function runTask(body: unknown): Promise<void> {
-    const { record, planned, rows: listed, clicked } = parseOrThrow(deliveryTask, body, 'delivery task');
+    const { record, planned, rows: dueKeys, clicked } = parseOrThrow(deliveryTask, body, 'delivery task');
     if (clicked !== undefined) await requestRedraw(notifications, clickedRowKey(clicked));
-    const keys = clicked === undefined ? listed : [...listed, clickedRowKey(clicked)];
+    const keys = clicked === undefined ? dueKeys : [...dueKeys, clickedRowKey(clicked)];
     const snapshot = await loadSnapshot(record);
     if (snapshot === undefined) return log.error('delivery-without-record', { record });
 
@@ -119,10 +131,24 @@ export function createDelivery(deps: Deps) {
   return { notify, runTask };
 }
 
+/** Forwarding is normally planned when a row is dropped. An erased account gets no row, so it is planned up front. */
+async function planForwardingForErased(
+  snapshot: Snapshot,
+  created: readonly PlannedNotification[],
+): Promise<readonly PlannedNotification[]> {
+  const toErased = created.filter(({ recipient }) => isFormer(recipient));
+  const notices = await inParallel(
+    ONE_AT_A_TIME,
+    toErased,
+    async (planned) => (await snapshot.planForwarding?.(planned)) ?? [],
+  );
+  return notices.flat();
+}
+
 /** Removes duplicates, because several events may concern the same row, and drops rows for erased accounts. */
-const distinctPlanned = (all: readonly PlannedNotification[]): readonly PlannedNotification[] => [
+const distinctPlanned = (plan: readonly PlannedNotification[]): readonly PlannedNotification[] => [
   ...new Map(
-    all
+    plan
       .filter(({ recipient }) => !isFormer(recipient))
       .map(({ kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany, isDaily, failure }) => [
         JSON.stringify([kind, step, recipient, round, topic, isCopy]),

@@ -24,53 +24,58 @@ export function createDirectFallback({ clock, store, queue, notifications }: Dep
   /** Replaces a failed channel request or list. Throws if any person's row doesn't exist yet. */
   async function sendDirectly({ snapshot, row }: DeliveryContext): Promise<void> {
     if (row.kind === 'list') return sendOpenLines(row);
-    const keys = keysOf(snapshot, row, () => true);
+    const keys = personalRequestKeys(snapshot, row);
     if (keys.length === 0) return;
     const stored = await store.getMany(keys.map(notifications.ref));
     if (keys.some((key) => !stored.has(key))) throw new TransientError('rows-not-written');
     await markAndQueue(
       keys.map((key) => notifications.parse(key, stored.get(key))),
-      reasonOf(row),
+      fallbackReasonOf(row),
     );
   }
 
+  /**
+   * Each line of a list stands for a row. When the list fails, the rows that are still open are sent again without it.
+   */
   async function sendOpenLines(list: Notification): Promise<void> {
-    const open = await notifications.loadAll(
-      (list.lines?.members ?? []).flatMap(([key, isOpen]) => (isOpen ? [key] : [])),
-    );
+    const openKeys = (list.lines?.members ?? []).filter(([, isOpen]) => isOpen).map(([key]) => key);
+    const open = await notifications.loadAll(openKeys);
     const released = await inParallel(MAX_CONCURRENT, open, async (row) => {
-      // The outcome of a running update would mark the row as sent.
+      // Try again later if the row is being updated, because the end of that update would mark it as sent.
       if (isHeld(row.claim, clock.now())) throw new TransientError('row-held');
-      return replace(row, withoutLostList(row, list, reasonOf(list), clock.now()));
+      return replaceOrThrow(row, withoutLostList(row, list, fallbackReasonOf(list), clock.now()));
     });
     await queuePending(released);
   }
 
-  /** Covers people who were routed to the channel before the post's text was known. */
+  /**
+   * A channel post notifies only the members that it mentions. Its text is known only after people have been routed to
+   * the channel, so those that it left out get their direct message now.
+   */
   async function askUnmentioned(snapshot: Snapshot, request: Notification): Promise<void> {
     const members = new Set<PersonId>(unmentionedMembers(request));
-    const keys = keysOf(snapshot, request, (reader) => members.has(reader));
+    const keys = personalRequestKeys(snapshot, request, (reader) => members.has(reader));
     if (keys.length === 0) return;
-    const unasked = (await notifications.loadAll(keys)).filter(({ asks, directly }) => asks && directly === undefined);
+    const unasked = (await notifications.loadAll(keys)).filter((row) => row.asks && !isMarkedDirect(row));
     await markAndQueue(unasked, NOT_MENTIONED);
   }
 
-  async function markAndQueue(all: readonly Notification[], reason: string): Promise<void> {
-    const marked = await inParallel(MAX_CONCURRENT, all, (each) =>
-      replace(each, requireDirectMessage(each, reason, clock.now())),
+  async function markAndQueue(rows: readonly Notification[], reason: string): Promise<void> {
+    const marked = await inParallel(MAX_CONCURRENT, rows, (row) =>
+      replaceOrThrow(row, requireDirectMessage(row, reason, clock.now())),
     );
-    await queuePending(marked.filter(({ directly }) => directly !== undefined));
+    await queuePending(marked.filter(isMarkedDirect));
   }
 
-  async function queuePending(all: readonly Notification[]): Promise<void> {
-    const pending = all.filter(({ progress }) => progress.status === 'pending');
+  async function queuePending(rows: readonly Notification[]): Promise<void> {
+    const pending = rows.filter(({ progress }) => progress.status === 'pending');
     await queue.pushAll(
       'delivery',
       toDeliveryTasks(pending).map((task) => ({ task })),
     );
   }
 
-  async function replace(row: Notification, next: Notification): Promise<Notification> {
+  async function replaceOrThrow(row: Notification, next: Notification): Promise<Notification> {
     if (next === row) return row;
     const stored = await notifications.replace(next);
     if (stored === undefined) throw new TransientError('row-changed');
@@ -81,19 +86,22 @@ export function createDirectFallback({ clock, store, queue, notifications }: Dep
 }
 
 /** The keys of the readers' own requests. Empty for a superseded request, because the newer one covers its readers. */
-function keysOf(
+function personalRequestKeys(
   { record, groupOf }: Snapshot,
   { step, round }: PlannedNotification,
-  isMeant: (reader: PersonId) => boolean,
-) {
+  isIncluded: (reader: PersonId) => boolean = () => true,
+): readonly string[] {
   const group = groupOf(step);
   if (group === undefined || round !== group.round) return [];
   return [...group.readers]
-    .filter(([recipient]) => isMeant(recipient))
-    .map(([recipient, own]) => notificationKey(record, requestKey({ step, recipient, round: own })));
+    .filter(([recipient]) => isIncluded(recipient))
+    .map(([recipient, readerRound]) => notificationKey(record, requestKey({ step, recipient, round: readerRound })));
 }
 
-const reasonOf = ({ progress }: Notification): string => {
+const fallbackReasonOf = ({ progress }: Notification): string => {
   if (progress.status === 'pending' && progress.fallback !== undefined) return progress.fallback;
   return 'reason' in progress ? progress.reason : 'not-asked-in-channel';
 };
+
+/** `directly` holds the reason why the channel message wasn't enough for this person. */
+const isMarkedDirect = ({ directly }: Notification): boolean => directly !== undefined;

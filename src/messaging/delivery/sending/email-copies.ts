@@ -16,28 +16,25 @@ export async function planEmailCopies(
   record: string,
   delivered: readonly (Notification | undefined)[],
 ): Promise<readonly PlannedNotification[]> {
-  const wanted = delivered.flatMap((row) => (row !== undefined && needsCopy(row) ? [emailCopyKey(row)] : []));
-  if (wanted.length === 0) return [];
-  const existing = notifications.existing(record, await store.getMany(notifications.refsTo(record, wanted)));
-  return wanted.filter((each) => existing(each) === undefined);
+  const copies = delivered.flatMap((row) => (row !== undefined && needsCopy(row) ? [emailCopyKey(row)] : []));
+  if (copies.length === 0) return [];
+  const existing = notifications.existing(record, await store.getMany(notifications.refsTo(record, copies)));
+  return copies.filter((copy) => existing(copy) === undefined);
 }
 
-/** Hidden messages get no copy, because Jira doesn't email people who can't open the work item. */
+/** A delivered message gets a copy if its route is both Slack and email, or if an outsider needs the email's link. */
 export function needsCopy(row: Notification): boolean {
-  const {
-    route,
-    progress: { status },
-    hidden,
-    unanswered,
-    isResolved,
-  } = row;
-  // An outsider without an account has a row for each route already.
-  const needsLink = row.outside === true && row.topic !== SLACK_COPY && !startsWithEmail(row);
-  return (
-    (route === 'both' || needsLink) &&
-    (status === 'sent' || status === 'updated') &&
-    !hidden &&
-    !unanswered &&
-    !isResolved
-  );
+  const { status } = row.progress;
+  if (status !== 'sent' && status !== 'updated') return false;
+  // The reader may not be able to open the work item, and Jira doesn't email such people.
+  if (row.hidden) return false;
+  // An earlier email was never confirmed, and may have arrived.
+  if (row.unanswered) return false;
+  // The state that the notice reports has ended.
+  if (row.isResolved) return false;
+  if (row.route === 'both') return true;
+
+  // A Slack copy goes to a person without an account, whose email has a row of its own.
+  const hasEmailAlready = row.topic === SLACK_COPY || startsWithEmail(row);
+  return row.outside === true && !hasEmailAlready;
 }

@@ -22,13 +22,11 @@ const MAX_CONCURRENT = 4;
 export function createRedirect({ clock, queue, notifications, isTheirs }: Deps) {
   return async function redirect(accounts: readonly AccountId[]): Promise<void> {
     await inParallel(MAX_CONCURRENT, accounts, async (account) => {
-      const asked = await findMisdelivered(account, await notifications.loadOpenRequests(account));
-      // Lists come first, because their rows forget them.
-      const wrong = [
-        ...(await notifications.loadAll([...new Set(asked.flatMap(({ listedIn }) => listedIn ?? []))])),
-        ...asked,
-      ];
-      const marked = await inParallel(MAX_CONCURRENT, wrong, mark);
+      const requests = await findMisdelivered(account, await notifications.loadOpenRequests(account));
+      const listKeys = new Set(requests.flatMap(({ listedIn }) => listedIn ?? []));
+      const lists = await notifications.loadAll([...listKeys]);
+      // Lists come first: marking a request clears its `listedIn`, so a retry could no longer find its list.
+      const marked = await inParallel(MAX_CONCURRENT, [...lists, ...requests], markForRetraction);
       await queue.pushAll(
         'delivery',
         toDeliveryTasks(marked).map((task) => ({ task })),
@@ -39,21 +37,21 @@ export function createRedirect({ clock, queue, notifications, isTheirs }: Deps) 
   /** Checks each Slack user only once, since most of the requests went to the same user. */
   async function findMisdelivered(
     account: AccountId,
-    asked: readonly Notification[],
+    requests: readonly Notification[],
   ): Promise<readonly Notification[]> {
-    const verdicts = new Map<string, Promise<boolean>>();
-    const kept = await inParallel(MAX_CONCURRENT, asked, async ({ slack }) => {
+    const checksByUser = new Map<string, Promise<boolean>>();
+    const hasRightReader = await inParallel(MAX_CONCURRENT, requests, async ({ slack }) => {
       if (slack?.user === undefined) return true;
       const pair = `${slack.team}:${slack.user}`;
-      const verdict = verdicts.get(pair) ?? isTheirs(account, slack.team, slack.user);
-      verdicts.set(pair, verdict);
-      return verdict;
+      const check = checksByUser.get(pair) ?? isTheirs(account, slack.team, slack.user);
+      checksByUser.set(pair, check);
+      return check;
     });
-    return asked.filter((_, index) => kept[index] === false);
+    return requests.filter((_, index) => hasRightReader[index] === false);
   }
 
   /** A message that is currently being sent cannot be retracted yet, so this throws to have the task retried. */
-  async function mark(row: Notification): Promise<Notification> {
+  async function markForRetraction(row: Notification): Promise<Notification> {
     if (isHeld(row.claim, clock.now())) throw new TransientError('row-held');
     const next = markMisdelivered(row, clock.now());
     if (next === row) return row;

@@ -11,19 +11,23 @@ type Deps = { store: Store; notifications: NotificationStore; queue: TaskQueue }
 
 const MAX_CONCURRENT = 4;
 
-/** Redraws the Slack messages of a record that no plan covers, such as its notices. Leaves out replies in threads. */
+/**
+ * Queues an update of every Slack message of the record that shows an older state, except replies in threads. Unlike an
+ * engine's plan, this also reaches messages that are normally sent once and left alone, such as notices.
+ */
 export async function redrawAll({ store, notifications, queue }: Deps, { record, sequence }: Snapshot): Promise<void> {
   for await (const page of queryPages(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
-    const behind = (await notifications.loadAll(page.map(({ key }) => key))).filter(
+    const outdated = (await notifications.loadAll(page.map(({ key }) => key))).filter(
       (row) => row.kind !== 'channel-outcome' && isShownInSlack(row) && row.shown < sequence,
     );
-    await inParallel(MAX_CONCURRENT, behind, async (row) => {
+    await inParallel(MAX_CONCURRENT, outdated, async (row) => {
+      // `isKept` has a notice kept up to date, and `wanted` is the sequence number of the state to show.
       const stored = await notifications.replace({ ...row, isKept: true, wanted: Math.max(row.wanted, sequence) });
       if (stored === undefined) throw new ConflictError(`notification ${row.key} changed`);
     });
     await queue.pushAll(
       'delivery',
-      toDeliveryTasks(behind).map((task) => ({ task })),
+      toDeliveryTasks(outdated).map((task) => ({ task })),
     );
   }
 }

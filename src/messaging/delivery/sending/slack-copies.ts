@@ -34,25 +34,26 @@ export function withSlackCopies(
     created: readonly PlannedNotification[],
   ): Promise<readonly PlannedNotification[]> {
     const { record } = snapshot;
-    const wanted = created.flatMap((mailed) => {
-      const { kind, recipient } = mailed;
+    const candidates = created.flatMap((request) => {
+      const { kind, recipient } = request;
       if (kind !== 'request' || recipient === undefined || !isExternal(recipient)) return [];
-      return [{ mailed, copy: slackCopyKey(mailed), email: emailOf(recipient) }];
+      return [{ request, copy: slackCopyKey(request), email: emailOf(recipient) }];
     });
-    if (wanted.length === 0) return [];
+    if (candidates.length === 0) return [];
 
     const refs = notifications.refsTo(
       record,
-      wanted.flatMap(({ mailed, copy }) => [mailed, copy]),
+      candidates.flatMap(({ request, copy }) => [request, copy]),
     );
     const existing = notifications.existing(record, await store.getMany(refs));
-    const until = clock.now() + LOOKUP_MS;
-    const copies = await inParallel(MAX_CONCURRENT, wanted, async ({ mailed, copy, email }) => {
+    const lookupDeadline = clock.now() + LOOKUP_MS;
+    const copies = await inParallel(MAX_CONCURRENT, candidates, async ({ request, copy, email }) => {
       if (existing(copy) !== undefined) return [copy];
-      const slack =
-        existing(mailed) === undefined && clock.now() < until
-          ? await find(email, snapshot.outsiderCheckOf?.(mailed) !== undefined)
-          : undefined;
+      const isNewRequest = existing(request) === undefined;
+      if (!isNewRequest || clock.now() >= lookupDeadline) return [];
+      // An outsider must be a full member of the workspace. An external approver may also be a guest.
+      const isMemberNeeded = snapshot.outsiderCheckOf?.(request) !== undefined;
+      const slack = await tryFindSlackUser(email, isMemberNeeded);
       if (slack === undefined) return [];
       const row = newNotification(copy, { key: notificationKey(record, copy), snapshot, at: clock.now() });
       await notifications.ensure({ ...row, slack });
@@ -62,7 +63,7 @@ export function withSlackCopies(
   }
 
   /** If Slack does not answer, the email is enough. */
-  async function find(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined> {
+  async function tryFindSlackUser(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined> {
     try {
       return await findSlackUserByEmail(email, isMemberNeeded);
     } catch (error) {

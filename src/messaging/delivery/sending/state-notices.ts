@@ -5,17 +5,22 @@ import { isShownInSlack, type Notification, type PlannedNotification } from '../
 import type { Snapshot } from '../../core/notifier';
 import { type NotificationStore, notificationKey } from '../store';
 
+/**
+ * Some notices report a state that can end, such as a step that is stuck. When it ends or comes back, the notice is
+ * redrawn to say so. An engine marks such a notice by returning a check from `snapshot.endCheckOf`.
+ */
+
 type Deps = { store: Pick<Store, 'setMany'>; notifications: NotificationStore };
 
-/** A record doesn't know its notices, and queries lag, so the keys of its latest notices about a state are listed. */
-const listKey = (record: string): string => `state-notices:${record}`;
+/** Holds the keys of a record's latest state notices, because the record doesn't know them, and queries lag. */
+const trackingKey = (record: string): string => `state-notices:${record}`;
 const storedKeys = z.array(z.string());
 /** Enough for two notices to each of a page's editors. */
-const MAX_LISTED = 120;
+const MAX_TRACKED = 120;
 const TTL_SECONDS = 365 * 86_400;
 
 export const stateNoticeRefs = ({ record, endCheckOf }: Snapshot): readonly StoreRef[] =>
-  endCheckOf === undefined ? [] : [{ key: listKey(record) }];
+  endCheckOf === undefined ? [] : [{ key: trackingKey(record) }];
 
 type StateNotices = {
   /** The notices that have to be redrawn. They are already due, so the sweep finds them after a crash. */
@@ -24,7 +29,10 @@ type StateNotices = {
   readonly unsure: readonly string[];
 };
 
-/** Lists the batch's notices about a state, and marks the listed ones whose state has ended or come back. */
+/**
+ * Starts tracking the state notices among `delivered`, and marks the tracked ones whose state has ended or come back.
+ * `values` comes from a read that included `stateNoticeRefs`.
+ */
 export async function syncStateNotices(
   { store, notifications }: Deps,
   snapshot: Snapshot,
@@ -32,23 +40,31 @@ export async function syncStateNotices(
   values: ReadonlyMap<string, unknown>,
 ): Promise<StateNotices> {
   const { record, endCheckOf } = snapshot;
-  const listed = storedKeys.safeParse(values.get(listKey(record))).data ?? [];
+  const tracked = storedKeys.safeParse(values.get(trackingKey(record))).data ?? [];
+  const isVisibleStateNotice = (row: Notification): boolean =>
+    (isShownInSlack(row) || row.asks) && endCheckOf?.(row) !== undefined;
   const added = delivered.flatMap((row) =>
-    row && (isShownInSlack(row) || row.asks) && endCheckOf?.(row) && !listed.includes(row.key) ? [row.key] : [],
+    row && isVisibleStateNotice(row) && !tracked.includes(row.key) ? [row.key] : [],
   );
-  const keys = [...listed, ...added].slice(-MAX_LISTED);
+  const keys = [...tracked, ...added].slice(-MAX_TRACKED);
   if (keys.length === 0) return { changed: [], unsure: [] };
-  if (added.length > 0) await store.setMany([{ key: listKey(record), value: keys }], TTL_SECONDS);
+  if (added.length > 0) await store.setMany([{ key: trackingKey(record), value: keys }], TTL_SECONDS);
 
-  const load = (all: readonly PlannedNotification[]) =>
-    notifications.loadAll(all.map((each) => notificationKey(record, each)));
+  const loadRows = (plan: readonly PlannedNotification[]) =>
+    notifications.loadAll(plan.map((planned) => notificationKey(record, planned)));
   const changed: Notification[] = [];
+  // The write above is unconditional, so a concurrent one may overwrite the added keys.
   const unsure = [...added];
+  const notices = await notifications.loadAll(keys);
   // A snapshot that is older than a notice can't tell whether its state has ended.
-  for (const row of (await notifications.loadAll(keys)).filter(({ wanted }) => wanted <= snapshot.sequence)) {
-    const isResolved = (await endCheckOf?.(row)?.(row, load)) || undefined;
+  for (const row of notices.filter(({ wanted }) => wanted <= snapshot.sequence)) {
+    const hasStateEnded = endCheckOf?.(row);
+    const isResolved = (await hasStateEnded?.(row, loadRows)) || undefined;
     if (isResolved === row.isResolved) continue;
-    const stored = row.claim
+
+    const isBeingSent = row.claim !== undefined;
+    // `isKept` has delivery keep the notice up to date.
+    const stored = isBeingSent
       ? undefined
       : await notifications.replace(markOutOfDate({ ...row, isResolved, isKept: true }));
     if (stored === undefined) unsure.push(row.key);

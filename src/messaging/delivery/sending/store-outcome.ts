@@ -5,12 +5,12 @@ import type { Notification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import type { NotificationStore } from '../store';
 
-type Transition = (present: Notification) => Notification;
-/** `over` means that the outcome is stored or that another invocation has claimed the row. */
+type Transition = (latestRow: Notification) => Notification;
+/** `done` means that the outcome is stored or that another invocation has claimed the row. */
 type WriteResult =
-  | { readonly type: 'over'; readonly row: Notification | undefined }
-  | { readonly type: 'again'; readonly row: Notification }
-  | { readonly type: 'refused' };
+  | { readonly type: 'done'; readonly row: Notification | undefined }
+  | { readonly type: 'row-changed'; readonly row: Notification }
+  | { readonly type: 'store-failed' };
 
 type Deps = {
   readonly clock: Clock;
@@ -32,40 +32,42 @@ const LONGEST_WAIT_MS = 5_000;
 const TIME_LIMIT_MS = 30_000;
 
 /**
- * Stores the outcome of a claimed attempt. If the row changed meanwhile, the transition is applied to the newer version.
- * Retries store failures, so that a delivered post does not end as `unknown`.
+ * Stores how an attempt ended on the row that was claimed (locked) for it. If the row changed meanwhile, the transition
+ * is applied to the newer version. Store failures are retried, because a delivered post would count as unconfirmed once
+ * its claim expired.
  */
 export function createOutcomeStorage({ clock, wait, notifications, log }: Deps) {
   return async function storeOutcome(claimed: ClaimedRow, transition: Transition): Promise<Notification | undefined> {
     const { row } = claimed;
-    const isOutOfTime = () => clock.now() >= (row.claim?.until ?? 0) - CLAIM_MS + TIME_LIMIT_MS;
-    let present = row;
+    const claimedAt = (row.claim?.until ?? 0) - CLAIM_MS;
+    let latestRow = row;
     for (let attempt = 1; attempt <= ATTEMPTS; attempt += 1) {
-      const tried = await attemptOnce(claimed, present, transition, attempt >= ATTEMPTS || isOutOfTime());
-      if (tried.type === 'over') return tried.row;
-      if (tried.type === 'refused') await wait(Math.min(FIRST_WAIT_MS * 2 ** (attempt - 1), LONGEST_WAIT_MS));
-      else present = tried.row;
+      const isLast = attempt >= ATTEMPTS || clock.now() >= claimedAt + TIME_LIMIT_MS;
+      const result = await tryWrite(claimed, latestRow, transition, isLast);
+      if (result.type === 'done') return result.row;
+      if (result.type === 'store-failed') await wait(Math.min(FIRST_WAIT_MS * 2 ** (attempt - 1), LONGEST_WAIT_MS));
+      else latestRow = result.row;
     }
     throw new ConflictError(`notification ${row.key} keeps changing`);
   };
 
-  async function attemptOnce(
+  async function tryWrite(
     { row, snapshot, along }: ClaimedRow,
-    present: Notification,
+    latestRow: Notification,
     transition: Transition,
     isLast: boolean,
   ): Promise<WriteResult> {
     try {
-      const stored = await notifications.replace(transition(present), along);
-      if (stored !== undefined) return { type: 'over', row: stored };
+      const stored = await notifications.replace(transition(latestRow), along);
+      if (stored !== undefined) return { type: 'done', row: stored };
 
       const reloaded = await notifications.load(row.key);
-      const ours = reloaded?.claim !== undefined && reloaded.claim.until === row.claim?.until;
-      return ours ? { type: 'again', row: reloaded } : { type: 'over', row: reloaded };
+      const isStillOurClaim = reloaded?.claim !== undefined && reloaded.claim.until === row.claim?.until;
+      return isStillOurClaim ? { type: 'row-changed', row: reloaded } : { type: 'done', row: reloaded };
     } catch (error) {
       if (isLast) throw error;
       log.warn('outcome-not-stored', { notification: row.key, ...snapshot.logFields, ...describeError(error) });
-      return { type: 'refused' };
+      return { type: 'store-failed' };
     }
   }
 }

@@ -20,6 +20,11 @@ import {
   type SlackSenderDeps,
 } from './senders';
 
+/**
+ * A surface is where a notification ends up: Slack, email, or the work item or page itself. The functions here only
+ * render and send. Access checks, retries, and storing the outcome are up to `deliver-row.ts` and `send-once.ts`.
+ */
+
 /** A row to deliver, with the snapshot of its record. */
 export type DeliveryContext = RenderContext & { readonly snapshot: Snapshot };
 
@@ -34,7 +39,9 @@ export type Surfaces = {
   retract(context: DeliveryContext): Promise<void>;
   email(context: DeliveryContext): Promise<void>;
   comment(context: DeliveryContext): Promise<void>;
+  /** Writes the entity properties that make the subject searchable. */
   property(context: DeliveryContext): Promise<void>;
+  /** Runs an action on the subject, such as a transition or a label. */
   effect(context: DeliveryContext): Promise<void>;
 };
 
@@ -58,10 +65,10 @@ export function createSlackSurface({
   const renderFor = async ({ snapshot, ...rendering }: DeliveryContext, team: SlackTeamId | undefined) =>
     snapshot.texts.slack({ ...rendering, people: peopleInWorkspace(team, rendering.people) }, await behavior());
 
-  async function withClicks(message: Message, { row, snapshot }: DeliveryContext): Promise<Message> {
+  async function withClickProgress(message: Message, { row, snapshot }: DeliveryContext): Promise<Message> {
     const clicks = clicksOn(snapshot, row);
     if (clicks.length === 0) return message;
-    const isDelayed = clicks.some((each) => each.isDelayed);
+    const isDelayed = clicks.some((click) => click.isDelayed);
     const delay = isDelayed ? delayText(snapshot.subject, await quota.pausedUntil()) : undefined;
     return withProgress(message, clicks, { isShared: row.kind === 'channel-request', delay });
   }
@@ -71,10 +78,10 @@ export function createSlackSurface({
 
     async post(context) {
       const { slack } = context.row;
-      if (slack === undefined) throw notAddressed(context);
+      if (slack === undefined) throw missingAddressError(context);
 
       const render = () => renderFor(context, slack.team);
-      const kind = kindOf(context.row);
+      const kind = trafficKindOf(context.row);
       if (slack.channel === undefined) return { ...slack, posted: await sendDirect(slack, render, kind) };
       const client = await loadClient({ team: slack.team, surface: 'channel', kind });
       return { ...slack, posted: await postInChannel(client, slack, await render()) };
@@ -87,8 +94,8 @@ export function createSlackSurface({
 
     async update(context) {
       const { team, posted } = requirePostedMessage(context.row);
-      const client = await loadClient({ team, surface: 'update', kind: kindOf(context.row) });
-      await client.update(posted, await withClicks(await renderFor(context, team), context));
+      const client = await loadClient({ team, surface: 'update', kind: trafficKindOf(context.row) });
+      await client.update(posted, await withClickProgress(await renderFor(context, team), context));
     },
 
     async retract({ row }) {
@@ -98,8 +105,11 @@ export function createSlackSurface({
   };
 }
 
-/** The prefix of the record's ID tells an approval request from an offer. */
-const kindOf = ({ record, kind, topic = '' }: Notification): string =>
+/**
+ * Names the kind of message for `failures/slack-refusals.ts`. The prefix of the record's ID tells an approval request
+ * from an offer.
+ */
+const trafficKindOf = ({ record, kind, topic = '' }: Notification): string =>
   `${record.split('-')[0]} ${kind} ${topic}`.trim();
 
 export function createLinkTo(deps: {
@@ -146,13 +156,14 @@ async function join(client: MessageClient, channel: string, notInChannel: Perman
   }
 }
 
-const notAddressed = ({ row, people }: DeliveryContext): TransientError => {
+/** The row doesn't know its thread or its reader's Slack user yet, so the post is retried. */
+const missingAddressError = ({ row, people }: DeliveryContext): TransientError => {
   if (row.kind === 'channel-outcome') {
     return new TransientError('channel-not-asked-yet', { retryAfterMs: THREAD_WAIT_MS });
   }
   const { recipient } = row;
-  const reach = recipient === undefined || isExternal(recipient) ? undefined : people.get(recipient)?.slack;
-  const wait = reach?.type === 'unresolved' ? { retryAfterMs: reach.retryAfterMs } : {};
+  const slackLookup = recipient === undefined || isExternal(recipient) ? undefined : people.get(recipient)?.slack;
+  const wait = slackLookup?.type === 'unresolved' ? { retryAfterMs: slackLookup.retryAfterMs } : {};
   return new TransientError('person-not-resolved', wait);
 };
 
@@ -179,12 +190,14 @@ export function createEmailSurface({
     await sendThroughJira(recipient, await snapshot.texts.email(context), snapshot.subject.id);
   };
 
+  /** External approvers and outsiders can't open the subject, so only the email service reaches them. */
   async function sendToExternal(context: DeliveryContext, recipient: PersonId): Promise<void> {
     if (context.row.hidden) throw new PermanentError('reader-without-access');
     if (!(await mail.isConfigured())) throw new PermanentError('no-mail-api');
-    await send(context, recipient);
+    await sendThroughService(context, recipient);
   }
 
+  /** For a record without a single subject, such as a bundle. Jira can send the email if its text names a work item. */
   async function sendWithoutSubject(context: DeliveryContext, recipient: AccountId): Promise<void> {
     const { workItem, ...email } = await context.snapshot.texts.email(context);
     if (workItem !== undefined) return sendThroughJira(recipient, email, workItem);
@@ -201,10 +214,10 @@ export function createEmailSurface({
         record: row.record,
       });
     }
-    await send(context, recipient);
+    await sendThroughService(context, recipient);
   }
 
-  async function send(context: DeliveryContext, to: PersonId): Promise<void> {
+  async function sendThroughService(context: DeliveryContext, to: PersonId): Promise<void> {
     const { snapshot, row } = context;
     await sendEmail(to, await snapshot.texts.email(context), { key: row.key });
   }
@@ -220,19 +233,22 @@ export const writeProperty = async (
   { subject, texts }: Snapshot,
 ): Promise<void> => writeProperties(subjects, required(subject), required(texts.properties));
 
+/** Fails the row if its record may not act on the subject now, for example after it left the definition's space. */
 export async function throwIfRestricted({ snapshot, row }: Pick<DeliveryContext, 'snapshot' | 'row'>): Promise<void> {
   const restriction = await snapshot.findRestriction?.(row);
   if (restriction !== undefined) throw new PermanentError(restriction);
 }
+
+const VISIBLE_TO_CUSTOMERS = true;
 
 /** Writes comments, properties and effects on the work item or page itself. */
 export const createSubjectSurface = (
   subjects: Pick<Subjects, 'comment' | 'putProperty' | 'apply'>,
 ): Pick<Surfaces, 'comment' | 'property' | 'effect'> => ({
   async comment({ snapshot: { subject, texts }, ...rendering }) {
-    const inPublic = await texts.publicComment?.(rendering);
+    const publicComment = await texts.publicComment?.(rendering);
     const options = { ...markerOf(rendering.row), record: rendering.row.record };
-    if (inPublic) await subjects.comment(required(subject), inPublic, options, true);
+    if (publicComment) await subjects.comment(required(subject), publicComment, options, VISIBLE_TO_CUSTOMERS);
     else await subjects.comment(required(subject), required(texts.comment)(rendering), options);
   },
   property: ({ snapshot }) => writeProperty(subjects, snapshot),

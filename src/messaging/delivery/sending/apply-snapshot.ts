@@ -1,0 +1,36 @@
+import type { Notification } from '../../core/model';
+import { needsRedraw } from '../../core/next-action';
+import { clicksOn, type Snapshot } from '../../core/notifier';
+import { belongsInInbox, suppressIfObsolete } from '../../core/obsolete';
+import { reopenDeadRequest, withWantedSequence } from '../../core/progress';
+import { withUpdateCause } from '../../core/trace';
+
+/**
+ * Notes on a notification's row what its record now calls for: an update of the message, a place in the reader's inbox,
+ * or no message at all. Returns the same row if nothing changes.
+ *
+ * `row.shown` is the sequence number of the state that the reader sees, and `row.wanted` of the one they should see.
+ */
+export function applySnapshot(stored: Notification, snapshot: Snapshot): Notification {
+  const row = withRedrawAfterClicks(stored, snapshot);
+  const { sequence } = snapshot;
+  const needsUpdate = sequence > row.wanted && !hasSameContent(row, snapshot);
+  let next = needsUpdate ? withWantedSequence(withUpdateCause(row, snapshot), sequence) : row;
+
+  // `asks` means that the reader can still respond. A snapshot that is older than the row must not change it.
+  const asks = sequence >= row.wanted ? belongsInInbox(row, snapshot) : row.asks;
+  if (asks && !row.asks) next = reopenDeadRequest(next);
+  if (asks !== row.asks) next = { ...next, asks };
+  return suppressIfObsolete(next, snapshot);
+}
+
+/** A message that says "Saving your decision…" needs a redraw once no click on it is waiting any more. */
+const withRedrawAfterClicks = (row: Notification, snapshot: Snapshot): Notification =>
+  row.redraw === 'after-click' && clicksOn(snapshot, row).length === 0 ? { ...row, redraw: 'owed' } : row;
+
+/** `row.digest` is the hash of what the message shows. It can be trusted only while no update is running or due. */
+function hasSameContent(row: Notification, { contentHash }: Snapshot): boolean {
+  if (row.digest === undefined) return false;
+  const isAtRest = row.claim === undefined && row.shown >= row.wanted && !needsRedraw(row);
+  return isAtRest && row.digest === contentHash?.(row);
+}

@@ -1,0 +1,140 @@
+import type { RetryDecision } from '../../../base/ledger/judge';
+import type { Clock, Log } from '../../../base/ports';
+import type { Instant } from '../../../base/shared/brand';
+import { describeError, UnknownOutcomeError } from '../../../base/shared/errors';
+import { UnansweredMailError, waitReasonOf } from '../../../clients/mail/mail-api';
+import { MaybePostedError } from '../../../clients/slack/errors';
+import type { SubjectAccess } from '../../../site/subjects/access/access';
+import { IN_SHADOW } from '../../core/delivery';
+import { explanationOf } from '../../core/explanation';
+import type { Notification, Reason, SlackMessage } from '../../core/model';
+import { isTooLateToRepeat } from '../../core/next-action';
+import { clicksOn, type Snapshot } from '../../core/notifier';
+import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
+import { checkReadersAccess, isAccessFresh } from '../hiding/hide-subject';
+import { attempt } from './attempt';
+import type { DeliveryContext, Surfaces } from './surfaces';
+
+export type SendOnceDeps = {
+  clock: Clock;
+  log: Log;
+  surfaces: Surfaces;
+  access: SubjectAccess;
+  /** Notifies the people of a step whose channel cannot be used. */
+  sendDirectly: (context: DeliveryContext) => Promise<void>;
+};
+
+/** `storedAccess` says whether the message hides its subject (`hidden`), or its reader is an outsider (`outside`). */
+export type SendResult =
+  | { readonly type: 'dropped'; readonly reason: Reason }
+  | { readonly type: 'arrived'; readonly slack: SlackMessage | undefined; readonly storedAccess: StoredAccess }
+  | {
+      readonly type: 'failed';
+      readonly verdict: RetryDecision;
+      readonly at: Instant;
+      readonly storedAccess: StoredAccess;
+      readonly waitsFor: string | undefined;
+      readonly explanation: string | undefined;
+      /** The email was never confirmed, and may have arrived. */
+      readonly unanswered: true | undefined;
+      readonly isRateLimited: boolean;
+      /** Slack answered with an HTTP 5xx, and may have posted the message anyway. */
+      readonly mayHaveCopy: true | undefined;
+    };
+
+/**
+ * Makes one attempt at the operation that a notification's row is claimed for (`row.claim.doing`), after checking that
+ * its readers may see the subject. A failure is returned, not thrown. `deliver-row.ts` stores the result.
+ */
+export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext): Promise<SendResult> {
+  const { clock, log } = deps;
+  const { row, snapshot } = context;
+  const doing = row.claim?.doing;
+  const isNewMessage = doing === 'post' || doing === 'email';
+  const earlierAccess = toStoredAccess(row.outside ? 'outside' : accessIn(row));
+  // The result of the access check is stored even after a failure, because the message may have arrived.
+  let storedAccess = earlierAccess;
+
+  const result = await attempt(clock, row, async (): Promise<SendResult> => {
+    if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
+    if (!addsOnlyClickProgress(row, snapshot)) storedAccess = await checkAccess(deps, context);
+
+    // The engine may drop a message, such as one to a deactivated account, unless its reader can open the subject.
+    const mayBeDropped = isNewMessage && (storedAccess.hidden || snapshot.subject === undefined);
+    const reason = mayBeDropped ? await snapshot.findReasonToDrop?.(row) : undefined;
+    if (reason) return { type: 'dropped', reason };
+
+    const slack = await runOperation(deps, { ...context, row: { ...row, ...storedAccess } });
+    return { type: 'arrived', slack, storedAccess };
+  });
+  if (result.ok) return result.value;
+
+  const { error, verdict, at, isRateLimited } = result.error;
+  log.warn('delivery-failed', {
+    notification: row.key,
+    ...snapshot.logFields,
+    cause: row.cause?.correlation,
+    doing,
+    attempts: row.attempts,
+    verdict,
+    ...describeError(error),
+  });
+  // After a failed update, a message that hid its subject still hides it.
+  const keepsEarlierAccess = doing === 'update' && (earlierAccess.hidden || earlierAccess.outside);
+  return {
+    type: 'failed',
+    verdict,
+    at,
+    storedAccess: keepsEarlierAccess ? earlierAccess : storedAccess,
+    waitsFor: waitReasonOf(error),
+    explanation: explanationOf(error),
+    unanswered: error instanceof UnansweredMailError || undefined,
+    isRateLimited,
+    mayHaveCopy: error instanceof MaybePostedError || undefined,
+  };
+}
+
+/**
+ * An update that only adds "Saving your decision…" reveals nothing new. So it needs no access check, which would fail
+ * while Jira or Confluence is down.
+ */
+function addsOnlyClickProgress(row: Notification, snapshot: Snapshot): boolean {
+  if (row.claim?.doing !== 'update' || clicksOn(snapshot, row).length === 0) return false;
+  if (snapshot.hasUnshownContent?.(row)) return false;
+  const { digest: shownHash, shown: shownSequence } = row;
+  return shownHash === undefined ? shownSequence === snapshot.sequence : shownHash === snapshot.contentHash?.(row);
+}
+
+async function checkAccess({ clock, access }: SendOnceDeps, { row, snapshot }: DeliveryContext): Promise<StoredAccess> {
+  const checkOutsider = snapshot.outsiderCheckOf?.(row);
+  if (checkOutsider) return toStoredAccess(await checkOutsider());
+  const hasEngineJustChecked = isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
+  return toStoredAccess(hasEngineJustChecked ? 'yes' : await checkReadersAccess(access, row, snapshot));
+}
+
+/** Returns the location of a new Slack message, and undefined for any other operation. */
+async function runOperation(deps: SendOnceDeps, context: DeliveryContext): Promise<SlackMessage | undefined> {
+  const doing = context.row.claim?.doing;
+  if (doing === undefined) throw new TypeError(`notification ${context.row.key} is acted on without a claim`);
+  if (doing === 'post') return deps.surfaces.post(context);
+  if (doing === 'direct') await bypassChannel(deps, context);
+  else await deps.surfaces[doing](context);
+  return undefined;
+}
+
+/**
+ * Falls back to direct messages. For a channel in shadow mode, a dry run, everyone already gets one. Then this only
+ * records the text that the channel would have received, unless the subject is restricted or has moved.
+ */
+async function bypassChannel(
+  { access, surfaces, sendDirectly }: SendOnceDeps,
+  context: DeliveryContext,
+): Promise<void> {
+  const { progress } = context.row;
+  const isInShadow = progress.status === 'pending' && progress.fallback === IN_SHADOW;
+  if (!isInShadow) return sendDirectly(context);
+
+  const { subject, isMoved } = context.snapshot;
+  const wouldBePosted = subject === undefined || (!isMoved && (await access.isOpen(subject)));
+  if (wouldBePosted) await surfaces.draft(context);
+}
