@@ -8,6 +8,11 @@ import { awaitsReport, type Notification, type PlannedNotification } from '../..
 import type { Snapshot } from '../../core/notifier';
 import { type NotificationStore, notificationKey } from '../store';
 
+/**
+ * When a notification fails on every route, the people who can act on that get a notice. The engine says who they are.
+ * The failed row then records in `reported` that this was done.
+ */
+
 type Deps = { clock: Clock; store: Pick<Store, 'getMany' | 'setMany'>; notifications: NotificationStore };
 
 type Reports = {
@@ -16,69 +21,85 @@ type Reports = {
   markReported(): Promise<void>;
 };
 
+type Notice = PlannedNotification & { readonly recipient: AccountId };
+
+/** `mark` describes anything misleading that the failure left on the subject, such as a label that should be gone. */
+type Report = { readonly row: Notification; readonly mark: string | undefined; readonly notices: readonly Notice[] };
+
 /** A person gets notices about this many records an hour. The rest follow in one bundle. */
 const RECORDS_PER_HOUR = 3;
 const notifiedRecords = z.array(z.string());
 
-/** Plans the notices about the rows that have failed since they were last reported. */
+/**
+ * Plans the notices about the rows that have failed since they were last reported. `unconfirmed` has the keys of the
+ * requests that hid their subject, but whose readers may have access after all.
+ */
 export async function planFailureReports(
   deps: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],
   unconfirmed: ReadonlySet<string>,
 ): Promise<Reports> {
-  const { clock, notifications } = deps;
-  const failed = delivered.flatMap((row) =>
-    row !== undefined && (awaitsReport(row) || mayMatterNow(row)) ? [row] : [],
-  );
-  const judgments = await Promise.all(
-    failed.map(async (row) => {
-      const mark = await snapshot.describeWrongMark?.(row);
-      // If the reader has just been given access, no notice about access reports this failure.
-      const judged: Notification = unconfirmed.has(row.key) ? { ...row, isAccessUnknown: true } : row;
-      return { row, mark, notices: await planNotices(judged, snapshot, mark) };
-    }),
-  );
-  const reports = judgments.filter(({ row, notices }) => awaitsReport(row) || notices.length > 0);
+  const failed = delivered.filter((row) => row !== undefined).filter((row) => awaitsReport(row) || mayMatterNow(row));
+  const candidates = await Promise.all(failed.map((row) => planReport(row, snapshot, unconfirmed)));
+  const reports = candidates.filter(({ row, notices }) => awaitsReport(row) || notices.length > 0);
+
   // Several rows may share a notice.
-  const distinct = new Map(
-    reports.flatMap(({ notices }) => notices.map((each) => [notificationKey(snapshot.record, each), each])),
-  );
-  const flooded = await countTowardLimits(deps, snapshot.record, [...distinct.values()]);
+  const allNotices = reports.flatMap(({ notices }) => notices);
+  const distinctNotices = [
+    ...new Map(allNotices.map((notice) => [notificationKey(snapshot.record, notice), notice])).values(),
+  ];
+  const readersOverLimit = await countTowardLimits(deps, snapshot.record, distinctNotices);
   return {
-    notices: [...distinct.values()].filter(({ recipient }) => !flooded.includes(recipient)),
+    notices: distinctNotices.filter(({ recipient }) => !readersOverLimit.includes(recipient)),
     async markReported() {
-      for (const { row, mark, notices } of reports) {
-        const held = flooded.filter((reader) => notices.some(({ recipient }) => recipient === reader));
-        // If this write loses a race, the row stays due and the sweep marks it.
-        await notifications.replace({
-          ...row,
-          reported: {
-            at: clock.now(),
-            asks: row.asks,
-            held: held.length > 0 ? held : undefined,
-            mark,
-            concernsNoOne: (row.asks && notices.length === 0) || undefined,
-          },
-        });
-      }
+      for (const report of reports) await storeReport(deps, report, readersOverLimit);
     },
   };
 }
 
-/** The record may have come to depend on the reader, for example if a delegate has been given a seat of their own. */
+/**
+ * A failed request about which there was no one to tell is looked at again. The record may depend on its reader by now,
+ * for example if a delegate has been given a seat of their own.
+ */
 const mayMatterNow = (row: Notification): boolean => isMissedRequest(row) && row.reported?.concernsNoOne === true;
 
-type Notice = PlannedNotification & { readonly recipient: AccountId };
+async function planReport(row: Notification, snapshot: Snapshot, unconfirmed: ReadonlySet<string>): Promise<Report> {
+  const mark = await snapshot.describeWrongMark?.(row);
+  // Missing access has a notice of its own. None was sent for an unconfirmed row, so its failure is reported here.
+  const failedRow: Notification = unconfirmed.has(row.key) ? { ...row, isAccessUnknown: true } : row;
+  return { row, mark, notices: await planNotices(failedRow, snapshot, mark) };
+}
 
 /** A notice about a failure causes no further notice. If it fails too, the contacts' daily summary reports it. */
 async function planNotices(row: Notification, snapshot: Snapshot, mark?: string): Promise<readonly Notice[]> {
-  if (!isMissed(row) || row.failure !== undefined) return [];
-  return ((await snapshot.planFailureNotices?.(row, mark)) ?? []).flatMap(({ recipient, ...notice }) =>
-    recipient === undefined || recipient === row.recipient || isExternal(recipient) || isFormer(recipient)
-      ? []
-      : [{ ...notice, recipient, failure: { ...detailsOf(row), mark } }],
-  );
+  const isFailureNotice = row.failure !== undefined;
+  if (!isMissed(row) || isFailureNotice) return [];
+  const planned = (await snapshot.planFailureNotices?.(row, mark)) ?? [];
+  return planned.flatMap(({ recipient, ...notice }) => {
+    const hasAccount = recipient !== undefined && !isExternal(recipient) && !isFormer(recipient);
+    if (!hasAccount || recipient === row.recipient) return [];
+    return [{ ...notice, recipient, failure: { ...detailsOf(row), mark } }];
+  });
+}
+
+/** If this write loses a race, the row stays due and the sweep marks it. */
+async function storeReport(
+  { clock, notifications }: Deps,
+  { row, mark, notices }: Report,
+  readersOverLimit: readonly AccountId[],
+): Promise<void> {
+  const heldForBundle = readersOverLimit.filter((reader) => notices.some(({ recipient }) => recipient === reader));
+  await notifications.replace({
+    ...row,
+    reported: {
+      at: clock.now(),
+      asks: row.asks,
+      held: heldForBundle.length > 0 ? heldForBundle : undefined,
+      mark,
+      concernsNoOne: (row.asks && notices.length === 0) || undefined,
+    },
+  });
 }
 
 /**
@@ -92,20 +113,23 @@ async function countTowardLimits(
 ): Promise<readonly AccountId[]> {
   if (notices.length === 0) return [];
   const hour = Math.floor(clock.now() / HOUR_MS);
-  const keyOf = (reader: AccountId): string => `failure-notices:${hour}:${keyPart(reader)}`;
+  const counterKeyOf = (reader: AccountId): string => `failure-notices:${hour}:${keyPart(reader)}`;
   const readers = [...new Set(notices.map(({ recipient }) => recipient))];
   const values = await store.getMany([
     ...notifications.refsTo(record, notices),
-    ...readers.map((each) => ({ key: keyOf(each) })),
+    ...readers.map((reader) => ({ key: counterKeyOf(reader) })),
   ]);
-  const recordsOf = (reader: AccountId): readonly string[] =>
-    notifiedRecords.safeParse(values.get(keyOf(reader))).data ?? [];
-  const hasNews = (reader: AccountId): boolean =>
-    notices.some((each) => each.recipient === reader && !values.has(notificationKey(record, each)));
+  const recordsThisHour = (reader: AccountId): readonly string[] =>
+    notifiedRecords.safeParse(values.get(counterKeyOf(reader))).data ?? [];
+  const hasNewNotice = (reader: AccountId): boolean =>
+    notices.some((notice) => notice.recipient === reader && !values.has(notificationKey(record, notice)));
 
-  const uncounted = readers.filter((each) => hasNews(each) && !recordsOf(each).includes(record));
-  const counted = uncounted.filter((each) => recordsOf(each).length < RECORDS_PER_HOUR);
-  const entries = counted.map((each) => ({ key: keyOf(each), value: [...recordsOf(each), record] }));
+  const uncounted = readers.filter((reader) => hasNewNotice(reader) && !recordsThisHour(reader).includes(record));
+  const withinLimit = uncounted.filter((reader) => recordsThisHour(reader).length < RECORDS_PER_HOUR);
+  const entries = withinLimit.map((reader) => ({
+    key: counterKeyOf(reader),
+    value: [...recordsThisHour(reader), record],
+  }));
   if (entries.length > 0) await store.setMany(entries, HOUR_MS / 1_000);
-  return uncounted.filter((each) => !counted.includes(each));
+  return uncounted.filter((reader) => !withinLimit.includes(reader));
 }

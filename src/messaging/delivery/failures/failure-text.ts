@@ -6,8 +6,10 @@ import { createReasonText } from './words';
 const reasonText = createReasonText(remedyFor);
 
 /** Explains a failure without the service's own message, so it reveals nothing about the subject. */
-export const causeText = ({ fallback, reason }: FailureDetails): string =>
-  [...new Set([fallback ?? reason, reason])].map(asDirect).map(reasonText).join(' ');
+export function causeText({ fallback: firstRouteReason, reason }: FailureDetails): string {
+  const distinctReasons = new Set([firstRouteReason ?? reason, reason]);
+  return [...distinctReasons].map(asDirect).map(reasonText).join(' ');
+}
 
 /** The lines that explain a failure in its notice. A reader who can't open the subject doesn't get `quotes`. */
 export function failureLines(failure: FailureDetails | undefined): { notes: string[][]; quotes: string[][] } {

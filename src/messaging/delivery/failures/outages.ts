@@ -17,6 +17,13 @@ import {
   sharedRefusal,
 } from './slack-refusals';
 
+/**
+ * Tracks the health of a service in one stored document, which holds three kinds of trouble:
+ * - An outage: the service doesn't answer, or refuses its key. Any success ends it.
+ * - A stall: a Slack workspace keeps asking Baton to wait. It counts as an outage once a message gives up waiting.
+ * - A shared refusal: Slack rejects messages for a cause that will hit others too. See `slack-refusals.ts`.
+ */
+
 export const SERVICES = ['slack', 'mail'] as const;
 export type Service = (typeof SERVICES)[number];
 
@@ -25,6 +32,7 @@ const stall = z.object({ since: z.number(), until: z.number(), outageSince: z.op
 const schema = z.object({
   v: z.literal(1),
   outage: z.optional(outage),
+  /** When the admins were last alerted. */
   toldAt: z.optional(z.number()),
   /** By Slack workspace. Only an accepted post ends a stall, because Slack limits each method separately. */
   stalls: z.optional(z.record(z.string(), stall)),
@@ -91,12 +99,13 @@ export function createOutages(
 ): Outages {
   const document = defineDocument({ entity: 'lease', key: `outage:${service}`, schema, initial: { v: 1 } });
   const { ref } = document;
-  let known: ReadonlyMap<string, unknown> | undefined;
+  let cachedRead: ReadonlyMap<string, unknown> | undefined;
+  /** The latest stalls that were read or recorded. They outlive `cachedRead`, so `stalledSince` needs no read. */
   let stalls: State['stalls'];
 
   async function load(): Promise<StoredOutages> {
-    known ??= new Map([[ref.key, await store.getEntity(ref.entity, ref.key)]]);
-    const stored = document.from(known);
+    cachedRead ??= new Map([[ref.key, await store.getEntity(ref.entity, ref.key)]]);
+    const stored = document.from(cachedRead);
     stalls = stored.data.stalls;
     return stored;
   }
@@ -105,17 +114,17 @@ export function createOutages(
     try {
       return await document.save(store, { version, data: { ...data, ...changes } });
     } finally {
-      known = undefined;
+      cachedRead = undefined;
     }
   }
 
   /** If the write fails or loses a race, the next call records the state instead. */
-  async function record(next: (before: State) => State): Promise<void> {
+  async function tryToRecord(next: (before: State) => State): Promise<void> {
     try {
-      const present = await load();
-      const after = next(present.data);
+      const stored = await load();
+      const after = next(stored.data);
       stalls = after.stalls;
-      if (after.outage !== present.data.outage || after.stalls !== present.data.stalls) await write(present, after);
+      if (after.outage !== stored.data.outage || after.stalls !== stored.data.stalls) await write(stored, after);
     } catch (error) {
       logNotNoted(error);
     }
@@ -123,13 +132,17 @@ export function createOutages(
 
   const logNotNoted = (error: unknown): void => log.warn('outage-not-noted', { service, ...describeError(error) });
 
-  /** Unlike `record`, this retries after a lost race, because no second message of the kind may follow. */
+  /**
+   * Unlike `tryToRecord`, this retries after a lost race: there may be no later message of this kind to make up for it.
+   */
   async function changeRefusals(change: RefusalChange): Promise<void> {
     await retryOnConflict(ref.key, async () => {
-      const present = await load();
-      const before = present.data.refusals ?? [];
+      const stored = await load();
+      const before = stored.data.refusals ?? [];
       const refusals = change(before);
-      return refusals === before || (await write(present, { refusals })) || undefined;
+      if (refusals === before) return true;
+      const isWritten = await write(stored, { refusals });
+      return isWritten ? true : undefined;
     });
   }
 
@@ -151,7 +164,7 @@ export function createOutages(
     const reason = outageReasonOf(error);
     const waitMs = postingTo === undefined ? undefined : waitAskedBy(error);
     if (reason === undefined && waitMs === undefined) return;
-    await record((before) => {
+    await tryToRecord((before) => {
       const after = reason === undefined ? before : { ...before, outage: addFailure(before.outage, reason) };
       if (waitMs === undefined) return after;
       return withStall(after, postingTo, (stall) => stallAfterRefusal(stall, clock.now(), waitMs));
@@ -159,42 +172,45 @@ export function createOutages(
   }
 
   const ongoingStalls = (team: SlackTeamId | undefined): readonly (readonly [string, Stall])[] =>
-    Object.entries(stalls ?? {}).filter(([id, stall]) => (team ?? id) === id && isOngoing(stall, clock.now()));
+    Object.entries(stalls ?? {}).filter(
+      ([id, stall]) => (team === undefined || id === team) && isOngoing(stall, clock.now()),
+    );
+
+  /** Such an outage dates from when the message that gave up began to wait in the stall. */
+  function withStallsAsOutages(before: State, team: SlackTeamId | undefined, messageCreatedAt: Instant): State {
+    let state = before;
+    for (const [id, stall] of ongoingStalls(team)) {
+      if (stall.outageSince !== undefined) continue;
+      state = withStall(state, id, () => ({ ...stall, outageSince: Math.max(stall.since, messageCreatedAt) }));
+    }
+    return state;
+  }
 
   return {
     ref,
     noteFailure,
     learn(values) {
-      known = values;
+      cachedRead = values;
       stalls = document.from(values).data.stalls;
     },
     async reload() {
-      known = undefined;
+      cachedRead = undefined;
       await load();
     },
     stalledSince(team) {
       const starts = ongoingStalls(team).map(([, { since }]) => since);
       return starts.length === 0 ? undefined : Math.max(...starts);
     },
-    noteGivenUp: (team, createdAt) =>
-      record((before) =>
-        ongoingStalls(team).reduce(
-          (state, [id, stall]) =>
-            stall.outageSince === undefined
-              ? withStall(state, id, () => ({ ...stall, outageSince: Math.max(stall.since, createdAt) }))
-              : state,
-          before,
-        ),
-      ),
+    noteGivenUp: (team, createdAt) => tryToRecord((before) => withStallsAsOutages(before, team, createdAt)),
     async loadStallOutage(teams) {
       const { data } = await load();
-      const since = teams.map((team) => data.stalls?.[team]?.outageSince).find((each) => each !== undefined);
+      const since = teams.map((team) => data.stalls?.[team]?.outageSince).find((start) => start !== undefined);
       return since === undefined ? undefined : { since, lastAt: clock.now(), reason: STALLED };
     },
     async watch(call, postingTo) {
       try {
         const result = await call();
-        await record((before) =>
+        await tryToRecord((before) =>
           withStall({ ...before, outage: undefined }, postingTo, (stall) => stallAfterPost(stall, clock.now())),
         );
         return result;
@@ -219,8 +235,10 @@ export function createOutages(
     loadRefusals: async () => (await load()).data.refusals ?? [],
     loadCurrent: async () => (await load()).data.outage,
     async claimAlert() {
-      const present = await load();
-      return clock.now() - (present.data.toldAt ?? 0) >= DAY_MS && write(present, { toldAt: clock.now() });
+      const stored = await load();
+      const sinceLastAlertMs = clock.now() - (stored.data.toldAt ?? 0);
+      if (sinceLastAlertMs < DAY_MS) return false;
+      return write(stored, { toldAt: clock.now() });
     },
   };
 }
@@ -238,6 +256,7 @@ function withStall(
   return { ...state, stalls: after === undefined ? others : { ...others, [team]: after } };
 }
 
+/** The wait that Slack itself asked for. A `PacedError` comes from Baton's own pacing, and doesn't count. */
 const waitAskedBy = (error: unknown): number | undefined =>
   error instanceof TransientError && !(error instanceof PacedError) ? error.retryAfterMs : undefined;
 

@@ -4,6 +4,11 @@ import { PermanentError } from '../../../base/shared/errors';
 import { hasSharedCause, isAboutSetup } from '../../../clients/slack/errors';
 import { explanationOf, isSlackCode } from '../../core/explanation';
 
+/**
+ * A refusal is shared if its cause is likely to hit other messages too, such as a missing scope. It is remembered for
+ * each workspace and error code, until Slack has accepted every kind of message that it refused.
+ */
+
 export const sharedRefusal = z.object({
   team: z.string(),
   code: z.string(),
@@ -11,6 +16,7 @@ export const sharedRefusal = z.object({
   /** The kinds of message that Slack refused with this code, and hasn't accepted since. */
   kinds: z.array(z.string()),
   explanation: z.optional(z.string()),
+  /** When the admins were alerted. */
   toldAt: z.optional(z.number()),
 });
 
@@ -35,26 +41,31 @@ const kindOf = ({ surface, kind }: SlackTraffic): string => (kind === undefined 
 
 /** Returns the same list if the refusal is known, so that a burst causes one write. */
 export function afterRefusal(
-  all: SharedRefusal[],
-  sent: SlackTraffic,
+  refusals: SharedRefusal[],
+  traffic: SlackTraffic,
   error: PermanentError,
   at: Instant,
 ): SharedRefusal[] {
-  const id = { team: sent.team, code: error.code };
-  // Any message on the same surface proves that the setup was repaired.
-  const kind = isAboutSetup(error.code) ? sent.surface : kindOf(sent);
-  const known = all.find((each) => isSameRefusal(each, id));
-  if (known === undefined) return [...all, { ...id, since: at, kinds: [kind], explanation: explanationOf(error) }];
-  if (known.kinds.includes(kind)) return all;
-  return all.map((each) => (each === known ? { ...known, kinds: [...known.kinds, kind] } : each));
+  const id = { team: traffic.team, code: error.code };
+  // A fault in the app's setup is noted for the whole surface, so that any accepted message there clears it.
+  const kind = isAboutSetup(error.code) ? traffic.surface : kindOf(traffic);
+  const existing = refusals.find((refusal) => isSameRefusal(refusal, id));
+  if (existing === undefined)
+    return [...refusals, { ...id, since: at, kinds: [kind], explanation: explanationOf(error) }];
+  if (existing.kinds.includes(kind)) return refusals;
+  return refusals.map((refusal) =>
+    refusal === existing ? { ...existing, kinds: [...existing.kinds, kind] } : refusal,
+  );
 }
 
 /** Returns the same list if nothing of this kind was refused. */
-export function afterAcceptance(all: SharedRefusal[], sent: SlackTraffic): SharedRefusal[] {
-  const isAccepted = (kind: string): boolean => kind === sent.surface || kind === kindOf(sent);
-  const isAffected = ({ team, kinds }: SharedRefusal): boolean => team === sent.team && kinds.some(isAccepted);
-  if (!all.some(isAffected)) return all;
-  return all
-    .map((each) => (isAffected(each) ? { ...each, kinds: each.kinds.filter((kind) => !isAccepted(kind)) } : each))
+export function afterAcceptance(refusals: SharedRefusal[], traffic: SlackTraffic): SharedRefusal[] {
+  const isAccepted = (kind: string): boolean => kind === traffic.surface || kind === kindOf(traffic);
+  const isAffected = ({ team, kinds }: SharedRefusal): boolean => team === traffic.team && kinds.some(isAccepted);
+  if (!refusals.some(isAffected)) return refusals;
+  return refusals
+    .map((refusal) =>
+      isAffected(refusal) ? { ...refusal, kinds: refusal.kinds.filter((kind) => !isAccepted(kind)) } : refusal,
+    )
     .filter(({ kinds }) => kinds.length > 0);
 }
