@@ -1,6 +1,7 @@
 import type { Store } from '../../../base/ports';
-import { isExternal } from '../../../base/shared/brand';
+import { type AccountId, isExternal } from '../../../base/shared/brand';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
+import type { Subject } from '../../../site/subjects/core/model';
 import type { Notification, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { isDueAgain } from '../../core/obsolete';
@@ -10,6 +11,9 @@ import { type NotificationStore, notificationKey } from '../store';
 import { noteHiddenRequests } from './hidden-requests';
 
 type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; notifications: NotificationStore; access: SubjectAccess };
+
+/** An open request that hides its subject, and the notice that reports its reader's missing access. */
+type HiddenRequest = { readonly row: Notification; readonly reader: AccountId; readonly notice: PlannedNotification };
 
 /**
  * Records which requests went to readers who cannot open the subject, and returns the missing-access notices that still
@@ -21,44 +25,49 @@ export async function prepareAccessNotices(
   delivered: readonly (Notification | undefined)[],
 ): Promise<{ readonly notices: readonly PlannedNotification[]; readonly unconfirmed: ReadonlySet<string> }> {
   const unconfirmed = new Set<string>();
-  const wanted = delivered.flatMap((row) => {
-    if (!row?.hidden || !row.asks || row.recipient === undefined || isExternal(row.recipient)) return [];
+  const requests = hiddenRequestsIn(delivered, snapshot);
+  const { subject, record } = snapshot;
+  if (requests.length === 0 || subject === undefined) return { notices: [], unconfirmed };
+  await noteHiddenRequests(
+    store,
+    requests.map(({ row }) => row),
+  );
+
+  const notices = requests.map(({ notice }) => notice);
+  const findStored = notifications.existing(record, await store.getMany(notifications.refsTo(record, notices)));
+  const noticesToSend = new Map<string, PlannedNotification>();
+  for (const { row, reader, notice } of requests) {
+    const key = notificationKey(record, notice);
+    const stored = findStored(notice);
+    if (noticesToSend.has(key)) continue;
+
+    const decision = await prepareNotice({ notifications, access }, snapshot, { subject, reader, stored });
+    if (decision === 'send') noticesToSend.set(key, notice);
+    if (decision === 'unconfirmed') unconfirmed.add(row.key);
+  }
+  return { notices: [...noticesToSend.values()], unconfirmed };
+}
+
+/** Decides whether a notice has to be delivered. If its `stored` row was suppressed and is needed again, revives it. */
+async function prepareNotice(
+  { notifications, access }: Omit<Deps, 'store'>,
+  snapshot: Snapshot,
+  { subject, reader, stored }: { subject: Subject; reader: AccountId; stored: Notification | undefined },
+): Promise<'send' | 'skip' | 'unconfirmed'> {
+  const isAlreadyHandled = stored !== undefined && !isDueAgain(stored, snapshot);
+  // An earlier run may have crashed after sending the notice and before sending its email copy.
+  if (isAlreadyHandled) return needsCopy(stored) ? 'send' : 'skip';
+  // The subject is also hidden when the product gives no answer, so check that the reader really has no access.
+  if ((await access.fetchAccess(subject, reader)) !== 'no') return 'unconfirmed';
+  if (stored !== undefined) await notifications.replace(revive(stored));
+  return 'send';
+}
+
+function hiddenRequestsIn(rows: readonly (Notification | undefined)[], snapshot: Snapshot): readonly HiddenRequest[] {
+  return rows.flatMap((row) => {
+    if (!row?.hidden || !row.asks) return [];
+    if (row.recipient === undefined || isExternal(row.recipient)) return [];
     const notice = snapshot.accessNoticeFor?.(row);
     return notice === undefined ? [] : [{ row, reader: row.recipient, notice }];
   });
-  const { subject } = snapshot;
-  if (wanted.length === 0 || subject === undefined) return { notices: [], unconfirmed };
-  await noteHiddenRequests(
-    store,
-    wanted.map(({ row }) => row),
-  );
-
-  const written = await store.getMany(
-    notifications.refsTo(
-      snapshot.record,
-      wanted.map(({ notice }) => notice),
-    ),
-  );
-  const needsDelivery = async (
-    stored: Notification | undefined,
-    { row, reader }: (typeof wanted)[number],
-  ): Promise<boolean> => {
-    // An earlier run may have crashed after sending the notice and before sending its email copy.
-    if (stored !== undefined && !isDueAgain(stored, snapshot)) return needsCopy(stored);
-    // The subject is also hidden when the product gives no answer, so check that the reader really has no access.
-    if ((await access.fetchAccess(subject, reader)) !== 'no') {
-      unconfirmed.add(row.key);
-      return false;
-    }
-    if (stored !== undefined) await notifications.replace(revive(stored));
-    return true;
-  };
-  const missing = new Map<string, PlannedNotification>();
-  for (const each of wanted) {
-    const { notice } = each;
-    const key = notificationKey(snapshot.record, notice);
-    const stored = written.has(key) ? notifications.parse(key, written.get(key)) : undefined;
-    if (!missing.has(key) && (await needsDelivery(stored, each))) missing.set(key, notice);
-  }
-  return { notices: [...missing.values()], unconfirmed };
 }

@@ -23,22 +23,27 @@ export async function checkReadersAccess(
 ): Promise<Access> {
   if (subject === undefined) return 'yes';
   const { kind, claim, recipient } = row;
-  const isNew = claim?.doing === 'post' || claim?.doing === 'email';
-  if (!isNew && row.hidden === undefined && !row.outside && !isAccessInDoubt?.(row)) return 'yes';
+  const isNewMessage = claim?.doing === 'post' || claim?.doing === 'email';
+  const hadAccess = row.hidden === undefined && !row.outside;
+  if (!isNewMessage && hadAccess && !isAccessInDoubt?.(row)) return 'yes';
+
   if (kind === 'channel-request' || kind === 'channel-outcome') {
+    // A channel sees only an unrestricted subject that is still in the space for which the channel was chosen.
     const isOpen = !isMoved && (await access.isOpen(subject)) && (await findRestriction?.(row)) === undefined;
-    return accessOfChannel(isOpen, isNew && kind === 'channel-request');
+    return accessOfChannel(isOpen, isNewMessage && kind === 'channel-request');
   }
+  // A row without a recipient is written on the subject itself, such as a comment.
   if (recipient === undefined) return 'yes';
+
   const restriction = isExternal(recipient) ? await findRestriction?.(row) : undefined;
-  return restriction
-    ? accessWhenRestricted(restriction, isNew)
-    : fetchReaderAccess(access, subject, recipient, principalsOf?.(row));
+  if (restriction) return accessWhenRestricted(restriction, isNewMessage);
+  // A reader who acts for others, their principals, sees the subject only if one of those may see it too.
+  return fetchReaderAccess(access, subject, recipient, principalsOf?.(row));
 }
 
 /** A new message fails, so that the requester is notified. An existing message hides its subject instead. */
-function accessWhenRestricted(restriction: Reason, isNew: boolean): Access {
-  if (isNew) throw new PermanentError(restriction);
+function accessWhenRestricted(restriction: Reason, isNewMessage: boolean): Access {
+  if (isNewMessage) throw new PermanentError(restriction);
   return 'unknown';
 }
 
