@@ -8,6 +8,11 @@ import { TOLD_IN_CHANNEL } from '../../core/channel';
 import { type Kind, NOT_ASKED, type Notification, type Reason } from '../../core/model';
 import { NOT_SEEN, startsWithEmail } from '../../core/next-action';
 
+/**
+ * The rows of notifications are deleted after a while, but the audit log must still show who was notified, and how. So
+ * each message is summarized in an audit entry, its evidence.
+ */
+
 const MESSAGE_KINDS = ['request', 'channel-request', 'channel-outcome', 'reminder', 'notice'] as const satisfies Kind[];
 
 /** Whether and how one message was sent. Contains no subject content or Slack user. */
@@ -43,13 +48,14 @@ export const evidencePrefix = (record: string): string => `told-${record}:`;
  */
 export function toEvidenceEntry(row: Notification): AuditEntry | undefined {
   const { record, step, round, topic, recipient, createdAt } = row;
-  const kind = MESSAGE_KINDS.find((each) => each === row.kind);
+  const kind = MESSAGE_KINDS.find((messageKind) => messageKind === row.kind);
   if (kind === undefined) return undefined;
   const ways = deliveryMethodsOf(row);
   const reasons = reasonsOf(row);
   const event: Evidence = {
     type: resultOf(row, ways, reasons),
     of: record,
+    // A row that says why a person wasn't asked appears as a request that wasn't sent.
     ...(topic === NOT_ASKED ? { kind: 'request' } : { kind, topic }),
     step,
     round,
@@ -83,29 +89,35 @@ export function toEvidenceWrite(row: Notification): EntityWrite | undefined {
 function deliveryMethodsOf(row: Notification): DeliveryMethod[] {
   const { progress, recipient } = row;
   if (progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL) return ['channel'];
-  const inSlack: DeliveryMethod[] = wasInSlack(row) ? [recipient === undefined ? 'channel' : 'direct'] : [];
-  return wasEmailed(row) ? [...inSlack, row.sent?.isMention ? 'mention' : 'email'] : inSlack;
+  const methods: DeliveryMethod[] = [];
+  if (wasInSlack(row)) methods.push(recipient === undefined ? 'channel' : 'direct');
+  if (wasEmailed(row)) methods.push(row.sent?.isMention ? 'mention' : 'email');
+  return methods;
 }
+
+/** Whether Slack confirmed a post: the row's own message, its list, or a message that can't be updated any more. */
+const hasConfirmedPost = ({ slack, list, lost }: Notification): boolean =>
+  (slack?.posted ?? list?.posted ?? lost) !== undefined;
 
 const isSent = ({ progress }: Notification): boolean => progress.status === 'sent' || progress.status === 'updated';
 
 /** A message sent to the wrong Slack user never reached its recipient. */
 const wasInSlack = (row: Notification): boolean =>
-  !row.misdelivered &&
-  ((row.slack?.posted ?? row.list?.posted ?? row.lost) !== undefined || (isSent(row) && !startsWithEmail(row)));
+  !row.misdelivered && (hasConfirmedPost(row) || (isSent(row) && !startsWithEmail(row)));
 
 const wasEmailed = (row: Notification): boolean =>
   row.recipient !== undefined && (row.progress.status === 'fallen-back' || (isSent(row) && startsWithEmail(row)));
 
-function reasonsOf({ progress, directly, mailRefused, slack, list, lost }: Notification): Reason[] {
+function reasonsOf(row: Notification): Reason[] {
+  const { progress, directly: whyNotInChannel, mailRefused: whyNotByEmail } = row;
+  const reasons = [whyNotInChannel, whyNotByEmail];
   // Once a message is in Slack, a failure concerns only its updates.
-  const isAboutUpdate = progress.status !== 'fallen-back' && (slack?.posted ?? list?.posted ?? lost) !== undefined;
-  const own = [
-    'fallback' in progress ? progress.fallback : undefined,
-    'reason' in progress ? progress.reason : undefined,
-  ];
-  const all = [directly, mailRefused, ...(isAboutUpdate ? [] : own)];
-  return [...new Set(all.flatMap((each) => (each === undefined || each === TOLD_IN_CHANNEL ? [] : [each])))];
+  const isAboutUpdate = progress.status !== 'fallen-back' && hasConfirmedPost(row);
+  if (!isAboutUpdate) {
+    if ('fallback' in progress) reasons.push(progress.fallback);
+    if ('reason' in progress) reasons.push(progress.reason);
+  }
+  return [...new Set(reasons)].filter((reason) => reason !== undefined).filter((reason) => reason !== TOLD_IN_CHANNEL);
 }
 
 function resultOf(
@@ -115,9 +127,9 @@ function resultOf(
 ): Evidence['type'] {
   if (ways.length > 0) return 'message.sent';
   if (progress.status === 'pending' || misdelivered) return 'message.pending';
-  if (unanswered || reasons.includes(NOT_SEEN) || reasons.includes('settled-while-sending'))
-    return 'message.unconfirmed';
-  // A channel request also falls back when a rule keeps it out of the channel.
+  const mayHaveArrived = unanswered || reasons.includes(NOT_SEEN) || reasons.includes('settled-while-sending');
+  if (mayHaveArrived) return 'message.unconfirmed';
+  // Only a channel request can be `fallen-back` here. That needn't be a failure: a rule may keep it out of the channel.
   return progress.status === 'suppressed' || progress.status === 'fallen-back'
     ? 'message.suppressed'
     : 'message.failed';

@@ -13,9 +13,10 @@ const MAX_CONCURRENT = 4;
 export async function forgetMessageTexts({ store, notifications }: Deps, record: string): Promise<void> {
   for await (const page of queryPages(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
     await inParallel(MAX_CONCURRENT, await notifications.loadAll(page.map(({ key }) => key)), async (row) => {
-      // Channels and comments get no quotes.
-      const text = row.recipient && row.sent && firstLineOf(row.sent.text);
-      if (!row.sent || !text) return;
+      // Only messages to a person quote the subject. Channel messages and comments don't.
+      if (!row.recipient || !row.sent) return;
+      const text = firstLineOf(row.sent.text);
+      if (text === undefined) return;
       const stored = await notifications.replace({ ...row, sent: { ...row.sent, text, isCut: true } });
       if (stored === undefined) throw new ConflictError(`notification ${row.key} changed`);
     });

@@ -41,9 +41,8 @@ const PAGE = { entity: 'notification', limit: 100 } as const;
 export function searchRows(deps: Deps, search: NotificationSearch): Promise<SearchResult> {
   const { records, statuses, person } = search;
   if (records !== undefined) return searchByRecords(deps, records, search);
-  return statuses === undefined || person !== undefined
-    ? searchByTime(deps, search)
-    : searchByStatuses(deps, statuses, search);
+  if (statuses !== undefined && person === undefined) return searchByStatuses(deps, statuses, search);
+  return searchByTime(deps, search);
 }
 
 export async function hasRowsFor({ store }: Pick<Deps, 'store'>, person: string): Promise<boolean> {
@@ -51,44 +50,56 @@ export async function hasRowsFor({ store }: Pick<Deps, 'store'>, person: string)
   return rows.length > 0;
 }
 
-/** Where each unfinished status continues. Its rows up to the rank `after` have been returned. */
-const positions = z
-  .array(z.object({ status: z.enum(STATUSES), cursor: z.optional(z.string()), after: z.number() }))
-  .check(z.maxLength(STATUSES.length));
+/** Turns a time into a number that grows in the order of the results, whichever way they are sorted. */
+const rankOf = (at: Instant, { isOldestFirst }: NotificationSearch): number => (isOldestFirst ? at : -at);
 
-/** Merges the lists of several statuses. A page ends at the time that every list has reached, so it has no gaps. */
+const inResultOrder = (rows: readonly Notification[], search: NotificationSearch): readonly Notification[] =>
+  rows.toSorted((first, second) => rankOf(first.createdAt, search) - rankOf(second.createdAt, search));
+
+/** Where the search of one status continues. Its rows up to the rank `after` have been returned. */
+const position = z.object({ status: z.enum(STATUSES), cursor: z.optional(z.string()), after: z.number() });
+const positions = z.array(position).check(z.maxLength(STATUSES.length));
+type Position = z.output<typeof position>;
+
+/** `reachedRank` is how far the status has been read, or `NEVER` if it has no more rows. */
+type StatusResult = SearchResult & { readonly start: Position; readonly reachedRank: number };
+
+/**
+ * Searches each status separately, and merges the results. To have no gaps, a page ends at the time that every search
+ * has reached: if one has read back to Monday and another only to Thursday, the page ends on Thursday.
+ */
 async function searchByStatuses(
   deps: Deps,
   statuses: readonly Status[],
   search: NotificationSearch,
 ): Promise<SearchResult> {
-  const rankOf = (at: Instant): number => (search.isOldestFirst ? at : -at);
-  const given = positions.safeParse(parseJson(search.cursor ?? '')).data;
-  if (search.cursor && given === undefined) throw new StaleCursorError();
-  const starts: z.output<typeof positions> = given ?? statuses.map((status) => ({ status, after: -NEVER }));
-  const lists = await Promise.all(
-    starts.map(async (start) => {
-      const narrow = (row: Notification): boolean =>
-        rankOf(row.createdAt) > start.after && search.narrow?.(row) !== false;
-      const found = await searchByTime(deps, { ...search, status: start.status, cursor: start.cursor, narrow });
-      const lastAt = found.searchedTo ?? found.rows.at(-1)?.createdAt;
-      const lastRank = lastAt === undefined ? start.after : rankOf(lastAt);
-      return { ...found, start, reached: found.cursor === undefined ? NEVER : lastRank };
-    }),
-  );
-  const end = Math.min(...lists.map(({ reached }) => reached));
-  const isOnPage = ({ createdAt }: Notification): boolean => rankOf(createdAt) <= end;
-  const next = lists.flatMap(({ start, rows, cursor }) => {
-    if (!rows.every(isOnPage)) return [{ ...start, after: Math.max(start.after, end) }];
+  const savedPositions = positions.safeParse(parseJson(search.cursor ?? '')).data;
+  if (search.cursor && savedPositions === undefined) throw new StaleCursorError();
+  const starts: readonly Position[] = savedPositions ?? statuses.map((status) => ({ status, after: -NEVER }));
+  const results = await Promise.all(starts.map((start) => searchOneStatus(deps, start, search)));
+
+  const endRank = Math.min(...results.map(({ reachedRank }) => reachedRank));
+  const isOnPage = ({ createdAt }: Notification): boolean => rankOf(createdAt, search) <= endRank;
+  const pageRows = results.flatMap(({ rows }) => rows.filter(isOnPage));
+  const nextPositions = results.flatMap(({ start, rows, cursor }) => {
+    // A status with rows left over is read again from its old cursor, skipping the rows of this page.
+    if (!rows.every(isOnPage)) return [{ ...start, after: Math.max(start.after, endRank) }];
     return cursor === undefined ? [] : [{ ...start, cursor }];
   });
   return {
-    rows: lists
-      .flatMap(({ rows }) => rows.filter(isOnPage))
-      .sort((one, other) => rankOf(one.createdAt - other.createdAt)),
-    cursor: next.length === 0 ? undefined : JSON.stringify(next),
-    searchedTo: lists.find(({ reached }) => reached === end)?.searchedTo,
+    rows: inResultOrder(pageRows, search),
+    cursor: nextPositions.length === 0 ? undefined : JSON.stringify(nextPositions),
+    searchedTo: results.find(({ reachedRank }) => reachedRank === endRank)?.searchedTo,
   };
+}
+
+async function searchOneStatus(deps: Deps, start: Position, search: NotificationSearch): Promise<StatusResult> {
+  const narrow = (row: Notification): boolean =>
+    rankOf(row.createdAt, search) > start.after && search.narrow?.(row) !== false;
+  const result = await searchByTime(deps, { ...search, status: start.status, cursor: start.cursor, narrow });
+  if (result.cursor === undefined) return { ...result, start, reachedRank: NEVER };
+  const lastReadAt = result.searchedTo ?? result.rows.at(-1)?.createdAt;
+  return { ...result, start, reachedRank: lastReadAt === undefined ? start.after : rankOf(lastReadAt, search) };
 }
 
 async function searchByTime(deps: Deps, search: NotificationSearch): Promise<SearchResult> {
@@ -98,7 +109,7 @@ async function searchByTime(deps: Deps, search: NotificationSearch): Promise<Sea
   let { cursor } = search;
   let searchedTo: Instant | undefined;
   for (let pages = 0; pages < maxPages; pages += 1) {
-    const page = await read(deps, { ...query, cursor });
+    const page = await loadPage(deps, { ...query, cursor });
     rows.push(...page.rows.filter((row) => matches(row, search)));
     cursor = page.cursor;
     if (cursor === undefined || rows.length >= ENOUGH_ROWS) return { rows, cursor };
@@ -123,22 +134,24 @@ async function searchByRecords(
   search: NotificationSearch,
 ): Promise<SearchResult> {
   const ordered = search.isOldestFirst ? [...records] : [...records].reverse();
-  const [, first = '', place] = /^(\S+) (.+)?$/.exec(search.cursor ?? '') ?? [];
-  if (search.cursor && first === '') throw new StaleCursorError();
-  const left = ordered.slice(Math.max(0, ordered.indexOf(first)));
+  const [, cursorRecord = '', cursorInRecord] = /^(\S+) (.+)?$/.exec(search.cursor ?? '') ?? [];
+  if (search.cursor && cursorRecord === '') throw new StaleCursorError();
+  const recordsLeft = ordered.slice(Math.max(0, ordered.indexOf(cursorRecord)));
   const rows: Notification[] = [];
-  let cursor = left[0] === first ? place : undefined;
-  for (let pages = 0; pages < MAX_STORE_PAGES && left.length > 0; pages += 1) {
-    const page = await read(deps, { ...PAGE, index: 'by-key', prefix: `${left[0]}:`, cursor });
+  let cursor = recordsLeft[0] === cursorRecord ? cursorInRecord : undefined;
+  for (let pages = 0; pages < MAX_STORE_PAGES && recordsLeft.length > 0; pages += 1) {
+    const page = await loadPage(deps, { ...PAGE, index: 'by-key', prefix: `${recordsLeft[0]}:`, cursor });
     rows.push(...page.rows.filter((row) => matches(row, search)));
     cursor = page.cursor;
-    if (cursor === undefined) left.shift();
+    if (cursor === undefined) recordsLeft.shift();
   }
-  rows.sort((one, other) => (one.createdAt - other.createdAt) * (search.isOldestFirst ? 1 : -1));
-  return { rows, cursor: left.length === 0 ? undefined : `${left[0]} ${cursor ?? ''}` };
+  return {
+    rows: inResultOrder(rows, search),
+    cursor: recordsLeft.length === 0 ? undefined : `${recordsLeft[0]} ${cursor ?? ''}`,
+  };
 }
 
-async function read({ store, notifications }: Deps, query: EntityQuery): Promise<SearchResult> {
+async function loadPage({ store, notifications }: Deps, query: EntityQuery): Promise<SearchResult> {
   const page = await store.query(query);
   return { rows: page.rows.map(({ key, value }) => notifications.parse(key, value)), cursor: page.cursor };
 }

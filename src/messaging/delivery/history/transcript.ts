@@ -15,7 +15,10 @@ type Recording = {
   stamp(at: Instant): Pick<Notification, 'sent' | 'shadow' | 'updatedAt'>;
 };
 
-/** Wraps the engine's texts to capture the text of a new message for the history. */
+/**
+ * Captures the text of a new message, so that History can show it. Send with the returned `context`, whose text
+ * functions remember what they render, and then call `stamp`. An update records only its time.
+ */
 export function recordTranscript(context: DeliveryContext): Recording {
   const { row, snapshot } = context;
   if (row.claim?.doing === 'update') return { context, stamp: (at) => ({ updatedAt: at }) };
@@ -23,14 +26,16 @@ export function recordTranscript(context: DeliveryContext): Recording {
   const people = [...context.people.values()];
   let transcript: Transcript | undefined;
 
-  const nameOf = (id: string): string =>
-    people.find((each) => each.accountId === id || (each.slack.type === 'user' && each.slack.user === id))?.name ??
-    'someone';
+  const nameOf = (id: string): string => people.find((person) => hasId(person, id))?.name ?? 'someone';
 
-  function capture<T>(message: T, textOf: (message: T) => string, isMention?: true): T {
+  function capture<T>(
+    message: T,
+    textOf: (message: T) => string,
+    { isMention }: Pick<Transcript, 'isMention'> = {},
+  ): T {
     // Redact links: an admin could use an external reader's link to decide on that reader's behalf.
-    const hasSecret = readsFromOutside(row) || snapshot.outsiderCheckOf?.(row) !== undefined;
-    const text = hasSecret ? textOf(message).replace(/https?:\/\/\S+/g, '[link]') : textOf(message);
+    const hasPersonalLink = readsFromOutside(row) || snapshot.outsiderCheckOf?.(row) !== undefined;
+    const text = hasPersonalLink ? textOf(message).replace(/https?:\/\/\S+/g, '[link]') : textOf(message);
     transcript = {
       ...toTranscript(text.trim(), people),
       isMention,
@@ -44,24 +49,30 @@ export function recordTranscript(context: DeliveryContext): Recording {
     ...snapshot.texts,
     slack: async (...rendering) => capture(await slack(...rendering), ({ blocks }) => plainText(blocks, nameOf)),
     email: async (rendering) => capture(await email(rendering), ({ subject, text }) => `${subject}\n\n${text}`),
-    mention: mention && ((rendering) => capture(mention(rendering), String, true)),
+    mention: mention && ((rendering) => capture(mention(rendering), String, { isMention: true })),
     comment: comment && ((rendering) => capture(comment(rendering), ({ content }) => plainText(content, nameOf))),
     async publicComment(rendering) {
-      const found = await publicComment?.(rendering);
-      return found && capture(found, ({ content }) => plainText(content, nameOf));
+      const publicText = await publicComment?.(rendering);
+      return publicText && capture(publicText, ({ content }) => plainText(content, nameOf));
     },
   };
   return {
     context: { ...context, snapshot: { ...snapshot, texts }, onNamed: (more) => people.push(...more.values()) },
     stamp(at) {
-      // An emailed request keeps the email's time, because that is when its reader was reached.
-      if (transcript === undefined || row.isOwedInSlack) return {};
+      if (transcript === undefined) return {};
+      // An admin has sent an emailed request to Slack too. History keeps the email, which reached the reader first.
+      if (row.isOwedInSlack) return {};
+      // This operation renders a text only for a channel in shadow mode: what would have been posted there.
       if (row.claim?.doing === 'direct') return { shadow: transcript };
       return { sent: { ...transcript, at, attempts: row.attempts }, updatedAt: undefined };
     },
   };
 }
 
+const hasId = ({ accountId, slack }: Person, id: string): boolean =>
+  accountId === id || (slack.type === 'user' && slack.user === id);
+
+/** The keys of the work items that the message links to. */
 const workItemsIn = (message: unknown): readonly string[] => [
   ...new Set(JSON.stringify(message).match(/(?<=\/browse\/)\w+-\d+/g)),
 ];
@@ -77,7 +88,7 @@ export function toTranscript(text: string, people: readonly Pick<Person, 'accoun
   const accounts = new Map(people.flatMap(({ name, accountId }) => (name ? [[name, accountId] as const] : [])));
   const parts: Transcript['text'][number][] = [];
   let bytesLeft = MAX_TRANSCRIPT_BYTES;
-  for (const piece of splitAt([...accounts.keys()], text).filter(Boolean)) {
+  for (const piece of splitAtNames([...accounts.keys()], text).filter(Boolean)) {
     const person = accounts.get(piece);
     const bytes = Buffer.byteLength(person ?? piece);
     if (bytes > bytesLeft) return { text: person ? parts : [...parts, firstBytes(piece, bytesLeft)], isCut: true };
@@ -91,7 +102,7 @@ export function toTranscript(text: string, people: readonly Pick<Person, 'accoun
  * Splits the text at names and keeps them as separate pieces. The longest name wins, so that “Ann Lee” is not mistaken
  * for “Ann”.
  */
-function splitAt(names: readonly string[], text: string): readonly string[] {
+function splitAtNames(names: readonly string[], text: string): readonly string[] {
   const patterns = names
     .filter((name) => text.includes(name))
     .sort((one, other) => other.length - one.length)
