@@ -8,6 +8,12 @@ import { MINUTE_MS } from '../../../base/shared/durations';
 import { type ListRef, MAX_SINGLE_MESSAGES, type Notification } from '../../core/model';
 import { listTask } from './tasks';
 
+/**
+ * Keeps a reader from being flooded. The first few messages of one kind within a minute are sent singly. Later ones
+ * wait for a list, which is due once none has joined it for a minute, or after five minutes at most. One document for
+ * each reader and kind holds only this timing: `collect.ts` finds the waiting rows themselves.
+ */
+
 /** A list is due once no row has joined it for this long. */
 const STILL_MS = MINUTE_MS;
 const LONGEST_WAIT_MS = 5 * MINUTE_MS;
@@ -16,16 +22,17 @@ const SAME_MOMENT_MS = 2_000;
 
 const burstSchema = z.object({
   v: z.literal(1),
-  /** The latest rows that went at once. */
+  /** The rows that were recently sent singly. */
   sent: z.array(z.object({ key: z.string(), at: z.number() })),
-  /** `oldest` is when the oldest of the waiting rows was created. */
+  /** The next list. `oldest` is when its oldest row was created. New rows postpone `dueAt`, up to `latestAt`. */
   waiting: z.optional(z.object({ oldest: z.number(), dueAt: z.number(), latestAt: z.number() })),
+  /** Until this time, one invocation has the sole right to send the list. */
   sendingUntil: z.optional(z.number()),
 });
 type Burst = z.output<typeof burstSchema>;
 type Waiting = NonNullable<Burst['waiting']>;
 
-/** The entity `request` is the one whose rows expire. */
+/** Stored under the entity `request` only because the rows of that entity expire. */
 const documentOf = ({ reader, kind, topic }: ListRef) =>
   defineDocument({
     entity: 'request',
@@ -39,7 +46,6 @@ type Arrival = { readonly row: Notification; readonly hasWaited: boolean };
 /** `taskAt` is when the list's task has to run, unless one is already queued. */
 type Change<T> = { readonly next: Burst; readonly result: T; readonly taskAt?: Instant };
 
-/** Counts each reader's messages of one kind, and says when their list is due. The rows themselves know that they wait. */
 export function createBursts({ store, clock, queue }: { store: DocumentStore; clock: Clock; queue: TaskQueue }) {
   async function change<T>(list: ListRef, decide: (burst: Burst, at: Instant) => Change<T>): Promise<T> {
     const document = documentOf(list);
@@ -57,10 +63,13 @@ export function createBursts({ store, clock, queue }: { store: DocumentStore; cl
   }
 
   return {
+    /** Decides whether a row is sent singly now, or later in a list. */
     admit: (list: ListRef, arrival: Arrival): Promise<'now' | 'later'> =>
       change(list, (burst, at) => admit(burst, arrival, at)),
 
-    /** Runs `send` if the list is due, in one invocation at a time. It returns when to continue, if rows are left. */
+    /**
+     * Runs `send` if the list is due, in one invocation at a time. If rows are left, `send` returns when to continue.
+     */
     async whenDue(list: ListRef, send: (oldest: Instant) => Promise<Instant | undefined>): Promise<void> {
       const claimed = await change(list, claim);
       if (claimed === undefined) return;
@@ -71,52 +80,65 @@ export function createBursts({ store, clock, queue }: { store: DocumentStore; cl
 }
 export type Bursts = ReturnType<typeof createBursts>;
 
-const waitUntil = (dueAt: Instant, oldest: Instant, at: Instant): Waiting => ({
+const newWait = ({ oldest, dueAt }: Omit<Waiting, 'latestAt'>, at: Instant): Waiting => ({
   oldest,
   dueAt,
   latestAt: at + LONGEST_WAIT_MS,
 });
 
 function admit(burst: Burst, { row, hasWaited }: Arrival, at: Instant): Change<'now' | 'later'> {
-  const sent = burst.sent.filter((each) => at - each.at < MINUTE_MS);
-  if (sent.some(({ key }) => key === row.key)) return { next: burst, result: 'now' };
+  const sentLastMinute = burst.sent.filter((message) => at - message.at < MINUTE_MS);
+  const isAlreadyAdmitted = sentLastMinute.some(({ key }) => key === row.key);
+  if (isAlreadyAdmitted) return { next: burst, result: 'now' };
 
   const { waiting } = burst;
-  // A list that is later than this has lost its task, and must not hold up new messages.
+  // The row joins the next list, unless that is so late that its task must have been lost.
   if (waiting !== undefined && at < waiting.dueAt + CLAIM_MS) {
     const joined = join(waiting, { row, hasWaited }, at);
     return { next: joined === waiting ? burst : { ...burst, waiting: joined }, result: 'later' };
   }
-  if (!hasWaited && !row.isOneOfMany && !row.listTries && sent.length < MAX_SINGLE_MESSAGES)
-    return { next: { ...burst, sent: [...sent, { key: row.key, at }] }, result: 'now' };
 
-  const opened = waitUntil(hasWaited ? at : at + STILL_MS, Math.min(row.createdAt, waiting?.oldest ?? at), at);
-  return { next: { ...burst, sent, waiting: opened }, result: 'later', taskAt: opened.dueAt };
+  // A row that was held before, or comes from a schedule or bulk action, is unlikely to be the only one.
+  const expectsOthers = hasWaited || row.isOneOfMany || Boolean(row.listTries);
+  if (!expectsOthers && sentLastMinute.length < MAX_SINGLE_MESSAGES)
+    return { next: { ...burst, sent: [...sentLastMinute, { key: row.key, at }] }, result: 'now' };
+
+  const dueAt = hasWaited ? at : at + STILL_MS;
+  const oldest = Math.min(row.createdAt, waiting?.oldest ?? at);
+  const next = { ...burst, sent: sentLastMinute, waiting: newWait({ oldest, dueAt }, at) };
+  return { next, result: 'later', taskAt: dueAt };
 }
 
+/** A row postpones the list that it joins, unless it has already waited. */
 function join(waiting: Waiting, { row, hasWaited }: Arrival, at: Instant): Waiting {
   const dueAt = hasWaited ? waiting.dueAt : Math.min(at + STILL_MS, waiting.latestAt);
   const oldest = Math.min(waiting.oldest, row.createdAt);
-  return dueAt - waiting.dueAt < SAME_MOMENT_MS && oldest === waiting.oldest ? waiting : { ...waiting, dueAt, oldest };
+  const isWorthWriting = dueAt - waiting.dueAt >= SAME_MOMENT_MS || oldest !== waiting.oldest;
+  return isWorthWriting ? { ...waiting, dueAt, oldest } : waiting;
 }
 
+/** Takes the right to send the list. A task that comes too early is queued again. */
 function claim(burst: Burst, at: Instant): Change<Waiting | undefined> {
   const { waiting, sendingUntil = 0 } = burst;
-  const dueAt = waiting && Math.max(waiting.dueAt, sendingUntil);
-  if (dueAt === undefined || at < dueAt) return { next: burst, result: undefined, taskAt: dueAt };
+  if (waiting === undefined) return { next: burst, result: undefined };
+  const dueAt = Math.max(waiting.dueAt, sendingUntil);
+  if (at < dueAt) return { next: burst, result: undefined, taskAt: dueAt };
   return { next: { ...burst, sendingUntil: at + CLAIM_MS }, result: waiting };
 }
 
+/** Releases the claim, and plans another list if rows may be left. */
 function finish(
   { waiting, sent }: Burst,
   { claimed, againAt }: { claimed: Waiting; againAt: Instant | undefined },
   at: Instant,
 ): Change<undefined> {
-  // Rows that joined just before or during the run may not have been in the index yet.
-  const mayHaveMore = waiting?.dueAt !== claimed.dueAt || claimed.latestAt - claimed.dueAt < SAME_MOMENT_MS;
+  const wasJoinedDuringRun = waiting?.dueAt !== claimed.dueAt;
+  // After the longest wait, rows may have joined up to the last moment, too late to be in the index.
+  const hasReachedLongestWait = claimed.latestAt - claimed.dueAt < SAME_MOMENT_MS;
+  const mayHaveMore = wasJoinedDuringRun || hasReachedLongestWait;
   if (againAt === undefined && !mayHaveMore) return { next: { v: 1, sent }, result: undefined };
 
   const dueAt = Math.min(againAt ?? Number.POSITIVE_INFINITY, at + STILL_MS);
-  const next: Burst = { v: 1, sent, waiting: waitUntil(dueAt, (waiting ?? claimed).oldest, at) };
+  const next: Burst = { v: 1, sent, waiting: newWait({ oldest: (waiting ?? claimed).oldest, dueAt }, at) };
   return { next, result: undefined, taskAt: dueAt };
 }

@@ -26,9 +26,12 @@ export type CollectorDeps = {
 /** A row that is still needed, and whose reader can open its subject. */
 export type ListMember = { readonly row: Notification; readonly snapshot: Snapshot; readonly entry: ListEntry };
 
+/** A row joins the list, needs a message of its own, waits for quiet hours to end, or is left for the next list. */
+type RowCheck = ListMember | 'alone' | 'quiet' | 'unchecked';
+
 export const ROWS_AT_ONCE = 8;
 /** Checking stops at either limit, so that the rest of the task's 55 seconds is enough to send the list. */
-const CHECKED = { rows: 300, ms: 20_000 };
+const CHECK_LIMITS = { rows: 300, ms: 20_000 };
 const ROWS_WORTH_SENDING = 40;
 
 /** Finds the rows that wait for a reader's list, and hands those that can't be in it back to delivery. */
@@ -38,7 +41,7 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     { oldest, quietUntil }: { oldest: Instant; quietUntil: Instant | undefined },
   ): Promise<{ members: readonly ListMember[]; hasMore: boolean }> {
     const at = clock.now();
-    // Quiet hours hold a row for less than a day.
+    // Look back one more day for rows that quiet hours have held, which last less than that.
     const unsent = await notifications.loadUnsent(list, Math.min(oldest, at) - DAY_MS);
     const waiting = await holdEarlyRows(unsent.filter((row) => awaitsList(row, at)));
     if (waiting.length <= MAX_SINGLE_MESSAGES) {
@@ -46,16 +49,19 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
       return { members: [], hasMore: false };
     }
 
-    const found = await checkUntil(at + CHECKED.ms, waiting.slice(0, CHECKED.rows), quietUntil);
-    await sendSingly(waiting.filter((_, index) => found[index] === 'alone'));
-    await queueDelivery(waiting.filter((_, index) => found[index] === 'quiet'));
+    const results = await checkUntil(at + CHECK_LIMITS.ms, waiting.slice(0, CHECK_LIMITS.rows), quietUntil);
+    await sendSingly(waiting.filter((_, index) => results[index] === 'alone'));
+    await queueDelivery(waiting.filter((_, index) => results[index] === 'quiet'));
     return {
-      members: found.filter((each) => typeof each === 'object'),
-      hasMore: waiting.length > CHECKED.rows || found.includes('unchecked'),
+      members: results.filter((result) => typeof result === 'object'),
+      hasMore: waiting.length > CHECK_LIMITS.rows || results.includes('unchecked'),
     };
   }
 
-  /** Holds a day's rows back while more are to come, and returns those that go now. The oldest speaks for all. */
+  /**
+   * A day's renewals or lapses (`isDaily`) should make one list, so they are held while more are to come. Only the
+   * oldest one's record is asked whether that is so. Returns the rows that go now.
+   */
   async function holdEarlyRows(waiting: readonly Notification[]): Promise<readonly Notification[]> {
     const daily = waiting.filter(({ isDaily }) => isDaily).toSorted((one, other) => one.createdAt - other.createdAt);
     const [oldest] = daily;
@@ -65,17 +71,24 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     if (until === undefined) return waiting;
 
     const unheld = daily.filter(({ waitsFor, retryAt }) => waitsFor !== 'rest-of-day' || retryAt <= clock.now());
-    await inParallel(ROWS_AT_ONCE, unheld, (row) => changeWaiting(row, (each) => holdForRest(each, until)));
+    await inParallel(ROWS_AT_ONCE, unheld, (row) => changeWaiting(row, (latestRow) => holdForRest(latestRow, until)));
     return waiting.filter(({ isDaily }) => !isDaily);
   }
 
-  /** A late failure ends the list early. Starting over would pay for each check again, and meet the same rate limit. */
-  function checkUntil(end: Instant, all: readonly Notification[], quietUntil: Instant | undefined) {
+  /**
+   * Checks rows until the time is up. An error fails the task, unless it is temporary and enough rows came before it.
+   * Then the list goes out with those, because starting over would repeat each check, and meet the same rate limit.
+   */
+  function checkUntil(
+    end: Instant,
+    rows: readonly Notification[],
+    quietUntil: Instant | undefined,
+  ): Promise<readonly RowCheck[]> {
     let hasFailed = false;
-    return inParallel(ROWS_AT_ONCE, [...all.entries()], async ([index, row]) => {
+    return inParallel(ROWS_AT_ONCE, [...rows.entries()], async ([index, row]) => {
       if (hasFailed || clock.now() > end) return 'unchecked';
       try {
-        return await check(row, quietUntil);
+        return await checkRow(row, quietUntil);
       } catch (error) {
         if (!(error instanceof TransientError) || index < ROWS_WORTH_SENDING) throw error;
         hasFailed = true;
@@ -84,44 +97,52 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     });
   }
 
-  async function check(row: Notification, quietUntil: Instant | undefined): Promise<ListMember | 'alone' | 'quiet'> {
+  async function checkRow(row: Notification, quietUntil: Instant | undefined): Promise<RowCheck> {
     const snapshot = await loadSnapshot(row.record);
     const entry = snapshot && listEntryOf(row, snapshot, clock.now());
     if (snapshot === undefined || entry === undefined) return 'alone';
+    // Quiet hours hold back only a first attempt, not a row that has moved on to its next route.
     const isFallback = row.progress.status === 'pending' && row.progress.fallback !== undefined;
     if (!isFallback && unlessNearDeadline(quietUntil, snapshot.deadlineOf?.(row)) !== undefined) return 'quiet';
 
+    // This claim isn't stored. It makes the access check treat the row as a new message.
     const asNew = markClaimed(row, 'post', clock.now());
-    const mayOpen = await causedBy(row.cause?.correlation, () => checkReadersAccess(access, asNew, snapshot));
-    return mayOpen === 'yes' ? { row, snapshot, entry } : 'alone';
+    const readerAccess = await causedBy(row.cause?.correlation, () => checkReadersAccess(access, asNew, snapshot));
+    return readerAccess === 'yes' ? { row, snapshot, entry } : 'alone';
   }
 
-  /** Returns undefined if the row no longer waits. */
+  /**
+   * Changes a row that waits for a list, and retries after a lost race. Returns undefined if nothing was changed, such
+   * as when the row no longer waits.
+   */
   async function changeWaiting(
     row: Notification,
-    change: (present: Notification) => Notification | undefined,
+    change: (latestRow: Notification) => Notification | undefined,
   ): Promise<Notification | undefined> {
-    let present: Notification | undefined = row;
+    let latestRow: Notification | undefined = row;
     const { stored } = await retryOnConflict<{ stored?: Notification }>(`notification ${row.key}`, async () => {
-      const next = present && awaitsList(present, clock.now()) ? change(present) : undefined;
+      if (latestRow === undefined || !awaitsList(latestRow, clock.now())) return {};
+      const next = change(latestRow);
       if (next === undefined) return {};
       const written = await notifications.replace(next);
       if (written !== undefined) return { stored: written };
-      present = await notifications.load(row.key);
+      latestRow = await notifications.load(row.key);
       return undefined;
     });
     return stored;
   }
 
-  async function sendSingly(all: readonly Notification[]): Promise<void> {
-    await inParallel(ROWS_AT_ONCE, all, (row) => changeWaiting(row, (each) => releaseFromList(each, clock.now())));
-    await queueDelivery(all);
+  async function sendSingly(rows: readonly Notification[]): Promise<void> {
+    await inParallel(ROWS_AT_ONCE, rows, (row) =>
+      changeWaiting(row, (latestRow) => releaseFromList(latestRow, clock.now())),
+    );
+    await queueDelivery(rows);
   }
 
-  const queueDelivery = (all: readonly Notification[]): Promise<void> =>
+  const queueDelivery = (rows: readonly Notification[]): Promise<void> =>
     queue.pushAll(
       'delivery',
-      toDeliveryTasks(all).map((task) => ({ task })),
+      toDeliveryTasks(rows).map((task) => ({ task })),
     );
 
   return { collect, changeWaiting, sendSingly, queueDelivery };

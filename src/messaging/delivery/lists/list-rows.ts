@@ -10,7 +10,7 @@ import { type NotificationStore, notificationKey } from '../store';
 
 type Deps = { clock: Clock; queue: Pick<TaskQueue, 'push'>; notifications: NotificationStore };
 
-/** All rows of a list may report to it at the same time, and only one succeeds in each attempt. */
+/** High, because all lines of a list may change at once, and only one write succeeds in each attempt. */
 const ATTEMPTS = 25;
 
 export const listKeyOf = (record: string): string => notificationKey(record, LIST_MESSAGE);
@@ -18,19 +18,32 @@ export const listKeyOf = (record: string): string => notificationKey(record, LIS
 export const isOpenLine = (row: Notification, snapshot: Snapshot): boolean =>
   !row.isResolved && snapshot.listEntryOf?.(row) !== undefined;
 
-/** A posted list has a row of its own, which delivery updates like any other message. */
+/**
+ * A list is one Slack message with a line for each notification that it replaces. Those keep their rows, which point to
+ * the list in `listedIn`. The list has a row of its own too, which delivery updates like any other message.
+ */
 export function createListRows({ clock, queue, notifications }: Deps) {
-  async function change(key: string, to: (list: Notification) => Notification): Promise<Notification | undefined> {
+  /** Returns the list's row as it was before the change. */
+  async function change(
+    key: string,
+    transform: (list: Notification) => Notification,
+  ): Promise<Notification | undefined> {
     const attempt = async (): Promise<{ before?: Notification } | undefined> => {
       const before = await notifications.load(key);
-      const next = before && to(before);
-      return next === before || (next && (await notifications.replace(next))) ? { before } : undefined;
+      if (before === undefined) return {};
+      const next = transform(before);
+      if (next === before) return { before };
+      const stored = await notifications.replace(next);
+      return stored === undefined ? undefined : { before };
     };
     return (await retryOnConflict(`notification ${key}`, attempt, { attempts: ATTEMPTS })).before;
   }
 
   return {
-    /** Call this before the post, so that a click finds the list even if Slack never confirms it. Nothing sends the row. */
+    /**
+     * Stores the list's row. Call this before the post, so that a click finds the list even if Slack never confirms it.
+     * The row starts as suppressed, so delivery doesn't send it.
+     */
     async reserve(
       record: string,
       { reader, slack, lines }: { reader: AccountId; slack: Notification['slack']; lines: ListLines },
@@ -65,13 +78,16 @@ export function createListRows({ clock, queue, notifications }: Deps) {
       }));
     },
 
-    /** Has the list that shows this row updated. The row is due by then, so the sweep finds it if the task is lost. */
+    /**
+     * Queues an update of the list that shows this row. The list is made due first, so the sweep covers a lost task.
+     */
     async syncLine(row: Notification, snapshot: Snapshot): Promise<void> {
       if (row.listedIn === undefined) return;
       const line = [row.key, isOpenLine(row, snapshot)] as const;
       const before = await change(row.listedIn, (list) => withChangedLine(list, line, clock.now()));
       if (before === undefined || before.progress.status === 'suppressed') return;
-      if (before.shown >= before.wanted || before.progress.status === 'dead')
+      const isUpdateQueued = before.shown < before.wanted && before.progress.status !== 'dead';
+      if (!isUpdateQueued)
         await queue.push('delivery', { record: before.record, rows: [before.key] }, GATHER_MS / 1_000);
     },
   };

@@ -4,21 +4,28 @@ import type { Notification } from '../../core/model';
 import type { ListEntry, Snapshot } from '../../core/notifier';
 import { isUnsent } from '../../core/quiet';
 
+/** The rules for when a notification's row may wait for a list, and how the row records that it is waiting. */
+
 /** After this long, the list's task counts as lost, and the sweep picks the row up. */
 const LOST_MS = 7 * MINUTE_MS;
 /** A row goes alone after its list has failed or got lost this often. */
 const MAX_LIST_TRIES = 4;
+/** A row whose deadline is this close doesn't wait for a list. */
 const URGENT_MS = 15 * MINUTE_MS;
 
-/** Undefined if the row has to be a message of its own. */
+/** The line that the row would have in a list, or undefined if it has to be a message of its own. */
 export function listEntryOf(row: Notification, snapshot: Snapshot, at: Instant): ListEntry | undefined {
-  const { goesAlone, attempts, listTries = 0, isCopy, lost, former, unanswered } = row;
-  const wasTried = attempts > 0 || unanswered || (lost ?? former) !== undefined;
-  if (!isUnsent(row) || goesAlone || wasTried || listTries >= MAX_LIST_TRIES) return undefined;
-  // An email copy follows its Slack message.
-  if (isCopy && listTries === 0) return undefined;
+  const { goesAlone, attempts, listTries = 0, isCopy, unanswered: hasUnconfirmedEmail } = row;
+  if (!isUnsent(row) || goesAlone || listTries >= MAX_LIST_TRIES) return undefined;
 
-  const entry = snapshot.obsoleteReason(row) === undefined ? snapshot.listEntryOf?.(row) : undefined;
+  const hadEarlierMessage = row.lost !== undefined || row.former !== undefined;
+  const wasTriedAlone = attempts > 0 || hasUnconfirmedEmail || hadEarlierMessage;
+  if (wasTriedAlone) return undefined;
+  // The email copy of a single Slack message is single too. Only a copy that was already held for a list joins one.
+  if (isCopy && listTries === 0) return undefined;
+  if (snapshot.obsoleteReason(row) !== undefined) return undefined;
+
+  const entry = snapshot.listEntryOf?.(row);
   const isUrgent = entry?.dueAt !== undefined && at <= entry.dueAt && entry.dueAt <= at + URGENT_MS;
   return isUrgent ? undefined : entry;
 }
@@ -30,7 +37,10 @@ export const holdForList = (row: Notification, at: Instant): Notification => ({
   listTries: (row.listTries ?? 0) + 1,
 });
 
-/** The rest usually release the row with their own list. At `until`, the sweep does. */
+/**
+ * Holds a renewal or lapse for the rest of its day's, whose list usually takes it along. Otherwise the sweep picks it
+ * up at `until`.
+ */
 export const holdForRest = (row: Notification, until: Instant): Notification => ({
   ...row,
   waitsFor: 'rest-of-day',
@@ -39,10 +49,12 @@ export const holdForRest = (row: Notification, until: Instant): Notification => 
 });
 
 /** Whether the next list may take the row. */
-export const awaitsList = (row: Notification, at: Instant): boolean =>
-  isUnsent(row) &&
-  row.claim === undefined &&
-  (row.waitsFor === 'list' || row.waitsFor === 'rest-of-day' || (row.waitsFor === 'quiet-hours' && row.retryAt <= at));
+export function awaitsList(row: Notification, at: Instant): boolean {
+  const isBeingSent = row.claim !== undefined;
+  if (!isUnsent(row) || isBeingSent) return false;
+  if (row.waitsFor === 'quiet-hours') return row.retryAt <= at;
+  return row.waitsFor === 'list' || row.waitsFor === 'rest-of-day';
+}
 
 export const releaseFromList = (row: Notification, at: Instant): Notification => ({
   ...row,
