@@ -24,6 +24,7 @@ export type DeliveryTask = {
 
 type RowRef = { readonly key: string; readonly record: string };
 
+/** The record ID in a notification's key, `<record>:<hash>`, which is also the token on the message's buttons. */
 export const recordOfToken = (token: string): string | undefined =>
   /^([a-zA-Z0-9-]{1,64}):[0-9a-f]{24}$/.exec(token)?.[1];
 
@@ -45,7 +46,7 @@ export async function loadDueRows(
 export function toDeliveryTasks(rows: readonly RowRef[]): readonly DeliveryTask[] {
   const records = [...new Set(rows.map(({ record }) => record))];
   return records.flatMap((record) => {
-    const keys = rows.flatMap((each) => (each.record === record ? [each.key] : []));
+    const keys = rows.filter((row) => row.record === record).map(({ key }) => key);
     return inChunks(PER_TASK, keys).map((chunk) => ({ record, rows: chunk }));
   });
 }

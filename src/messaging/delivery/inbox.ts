@@ -19,32 +19,45 @@ export function createInboxLoader(engines: readonly Engine[], access: Pick<Subje
   // Access is cached, because App Home is rendered at least twice in a row.
   const fetchAccess = lazilyFor(access.fetchAccess);
 
-  return async (account, listed) => {
-    async function show<T>(entries: readonly InboxCandidate<T>[], slots: number, round = 1): Promise<readonly T[]> {
-      if (slots === 0 || round > ROUNDS) return entries.map(({ shownWith }) => shownWith('unknown'));
-      const checked = await inParallel(
-        MAX_CONCURRENT,
-        entries.slice(0, slots),
-        async ({ subject, principals, shownWith, shownOutside, needsAccess }) => {
-          const answer = await fetchReaderAccess({ fetchAccess }, subject, account, principals);
-          if (answer !== 'no') return [shownWith(answer)];
-          return needsAccess ? [] : [(await shownOutside?.()) ?? shownWith(answer)];
-        },
-      );
-      const shown = checked.flat();
-      return [...shown, ...(await show(entries.slice(slots), slots - shown.length, round + 1))];
-    }
-
-    const all = await Promise.all(engines.map((engine) => engine.inbox(account)));
-    const tasks = all
-      .flatMap((each) => each.tasks)
-      .map((entry) => ({ ...entry, outline: entry.shownWith('unknown') }))
-      .sort((one, other) => mostUrgentFirst(one.outline, other.outline));
-    const requests = all.flatMap((each) => each.requests);
+  return async (account, limits) => {
+    const inboxes = await Promise.all(engines.map((engine) => engine.inbox(account)));
+    const tasks = inboxes
+      .flatMap((inbox) => inbox.tasks)
+      .map((candidate) => ({ ...candidate, outline: withHiddenSubject(candidate) }))
+      .sort((first, second) => mostUrgentFirst(first.outline, second.outline));
+    const requests = inboxes.flatMap((inbox) => inbox.requests);
     return {
-      tasks: await show(tasks, listed.tasks),
-      requests: await show(requests, listed.requests),
-      overviews: all.flatMap(({ overviews = [] }) => overviews),
+      tasks: await revealFirst(account, tasks, limits.tasks),
+      requests: await revealFirst(account, requests, limits.requests),
+      overviews: inboxes.flatMap(({ overviews = [] }) => overviews),
     };
   };
+
+  /** Checks access until `count` items can be listed, and appends the rest unchecked. */
+  async function revealFirst<T>(
+    account: AccountId,
+    candidates: readonly InboxCandidate<T>[],
+    count: number,
+    round = 1,
+  ): Promise<readonly T[]> {
+    if (count === 0 || round > ROUNDS) return candidates.map(withHiddenSubject);
+    const checked = await inParallel(MAX_CONCURRENT, candidates.slice(0, count), (candidate) =>
+      revealOrDrop(account, candidate),
+    );
+    const listed = checked.flat();
+    const rest = await revealFirst(account, candidates.slice(count), count - listed.length, round + 1);
+    return [...listed, ...rest];
+  }
+
+  /** Returns the item as this reader may see it, or nothing if they may not even see a placeholder. */
+  async function revealOrDrop<T>(account: AccountId, candidate: InboxCandidate<T>): Promise<T[]> {
+    const { subject, principals, shownWith, shownOutside, needsAccess } = candidate;
+    const readerAccess = await fetchReaderAccess({ fetchAccess }, subject, account, principals);
+    if (readerAccess !== 'no') return [shownWith(readerAccess)];
+    if (needsAccess) return [];
+    const itemForOutsider = await shownOutside?.();
+    return [itemForOutsider ?? shownWith('no')];
+  }
 }
+
+const withHiddenSubject = <T>({ shownWith }: InboxCandidate<T>): T => shownWith('unknown');

@@ -18,7 +18,10 @@ const LAZY_SERVICES = {
   codes: async () => (await import('../../site/people/link-codes')).createLinkCodes,
 };
 
-/** Accounts, their Slack users, and the links between them. */
+/**
+ * Wires up the services of `site/people/`: accounts, their Slack users, and the links between them. They need the Slack
+ * connections, which that layer can't import. `onDemand` and `lazyServices` import a service's code on its first call.
+ */
 export function createPeople(ports: Ports, deps: Deps) {
   const { jira, connections, notifications } = deps;
   const { workspaces, workspacesAtClick, fetchMember, fetchNameInSlack, findConfirmedUser } = onDemand(async () =>
@@ -43,20 +46,28 @@ export function createPeople(ports: Ports, deps: Deps) {
     });
   });
   const services = { ...ports, jira, links, profiles, scheduleRelink, codes };
+  // Checks at compile time that `services` has everything that the lazy factories need.
   LAZY_SERVICES satisfies LoadersFor<typeof services>;
 
-  const lookup = onDemand(async () => {
+  const lazyDirectory = onDemand(async () => {
     const { createDirectory } = await import('../../site/people/directory');
     const { complete, find } = createDirectory({ ...ports, jira, profiles, links, workspaces, pendingRecipients });
     return { complete, find };
   });
-  const directory: Directory = { refs: cache.refs, complete: lookup.complete, find: lookup.find };
+  const directory: Directory = { refs: cache.refs, complete: lazyDirectory.complete, find: lazyDirectory.find };
 
   /** Reads only the cache, for callers that cannot wait for a lookup. */
   async function loadKnown(ids: readonly AccountId[]): Promise<People> {
     const teams = (await workspaces()).map(({ team }) => team);
     return cache.read(ids, await ports.store.getMany(cache.refs(ids)), teams);
   }
+
+  /** The site's setting for whether a matching email address lets a Slack user act for an account. */
+  const actTrust = onDemand(async () => {
+    const { createActTrustStore } = await import('../../site/people/trust');
+    const { loadActTrust, setActTrust } = createActTrustStore(ports);
+    return { loadActTrust, setActTrust };
+  });
 
   /** Returns undefined if administrators don't trust email addresses to identify people. */
   const findSlackUserByEmail = async (email: string, isMemberNeeded = false) =>
@@ -66,6 +77,7 @@ export function createPeople(ports: Ports, deps: Deps) {
     const { connections: all } = await connections.all();
     return new Map(all.map(({ team, name }) => [team as string, name]));
   };
+  /** Handles the mapping file, with which admins link accounts to Slack users. */
   const mapping = onDemand(async () => {
     const { createMapping } = await import('../../site/people/mapping');
     return createMapping({
@@ -75,8 +87,11 @@ export function createPeople(ports: Ports, deps: Deps) {
       scheduleRelink,
       workspaces: async () => {
         const { connections: all } = await connections.all();
-        const namesOf = new Map(all.map(({ team, name, teamName }) => [team, [name, teamName]]));
-        return (await workspaces()).map((each) => ({ ...each, names: namesOf.get(each.team) ?? [] }));
+        const namesByTeam = new Map(all.map(({ team, name, teamName }) => [team, [name, teamName]]));
+        return (await workspaces()).map((workspace) => ({
+          ...workspace,
+          names: namesByTeam.get(workspace.team) ?? [],
+        }));
       },
     });
   });
@@ -86,11 +101,6 @@ export function createPeople(ports: Ports, deps: Deps) {
     return createSlackNames({ ...ports, workspaces })(teams);
   };
 
-  const actTrust = onDemand(async () => {
-    const { createActTrustStore } = await import('../../site/people/trust');
-    const { loadActTrust, setActTrust } = createActTrustStore(ports);
-    return { loadActTrust, setActTrust };
-  });
   /** Searches as the app, because the acting user may not be allowed to see other people. */
   const searchedByApp: AccountSearch = {
     fetchEmails: jira.fetchEmails,
@@ -100,6 +110,7 @@ export function createPeople(ports: Ports, deps: Deps) {
     const { createPersonResolver } = await import('../../site/people/account-search');
     return createPersonResolver({ store: ports.store, jira: searchedByApp, profiles, fetchNameInSlack });
   });
+  /** Finds the account that a Slack user may act for. */
   const trust = onDemand(async () => {
     const { createActTrustStore, createEmailMatcher, createSlackIdentity } = await import('../../site/people/trust');
     const emailMatcher = createEmailMatcher({ jira: searchedByApp, workspaces: workspacesAtClick });
@@ -141,10 +152,10 @@ const isAccount = (id: PersonId | undefined): id is AccountId => id !== undefine
 async function loadPendingRecipients(notifications: NotificationStore): Promise<readonly AccountId[]> {
   const recipients: AccountId[] = [];
   let cursor: string | undefined;
-  for (let page = 1; page <= MAX_PENDING_PAGES; page += 1) {
-    const read = await notifications.list({ status: 'pending', limit: 100, cursor });
-    recipients.push(...read.rows.flatMap(({ recipient }) => (isAccount(recipient) ? [recipient] : [])));
-    cursor = read.cursor;
+  for (let pageNumber = 1; pageNumber <= MAX_PENDING_PAGES; pageNumber += 1) {
+    const page = await notifications.list({ status: 'pending', limit: 100, cursor });
+    recipients.push(...page.rows.flatMap(({ recipient }) => (isAccount(recipient) ? [recipient] : [])));
+    cursor = page.cursor;
     if (cursor === undefined) break;
   }
   return [...new Set(recipients)];

@@ -8,14 +8,15 @@ import { digestDueOf } from '../core/digest/digest';
 import { MECHANISMS } from '../core/mechanism';
 import { type Preferences, quietUntil } from '../core/quiet';
 
-const outcome = z.object({
+const digestOutcome = z.object({
   at: z.number(),
   status: z.enum(['sent', 'fallen-back', 'nothing-to-tell', 'not-seen', 'not-sent']),
   reason: z.optional(z.string()),
   mail: z.optional(z.string()),
 });
-const plan = z.object({ at: z.string(), days: z.array(z.number()) });
-const run = z.object({
+const digestPlan = z.object({ at: z.string(), days: z.array(z.number()) });
+/** The delivery of a digest that is under way. */
+const digestRun = z.object({
   since: z.number(),
   attempts: z.number(),
   retryAt: z.number(),
@@ -25,17 +26,17 @@ const run = z.object({
   claim: z.optional(z.object({ doing: z.enum(['post', 'email']), until: z.number() })),
 });
 const digest = z.discriminatedUnion('status', [
-  z.object({ status: z.literal('off'), last: z.optional(outcome) }),
+  z.object({ status: z.literal('off'), last: z.optional(digestOutcome) }),
   z.object({
     status: z.literal('planned'),
-    plan,
+    plan: digestPlan,
     nextAt: z.number(),
-    run: z.optional(run),
-    last: z.optional(outcome),
+    run: z.optional(digestRun),
+    last: z.optional(digestOutcome),
   }),
-  z.object({ status: z.literal('suspended'), plan, reason: z.string(), last: z.optional(outcome) }),
+  z.object({ status: z.literal('suspended'), plan: digestPlan, reason: z.string(), last: z.optional(digestOutcome) }),
 ]);
-const row = z.object({
+const rowSchema = z.object({
   version: z.number(),
   data: z.object({
     v: z.literal(1),
@@ -53,7 +54,7 @@ export type StoredPreferences = { readonly version: number; readonly preferences
 /** Each person's own settings, with the state of their digest. */
 export function createPreferences({ store }: { store: Store }) {
   function parse(value: unknown): StoredPreferences {
-    const { version, data } = readOrThrow(row, value, 'stored preferences');
+    const { version, data } = readOrThrow(rowSchema, value, 'stored preferences');
     const { v: _, ...preferences } = data;
     return { version, preferences };
   }
@@ -82,11 +83,11 @@ export function createPreferences({ store }: { store: Store }) {
     replace,
 
     /** If another write comes first, `change` runs again on the new state. */
-    change: (account: AccountId, change: (present: Preferences | undefined) => Preferences): Promise<Preferences> =>
+    change: (account: AccountId, change: (current: Preferences | undefined) => Preferences): Promise<Preferences> =>
       retryOnConflict('preferences', async () => {
-        const present = await loadVersioned(account);
-        const preferences = change(present?.preferences);
-        return (await replace(account, { version: present?.version ?? 0, preferences }))?.preferences;
+        const current = await loadVersioned(account);
+        const preferences = change(current?.preferences);
+        return (await replace(account, { version: current?.version ?? 0, preferences }))?.preferences;
       }),
 
     refs: (people: readonly AccountId[]): readonly StoreRef[] => people.map(ref),

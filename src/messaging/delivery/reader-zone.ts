@@ -11,8 +11,8 @@ export type ReaderZoneDeps = Pick<Ports, 'store' | 'log'> & {
 };
 
 /**
- * The zone of the reader's setting, Slack profile, or Atlassian profile. `loadCached` reads only the store, so it works
- * during a pause. Never throws, because a text in UTC is better than none.
+ * The time zone of the reader's setting, Slack profile, or Atlassian profile. The lookup `cached` reads only the store,
+ * so it works while Baton's calls to Atlassian are paused. Never throws, because a text in UTC is better than none.
  */
 export async function resolveReaderZone(
   deps: ReaderZoneDeps,
@@ -34,6 +34,7 @@ export async function resolveReaderZone(
   }
 }
 
+/** Tells the reader, in their own time zone, when to try again after such a pause. */
 export async function describePause(
   deps: ReaderZoneDeps,
   reader: AccountId | undefined,

@@ -1,4 +1,5 @@
 import { retryOnConflict } from '../../base/ledger/document';
+import type { Notification } from '../core/model';
 import { canBeRedrawn } from '../core/next-action';
 import type { NotificationStore } from './store';
 
@@ -7,9 +8,10 @@ export async function requestRedraw(
   notifications: Pick<NotificationStore, 'load' | 'replace'>,
   key: string,
 ): Promise<void> {
-  await retryOnConflict(`notification ${key}`, async () => {
+  await retryOnConflict<true | Notification>(`notification ${key}`, async () => {
     const row = await notifications.load(key);
     if (row === undefined || row.redraw === 'owed' || !canBeRedrawn(row)) return true;
-    return (await notifications.replace({ ...row, redraw: 'owed' })) && true;
+    // After a lost race this is undefined, which causes a retry.
+    return notifications.replace({ ...row, redraw: 'owed' });
   });
 }

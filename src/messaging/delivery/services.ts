@@ -56,23 +56,29 @@ export function createDeliveryServices(
 
   async function site(): Promise<Site> {
     const { connections: all, settings, mechanism } = await connections.all();
-    const first = defaultConnectionOf(all);
-    const usable = [...all.filter((each) => each === first), ...all.filter((each) => each !== first && isUsable(each))];
-    const workspaces = usable.map((each) => ({
-      team: each.team,
-      channel: each.defaultChannel,
-      isUnconfirmed: (id: string) => !mayReadTitles(each, id),
-      isInShadow: (id: string) => isInShadow(each, id),
+    const defaultConnection = defaultConnectionOf(all);
+    const usable = [
+      ...all.filter((connection) => connection === defaultConnection),
+      ...all.filter((connection) => connection !== defaultConnection && isUsable(connection)),
+    ];
+    const workspaces = usable.map((connection) => ({
+      team: connection.team,
+      channel: connection.defaultChannel,
+      isUnconfirmed: (id: string) => !mayReadTitles(connection, id),
+      isInShadow: (id: string) => isInShadow(connection, id),
     }));
-    const disconnected = all.filter((each) => !isUsable(each)).map(({ name }) => name);
+    const disconnected = all.filter((connection) => !isUsable(connection)).map(({ name }) => name);
     return { mode: settings.delivery, mechanism, disconnected, workspaces };
   }
 
-  /** Jira emails only people who can open the work item. Records without a subject belong to pools, which are in Jira. */
+  /** The path of Baton's page for an email's link, in a product that the reader has. Readers from outside get none. */
   async function resolvePagePath({ row, snapshot }: DeliveryContext): Promise<string | undefined> {
     if (row.recipient === undefined || isExternal(row.recipient) || row.outside) return undefined;
+    // Records without a subject belong to pools, which are in Jira.
     const kind = snapshot.subject?.kind ?? 'work-item';
-    return deps.homes.resolvePath(row.recipient, kind === 'page' && row.hidden ? undefined : kind);
+    // Jira emails only people who can open the work item, but the reader of a hidden page may not have Confluence.
+    const isProductUnknown = kind === 'page' && row.hidden;
+    return deps.homes.resolvePath(row.recipient, isProductUnknown ? undefined : kind);
   }
 
   const slack = createSlackSurface({
@@ -84,10 +90,10 @@ export function createDeliveryServices(
   });
   const listRows = createListRows(deps);
   /** The timestamps of the messages that this invocation has updated, by row. */
-  const updated = new Map<string, string | undefined>();
+  const updatedTsByRow = new Map<string, string | undefined>();
   const email = createEmailSurface({ jira, mail, subjects });
-  const onSubject = createSubjectSurface(subjects);
-  const loadSurfaces = async (record: string) => (await loadNotifier(record))?.surfaces ?? onSubject;
+  const subjectSurface = createSubjectSurface(subjects);
+  const loadSurfaces = async (record: string) => (await loadNotifier(record))?.surfaces ?? subjectSurface;
   const loadSnapshot: Notifier['snapshot'] = async (record) => (await loadNotifier(record))?.snapshot(record);
   const { notify, runTask } = createDelivery({
     ...deps,
@@ -96,28 +102,33 @@ export function createDeliveryServices(
     preferences: createPreferences(deps),
     pauses: pausesOf(pacing, outages),
     loadSnapshot,
-    afterRedraw,
+    afterRedraw: syncMissedCopy,
     linkTo: createLinkTo({ connections, clientOf }),
     fetchChannelMembers: createMembership({ connections, clientOf }),
     surfaces: {
       ...slack,
-      async update(context) {
-        const { row, snapshot } = context;
-        updated.delete(row.key);
-        if (row.listedIn === undefined || row.slack?.posted !== undefined) await slack.update(context);
-        await listRows.syncLine(row, snapshot);
-        updated.set(row.key, row.slack?.posted?.ts);
-      },
+      update: updateMessageAndList,
       email: async (context) => email({ ...context, pagePath: await resolvePagePath(context) }),
-      ...onSubject,
+      ...subjectSurface,
       effect: async (context) => (await loadSurfaces(context.row.record)).effect(context),
       property: async (context) => (await loadSurfaces(context.row.record)).property(context),
     },
   });
 
-  async function afterRedraw(clicked: ClickedRow): Promise<void> {
+  /** A row can have a Slack message of its own, a line in a list, or both. */
+  async function updateMessageAndList(context: DeliveryContext): Promise<void> {
+    const { row, snapshot } = context;
+    updatedTsByRow.delete(row.key);
+    const isOnlyInList = row.listedIn !== undefined && row.slack?.posted === undefined;
+    if (!isOnlyInList) await slack.update(context);
+    await listRows.syncLine(row, snapshot);
+    updatedTsByRow.set(row.key, row.slack?.posted?.ts);
+  }
+
+  /** Queues a repair if the update didn't reach the very message that was clicked: see `sending/clicked-copies.ts`. */
+  async function syncMissedCopy(clicked: ClickedRow): Promise<void> {
     const copy = clickedCopyOf(clicked);
-    if (copy !== undefined && updated.get(copy.row) !== copy.ts) await queueCopySync(copy);
+    if (copy !== undefined && updatedTsByRow.get(copy.row) !== copy.ts) await queueCopySync(copy);
   }
 
   return {
@@ -125,7 +136,7 @@ export function createDeliveryServices(
     runTask,
     /** Redraws a clicked message, unless this invocation has already updated it. */
     async redraw(record: string, clicked: ClickedRow): Promise<void> {
-      await (updated.has(clickedRowKey(clicked)) ? afterRedraw(clicked) : runTask({ record, clicked }));
+      await (updatedTsByRow.has(clickedRowKey(clicked)) ? syncMissedCopy(clicked) : runTask({ record, clicked }));
     },
     renderCopy: createCopyContent({ ...deps, directory: deps.directory, loadSnapshot, render: slack.render }),
     loadSnapshot,

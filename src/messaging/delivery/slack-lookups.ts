@@ -29,30 +29,31 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
   async function workspaces() {
     const { connections: all } = await connections.all();
     const usable = all.filter(isUsable).sort((one, other) => Number(other.isDefault) - Number(one.isDefault));
-    return usable.map((each) => ({
-      listUsers: clientOf(each).listUsers,
-      fetchUser: clientOf(each).fetchUser,
+    return usable.map((connection) => ({
+      listUsers: clientOf(connection).listUsers,
+      fetchUser: clientOf(connection).fetchUser,
       // Baton never posts to a person it can't look up, so a failed lookup may be the only sign of an outage.
       fetchUserByEmail: (email: string) =>
-        clientOf(each)
+        clientOf(connection)
           .fetchUserByEmail(email)
           .catch(async (error: unknown) => {
-            await outages.noteFailure(error, each.team);
-            await outages.noteRefusal({ team: each.team, surface: 'direct' }, error);
+            await outages.noteFailure(error, connection.team);
+            await outages.noteRefusal({ team: connection.team, surface: 'direct' }, error);
             throw error;
           }),
-      team: each.team,
-      waitMs: () => pacing.waitMs({ method: 'users.lookupByEmail', team: each.team }),
+      team: connection.team,
+      waitMs: () => pacing.waitMs({ method: 'users.lookupByEmail', team: connection.team }),
     }));
   }
 
   /** Asks once in an invocation, with the short timeout of a modal, because a person is waiting for the answer. */
   const fetchMember = lazilyFor(
     async ({ team, user }: SlackPair) =>
-      (await workspaces()).find((each) => each.team === team)?.fetchUser(user, TIMEOUT_MS.modal),
+      (await workspaces()).find((workspace) => workspace.team === team)?.fetchUser(user, TIMEOUT_MS.modal),
     slackUserKey,
   );
 
+  /** The workspaces for identifying the person behind a click, with the quick lookup of `fetchMember`. */
   const workspacesAtClick = async () =>
     (await workspaces()).map(({ team }) => ({ team, fetchUser: (user: SlackUserId) => fetchMember({ team, user }) }));
 
@@ -70,12 +71,13 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
     return (await Promise.all((await workspaces()).map(askIn))).find((name) => name !== undefined);
   }
 
-  /** The member or guest who has confirmed this address. */
+  /** The first active Slack user who has confirmed this address. Guests count too, unless `isMemberNeeded` is set. */
   async function findConfirmedUser(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined> {
     for (const { team, fetchUserByEmail } of await workspaces()) {
       const member = await fetchUserByEmail(email);
-      if (member?.emailConfirmed && (isMemberNeeded ? mismatchOf : linkMismatchOf)(member, team) === undefined)
-        return { team, user: member.id };
+      if (!member?.emailConfirmed) continue;
+      const mismatch = isMemberNeeded ? mismatchOf(member, team) : linkMismatchOf(member, team);
+      if (mismatch === undefined) return { team, user: member.id };
     }
     return undefined;
   }

@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
 import { clickedRow } from '../../base/ledger/submission';
 import { toPersonId } from '../../base/shared/brand';
-import { kind } from './store';
+import { notificationKindSchema } from './row-schema';
 
 const planned = z.object({
-  kind,
+  kind: notificationKindSchema,
   step: z.number(),
   recipient: z.optional(z.pipe(z.string(), z.transform(toPersonId))),
   round: z.number(),
