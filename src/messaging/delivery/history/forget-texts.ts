@@ -13,7 +13,7 @@ const MAX_CONCURRENT = 4;
 export async function forgetMessageTexts({ store, notifications }: Deps, record: string): Promise<void> {
   for await (const page of queryPages(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
     await inParallel(MAX_CONCURRENT, await notifications.loadAll(page.map(({ key }) => key)), async (row) => {
-      // Only messages to a person quote the subject. Channel messages and comments don't.
+      // Channel messages and comments, which have no recipient, contain no such quotes.
       if (!row.recipient || !row.sent) return;
       const text = firstLineOf(row.sent.text);
       if (text === undefined) return;

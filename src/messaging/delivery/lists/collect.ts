@@ -41,7 +41,7 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     { oldest, quietUntil }: { oldest: Instant; quietUntil: Instant | undefined },
   ): Promise<{ members: readonly ListMember[]; hasMore: boolean }> {
     const at = clock.now();
-    // Look back one more day for rows that quiet hours have held, which last less than that.
+    // Quiet hours hold a row for less than a day, so looking back one more day finds those rows too.
     const unsent = await notifications.loadUnsent(list, Math.min(oldest, at) - DAY_MS);
     const waiting = await holdEarlyRows(unsent.filter((row) => awaitsList(row, at)));
     if (waiting.length <= MAX_SINGLE_MESSAGES) {
@@ -101,7 +101,7 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     const snapshot = await loadSnapshot(row.record);
     const entry = snapshot && listEntryOf(row, snapshot, clock.now());
     if (snapshot === undefined || entry === undefined) return 'alone';
-    // Quiet hours hold back only a first attempt, not a row that has moved on to its next route.
+    // Quiet hours hold a row back only on its first route, not during a fallback.
     const isFallback = row.progress.status === 'pending' && row.progress.fallback !== undefined;
     if (!isFallback && unlessNearDeadline(quietUntil, snapshot.deadlineOf?.(row)) !== undefined) return 'quiet';
 

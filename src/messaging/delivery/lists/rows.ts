@@ -38,8 +38,8 @@ export const holdForList = (row: Notification, at: Instant): Notification => ({
 });
 
 /**
- * Holds a renewal or lapse for the rest of its day's, whose list usually takes it along. Otherwise the sweep picks it
- * up at `until`.
+ * Holds a renewal or lapse until the others of that day arrive. Their list usually takes it along. Otherwise the sweep
+ * picks it up at `until`.
  */
 export const holdForRest = (row: Notification, until: Instant): Notification => ({
   ...row,

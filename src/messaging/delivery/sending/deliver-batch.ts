@@ -120,7 +120,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const audiences = await fetchAudiences(deps, facts, { plan, channelRequests });
 
     const batch: Batch = { ...facts, values, audiences, startDeadline, retries: new Map() };
-    // New notices whose follow-ups are still to come. No later plan may include them, so a failed batch queues them.
+    // New notices whose follow-ups are still to come. The next plan may omit them, so a failed batch queues them.
     const retriesOnFailure = new Map<string, Instant>();
     try {
       // Channel requests go first, because their result determines who needs a direct message.

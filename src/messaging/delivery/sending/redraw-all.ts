@@ -21,7 +21,7 @@ export async function redrawAll({ store, notifications, queue }: Deps, { record,
       (row) => row.kind !== 'channel-outcome' && isShownInSlack(row) && row.shown < sequence,
     );
     await inParallel(MAX_CONCURRENT, outdated, async (row) => {
-      // `isKept` has a notice kept up to date, and `wanted` is the sequence number of the state to show.
+      // Delivery updates a notice only if it has `isKept`. `wanted` is the sequence number of the state to show.
       const stored = await notifications.replace({ ...row, isKept: true, wanted: Math.max(row.wanted, sequence) });
       if (stored === undefined) throw new ConflictError(`notification ${row.key} changed`);
     });

@@ -63,7 +63,7 @@ export async function syncStateNotices(
     if (isResolved === row.isResolved) continue;
 
     const isBeingSent = row.claim !== undefined;
-    // `isKept` has delivery keep the notice up to date.
+    // Delivery updates a notice only if it has `isKept`.
     const stored = isBeingSent
       ? undefined
       : await notifications.replace(markOutOfDate({ ...row, isResolved, isKept: true }));
