@@ -25,50 +25,51 @@ export const widensBeyondOnCall = (
   { rule, isHandOver }: Pick<AssigneeRequest, 'rule' | 'isHandOver'>,
 ): boolean => rule.strategy === 'on-call' && (isHandOver === true || team.id !== rule.pool);
 
-export function chooseIn(team: Team, need: AssigneeRequest, queue = team.id): Selection {
-  const { itemId, at, rule, workers } = need;
+/** Chooses a member, and returns the turn that this uses up. Turns are counted per `queue`: shadow mode has its own. */
+export function chooseIn(team: Team, work: AssigneeRequest, queue = team.id): Selection {
+  const { itemId, at, rule, workers } = work;
   const candidates = candidatesOf(team, workers, itemId, queue);
-  const request = { ...need.request, strategy: rule.strategy, keepsCapacity: rule.keepsCapacity };
-  const first = chooseCandidate(request, candidates, at);
-  const mayWiden = first.chosen === undefined && widensBeyondOnCall(team, need);
-  const choice = mayWiden ? chooseCandidate({ ...request, strategy: 'least-loaded' }, candidates, at) : first;
+  const request = { ...work.request, strategy: rule.strategy, keepsCapacity: rule.keepsCapacity };
+  const byRule = chooseCandidate(request, candidates, at);
+  const mayWiden = byRule.chosen === undefined && widensBeyondOnCall(team, work);
+  const choice = mayWiden ? chooseCandidate({ ...request, strategy: 'least-loaded' }, candidates, at) : byRule;
   if (choice.chosen === undefined) return { choice };
   const { id: person, lap, headStart } = choice.chosen;
   return { choice, turn: { person, queue, at: nextTurnAt(candidates, at), lap, headStart, topics: request.topics } };
 }
 
 /**
- * Returns the fallback pool if one of its members can take the work now, and no member of the first pool can within the
- * time to accept. Call it only if no member of the first pool can take the work now. If the fallback pool `isCovering`
- * already, its offer passes to the next shift without waiting for the first pool.
+ * Returns the fallback pool if it should cover for the rule's first pool, in which no one can take the work now.
+ * It covers if it can take the work now, and the first pool can't within the time to accept. With 30 minutes to accept
+ * and a first shift at 9:00, it covers at 8:20, but not at 8:40. If it `isCovering` already, it goes on at 8:40 too.
  */
 export function coveringTeamFor(
   first: Team,
   fallback: Team | undefined,
-  need: AssigneeRequest,
+  work: AssigneeRequest,
   { isCovering = false } = {},
 ): Team | undefined {
-  if (fallback === undefined || fallback.id === first.id || first.id !== need.rule.pool) return undefined;
-  const cover = asFallback(fallback, need.rule);
-  return canTake(cover, need) && (isCovering || !canTakeSoon(first, need)) ? cover : undefined;
+  if (fallback === undefined || fallback.id === first.id || first.id !== work.rule.pool) return undefined;
+  const cover = asFallback(fallback, work.rule);
+  return canTake(cover, work) && (isCovering || !canTakeSoon(first, work)) ? cover : undefined;
 }
 
-/** The fallback pool, limited to the members that the rule may ask. Only an on-call rule wakes on-call-only members. */
+/** The pool as a fallback. Members who work only on call are "spared" (never asked), unless the rule is for on-call. */
 export function asFallback(team: Team, { strategy }: RoutingRule): Team {
   if (strategy === 'on-call') return team;
-  const members = team.members.map((each) =>
-    each.isOnlyOnCall ? { ...each, isWorking: false, isSpared: true } : each,
+  const members = team.members.map((member) =>
+    member.isOnlyOnCall ? { ...member, isWorking: false, isSpared: true } : member,
   );
   return { ...team, members };
 }
 
-const canTake = (team: Team, need: AssigneeRequest): boolean => chooseIn(team, need).choice.chosen !== undefined;
+const canTake = (team: Team, work: AssigneeRequest): boolean => chooseIn(team, work).choice.chosen !== undefined;
 
 /** Takes upcoming shifts and returns from absence into account, but not work that might be finished by then. */
-function canTakeSoon(team: Team, need: AssigneeRequest): boolean {
-  const deadline = need.at + need.rule.acceptMinutes * MINUTE_MS;
+function canTakeSoon(team: Team, work: AssigneeRequest): boolean {
+  const deadline = work.at + work.rule.acceptMinutes * MINUTE_MS;
   for (let at = team.changesAt; at <= deadline; at = team.later(at).changesAt) {
-    if (canTake(team.later(at), { ...need, at })) return true;
+    if (canTake(team.later(at), { ...work, at })) return true;
   }
   return false;
 }

@@ -68,7 +68,10 @@ export const approvalsTestedBy = (rules: readonly RoutingRule[]): readonly Defin
 
 const APPLIED_RULE = 'applied-rule';
 
-/** A value that Baton can't understand changes no routing: the applied rule goes on matching, and no other begins to. */
+/**
+ * Adds the name of the work item's current rule to its facts. If a condition can't be evaluated, because Baton can't
+ * read a field's value, that rule goes on matching, and no other begins to.
+ */
 export function withAppliedRule(item: ItemFacts, assignment: Assignment): ItemFacts {
   const applied = deferralOf(assignment) ?? assignment.routing;
   return applied ? { ...item, facts: { ...item.facts, [APPLIED_RULE]: [applied.ruleName] } } : item;
@@ -106,6 +109,7 @@ export function compileTable(
   };
 }
 
+/** What the rule asks of a person for this work item, and whom it prefers. `brief` has the facts that offers show. */
 export function demandOf(
   rule: RoutingRule,
   { facts, reporter, parent, brief }: ItemFacts,
@@ -114,12 +118,13 @@ export function demandOf(
   const { prefer, skills, skillsFrom = '', excludesReporter } = rule;
   const rank = priorities.indexOf(facts.priority?.[0] ?? '');
   const components = prefer.includes('component') ? (facts['field:components'] ?? []) : [];
-  const values = Object.hasOwn(facts, skillsFrom) ? (facts[skillsFrom] ?? []) : [];
-  const fromField = values.filter((each) => !facts[aliasFact(skillsFrom)]?.includes(each));
+  const fieldValues = Object.hasOwn(facts, skillsFrom) ? (facts[skillsFrom] ?? []) : [];
+  // An alias only repeats another value, as a language's code does, so it isn't a skill of its own.
+  const skillsFromField = fieldValues.filter((value) => !facts[aliasFact(skillsFrom)]?.includes(value));
   return {
     brief,
     urgency: rank === -1 ? priorities.length : rank,
-    skills: unlessEmpty([...new Set([...skills, ...fromField.map((skill) => skill.slice(0, MAX_SKILL_CHARS))])]),
+    skills: unlessEmpty([...new Set([...skills, ...skillsFromField.map((skill) => skill.slice(0, MAX_SKILL_CHARS))])]),
     excluded: excludesReporter ? reporter : undefined,
     parent: prefer.includes('parent') ? parent : undefined,
     topics: unlessEmpty([

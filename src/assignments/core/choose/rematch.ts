@@ -8,7 +8,11 @@ import { deferUntilReady, overridesNotYet } from '../waiting/defer';
 import type { Match } from './match';
 import { isPassedOn, termsOf } from './resolve';
 
-/** A search started by Baton follows the current facts: it uses whichever rule matches the work item now. */
+/**
+ * Matches a work item against the rules again when it or the rules change during a search. Another rule begins a new
+ * round of asking. Under the same rule, the offer stays unless its person no longer meets the "demand" (the rule's
+ * requirements, such as skills). If someone chose the person or pool by hand, only the message's facts are updated.
+ */
 
 /** `skillsOf` returns a member's skills, normalized with `nameKey`. */
 export type RematchContext = MatchContext & {
@@ -16,27 +20,29 @@ export type RematchContext = MatchContext & {
 };
 
 /** Ends an offer or suggestion if the current facts no longer support it, and updates it otherwise. */
-export function rematch(t: AssignmentTransition, today: RematchContext): AssignmentTransition {
-  const { search, routing } = t.next;
-  const { item, match } = today;
-  if (match !== undefined && routing === undefined) return resumeRound(t, today, match);
+export function rematch(transition: AssignmentTransition, context: RematchContext): AssignmentTransition {
+  const { search, routing } = transition.next;
+  const { item, match } = context;
+  if (match !== undefined && routing === undefined) return resumeRound(transition, context, match);
   // A search without a demand has no rule yet.
-  if (item === undefined || match === undefined || routing === undefined || search?.demand === undefined) return t;
+  if (item === undefined || match === undefined || routing === undefined || search?.demand === undefined)
+    return transition;
   // A switch can change the rule too, but it leaves open offers alone and doesn't begin a new round.
-  const change = changeOf(t, today);
-  if (change === undefined) return t;
-  if (isPassedOn(search)) return updateDemand(t, { ...search.demand, brief: item.brief }, change);
-  if (!keepsRule(t.next, routing, today, match)) return beginRound(withdrawAsks(t, change), routing, match, change);
-  return applyDemandChange(t, routing, { ...today, match }, change);
+  const change = changeOf(transition, context);
+  if (change === undefined) return transition;
+  if (isPassedOn(search)) return updateDemand(transition, { ...search.demand, brief: item.brief }, change);
+  if (!keepsRule(transition.next, routing, context, match))
+    return beginRound(withdrawAsks(transition, change), routing, match, change);
+  return applyDemandChange(transition, routing, { ...context, match }, change);
 }
 
-/** After a wait, people who had passed are skipped only if their round continues. */
-function resumeRound(t: AssignmentTransition, today: RematchContext, match: Match): AssignmentTransition {
-  const { search, asked } = t.next;
-  if (search?.askedIn === undefined || asked.length === 0 || isPassedOn(search)) return t;
-  const change = changeOf(t, today);
-  if (change === undefined || hasSameTarget(search.askedIn, match.rule)) return t;
-  return setSearch(beginRound(t, search.askedIn, match, change), { askedIn: undefined });
+/** After a deferral, the round goes on if the rule asks the same pool as before (`askedIn`), and restarts if not. */
+function resumeRound(transition: AssignmentTransition, context: RematchContext, match: Match): AssignmentTransition {
+  const { search, asked } = transition.next;
+  if (search?.askedIn === undefined || asked.length === 0 || isPassedOn(search)) return transition;
+  const change = changeOf(transition, context);
+  if (change === undefined || hasSameTarget(search.askedIn, match.rule)) return transition;
+  return setSearch(beginRound(transition, search.askedIn, match, change), { askedIn: undefined });
 }
 
 type RoutingTarget = Pick<Routing, 'pool' | 'isOnCall'>;
@@ -45,20 +51,20 @@ const hasSameTarget = (former: RoutingTarget, rule: Match['rule']): boolean =>
   rule.pool === former.pool && (rule.strategy === 'on-call') === (former.isOnCall === true);
 
 function applyDemandChange(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   routing: Routing,
-  today: RematchContext & { match: Match },
+  context: RematchContext & { match: Match },
   change: AssignmentChange,
 ): AssignmentTransition {
-  const { rules, match, skillsOf } = today;
-  const nominee = nomineeOf(t.next);
-  const isNewDemand = !isSame(essentialsOf(t.next.search?.demand), essentialsOf(match.demand));
-  if (nominee === undefined) return isNewDemand ? setSearch(t, { change }) : t;
+  const { rules, match, skillsOf } = context;
+  const nominee = nomineeOf(transition.next);
+  const isNewDemand = !isSame(requirementsOf(transition.next.search?.demand), requirementsOf(match.demand));
+  if (nominee === undefined) return isNewDemand ? setSearch(transition, { change }) : transition;
   if (isNewDemand && !meetsDemand(nominee, skillsOf(routing.pool, nominee), match.demand))
-    return setSearch(withdrawAsks(t, change), { change });
+    return setSearch(withdrawAsks(transition, change), { change });
 
-  if (routing.table === rules.version) return updateDemand(t, match.demand, change);
-  const kept = set(t, { routing: { ...routing, ...termsOf(rules.version, match) } });
+  if (routing.table === rules.version) return updateDemand(transition, match.demand, change);
+  const kept = set(transition, { routing: { ...routing, ...termsOf(rules.version, match) } });
   return emit(setSearch(kept, { demand: match.demand }), { type: 'assignment.rechecked', change, isNewTable: true });
 }
 
@@ -67,22 +73,29 @@ function applyDemandChange(
  * A later change doesn't void the decision, and is left to the router.
  */
 export function rematchBeforeDecision(
-  t: AssignmentTransition,
-  today: RematchContext,
+  transition: AssignmentTransition,
+  context: RematchContext,
   decidedAt: Instant,
 ): AssignmentTransition {
-  const { rules, item } = today;
-  const change = changeOf(t, today);
-  if (change === undefined || item === undefined) return t;
-  const what = change.what === 'approval' ? change.what : undefined;
-  const marked = markUnmatched(t, { at: what ? change.at : t.next.item.updatedAt, what });
+  const { rules, item } = context;
+  const change = changeOf(transition, context);
+  if (change === undefined || item === undefined) return transition;
+  const isApprovalChange = change.what === 'approval';
+  const what = isApprovalChange ? 'approval' : undefined;
+  const markedForRouter = markUnmatched(transition, {
+    at: isApprovalChange ? change.at : transition.next.item.updatedAt,
+    what,
+  });
   // Only an edit has a time that can be compared with the decision's.
-  if (change.at > decidedAt && change.what !== 'rules' && change.what !== 'approval') return marked;
+  const isEdit = change.what !== 'rules' && !isApprovalChange;
+  if (isEdit && change.at > decidedAt) return markedForRouter;
 
-  const notYet = overridesNotYet(t.next) ? undefined : rules.switched.notYet(item);
-  if (notYet !== undefined) return deferUntilReady(marked, rules.version, notYet);
-  const rematched = rematch(t, today);
-  return nomineeOf(rematched.next) === undefined ? rematch(marked, today) : markMatched(rematched, today);
+  const notYet = overridesNotYet(transition.next) ? undefined : rules.switched.notYet(item);
+  if (notYet !== undefined) return deferUntilReady(markedForRouter, rules.version, notYet);
+  const rematched = rematch(transition, context);
+  if (nomineeOf(rematched.next) !== undefined) return markMatched(rematched, context);
+  // No offer is left. The same is applied to the marked assignment, so that the router reads Jira before it chooses.
+  return rematch(markedForRouter, context);
 }
 
 /** Whether the applied rule is still the one that matches, and still asks the same people. */
@@ -90,48 +103,58 @@ function keepsRule({ matched }: Assignment, routing: Routing, { rules }: MatchCo
   const { pool, fallbackPool, strategy } = match.rule;
   if (!isFormerRule(rules, routing, match) || (strategy === 'on-call') !== (routing.isOnCall === true)) return false;
   if (routing.table === rules.version || pool === routing.pool) return true;
+  // The rules were edited while the fallback pool is being asked, so both pools must be unchanged.
   return fallbackPool === routing.pool && pool === (matched?.pool ?? pool);
 }
 
-const essentialsOf = ({ urgency, skills, excluded }: Partial<Demand> = {}): unknown => [urgency, skills, excluded];
+const requirementsOf = ({ urgency, skills, excluded }: Partial<Demand> = {}): unknown => [urgency, skills, excluded];
 
 /** A person who has left the pool is dealt with by `reviewNomineeAndHolder`. */
 const meetsDemand = (
   person: AccountId,
-  has: ReadonlySet<string> | undefined,
+  personSkills: ReadonlySet<string> | undefined,
   { skills = [], excluded }: Demand,
-): boolean => person !== excluded && (has === undefined || skills.every((skill) => has.has(nameKey(skill))));
+): boolean =>
+  person !== excluded && (personSkills === undefined || skills.every((skill) => personSkills.has(nameKey(skill))));
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 /** The event updates the open message, so it is needed only if a fact in that message has changed. */
-function updateDemand(t: AssignmentTransition, demand: Demand, change: AssignmentChange): AssignmentTransition {
-  const isShown = nomineeOf(t.next) !== undefined && !isSame(t.next.search?.demand?.brief, demand.brief);
-  const updated = setSearch(t, { demand });
+function updateDemand(
+  transition: AssignmentTransition,
+  demand: Demand,
+  change: AssignmentChange,
+): AssignmentTransition {
+  const isShown =
+    nomineeOf(transition.next) !== undefined && !isSame(transition.next.search?.demand?.brief, demand.brief);
+  const updated = setSearch(transition, { demand });
   return isShown ? emit(updated, { type: 'assignment.rechecked', change }) : updated;
 }
 
 /** Ends the open offer, suggestion or escalation. It isn't a miss, so the person may be asked again. */
-function withdrawAsks(t: AssignmentTransition, change: AssignmentChange): AssignmentTransition {
-  const { next } = t;
+function withdrawAsks(transition: AssignmentTransition, change: AssignmentChange): AssignmentTransition {
+  const { next } = transition;
   const asks = next.asks.map((ask) => (isAwaited(next, ask) ? { ...ask, endedBy: change } : ask));
-  const ended = setSearch(set(t, { asks, escalation: undefined }), { phase: { type: 'due' }, paging: undefined });
+  const ended = setSearch(set(transition, { asks, escalation: undefined }), {
+    phase: { type: 'due' },
+    paging: undefined,
+  });
   return nomineeOf(next) === undefined ? ended : emit(ended, { type: 'assignment.withdrawn', because: 'changed' });
 }
 
-/** People who have already passed are skipped only if the new rule asks the same pool in the same way. */
+/** People who declined or missed an offer stay skipped only if the new rule asks the same pool in the same way. */
 function beginRound(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   former: RoutingTarget,
   { rule }: Match,
   change: AssignmentChange,
 ): AssignmentTransition {
-  const { asked, holder, search, item } = t.next;
-  const isSameAsk = hasSameTarget(former, rule);
-  const left = asked.filter((id) => isSameAsk || id === holder?.id || id === search?.gone?.who);
-  const fresh = { demand: undefined, pool: undefined, unconfirmed: undefined, newRounds: undefined, change };
-  const interrupted = isSameAsk ? search?.interrupted : undefined;
-  return emit(setSearch(set(t, { asked: left }), { ...fresh, interrupted }), {
+  const { asked, holder, search, item } = transition.next;
+  const isSameTarget = hasSameTarget(former, rule);
+  const stillSkipped = asked.filter((id) => isSameTarget || id === holder?.id || id === search?.gone?.who);
+  const reset = { demand: undefined, pool: undefined, unconfirmed: undefined, newRounds: undefined, change };
+  const interrupted = isSameTarget ? search?.interrupted : undefined;
+  return emit(setSearch(set(transition, { asked: stillSkipped }), { ...reset, interrupted }), {
     type: 'assignment.requested',
     cause: 'changed',
     key: item.key,

@@ -4,7 +4,15 @@ import type { Demand } from '../../schema/assignment-schema';
 import type { RankedCandidate } from '../../schema/event-schema';
 import type { CandidateExclusion, ChoiceReason, Strategy } from '../codes';
 
-/** How far a person's load was below the pool's typical load when they returned or joined. */
+/**
+ * Ranks a pool's members for one work item: excludes those who can't take it, orders the rest by the rule's strategy,
+ * and then moves preferred people to the front.
+ */
+
+/**
+ * Imaginary load for a person who has just returned or joined, so that they don't get every new work item. It is how
+ * far they were below the pool's median, as a share of capacity (`usage`) and in work items (`open`).
+ */
 export type HeadStart = { readonly from: Instant; readonly usage: number; readonly open: number };
 
 /** A member of a pool at one instant. */
@@ -35,7 +43,7 @@ export type Candidate = {
   readonly headStart?: HeadStart;
   /** 0.5 for half-time. */
   readonly share: number;
-  /** The lap of their last turn. */
+  /** The lap of their last turn. See `nextLapsIn`. */
   readonly lap?: number;
   /** When they last got work on a topic. */
   readonly topics: Readonly<Record<string, Instant>>;
@@ -71,53 +79,67 @@ const PREFERRED_EXTRA = 2;
 export function chooseCandidate(request: RoutingRequest, pool: readonly Candidate[], at: Instant): RoutingChoice {
   const skills = (request.skills ?? []).map(nameKey);
   const headStartOf = headStartsIn(pool, at);
-  const judged = pool.map((each) => ({ each, exclusion: exclusionOf(each, request, skills) }));
+  const judged = pool.map((candidate) => ({ candidate, exclusion: exclusionOf(candidate, request, skills) }));
   const nextLapOf = nextLapsIn(pool, request);
   const inOrder = judged
     .filter(({ exclusion }) => exclusion === undefined)
-    .map(({ each }) => rank({ ...each, headStart: headStartOf(each), lap: nextLapOf(each) }, request, at))
-    .sort((a, b) => compareScores(a.score, b.score) || compareIds(a.each, b.each));
+    .map(({ candidate }) =>
+      scoreCandidate({ ...candidate, headStart: headStartOf(candidate), lap: nextLapOf(candidate) }, request, at),
+    )
+    .sort((a, b) => compareScores(a.score, b.score) || compareIds(a.candidate, b.candidate));
   const ranked = withPreferences(inOrder, request);
-  const excluded = judged.filter(({ exclusion }) => exclusion !== undefined).sort((a, b) => compareIds(a.each, b.each));
+  const excluded = judged
+    .filter(({ exclusion }) => exclusion !== undefined)
+    .sort((a, b) => compareIds(a.candidate, b.candidate));
   const [best] = ranked;
-  const declines = ranked.flatMap(({ each, load }) =>
-    load > each.open ? { who: each.id, count: load - each.open } : [],
+  const declines = ranked.flatMap(({ candidate, load }) =>
+    load > candidate.open ? { who: candidate.id, count: load - candidate.open } : [],
   );
   return {
     declines: declines.length === 0 ? undefined : declines,
-    chosen: best && { id: best.each.id, why: best.why, headStart: best.each.headStart, lap: best.each.lap },
+    chosen: best && {
+      id: best.candidate.id,
+      why: best.why,
+      headStart: best.candidate.headStart,
+      lap: best.candidate.lap,
+    },
     candidates: [
-      ...ranked.map(({ each }): RankedCandidate => [each.id, each.open, each.capacity]),
-      ...excluded.map(({ each, exclusion }): RankedCandidate => [each.id, each.open, each.capacity, exclusion]),
+      ...ranked.map(({ candidate }): RankedCandidate => [candidate.id, candidate.open, candidate.capacity]),
+      ...excluded.map(
+        ({ candidate, exclusion }): RankedCandidate => [candidate.id, candidate.open, candidate.capacity, exclusion],
+      ),
     ],
   };
 }
 
 function exclusionOf(
-  each: Candidate,
+  candidate: Candidate,
   request: RoutingRequest,
   skills: readonly string[],
 ): CandidateExclusion | undefined {
-  if (!each.isActive) return 'inactive';
-  if (!each.isAssignable) return 'not-assignable';
-  if (request.hiddenFrom?.includes(each.id)) return 'cannot-see';
-  if (request.excluded === each.id) return 'reporter';
-  if (request.asked?.includes(each.id)) return 'asked';
-  if (!skills.every((skill) => each.skills.has(skill))) return 'lacks-skill';
-  return each.isAway ? 'away' : dutyExclusionOf(each, request);
+  if (!candidate.isActive) return 'inactive';
+  if (!candidate.isAssignable) return 'not-assignable';
+  if (request.hiddenFrom?.includes(candidate.id)) return 'cannot-see';
+  if (request.excluded === candidate.id) return 'reporter';
+  if (request.asked?.includes(candidate.id)) return 'asked';
+  if (!skills.every((skill) => candidate.skills.has(skill))) return 'lacks-skill';
+  return candidate.isAway ? 'away' : dutyExclusionOf(candidate, request);
 }
 
-function dutyExclusionOf(each: Candidate, { strategy, keepsCapacity }: RoutingRequest): CandidateExclusion | undefined {
-  if (strategy === 'on-call' ? each.layer === undefined : !each.isWorking) return 'off-shift';
+function dutyExclusionOf(
+  candidate: Candidate,
+  { strategy, keepsCapacity }: RoutingRequest,
+): CandidateExclusion | undefined {
+  if (strategy === 'on-call' ? candidate.layer === undefined : !candidate.isWorking) return 'off-shift';
   const isLimited = strategy !== 'on-call' || keepsCapacity;
-  return isLimited && isFull(each) ? 'at-capacity' : undefined;
+  return isLimited && isFull(candidate) ? 'at-capacity' : undefined;
 }
 
 const isFull = ({ open, capacity }: Candidate): boolean => open >= capacity;
 
 /** The lowest score wins. `load` is open work plus declined offers, which affect the order but take no capacity. */
 type ScoredCandidate = {
-  readonly each: Candidate;
+  readonly candidate: Candidate;
   readonly load: number;
   readonly why: ChoiceReason;
   readonly score: readonly number[];
@@ -125,24 +147,27 @@ type ScoredCandidate = {
 
 const PREFERENCES: readonly ChoiceReason[] = ['before', 'parent', 'component', 'reporter'];
 
-function rank(each: Candidate, request: RoutingRequest, at: Instant): ScoredCandidate {
-  const { from = 0, usage = 0, open = 0 } = each.headStart ?? {};
-  const remaining = Math.max(0, 1 - (at - from) / HEAD_START_MS);
-  const turnAt = each.id === request.keepsTurn ? 0 : Math.max(each.turnAt, each.backAt);
-  const declined = request.strategy === 'on-call' ? undefined : each.declinedUntil?.filter((until) => until > at);
-  const load = each.open + (declined?.length ?? 0);
+function scoreCandidate(candidate: Candidate, request: RoutingRequest, at: Instant): ScoredCandidate {
+  const { from = 0, usage = 0, open = 0 } = candidate.headStart ?? {};
+  const headStartWeight = Math.max(0, 1 - (at - from) / HEAD_START_MS);
+  const turnAt = candidate.id === request.keepsTurn ? 0 : Math.max(candidate.turnAt, candidate.backAt);
+  const declined = request.strategy === 'on-call' ? undefined : candidate.declinedUntil?.filter((until) => until > at);
+  const load = candidate.open + (declined?.length ?? 0);
   const byStrategy: Record<Strategy, number> = {
-    'round-robin': each.lap ?? turnAt,
+    'round-robin': candidate.lap ?? turnAt,
     // Rounded to thousandths, so that floating-point errors don't break ties.
-    'least-loaded': Math.round((usageOf({ open: load, capacity: each.capacity }) + usage * remaining) * 1_000),
-    'on-call': each.layer ?? 0,
+    'least-loaded': Math.round(
+      (usageOf({ open: load, capacity: candidate.capacity }) + usage * headStartWeight) * 1_000,
+    ),
+    'on-call': candidate.layer ?? 0,
   };
   const withinLap = request.strategy === 'round-robin' ? turnAt : 0;
   return {
-    each,
+    candidate,
     load,
     why: request.strategy,
-    score: [byStrategy[request.strategy], withinLap, load + Math.round(open * remaining), turnAt],
+    // Each later number only breaks ties: less open work wins, and then the longest wait for a turn.
+    score: [byStrategy[request.strategy], withinLap, load + Math.round(open * headStartWeight), turnAt],
   };
 }
 
@@ -150,10 +175,16 @@ function rank(each: Candidate, request: RoutingRequest, at: Instant): ScoredCand
 function withPreferences(inOrder: readonly ScoredCandidate[], request: RoutingRequest): readonly ScoredCandidate[] {
   const maxLoad = (inOrder[0]?.load ?? 0) + PREFERRED_EXTRA;
   return inOrder
-    .map(({ each, load, why }): ScoredCandidate => {
-      const known = isFull(each) ? undefined : familiarityOf(each, request, load > maxLoad);
-      if (known === undefined) return { each, load, why, score: [PREFERENCES.length, 0] };
-      return { each, load, why: known.why, score: [PREFERENCES.indexOf(known.why), -(known.at ?? 0)] };
+    .map(({ candidate, load, why }): ScoredCandidate => {
+      const preference = isFull(candidate) ? undefined : preferenceFor(candidate, request, load > maxLoad);
+      if (preference === undefined) return { candidate, load, why, score: [PREFERENCES.length, 0] };
+      // Among people who know the topic, the one who got it most recently comes first.
+      return {
+        candidate,
+        load,
+        why: preference.why,
+        score: [PREFERENCES.indexOf(preference.why), -(preference.at ?? 0)],
+      };
     })
     .sort((a, b) => compareScores(a.score, b.score));
 }
@@ -168,7 +199,7 @@ const LAP = 1_000;
 function nextLapsIn(
   pool: readonly Candidate[],
   { keepsTurn }: RoutingRequest,
-): (each: Candidate) => number | undefined {
+): (candidate: Candidate) => number | undefined {
   if (pool.every(({ share }) => share === pool[0]?.share)) return () => undefined;
   const lapAt = (at: Instant) =>
     Math.max(-LAP, ...pool.flatMap(({ lap, turnAt }) => (turnAt <= at ? (lap ?? []) : [])));
@@ -181,15 +212,15 @@ function nextLapsIn(
   };
 }
 
-function familiarityOf(
+function preferenceFor(
   { id, topics }: Candidate,
   request: RoutingRequest,
-  isFarAhead: boolean,
+  isMuchBusier: boolean,
 ): { why: ChoiceReason; at?: Instant } | undefined {
   if (id === request.formerHolder) return { why: 'before' };
   if (id === request.parentHolder) return { why: 'parent' };
-  const topic = request.topics?.find((each) => Object.hasOwn(topics, each));
-  if (topic === undefined || isFarAhead) return undefined;
+  const topic = request.topics?.find((name) => Object.hasOwn(topics, name));
+  if (topic === undefined || isMuchBusier) return undefined;
   return { why: topic.startsWith('component:') ? 'component' : 'reporter', at: topics[topic] };
 }
 
@@ -197,14 +228,21 @@ function familiarityOf(
  * A head start is recalculated from the pool's load until the person is first chosen. After that, the stored value is
  * used.
  */
-function headStartsIn(pool: readonly Candidate[], at: Instant): (each: Candidate) => HeadStart | undefined {
+function headStartsIn(pool: readonly Candidate[], at: Instant): (candidate: Candidate) => HeadStart | undefined {
   const isNew = ({ backAt }: Candidate) => at - backAt < HEAD_START_MS;
-  const settled = pool.some(isNew) ? pool.filter((each) => each.isActive && !each.isAway && !isNew(each)) : [];
-  const [usage, open] = [median(settled.map(usageOf)), median(settled.map((each) => each.open))];
-  return (each) => {
-    if (!isNew(each)) return undefined;
-    if (each.headStart?.from === each.backAt) return each.headStart;
-    return { from: each.backAt, usage: Math.max(0, usage - usageOf(each)), open: Math.max(0, open - each.open) };
+  const regulars = pool.some(isNew)
+    ? pool.filter((candidate) => candidate.isActive && !candidate.isAway && !isNew(candidate))
+    : [];
+  const usage = median(regulars.map(usageOf));
+  const open = median(regulars.map((candidate) => candidate.open));
+  return (candidate) => {
+    if (!isNew(candidate)) return undefined;
+    if (candidate.headStart?.from === candidate.backAt) return candidate.headStart;
+    return {
+      from: candidate.backAt,
+      usage: Math.max(0, usage - usageOf(candidate)),
+      open: Math.max(0, open - candidate.open),
+    };
   };
 }
 

@@ -13,7 +13,7 @@ export type Team = {
   readonly lead: AccountId;
   /** The lead is away or deactivated. */
   readonly isLeadOut?: boolean;
-  /** Only the router looks these up. */
+  /** The people who get the lead's questions while the lead is out. Only the router looks them up. */
   readonly standIns?: readonly AccountId[];
   readonly standInsChangeAt?: Instant;
   /** Whether the stand-ins are the lead's delegates, rather than the site's contacts. */
@@ -67,6 +67,7 @@ export function candidatesOf(team: Team, workers: Workers, itemId: string, queue
   return team.members.map((member) => {
     const { open, declined, turns, topics } = workers.get(member.id) ?? IDLE;
     const { at: turnAt = 0, lap, headStart } = turns[queue] ?? {};
+    // A decline counts like open work, unless it is for this work item, or for one that they now have anyway.
     const declinedUntil =
       declined && Object.entries(declined).flatMap(([id, until]) => (id === itemId || open.includes(id) ? [] : until));
     return {
@@ -81,15 +82,15 @@ export function candidatesOf(team: Team, workers: Workers, itemId: string, queue
   });
 }
 
-/** A lead can add anyone to a pool, so "Why Sam?" must not reveal that a member they added is away. */
+/** A lead can add anyone to a pool, so the explanation of a choice must not reveal that such a member is away. */
 export const withoutPrivateAbsences = (
-  all: readonly RankedCandidate[],
+  candidates: readonly RankedCandidate[],
   { members }: Team,
 ): readonly RankedCandidate[] =>
-  all.map((each) => {
-    const [person, open, capacity, exclusion] = each;
+  candidates.map((candidate) => {
+    const [person, open, capacity, exclusion] = candidate;
     const isPrivate = exclusion === 'away' && members.some(({ id, isAddedByLead }) => id === person && isAddedByLead);
-    return isPrivate ? [person, open, capacity, 'not-available'] : each;
+    return isPrivate ? [person, open, capacity, 'not-available'] : candidate;
   });
 
 /** The member to whom a work item is offered or assigned. */
@@ -101,11 +102,11 @@ export const nextTurnAt = (candidates: readonly Candidate[], at: Instant): Insta
   Math.max(at, ...candidates.map(({ turnAt, backAt }) => Math.max(turnAt, backAt) + 1));
 
 export function withTurn(worker: Worker, { queue, at, lap, headStart, topics = [] }: Turn): Worker {
-  const known = Object.entries({ ...worker.topics, ...Object.fromEntries(topics.map((topic) => [topic, at])) });
+  const topicTimes = Object.entries({ ...worker.topics, ...Object.fromEntries(topics.map((topic) => [topic, at])) });
   return {
     ...worker,
     turns: { ...worker.turns, [queue]: { at, lap, headStart } },
-    topics: Object.fromEntries(known.sort(([, a], [, b]) => b - a).slice(0, KEPT_TOPICS)),
+    topics: Object.fromEntries(topicTimes.sort(([, a], [, b]) => b - a).slice(0, KEPT_TOPICS)),
   };
 }
 
@@ -117,6 +118,6 @@ export function withWork(worker: Worker, itemId: string, isOpen: boolean): Worke
 
 /** Also drops the declines that no longer count at `at`. */
 export function withDecline(worker: Worker, itemId: string, until: Instant, at: Instant): Worker {
-  const all = Object.entries({ ...worker.declined, [itemId]: until });
-  return { ...worker, declined: Object.fromEntries(all.filter(([, each]) => each > at)) };
+  const declines = Object.entries({ ...worker.declined, [itemId]: until });
+  return { ...worker, declined: Object.fromEntries(declines.filter(([, countsUntil]) => countsUntil > at)) };
 }
