@@ -13,6 +13,11 @@ import {
 } from '../choose/tested-fields';
 import { type AssignmentTransition, set } from '../transition';
 
+/**
+ * Finds out what has changed since a work item was last matched against the rules. An assignment's `matched` holds the
+ * rules version and the fields' checksums of that time. `unmatched` notes a reported change until the next match.
+ */
+
 /** The rules, the work item if it was just read, and the matching rule that has a pool. */
 export type MatchContext = {
   readonly rules: RulesInForce;
@@ -20,7 +25,7 @@ export type MatchContext = {
   readonly match: Match | undefined;
 };
 
-const NAMED: Readonly<Record<string, AssignmentChange['what']>> = {
+const CHANGE_BY_FIELD: Readonly<Record<string, AssignmentChange['what']>> = {
   priority: 'priority',
   status: 'status',
   issuetype: 'type',
@@ -30,31 +35,36 @@ const NAMED: Readonly<Record<string, AssignmentChange['what']>> = {
 };
 
 /** Whether a change of the work item's facts can affect the assignment. */
-export const dependsOnFacts = ({ closed, withdrawn, routing, search, holder }: Assignment): boolean =>
-  closed === undefined &&
-  withdrawn !== 'turned-off' &&
-  (withdrawn === 'shadow' || (search ?? (routing && holder)) !== undefined);
+export function dependsOnFacts({ closed, withdrawn, routing, search, holder }: Assignment): boolean {
+  if (closed !== undefined || withdrawn === 'turned-off') return false;
+  const isHeldUnderRule = routing !== undefined && holder !== undefined;
+  return withdrawn === 'shadow' || search !== undefined || isHeldUnderRule;
+}
 
 /** Makes the router read the work item and match it again. */
 export function markUnmatched(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   change: NonNullable<Assignment['unmatched']>,
 ): AssignmentTransition {
-  const { unread = {}, unmatched } = t.next;
-  return set(t, {
+  const { unread = {}, unmatched } = transition.next;
+  return set(transition, {
     unread,
     unmatched: { at: Math.max(change.at, unmatched?.at ?? 0), what: change.what ?? unmatched?.what },
   });
 }
 
 /** Stores the facts that were matched, so that the next change can be recognized. */
-export function markMatched(t: AssignmentTransition, { rules, item }: MatchContext): AssignmentTransition {
-  if (item === undefined) return t;
-  const { search, matched } = t.next;
+export function markMatched(transition: AssignmentTransition, { rules, item }: MatchContext): AssignmentTransition {
+  if (item === undefined) return transition;
+  const { search, matched } = transition.next;
   // While a person's choice stands, changes aren't evaluated until the offer has been answered.
-  if (matched && search && isPassedOn(search)) return set(t, { unmatched: undefined });
+  if (matched && search && isPassedOn(search)) return set(transition, { unmatched: undefined });
+  // A "not yet" rule has no pool, so the last one is remembered.
   const pool = rules.published.match(item)?.rule.pool ?? (rules.published.notYet(item) && matched?.pool);
-  return set(t, { matched: { table: rules.version, pool, checksums: checksumsIn(rules, item) }, unmatched: undefined });
+  return set(transition, {
+    matched: { table: rules.version, pool, checksums: checksumsIn(rules, item) },
+    unmatched: undefined,
+  });
 }
 
 function checksumsIn({ testedFields, testsApprovals }: RulesInForce, { facts }: ItemFacts): Checksums {
@@ -62,23 +72,32 @@ function checksumsIn({ testedFields, testsApprovals }: RulesInForce, { facts }: 
 }
 
 /**
- * What has changed since the last match. If there are several changes, returns one that the old or the new rule tests.
+ * What has changed since the last match. Of several changes, it returns the first in this order: a field that the old
+ * or the new rule tests, the rules themselves, another field, and a reported change that no checksum shows.
  */
-export function changeOf(t: AssignmentTransition, { rules, item, match }: MatchContext): AssignmentChange | undefined {
+export function changeOf(
+  transition: AssignmentTransition,
+  { rules, item, match }: MatchContext,
+): AssignmentChange | undefined {
   if (item === undefined) return undefined;
-  const { matched, unmatched, routing } = t.next;
-  const changed = changedAmong(matched?.checksums, checksumsIn(rules, item));
-  const involved = [match?.rule, routing && formerRuleIn(rules, routing)].filter((rule) => rule !== undefined);
-  const tested = [...fieldsTestedBy(involved), APPROVALS];
-  const decisive = changed.find((each) => tested.includes(each));
-  if (decisive === undefined && (matched ?? routing)?.table !== rules.version) return { what: 'rules', at: t.at };
-  const field = decisive ?? changed[0];
-  if (field !== undefined) return changeIn(field, t, item);
+  const { matched, unmatched, routing } = transition.next;
+  const changedFields = changedAmong(matched?.checksums, checksumsIn(rules, item));
+  const oldAndNewRule = [match?.rule, routing && formerRuleIn(rules, routing)].filter((rule) => rule !== undefined);
+  const testedFields = [...fieldsTestedBy(oldAndNewRule), APPROVALS];
+  const decisiveField = changedFields.find((name) => testedFields.includes(name));
+  if (decisiveField === undefined && (matched ?? routing)?.table !== rules.version)
+    return { what: 'rules', at: transition.at };
+  const field = decisiveField ?? changedFields[0];
+  if (field !== undefined) return describeFieldChange(field, transition, item);
   return unmatched && { what: unmatched.what ?? 'other', at: unmatched.at };
 }
 
-function changeIn(field: string, { next, at }: AssignmentTransition, { brief }: ItemFacts): AssignmentChange {
-  const what = entryOf(NAMED, field) ?? 'other';
+function describeFieldChange(
+  field: string,
+  { next, at }: AssignmentTransition,
+  { brief }: ItemFacts,
+): AssignmentChange {
+  const what = entryOf(CHANGE_BY_FIELD, field) ?? 'other';
   return {
     what,
     at: next.unmatched?.at ?? (what === 'approval' ? at : next.item.updatedAt),

@@ -21,8 +21,9 @@ export type Changelog = readonly LoggedEdit[];
 const MAX_LOG_LAG_MS = 1_000;
 
 /**
- * Dates each entry by the `updated` that its edit set, so that the two can be compared. `earlier` are the values of
- * `updated` that Baton has seen before, and `latest` is the one that came with the entries.
+ * Moves each entry's time back to the `updated` that its edit set. Otherwise, an edit that set `updated` to 9:00:00.000
+ * and was logged at 9:00:00.020 would look newer than the work item that already includes it. `earlier` are the values
+ * of `updated` that Baton has seen before, and `latest` is the one that came with the entries.
  */
 export function datedByUpdates<Entry extends { readonly at: Instant }>(
   entries: readonly Entry[],
@@ -39,13 +40,14 @@ export function datedByUpdates<Entry extends { readonly at: Instant }>(
 
 export type AssigneeChange = Pick<LoggedEdit, 'at' | 'by' | 'isOwn'> & { readonly to?: AccountId };
 
+/** Newest first. An edit names only the assignee it replaced, so the one it set comes from the next newer edit. */
 export function assigneeChanges(changelog: Changelog, { assignee }: AssignedItem): readonly AssigneeChange[] {
   const changes = changelog.filter(({ replaced }) => replaced !== undefined);
-  return changes.map(({ at, by, isOwn }, n) => ({
+  return changes.map(({ at, by, isOwn }, index) => ({
     at,
     by,
     isOwn,
-    to: n === 0 ? assignee : changes[n - 1]?.replaced?.assignee,
+    to: index === 0 ? assignee : changes[index - 1]?.replaced?.assignee,
   }));
 }
 
@@ -53,17 +55,20 @@ export function assigneeChanges(changelog: Changelog, { assignee }: AssignedItem
  * Reopening or moving a work item can itself clear the assignee and set the status. Only the changelog shows whether it
  * did.
  */
-export const isArrivalUnclear = (known: Assignment, item: AssignedItem): boolean =>
-  hasArrived(known, item) &&
-  (item.assignee === undefined || (item.progress !== 'to-do' && item.status !== known.item.status));
+export const isArrivalUnclear = (stored: Assignment, item: AssignedItem): boolean =>
+  hasArrived(stored, item) &&
+  (item.assignee === undefined || (item.progress !== 'to-do' && item.status !== stored.item.status));
 
-export function arrivalIn(changelog: Changelog, known: Assignment): Arrival {
-  const unseen = changelog.filter(({ at }) => at > known.item.updatedAt);
-  const reopening = known.closed && unseen.findLast(({ status }) => status !== undefined);
-  const arrivedAt = unseen.findIndex((edit) => edit.isMove || edit === reopening);
-  const assignment = unseen.slice(0, Math.max(0, arrivedAt)).find(({ replaced }) => replaced !== undefined);
+/** Tells the edits that people made apart from the side effects of an "arrival": a reopening, or a move to a space. */
+export function arrivalIn(changelog: Changelog, stored: Assignment): Arrival {
+  const unseenEdits = changelog.filter(({ at }) => at > stored.item.updatedAt);
+  const reopening = stored.closed && unseenEdits.findLast(({ status }) => status !== undefined);
+  const arrivalIndex = unseenEdits.findIndex((edit) => edit.isMove || edit === reopening);
+  const laterAssigneeEdit = unseenEdits
+    .slice(0, Math.max(0, arrivalIndex))
+    .find(({ replaced }) => replaced !== undefined);
   return {
-    wasEmptied: assignment?.isOwn === false,
-    wasTransitioned: unseen.some((edit) => edit.status !== undefined && !edit.isMove && edit !== reopening),
+    wasEmptied: laterAssigneeEdit?.isOwn === false,
+    wasTransitioned: unseenEdits.some((edit) => edit.status !== undefined && !edit.isMove && edit !== reopening),
   };
 }

@@ -19,38 +19,43 @@ export const allowsImplicitAccept = (assignment: Assignment): boolean =>
   offerOf(assignment) !== undefined || assignment.search?.paging !== undefined;
 
 /**
- * Whether the changelog may hold an implicit accept. The work item can be back in its known status, so any edit is
- * suspect before another person is asked.
+ * Whether the changelog is worth reading: a transition was reported, or the status differs. A transition can also have
+ * been undone, so any edit is reason enough when Baton is about to ask another person.
  */
-export function mayHaveImplicitAccept({ next: known, at }: AssignmentTransition, item: AssignedItem): boolean {
-  if (!allowsImplicitAccept(known) || item.progress === 'closed' || item.space !== known.item.space) return false;
-  const { transitionAt = NEVER } = known.unread ?? {};
-  const { until = at, checkAt = NEVER } = offerOf(known) ?? {};
-  const isDue = known.search?.paging !== undefined || Math.min(until, checkAt) <= at;
-  const isEdited = item.updatedAt > known.item.updatedAt;
-  return transitionAt <= item.updatedAt || (isEdited && (isDue || item.status !== known.item.status));
+export function mayHaveImplicitAccept({ next: stored, at }: AssignmentTransition, item: AssignedItem): boolean {
+  if (!allowsImplicitAccept(stored) || item.progress === 'closed' || item.space !== stored.item.space) return false;
+  const { transitionAt = NEVER } = stored.unread ?? {};
+  const { until = at, checkAt = NEVER } = offerOf(stored) ?? {};
+  const isAboutToAskAnother = stored.search?.paging !== undefined || Math.min(until, checkAt) <= at;
+  const isEdited = item.updatedAt > stored.item.updatedAt;
+  return transitionAt <= item.updatedAt || (isEdited && (isAboutToAskAnother || item.status !== stored.item.status));
 }
 
 /** The transitions that people made while they were asked, oldest first. A choice of another assignee wins. */
 export function implicitAcceptsIn(
   changelog: Changelog,
-  known: Assignment,
+  stored: Assignment,
   item: AssignedItem,
 ): readonly ImplicitAccept[] {
-  const choices = assigneeChanges(changelog, item).filter(({ at, isOwn }) => !isOwn && at > known.item.updatedAt);
+  const manualAssignments = assigneeChanges(changelog, item).filter(
+    ({ at, isOwn }) => !isOwn && at > stored.item.updatedAt,
+  );
   return changelog.toReversed().flatMap(({ by, at, status }) => {
-    if (by === undefined || status === undefined || at < askedSince(known, by)) return [];
+    if (by === undefined || status === undefined || at < askedSince(stored, by)) return [];
     // Many workflows assign the work item to the person who makes the transition.
-    return choices.every((choice) => choice.to === by && choice.at >= at) ? [{ by, at, status }] : [];
+    return manualAssignments.every((choice) => choice.to === by && choice.at >= at) ? [{ by, at, status }] : [];
   });
 }
 
 /** `NEVER` for a person who isn't asked. Where no time is stored, the edits since the last read count. */
 function askedSince(assignment: Assignment, person: AccountId): Instant {
   const { search, escalation, routing, item } = assignment;
-  const [offer, page, unseenFrom] = [offerOf(assignment), pageFor(assignment, person), item.updatedAt + 1];
+  const offer = offerOf(assignment);
+  const page = pageFor(assignment, person);
+  const unseenFrom = item.updatedAt + 1;
   if (offer?.to === person) return offer.at;
   if (page !== undefined) return page.askedAt ?? unseenFrom;
+  // A lead can accept implicitly only during paging, which repeats an unanswered on-call question.
   const isLeadAsked = escalation !== undefined && leadsOf(routing).includes(person);
   return isLeadAsked ? Math.max(search?.paging?.since ?? NEVER, unseenFrom) : NEVER;
 }

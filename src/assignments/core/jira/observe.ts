@@ -15,56 +15,67 @@ import {
 import { noteResumed } from '../waiting/resumed';
 import { noteProgress, syncStarted } from './progress';
 
+/**
+ * Applies what happened in Jira to an assignment: closing, an "arrival" (a reopening, or a move to another space), a
+ * new assignee, and progress. A person's choice of assignee overrides Baton's, unless the rule "takes back" the work
+ * item, which routes it again. `unread` holds what events reported since the last read, such as who made the edit.
+ */
+
 /** Who set the assignee in Jira and when, as far as that is known. */
 type Choice = { readonly by?: AccountId; readonly at?: Instant };
 
 /** The edits that were made separately from a reopening or a move, if Baton learns of them all at once. */
 export type Arrival = { readonly wasEmptied?: boolean; readonly wasTransitioned?: boolean };
 
+/** If Baton learns of a new assignee later than this, the event also says when the change was made. */
 const LATE_MS = 60_000;
 
 /** Brings an assignment in line with its work item as Jira shows it now. */
 export function observe(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   item: AssignedItem,
   { wasEmptied, wasTransitioned }: Arrival = {},
 ): AssignmentTransition {
-  const before = t.next;
+  const before = transition.next;
   const by = before.unread?.by;
   const isArrival = hasArrived(before, item);
-  const updated = set(before.item.space === item.space ? t : leaveSpace(t), {
+  const updated = set(before.item.space === item.space ? transition : leaveSpace(transition), {
     item,
     isRenamed: isRenamed(before, item),
     unread: undefined,
     postponed: undefined,
   });
-  const seen = syncStarted(updated, before, { by, isArrival: isArrival && !wasTransitioned });
+  const synced = syncStarted(updated, before, { by, isArrival: isArrival && !wasTransitioned });
   if (item.progress === 'closed')
-    return close(item.assignee === before.holder?.id ? seen : adoptJiraAssignee(seen), { by });
+    return close(item.assignee === before.holder?.id ? synced : adoptJiraAssignee(synced), { by });
 
-  if (isArrival) return arrive(set(seen, { closed: undefined }), before, wasEmptied);
+  if (isArrival) return arrive(set(synced, { closed: undefined }), before, wasEmptied);
 
-  const checked = before.item.security === item.security ? seen : setSearch(seen, { hiddenFrom: undefined });
-  const followed = isManualChange(before, item)
-    ? overrideOrTakeBack(checked, choiceOf(before, item))
-    : noteResumed(confirmIfWritten(checked), before);
-  return noteProgress(followed, before, by);
+  const withAccessReset =
+    before.item.security === item.security ? synced : setSearch(synced, { hiddenFrom: undefined });
+  const withAssignee = isManualChange(before, item)
+    ? overrideOrTakeBack(withAccessReset, reportedChoiceOf(before, item))
+    : noteResumed(confirmIfWritten(withAccessReset), before);
+  return noteProgress(withAssignee, before, by);
 }
 
 /** Workflows and moves often clear the assignee. That counts as a release only if a person did it afterward. */
-function arrive(t: AssignmentTransition, before: Assignment, wasEmptied = false): AssignmentTransition {
-  const { item } = t.next;
+function arrive(transition: AssignmentTransition, before: Assignment, wasEmptied = false): AssignmentTransition {
+  const { item } = transition.next;
   const isChosen = item.assignee === undefined ? wasEmptied : isManualChange(before, item);
-  if (isChosen) return override(t, choiceOf(before, item));
-  return before.closed === undefined ? move(t, before.unread?.by) : reopen(t, before.unread?.by);
+  if (isChosen) return override(transition, reportedChoiceOf(before, item));
+  return before.closed === undefined ? move(transition, before.unread?.by) : reopen(transition, before.unread?.by);
 }
 
 /** Whether the work item was reopened, or moved to another space. */
-export const hasArrived = ({ closed, item: known }: Assignment, { space, progress }: AssignedItem): boolean =>
-  progress !== 'closed' && (closed !== undefined || known.space !== space);
+export const hasArrived = ({ closed, item: storedItem }: Assignment, { space, progress }: AssignedItem): boolean =>
+  progress !== 'closed' && (closed !== undefined || storedItem.space !== space);
 
-export function close(t: AssignmentTransition, how: { by?: AccountId; isDeleted?: true }): AssignmentTransition {
-  const restored = restoreRule(endSearch(t));
+export function close(
+  transition: AssignmentTransition,
+  how: { by?: AccountId; isDeleted?: true },
+): AssignmentTransition {
+  const restored = restoreRule(endSearch(transition));
   const { closed, holder, attention } = restored.next;
   // Reopened work gets a new start deadline.
   const ended = set(restored, {
@@ -76,15 +87,16 @@ export function close(t: AssignmentTransition, how: { by?: AccountId; isDeleted?
     postponed: undefined,
   });
   if (closed !== undefined) return set(ended, { closed: { ...closed, isDeleted: closed.isDeleted ?? how.isDeleted } });
-  return emit(set(ended, { closed: { at: t.at, ...how } }), { type: 'assignment.closed', ...how });
+  return emit(set(ended, { closed: { at: transition.at, ...how } }), { type: 'assignment.closed', ...how });
 }
 
-const choiceOf = ({ unread }: Assignment, { assignee }: AssignedItem): Choice | undefined =>
+const reportedChoiceOf = ({ unread }: Assignment, { assignee }: AssignedItem): Choice | undefined =>
   unread?.assigned?.to === assignee ? unread?.assigned : undefined;
 
 const isRenamed = (before: Assignment, { key, title }: AssignedItem): true | undefined =>
   before.asks.length > 0 && (before.item.title !== title || before.item.key !== key) ? true : before.isRenamed;
 
+/** Whether someone other than Baton has set or cleared the assignee since the last read. */
 export function isManualChange(before: Assignment, { assignee }: AssignedItem): boolean {
   const { write, holder, item, unread } = before;
   const assigned = unread?.assigned;
@@ -93,26 +105,33 @@ export function isManualChange(before: Assignment, { assignee }: AssignedItem): 
   if (write === undefined || write.status === 'done') {
     return assignee !== item.assignee || (isReported && holder === undefined);
   }
+  // While Baton's write is pending, Jira is expected to show the holder, or an assignee whom the write replaces.
   if (assignee === holder?.id) return false;
   return !write.replaces.includes(assignee ?? null) || (isReported && assigned.at >= write.since);
 }
 
 /** Accepts the assignee that a person chose in Jira. */
-export function override(t: AssignmentTransition, { by, at = t.at }: Choice = {}): AssignmentTransition {
-  const { holder, item } = t.next;
-  const released = item.assignee === undefined ? { at: t.at, by } : undefined;
+export function override(
+  transition: AssignmentTransition,
+  { by, at = transition.at }: Choice = {},
+): AssignmentTransition {
+  const { holder, item } = transition.next;
+  const released = item.assignee === undefined ? { at: transition.at, by } : undefined;
   // Work that was assigned during a rule's short wait hasn't been matched yet.
-  const isUnmatched = released === undefined && deferralOf(t.next)?.until !== undefined;
-  const followed = set(endSearch(adoptJiraAssignee(t, by)), { released, unread: isUnmatched ? {} : t.next.unread });
-  const changedAt = t.at - at > LATE_MS ? at : undefined;
-  return emit(followed, { type: 'assignment.overridden', from: holder?.id, to: item.assignee, by, changedAt });
+  const isUnmatched = released === undefined && deferralOf(transition.next)?.until !== undefined;
+  const adopted = set(endSearch(adoptJiraAssignee(transition, by)), {
+    released,
+    unread: isUnmatched ? {} : transition.next.unread,
+  });
+  const changedAt = transition.at - at > LATE_MS ? at : undefined;
+  return emit(adopted, { type: 'assignment.overridden', from: holder?.id, to: item.assignee, by, changedAt });
 }
 
-function overrideOrTakeBack(t: AssignmentTransition, choice: Choice | undefined): AssignmentTransition {
-  const overridden = override(t, choice);
-  if (!takesBack(t.next, choice?.by)) return overridden;
-  const started = startSearch(overridden, { cause: 'take-back' }, t.next.asked);
-  return setSearch(started, { formerHolder: t.next.holder?.id, release: overridden.next.released });
+function overrideOrTakeBack(transition: AssignmentTransition, choice: Choice | undefined): AssignmentTransition {
+  const overridden = override(transition, choice);
+  if (!takesBack(transition.next, choice?.by)) return overridden;
+  const started = startSearch(overridden, { cause: 'take-back' }, transition.next.asked);
+  return setSearch(started, { formerHolder: transition.next.holder?.id, release: overridden.next.released });
 }
 
 /**
@@ -128,9 +147,9 @@ function takesBack(assignment: Assignment, by: AccountId | undefined): boolean {
 }
 
 /** The pool and the lead of the old space don't apply in the new one. */
-function leaveSpace(t: AssignmentTransition): AssignmentTransition {
-  const { routing, wasRouted, matched } = t.next;
-  return set(t, {
+function leaveSpace(transition: AssignmentTransition): AssignmentTransition {
+  const { routing, wasRouted, matched } = transition.next;
+  return set(transition, {
     routing: undefined,
     matched: matched && { ...matched, pool: undefined },
     explainedAt: undefined,
@@ -138,26 +157,34 @@ function leaveSpace(t: AssignmentTransition): AssignmentTransition {
   });
 }
 
-function move(t: AssignmentTransition, by: AccountId | undefined): AssignmentTransition {
-  const { holder } = t.next;
-  const followed = adoptJiraAssignee(t);
-  const left = withdraw(followed, 'moved', holder?.how === 'jira' || holder?.id === by ? undefined : holder?.id);
-  return isStarted(followed.next) ? left : startSearch(set(left, { holder: undefined }), { cause: 'moved', by });
+/** Unstarted work is routed by the new space's rules. Started work stays with Jira's assignee. */
+function move(transition: AssignmentTransition, by: AccountId | undefined): AssignmentTransition {
+  const { holder } = transition.next;
+  const adopted = adoptJiraAssignee(transition);
+  const holderToNotify = holder?.how === 'jira' || holder?.id === by ? undefined : holder?.id;
+  const withdrawn = withdraw(adopted, 'moved', holderToNotify);
+  if (isStarted(adopted.next)) return withdrawn;
+  return startSearch(set(withdrawn, { holder: undefined }), { cause: 'moved', by });
 }
 
-function reopen(t: AssignmentTransition, by: AccountId | undefined): AssignmentTransition {
-  const { holder, item } = t.next;
-  const reopened = startSearch(holder?.id === item.assignee ? t : adoptJiraAssignee(t), { cause: 'reopened', by });
+function reopen(transition: AssignmentTransition, by: AccountId | undefined): AssignmentTransition {
+  const { holder, item } = transition.next;
+  const reopened = startSearch(holder?.id === item.assignee ? transition : adoptJiraAssignee(transition), {
+    cause: 'reopened',
+    by,
+  });
   return setSearch(reopened, { formerHolder: holder?.id });
 }
 
-const confirmIfWritten = (t: AssignmentTransition): AssignmentTransition =>
-  hasPendingWrite(t.next) && t.next.item.assignee === t.next.holder?.id ? confirmWrite(t) : t;
+const confirmIfWritten = (transition: AssignmentTransition): AssignmentTransition =>
+  hasPendingWrite(transition.next) && transition.next.item.assignee === transition.next.holder?.id
+    ? confirmWrite(transition)
+    : transition;
 
 /** Records that Jira shows the holder as the assignee. */
-export function confirmWrite(t: AssignmentTransition): AssignmentTransition {
-  const { item, holder, write } = t.next;
-  const written = set(t, {
+export function confirmWrite(transition: AssignmentTransition): AssignmentTransition {
+  const { item, holder, write } = transition.next;
+  const written = set(transition, {
     item: { ...item, assignee: holder?.id },
     write: write && { ...write, status: 'done', retryAt: undefined },
   });
@@ -166,24 +193,24 @@ export function confirmWrite(t: AssignmentTransition): AssignmentTransition {
 
 /** Records that Jira does not let Baton assign. The event is emitted only once. */
 export function markWriteForbidden(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   retryAt: Instant | undefined,
   refusal: WriteRefusal,
 ): AssignmentTransition {
-  const { write, holder } = t.next;
-  const forbidden = set(t, { write: write && { ...write, status: 'forbidden', retryAt } });
+  const { write, holder } = transition.next;
+  const forbidden = set(transition, { write: write && { ...write, status: 'forbidden', retryAt } });
   return write?.status === 'owed'
     ? emit(forbidden, { type: 'assignment.forbidden', to: holder?.id, refusal })
     : forbidden;
 }
 
 /** Baton cannot tell a hidden work item from a deleted one. Its search pauses until Jira shows it again. */
-export function markHidden(t: AssignmentTransition, until: Instant): AssignmentTransition {
-  const { postponed, escalation, closed, search } = t.next;
-  if (closed !== undefined) return set(t, { unread: undefined, postponed: undefined });
-  const hidden = set(t, { postponed: { since: postponed?.since ?? t.at, until, isHidden: true } });
+export function markHidden(transition: AssignmentTransition, until: Instant): AssignmentTransition {
+  const { postponed, escalation, closed, search } = transition.next;
+  if (closed !== undefined) return set(transition, { unread: undefined, postponed: undefined });
+  const hidden = set(transition, { postponed: { since: postponed?.since ?? transition.at, until, isHidden: true } });
   const isInterrupted = search !== undefined && !postponed?.isHidden;
-  if (!isInterrupted && nomineeOf(t.next) === undefined && escalation === undefined) return hidden;
+  if (!isInterrupted && nomineeOf(transition.next) === undefined && escalation === undefined) return hidden;
   const paused = setSearch(set(hidden, { escalation: undefined }), { phase: { type: 'due' }, paging: undefined });
   return emit(paused, { type: 'assignment.withdrawn', because: 'hidden' });
 }

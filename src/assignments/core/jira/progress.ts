@@ -3,33 +3,45 @@ import type { AssignedItem, Assignment } from '../../schema/assignment-schema';
 import { hasBegun, progressOf } from '../assignment';
 import { type AssignmentTransition, emit, recheckHolder, set, withdraw } from '../transition';
 
+/**
+ * Tracks whether work has started. The status alone doesn't say: a service request can be created in an in-progress
+ * status, such as "Waiting for support". Such work is marked as `unstarted`, with the status that it arrived in.
+ */
+
 /** Records that the work hasn't started, whatever its status says. A to-do status needs no such record. */
-export function markUnstarted(t: AssignmentTransition): AssignmentTransition {
-  const { item, unstarted } = t.next;
-  if (item.progress === 'to-do' || item.progress === 'closed') return set(t, { unstarted: undefined });
-  return set(t, { unstarted: { status: item.progress === 'waiting' ? unstarted?.status : item.status } });
+export function markUnstarted(transition: AssignmentTransition): AssignmentTransition {
+  const { item, unstarted } = transition.next;
+  if (item.progress === 'to-do' || item.progress === 'closed') return set(transition, { unstarted: undefined });
+  return set(transition, { unstarted: { status: item.progress === 'waiting' ? unstarted?.status : item.status } });
 }
 
 /** `isArrival` means that the status was set by reopening the work item or by moving it to another space. */
 type StatusChange = { readonly by?: AccountId; readonly isArrival: boolean };
 
 /** Work starts when it is moved to an in-progress status while someone holds it. */
-export function syncStarted(t: AssignmentTransition, before: Assignment, change: StatusChange): AssignmentTransition {
-  const { item } = t.next;
+export function syncStarted(
+  transition: AssignmentTransition,
+  before: Assignment,
+  change: StatusChange,
+): AssignmentTransition {
+  const { item } = transition.next;
   // Older records have no status ID, and didn't mark work that arrived in an in-progress status.
-  const isMarked = before.item.status !== undefined || (before.holder ?? before.item.assignee) !== undefined;
-  const hasStarted = (isMarked && hasBegun(before)) || isStart(before, item, change);
-  return hasStarted ? set(t, { unstarted: undefined }) : markUnstarted(t);
+  const isMarkReliable = before.item.status !== undefined || (before.holder ?? before.item.assignee) !== undefined;
+  const hasStarted = (isMarkReliable && hasBegun(before)) || isStart(before, item, change);
+  return hasStarted ? set(transition, { unstarted: undefined }) : markUnstarted(transition);
 }
 
 function isStart(before: Assignment, item: AssignedItem, { by, isArrival }: StatusChange): boolean {
-  const { item: known, holder, unstarted } = before;
+  const { item: storedItem, holder, unstarted } = before;
   const assignee = holder?.id ?? item.assignee;
-  const isTransition = known.status === undefined ? known.progress !== item.progress : known.status !== item.status;
+  const isTransition =
+    storedItem.status === undefined ? storedItem.progress !== item.progress : storedItem.status !== item.status;
   if (assignee === undefined || !isTransition || item.progress === 'waiting') return false;
   // A customer's reply returns the work item to the status that it arrived in.
   const isReturn = unstarted?.status !== undefined && unstarted.status === item.status;
-  return isArrival || isReturn ? by === assignee && known.space === item.space : true;
+  if (!isArrival && !isReturn) return true;
+  // An arrival or a return is a start only if the assignee made it, within the same space.
+  return by === assignee && storedItem.space === item.space;
 }
 
 const PROGRESS_EVENTS = {
@@ -42,38 +54,38 @@ const PROGRESS_EVENTS = {
 
 /** Emits the event for a progress change, and ends any search that is no longer needed because work has started. */
 export function noteProgress(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   before: Assignment,
   by: AccountId | undefined,
 ): AssignmentTransition {
-  const { holder, search } = t.next;
-  const [former, progress] = [progressOf(before), progressOf(t.next)];
-  const hasJustBegun = hasBegun(t.next) && !hasBegun(before);
-  const started = hasJustBegun ? noteStart(t, by) : t;
-  const isSame = holder === undefined || progress === (hasJustBegun ? 'in-progress' : former);
-  const noted = isSame
-    ? started
-    : emit(started, {
-        type: PROGRESS_EVENTS[progress],
-        by,
-        isWaiting: progress === 'waiting' || undefined,
-        wasWaiting: former === 'waiting' || undefined,
-      });
-  // Started work can still be due, unless the holder has shown that they are working on it.
-  if (hasJustBegun && search?.cause === 'unattended' && by !== holder?.id) return recheckHolder(noted);
-  // After the work item moves or its holder leaves the pool, Jira's assignee remains and can still start the work.
-  return hasJustBegun && search !== undefined && search.cause !== 'hand-over' ? withdraw(noted, 'started') : noted;
+  const { holder, search } = transition.next;
+  const former = progressOf(before);
+  const progress = progressOf(transition.next);
+  const hasJustBegun = hasBegun(transition.next) && !hasBegun(before);
+  let noted = hasJustBegun ? noteStart(transition, by) : transition;
+  const announcedProgress = hasJustBegun ? 'in-progress' : former;
+  if (holder !== undefined && progress !== announcedProgress) {
+    const isWaiting = progress === 'waiting' || undefined;
+    const wasWaiting = former === 'waiting' || undefined;
+    noted = emit(noted, { type: PROGRESS_EVENTS[progress], by, isWaiting, wasWaiting });
+  }
+
+  // A start ends the search, unless that is a hand-over.
+  if (!hasJustBegun || search === undefined || search.cause === 'hand-over') return noted;
+  // A search that replaces an off-duty holder ends only if the holder started the work themselves.
+  if (search.cause === 'unattended' && by !== holder?.id) return recheckHolder(noted);
+  return withdraw(noted, 'started');
 }
 
 /** Checks the start against the holder's start deadline, only once, and stops that clock. */
-function noteStart(t: AssignmentTransition, by: AccountId | undefined): AssignmentTransition {
-  const { holder, routing, item } = t.next;
-  if (holder === undefined) return t;
+function noteStart(transition: AssignmentTransition, by: AccountId | undefined): AssignmentTransition {
+  const { holder, routing, item } = transition.next;
+  if (holder === undefined) return transition;
   const { startClock: clock } = holder;
   if (routing?.startMinutes === undefined || (clock?.type === 'ended' && !clock.isOverdue)) {
-    return emit(t, { type: 'assignment.started', by });
+    return emit(transition, { type: 'assignment.started', by });
   }
   const isInTime = !clock?.isOverdue && (clock?.type !== 'running' || item.updatedAt <= clock.dueAt);
-  const ended = set(t, { holder: { ...holder, startClock: { type: 'ended' } } });
+  const ended = set(transition, { holder: { ...holder, startClock: { type: 'ended' } } });
   return emit(ended, { type: 'assignment.started', by, isInTime });
 }

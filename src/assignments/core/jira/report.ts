@@ -18,6 +18,11 @@ import { observe, override } from './observe';
 import { markUnstarted } from './progress';
 import { isTarget, noteMissed, noteRepair } from './repair';
 
+/**
+ * Creates or updates an assignment from a Jira event or search result, without calling Jira. Reports can be late,
+ * repeated, or out of order. In doubt, these functions set `unread`, which makes the router read the work item.
+ */
+
 /** A work item as an event or a search reported it. The report may be outdated by the time it arrives. */
 export type ItemReport = {
   readonly item: Omit<AssignedItem, 'isFlagged' | 'security'>;
@@ -38,6 +43,56 @@ export type ItemReport = {
   readonly isUnrelated?: boolean;
 };
 
+/** Creates an assignment from the first report of a work item. Returns undefined if no assignment is needed. */
+export function createFromReport(
+  report: ItemReport,
+  space: Pick<RoutedSpace, 'siteUrl' | 'since' | 'slaFields'>,
+  now: AssignmentCommandTime,
+): AssignmentTransition | undefined {
+  const { item, by, replaced, arrival } = report;
+  if (item.progress === 'closed') return undefined;
+  const mirrored = mirrorItem(item, space, now);
+  const transition = set(provesUnstarted(report) ? markUnstarted(mirrored) : mirrored, {
+    unread: planFirstRead(report, space, now),
+  });
+  const isAssigneeChosen = replaced !== undefined && (arrival === undefined || item.assignee !== undefined);
+  if (isAssigneeChosen) return override(set(transition, { holder: undefined }), { by, at: item.updatedAt });
+  if (arrival === 'reopened')
+    return setSearch(startSearch(transition, { cause: arrival, by }), { formerHolder: item.assignee });
+  if (arrival === 'moved' && !isStarted(transition.next)) {
+    return startSearch(set(transition, { holder: undefined }), { cause: arrival, by });
+  }
+  if (item.createdAt >= space.since) {
+    const created = startSearch(transition, { cause: 'created' });
+    return report.isFound ? noteMissed(created, item.createdAt) : created;
+  }
+  // Work from before routing was turned on isn't routed. It only counts toward its assignee's load.
+  return item.assignee === undefined ? undefined : transition;
+}
+
+/**
+ * Applies a report that follows directly from the known state. Any other difference makes the router read Jira, so the
+ * order of events never matters. Returns undefined if there is nothing new.
+ */
+export function applyReport(transition: AssignmentTransition, report: ItemReport): AssignmentTransition | undefined {
+  const { item: storedItem, closed, unread } = transition.next;
+  const { item, by, replaced, isOwn } = report;
+  if (closed?.isDeleted) return undefined;
+  if (isOwn && replaced !== undefined) return checkOwnWrite(transition, report);
+  if (!isNews(transition.next, report)) return noteMissedReopening(transition, report);
+
+  if (report.isFound) return wakeIfHidden(set(transition, { unread: unread ?? { isFound: true } }));
+
+  const isLatestAssigneeChange = replaced !== undefined && item.updatedAt >= (unread?.assigned?.at ?? 0);
+  const assigned = isLatestAssigneeChange ? { at: item.updatedAt, to: item.assignee, by } : unread?.assigned;
+  const actor = item.updatedAt < storedItem.updatedAt ? unread?.by : by;
+  const transitionAt = latestTransitionAt(transition.next, report);
+  const noted = set(transition, { unread: { ...unread, isFound: undefined, by: actor, assigned, transitionAt } });
+  return continuesKnownState(transition.next, report) && transitionAt === undefined
+    ? observe(noted, { ...storedItem, ...item })
+    : wakeIfHidden(noteReturnToToDo(noted, item));
+}
+
 /**
  * Creates an assignment that only mirrors the work item in Jira. Its history is unknown, so assigned work in an
  * in-progress status counts as started.
@@ -47,8 +102,8 @@ export function mirrorItem(
   { siteUrl }: Pick<RoutedSpace, 'siteUrl'>,
   now: AssignmentCommandTime,
 ): AssignmentTransition {
-  const t = adoptJiraAssignee(begin({ item, siteUrl, asked: [], asks: [], counted: [], attention: {} }, now));
-  return item.assignee === undefined || item.updatedAt <= item.createdAt ? markUnstarted(t) : t;
+  const mirrored = adoptJiraAssignee(begin({ item, siteUrl, asked: [], asks: [], counted: [], attention: {} }, now));
+  return item.assignee === undefined || item.updatedAt <= item.createdAt ? markUnstarted(mirrored) : mirrored;
 }
 
 /** Whether the report shows that the work item arrived in its status, or was in it before it had an assignee. */
@@ -65,7 +120,7 @@ const SLA_DELAY_MS = 3_000;
  * A report may be late, and the work item may have been closed since, so it is read again. Older work that no one has
  * touched only counts as load, so a search result is enough. If that lagged, the hourly search corrects it.
  */
-function firstRead(
+function planFirstRead(
   { item, isCreation, isFound }: ItemReport,
   { since, slaFields = [] }: Pick<RoutedSpace, 'since' | 'slaFields'>,
   { at }: AssignmentCommandTime,
@@ -79,123 +134,82 @@ function firstRead(
  * known to run is read again when it is due.
  */
 export function scheduleSlaRead(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   before: Assignment,
   isReprioritized: boolean,
 ): AssignmentTransition | undefined {
-  const { item, unread, attention } = t.next;
-  if (unread !== undefined || !dependsOnFacts(t.next) || item.progress === 'waiting') return undefined;
-  const wasRunning = before.item.progress !== 'waiting' && (attention?.sla?.dueAt ?? 0) > t.at;
+  const { item, unread, attention } = transition.next;
+  if (unread !== undefined || !dependsOnFacts(transition.next) || item.progress === 'waiting') return undefined;
+  const wasRunning = before.item.progress !== 'waiting' && (attention?.sla?.dueAt ?? 0) > transition.at;
   const mayDiffer = isReprioritized || (item.status !== before.item.status && !wasRunning);
-  return mayDiffer ? set(t, { unread: { notBefore: t.at + SLA_DELAY_MS } }) : undefined;
+  return mayDiffer ? set(transition, { unread: { notBefore: transition.at + SLA_DELAY_MS } }) : undefined;
 }
 
-/** Creates an assignment from the first report of a work item. Returns undefined if no assignment is needed. */
-export function createFromReport(
-  report: ItemReport,
-  space: Pick<RoutedSpace, 'siteUrl' | 'since' | 'slaFields'>,
-  now: AssignmentCommandTime,
-): AssignmentTransition | undefined {
-  const { item, by, replaced, arrival } = report;
-  if (item.progress === 'closed') return undefined;
-  const mirrored = mirrorItem(item, space, now);
-  const t = set(provesUnstarted(report) ? markUnstarted(mirrored) : mirrored, {
-    unread: firstRead(report, space, now),
-  });
-  const isChosen = replaced !== undefined && (arrival === undefined || item.assignee !== undefined);
-  if (isChosen) return override(set(t, { holder: undefined }), { by, at: item.updatedAt });
-  if (arrival === 'reopened') return setSearch(startSearch(t, { cause: arrival, by }), { formerHolder: item.assignee });
-  if (arrival === 'moved' && !isStarted(t.next)) {
-    return startSearch(set(t, { holder: undefined }), { cause: arrival, by });
-  }
-  if (item.createdAt >= space.since) {
-    const created = startSearch(t, { cause: 'created' });
-    return report.isFound ? noteMissed(created, item.createdAt) : created;
-  }
-  return item.assignee === undefined ? undefined : t;
+/** When the status last changed during an offer. The router then looks in the changelog for an implicit accept. */
+function latestTransitionAt(assignment: Assignment, { item, wasOpen = false }: ItemReport): Instant | undefined {
+  const earlier = assignment.unread?.transitionAt;
+  const isTransition = item.progress !== 'closed' && (wasOpen || item.status !== assignment.item.status);
+  return isTransition && allowsImplicitAccept(assignment) ? Math.max(item.updatedAt, earlier ?? 0) : earlier;
 }
 
 /**
- * Applies a report that follows directly from the known state. Any other difference makes the router read Jira, so the
- * order of events never matters. Returns undefined if there is nothing new.
+ * Notes that work which arrived in an in-progress status, and so counts as unstarted, was moved to a to-do status. If
+ * it is moved back before the next read, Jira looks unchanged, and only this note makes that count as a start.
  */
-export function applyReport(t: AssignmentTransition, report: ItemReport): AssignmentTransition | undefined {
-  const { item: known, closed, unread } = t.next;
-  const { item, by, replaced, isOwn } = report;
-  if (closed?.isDeleted) return undefined;
-  if (isOwn && replaced !== undefined) return checkOwnWrite(t, report);
-  if (!isNews(t.next, report)) return noteMissedReopening(t, report);
-
-  if (report.isFound) return wakeIfHidden(set(t, { unread: unread ?? { isFound: true } }));
-
-  const isLatest = replaced !== undefined && item.updatedAt >= (unread?.assigned?.at ?? 0);
-  const assigned = isLatest ? { at: item.updatedAt, to: item.assignee, by } : unread?.assigned;
-  const actor = item.updatedAt < known.updatedAt ? unread?.by : by;
-  const transitionAt = latestTransitionAt(t.next, report);
-  const noted = set(t, { unread: { ...unread, isFound: undefined, by: actor, assigned, transitionAt } });
-  return continuesKnownState(t.next, report) && transitionAt === undefined
-    ? observe(noted, { ...known, ...item })
-    : wakeIfHidden(noteSentBack(noted, item));
-}
-
-/** An earlier event may be missing, so only the changelog shows whether a person who is asked started the work. */
-function latestTransitionAt(known: Assignment, { item, wasOpen = false }: ItemReport): Instant | undefined {
-  const earlier = known.unread?.transitionAt;
-  const isTransition = item.progress !== 'closed' && (wasOpen || item.status !== known.item.status);
-  return isTransition && allowsImplicitAccept(known) ? Math.max(item.updatedAt, earlier ?? 0) : earlier;
-}
-
-/**
- * Unstarted work has left the in-progress status that it arrived in. If it returns to that status before the next read,
- * only this report shows that it was started.
- */
-function noteSentBack(
-  t: AssignmentTransition,
+function noteReturnToToDo(
+  transition: AssignmentTransition,
   { status, progress, space, updatedAt, assignee }: ItemReport['item'],
 ): AssignmentTransition {
-  const { item: known, unstarted, holder, asked } = t.next;
+  const { item: storedItem, unstarted, holder, asked } = transition.next;
   // The report may arrive after that read, and even after its assignee has passed the work on.
-  const wasHeld = holder?.isPassedOn === true && assignee !== holder.id && asked.some((id) => id === assignee);
+  const isFromFormerHolder =
+    holder?.isPassedOn === true && assignee !== holder.id && asked.some((id) => id === assignee);
   const isNewer =
-    (wasHeld || updatedAt > Math.min(known.updatedAt, holder?.since ?? known.updatedAt)) && space === known.space;
-  if (unstarted === undefined || known.progress !== 'in-progress' || progress !== 'to-do' || !isNewer) return t;
-  return set(t, { item: { ...known, status, progress }, unstarted: undefined });
+    (isFromFormerHolder || updatedAt > Math.min(storedItem.updatedAt, holder?.since ?? storedItem.updatedAt)) &&
+    space === storedItem.space;
+  if (unstarted === undefined || storedItem.progress !== 'in-progress' || progress !== 'to-do' || !isNewer)
+    return transition;
+  return set(transition, { item: { ...storedItem, status, progress }, unstarted: undefined });
 }
 
 /**
  * If a closed work item is closed again, Baton missed its reopening. Closed work is never reconciled with Jira, so this
  * is the last chance to write its property.
  */
-function noteMissedReopening(t: AssignmentTransition, { item, wasOpen }: ItemReport): AssignmentTransition | undefined {
-  const { closed, item: known } = t.next;
-  if (closed === undefined || !wasOpen || item.updatedAt <= known.updatedAt) return undefined;
-  return noteRepair(set(t, { item: { ...known, updatedAt: item.updatedAt } }), 'missed-event');
+function noteMissedReopening(
+  transition: AssignmentTransition,
+  { item, wasOpen }: ItemReport,
+): AssignmentTransition | undefined {
+  const { closed, item: storedItem } = transition.next;
+  if (closed === undefined || !wasOpen || item.updatedAt <= storedItem.updatedAt) return undefined;
+  return noteRepair(set(transition, { item: { ...storedItem, updatedAt: item.updatedAt } }), 'missed-event');
 }
 
-function wakeIfHidden(t: AssignmentTransition): AssignmentTransition {
-  const { postponed } = t.next;
-  return postponed?.isHidden ? set(t, { postponed: { ...postponed, until: t.at } }) : t;
+function wakeIfHidden(transition: AssignmentTransition): AssignmentTransition {
+  const { postponed } = transition.next;
+  return postponed?.isHidden ? set(transition, { postponed: { ...postponed, until: transition.at } }) : transition;
 }
 
 const COMPARED = ['key', 'title', 'space', 'assignee', 'status', 'progress'] as const;
 
-function isNews({ item: known, search, postponed, unread, closed }: Assignment, report: ItemReport): boolean {
+function isNews({ item: storedItem, search, postponed, unread, closed }: Assignment, report: ItemReport): boolean {
   const { item, replaced, arrival, isIncomplete, isUnrelated, wasOpen } = report;
   if (isIncomplete || arrival !== undefined || postponed?.isHidden) return true;
-  if (COMPARED.some((name) => item[name] !== known[name])) return true;
+  if (COMPARED.some((name) => item[name] !== storedItem[name])) return true;
   // A change back to the known assignee or status has overtaken the event for the first change.
   const isChangeBack = replaced !== undefined || (wasOpen === true && closed === undefined);
   // An edit can change which rule matches waiting work, and can make the router's current read outdated.
-  const isSensitive = isChangeBack || isWaiting({ search }) || unread !== undefined;
-  return isSensitive && !isUnrelated && item.updatedAt > known.updatedAt;
+  const doesAnyEditMatter = isChangeBack || isWaiting({ search }) || unread !== undefined;
+  return doesAnyEditMatter && !isUnrelated && item.updatedAt > storedItem.updatedAt;
 }
 
+/** Whether the report is complete and directly follows the stored state, so that it can be applied without a read. */
 function continuesKnownState(assignment: Assignment, { item, replaced, arrival, isIncomplete }: ItemReport): boolean {
-  const { item: known, unread, postponed, closed } = assignment;
+  const { item: storedItem, unread, postponed, closed } = assignment;
   if (closed !== undefined && item.progress !== 'closed' && arrival === undefined) return false;
-  if (item.updatedAt <= known.updatedAt) return false;
+  if (item.updatedAt <= storedItem.updatedAt) return false;
   if (isIncomplete || unread !== undefined || postponed !== undefined || hasPendingWrite(assignment)) return false;
-  return item.space === known.space && (replaced ?? item).assignee === known.assignee;
+  return item.space === storedItem.space && (replaced ?? item).assignee === storedItem.assignee;
 }
 
 /**
@@ -203,21 +217,25 @@ function continuesKnownState(assignment: Assignment, { item, replaced, arrival, 
  * that assignee between Baton's read and its write, the assignee is restored. If the event may come from a write that
  * took effect late, or may have replaced one, the router reads the changelog.
  */
-function checkOwnWrite(t: AssignmentTransition, { item, replaced }: ItemReport): AssignmentTransition | undefined {
-  const { write, holder, item: known, unread } = t.next;
-  const chosen = replaced?.assignee;
+function checkOwnWrite(
+  transition: AssignmentTransition,
+  { item, replaced }: ItemReport,
+): AssignmentTransition | undefined {
+  const { write, holder, item: storedItem, unread } = transition.next;
+  const replacedAssignee = replaced?.assignee;
   if (item.assignee !== holder?.id) {
-    const isStray = item.assignee !== known.assignee && item.updatedAt > known.updatedAt;
-    return isStray ? set(t, { unread: unread ?? { isFound: true } }) : undefined;
+    const mayBeLateWrite = item.assignee !== storedItem.assignee && item.updatedAt > storedItem.updatedAt;
+    return mayBeLateWrite ? set(transition, { unread: unread ?? { isFound: true } }) : undefined;
   }
-  if (write === undefined || item.updatedAt < write.since || write.replaces.includes(chosen ?? null)) return undefined;
+  if (write === undefined || item.updatedAt < write.since || write.replaces.includes(replacedAssignee ?? null))
+    return undefined;
   // If Jira showed the holder before the latest write, the event may belong to the write that put them there.
-  const isUnclear = isTarget(t.next, chosen) || write.replaces.includes(item.assignee ?? null);
-  if (isUnclear) return set(t, { unread: { ...unread, overwritten: chosen ?? null } });
+  const isUnclear = isTarget(transition.next, replacedAssignee) || write.replaces.includes(item.assignee ?? null);
+  if (isUnclear) return set(transition, { unread: { ...unread, overwritten: replacedAssignee ?? null } });
 
-  const overridden = override(set(t, { item: { ...known, assignee: chosen } }), { by: unread?.assigned?.by });
-  return setHolderWithPendingWrite(
-    set(overridden, { item: { ...known, assignee: item.assignee } }),
-    overridden.next.holder,
-  );
+  const overridden = override(set(transition, { item: { ...storedItem, assignee: replacedAssignee } }), {
+    by: unread?.assigned?.by,
+  });
+  const asInJira = set(overridden, { item: { ...storedItem, assignee: item.assignee } });
+  return setHolderWithPendingWrite(asInJira, overridden.next.holder);
 }
